@@ -2,10 +2,10 @@ import { fileURLToPath } from "node:url"
 import tailwindcss from "@tailwindcss/vite"
 import react from "@vitejs/plugin-react"
 import { defineConfig, type Plugin } from "vite"
-import { generate } from "./src/tools/generate/generate.ts"
-import { recordPackages } from "./src/tools/licenses/bundled-packages.ts"
-import { site } from "./src/tools/site.ts"
-import { startupChunks } from "./src/tools/startup-chunks.ts"
+import { generate } from "./src/tooling/generate/generate.ts"
+import { recordPackages } from "./src/tooling/licenses/bundled-packages.ts"
+import { site } from "./src/tooling/site.ts"
+import { startupChunks } from "./src/tooling/startup-chunks.ts"
 
 generate()
 
@@ -87,7 +87,7 @@ function looserPolicyWhileDeveloping(): Plugin {
 
 /** Makes the engine download the OpenAPI schemas when it first needs them, instead of containing them. */
 function schemasOnDemand(): Plugin {
-  const replacement = fileURLToPath(new URL("src/bridge/worker/download-schemas.ts", import.meta.url))
+  const replacement = fileURLToPath(new URL("src/worker/session/download-schemas.ts", import.meta.url))
   return {
     name: "schemas-on-demand",
     enforce: "pre",

@@ -1,5 +1,5 @@
 import { defineConfig } from "vitest/config"
-import { generate } from "./src/tools/generate/generate.ts"
+import { generate } from "./src/tooling/generate/generate.ts"
 
 generate()
 
@@ -7,7 +7,7 @@ const all = ["src/**/*.test.ts", "e2e/**/*.test.ts"]
 /** Many-seed and other slow runs, for `npm run test:long`. */
 const long = ["src/**/*.long.test.ts", "e2e/**/*.long.test.ts"]
 /** Tests that run in both, with more cases in `npm run test:long`. */
-const scaled = ["src/**/*.property.test.ts", "src/serve/load.test.ts"]
+const scaled = ["src/**/*.property.test.ts", "src/cli/serve/load.test.ts"]
 /** These tests mock modules or change their state, so each file needs its own copies. */
 const isolated = ["src/ui/**/*.test.ts", "e2e/compat/engine-changes.test.ts"]
 
@@ -20,7 +20,7 @@ const shared = { isolate: false, experimental: { viteModuleRunner: false, nodeLo
 export default defineConfig(({ mode }) => ({
   test: {
     environment: "node",
-    setupFiles: ["src/testing/setup.ts"],
+    setupFiles: ["src/dev/testing/setup.ts"],
     // Use every core; the default leaves one idle.
     maxWorkers: "100%",
     projects:

@@ -1,7 +1,7 @@
 import { createServer } from "node:http"
 import type { AddressInfo } from "node:net"
 import type { Frame, FrameLocator, Page } from "@playwright/test"
-import { seconds } from "../src/base/time.ts"
+import { seconds } from "../src/core/base/time.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { frameOf, openDocumentation } from "./support/host-page.ts"
 import { isLongRun } from "./support/sample.ts"

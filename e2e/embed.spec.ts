@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "@playwright/test"
-import { examplesIn } from "../src/testing/guide.ts"
+import { examplesIn } from "../src/dev/testing/guide.ts"
 import { EngineDriver, skipSlowMotion } from "./support/engine-driver.ts"
 import { defaultScript, frameOf, openDocumentation, podsIn } from "./support/host-page.ts"
 import { diagramItem } from "./support/page.ts"

@@ -1,9 +1,9 @@
 import { readdirSync } from "node:fs"
 import { expect, test, type Page } from "@playwright/test"
-import { seconds, type Micros } from "../src/base/time.ts"
-import type { Action, Recorded } from "../src/protocol/protocol.ts"
-import { replay } from "../src/cluster/cluster.ts"
-import type { Recording } from "../src/sim/recording.ts"
+import { seconds, type Micros } from "../src/core/base/time.ts"
+import type { Action, Recorded } from "../src/worker/protocol/protocol.ts"
+import { replay } from "../src/world/cluster/cluster.ts"
+import type { Recording } from "../src/core/sim/recording.ts"
 import { openMockEngine } from "./support/page.ts"
 import { isLongRun, sample } from "./support/sample.ts"
 

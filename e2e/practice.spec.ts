@@ -1,6 +1,6 @@
 import { expect, test } from "@playwright/test"
 import { loadBank } from "../src/cli/tasks/bank.ts"
-import { generateTaskSet } from "../src/practice/tasks/generate.ts"
+import { generateTaskSet } from "../src/teaching/practice/tasks/generate.ts"
 import { expectAccessible } from "./support/page.ts"
 import { Terminal } from "./support/terminal.ts"
 

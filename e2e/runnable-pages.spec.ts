@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
 import { expect, test, type FrameLocator, type Locator, type Page } from "@playwright/test"
-import type { OrreryCluster } from "../src/protocol/embed.ts"
+import type { OrreryCluster } from "../src/worker/protocol/embed.ts"
 import { skipSlowMotion } from "./support/engine-driver.ts"
 import { frameOf, manifest, openDocumentation, podsIn } from "./support/host-page.ts"
 

@@ -1,6 +1,6 @@
 import { deflateRawSync } from "node:zlib"
 import type { Page, Worker } from "@playwright/test"
-import type { Saved } from "../src/sim/recording.ts"
+import type { Saved } from "../src/core/sim/recording.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { dismiss, press } from "./support/keyboard.ts"

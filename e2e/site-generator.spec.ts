@@ -4,7 +4,7 @@ import { createServer } from "node:http"
 import type { AddressInfo } from "node:net"
 import { dirname, join } from "node:path"
 import { expect, test } from "@playwright/test"
-import { examplesIn } from "../src/testing/guide.ts"
+import { examplesIn } from "../src/dev/testing/guide.ts"
 import { skipSlowMotion } from "./support/engine-driver.ts"
 import { manifest } from "./support/host-page.ts"
 

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test"
-import { minutes, seconds } from "../src/base/time.ts"
-import type { WorkerResponse } from "../src/protocol/protocol.ts"
+import { minutes, seconds } from "../src/core/base/time.ts"
+import type { WorkerResponse } from "../src/worker/protocol/protocol.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { pressShortcut } from "./support/keyboard.ts"

@@ -1,4 +1,4 @@
-import { seconds } from "../src/base/time.ts"
+import { seconds } from "../src/core/base/time.ts"
 import { expect, test } from "./support/fixtures.ts"
 
 const server = `require("http").createServer((_, response) => {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, it } from "vitest"
-import { runCase } from "../../src/testing/case-runner.ts"
+import { runCase } from "../../src/dev/testing/case-runner.ts"
 
 const names = readdirSync(import.meta.dirname, { recursive: true, encoding: "utf8" })
 

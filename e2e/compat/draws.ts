@@ -1,11 +1,11 @@
-import { assert } from "../../src/base/assert.ts"
-import { scenarioHash } from "../../src/bridge/grading/result.ts"
+import { assert } from "../../src/core/base/assert.ts"
+import { scenarioHash } from "../../src/worker/grading/result.ts"
 import { builtinScenario } from "../../src/cli/grade/builtin.ts"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
 import { loadBank } from "../../src/cli/tasks/bank.ts"
-import { levels, scenarioNameOf } from "../../src/practice/incidents/code.ts"
-import { planIncident } from "../../src/practice/incidents/plan.ts"
-import { drawnSelections, latestEdition as edition, nameOf } from "../../src/practice/tasks/code.ts"
+import { levels, scenarioNameOf } from "../../src/teaching/practice/incidents/code.ts"
+import { planIncident } from "../../src/teaching/practice/incidents/plan.ts"
+import { drawnSelections, latestEdition as edition, nameOf } from "../../src/teaching/practice/tasks/code.ts"
 
 const seedsMax = 5_000
 

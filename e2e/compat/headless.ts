@@ -1,6 +1,6 @@
 import { expect } from "vitest"
-import { FakePage } from "../../src/bridge/fixtures/page.ts"
-import type { Source } from "../../src/protocol/time.ts"
+import { FakePage } from "../../src/worker/fixtures/page.ts"
+import type { Source } from "../../src/worker/protocol/time.ts"
 import { fixture } from "./fixtures.ts"
 
 /** Opens saved work through the worker's protocol, as the page does. */

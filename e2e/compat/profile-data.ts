@@ -1,8 +1,8 @@
-import { readDocuments } from "../../src/api/yaml.ts"
-import { fingerprint } from "../../src/base/hash.ts"
-import type { JsonObject } from "../../src/base/json.ts"
-import { openCluster } from "../../src/cluster/cluster.ts"
-import { readTopology } from "../../src/cluster/topology.ts"
+import { readDocuments } from "../../src/core/api/yaml.ts"
+import { fingerprint } from "../../src/core/base/hash.ts"
+import type { JsonObject } from "../../src/core/base/json.ts"
+import { openCluster } from "../../src/world/cluster/cluster.ts"
+import { readTopology } from "../../src/world/cluster/topology.ts"
 
 const exampleFile = /^\/home\/learner\/[^/]+\.yaml$/
 

@@ -1,6 +1,6 @@
 // If this test fails, move the change to the latest profile.
 import { expect, test } from "vitest"
-import { readArchive } from "../../src/tools/archive/store.ts"
+import { readArchive } from "../../src/tooling/archive/store.ts"
 import { initialData } from "./profile-data.ts"
 
 const released = readArchive("profiles").flatMap(({ content }) => content)

@@ -1,11 +1,11 @@
 import { assert, expect, test } from "vitest"
-import type { Lesson } from "../../src/lessons/contract.ts"
-import { readProgress, type Progress } from "../../src/lessons/progress.ts"
-import { readLesson } from "../../src/lessons/read/lesson.ts"
-import { realign } from "../../src/lessons/realign.ts"
-import { stepIds, version1StepIds } from "../../src/lessons/step-ids.ts"
-import { isAtEnd, resume, verdictIn, waiting } from "../../src/lessons/lesson-state.ts"
-import { readLessonArchive } from "../../src/tools/archive/lessons.ts"
+import type { Lesson } from "../../src/teaching/lessons/contract.ts"
+import { readProgress, type Progress } from "../../src/teaching/lessons/progress.ts"
+import { readLesson } from "../../src/teaching/lessons/read/lesson.ts"
+import { realign } from "../../src/teaching/lessons/realign.ts"
+import { stepIds, version1StepIds } from "../../src/teaching/lessons/step-ids.ts"
+import { isAtEnd, resume, verdictIn, waiting } from "../../src/teaching/lessons/lesson-state.ts"
+import { readLessonArchive } from "../../src/tooling/archive/lessons.ts"
 import { browserStorage, fixture } from "./fixtures.ts"
 
 const archive = readLessonArchive()

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { seconds } from "../../src/base/time.ts"
-import type { FakePage } from "../../src/bridge/fixtures/page.ts"
+import { seconds } from "../../src/core/base/time.ts"
+import type { FakePage } from "../../src/worker/fixtures/page.ts"
 import { browserStorage, fixture } from "./fixtures.ts"
 import { evaluate, open, openLink } from "./headless.ts"
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
-import type { FakePage } from "../../src/bridge/fixtures/page.ts"
-import type { Source } from "../../src/protocol/time.ts"
-import type { TerminalOutput } from "../../src/shell/terminal.ts"
+import type { FakePage } from "../../src/worker/fixtures/page.ts"
+import type { Source } from "../../src/worker/protocol/time.ts"
+import type { TerminalOutput } from "../../src/machine/shell/terminal.ts"
 import { evaluate, open } from "./headless.ts"
 import { browserStorage, fixture } from "./release-5dc9d231.ts"
 

@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, expect, test } from "vitest"
-import { minutes } from "../../src/base/time.ts"
-import { runTimeoutOf } from "../../src/cluster/batch-runner.ts"
-import { boot } from "../../src/cluster/headless-cluster.ts"
-import { problemText, readScenarioFile } from "../../src/cluster/scenario-file.ts"
+import { minutes } from "../../src/core/base/time.ts"
+import { runTimeoutOf } from "../../src/world/cluster/batch-runner.ts"
+import { boot } from "../../src/world/cluster/headless-cluster.ts"
+import { problemText, readScenarioFile } from "../../src/world/cluster/scenario-file.ts"
 
 const input = (name: string): string => readFileSync(join(import.meta.dirname, "../inputs/authoring", name), "utf8")
 

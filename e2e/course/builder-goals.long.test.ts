@@ -1,7 +1,7 @@
 // Each kind of goal that the scenario builder's forms write, against a failure and its fix.
 import { describe, expect, it } from "vitest"
-import type { JsonObject } from "../../src/base/json.ts"
-import { checkDraft } from "../../src/bridge/worker/check-draft.ts"
+import type { JsonObject } from "../../src/core/base/json.ts"
+import { checkDraft } from "../../src/worker/session/check-draft.ts"
 import { goalKindNames, type GoalKind } from "../../src/ui/builder/goal-kinds.ts"
 import { editYaml, type Edit } from "../../src/ui/builder/yaml-edit.ts"
 import { edited, start, withGoal, withStep } from "../support/builder-drafts.ts"

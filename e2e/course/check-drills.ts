@@ -1,10 +1,15 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { beforeAll, describe, expect, test } from "vitest"
-import { minutes, seconds, type Micros } from "../../src/base/time.ts"
+import { minutes, seconds, type Micros } from "../../src/core/base/time.ts"
 import { builtinLessons } from "../../src/cli/lesson-folders.ts"
-import { problemText, readScenarioFile, readSolution, type ScenarioFile } from "../../src/cluster/scenario-file.ts"
-import { boot, type HeadlessCluster } from "../../src/cluster/headless-cluster.ts"
+import {
+  problemText,
+  readScenarioFile,
+  readSolution,
+  type ScenarioFile,
+} from "../../src/world/cluster/scenario-file.ts"
+import { boot, type HeadlessCluster } from "../../src/world/cluster/headless-cluster.ts"
 import { sampleOf } from "../support/sample.ts"
 
 const folder = join(builtinLessons, "scenarios")

@@ -1,14 +1,14 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { beforeAll, describe, expect, test } from "vitest"
-import { readDocuments } from "../../src/api/yaml.ts"
-import { minutes, seconds } from "../../src/base/time.ts"
+import { readDocuments } from "../../src/core/api/yaml.ts"
+import { minutes, seconds } from "../../src/core/base/time.ts"
 import { builtinLessons } from "../../src/cli/lesson-folders.ts"
-import { problemText, readScenarioFile } from "../../src/cluster/scenario-file.ts"
-import { boot, type HeadlessCluster } from "../../src/cluster/headless-cluster.ts"
-import type { ShellCommand } from "../../src/scenarios/script/fields.ts"
-import { readScenario } from "../../src/scenarios/script/scenario.ts"
-import type { Task } from "../../src/scenarios/script/tasks.ts"
+import { problemText, readScenarioFile } from "../../src/world/cluster/scenario-file.ts"
+import { boot, type HeadlessCluster } from "../../src/world/cluster/headless-cluster.ts"
+import type { ShellCommand } from "../../src/world/scenarios/script/fields.ts"
+import { readScenario } from "../../src/world/scenarios/script/scenario.ts"
+import type { Task } from "../../src/world/scenarios/script/tasks.ts"
 
 /** The weights of the domains in the CNCF's curricula (github.com/cncf/curriculum), in percent. */
 const weights = {

@@ -3,11 +3,11 @@
 import { expect, test } from "vitest"
 import { builtinLessons } from "../../src/cli/lesson-folders.ts"
 import { loadBank } from "../../src/cli/tasks/bank.ts"
-import { goalsOf } from "../../src/lessons/read/front-matter.ts"
-import { frontMatterOf } from "../../src/lessons/read/split.ts"
+import { goalsOf } from "../../src/teaching/lessons/read/front-matter.ts"
+import { frontMatterOf } from "../../src/teaching/lessons/read/split.ts"
 import { domainTitles, exams } from "../../src/messages/exams.ts"
-import { readLibrary } from "../../src/lessons/read/library.ts"
-import { filesIn } from "../../src/tools/site-course.ts"
+import { readLibrary } from "../../src/teaching/lessons/read/library.ts"
+import { filesIn } from "../../src/tooling/site-course.ts"
 
 const workloads = /deployment|statefulset|daemonset|\bjobs?\b|replicaset|\bpods?\b/i
 const rollouts = /rollout|revision|strategy|set image|maxUnavailable|template\.spec/i

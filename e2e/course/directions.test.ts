@@ -1,9 +1,9 @@
 import { basename } from "node:path"
 import { expect, test } from "vitest"
 import { builtinLessons, filesIn, lessonFoldersIn } from "../../src/cli/lesson-folders.ts"
-import type { Direction } from "../../src/scenarios/direction.ts"
-import type { Lesson } from "../../src/lessons/contract.ts"
-import { readLesson } from "../../src/lessons/read/lesson.ts"
+import type { Direction } from "../../src/world/scenarios/direction.ts"
+import type { Lesson } from "../../src/teaching/lessons/contract.ts"
+import { readLesson } from "../../src/teaching/lessons/read/lesson.ts"
 
 /** The numbers in the folders' names put them in the order of the course. */
 const lessons: readonly Lesson[] = lessonFoldersIn(builtinLessons)

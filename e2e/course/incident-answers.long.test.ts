@@ -2,13 +2,13 @@
 import { readFileSync } from "node:fs"
 import { load } from "js-yaml"
 import { assert, expect, test } from "vitest"
-import { minutes, seconds } from "../../src/base/time.ts"
+import { minutes, seconds } from "../../src/core/base/time.ts"
 import { openIncident } from "../../src/cli/incident/audit.ts"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
-import { latestEdition, type Level } from "../../src/practice/incidents/code.ts"
-import { generateIncident, type GeneratedIncident } from "../../src/practice/incidents/generate.ts"
-import { planIncident } from "../../src/practice/incidents/plan.ts"
-import { repairOf, scriptOf } from "../../src/practice/incidents/timeline.ts"
+import { latestEdition, type Level } from "../../src/teaching/practice/incidents/code.ts"
+import { generateIncident, type GeneratedIncident } from "../../src/teaching/practice/incidents/generate.ts"
+import { planIncident } from "../../src/teaching/practice/incidents/plan.ts"
+import { repairOf, scriptOf } from "../../src/teaching/practice/incidents/timeline.ts"
 
 /** Commands with a cause's placeholders, for the workload at that index. A wrong answer gets the feedback `says`. */
 interface Answer {

@@ -1,13 +1,19 @@
 import { describe, expect, test } from "vitest"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
 import { builtinLessons, filesIn, lessonIdsIn } from "../../src/cli/lesson-folders.ts"
-import { readScenarioFile } from "../../src/cluster/scenario-file.ts"
-import { readCatalogue } from "../../src/practice/incidents/catalogue.ts"
-import { chooseIncident, incidentOfTheDay, incidentsOfTheYear } from "../../src/practice/incidents/choose.ts"
-import { codeInName, formatCode, levels, parseCode, scenarioNameOf } from "../../src/practice/incidents/code.ts"
-import { families } from "../../src/practice/incidents/families.ts"
-import { generateIncident, scenarioFileName } from "../../src/practice/incidents/generate.ts"
-import { outlineOf, planIncident } from "../../src/practice/incidents/plan.ts"
+import { readScenarioFile } from "../../src/world/cluster/scenario-file.ts"
+import { readCatalogue } from "../../src/teaching/practice/incidents/catalogue.ts"
+import { chooseIncident, incidentOfTheDay, incidentsOfTheYear } from "../../src/teaching/practice/incidents/choose.ts"
+import {
+  codeInName,
+  formatCode,
+  levels,
+  parseCode,
+  scenarioNameOf,
+} from "../../src/teaching/practice/incidents/code.ts"
+import { families } from "../../src/teaching/practice/incidents/families.ts"
+import { generateIncident, scenarioFileName } from "../../src/teaching/practice/incidents/generate.ts"
+import { outlineOf, planIncident } from "../../src/teaching/practice/incidents/plan.ts"
 
 const catalogue = loadCatalogue()
 const files = filesIn(`${builtinLessons}/practice/incidents`)

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest"
-import { minutes } from "../../src/base/time.ts"
+import { minutes } from "../../src/core/base/time.ts"
 import { auditIncident, openIncident } from "../../src/cli/incident/audit.ts"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
-import { formatCode, latestEdition, levels, type Level } from "../../src/practice/incidents/code.ts"
-import { generateIncident } from "../../src/practice/incidents/generate.ts"
-import { planIncident } from "../../src/practice/incidents/plan.ts"
+import { formatCode, latestEdition, levels, type Level } from "../../src/teaching/practice/incidents/code.ts"
+import { generateIncident } from "../../src/teaching/practice/incidents/generate.ts"
+import { planIncident } from "../../src/teaching/practice/incidents/plan.ts"
 
 const catalogue = loadCatalogue()
 const firstSeed = 1_000 * Math.abs(Number(process.env["ORRERY_TEST_SEED"] ?? 1))

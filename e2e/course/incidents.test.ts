@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
 import { auditIncident } from "../../src/cli/incident/audit.ts"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
-import { formatCode, latestEdition } from "../../src/practice/incidents/code.ts"
-import { generateIncident } from "../../src/practice/incidents/generate.ts"
-import { planIncident } from "../../src/practice/incidents/plan.ts"
+import { formatCode, latestEdition } from "../../src/teaching/practice/incidents/code.ts"
+import { generateIncident } from "../../src/teaching/practice/incidents/generate.ts"
+import { planIncident } from "../../src/teaching/practice/incidents/plan.ts"
 
 const seed = Math.abs(Number(process.env["ORRERY_TEST_SEED"] ?? 1))
 const code = { edition: latestEdition, level: 3, seed } as const

@@ -4,8 +4,8 @@ import { join } from "node:path"
 import { assert, expect, onTestFinished, test, vi } from "vitest"
 import { checkLesson } from "../../src/cli/check-lesson.ts"
 import { filesIn } from "../../src/cli/lesson-folders.ts"
-import { begin, finishStep, goalsAt, waiting } from "../../src/lessons/lesson-state.ts"
-import { readLesson } from "../../src/lessons/read/lesson.ts"
+import { begin, finishStep, goalsAt, waiting } from "../../src/teaching/lessons/lesson-state.ts"
+import { readLesson } from "../../src/teaching/lessons/read/lesson.ts"
 
 const inputOf = (name: string): string => join(import.meta.dirname, "../inputs/authoring", name)
 

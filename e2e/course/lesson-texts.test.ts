@@ -3,9 +3,9 @@ import { globSync } from "node:fs"
 import { basename } from "node:path"
 import { assert, expect, test } from "vitest"
 import { builtinLessons, filesIn, lessonFoldersIn } from "../../src/cli/lesson-folders.ts"
-import { claimsOf, readEvidence } from "../../src/lessons/check/evidence.ts"
-import { choiceWarnings, shownChoices } from "../../src/lessons/choices.ts"
-import { readLesson } from "../../src/lessons/read/lesson.ts"
+import { claimsOf, readEvidence } from "../../src/teaching/lessons/check/evidence.ts"
+import { choiceWarnings, shownChoices } from "../../src/teaching/lessons/choices.ts"
+import { readLesson } from "../../src/teaching/lessons/read/lesson.ts"
 
 const lessons = lessonFoldersIn(builtinLessons).map((folder) => {
   const files = filesIn(folder)

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest"
-import { minutes } from "../../src/base/time.ts"
+import { minutes } from "../../src/core/base/time.ts"
 import { auditSlowLearner, auditTaskSet } from "../../src/cli/tasks/audit.ts"
 import { loadBank } from "../../src/cli/tasks/bank.ts"
-import { drawnSelections, latestEdition as edition } from "../../src/practice/tasks/code.ts"
-import { generateTaskSet } from "../../src/practice/tasks/generate.ts"
+import { drawnSelections, latestEdition as edition } from "../../src/teaching/practice/tasks/code.ts"
+import { generateTaskSet } from "../../src/teaching/practice/tasks/generate.ts"
 import { variantsOf } from "./task-variants.ts"
 
 const bank = loadBank()

@@ -1,6 +1,6 @@
-import type { BankTask } from "../../src/practice/tasks/bank.ts"
-import { latestEdition } from "../../src/practice/tasks/code.ts"
-import { generateTaskSet, type TaskSet } from "../../src/practice/tasks/generate.ts"
+import type { BankTask } from "../../src/teaching/practice/tasks/bank.ts"
+import { latestEdition } from "../../src/teaching/practice/tasks/code.ts"
+import { generateTaskSet, type TaskSet } from "../../src/teaching/practice/tasks/generate.ts"
 
 /** The task alone, as often as it takes for every choice of every variable to occur. The names are the same in each. */
 export function variantsOf(task: BankTask): readonly TaskSet[] {

@@ -2,9 +2,9 @@
 import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
-import { helm } from "../../src/helm/helm.ts"
-import { kustomize } from "../../src/kubectl/kustomize/command.ts"
-import { readTree, runOffline } from "../../src/testing/tools.ts"
+import { helm } from "../../src/commands/helm/helm.ts"
+import { kustomize } from "../../src/commands/kubectl/kustomize/command.ts"
+import { readTree, runOffline } from "../../src/dev/testing/tools.ts"
 
 const inputs = join(import.meta.dirname, "../inputs")
 const folders = ["helm", "kustomize"].flatMap((tool) =>

@@ -1,6 +1,6 @@
 // The real page and engine, with every catalogue message in brackets. Text outside brackets is not from the catalogue.
-import { openEngine } from "../../src/bridge/worker/handle.ts"
-import { startWorker } from "../../src/bridge/worker/start-worker.ts"
+import { openEngine } from "../../src/worker/session/handle.ts"
+import { startWorker } from "../../src/worker/session/start-worker.ts"
 import { en } from "../../src/messages/en.ts"
 import { world } from "../../src/ui/engine/world.ts"
 import { startPage } from "../../src/ui/entry/start.tsx"

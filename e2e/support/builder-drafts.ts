@@ -1,7 +1,7 @@
 // Builds drafts as the scenario builder's buttons do, on the example with three web servers.
 import { readFileSync } from "node:fs"
-import type { JsonObject } from "../../src/base/json.ts"
-import type { DraftFiles } from "../../src/protocol/builder.ts"
+import type { JsonObject } from "../../src/core/base/json.ts"
+import type { DraftFiles } from "../../src/worker/protocol/builder.ts"
 import { goalAddition, stepAddition } from "../../src/ui/builder/additions.ts"
 import { emptyDraft } from "../../src/ui/builder/draft-store.ts"
 import type { GoalKind } from "../../src/ui/builder/goal-kinds.ts"

@@ -1,9 +1,9 @@
 // Controls the page's engine through the worker protocol. The cluster opens paused, and simulated time passes only
 // when a test advances it, so results do not depend on the speed of the machine.
 import { expect, type Locator, type Page } from "@playwright/test"
-import type { JsonObject } from "../../src/base/json.ts"
-import { seconds } from "../../src/base/time.ts"
-import type { Action, WorkerResponse, Frame, WorkerRequest } from "../../src/protocol/protocol.ts"
+import type { JsonObject } from "../../src/core/base/json.ts"
+import { seconds } from "../../src/core/base/time.ts"
+import type { Action, WorkerResponse, Frame, WorkerRequest } from "../../src/worker/protocol/protocol.ts"
 import { isLongRun } from "./sample.ts"
 import { timeout } from "./timeout.ts"
 

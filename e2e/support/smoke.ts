@@ -1,5 +1,5 @@
 import { expect as baseExpect } from "@playwright/test"
-import { decodeLink } from "../../src/bridge/history/link.ts"
+import { decodeLink } from "../../src/worker/history/link.ts"
 import type { Driver } from "./drivers.ts"
 import { timeout } from "./timeout.ts"
 

@@ -1,8 +1,8 @@
 // Serves the browser tests' build with the product's own server. It rebuilds only when a source file has changed.
 import { existsSync } from "node:fs"
 import { createSiteServer } from "../../src/cli/site/server.ts"
-import { buildSite } from "../../src/tools/build-site.ts"
-import { readSite } from "../../src/tools/site-files.ts"
+import { buildSite } from "../../src/tooling/build-site.ts"
+import { readSite } from "../../src/tooling/site-files.ts"
 
 const directory = "e2e/output/site"
 const reuse = Boolean(process.env["ORRERY_TEST_REUSE_BUILD"]) && existsSync(directory)

@@ -1,7 +1,7 @@
 // Reads the manifests that `orrery test` and `orrery serve` are given: files, folders, kustomizations and standard input.
 import { join } from "node:path"
 import { buffer } from "node:stream/consumers"
-import { decodeText } from "../base/decode-text.ts"
+import { decodeText } from "../core/base/decode-text.ts"
 import { CliError } from "./errors.ts"
 import { readFileAt, readFolderAt } from "./kubectl/files.ts"
 import { runKubectl } from "./kubectl/run.ts"

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { expect, onTestFinished, test, vi } from "vitest"
-import { readLesson } from "../lessons/read/lesson.ts"
+import { readLesson } from "../teaching/lessons/read/lesson.ts"
 import { checkLesson } from "./check-lesson.ts"
 import { filesIn } from "./lesson-folders.ts"
 

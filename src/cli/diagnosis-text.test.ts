@@ -1,10 +1,10 @@
 // Each cause is created in a namespace of its own, in one real cluster.
 import { beforeAll, describe, expect, test } from "vitest"
-import type { JsonObject } from "../base/json.ts"
-import { seconds } from "../base/time.ts"
-import { viewEtcd } from "../bridge/views/control-plane-view.ts"
-import { boot, type HeadlessCluster } from "../cluster/headless-cluster.ts"
-import { readTopology, type Topology } from "../cluster/topology.ts"
+import type { JsonObject } from "../core/base/json.ts"
+import { seconds } from "../core/base/time.ts"
+import { viewEtcd } from "../worker/views/control-plane-view.ts"
+import { boot, type HeadlessCluster } from "../world/cluster/headless-cluster.ts"
+import { readTopology, type Topology } from "../world/cluster/topology.ts"
 import { diagnosisText } from "./diagnosis-text.ts"
 
 const clusterOf = (topology: JsonObject): HeadlessCluster =>

@@ -1,9 +1,9 @@
-import { viewHosts } from "../bridge/observers/host-view.ts"
-import type { HeadlessCluster } from "../cluster/headless-cluster.ts"
+import { viewHosts } from "../worker/observers/host-view.ts"
+import type { HeadlessCluster } from "../world/cluster/headless-cluster.ts"
 import { openCatalogue } from "../messages/catalogue.ts"
 import { findingsText } from "../messages/explanation-text.ts"
-import { diagnose } from "../why/not/diagnose.ts"
-import { clusterSnapshot } from "../why/not/snapshot.ts"
+import { diagnose } from "../teaching/why/not/diagnose.ts"
+import { clusterSnapshot } from "../teaching/why/not/snapshot.ts"
 
 /**
  * What "Why?" says about an object's current state, with nothing hidden. `key` is like "deployments/shop/web" or

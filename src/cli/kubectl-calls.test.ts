@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os"
 import { delimiter, dirname, join } from "node:path"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
-import { serve } from "../serve/serve.ts"
-import { readTopology } from "../cluster/topology.ts"
-import { expectKnownFailures } from "../testing/known-failures.ts"
-import { masked, readCalls, type CallResult, type Call } from "../testing/kubectl-calls.ts"
+import { serve } from "./serve/serve.ts"
+import { readTopology } from "../world/cluster/topology.ts"
+import { expectKnownFailures } from "../dev/testing/known-failures.ts"
+import { masked, readCalls, type CallResult, type Call } from "../dev/testing/kubectl-calls.ts"
 import { runKubectl } from "./kubectl/run.ts"
 
 const differingFile = new URL("kubectl-calls-differing.txt", import.meta.url)

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { decodeText } from "../base/decode-text.ts"
-import { frontMatterOf } from "../lessons/read/split.ts"
+import { decodeText } from "../core/base/decode-text.ts"
+import { frontMatterOf } from "../teaching/lessons/read/split.ts"
 
-export { filesIn } from "../tools/site-course.ts"
+export { filesIn } from "../tooling/site-course.ts"
 
 /** The directory of the course that ships with Orrery. */
 export const builtinLessons: string = fileURLToPath(new URL("../../lessons", import.meta.url))

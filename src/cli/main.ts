@@ -1,5 +1,5 @@
-import { orreryVersion } from "../base/orrery-version.ts"
-import { provideQuickJs } from "../javascript/binary.ts"
+import { orreryVersion } from "../core/base/orrery-version.ts"
+import { provideQuickJs } from "../machine/javascript/binary.ts"
 import type { Command } from "./command.ts"
 import { reportingErrors } from "./errors.ts"
 import { exitOnClosedPipe, stopWithNpm } from "./process-events.ts"

@@ -1,4 +1,4 @@
-import { manifestErrors } from "../bridge/worker/manifest-errors.ts"
+import { manifestErrors } from "../worker/session/manifest-errors.ts"
 
 /**
  * The errors for which a server would reject a manifest, one per line: `web.yaml:6:3: unknown field "spec.replicaas"`.

@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync, readFileSync, statSync } from "node:fs"
 import { dirname } from "node:path"
-import { parseSaved } from "../cluster/recording/read.ts"
+import { parseSaved } from "../world/cluster/recording/read.ts"
 import { CliError } from "./errors.ts"
 
 /** Throws unless `--record` can write to `path` without replacing anything but an earlier recording. */

@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs"
-import { decodeLink } from "../bridge/history/link.ts"
-import { refusal, success, type Result } from "../base/result.ts"
-import { inputsOf } from "../cluster/recording/branch-inputs.ts"
-import { parseSaved } from "../cluster/recording/read.ts"
-import type { Micros } from "../base/time.ts"
-import type { Outcomes, Recording, Saved } from "../sim/recording.ts"
+import { decodeLink } from "../worker/history/link.ts"
+import { refusal, success, type Result } from "../core/base/result.ts"
+import { inputsOf } from "../world/cluster/recording/branch-inputs.ts"
+import { parseSaved } from "../world/cluster/recording/read.ts"
+import type { Micros } from "../core/base/time.ts"
+import type { Outcomes, Recording, Saved } from "../core/sim/recording.ts"
 import { readFileAt } from "./kubectl/files.ts"
 
 /** One history from a recording: the branch that was displayed, up to the time at which it was saved. */

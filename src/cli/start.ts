@@ -1,5 +1,5 @@
 // Generates the code that the command's imports need, then runs the command.
-import { generate } from "../tools/generate/generate.ts"
+import { generate } from "../tooling/generate/generate.ts"
 
 generate()
 await import("./main.ts")

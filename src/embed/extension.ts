@@ -1,7 +1,7 @@
 // `embed.js` stays small, because every embedding page downloads it. What only some pages use is in `embed-page.js`,
 // which it loads on demand. This file is the contract between the two.
-import type { ClusterOrder, OrreryCluster } from "../protocol/embed.ts"
-import type { FrameRequest, RunBlock } from "../protocol/embed-private.ts"
+import type { ClusterOrder, OrreryCluster } from "../worker/protocol/embed.ts"
+import type { FrameRequest, RunBlock } from "../worker/protocol/embed-private.ts"
 
 /** What the element offers to its extension. */
 export interface ExtendedCluster {

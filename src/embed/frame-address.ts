@@ -1,4 +1,4 @@
-import { readText } from "../base/decode-text.ts"
+import { readText } from "../core/base/decode-text.ts"
 
 /** Attributes that hold a text or the URL of one. */
 const textAttributes = ["manifest", "scenario", "recording"]

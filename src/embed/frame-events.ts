@@ -1,4 +1,4 @@
-import type { ClusterNews } from "../protocol/embed.ts"
+import type { ClusterNews } from "../worker/protocol/embed.ts"
 
 /** An example of each event type, which defines its fields and their types. */
 const examples: { readonly [T in ClusterNews["type"]]: Omit<Extract<ClusterNews, { type: T }>, "type"> } = {

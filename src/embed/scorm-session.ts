@@ -1,4 +1,4 @@
-import type { Standing } from "../protocol/scorm.ts"
+import type { Standing } from "../worker/protocol/scorm.ts"
 
 /** The part of the SCORM 1.2 runtime API that a package uses. Calls return "true" or "false". */
 export interface ScormApi {

@@ -1,5 +1,5 @@
 // The script of a SCORM package's launch page: it connects the frame inside it with the LMS.
-import type { LaunchWindow } from "../protocol/scorm.ts"
+import type { LaunchWindow } from "../worker/protocol/scorm.ts"
 import { scormMessages } from "../messages/course.ts"
 import { startSession, type ScormApi } from "./scorm-session.ts"
 import { fullestState, keepStates } from "./scorm-states.ts"

@@ -1,8 +1,8 @@
 // Checks what callers pass, because they may not use TypeScript. Each error names the argument.
-import { formatDuration, parseDuration } from "../base/duration.ts"
-import type { Json } from "../base/json.ts"
-import type { Micros } from "../base/time.ts"
-import { durationMax } from "../cluster/recording/limits.ts"
+import { formatDuration, parseDuration } from "../core/base/duration.ts"
+import type { Json } from "../core/base/json.ts"
+import type { Micros } from "../core/base/time.ts"
+import { durationMax } from "../world/cluster/recording/limits.ts"
 import { invalid } from "./errors.ts"
 
 type Type = "string" | "boolean" | "object" | "function"

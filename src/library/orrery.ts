@@ -1,6 +1,6 @@
 // The entry point of `import "orrery"`, in Node.js and in browsers.
 import interpreter from "../../node_modules/quickjs-wasi/quickjs.wasm?url&inline"
-import { provideQuickJs } from "../javascript/binary.ts"
+import { provideQuickJs } from "../machine/javascript/binary.ts"
 
 export { createCluster } from "./cluster.ts"
 export { OrreryError } from "./errors.ts"

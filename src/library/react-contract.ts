@@ -1,6 +1,10 @@
 // The public API of `orrery/react`. This file is published as its declarations, so it runs nothing.
 import type { CSSProperties, ForwardRefExoticComponent, ReactNode, RefAttributes } from "react"
-import type { ClusterAttributes, ClusterEventMap, OrreryCluster as OrreryClusterElement } from "../protocol/embed.ts"
+import type {
+  ClusterAttributes,
+  ClusterEventMap,
+  OrreryCluster as OrreryClusterElement,
+} from "../worker/protocol/embed.ts"
 
 export type { OrreryClusterElement }
 

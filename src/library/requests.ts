@@ -1,6 +1,6 @@
 // An HTTP request is a curl command on the laptop, so a link replays it and the page shows its path.
-import { minutes, plus } from "../base/time.ts"
-import { quoted } from "../shell/quote.ts"
+import { minutes, plus } from "../core/base/time.ts"
+import { quoted } from "../machine/shell/quote.ts"
 import { checkOptions, checkType, readDuration } from "./arguments.ts"
 import type { Command } from "./commands.ts"
 import type { CommandResult, HttpResponse, RequestOptions } from "./contract.ts"

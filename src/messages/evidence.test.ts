@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { describe, expect, it } from "vitest"
-import { minutes, seconds } from "../base/time.ts"
-import { swarm } from "../swarm/swarm.ts"
-import type { Evidence } from "../sim/types.ts"
-import { EventRecorder } from "../testing/causes.ts"
-import { Lab, nginx } from "../testing/lab.ts"
+import { minutes, seconds } from "../core/base/time.ts"
+import { swarm } from "../world/swarm/swarm.ts"
+import type { Evidence } from "../core/sim/types.ts"
+import { EventRecorder } from "../dev/testing/causes.ts"
+import { Lab, nginx } from "../dev/testing/lab.ts"
 import { en } from "./en.ts"
 import { evidenceLines } from "./evidence.ts"
 import { openCatalogue } from "./catalogue.ts"
@@ -54,8 +54,9 @@ const sources = (folder: string): readonly string[] =>
 
 describe("decision messages", () => {
   it("exist for exactly the keys that components emit", () => {
-    const text = ["autoscaler", "controllers", "scheduler", "client", "apiserver", "kubelet", "operator", "sim"]
-      .flatMap((folder) => sources(`src/${folder}`))
+    const text = ["autoscaler", "controllers", "scheduler", "client", "apiserver", "kubelet", "operator"]
+      .flatMap((folder) => sources(`src/kubernetes/${folder}`))
+      .concat(sources("src/core/sim"))
       .join("\n")
       .replaceAll(/^ *(?:\/\*)?\*.*$|\/\/.*$/gm, "")
     const components = [

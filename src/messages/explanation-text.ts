@@ -1,5 +1,5 @@
-import type { Micros } from "../base/time.ts"
-import type { Reason, Explanation, Findings } from "../why/contract.ts"
+import type { Micros } from "../core/base/time.ts"
+import type { Reason, Explanation, Findings } from "../teaching/why/contract.ts"
 import { lineText, textOf } from "./format.ts"
 
 /**

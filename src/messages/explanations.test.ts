@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
-import type { JsonObject } from "../base/json.ts"
-import { viewHosts } from "../bridge/observers/host-view.ts"
-import { WhyScript } from "../testing/why-script.ts"
+import type { JsonObject } from "../core/base/json.ts"
+import { viewHosts } from "../worker/observers/host-view.ts"
+import { WhyScript } from "../dev/testing/why-script.ts"
 import { openCatalogue } from "./catalogue.ts"
 import { explanationText } from "./explanation-text.ts"
 

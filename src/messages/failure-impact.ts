@@ -1,4 +1,4 @@
-import type { Capability, Finding } from "../resilience/failure-impact/contract.ts"
+import type { Capability, Finding } from "../teaching/resilience/failure-impact/contract.ts"
 
 /** The result of each test of a cluster capability. */
 const found: Readonly<Record<Finding["say"], string>> = {

@@ -1,5 +1,5 @@
 import i18next, { type TOptions } from "i18next"
-import type { Message } from "../why/message.ts"
+import type { Message } from "../teaching/why/message.ts"
 import type { en } from "./en.ts"
 
 type Leaves<T, Prefix extends string = ""> = {

@@ -1,4 +1,4 @@
-import type { HopKind } from "../protocol/request-path.ts"
+import type { HopKind } from "../worker/protocol/request-path.ts"
 
 const hop = {
   send: { title: "Sent", text: "{{place}} sends {{what}}." },

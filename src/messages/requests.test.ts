@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { viewRequests } from "../bridge/views/request-view.ts"
-import { ApiWorld } from "../testing/apiserver.ts"
+import { viewRequests } from "../worker/views/request-view.ts"
+import { ApiWorld } from "../dev/testing/apiserver.ts"
 import { openCatalogue } from "./catalogue.ts"
 import { lineText } from "./format.ts"
 

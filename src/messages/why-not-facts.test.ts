@@ -1,10 +1,10 @@
 // Causes that are slow to create in a running cluster, on hand-built facts.
 import { expect, test } from "vitest"
-import type { JsonObject } from "../base/json.ts"
-import { seconds } from "../base/time.ts"
-import { diagnose } from "../why/not/diagnose.ts"
-import { keyOf } from "../why/not/diagnosis.ts"
-import type { RuntimeFacts } from "../why/not/runtime-facts.ts"
+import type { JsonObject } from "../core/base/json.ts"
+import { seconds } from "../core/base/time.ts"
+import { diagnose } from "../teaching/why/not/diagnose.ts"
+import { keyOf } from "../teaching/why/not/diagnosis.ts"
+import type { RuntimeFacts } from "../teaching/why/not/runtime-facts.ts"
 import { openCatalogue } from "./catalogue.ts"
 import { findingsText } from "./explanation-text.ts"
 

@@ -1,4 +1,4 @@
-import type { MachineAction, HostView, ProcessView } from "../protocol/protocol.ts"
+import type { MachineAction, HostView, ProcessView } from "../worker/protocol/protocol.ts"
 
 /** The actions available for a machine in its current state. */
 export function hostActions({ name, condition, cut }: Pick<HostView, "name" | "condition" | "cut">): MachineAction[] {

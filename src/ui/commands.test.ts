@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { KindFacts } from "../protocol/protocol.ts"
+import type { KindFacts } from "../worker/protocol/protocol.ts"
 import { commandsOf, describeLine, type Commandable } from "./commands.ts"
 
 const facts = (kind: string, group: string, can: Partial<KindFacts> = {}): KindFacts => ({

@@ -1,5 +1,5 @@
-import type { WebAddress } from "../protocol/browser.ts"
-import type { KindFacts } from "../protocol/protocol.ts"
+import type { WebAddress } from "../worker/protocol/browser.ts"
+import type { KindFacts } from "../worker/protocol/protocol.ts"
 
 /** The fields of an object that determine which kubectl commands the page offers for it. */
 export interface Commandable {

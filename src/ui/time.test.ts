@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { micros, seconds } from "../base/time.ts"
+import { micros, seconds } from "../core/base/time.ts"
 import { ageText, clockText, elapsedText } from "./time.ts"
 
 const epoch = Date.parse("2026-01-01T12:00:00Z") * 1000

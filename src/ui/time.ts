@@ -1,4 +1,4 @@
-import type { Micros } from "../base/time.ts"
+import type { Micros } from "../core/base/time.ts"
 import type { Text } from "../messages/format.ts"
 
 const daySeconds = 86_400

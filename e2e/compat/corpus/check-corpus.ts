@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { OutcomeDifference } from "../../../src/cluster/outcomes.ts"
+import type { OutcomeDifference } from "../../../src/world/cluster/outcomes.ts"
 import { corrections, recordingNamed } from "./files.ts"
 import type { Identifiers } from "./identifiers.ts"
 import { replayFile } from "./replay.ts"

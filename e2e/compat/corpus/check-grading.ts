@@ -1,8 +1,8 @@
 import { basename } from "node:path"
 import { assert, expect, test } from "vitest"
-import { grade } from "../../../src/bridge/grading/grade.ts"
-import type { ExamResult, Grade } from "../../../src/protocol/grading.ts"
-import { archiveOf, builtinScenarios } from "../../../src/tools/archive/scenarios.ts"
+import { grade } from "../../../src/worker/grading/grade.ts"
+import type { ExamResult, Grade } from "../../../src/worker/protocol/grading.ts"
+import { archiveOf, builtinScenarios } from "../../../src/tooling/archive/scenarios.ts"
 import { corrections, recordingNamed } from "./files.ts"
 
 /** Grades a result as if the built-in scenario `name` had been changed so that nobody can pass it. */

@@ -1,5 +1,5 @@
-import { assert } from "../../../src/base/assert.ts"
-import { readArchive, type ArchiveParts } from "../../../src/tools/archive/store.ts"
+import { assert } from "../../../src/core/base/assert.ts"
+import { readArchive, type ArchiveParts } from "../../../src/tooling/archive/store.ts"
 import listed from "./corrections.json" with { type: "json" }
 
 /** An intended difference between a recording and its replay. */

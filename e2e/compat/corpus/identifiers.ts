@@ -1,8 +1,8 @@
 // The subjects below are compared with those stored in the corpus: their wording must not change.
-import { listAt, numberAt, textAt } from "../../../src/base/json-path.ts"
-import type { JsonObject } from "../../../src/base/json.ts"
-import { changesAfter, etcdRevision } from "../../../src/cluster/observe.ts"
-import type { Kernel } from "../../../src/sim/kernel.ts"
+import { listAt, numberAt, textAt } from "../../../src/core/base/json-path.ts"
+import type { JsonObject } from "../../../src/core/base/json.ts"
+import { changesAfter, etcdRevision } from "../../../src/world/cluster/observe.ts"
+import type { Kernel } from "../../../src/core/sim/kernel.ts"
 
 /** Generated values that a command can quote, by subject: `{"Pod default/web-5d-x2": "10.244.1.3"}`. */
 export type Identifiers = Readonly<Record<string, string>>

@@ -1,6 +1,6 @@
 // The mock engine's answers to "Why?" questions.
-import { seconds, type Micros } from "../../../src/base/time.ts"
-import type { Question, Reason, Sentence, Explanation } from "../../../src/why/contract.ts"
+import { seconds, type Micros } from "../../../src/core/base/time.ts"
+import type { Question, Reason, Sentence, Explanation } from "../../../src/teaching/why/contract.ts"
 
 const defaults = { tone: "normal", interesting: true } as const
 const sentence = (

@@ -1,6 +1,13 @@
 // Starts the page with a mock engine. Its fixed frame has every machine, Node and Pod status at once.
-import { micros, seconds, type Micros } from "../../../src/base/time.ts"
-import type { WorkerResponse, Frame, Hop, HostView, EventLogLine, NodeView } from "../../../src/protocol/protocol.ts"
+import { micros, seconds, type Micros } from "../../../src/core/base/time.ts"
+import type {
+  WorkerResponse,
+  Frame,
+  Hop,
+  HostView,
+  EventLogLine,
+  NodeView,
+} from "../../../src/worker/protocol/protocol.ts"
 import "../../../src/ui/style.css"
 import { MockTime } from "./time.ts"
 import { graphOf, pods, resources } from "./pods.ts"

@@ -1,7 +1,7 @@
 // The mock engine's Pods, in every status, and their Services.
-import { seconds } from "../../../src/base/time.ts"
-import type { Look, PodView, ResourceView } from "../../../src/protocol/protocol.ts"
-import type { GraphObject, ObjectGraph } from "../../../src/protocol/diagram.ts"
+import { seconds } from "../../../src/core/base/time.ts"
+import type { Look, PodView, ResourceView } from "../../../src/worker/protocol/protocol.ts"
+import type { GraphObject, ObjectGraph } from "../../../src/worker/protocol/diagram.ts"
 
 const statuses: Readonly<Record<Look, string>> = {
   ready: "Running",

@@ -1,7 +1,7 @@
 // The mock engine's timeline. It seeks and creates branches, while the cluster's state stays the same.
-import { micros, seconds, type Micros } from "../../../src/base/time.ts"
-import type { WorkerResponse, Frame, EventLogLine, WorkerRequest } from "../../../src/protocol/protocol.ts"
-import type { BranchView, Compared, Curve, TimelineView } from "../../../src/protocol/time.ts"
+import { micros, seconds, type Micros } from "../../../src/core/base/time.ts"
+import type { WorkerResponse, Frame, EventLogLine, WorkerRequest } from "../../../src/worker/protocol/protocol.ts"
+import type { BranchView, Compared, Curve, TimelineView } from "../../../src/worker/protocol/time.ts"
 
 const bucketWidth = seconds(5)
 

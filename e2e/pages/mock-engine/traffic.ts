@@ -1,7 +1,7 @@
 // The mock engine's traffic. Once the page starts it, there are over ten minutes of history around node-2's crash.
-import { micros, seconds } from "../../../src/base/time.ts"
-import type { Frame, HostView, WorkerRequest } from "../../../src/protocol/protocol.ts"
-import type { FlowView, PathView, SpanView, TrafficInput } from "../../../src/protocol/traffic.ts"
+import { micros, seconds } from "../../../src/core/base/time.ts"
+import type { Frame, HostView, WorkerRequest } from "../../../src/worker/protocol/protocol.ts"
+import type { FlowView, PathView, SpanView, TrafficInput } from "../../../src/worker/protocol/traffic.ts"
 
 const crashedAt = 540
 const users: HostView = {

@@ -1,6 +1,6 @@
 import { statSync } from "node:fs"
 import { join, resolve } from "node:path"
-import { withBase } from "../../tools/site-files.ts"
+import { withBase } from "../../tooling/site-files.ts"
 import type { Command } from "../command.ts"
 import { CliError, reportingErrors } from "../errors.ts"
 import { parseFlags } from "../flags.ts"
@@ -9,9 +9,9 @@ import { writeSite } from "../site/write-site.ts"
 import { courseProblems, courseWarnings, readCourse } from "../site/course.ts"
 import { scormPackage, writePackage } from "../site/scorm.ts"
 import { builtinLessons } from "../lesson-folders.ts"
-import { withBootFiles } from "../../tools/site-boot.ts"
-import { withCourse } from "../../tools/site-course.ts"
-import type { Library } from "../../lessons/contract.ts"
+import { withBootFiles } from "../../tooling/site-boot.ts"
+import { withCourse } from "../../tooling/site-course.ts"
+import type { Library } from "../../teaching/lessons/contract.ts"
 
 /** `orrery build`: writes the site as static files, or assignments as a SCORM package. */
 export const buildCommand: Command = {

@@ -1,4 +1,4 @@
-import { decodeText } from "../../base/decode-text.ts"
+import { decodeText } from "../../core/base/decode-text.ts"
 import { readFileSync } from "node:fs"
 import type { Command } from "../command.ts"
 import { checkCourse } from "../course/check-course.ts"

@@ -1,5 +1,5 @@
 import { buffer } from "node:stream/consumers"
-import { decodeText } from "../../base/decode-text.ts"
+import { decodeText } from "../../core/base/decode-text.ts"
 import { runKubectl } from "../kubectl/run.ts"
 import type { Command } from "../command.ts"
 

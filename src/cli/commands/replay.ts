@@ -1,7 +1,7 @@
-import { engineId, replay } from "../../cluster/cluster.ts"
-import { compareOutcomes } from "../../cluster/outcomes.ts"
-import type { Kernel } from "../../sim/kernel.ts"
-import type { World } from "../../sim/world.ts"
+import { engineId, replay } from "../../world/cluster/cluster.ts"
+import { compareOutcomes } from "../../world/cluster/outcomes.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
+import type { World } from "../../core/sim/world.ts"
 import type { Command } from "../command.ts"
 import { nameOfSource, readRecorded, type Recorded } from "../recorded.ts"
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest"
-import { replay } from "../../cluster/cluster.ts"
+import { replay } from "../../world/cluster/cluster.ts"
 import { readRecorded } from "../recorded.ts"
 import { scenarioCommand } from "./scenario.ts"
 

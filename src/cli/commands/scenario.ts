@@ -1,15 +1,15 @@
 import { statSync, writeFileSync } from "node:fs"
 import { basename, dirname, join } from "node:path"
-import { formatDuration } from "../../base/duration.ts"
-import type { JsonObject } from "../../base/json.ts"
-import { listAt, text } from "../../base/json-path.ts"
-import type { Problem } from "../../base/shape/shape.ts"
-import type { Micros } from "../../base/time.ts"
-import { encodeLink } from "../../bridge/history/link.ts"
-import { replay } from "../../cluster/cluster.ts"
-import { outcomesOf } from "../../cluster/outcomes.ts"
-import { savedAt } from "../../cluster/recording/saved-at.ts"
-import { writeSaved } from "../../cluster/recording/write.ts"
+import { formatDuration } from "../../core/base/duration.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import { listAt, text } from "../../core/base/json-path.ts"
+import type { Problem } from "../../core/base/shape/shape.ts"
+import type { Micros } from "../../core/base/time.ts"
+import { encodeLink } from "../../worker/history/link.ts"
+import { replay } from "../../world/cluster/cluster.ts"
+import { outcomesOf } from "../../world/cluster/outcomes.ts"
+import { savedAt } from "../../world/cluster/recording/saved-at.ts"
+import { writeSaved } from "../../world/cluster/recording/write.ts"
 import {
   problemsOfStep,
   problemText,
@@ -17,10 +17,10 @@ import {
   readSolution,
   warningText,
   type ScenarioFile,
-} from "../../cluster/scenario-file.ts"
-import { BatchRunner, type RunResult } from "../../cluster/batch-runner.ts"
-import { studentScript } from "../../scenarios/student-copy.ts"
-import type { Saved } from "../../sim/recording.ts"
+} from "../../world/cluster/scenario-file.ts"
+import { BatchRunner, type RunResult } from "../../world/cluster/batch-runner.ts"
+import { studentScript } from "../../world/scenarios/student-copy.ts"
+import type { Saved } from "../../core/sim/recording.ts"
 import type { Command } from "../command.ts"
 import { readFileAt } from "../kubectl/files.ts"
 import { manifestProblems } from "../manifests.ts"

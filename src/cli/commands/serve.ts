@@ -1,12 +1,18 @@
 import { resolve } from "node:path"
 import { parseArgs } from "node:util"
-import { checkKubeconfig, KubeconfigError } from "../../serve/kubeconfig.ts"
-import type { LiveCluster, Speed } from "../../serve/live-cluster.ts"
-import type { PageServer } from "../../serve/page/page-server.ts"
-import { PreloadError, type Manifest } from "../../serve/preload.ts"
-import { serve, type Served } from "../../serve/serve.ts"
-import { defaultToken, randomToken } from "../../serve/token.ts"
-import { controlPlanesMax, nodesMax, optionalComponents, readTopology, type Topology } from "../../cluster/topology.ts"
+import { checkKubeconfig, KubeconfigError } from "../serve/kubeconfig.ts"
+import type { LiveCluster, Speed } from "../serve/live-cluster.ts"
+import type { PageServer } from "../serve/page/page-server.ts"
+import { PreloadError, type Manifest } from "../serve/preload.ts"
+import { serve, type Served } from "../serve/serve.ts"
+import { defaultToken, randomToken } from "../serve/token.ts"
+import {
+  controlPlanesMax,
+  nodesMax,
+  optionalComponents,
+  readTopology,
+  type Topology,
+} from "../../world/cluster/topology.ts"
 import { readApplication } from "../application-files.ts"
 import type { Command } from "../command.ts"
 

@@ -1,4 +1,4 @@
-import { swarm, type SwarmResult } from "../../swarm/swarm.ts"
+import { swarm, type SwarmResult } from "../../world/swarm/swarm.ts"
 import type { Command } from "../command.ts"
 import { reasonOf, reportingErrors } from "../errors.ts"
 import { integerFlag, parseFlags, seedMax } from "../flags.ts"

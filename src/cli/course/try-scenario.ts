@@ -1,10 +1,10 @@
 // Takes a drill or exam as students would: with its solutions, with its wrong answers, and by doing nothing.
-import { minutes, seconds, type Micros } from "../../base/time.ts"
-import { runTimeoutOf } from "../../cluster/batch-runner.ts"
-import { boot, type HeadlessCluster } from "../../cluster/headless-cluster.ts"
-import { problemText, readSolution, warningText, type ScenarioFile } from "../../cluster/scenario-file.ts"
-import type { Files } from "../../lessons/contract.ts"
-import type { TaskView } from "../../scenarios/task-view.ts"
+import { minutes, seconds, type Micros } from "../../core/base/time.ts"
+import { runTimeoutOf } from "../../world/cluster/batch-runner.ts"
+import { boot, type HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
+import { problemText, readSolution, warningText, type ScenarioFile } from "../../world/cluster/scenario-file.ts"
+import type { Files } from "../../teaching/lessons/contract.ts"
+import type { TaskView } from "../../world/scenarios/task-view.ts"
 
 /** A file in the format of a solution. */
 export interface Attempt {

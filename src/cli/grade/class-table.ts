@@ -1,7 +1,7 @@
-import { isFlagged, passedCount, remarksOf, workOf } from "../../bridge/grading/sheets/class-report.ts"
-import { labelOf } from "../../bridge/grading/sheets/class-sheet.ts"
-import { selfReportedText } from "../../bridge/grading/sheets/result-sheet.ts"
-import type { ClassSheet, StudentRow, VerifiedWork } from "../../protocol/class-sheet.ts"
+import { isFlagged, passedCount, remarksOf, workOf } from "../../worker/grading/sheets/class-report.ts"
+import { labelOf } from "../../worker/grading/sheets/class-sheet.ts"
+import { selfReportedText } from "../../worker/grading/sheets/result-sheet.ts"
+import type { ClassSheet, StudentRow, VerifiedWork } from "../../worker/protocol/class-sheet.ts"
 import { alignedLines, printableLines } from "./output.ts"
 
 /** The JSON has all of them. */

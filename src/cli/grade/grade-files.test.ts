@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join, sep } from "node:path"
 import { expect, onTestFinished, test, vi } from "vitest"
-import { examText, scenarioOf, takeExam } from "../../bridge/fixtures/exam.ts"
+import { examText, scenarioOf, takeExam } from "../../worker/fixtures/exam.ts"
 import { scenarioCommand } from "../commands/scenario.ts"
 
 test(

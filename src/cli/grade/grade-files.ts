@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os"
-import { formatDuration } from "../../base/duration.ts"
-import { seconds } from "../../base/time.ts"
+import { formatDuration } from "../../core/base/duration.ts"
+import { seconds } from "../../core/base/time.ts"
 import {
   goalCells,
   goalColumns,
@@ -9,10 +9,10 @@ import {
   selfReportedText,
   sheetCsv,
   sheetJson,
-} from "../../bridge/grading/sheets/result-sheet.ts"
-import { isSubmission } from "../../bridge/grading/sheets/unpack.ts"
-import type { Grade } from "../../protocol/grading.ts"
-import type { ScenarioFile } from "../../cluster/scenario-file.ts"
+} from "../../worker/grading/sheets/result-sheet.ts"
+import { isSubmission } from "../../worker/grading/sheets/unpack.ts"
+import type { Grade } from "../../worker/protocol/grading.ts"
+import type { ScenarioFile } from "../../world/cluster/scenario-file.ts"
 import { isLink } from "../recorded.ts"
 import { releasedScenarios } from "./builtin.ts"
 import { alignedLines, printableLines, reportProgress, writeSpreadsheet, type Output } from "./output.ts"

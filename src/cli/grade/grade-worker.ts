@@ -1,10 +1,10 @@
 // The entry point of a grading thread.
 import { parentPort } from "node:worker_threads"
-import { grade } from "../../bridge/grading/grade.ts"
-import { verify } from "../../bridge/grading/verify.ts"
-import type { VerifyRequest } from "../../protocol/class-sheet.ts"
-import type { GradeRequest } from "../../protocol/grading.ts"
-import { provideQuickJs } from "../../javascript/binary.ts"
+import { grade } from "../../worker/grading/grade.ts"
+import { verify } from "../../worker/grading/verify.ts"
+import type { VerifyRequest } from "../../worker/protocol/class-sheet.ts"
+import type { GradeRequest } from "../../worker/protocol/grading.ts"
+import { provideQuickJs } from "../../machine/javascript/binary.ts"
 import { readQuickJs } from "../quickjs.ts"
 
 provideQuickJs(readQuickJs)

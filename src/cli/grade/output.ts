@@ -1,5 +1,5 @@
 import { writeFileSync } from "node:fs"
-import { forSpreadsheet, printable } from "../../bridge/grading/sheets/csv.ts"
+import { forSpreadsheet, printable } from "../../worker/grading/sheets/csv.ts"
 import { CliError } from "../errors.ts"
 import { checkOutputFile } from "../record-target.ts"
 

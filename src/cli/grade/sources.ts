@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs"
 import { join } from "node:path"
-import { isZipName } from "../../base/zip.ts"
-import { isJunk, mayHoldWork, sizeError, unpack, type Found } from "../../bridge/grading/sheets/unpack.ts"
+import { isZipName } from "../../core/base/zip.ts"
+import { isJunk, mayHoldWork, sizeError, unpack, type Found } from "../../worker/grading/sheets/unpack.ts"
 import { CliError, reasonOf } from "../errors.ts"
 
 /** The files in a folder and its subfolders, in a zip, or the file itself. */

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs"
 import { basename, dirname, isAbsolute, join, normalize } from "node:path"
-import { decodeText } from "../../base/decode-text.ts"
-import { fileInZip, isZipName, writeZip } from "../../base/zip.ts"
-import { mappingIn, scenarioReferences } from "../../lessons/read/references.ts"
-import { studentCopy } from "../../scenarios/student-copy.ts"
+import { decodeText } from "../../core/base/decode-text.ts"
+import { fileInZip, isZipName, writeZip } from "../../core/base/zip.ts"
+import { mappingIn, scenarioReferences } from "../../teaching/lessons/read/references.ts"
+import { studentCopy } from "../../world/scenarios/student-copy.ts"
 import { CliError } from "../errors.ts"
 
 const header = "# The students' copy, written by orrery scenario copy.\n"

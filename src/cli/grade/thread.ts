@@ -1,10 +1,10 @@
 import { once } from "node:events"
 import { existsSync } from "node:fs"
 import { Worker } from "node:worker_threads"
-import type { Grader } from "../../bridge/grading/sheets/pool.ts"
+import type { Grader } from "../../worker/grading/sheets/pool.ts"
 
 const source = new URL("grade-worker.ts", import.meta.url)
-/** An installed package has no sources; see tools/prepare.ts. */
+/** An installed package has no sources; see tooling/prepare.ts. */
 const bundled = new URL("../../../lib/cli/grade-worker.js", import.meta.url)
 
 /** Starts a grading thread. */

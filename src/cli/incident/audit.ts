@@ -1,11 +1,11 @@
 // Checks that a generated incident is fair, by doing in copies of its cluster what learners would do.
-import { minutes, seconds, type Micros } from "../../base/time.ts"
-import { boot, type HeadlessCluster } from "../../cluster/headless-cluster.ts"
-import { problemText, readScenarioFile } from "../../cluster/scenario-file.ts"
-import type { Incident } from "../../practice/incidents/fill.ts"
-import type { CauseSpec } from "../../practice/incidents/formats.ts"
-import { scenarioFileName, type GeneratedIncident } from "../../practice/incidents/generate.ts"
-import { repairOf, scriptOf } from "../../practice/incidents/timeline.ts"
+import { minutes, seconds, type Micros } from "../../core/base/time.ts"
+import { boot, type HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
+import { problemText, readScenarioFile } from "../../world/cluster/scenario-file.ts"
+import type { Incident } from "../../teaching/practice/incidents/fill.ts"
+import type { CauseSpec } from "../../teaching/practice/incidents/formats.ts"
+import { scenarioFileName, type GeneratedIncident } from "../../teaching/practice/incidents/generate.ts"
+import { repairOf, scriptOf } from "../../teaching/practice/incidents/timeline.ts"
 import { diagnosisText } from "../diagnosis-text.ts"
 
 export interface Audit {

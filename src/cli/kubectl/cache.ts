@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto"
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import type { Json } from "../../base/json.ts"
+import type { Json } from "../../core/base/json.ts"
 import { homeDirectory } from "./home.ts"
 
 type Variables = Readonly<Record<string, string | undefined>>

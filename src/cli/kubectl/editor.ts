@@ -2,7 +2,7 @@ import { spawn } from "node:child_process"
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
-import { decodeText } from "../../base/decode-text.ts"
+import { decodeText } from "../../core/base/decode-text.ts"
 
 /**
  * Opens the text in the user's editor. Returns the saved text, or null if the editor could not be run or exited with an

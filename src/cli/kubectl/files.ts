@@ -1,8 +1,8 @@
 import { isUtf8 } from "node:buffer"
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, resolve } from "node:path"
-import { decodeText, readText } from "../../base/decode-text.ts"
-import type { FileContent, FileProblem } from "../../command-kit/effects.ts"
+import { decodeText, readText } from "../../core/base/decode-text.ts"
+import type { FileContent, FileProblem } from "../../machine/command-kit/effects.ts"
 
 /** A file's text, or the error. */
 export const readFileAt = (folder: string, path: string): string | FileProblem =>

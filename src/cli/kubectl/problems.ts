@@ -1,4 +1,4 @@
-import type { NetError } from "../../net/sockets.ts"
+import type { NetError } from "../../machine/net/sockets.ts"
 
 /** Converts a network error to the message that a Go client would give. */
 export function problemOf(error: unknown, server: string): NetError {

@@ -1,9 +1,9 @@
 import { Agent as PlainAgent, request as plainRequest, type ClientRequest, type IncomingMessage } from "node:http"
 import { Agent, request as secureRequest } from "node:https"
 import { gunzipSync } from "node:zlib"
-import type { Json } from "../../base/json.ts"
-import type { Endpoint, Outcome, Request, WatchBatch } from "../../command-kit/effects.ts"
-import type { HttpResponse } from "../../net/http.ts"
+import type { Json } from "../../core/base/json.ts"
+import type { Endpoint, Outcome, Request, WatchBatch } from "../../machine/command-kit/effects.ts"
+import type { HttpResponse } from "../../machine/net/http.ts"
 import { problemOf } from "./problems.ts"
 import { hostOf, proxyVariableFor, type Variables } from "./proxy.ts"
 

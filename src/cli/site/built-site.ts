@@ -2,14 +2,14 @@ import { spawnSync } from "node:child_process"
 import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { sandboxedDownloads } from "../../tools/sandboxed-downloads.ts"
-import { readSite, type SiteFiles } from "../../tools/site-files.ts"
+import { sandboxedDownloads } from "../../tooling/sandboxed-downloads.ts"
+import { readSite, type SiteFiles } from "../../tooling/site-files.ts"
 import { CliError } from "../errors.ts"
 
 /** The root of the clone or of the installed package. */
 export const packageRoot = fileURLToPath(new URL("../../..", import.meta.url))
 
-const buildScript = join(packageRoot, "src/tools/build-site.ts")
+const buildScript = join(packageRoot, "src/tooling/build-site.ts")
 
 /** False in an installed package, which has no sources or build tools. */
 export const isClone = existsSync(buildScript)

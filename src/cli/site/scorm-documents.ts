@@ -1,7 +1,7 @@
 // The manifest of a SCORM 1.2 package, and a launch page for each of its assignments.
-import { fingerprint } from "../../base/hash.ts"
-import { escapeHtml } from "../../base/html.ts"
-import type { Assignment, Syllabus } from "../../lessons/contract.ts"
+import { fingerprint } from "../../core/base/hash.ts"
+import { escapeHtml } from "../../core/base/html.ts"
+import type { Assignment, Syllabus } from "../../teaching/lessons/contract.ts"
 
 /** Every package has this page. */
 export const firstLaunchPage = "orrery-scorm.html"

@@ -1,12 +1,12 @@
 // Checks tasks by taking them as a learner would.
-import { minutes, seconds, type Micros } from "../../base/time.ts"
-import { boot, HeadlessCluster } from "../../cluster/headless-cluster.ts"
-import { readScenarioFile } from "../../cluster/scenario-file.ts"
-import { Picker } from "../../practice/picker.ts"
-import type { FilledTask } from "../../practice/tasks/fill.ts"
-import type { Answer, Command } from "../../practice/tasks/format.ts"
-import type { TaskSet } from "../../practice/tasks/generate.ts"
-import { inContext, isSetUp } from "../../practice/tasks/setup.ts"
+import { minutes, seconds, type Micros } from "../../core/base/time.ts"
+import { boot, HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
+import { readScenarioFile } from "../../world/cluster/scenario-file.ts"
+import { Picker } from "../../teaching/practice/picker.ts"
+import type { FilledTask } from "../../teaching/practice/tasks/fill.ts"
+import type { Answer, Command } from "../../teaching/practice/tasks/format.ts"
+import type { TaskSet } from "../../teaching/practice/tasks/generate.ts"
+import { inContext, isSetUp } from "../../teaching/practice/tasks/setup.ts"
 
 type Problems = readonly string[]
 

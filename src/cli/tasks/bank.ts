@@ -1,5 +1,5 @@
 import { join } from "node:path"
-import { readBank, type Bank } from "../../practice/tasks/bank.ts"
+import { readBank, type Bank } from "../../teaching/practice/tasks/bank.ts"
 import { builtinLessons, filesIn } from "../lesson-folders.ts"
 
 /** The built-in bank, with the tasks in `directory` added. */

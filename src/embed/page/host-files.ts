@@ -1,6 +1,6 @@
 // The `files` and `url-map` attributes: all that a cluster may fetch through its host page.
-import { contentLimits, downloadBeside, type Download } from "../../protocol/embed-files.ts"
-import type { SuppliedFile } from "../../protocol/embed-private.ts"
+import { contentLimits, downloadBeside, type Download } from "../../worker/protocol/embed-files.ts"
+import type { SuppliedFile } from "../../worker/protocol/embed-private.ts"
 import { hostPage as words } from "../../messages/embedded.ts"
 
 const entriesOf = (attribute: string): readonly string[] => attribute.split(/\s+/).filter((entry) => entry !== "")

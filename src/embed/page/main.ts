@@ -1,6 +1,6 @@
 // The entry point of `embed-page.js`: everything that an embed does on its host page, besides showing its frame.
-import { downloadBeside } from "../../protocol/embed-files.ts"
-import type { FrameRequest } from "../../protocol/embed-private.ts"
+import { downloadBeside } from "../../worker/protocol/embed-files.ts"
+import type { FrameRequest } from "../../worker/protocol/embed-private.ts"
 import { hostPage as words } from "../../messages/embedded.ts"
 import type { Extend, ExtendedCluster, Extension } from "../extension.ts"
 import { sourceOf } from "../frame-address.ts"

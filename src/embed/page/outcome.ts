@@ -1,5 +1,5 @@
-import type { CommandResult } from "../../protocol/embed.ts"
-import { errorIn, type BlockOutcome } from "../../protocol/embed-private.ts"
+import type { CommandResult } from "../../worker/protocol/embed.ts"
+import { errorIn, type BlockOutcome } from "../../worker/protocol/embed-private.ts"
 import { hostPage as words } from "../../messages/embedded.ts"
 import type { ExtendedCluster } from "../extension.ts"
 import type { Action } from "./runnable.ts"

@@ -1,5 +1,5 @@
 import { hostPage as words } from "../../messages/embedded.ts"
-import type { BlockOutcome } from "../../protocol/embed-private.ts"
+import type { BlockOutcome } from "../../worker/protocol/embed-private.ts"
 import type { ExtendedCluster } from "../extension.ts"
 import { outermostWrapper, precedes } from "./code-block.ts"
 import { outcomeText, perform } from "./outcome.ts"

@@ -1,6 +1,6 @@
 // Decides what the code on a page does when it is run.
-import type { ClusterOrder } from "../../protocol/embed.ts"
-import type { RunBlock } from "../../protocol/embed-private.ts"
+import type { ClusterOrder } from "../../worker/protocol/embed.ts"
+import type { RunBlock } from "../../worker/protocol/embed-private.ts"
 import {
   codeIn,
   fileNameOf,

@@ -1,6 +1,6 @@
 // Most of an embed's memory is its engine worker's code and heap, so the embeds of a page share one worker. A hidden
 // frame owns it, because any embed may be unloaded before the others.
-import type { GuestMessage } from "../../protocol/embed-private.ts"
+import type { GuestMessage } from "../../worker/protocol/embed-private.ts"
 
 interface Owner {
   readonly frame: HTMLIFrameElement

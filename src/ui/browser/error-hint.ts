@@ -1,5 +1,5 @@
-import { hostOf } from "../../base/url.ts"
-import type { LoadError } from "../../protocol/browser.ts"
+import { hostOf } from "../../core/base/url.ts"
+import type { LoadError } from "../../worker/protocol/browser.ts"
 
 interface Hint {
   readonly reason: "hostsFile" | "localhost" | "noController"

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react"
-import { groupBy } from "../../base/group.ts"
-import { hashString } from "../../base/hash.ts"
-import type { Visit } from "../../protocol/browser.ts"
+import { groupBy } from "../../core/base/group.ts"
+import { hashString } from "../../core/base/hash.ts"
+import type { Visit } from "../../worker/protocol/browser.ts"
 import { useText } from "../text.ts"
 import { hasFailed, resultText, serverOf, versionOf } from "./visit-text.ts"
 

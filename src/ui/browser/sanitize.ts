@@ -1,10 +1,10 @@
 // Turns a simulated response into HTML that refers to nothing outside itself.
 import createDomPurify from "dompurify"
-import { base64OfBytes } from "../../base/base64.ts"
-import { fileBytesOf } from "../../base/binary-text.ts"
-import { escapeHtml } from "../../base/html.ts"
-import { cssReference, resolveUrl } from "../../base/url.ts"
-import type { Page, Resource } from "../../protocol/browser.ts"
+import { base64OfBytes } from "../../core/base/base64.ts"
+import { fileBytesOf } from "../../core/base/binary-text.ts"
+import { escapeHtml } from "../../core/base/html.ts"
+import { cssReference, resolveUrl } from "../../core/base/url.ts"
+import type { Page, Resource } from "../../worker/protocol/browser.ts"
 
 export interface SafePage {
   readonly html: string

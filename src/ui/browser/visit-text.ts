@@ -1,4 +1,4 @@
-import type { Visit } from "../../protocol/browser.ts"
+import type { Visit } from "../../worker/protocol/browser.ts"
 import { errorCodes } from "./error-page.tsx"
 
 export const hasFailed = ({ result }: Pick<Visit, "result">): boolean => typeof result === "string" || result >= 400

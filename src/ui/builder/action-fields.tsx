@@ -1,7 +1,7 @@
 // The fields of a step's `do`, in the scenario and in its solution.
 import type { ReactNode } from "react"
-import { isObject, type JsonObject } from "../../base/json.ts"
-import { text, textAt } from "../../base/json-path.ts"
+import { isObject, type JsonObject } from "../../core/base/json.ts"
+import { text, textAt } from "../../core/base/json-path.ts"
 import { asOptions, NumberField, SelectField, TextField } from "../widgets/form-fields.tsx"
 import { t } from "./builder-text.ts"
 import type { ModelProps } from "./model.ts"

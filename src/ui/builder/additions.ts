@@ -1,6 +1,6 @@
 // The steps and goals that the Add buttons write, with values from the cluster so that they work as they are.
-import type { JsonObject } from "../../base/json.ts"
-import { text, valueAt } from "../../base/json-path.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import { text, valueAt } from "../../core/base/json-path.ts"
 import { allowedBeside, writeGoal, type GoalKind, type GoalValues } from "./goal-kinds.ts"
 import { trafficTarget, webServices, type Inventory, type Service, type Workload } from "./inventory.ts"
 import { appended, itemsOf, namesOf, slugOf, startOf, uniqueName } from "./spec.ts"

@@ -1,7 +1,7 @@
 // The scenario builder: forms and a timeline that edit a scenario's YAML, which is shown beside them.
 import { ArrowRight, Check, Play, Redo2, Undo2, X } from "lucide-react"
 import { useEffect, type ComponentType, type ReactNode } from "react"
-import { text } from "../../base/json-path.ts"
+import { text } from "../../core/base/json-path.ts"
 import { scenarioToBuild } from "../course/builder-session.ts"
 import { pageQuery } from "../state/page.ts"
 import { StepButton } from "../widgets/card.tsx"

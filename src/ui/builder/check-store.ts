@@ -1,8 +1,8 @@
 // Checks the draft in a worker of its own: doing nothing must fail, and the solution must pass.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { startWorker } from "../../bridge/worker/start-worker.ts"
-import type { CheckRun, DraftCheckRequest, DraftCheckResponse } from "../../protocol/builder.ts"
+import { startWorker } from "../../worker/session/start-worker.ts"
+import type { CheckRun, DraftCheckRequest, DraftCheckResponse } from "../../worker/protocol/builder.ts"
 import type { Model } from "./model.ts"
 
 export const checkSeeds = 3

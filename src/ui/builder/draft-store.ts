@@ -1,8 +1,8 @@
 // The scenario that is being written. Its YAML text is all that is stored, valid or not.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { isObject } from "../../base/json.ts"
-import type { DraftFiles } from "../../protocol/builder.ts"
+import { isObject } from "../../core/base/json.ts"
+import type { DraftFiles } from "../../worker/protocol/builder.ts"
 import { randomId } from "../platform/random-id.ts"
 import { storage, tabStorage } from "../state/storage.ts"
 

@@ -1,7 +1,7 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import { ChevronDown, FilePlus, FolderOpen, Trash2 } from "lucide-react"
 import type { ReactNode } from "react"
-import { textAt } from "../../base/json-path.ts"
+import { textAt } from "../../core/base/json-path.ts"
 import { readLocal } from "../course/sources.ts"
 import { MenuButton, type MenuProps } from "../widgets/menu-button.tsx"
 import { MenuItems } from "../widgets/menu-items.tsx"

@@ -1,7 +1,7 @@
 // The goals that forms can write. Each is a template, whose values are read back from the goal itself, so that the YAML
 // needs no marker and stays the only saved form.
-import { equalJson, isObject, type Json, type JsonObject } from "../../base/json.ts"
-import { valueAt } from "../../base/json-path.ts"
+import { equalJson, isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import { valueAt } from "../../core/base/json-path.ts"
 import type { Edit, Path } from "./yaml-edit.ts"
 import { itemsOf, listOf, slugOf } from "./spec.ts"
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react"
-import { goalTitle } from "../../base/goal-title.ts"
-import type { JsonObject } from "../../base/json.ts"
-import { text } from "../../base/json-path.ts"
+import { goalTitle } from "../../core/base/goal-title.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import { text } from "../../core/base/json-path.ts"
 import {
   asOptions,
   ChecksField,

@@ -1,8 +1,8 @@
 // What a scenario's cluster will contain, read from its manifests. The forms offer these as choices.
 import { parseAllDocuments } from "yaml"
-import { isObject, type Json, type JsonObject } from "../../base/json.ts"
-import { listAt, nameOf, numberAt, text, textAt, valueAt } from "../../base/json-path.ts"
-import type { Files } from "../../lessons/contract.ts"
+import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import { listAt, nameOf, numberAt, text, textAt, valueAt } from "../../core/base/json-path.ts"
+import type { Files } from "../../teaching/lessons/contract.ts"
 import { itemsOf, listOf, objectOf } from "./spec.ts"
 
 export interface Workload {

@@ -1,8 +1,8 @@
 // Everything that the forms derive from the draft's text.
 import { useEffect, useMemo, useState } from "react"
-import type { JsonObject } from "../../base/json.ts"
-import type { DraftFiles, DraftInspected, DraftProblem } from "../../protocol/builder.ts"
-import type { FaultFacts } from "../../protocol/lesson.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import type { DraftFiles, DraftInspected, DraftProblem } from "../../worker/protocol/builder.ts"
+import type { FaultFacts } from "../../worker/protocol/lesson.ts"
 import { inspectDraft, listFaults } from "../engine/connection.ts"
 import { pageHasCluster } from "../saved-clusters/start-scenario.ts"
 import type { FaultTargets } from "../scenario/fault-fields.tsx"

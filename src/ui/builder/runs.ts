@@ -1,6 +1,6 @@
 // Runs the draft in the page: as a student would, or to record a solution.
-import { listAt } from "../../base/json-path.ts"
-import type { DraftInspected } from "../../protocol/builder.ts"
+import { listAt } from "../../core/base/json-path.ts"
+import type { DraftInspected } from "../../worker/protocol/builder.ts"
 import { runScenario } from "../controls/scenario.ts"
 import { builderRun, type BuilderRun } from "../course/builder-session.ts"
 import { openSitePage } from "../course/navigate.ts"

@@ -1,7 +1,7 @@
 // Turns the objects of a running cluster into a manifest that creates them in a new one.
 import { stringify } from "yaml"
-import { equalJson, isObject, type Json, type JsonObject } from "../../base/json.ts"
-import { text, textAt } from "../../base/json-path.ts"
+import { equalJson, isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import { text, textAt } from "../../core/base/json-path.ts"
 
 /** Fields that the API server or a controller fills in, by their name anywhere in an object. */
 const assigned = new Set([

@@ -1,6 +1,6 @@
 import { Circle } from "lucide-react"
 import type { ReactNode } from "react"
-import { text, textAt } from "../../base/json-path.ts"
+import { text, textAt } from "../../core/base/json-path.ts"
 import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { DurationField } from "../widgets/form-fields.tsx"
 import { CommandField, commandOf } from "./action-fields.tsx"

@@ -1,7 +1,7 @@
 // Reads and edits the `spec` of the open draft.
-import { parseDuration } from "../../base/duration.ts"
-import { isObject, type Json, type JsonObject } from "../../base/json.ts"
-import { text, textAt } from "../../base/json-path.ts"
+import { parseDuration } from "../../core/base/duration.ts"
+import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import { text, textAt } from "../../core/base/json-path.ts"
 import { changeDraft, draftStore } from "./draft-store.ts"
 import { viewStore } from "./view-store.ts"
 import { editYaml, readYaml, type Edit, type Path } from "./yaml-edit.ts"

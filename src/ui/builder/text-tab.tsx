@@ -1,6 +1,6 @@
 import { useRef, type ReactNode } from "react"
 import { flushSync } from "react-dom"
-import { nameOf, text } from "../../base/json-path.ts"
+import { nameOf, text } from "../../core/base/json-path.ts"
 import { DurationField, Fields, NumberField, SelectField, TextField } from "../widgets/form-fields.tsx"
 import { t } from "./builder-text.ts"
 import type { ModelProps } from "./model.ts"

@@ -13,7 +13,7 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from "yaml"
-import { equalJson, isObject, type Json, type JsonObject } from "../../base/json.ts"
+import { equalJson, isObject, type Json, type JsonObject } from "../../core/base/json.ts"
 
 export type Path = readonly (string | number)[]
 

@@ -1,5 +1,5 @@
 // Decides when to ask the coach. Every question follows something that the learner did, so an idle page asks none.
-import type { CommandReport, LessonReport } from "../../protocol/coach.ts"
+import type { CommandReport, LessonReport } from "../../worker/protocol/coach.ts"
 import { draft, isManifest, isPlaceholder } from "../editor/draft.ts"
 import { isEdited } from "../editor/files/tab.ts"
 import { askCoach } from "../engine/connection.ts"

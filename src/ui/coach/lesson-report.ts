@@ -1,8 +1,8 @@
-import type { Block, Lesson, Step } from "../../lessons/contract.ts"
-import { filledIn, inlinesIn } from "../../lessons/expressions.ts"
-import { goalsIn, groupAt, waiting, waits } from "../../lessons/lesson-state.ts"
-import { listAt, textAt } from "../../base/json-path.ts"
-import type { LessonReport, Snippet } from "../../protocol/coach.ts"
+import type { Block, Lesson, Step } from "../../teaching/lessons/contract.ts"
+import { filledIn, inlinesIn } from "../../teaching/lessons/expressions.ts"
+import { goalsIn, groupAt, waiting, waits } from "../../teaching/lessons/lesson-state.ts"
+import { listAt, textAt } from "../../core/base/json-path.ts"
+import type { LessonReport, Snippet } from "../../worker/protocol/coach.ts"
 import type { LessonRecord } from "../course/progress.ts"
 
 const codeIn = (blocks: readonly Block[]): readonly Extract<Block, { readonly type: "code" }>[] =>

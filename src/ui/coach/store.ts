@@ -1,5 +1,5 @@
 import { createStore } from "zustand/vanilla"
-import type { Advice } from "../../protocol/coach.ts"
+import type { Advice } from "../../worker/protocol/coach.ts"
 
 /** Advice that is on the screen. */
 export interface Note extends Advice {

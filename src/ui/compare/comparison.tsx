@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react"
-import type { Compared } from "../../protocol/time.ts"
+import type { Compared } from "../../worker/protocol/time.ts"
 import { compare } from "../engine/connection.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { pageActions } from "../controls/page-actions.ts"

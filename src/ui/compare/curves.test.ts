@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { seconds, type Micros } from "../../base/time.ts"
-import type { Curve } from "../../protocol/time.ts"
+import { seconds, type Micros } from "../../core/base/time.ts"
+import type { Curve } from "../../worker/protocol/time.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { translateMessage } from "../../messages/format.ts"
 import { trendText } from "./trend-text.ts"

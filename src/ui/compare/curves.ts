@@ -1,5 +1,5 @@
-import { micros, type Micros } from "../../base/time.ts"
-import type { Compared, Curve } from "../../protocol/time.ts"
+import { micros, type Micros } from "../../core/base/time.ts"
+import type { Compared, Curve } from "../../worker/protocol/time.ts"
 
 /**
  * The chart also shows some time before the two compared branches fork. This is its length, as a fraction of the time

@@ -1,5 +1,5 @@
 import { useState } from "react"
-import type { Compared, Difference } from "../../protocol/time.ts"
+import type { Compared, Difference } from "../../worker/protocol/time.ts"
 import { setSelection } from "../state/settings.ts"
 import { useText } from "../text.ts"
 

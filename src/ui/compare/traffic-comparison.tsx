@@ -1,5 +1,5 @@
-import type { Compared } from "../../protocol/time.ts"
-import type { TrafficSeries } from "../../protocol/traffic.ts"
+import type { Compared } from "../../worker/protocol/time.ts"
+import type { TrafficSeries } from "../../worker/protocol/traffic.ts"
 import { useText } from "../text.ts"
 import { timeRangeOf } from "./curves.ts"
 

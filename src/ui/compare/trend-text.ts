@@ -1,4 +1,4 @@
-import { unreachable } from "../../base/assert.ts"
+import { unreachable } from "../../core/base/assert.ts"
 import type { Text } from "../../messages/format.ts"
 import { spanText } from "../time.ts"
 import type { Trend } from "./curves.ts"

@@ -1,9 +1,9 @@
-import type { Hop, EventLogLine, PodView } from "../../protocol/protocol.ts"
+import type { Hop, EventLogLine, PodView } from "../../worker/protocol/protocol.ts"
 import { lineText } from "../../messages/format.ts"
 import { world } from "../engine/world.ts"
 import { subjectOf } from "../state/selection.ts"
 import { settings } from "../state/settings.ts"
-import type { Question } from "../../why/contract.ts"
+import type { Question } from "../../teaching/why/contract.ts"
 import type { WhyQuestion } from "../state/why-question.ts"
 
 /** Opens the explanation for a "Why?" question in place of the inspector. */

@@ -1,5 +1,5 @@
 import { ListChecks, MapPlus, PackagePlus, Plus, Trash2 } from "lucide-react"
-import { addonNames, addonPath } from "../../base/addons.ts"
+import { addonNames, addonPath } from "../../core/base/addons.ts"
 import type { Text } from "../../messages/format.ts"
 import { act } from "../engine/connection.ts"
 import { laptopFiles } from "../engine/laptop-files.ts"

@@ -1,4 +1,4 @@
-import { firstLesson } from "../../lessons/content.ts"
+import { firstLesson } from "../../teaching/lessons/content.ts"
 import { library, loadLibrary } from "../course/library.ts"
 import { openCourseHome } from "../course/navigate.ts"
 import { focusDiagram } from "../state/diagram-focus.ts"

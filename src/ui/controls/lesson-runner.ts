@@ -1,13 +1,13 @@
-import { micros, millis, minutes, seconds } from "../../base/time.ts"
-import type { EventLogLine } from "../../protocol/protocol.ts"
-import type { ScenarioRunView } from "../../protocol/scenario.ts"
-import type { Attack, Lesson, Step } from "../../lessons/contract.ts"
-import { valueMax } from "../../lessons/progress.ts"
-import { realign } from "../../lessons/realign.ts"
-import { stepIds } from "../../lessons/step-ids.ts"
-import { isCompleted } from "../../lessons/completion.ts"
-import { firstRecap, wholeLesson } from "../../lessons/recap.ts"
-import { scriptId, setupId } from "../../lessons/versions.ts"
+import { micros, millis, minutes, seconds } from "../../core/base/time.ts"
+import type { EventLogLine } from "../../worker/protocol/protocol.ts"
+import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
+import type { Attack, Lesson, Step } from "../../teaching/lessons/contract.ts"
+import { valueMax } from "../../teaching/lessons/progress.ts"
+import { realign } from "../../teaching/lessons/realign.ts"
+import { stepIds } from "../../teaching/lessons/step-ids.ts"
+import { isCompleted } from "../../teaching/lessons/completion.ts"
+import { firstRecap, wholeLesson } from "../../teaching/lessons/recap.ts"
+import { scriptId, setupId } from "../../teaching/lessons/versions.ts"
 import { translateMessage } from "../../messages/format.ts"
 import {
   begin,
@@ -22,7 +22,7 @@ import {
   waiting,
   type Effect,
   type Transition,
-} from "../../lessons/lesson-state.ts"
+} from "../../teaching/lessons/lesson-state.ts"
 import { draft } from "../editor/draft.ts"
 import { evaluate, fork, pace, seek, sendToScenario, until } from "../engine/connection.ts"
 import { inHistory, refuse, world, type World } from "../engine/world.ts"

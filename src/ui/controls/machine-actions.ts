@@ -13,7 +13,7 @@ import {
   Unplug,
   type LucideIcon,
 } from "lucide-react"
-import type { HostView, MachineAction, ProcessView } from "../../protocol/protocol.ts"
+import type { HostView, MachineAction, ProcessView } from "../../worker/protocol/protocol.ts"
 import type { Text } from "../../messages/format.ts"
 import { hostActions, processActions } from "../actions.ts"
 import { act } from "../engine/connection.ts"

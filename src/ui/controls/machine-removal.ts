@@ -1,6 +1,6 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import type { HostView } from "../../protocol/protocol.ts"
+import type { HostView } from "../../worker/protocol/protocol.ts"
 import { useShallow } from "zustand/react/shallow"
 import { useWorld } from "../engine/world.ts"
 

@@ -10,7 +10,7 @@ import {
   Trash2,
   type LucideIcon,
 } from "lucide-react"
-import type { HostView, NodeView, PodView, ResourceView } from "../../protocol/protocol.ts"
+import type { HostView, NodeView, PodView, ResourceView } from "../../worker/protocol/protocol.ts"
 import type { Text } from "../../messages/format.ts"
 import { openActions } from "./open-page.ts"
 import { runLine } from "../engine/command-log.ts"

@@ -1,4 +1,4 @@
-import type { ResourceView } from "../../protocol/protocol.ts"
+import type { ResourceView } from "../../worker/protocol/protocol.ts"
 
 const dns = "services/kube-system/kube-dns"
 

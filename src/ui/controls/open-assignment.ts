@@ -1,4 +1,4 @@
-import type { Assignment } from "../../lessons/contract.ts"
+import type { Assignment } from "../../teaching/lessons/contract.ts"
 import { openLesson } from "./lesson-runner.ts"
 
 export async function openAssignment(assignment: Assignment): Promise<void> {

@@ -1,9 +1,9 @@
 // Opens pages in the Browser pane from the rest of the page.
 import { Globe } from "lucide-react"
-import { normalizeUrl } from "../../base/url.ts"
+import { normalizeUrl } from "../../core/base/url.ts"
 import type { Text } from "../../messages/format.ts"
-import type { PageToOpen, WebAddress } from "../../protocol/browser.ts"
-import type { HostView } from "../../protocol/protocol.ts"
+import type { PageToOpen, WebAddress } from "../../worker/protocol/browser.ts"
+import type { HostView } from "../../worker/protocol/protocol.ts"
 import type { Commandable } from "../commands.ts"
 import { act } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"

@@ -1,5 +1,5 @@
 import { createStore } from "zustand/vanilla"
-import type { RequestChoice } from "../../protocol/request-path.ts"
+import type { RequestChoice } from "../../worker/protocol/request-path.ts"
 import { diagramView, showView } from "../state/diagram-view.ts"
 import { useWorld } from "../engine/world.ts"
 

@@ -1,6 +1,6 @@
-import type { JsonObject } from "../../base/json.ts"
-import type { ScenarioWritten, ScenarioSetup } from "../../protocol/lesson.ts"
-import type { ScenarioRunView } from "../../protocol/scenario.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import type { ScenarioWritten, ScenarioSetup } from "../../worker/protocol/lesson.ts"
+import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import { listFaults, pace, readScenario, sendToScenario, writeScenario } from "../engine/connection.ts"
 import { translateMessage } from "../../messages/format.ts"
 import { inHistory, world } from "../engine/world.ts"
@@ -14,7 +14,7 @@ import { pageHasCluster, startScenario } from "../saved-clusters/start-scenario.
 import { settings, showTab } from "../state/settings.ts"
 import { scenarioFiles, readWithFiles } from "../course/scenario-files.ts"
 import { scenarioStore, type Scenario, type ScenarioSource } from "../course/scenario-store.ts"
-import type { Assignment, DrillTitle, Files, LessonAssignment } from "../../lessons/contract.ts"
+import type { Assignment, DrillTitle, Files, LessonAssignment } from "../../teaching/lessons/contract.ts"
 import {
   assignmentsIn,
   bundleOf,
@@ -24,8 +24,8 @@ import {
   reportIfUnknown,
   showError,
 } from "../course/library.ts"
-import { parseCode, scenarioNameOf, type Level } from "../../practice/incidents/code.ts"
-import type { Family } from "../../practice/incidents/families.ts"
+import { parseCode, scenarioNameOf, type Level } from "../../teaching/practice/incidents/code.ts"
+import type { Family } from "../../teaching/practice/incidents/families.ts"
 import { incidentFiles, isIncidentName, newIncidentName } from "../practice/generate-incident.ts"
 import { drawAssignment } from "../practice/draw-assignment.ts"
 import { assignedResultName, assignedSeedOf } from "../course/assigned-drill.ts"

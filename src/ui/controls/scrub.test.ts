@@ -1,6 +1,12 @@
 import { beforeEach, expect, test, vi } from "vitest"
-import { micros, seconds } from "../../base/time.ts"
-import type { WorkerResponse, EngineHandle, Frame, EventLogLine, WorkerRequest } from "../../protocol/protocol.ts"
+import { micros, seconds } from "../../core/base/time.ts"
+import type {
+  WorkerResponse,
+  EngineHandle,
+  Frame,
+  EventLogLine,
+  WorkerRequest,
+} from "../../worker/protocol/protocol.ts"
 import { connect } from "../engine/connection.ts"
 import { linesUpToNow, world } from "../engine/world.ts"
 import { lessonStore } from "../state/lesson-store.ts"

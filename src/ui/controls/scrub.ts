@@ -1,6 +1,6 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { micros, type Micros } from "../../base/time.ts"
+import { micros, type Micros } from "../../core/base/time.ts"
 import { fork, onFrame, pace, seek, skip } from "../engine/connection.ts"
 import { inHistory, world } from "../engine/world.ts"
 import { lessonStore } from "../state/lesson-store.ts"

@@ -1,5 +1,5 @@
-import type { ResourceView } from "../../protocol/protocol.ts"
-import type { FlowSpec } from "../../protocol/traffic.ts"
+import type { ResourceView } from "../../worker/protocol/protocol.ts"
+import type { FlowSpec } from "../../worker/protocol/traffic.ts"
 import { act } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { showTab } from "../state/settings.ts"

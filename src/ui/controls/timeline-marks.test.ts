@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { seconds } from "../../base/time.ts"
-import type { EventLogLine } from "../../protocol/protocol.ts"
+import { seconds } from "../../core/base/time.ts"
+import type { EventLogLine } from "../../worker/protocol/protocol.ts"
 import { markAfter, markBefore, groupMarks, categoryOf } from "./timeline-marks.ts"
 
 const line = (id: number, at: number, tone: EventLogLine["tone"], say = ""): EventLogLine => ({

@@ -1,5 +1,5 @@
-import type { Micros } from "../../base/time.ts"
-import type { EventLogLine } from "../../protocol/protocol.ts"
+import type { Micros } from "../../core/base/time.ts"
+import type { EventLogLine } from "../../worker/protocol/protocol.ts"
 import { positionOf } from "./timeline-scale.ts"
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { micros, minutes, seconds } from "../../base/time.ts"
+import { micros, minutes, seconds } from "../../core/base/time.ts"
 import { densityOf } from "../timeline/density.ts"
 import { timeAt, timeOfKey, positionOf, spanOf, ticksOf } from "./timeline-scale.ts"
 

@@ -1,4 +1,4 @@
-import { micros, minutes, seconds, type Micros } from "../../base/time.ts"
+import { micros, minutes, seconds, type Micros } from "../../core/base/time.ts"
 
 /**
  * The time range of the timeline's track grows in steps of this factor, so that its scale stays still while the present

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest"
-import { micros } from "../../base/time.ts"
+import { micros } from "../../core/base/time.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { translateMessage } from "../../messages/format.ts"
-import type { EventLogLine } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../worker/protocol/protocol.ts"
 import { newWorld } from "../engine/world.ts"
 import { isUndoable, newUndoable, undoName } from "./undo.ts"
 

@@ -1,5 +1,5 @@
-import { micros, type Micros } from "../../base/time.ts"
-import type { EventLogLine } from "../../protocol/protocol.ts"
+import { micros, type Micros } from "../../core/base/time.ts"
+import type { EventLogLine } from "../../worker/protocol/protocol.ts"
 import type { Text } from "../../messages/format.ts"
 import { fork, pace, seek } from "../engine/connection.ts"
 import { linesUpToNow, world, type World } from "../engine/world.ts"

@@ -1,6 +1,6 @@
 // A drill counts for a syllabus only with the seed that the student's name draws. Other seeds are practice.
-import type { ScenarioAssignment } from "../../lessons/contract.ts"
-import { assignedSeed } from "../../practice/assigned.ts"
+import type { ScenarioAssignment } from "../../teaching/lessons/contract.ts"
+import { assignedSeed } from "../../teaching/practice/assigned.ts"
 import { assignmentsIn, library } from "./library.ts"
 import { studentStore } from "./student.ts"
 

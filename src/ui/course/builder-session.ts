@@ -1,6 +1,6 @@
 // What the scenario builder and the scenario pane tell each other.
 import { createStore } from "zustand/vanilla"
-import { isObject } from "../../base/json.ts"
+import { isObject } from "../../core/base/json.ts"
 import { tabStorage } from "../state/storage.ts"
 
 /** A run that the builder has started. The scenario pane offers the way back while it shows a scenario of that title. */

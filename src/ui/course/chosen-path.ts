@@ -1,6 +1,6 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import type { LearningPath, LessonTitle } from "../../lessons/contract.ts"
+import type { LearningPath, LessonTitle } from "../../teaching/lessons/contract.ts"
 import { storage } from "../state/storage.ts"
 import { lessonsIn, useLibrary } from "./library.ts"
 import { lessonsOnPath } from "./overview.ts"

@@ -1,5 +1,5 @@
-import type { Lesson } from "../../lessons/contract.ts"
-import { isUnaided, taskIdOf, unaidedName } from "../../lessons/unaided.ts"
+import type { Lesson } from "../../teaching/lessons/contract.ts"
+import { isUnaided, taskIdOf, unaidedName } from "../../teaching/lessons/unaided.ts"
 import { addScenarioResult, progressStore } from "./progress.ts"
 
 /** Records a task or incident that was solved with no hint and no solution, once. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import type { ScenarioAssignment } from "../../lessons/contract.ts"
-import { assignedSeed } from "../../practice/assigned.ts"
+import type { ScenarioAssignment } from "../../teaching/lessons/contract.ts"
+import { assignedSeed } from "../../teaching/practice/assigned.ts"
 import { gradingCaveat } from "./grading-caveat.ts"
 
 const drill = { kind: "drill", id: "outage", name: "outage", title: "Outage", seed: 1 } as ScenarioAssignment

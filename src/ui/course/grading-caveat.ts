@@ -1,8 +1,8 @@
-import { textAt, valueAt } from "../../base/json-path.ts"
-import type { JsonObject } from "../../base/json.ts"
-import type { Assignment } from "../../lessons/contract.ts"
-import { assignedSeed } from "../../practice/assigned.ts"
-import type { ScenarioRunView } from "../../protocol/scenario.ts"
+import { textAt, valueAt } from "../../core/base/json-path.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import type { Assignment } from "../../teaching/lessons/contract.ts"
+import { assignedSeed } from "../../teaching/practice/assigned.ts"
+import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 
 export type GradingCaveat = "otherSeed" | "leftOut"
 

@@ -1,7 +1,7 @@
 import { createStore } from "zustand/vanilla"
-import type { Found } from "../../bridge/grading/sheets/unpack.ts"
-import type { ClassSheet } from "../../protocol/class-sheet.ts"
-import type { Grade } from "../../protocol/grading.ts"
+import type { Found } from "../../worker/grading/sheets/unpack.ts"
+import type { ClassSheet } from "../../worker/protocol/class-sheet.ts"
+import type { Grade } from "../../worker/protocol/grading.ts"
 import type { Scenario } from "./scenario-store.ts"
 
 interface Grading {

@@ -2,10 +2,18 @@
 import { createStore as createDatabase, delMany, setMany, values } from "idb-keyval"
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { builtinPrefix, isBuiltinKey } from "../../lessons/assignments.ts"
-import { archivedLessonPath, bundlePath, catalogPath } from "../../lessons/content.ts"
-import type { Assignment, Catalog, DrillTitle, Files, LessonTitle, Library, Syllabus } from "../../lessons/contract.ts"
-import type { ReleasedFiles } from "../../lessons/versions.ts"
+import { builtinPrefix, isBuiltinKey } from "../../teaching/lessons/assignments.ts"
+import { archivedLessonPath, bundlePath, catalogPath } from "../../teaching/lessons/content.ts"
+import type {
+  Assignment,
+  Catalog,
+  DrillTitle,
+  Files,
+  LessonTitle,
+  Library,
+  Syllabus,
+} from "../../teaching/lessons/contract.ts"
+import type { ReleasedFiles } from "../../teaching/lessons/versions.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { loadSiteData } from "../saved-clusters/site-data.ts"

@@ -1,8 +1,8 @@
 // Which exam competencies the site practises, and how far the learner has mastered them.
-import type { LessonTitle } from "../../lessons/contract.ts"
-import type { Progress } from "../../lessons/progress.ts"
-import { unaidedIn } from "../../lessons/unaided.ts"
-import { attemptsIn } from "../../practice/tasks/attempts.ts"
+import type { LessonTitle } from "../../teaching/lessons/contract.ts"
+import type { Progress } from "../../teaching/lessons/progress.ts"
+import { unaidedIn } from "../../teaching/lessons/unaided.ts"
+import { attemptsIn } from "../../teaching/practice/tasks/attempts.ts"
 import { competencies, type Competency } from "./overview.ts"
 
 /** The number of different tasks or incidents, solved unaided, at which a competency is mastered. */

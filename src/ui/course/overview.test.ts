@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import type { LearningPath } from "../../lessons/contract.ts"
-import type { LessonRecord } from "../../lessons/progress.ts"
+import type { LearningPath } from "../../teaching/lessons/contract.ts"
+import type { LessonRecord } from "../../teaching/lessons/progress.ts"
 import { lessonAfter, lessonsOnPath, lessonToContinue, matches, pickDrill } from "./overview.ts"
 
 const lessons = Object.entries({ pods: ["D1.3"], dns: ["A3.6", "K2.1"], services: ["K2.1"] }).map(([id, exam]) => ({

@@ -1,7 +1,7 @@
 // What the course home derives from the catalog and the learner's progress.
-import { lessonStatus } from "../../lessons/completion.ts"
-import type { DrillTitle, LearningPath, LessonTitle } from "../../lessons/contract.ts"
-import type { Progress } from "../../lessons/progress.ts"
+import { lessonStatus } from "../../teaching/lessons/completion.ts"
+import type { DrillTitle, LearningPath, LessonTitle } from "../../teaching/lessons/contract.ts"
+import type { Progress } from "../../teaching/lessons/progress.ts"
 import { exams } from "../../messages/exams.ts"
 
 type Journeys = Progress["journeys"]

@@ -1,5 +1,5 @@
-import { fingerprint } from "../../base/hash.ts"
-import type { DrillTitle, LessonTitle } from "../../lessons/contract.ts"
+import { fingerprint } from "../../core/base/hash.ts"
+import type { DrillTitle, LessonTitle } from "../../teaching/lessons/contract.ts"
 import { importedAs } from "./library.ts"
 
 /** A second name for a drill, for links. Its own name, such as "no-scheduler", often gives its cause away. */

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest"
-import { mergeProgress, noProgress, readProgress } from "../../lessons/progress.ts"
+import { mergeProgress, noProgress, readProgress } from "../../teaching/lessons/progress.ts"
 
 const stored = new Map<string, string>()
 let onStorage: (event: { readonly key: string }) => void = () => undefined

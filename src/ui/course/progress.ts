@@ -7,12 +7,12 @@ import {
   type LessonRecord,
   type Progress,
   type ScenarioResult,
-} from "../../lessons/progress.ts"
+} from "../../teaching/lessons/progress.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { storage } from "../state/storage.ts"
 
-export type { LessonRecord } from "../../lessons/progress.ts"
+export type { LessonRecord } from "../../teaching/lessons/progress.ts"
 
 const key = "progress.v2"
 /**

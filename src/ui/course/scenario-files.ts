@@ -1,6 +1,6 @@
 import shop from "../../../lessons/scenarios/shop.yaml?raw"
-import type { ScenarioRead } from "../../protocol/lesson.ts"
-import type { Files } from "../../lessons/contract.ts"
+import type { ScenarioRead } from "../../worker/protocol/lesson.ts"
+import type { Files } from "../../teaching/lessons/contract.ts"
 import { readScenario } from "../engine/connection.ts"
 import { scenarioStore, titleIn } from "./scenario-store.ts"
 

@@ -1,7 +1,7 @@
 // Encodes and decodes the scenario in a link (see `state/scenario-link.ts`).
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate"
-import { base64Url, fromBase64Url } from "../../base/base64.ts"
-import { fingerprint } from "../../base/hash.ts"
+import { base64Url, fromBase64Url } from "../../core/base/base64.ts"
+import { fingerprint } from "../../core/base/hash.ts"
 
 /** The most characters of data, as for a link to a cluster. This also bounds what a link can expand to. */
 export const linkDataMax = 16_000

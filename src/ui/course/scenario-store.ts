@@ -1,10 +1,10 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { text } from "../../base/json-path.ts"
-import { isObject } from "../../base/json.ts"
-import type { FaultFacts, ScenarioRead, ScenarioSetup } from "../../protocol/lesson.ts"
-import type { ScenarioRunView } from "../../protocol/scenario.ts"
-import type { DrillTitle } from "../../lessons/contract.ts"
+import { text } from "../../core/base/json-path.ts"
+import { isObject } from "../../core/base/json.ts"
+import type { FaultFacts, ScenarioRead, ScenarioSetup } from "../../worker/protocol/lesson.ts"
+import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
+import type { DrillTitle } from "../../teaching/lessons/contract.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
 
 export type Scenario = NonNullable<ScenarioRead["scenario"]>

@@ -1,4 +1,4 @@
-import type { ExamView } from "../../protocol/grading.ts"
+import type { ExamView } from "../../worker/protocol/grading.ts"
 import { useWorld } from "../engine/world.ts"
 import { useScenarioStore, type Scenario } from "./scenario-store.ts"
 import { isEmbedded } from "../state/is-embedded.ts"

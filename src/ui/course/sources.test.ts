@@ -1,8 +1,8 @@
 import { zipSync } from "fflate"
 import { expect, test, vi } from "vitest"
-import { downloadBeside } from "../../protocol/embed-files.ts"
-import type { Files, Library } from "../../lessons/contract.ts"
-import { readLibrary } from "../../lessons/read/library.ts"
+import { downloadBeside } from "../../worker/protocol/embed-files.ts"
+import type { Files, Library } from "../../teaching/lessons/contract.ts"
+import { readLibrary } from "../../teaching/lessons/read/library.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { readLocal, readRemote, type Remote } from "./sources.ts"
 

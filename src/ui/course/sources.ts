@@ -1,10 +1,10 @@
 // Reads lessons and scenarios from local files, zips and URLs, within the size limits.
-import { decodeText } from "../../base/decode-text.ts"
-import { isZipName, readZip, type ZipEntry } from "../../base/zip.ts"
-import { contentLimits, type Download } from "../../protocol/embed-files.ts"
-import { isBuiltinKey } from "../../lessons/assignments.ts"
-import { contentOf, isContentFile } from "../../lessons/content.ts"
-import type { Files, Library } from "../../lessons/contract.ts"
+import { decodeText } from "../../core/base/decode-text.ts"
+import { isZipName, readZip, type ZipEntry } from "../../core/base/zip.ts"
+import { contentLimits, type Download } from "../../worker/protocol/embed-files.ts"
+import { isBuiltinKey } from "../../teaching/lessons/assignments.ts"
+import { contentOf, isContentFile } from "../../teaching/lessons/content.ts"
+import type { Files, Library } from "../../teaching/lessons/contract.ts"
 import { translateMessage } from "../../messages/format.ts"
 
 /** The limits as messages state them. */

@@ -1,7 +1,7 @@
 // The flags and the open task of a timed exam. They are not part of the recording, so they are stored by cluster.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { isObject } from "../../base/json.ts"
+import { isObject } from "../../core/base/json.ts"
 import { storage } from "../state/storage.ts"
 
 /** What a student has marked in a list of tasks, by task name. */

@@ -1,4 +1,4 @@
-import type { EventLogLine } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../worker/protocol/protocol.ts"
 import { formatLine } from "../../messages/format.ts"
 import { useSettings } from "../state/settings.ts"
 import { elapsedText } from "../time.ts"

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { seconds } from "../../base/time.ts"
-import type { EventLogLine } from "../../protocol/protocol.ts"
+import { seconds } from "../../core/base/time.ts"
+import type { EventLogLine } from "../../worker/protocol/protocol.ts"
 import { nextCaptions, noCaptions, type Captions } from "./captions.ts"
 
 let id = 0

@@ -1,6 +1,6 @@
 import { createStore } from "zustand/vanilla"
 import { useStore } from "zustand"
-import type { EventLogLine } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../worker/protocol/protocol.ts"
 import { onFrame } from "../engine/connection.ts"
 import { linesUpToNow, world } from "../engine/world.ts"
 

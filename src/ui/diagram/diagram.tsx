@@ -13,7 +13,7 @@ import { useDiagramRequest, useFirstHeartbeatMark, useIsLarge } from "./request.
 import { Toolbar } from "./toolbar/toolbar.tsx"
 import { ViewBoundary, ViewError } from "./view-boundary.tsx"
 import { useDiagramView } from "../state/diagram-view.ts"
-import type { DiagramView } from "../../lessons/contract.ts"
+import type { DiagramView } from "../../teaching/lessons/contract.ts"
 import { KnowledgeGate } from "../knowledge/knowledge-bar.tsx"
 
 const loading = { placeholder: "views>loading" } as const

@@ -9,7 +9,7 @@ import {
   type Direction,
   type MessageLevel,
   type Wording,
-} from "../../scenarios/direction.ts"
+} from "../../world/scenarios/direction.ts"
 
 /** Later sources override earlier ones, field by field. The user's choices come from the View menu, which a lecture hides. */
 const sources = ["embed", "scenario", "lesson", "user", "moment"] as const

@@ -1,7 +1,7 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import { ChevronRight } from "lucide-react"
 import type { ReactNode } from "react"
-import { cardFacts, diagramParts, messageLevels, wordings } from "../../scenarios/direction.ts"
+import { cardFacts, diagramParts, messageLevels, wordings } from "../../world/scenarios/direction.ts"
 import { itemStyle } from "../widgets/menu-items.tsx"
 import { useText } from "../text.ts"
 import { Choice, MenuHeading, RadioChoice } from "../widgets/menu.tsx"

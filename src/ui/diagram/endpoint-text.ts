@@ -1,5 +1,5 @@
 import type { Text } from "../../messages/format.ts"
-import type { EndpointView, ResourceView } from "../../protocol/protocol.ts"
+import type { EndpointView, ResourceView } from "../../worker/protocol/protocol.ts"
 
 /** Its endpoints are the API servers, which are not Pods. */
 const apiServerService = "services/default/kubernetes"

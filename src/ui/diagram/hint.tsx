@@ -1,5 +1,5 @@
 import { ArrowUpFromLine, GraduationCap } from "lucide-react"
-import type { HostView } from "../../protocol/protocol.ts"
+import type { HostView } from "../../worker/protocol/protocol.ts"
 import { applyFirstExample } from "../editor/load-example.ts"
 import { useWorld } from "../engine/world.ts"
 import { openFirstLesson } from "../controls/initial-content.ts"

@@ -1,5 +1,5 @@
 import { Crown } from "lucide-react"
-import type { ProcessView } from "../../protocol/protocol.ts"
+import type { ProcessView } from "../../worker/protocol/protocol.ts"
 import { useText } from "../text.ts"
 
 /** Says that a process is the leader, or that it has none. */

@@ -1,5 +1,5 @@
 import { Power, PowerOff, Snowflake, type LucideIcon } from "lucide-react"
-import type { HostView, NodeView } from "../../protocol/protocol.ts"
+import type { HostView, NodeView } from "../../worker/protocol/protocol.ts"
 import type { MessageKey, Text } from "../../messages/format.ts"
 import { statusMessage } from "../widgets/shape.tsx"
 import { taintText } from "./taints.ts"

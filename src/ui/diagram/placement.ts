@@ -1,7 +1,7 @@
 // Which Pods and Services are drawn, and in which slots. The overview's canvas and the Outline tab read this.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import type { HostView, PodView, ResourceView } from "../../protocol/protocol.ts"
+import type { HostView, PodView, ResourceView } from "../../worker/protocol/protocol.ts"
 import { world, type World } from "../engine/world.ts"
 import { settings } from "../state/settings.ts"
 import { countEndpoints } from "./endpoint-text.ts"

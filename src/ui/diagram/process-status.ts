@@ -1,4 +1,4 @@
-import type { HostView, ProcessView } from "../../protocol/protocol.ts"
+import type { HostView, ProcessView } from "../../worker/protocol/protocol.ts"
 import type { Status } from "../widgets/shape.tsx"
 
 /** The status shape for a process's condition. */

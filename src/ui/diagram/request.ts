@@ -1,13 +1,13 @@
 import { useEffect } from "react"
 import { useShallow } from "zustand/react/shallow"
-import type { DiagramRequest } from "../../protocol/diagram.ts"
+import type { DiagramRequest } from "../../worker/protocol/diagram.ts"
 import { requestDiagram } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useSettings } from "../state/settings.ts"
 import { useDirection } from "./direction.ts"
 import { usePlacement } from "./placement.ts"
 import { useDiagramView } from "../state/diagram-view.ts"
-import type { DiagramView } from "../../lessons/contract.ts"
+import type { DiagramView } from "../../teaching/lessons/contract.ts"
 
 const podsMax = 200
 /** Cards for hundreds of arriving Pods would stall the page, so a cluster that is going to be large switches early. */

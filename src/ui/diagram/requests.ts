@@ -1,5 +1,5 @@
 import { use, useMemo } from "react"
-import type { GraphEdge, ObjectGraph } from "../../protocol/diagram.ts"
+import type { GraphEdge, ObjectGraph } from "../../worker/protocol/diagram.ts"
 import { world } from "../engine/world.ts"
 import { serviceRateOf, secondOf, type ServiceRate } from "../traffic/service-rates.ts"
 import { addressesOf } from "../traffic/stats.ts"

@@ -1,5 +1,5 @@
 import { createContext, use } from "react"
-import type { Fact, ObjectGraph } from "../../protocol/diagram.ts"
+import type { Fact, ObjectGraph } from "../../worker/protocol/diagram.ts"
 import type { Text } from "../../messages/format.ts"
 import type { Scene } from "../engine/diagram.ts"
 import { useWorld } from "../engine/world.ts"

@@ -1,6 +1,6 @@
 // Text styles for the tables beside the diagram.
 import type { ReactNode } from "react"
-import type { Look } from "../../protocol/diagram.ts"
+import type { Look } from "../../worker/protocol/diagram.ts"
 import { statusIcon } from "../widgets/status-icon.tsx"
 
 /** A status as a shape, a colour and words. */

@@ -1,4 +1,4 @@
-import type { NodeView } from "../../protocol/protocol.ts"
+import type { NodeView } from "../../worker/protocol/protocol.ts"
 
 /** As kubectl writes a taint: "node.kubernetes.io/unreachable:NoExecute". */
 export const taintText = ({ key, effect }: NodeView["taints"][number]): string => `${key}:${effect}`

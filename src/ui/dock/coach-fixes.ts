@@ -1,6 +1,6 @@
-import { unreachable } from "../../base/assert.ts"
+import { unreachable } from "../../core/base/assert.ts"
 import { translateMessage as t } from "../../messages/format.ts"
-import type { Fix } from "../../protocol/coach.ts"
+import type { Fix } from "../../worker/protocol/coach.ts"
 import { applyDraft, draft, replaceDraft } from "../editor/draft.ts"
 import { openFile, replaceFile } from "../editor/files/actions.ts"
 import { writeFile } from "../editor/files/write-file.ts"
@@ -15,7 +15,7 @@ import { openShell, showShellOn, showTerminalTab, terminalTabs } from "../engine
 import { typeInTerminal } from "../terminal/type-in.ts"
 import { undoName } from "../controls/undo.ts"
 import { askObject } from "../controls/ask-why.ts"
-import { micros } from "../../base/time.ts"
+import { micros } from "../../core/base/time.ts"
 import type { Session } from "../terminal/session.ts"
 
 const fastSpeed = 30

@@ -1,4 +1,4 @@
-import type { EventLogLine } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../worker/protocol/protocol.ts"
 
 /**
  * Whether the event log shows a line. The user's own actions always show, and so do leader elections: their Leases are

@@ -1,7 +1,7 @@
 import { ArrowDown } from "lucide-react"
 import { selectionIdOf } from "../engine/selection-id.ts"
 import { memo, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react"
-import type { EventLogLine } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../worker/protocol/protocol.ts"
 import { inHistory, linesMax, linesUpToNow, world } from "../engine/world.ts"
 import { lineText, formatLine } from "../../messages/format.ts"
 import { useText } from "../text.ts"

@@ -1,5 +1,5 @@
 import { useShallow } from "zustand/react/shallow"
-import type { HostView } from "../../protocol/protocol.ts"
+import type { HostView } from "../../worker/protocol/protocol.ts"
 import { machineStates } from "../diagram/machine-text.ts"
 import { endpointText } from "../diagram/endpoint-text.ts"
 import { usePlacement } from "../diagram/placement.ts"

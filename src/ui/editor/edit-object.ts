@@ -1,4 +1,4 @@
-import { isObject, type JsonObject } from "../../base/json.ts"
+import { isObject, type JsonObject } from "../../core/base/json.ts"
 import { getLine, type Commandable } from "../commands.ts"
 import { peek } from "../engine/connection.ts"
 import { refuse } from "../engine/world.ts"

@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, parseDocument, type Node, type Pair } from "yaml"
-import { normalizeYaml } from "../../base/yaml-normalize.ts"
-import { splitDocuments } from "../../base/yaml-split.ts"
+import { normalizeYaml } from "../../core/base/yaml-normalize.ts"
+import { splitDocuments } from "../../core/base/yaml-split.ts"
 
 /** A range within one line. Lines and columns are 1-based, and `endColumn` is exclusive. */
 export interface TextRange {

@@ -1,4 +1,4 @@
-import { isBinary } from "../../base/binary-text.ts"
+import { isBinary } from "../../core/base/binary-text.ts"
 
 /** What one drop or selection may copy to the laptop. */
 export const uploadLimits = { files: 2_000, fileBytes: 10_000_000, totalBytes: 50_000_000 } as const

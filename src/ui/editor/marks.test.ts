@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { Checked } from "../../protocol/protocol.ts"
+import type { Checked } from "../../worker/protocol/protocol.ts"
 import { marksOf } from "./marks.ts"
 import { createFieldLocator } from "./field-locator.ts"
 

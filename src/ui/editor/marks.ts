@@ -1,5 +1,5 @@
-import { isObject, type JsonObject } from "../../base/json.ts"
-import type { Checked, CheckedProblem } from "../../protocol/protocol.ts"
+import { isObject, type JsonObject } from "../../core/base/json.ts"
+import type { Checked, CheckedProblem } from "../../worker/protocol/protocol.ts"
 import type { FieldLocator, TextRange } from "./field-locator.ts"
 
 /** A message attached to a range of the text. */

@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { CORE_SCHEMA, load } from "js-yaml"
 import { expect, test } from "vitest"
-import type { Json } from "../../base/json.ts"
+import type { Json } from "../../core/base/json.ts"
 import { yamlText } from "./object-yaml.ts"
 
 test("formats an object like kubectl", () => {

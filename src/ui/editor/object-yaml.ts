@@ -1,4 +1,4 @@
-import { isObject, type Json } from "../../base/json.ts"
+import { isObject, type Json } from "../../core/base/json.ts"
 
 /**
  * A part of a line. `type` determines its colour: "word" is a boolean or null, "mark" is punctuation or white space,

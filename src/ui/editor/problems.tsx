@@ -1,6 +1,6 @@
 import { Check } from "lucide-react"
 import { useRef } from "react"
-import { gapWords, topicOfField } from "../../base/manual-topics.ts"
+import { gapWords, topicOfField } from "../../core/base/manual-topics.ts"
 import { ManualLink } from "../widgets/manual-link.tsx"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { useSettings } from "../state/settings.ts"

@@ -1,4 +1,4 @@
-import { isObject } from "../../base/json.ts"
+import { isObject } from "../../core/base/json.ts"
 import { storage, tabStorage } from "../state/storage.ts"
 import { isCopy, scratchPath, withCopy } from "./files/copies.ts"
 import { isEdited, mergeTabs, parseTabs, type FileTab } from "./files/tab.ts"

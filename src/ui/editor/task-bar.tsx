@@ -1,5 +1,5 @@
 import { useRef } from "react"
-import { fileTextOfUpload } from "../../base/decode-text.ts"
+import { fileTextOfUpload } from "../../core/base/decode-text.ts"
 import { translateMessage } from "../../messages/format.ts"
 import { useText } from "../text.ts"
 import { FileInput } from "../widgets/file-input.tsx"

@@ -1,4 +1,4 @@
-import type { EditorChoice } from "../../protocol/protocol.ts"
+import type { EditorChoice } from "../../worker/protocol/protocol.ts"
 import { showTab } from "../state/settings.ts"
 import { openTerminal } from "../engine/terminal-tabs.ts"
 import { bufferText, draft, noFeedback, type Task } from "./draft.ts"

@@ -1,9 +1,9 @@
-import { urlOfTyped } from "../../base/url.ts"
-import type { PageToOpen } from "../../protocol/browser.ts"
-import type { ClusterView } from "../../protocol/embed.ts"
-import { calloutLengthMax, readDirection, type Direction } from "../../scenarios/direction.ts"
-import { latestProfile } from "../../protocol/time.ts"
-import { diagramViews } from "../../lessons/contract.ts"
+import { urlOfTyped } from "../../core/base/url.ts"
+import type { PageToOpen } from "../../worker/protocol/browser.ts"
+import type { ClusterView } from "../../worker/protocol/embed.ts"
+import { calloutLengthMax, readDirection, type Direction } from "../../world/scenarios/direction.ts"
+import { latestProfile } from "../../worker/protocol/time.ts"
+import { diagramViews } from "../../teaching/lessons/contract.ts"
 import { themes, tabs, type Tab, type Theme } from "../state/settings.ts"
 
 /**
@@ -33,7 +33,7 @@ export interface EmbedOptions {
   /** The number of worker nodes of a new cluster. */
   readonly nodes?: number | undefined
   /**
-   * For a new cluster, the number of its profile (the versioned set of initial data in `cluster/profiles.ts`).
+   * For a new cluster, the number of its profile (the versioned set of initial data in `world/cluster/profiles.ts`).
    * Undefined means the latest.
    */
   readonly profile?: number | undefined

@@ -1,6 +1,6 @@
-import { isObject } from "../../base/json.ts"
-import type { ClusterOrder } from "../../protocol/embed.ts"
-import type { RunBlock } from "../../protocol/embed-private.ts"
+import { isObject } from "../../core/base/json.ts"
+import type { ClusterOrder } from "../../worker/protocol/embed.ts"
+import type { RunBlock } from "../../worker/protocol/embed-private.ts"
 import { themes } from "../state/settings.ts"
 
 export type HostCommand = ClusterOrder | RunBlock

@@ -1,4 +1,4 @@
-import type { Download } from "../../protocol/embed-files.ts"
+import type { Download } from "../../worker/protocol/embed-files.ts"
 import { translateMessage } from "../../messages/format.ts"
 import { importUrl } from "../controls/import-material.ts"
 import { library, showError } from "../course/library.ts"

@@ -1,5 +1,5 @@
-import type { ClusterNews } from "../../protocol/embed.ts"
-import type { FrameRequest } from "../../protocol/embed-private.ts"
+import type { ClusterNews } from "../../worker/protocol/embed.ts"
+import type { FrameRequest } from "../../worker/protocol/embed-private.ts"
 
 /**
  * The origin of a sandboxed page. `postMessage` cannot use it as a target origin, so such a host page is identified

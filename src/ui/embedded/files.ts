@@ -1,7 +1,7 @@
 // The files and downloads that the host page supplies. The frame itself has no network access.
-import { fileTextOfUpload } from "../../base/decode-text.ts"
-import type { Download } from "../../protocol/embed-files.ts"
-import type { SuppliedFile } from "../../protocol/embed-private.ts"
+import { fileTextOfUpload } from "../../core/base/decode-text.ts"
+import type { Download } from "../../worker/protocol/embed-files.ts"
+import type { SuppliedFile } from "../../worker/protocol/embed-private.ts"
 import { translateMessage } from "../../messages/format.ts"
 import { uploadLimits } from "../editor/limits.ts"
 import { resolvePath } from "../editor/files/paths.ts"

@@ -1,4 +1,4 @@
-import type { SnapshotMessage } from "../../protocol/embed-snapshot.ts"
+import type { SnapshotMessage } from "../../worker/protocol/embed-snapshot.ts"
 import { onHostEvent } from "../state/host-events.ts"
 import { readCommand, type HostCommand } from "./commands.ts"
 import { postToElement } from "./element.ts"

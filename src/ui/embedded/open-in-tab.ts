@@ -1,4 +1,4 @@
-import type { EngineHandle } from "../../protocol/protocol.ts"
+import type { EngineHandle } from "../../worker/protocol/protocol.ts"
 import { refuse } from "../engine/world.ts"
 import { whyRefused } from "../engine/refusal.ts"
 import { isSandboxed, visit } from "../engine/visit.ts"

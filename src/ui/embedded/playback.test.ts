@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { seconds } from "../../base/time.ts"
-import type { Saved } from "../../protocol/time.ts"
+import { seconds } from "../../core/base/time.ts"
+import type { Saved } from "../../worker/protocol/time.ts"
 import { loopOf } from "./playback.ts"
 
 const recording = (now: number, ...actions: number[]) =>

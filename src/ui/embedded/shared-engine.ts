@@ -1,7 +1,7 @@
 // The frames' side of the engine worker that a page's embeds share. See `embed/page/shared-engine.ts`.
-import type { EngineWorker, Ping } from "../../bridge/worker/handle.ts"
-import { startWorker } from "../../bridge/worker/start-worker.ts"
-import type { GuestMessage } from "../../protocol/embed-private.ts"
+import type { EngineWorker, Ping } from "../../worker/session/handle.ts"
+import { startWorker } from "../../worker/session/start-worker.ts"
+import type { GuestMessage } from "../../worker/protocol/embed-private.ts"
 import { requestFromElement } from "./element.ts"
 
 /** Runs in the hidden frame. It tells the host page whether the worker has started, and passes on its guests. */

@@ -1,5 +1,5 @@
-import type { Saved } from "../../protocol/time.ts"
-import type { DiagramView } from "../../lessons/contract.ts"
+import type { Saved } from "../../worker/protocol/time.ts"
+import type { DiagramView } from "../../teaching/lessons/contract.ts"
 import { diagramView, showView } from "../state/diagram-view.ts"
 import { bufferText, draft, type Draft } from "../editor/draft.ts"
 import { newName, save } from "../engine/connection.ts"

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest"
-import type { WorkerRequest } from "../../protocol/protocol.ts"
+import type { WorkerRequest } from "../../worker/protocol/protocol.ts"
 import { connect } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { FakeEngine } from "../fixtures/fake-engine.ts"

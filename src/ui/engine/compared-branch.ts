@@ -1,6 +1,6 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import type { BranchView } from "../../protocol/time.ts"
+import type { BranchView } from "../../worker/protocol/time.ts"
 import { useWorld } from "./world.ts"
 
 /** The branch of the simulation's history that the user chose to compare with the current one. */

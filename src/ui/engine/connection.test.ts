@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from "vitest"
-import type { WorkerResponse, EngineHandle, WorkerRequest } from "../../protocol/protocol.ts"
-import type { Saved } from "../../protocol/time.ts"
+import type { WorkerResponse, EngineHandle, WorkerRequest } from "../../worker/protocol/protocol.ts"
+import type { Saved } from "../../worker/protocol/time.ts"
 import { act, check, connect, follow, openWorld, peek, run, save, watch } from "./connection.ts"
 import { world } from "./world.ts"
 

@@ -1,6 +1,6 @@
-import { unreachable } from "../../base/assert.ts"
-import type { JsonObject } from "../../base/json.ts"
-import type { Micros } from "../../base/time.ts"
+import { unreachable } from "../../core/base/assert.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import type { Micros } from "../../core/base/time.ts"
 import type {
   Debriefed,
   FaultsListed,
@@ -8,8 +8,8 @@ import type {
   Listed,
   ScenarioRead,
   ScenarioWritten,
-} from "../../protocol/lesson.ts"
-import type { ExamAttempt, Evaluated, ScenarioInput, Reached } from "../../protocol/scenario.ts"
+} from "../../worker/protocol/lesson.ts"
+import type { ExamAttempt, Evaluated, ScenarioInput, Reached } from "../../worker/protocol/scenario.ts"
 import type {
   Action,
   WorkerResponse,
@@ -19,15 +19,15 @@ import type {
   Frame,
   WorkerRequest,
   Peeked,
-} from "../../protocol/protocol.ts"
-import type { DraftFiles, DraftInspected, SolutionWritten } from "../../protocol/builder.ts"
-import type { Coached, CoachQuestion } from "../../protocol/coach.ts"
-import type { ExamResult } from "../../protocol/grading.ts"
-import type { FailureImpactResponse, FailureImpactRequest } from "../../protocol/failure-impact.ts"
-import { type Compared, type Explained, type FastForward, type Saved, type Source } from "../../protocol/time.ts"
-import type { RequestsListed, RequestsQuery } from "../../protocol/request-path.ts"
-import type { Catalog, Files } from "../../lessons/contract.ts"
-import type { Question } from "../../why/contract.ts"
+} from "../../worker/protocol/protocol.ts"
+import type { DraftFiles, DraftInspected, SolutionWritten } from "../../worker/protocol/builder.ts"
+import type { Coached, CoachQuestion } from "../../worker/protocol/coach.ts"
+import type { ExamResult } from "../../worker/protocol/grading.ts"
+import type { FailureImpactResponse, FailureImpactRequest } from "../../worker/protocol/failure-impact.ts"
+import { type Compared, type Explained, type FastForward, type Saved, type Source } from "../../worker/protocol/time.ts"
+import type { RequestsListed, RequestsQuery } from "../../worker/protocol/request-path.ts"
+import type { Catalog, Files } from "../../teaching/lessons/contract.ts"
+import type { Question } from "../../teaching/why/contract.ts"
 import { subjectOf } from "../state/selection.ts"
 import { settings } from "../state/settings.ts"
 import { whyRefused } from "./refusal.ts"
@@ -38,10 +38,10 @@ import { shownHops } from "../state/packet-categories.ts"
 import { PendingRequests, type CommandResult, type OutputListener, type RunOptions } from "./pending-requests.ts"
 import { Traffic } from "./traffic.ts"
 import { merge, newWorld, onlyTimePassed, refuse, world, type World } from "./world.ts"
-import type { DiagramRequest } from "../../protocol/diagram.ts"
+import type { DiagramRequest } from "../../worker/protocol/diagram.ts"
 import { laptopFiles, updateFiles } from "./laptop-files.ts"
-import type { Moment, Replayed } from "../../protocol/lecture.ts"
-import type { Knowledge } from "../../protocol/knowledge.ts"
+import type { Moment, Replayed } from "../../worker/protocol/lecture.ts"
+import type { Knowledge } from "../../worker/protocol/knowledge.ts"
 
 /**
  * The page's connection to the simulation engine in the worker. The engine sends frames, which are the changes since

@@ -1,7 +1,7 @@
-import { equalJson, type Json } from "../../base/json.ts"
-import type { Micros } from "../../base/time.ts"
-import type { DiagramData } from "../../protocol/diagram.ts"
-import type { HostView, NodeView, OtherBranchView } from "../../protocol/protocol.ts"
+import { equalJson, type Json } from "../../core/base/json.ts"
+import type { Micros } from "../../core/base/time.ts"
+import type { DiagramData } from "../../worker/protocol/diagram.ts"
+import type { HostView, NodeView, OtherBranchView } from "../../worker/protocol/protocol.ts"
 import { mergeFlows, noFlows, type Flows } from "./flows.ts"
 
 /** The data that a view draws for one branch at one time. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { micros, seconds } from "../../base/time.ts"
-import type { Frame, Hop, HostView, EventLogLine } from "../../protocol/protocol.ts"
+import { micros, seconds } from "../../core/base/time.ts"
+import type { Frame, Hop, HostView, EventLogLine } from "../../worker/protocol/protocol.ts"
 import { ModelClock } from "./model-clock.ts"
 import { traceMillis, Traffic } from "./traffic.ts"
 import { linesMax, linesUpToNow, merge, world } from "./world.ts"

@@ -1,4 +1,4 @@
-import type { FlowView, SpanView, TrafficView } from "../../protocol/traffic.ts"
+import type { FlowView, SpanView, TrafficView } from "../../worker/protocol/traffic.ts"
 
 /**
  * The simulated users' traffic, by the ID of each stream of requests (a flow). Each has the spans, or results per time

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
-import { seconds } from "../../base/time.ts"
+import { seconds } from "../../core/base/time.ts"
 import { FrameScheduler, type Playback } from "./frame-scheduler.ts"
 
 const realTime: Playback = { now: seconds(70), playing: true, skipping: false, speed: 1 }

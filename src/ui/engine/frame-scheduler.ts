@@ -1,4 +1,4 @@
-import { headStart } from "../../protocol/time.ts"
+import { headStart } from "../../worker/protocol/time.ts"
 import type { World } from "./world.ts"
 
 /** The polling interval after a change, and at high speeds, where faster updates would be unreadable. */

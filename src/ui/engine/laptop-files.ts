@@ -1,5 +1,5 @@
 import { createStore } from "zustand/vanilla"
-import type { FileChange } from "../../protocol/protocol.ts"
+import type { FileChange } from "../../worker/protocol/protocol.ts"
 
 /** The simulated laptop's files at the time shown, by absolute path. */
 export const laptopFiles = createStore<ReadonlyMap<string, string>>()(() => new Map())

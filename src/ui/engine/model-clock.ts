@@ -1,4 +1,4 @@
-import { micros, seconds, type Micros } from "../../base/time.ts"
+import { micros, seconds, type Micros } from "../../core/base/time.ts"
 
 /**
  * The longest wall time over which the clock extrapolates. The engine's updates (frames) normally arrive with each

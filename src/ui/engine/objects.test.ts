@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { seconds } from "../../base/time.ts"
-import type { PodView, ResourceView } from "../../protocol/protocol.ts"
+import { seconds } from "../../core/base/time.ts"
+import type { PodView, ResourceView } from "../../worker/protocol/protocol.ts"
 import { mergeChanged, noObjects } from "./objects.ts"
 
 const pod = (name: string, node: string, owner = "", uid = `uid-${name}`): PodView => ({

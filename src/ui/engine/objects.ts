@@ -1,6 +1,6 @@
-import { equalJson, type Json } from "../../base/json.ts"
-import { Table } from "../../base/table.ts"
-import type { Frame, PodView, ResourceView } from "../../protocol/protocol.ts"
+import { equalJson, type Json } from "../../core/base/json.ts"
+import { Table } from "../../core/base/table.ts"
+import type { Frame, PodView, ResourceView } from "../../worker/protocol/protocol.ts"
 
 /**
  * The page's copy of the cluster's objects, sorted by key and indexed for React components. Applying an update from the

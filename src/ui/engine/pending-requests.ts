@@ -1,6 +1,6 @@
-import type { DraftInspected, SolutionWritten } from "../../protocol/builder.ts"
-import type { Coached } from "../../protocol/coach.ts"
-import type { RequestsListed } from "../../protocol/request-path.ts"
+import type { DraftInspected, SolutionWritten } from "../../worker/protocol/builder.ts"
+import type { Coached } from "../../worker/protocol/coach.ts"
+import type { RequestsListed } from "../../worker/protocol/request-path.ts"
 import type {
   Debriefed,
   FaultsListed,
@@ -8,9 +8,9 @@ import type {
   Listed,
   ScenarioRead,
   ScenarioWritten,
-} from "../../protocol/lesson.ts"
-import type { Replayed } from "../../protocol/lecture.ts"
-import type { Evaluated, Reached } from "../../protocol/scenario.ts"
+} from "../../worker/protocol/lesson.ts"
+import type { Replayed } from "../../worker/protocol/lecture.ts"
+import type { Evaluated, Reached } from "../../worker/protocol/scenario.ts"
 import type {
   Checked,
   Completed,
@@ -19,10 +19,10 @@ import type {
   Output,
   Peeked,
   TerminalOutput,
-} from "../../protocol/protocol.ts"
-import type { ResultResponse } from "../../protocol/grading.ts"
-import type { FailureImpactResponse } from "../../protocol/failure-impact.ts"
-import type { Compared, Explained, SaveResponse } from "../../protocol/time.ts"
+} from "../../worker/protocol/protocol.ts"
+import type { ResultResponse } from "../../worker/protocol/grading.ts"
+import type { FailureImpactResponse } from "../../worker/protocol/failure-impact.ts"
+import type { Compared, Explained, SaveResponse } from "../../worker/protocol/time.ts"
 import { randomId } from "../platform/random-id.ts"
 
 /** The result of a command on the laptop. */

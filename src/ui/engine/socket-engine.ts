@@ -1,6 +1,6 @@
 import { createStore } from "zustand/vanilla"
-import { closeCodes, socketPath } from "../../protocol/live.ts"
-import type { WorkerResponse, EngineHandle, WorkerRequest } from "../../protocol/protocol.ts"
+import { closeCodes, socketPath } from "../../worker/protocol/live.ts"
+import type { WorkerResponse, EngineHandle, WorkerRequest } from "../../worker/protocol/protocol.ts"
 
 type CloseReason = keyof typeof closeCodes | "lost"
 

@@ -1,4 +1,4 @@
-import type { Hop } from "../../protocol/protocol.ts"
+import type { Hop } from "../../worker/protocol/protocol.ts"
 
 /** How long a link stays highlighted after a message (a hop) has arrived over it, in wall time. */
 export const traceMillis = 300

@@ -1,5 +1,5 @@
-import { openEngine } from "../../bridge/worker/handle.ts"
-import { startWorker } from "../../bridge/worker/start-worker.ts"
+import { openEngine } from "../../worker/session/handle.ts"
+import { startWorker } from "../../worker/session/start-worker.ts"
 import { hostOrigin, postToElement } from "../embedded/element.ts"
 import { joinSharedEngine, ownSharedEngine } from "../embedded/shared-engine.ts"
 import "../style.css"

@@ -1,5 +1,5 @@
-import { openEngine } from "../../bridge/worker/handle.ts"
-import { startSandboxedWorker } from "../../bridge/worker/sandboxed-worker.ts"
+import { openEngine } from "../../worker/session/handle.ts"
+import { startSandboxedWorker } from "../../worker/session/sandboxed-worker.ts"
 import { hostOrigin, postToElement } from "../embedded/element.ts"
 import { startEmbed } from "../embedded/start.tsx"
 

@@ -1,6 +1,6 @@
 import { StrictMode } from "react"
 import { createRoot } from "react-dom/client"
-import type { EngineHandle } from "../../protocol/protocol.ts"
+import type { EngineHandle } from "../../worker/protocol/protocol.ts"
 import { App } from "../layout/app.tsx"
 import { showView } from "../state/diagram-view.ts"
 import { connect } from "../engine/connection.ts"

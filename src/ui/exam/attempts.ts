@@ -1,4 +1,4 @@
-import { normalizeStudent } from "../../base/student-name.ts"
+import { normalizeStudent } from "../../core/base/student-name.ts"
 import { clusterStore } from "../saved-clusters/claim.ts"
 import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
 import { scenarioIn } from "../saved-clusters/label.ts"

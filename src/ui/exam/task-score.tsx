@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import type { ScenarioRunView, TaskListView } from "../../protocol/scenario.ts"
+import type { ScenarioRunView, TaskListView } from "../../worker/protocol/scenario.ts"
 import { useText } from "../text.ts"
 
 /** The verdict of a timed exam, and the points in each domain. */

@@ -1,7 +1,7 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import { ChevronRight, CircleDashed, Ellipsis } from "lucide-react"
 import { memo, useState } from "react"
-import type { PodView, ResourceView } from "../../protocol/protocol.ts"
+import type { PodView, ResourceView } from "../../worker/protocol/protocol.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { MenuItems } from "../widgets/menu-items.tsx"

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from "vitest"
-import type { Micros } from "../../base/time.ts"
-import type { PodView, ResourceView } from "../../protocol/protocol.ts"
+import type { Micros } from "../../core/base/time.ts"
+import type { PodView, ResourceView } from "../../worker/protocol/protocol.ts"
 import { mergeChanged, noObjects, type ObjectTables } from "../engine/objects.ts"
 import { groupsOf, hasWorkloads } from "./tree.ts"
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react"
-import { capabilities, type Findings, type FailureImpact as Surveyed } from "../../protocol/failure-impact.ts"
-import type { Micros } from "../../base/time.ts"
+import { capabilities, type Findings, type FailureImpact as Surveyed } from "../../worker/protocol/failure-impact.ts"
+import type { Micros } from "../../core/base/time.ts"
 import { focusDiagram } from "../state/diagram-focus.ts"
 import { measureFailureImpact } from "../engine/connection.ts"
 import { useWorld, world } from "../engine/world.ts"

@@ -1,6 +1,6 @@
 import { ChevronRight } from "lucide-react"
 import { useEffect, useRef, useState } from "react"
-import { capabilities, type Finding, type FailureImpact } from "../../protocol/failure-impact.ts"
+import { capabilities, type Finding, type FailureImpact } from "../../worker/protocol/failure-impact.ts"
 import { measureFailureImpact } from "../engine/connection.ts"
 import { useText } from "../text.ts"
 import { StatusShape } from "../widgets/shape.tsx"

@@ -1,4 +1,4 @@
-import type { Finding } from "../../protocol/failure-impact.ts"
+import type { Finding } from "../../worker/protocol/failure-impact.ts"
 import type { Status } from "../widgets/shape.tsx"
 
 export const statusOfResult: Readonly<Record<Finding["works"], Status>> = {

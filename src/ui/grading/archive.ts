@@ -1,4 +1,4 @@
-import { archiveIndexPath, archivePath, type ScenarioArchive } from "../../protocol/grading.ts"
+import { archiveIndexPath, archivePath, type ScenarioArchive } from "../../worker/protocol/grading.ts"
 import { loadSiteData } from "../saved-clusters/site-data.ts"
 
 /** Loads the released versions of the built-in scenario with this name, if there is one. Rejects while offline. */

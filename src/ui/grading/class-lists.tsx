@@ -1,6 +1,6 @@
 import type { ReactNode } from "react"
-import { labelOf } from "../../bridge/grading/sheets/class-sheet.ts"
-import type { ClassSheet } from "../../protocol/class-sheet.ts"
+import { labelOf } from "../../worker/grading/sheets/class-sheet.ts"
+import type { ClassSheet } from "../../worker/protocol/class-sheet.ts"
 import { useText } from "../text.ts"
 
 interface Props {

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from "react"
-import { isFlagged } from "../../bridge/grading/sheets/class-report.ts"
-import type { ClassSheet } from "../../protocol/class-sheet.ts"
+import { isFlagged } from "../../worker/grading/sheets/class-report.ts"
+import type { ClassSheet } from "../../worker/protocol/class-sheet.ts"
 import { useText } from "../text.ts"
 import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { FlagList, StuckSteps, WrongPredictions } from "./class-lists.tsx"

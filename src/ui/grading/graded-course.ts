@@ -1,5 +1,5 @@
-import type { GradedCourse } from "../../bridge/grading/sheets/class-sheet.ts"
-import { assignmentsOf, drawScenario } from "../../lessons/assignments.ts"
+import type { GradedCourse } from "../../worker/grading/sheets/class-sheet.ts"
+import { assignmentsOf, drawScenario } from "../../teaching/lessons/assignments.ts"
 import { archiveOf, assignmentsIn, bundleOf, drillsIn, lessonsIn, library, loadLibrary } from "../course/library.ts"
 import { drawAssignment } from "../practice/draw-assignment.ts"
 import { incidentFiles, isIncidentName } from "../practice/generate-incident.ts"

@@ -1,7 +1,7 @@
-import { fingerprint } from "../../base/hash.ts"
-import type { Grader } from "../../bridge/grading/sheets/pool.ts"
-import { startWorker } from "../../bridge/worker/start-worker.ts"
-import type { Verification, VerifyRequest } from "../../protocol/class-sheet.ts"
+import { fingerprint } from "../../core/base/hash.ts"
+import type { Grader } from "../../worker/grading/sheets/pool.ts"
+import { startWorker } from "../../worker/session/start-worker.ts"
+import type { Verification, VerifyRequest } from "../../worker/protocol/class-sheet.ts"
 
 export function startGrader<Request, Response>(): Grader<Request, Response> {
   const worker = startWorker()

@@ -1,6 +1,6 @@
 import { useEffect, useState, type ReactNode } from "react"
-import { lessonStatus } from "../../lessons/completion.ts"
-import { studentMax } from "../../protocol/grading.ts"
+import { lessonStatus } from "../../teaching/lessons/completion.ts"
+import { studentMax } from "../../worker/protocol/grading.ts"
 import { gradingCaveat } from "../course/grading-caveat.ts"
 import { assignmentsIn, lessonsIn, useLibrary } from "../course/library.ts"
 import { setStudent, useStudent } from "../course/student.ts"

@@ -1,6 +1,6 @@
 import { Clapperboard, Dices, Table2, Zap } from "lucide-react"
 import { useEffect, useRef, useState, type ReactNode } from "react"
-import type { Catalog, DrillTitle } from "../../lessons/contract.ts"
+import type { Catalog, DrillTitle } from "../../teaching/lessons/contract.ts"
 import { OnCall } from "./on-call.tsx"
 import { useCompact } from "../state/use-compact.ts"
 import { StepButton } from "../widgets/card.tsx"

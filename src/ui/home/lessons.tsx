@@ -1,6 +1,6 @@
 import { Search } from "lucide-react"
 import { useState, type ReactNode } from "react"
-import type { Course, DrillTitle, LessonTitle } from "../../lessons/contract.ts"
+import type { Course, DrillTitle, LessonTitle } from "../../teaching/lessons/contract.ts"
 import { useCompact } from "../state/use-compact.ts"
 import { TrackTest } from "./practice-card.tsx"
 import { storage } from "../state/storage.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { LessonTitle } from "../../lessons/contract.ts"
+import type { LessonTitle } from "../../teaching/lessons/contract.ts"
 import { layOutMap, mapColumns } from "./map-layout.ts"
 
 const lessonsOf = (needs: Readonly<Record<string, readonly string[]>>): readonly LessonTitle[] =>

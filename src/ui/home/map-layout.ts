@@ -1,4 +1,4 @@
-import type { LessonTitle } from "../../lessons/contract.ts"
+import type { LessonTitle } from "../../teaching/lessons/contract.ts"
 import { withPrerequisites } from "../course/overview.ts"
 
 export const mapColumns = 6

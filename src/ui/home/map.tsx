@@ -1,5 +1,5 @@
 import { useMemo, useState, type ReactNode } from "react"
-import type { LessonTitle } from "../../lessons/contract.ts"
+import type { LessonTitle } from "../../teaching/lessons/contract.ts"
 import { useText } from "../text.ts"
 import { withPrerequisites } from "../course/overview.ts"
 import { layOutMap, mapColumns, type MapNode } from "./map-layout.ts"

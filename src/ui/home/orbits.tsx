@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import type { Course, LessonTitle } from "../../lessons/contract.ts"
+import type { Course, LessonTitle } from "../../teaching/lessons/contract.ts"
 import { useProgress } from "../course/progress.ts"
 
 interface Props {

@@ -1,8 +1,8 @@
 // The pieces that the sections of the course home share.
 import { Circle, CircleCheck, CircleDashed, CircleDot } from "lucide-react"
 import { useId, type ComponentProps, type ReactNode } from "react"
-import { lessonStatus, type LessonStatus } from "../../lessons/completion.ts"
-import type { LessonTitle } from "../../lessons/contract.ts"
+import { lessonStatus, type LessonStatus } from "../../teaching/lessons/completion.ts"
+import type { LessonTitle } from "../../teaching/lessons/contract.ts"
 import { openLesson } from "../controls/lesson-runner.ts"
 import { useProgress } from "../course/progress.ts"
 import { SiteLink } from "../widgets/site-link.tsx"

@@ -1,6 +1,6 @@
 import { Check, Compass, GraduationCap, Rocket, Route, ShieldCheck, Siren, type LucideIcon } from "lucide-react"
 import type { ReactNode } from "react"
-import type { LearningPath } from "../../lessons/contract.ts"
+import type { LearningPath } from "../../teaching/lessons/contract.ts"
 import { useProgress } from "../course/progress.ts"
 import { useText } from "../text.ts"
 import { lessonsIn, useLibrary } from "../course/library.ts"

@@ -1,5 +1,5 @@
 import { useRef, useState } from "react"
-import { readText } from "../../base/decode-text.ts"
+import { readText } from "../../core/base/decode-text.ts"
 import { downloadText } from "../platform/download.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { useText } from "../text.ts"

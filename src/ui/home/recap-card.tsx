@@ -1,6 +1,6 @@
 import { Repeat2 } from "lucide-react"
 import { useEffect, useId, useState } from "react"
-import type { Lesson, LessonTitle } from "../../lessons/contract.ts"
+import type { Lesson, LessonTitle } from "../../teaching/lessons/contract.ts"
 import {
   daysSince,
   daysUntil,
@@ -9,10 +9,10 @@ import {
   nextReviewTask,
   withTaskReviews,
   type Recap,
-} from "../../lessons/recap.ts"
-import { verdictIn, verdictOf } from "../../lessons/lesson-state.ts"
-import { attemptsIn } from "../../practice/tasks/attempts.ts"
-import { latestEdition, nameOf } from "../../practice/tasks/code.ts"
+} from "../../teaching/lessons/recap.ts"
+import { verdictIn, verdictOf } from "../../teaching/lessons/lesson-state.ts"
+import { attemptsIn } from "../../teaching/practice/tasks/attempts.ts"
+import { latestEdition, nameOf } from "../../teaching/practice/tasks/code.ts"
 import { lessonsIn, useLibrary } from "../course/library.ts"
 import { chooseNamed } from "../controls/scenario.ts"
 import { useText } from "../text.ts"

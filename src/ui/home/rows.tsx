@@ -1,6 +1,6 @@
 import { CircleCheck, Siren, Timer } from "lucide-react"
 import { useState, type ReactNode } from "react"
-import type { DrillTitle, LessonTitle } from "../../lessons/contract.ts"
+import type { DrillTitle, LessonTitle } from "../../teaching/lessons/contract.ts"
 import { useWorld } from "../engine/world.ts"
 import { useProgress } from "../course/progress.ts"
 import { chooseDrill, newSeed } from "../controls/scenario.ts"

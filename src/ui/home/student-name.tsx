@@ -1,5 +1,5 @@
 import { useId, useState, type ReactNode } from "react"
-import { studentMax } from "../../protocol/grading.ts"
+import { studentMax } from "../../worker/protocol/grading.ts"
 import { library } from "../course/library.ts"
 import { setStudent, useStudent } from "../course/student.ts"
 import { useText } from "../text.ts"

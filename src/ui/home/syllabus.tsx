@@ -1,6 +1,6 @@
 import { ArrowRight, BookOpen, Siren, Timer, Wrench, type LucideIcon } from "lucide-react"
 import { useId, type ComponentProps, type ReactNode } from "react"
-import type { Assignment, Syllabus, Week } from "../../lessons/contract.ts"
+import type { Assignment, Syllabus, Week } from "../../teaching/lessons/contract.ts"
 import { openAssignment } from "../controls/open-assignment.ts"
 import { drillsIn, lessonsIn, useLibrary } from "../course/library.ts"
 import { returnToScenario } from "../course/navigate.ts"

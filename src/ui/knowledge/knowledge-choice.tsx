@@ -1,6 +1,6 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import type { ReactNode } from "react"
-import { knowledgeLevels } from "../../protocol/knowledge.ts"
+import { knowledgeLevels } from "../../worker/protocol/knowledge.ts"
 import { useWorld } from "../engine/world.ts"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"

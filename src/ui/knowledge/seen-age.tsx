@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import type { Seen } from "../../protocol/knowledge.ts"
+import type { Seen } from "../../worker/protocol/knowledge.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { ageText } from "../time.ts"

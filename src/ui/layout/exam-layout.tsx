@@ -1,6 +1,6 @@
 import { Globe, PenLine } from "lucide-react"
 import { useState, type ReactNode } from "react"
-import type { ExamView } from "../../protocol/grading.ts"
+import type { ExamView } from "../../worker/protocol/grading.ts"
 import { BrowserTab } from "../browser/index.tsx"
 import { EventLines } from "../dock/event-lines.tsx"
 import { Editor } from "../dock/editor-pane.tsx"

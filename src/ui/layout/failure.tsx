@@ -1,6 +1,6 @@
 import { OctagonAlert, X } from "lucide-react"
-import { failedDownloadIn, type Download } from "../../protocol/downloads.ts"
-import type { Failed } from "../../protocol/protocol.ts"
+import { failedDownloadIn, type Download } from "../../worker/protocol/downloads.ts"
+import type { Failed } from "../../worker/protocol/protocol.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { download } from "../platform/download.ts"

@@ -1,6 +1,6 @@
 import { Box, MoveRight, Unplug, X } from "lucide-react"
 import type { ReactNode } from "react"
-import { orreryVersion } from "../../base/orrery-version.ts"
+import { orreryVersion } from "../../core/base/orrery-version.ts"
 import { machineStates } from "../diagram/machine-text.ts"
 import { diagramKeys, keyOf, offeredActions, pageActions } from "../controls/page-actions.ts"
 import { useText } from "../text.ts"

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import type { JsonObject } from "../../base/json.ts"
+import type { JsonObject } from "../../core/base/json.ts"
 import { useText } from "../text.ts"
 import { labelStyle, selectStyle } from "./setup-fields.tsx"
 

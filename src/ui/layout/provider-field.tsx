@@ -1,5 +1,5 @@
 import { useState } from "react"
-import type { JsonObject } from "../../base/json.ts"
+import type { JsonObject } from "../../core/base/json.ts"
 import { useText } from "../text.ts"
 
 const autoscaledNodes = 6

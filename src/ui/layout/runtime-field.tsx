@@ -1,5 +1,5 @@
-import type { JsonObject } from "../../base/json.ts"
-import { runtimeNames } from "../../base/runtime-names.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import { runtimeNames } from "../../core/base/runtime-names.ts"
 import { useText } from "../text.ts"
 import { labelStyle, selectStyle } from "./setup-fields.tsx"
 

@@ -1,5 +1,5 @@
-import type { JsonObject } from "../../base/json.ts"
-import { availableMinors, simulatedRelease } from "../../base/release.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import { availableMinors, simulatedRelease } from "../../core/base/release.ts"
 import { useText } from "../text.ts"
 
 const latestVersion = `1.${simulatedRelease.minor}`

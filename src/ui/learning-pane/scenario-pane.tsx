@@ -1,6 +1,6 @@
 import { useEffect } from "react"
-import { textAt } from "../../base/json-path.ts"
-import { parseCode, scenarioNameOf } from "../../practice/incidents/code.ts"
+import { textAt } from "../../core/base/json-path.ts"
+import { parseCode, scenarioNameOf } from "../../teaching/practice/incidents/code.ts"
 import { inHistory, useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { ExamStart } from "../exam/exam-start.tsx"

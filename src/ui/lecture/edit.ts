@@ -1,5 +1,5 @@
 // Changes to the list of moments.
-import { momentLimits, type Moment } from "../../protocol/lecture.ts"
+import { momentLimits, type Moment } from "../../worker/protocol/lecture.ts"
 import { chooseDisplay } from "../diagram/direction.ts"
 import { seek } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react"
-import { momentLimits, type Moment } from "../../protocol/lecture.ts"
-import { calloutLengthMax } from "../../scenarios/direction.ts"
+import { momentLimits, type Moment } from "../../worker/protocol/lecture.ts"
+import { calloutLengthMax } from "../../world/scenarios/direction.ts"
 import { world } from "../engine/world.ts"
 import { diagramView } from "../state/diagram-view.ts"
 import { useText } from "../text.ts"

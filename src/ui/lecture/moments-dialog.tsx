@@ -1,6 +1,6 @@
 import { ArrowDown, ArrowUp, CircleQuestionMark } from "lucide-react"
 import { useEffect, useEffectEvent, useState, type ReactNode } from "react"
-import { momentLimits, type Moment } from "../../protocol/lecture.ts"
+import { momentLimits, type Moment } from "../../worker/protocol/lecture.ts"
 import { pace, setMoments } from "../engine/connection.ts"
 import { refuse, useWorld, world } from "../engine/world.ts"
 import { openLectureDialog, startLectureTask } from "../state/lecture.ts"

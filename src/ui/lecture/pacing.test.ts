@@ -1,6 +1,6 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
-import { micros, seconds } from "../../base/time.ts"
+import { micros, seconds } from "../../core/base/time.ts"
 import { frameTimes, legsOf } from "./pacing.ts"
 
 test("activity plays in real time, and the wait around it is short", () => {

@@ -1,5 +1,5 @@
 // How fast a stretch of a recording is played. It has the minutes in which the lecturer typed, and the seconds that matter.
-import { micros, type Micros } from "../../base/time.ts"
+import { micros, type Micros } from "../../core/base/time.ts"
 
 /** A part of a stretch that is played at one speed. `seconds` is its wall time. */
 export interface Leg {

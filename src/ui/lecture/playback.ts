@@ -1,5 +1,5 @@
 // Moves the cluster through its recording.
-import { micros, type Micros } from "../../base/time.ts"
+import { micros, type Micros } from "../../core/base/time.ts"
 import { onFrame, pace, seek, until } from "../engine/connection.ts"
 import { world, type World } from "../engine/world.ts"
 import { speeds } from "../state/speed.ts"

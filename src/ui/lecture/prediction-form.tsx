@@ -1,6 +1,6 @@
 import { X } from "lucide-react"
 import type { ReactNode } from "react"
-import { momentLimits, type Prediction } from "../../protocol/lecture.ts"
+import { momentLimits, type Prediction } from "../../worker/protocol/lecture.ts"
 import { useText } from "../text.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { inputStyle, TextField } from "./fields.tsx"

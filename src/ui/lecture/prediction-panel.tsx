@@ -1,6 +1,6 @@
 import { Check } from "lucide-react"
 import { useLayoutEffect, useRef, type ReactNode } from "react"
-import type { Prediction } from "../../protocol/lecture.ts"
+import type { Prediction } from "../../worker/protocol/lecture.ts"
 import { useLecture } from "../state/lecture.ts"
 import { useText } from "../text.ts"
 import { reveal } from "./keys.ts"

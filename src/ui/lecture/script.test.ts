@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { seconds } from "../../base/time.ts"
-import type { Moment } from "../../protocol/lecture.ts"
+import { seconds } from "../../core/base/time.ts"
+import type { Moment } from "../../worker/protocol/lecture.ts"
 import { leadsTo, positionFor, stepsOf } from "./script.ts"
 
 const ask = (question: string) => ({ prediction: { question, choices: ["a", "b"], answer: 0, explanation: "" } })

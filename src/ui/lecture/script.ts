@@ -1,8 +1,8 @@
 // The order of a lecture.
-import type { Micros } from "../../base/time.ts"
+import type { Micros } from "../../core/base/time.ts"
 import { translateMessage } from "../../messages/format.ts"
-import type { Moment, Prediction } from "../../protocol/lecture.ts"
-import type { BranchView } from "../../protocol/time.ts"
+import type { Moment, Prediction } from "../../worker/protocol/lecture.ts"
+import type { BranchView } from "../../worker/protocol/time.ts"
 
 /** A time on a branch. */
 export interface Place {

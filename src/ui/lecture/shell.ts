@@ -1,6 +1,6 @@
 // The lecture's terminal session. It shows the recording's commands, and takes new ones.
-import type { Micros } from "../../base/time.ts"
-import type { Replayed } from "../../protocol/lecture.ts"
+import type { Micros } from "../../core/base/time.ts"
+import type { Replayed } from "../../worker/protocol/lecture.ts"
 import { newName, onFrame, replayBranch } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { createSession } from "../terminal/sessions.ts"

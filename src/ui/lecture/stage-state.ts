@@ -1,6 +1,6 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import type { Prediction } from "../../protocol/lecture.ts"
+import type { Prediction } from "../../worker/protocol/lecture.ts"
 import { setDirection, showWholeCluster } from "../diagram/direction.ts"
 import { moveCamera } from "../state/diagram-focus.ts"
 import { diagramView } from "../state/diagram-view.ts"

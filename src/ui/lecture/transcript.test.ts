@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { micros } from "../../base/time.ts"
-import type { TerminalRecord } from "../../protocol/lecture.ts"
+import { micros } from "../../core/base/time.ts"
+import type { TerminalRecord } from "../../worker/protocol/lecture.ts"
 import { scriptOf } from "./transcript.ts"
 
 const records: readonly TerminalRecord[] = [

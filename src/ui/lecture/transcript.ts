@@ -1,6 +1,6 @@
 // Turns a replayed branch into the scrollback of one terminal, in which all of the recording's shells take turns.
-import { micros, type Micros } from "../../base/time.ts"
-import type { TerminalRecord } from "../../protocol/lecture.ts"
+import { micros, type Micros } from "../../core/base/time.ts"
+import type { TerminalRecord } from "../../worker/protocol/lecture.ts"
 import { continuationPrompt } from "../terminal/line-view.ts"
 import { homeOf, promptOf } from "../terminal/prompt.ts"
 import type { Entry } from "../terminal/transcript.ts"

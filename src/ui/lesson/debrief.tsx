@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import type { Lesson, Step } from "../../lessons/contract.ts"
+import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
 import { useText } from "../text.ts"
 import { Blocks, type Values } from "./words.tsx"
 

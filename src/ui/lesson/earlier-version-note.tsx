@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import type { Lesson } from "../../lessons/contract.ts"
+import type { Lesson } from "../../teaching/lessons/contract.ts"
 import { useText } from "../text.ts"
 import { openLessonNamed } from "../controls/lesson-runner.ts"
 

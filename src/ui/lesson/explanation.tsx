@@ -1,6 +1,6 @@
 import { Check, MessageCircleQuestionMark, EqualApproximately } from "lucide-react"
-import type { Step } from "../../lessons/contract.ts"
-import type { verdictIn, Verdict } from "../../lessons/lesson-state.ts"
+import type { Step } from "../../teaching/lessons/contract.ts"
+import type { verdictIn, Verdict } from "../../teaching/lessons/lesson-state.ts"
 import { useText } from "../text.ts"
 import { Guess } from "./prediction.tsx"
 import { Blocks, type Values } from "./words.tsx"

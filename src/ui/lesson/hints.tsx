@@ -1,6 +1,6 @@
 import { Lightbulb } from "lucide-react"
 import type { ReactNode } from "react"
-import type { Block, Lesson } from "../../lessons/contract.ts"
+import type { Block, Lesson } from "../../teaching/lessons/contract.ts"
 import { useText } from "../text.ts"
 import { StepButton } from "../widgets/card.tsx"
 import { takeHint } from "../controls/lesson-runner.ts"

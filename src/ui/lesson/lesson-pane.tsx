@@ -1,4 +1,4 @@
-import type { Lesson, Problem } from "../../lessons/contract.ts"
+import type { Lesson, Problem } from "../../teaching/lessons/contract.ts"
 import { switchToCluster } from "../saved-clusters/autosave.ts"
 import { useSavedClusters } from "../saved-clusters/state.ts"
 import { useText } from "../text.ts"

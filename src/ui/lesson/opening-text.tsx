@@ -1,4 +1,4 @@
-import type { Lesson } from "../../lessons/contract.ts"
+import type { Lesson } from "../../teaching/lessons/contract.ts"
 import { Blocks, type Values } from "./words.tsx"
 
 const noValues: Values = new Map()

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { Step } from "../../lessons/contract.ts"
+import type { Step } from "../../teaching/lessons/contract.ts"
 import { splitArguments } from "./arguments.ts"
 import { currentPart, partsOf, resultsStandAlone, statusOf } from "./parts.ts"
 

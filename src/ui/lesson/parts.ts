@@ -1,6 +1,6 @@
 // The reader shows one part of a lesson at a time. The interface calls a part a step.
-import type { Block, Lesson, Step } from "../../lessons/contract.ts"
-import { groupAt, waits, type LessonState } from "../../lessons/lesson-state.ts"
+import type { Block, Lesson, Step } from "../../teaching/lessons/contract.ts"
+import { groupAt, waits, type LessonState } from "../../teaching/lessons/lesson-state.ts"
 
 /** Consecutive steps, by index. Any of the three lists may be empty. */
 export interface Part {

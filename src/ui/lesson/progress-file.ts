@@ -1,5 +1,5 @@
-import type { Json } from "../../base/json.ts"
-import { mergeProgress, readProgress } from "../../lessons/progress.ts"
+import type { Json } from "../../core/base/json.ts"
+import { mergeProgress, readProgress } from "../../teaching/lessons/progress.ts"
 import { translateMessage } from "../../messages/format.ts"
 import { clusterStore } from "../saved-clusters/claim.ts"
 import { download } from "../platform/download.ts"

@@ -1,5 +1,5 @@
 import { Eye, FastForward, Play, Square } from "lucide-react"
-import type { Lesson, Step } from "../../lessons/contract.ts"
+import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
 import { pace } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useSavedClusters } from "../saved-clusters/state.ts"

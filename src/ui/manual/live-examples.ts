@@ -1,6 +1,6 @@
 // Runs a page's examples in an embedded cluster beside the text. An embed stores nothing, so saved work is untouched.
 import { manualText as text } from "../../messages/manual.ts"
-import type { OrreryCluster } from "../../protocol/embed.ts"
+import type { OrreryCluster } from "../../worker/protocol/embed.ts"
 import { element, loadScript } from "./dom.ts"
 
 interface Panel {

@@ -1,6 +1,6 @@
 // Shows results below the search field (`search-field.ts`). It is built as search.js, after the sections' text.
 import { manualText } from "../../messages/manual.ts"
-import type { ManualSection } from "../../protocol/manual.ts"
+import type { ManualSection } from "../../worker/protocol/manual.ts"
 import { element } from "./dom.ts"
 import { createSearch, type Found } from "./search.ts"
 

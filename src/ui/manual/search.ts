@@ -1,6 +1,6 @@
 // Finds a topic, a flag, a field or a pasted error in the manual's sections.
 import MiniSearch, { type SearchOptions, type SearchResult } from "minisearch"
-import type { ManualSection } from "../../protocol/manual.ts"
+import type { ManualSection } from "../../worker/protocol/manual.ts"
 
 export interface Found extends ManualSection {
   /** The text around the best match. Parts at odd indexes are matches. */

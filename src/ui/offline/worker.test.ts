@@ -1,6 +1,6 @@
 import { runInNewContext } from "node:vm"
 import { expect, test } from "vitest"
-import { serviceWorkerFor } from "../../tools/site.ts"
+import { serviceWorkerFor } from "../../tooling/site.ts"
 
 const scope = "https://example.com/orrery/"
 type Files = Readonly<Record<string, string>>

@@ -1,4 +1,4 @@
-import type { MachineAction } from "../../protocol/protocol.ts"
+import type { MachineAction } from "../../worker/protocol/protocol.ts"
 import { machineActions } from "../controls/machine-actions.ts"
 import { useText } from "../text.ts"
 

@@ -1,5 +1,5 @@
 import { useMemo } from "react"
-import type { JsonObject } from "../../base/json.ts"
+import type { JsonObject } from "../../core/base/json.ts"
 import { useText } from "../text.ts"
 import { ownedFields } from "./owned-fields.ts"
 import { Section } from "../widgets/section.tsx"

@@ -1,4 +1,4 @@
-import type { HaproxyView } from "../../protocol/protocol.ts"
+import type { HaproxyView } from "../../worker/protocol/protocol.ts"
 import { useText } from "../text.ts"
 import { Section } from "../widgets/section.tsx"
 

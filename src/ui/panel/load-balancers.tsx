@@ -1,4 +1,4 @@
-import type { LoadBalancerView } from "../../protocol/protocol.ts"
+import type { LoadBalancerView } from "../../worker/protocol/protocol.ts"
 import { useText } from "../text.ts"
 import { Facts, Section } from "../widgets/section.tsx"
 

@@ -1,5 +1,5 @@
 import { SquareTerminal, Trash2 } from "lucide-react"
-import type { HostView, NodeView } from "../../protocol/protocol.ts"
+import type { HostView, NodeView } from "../../worker/protocol/protocol.ts"
 import { hostActions, processActions } from "../actions.ts"
 import { machineSentences, machineStates } from "../diagram/machine-text.ts"
 import { processCondition, processLook } from "../diagram/process-status.ts"

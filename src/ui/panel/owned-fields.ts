@@ -1,6 +1,6 @@
-import { listAt, textAt } from "../../base/json-path.ts"
-import { isObject, type Json, type JsonObject } from "../../base/json.ts"
-import { elementText } from "../../base/managed-fields.ts"
+import { listAt, textAt } from "../../core/base/json-path.ts"
+import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import { elementText } from "../../core/base/managed-fields.ts"
 
 /** One entry of `metadata.managedFields`, for people to read. */
 export interface OwnedFields {

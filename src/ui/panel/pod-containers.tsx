@@ -1,5 +1,5 @@
-import { listAt, numberAt, textAt } from "../../base/json-path.ts"
-import { isObject, type JsonObject } from "../../base/json.ts"
+import { listAt, numberAt, textAt } from "../../core/base/json-path.ts"
+import { isObject, type JsonObject } from "../../core/base/json.ts"
 import type { Text } from "../../messages/format.ts"
 import { useText } from "../text.ts"
 import { Section } from "../widgets/section.tsx"

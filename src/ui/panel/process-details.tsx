@@ -1,4 +1,4 @@
-import type { HostView, ProcessView } from "../../protocol/protocol.ts"
+import type { HostView, ProcessView } from "../../worker/protocol/protocol.ts"
 import { processActions } from "../actions.ts"
 import { LeaderBadge } from "../diagram/leader-badge.tsx"
 import { processCondition, processLook } from "../diagram/process-status.ts"

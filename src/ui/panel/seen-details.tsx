@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import type { Seen } from "../../protocol/knowledge.ts"
+import type { Seen } from "../../worker/protocol/knowledge.ts"
 import { describeLine } from "../commands.ts"
 import { useWorld } from "../engine/world.ts"
 import { Facts, Section } from "../widgets/section.tsx"

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import type { PodView, ResourceView } from "../../protocol/protocol.ts"
+import type { PodView, ResourceView } from "../../worker/protocol/protocol.ts"
 import { factText } from "../diagram/scene.ts"
 import { useWorld, type World } from "../engine/world.ts"
 import { useText } from "../text.ts"

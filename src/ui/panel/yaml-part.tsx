@@ -1,4 +1,4 @@
-import type { JsonObject } from "../../base/json.ts"
+import type { JsonObject } from "../../core/base/json.ts"
 import { useText } from "../text.ts"
 import type { Commandable } from "../commands.ts"
 import { revisionOf } from "./machine-details.tsx"

@@ -1,4 +1,4 @@
-import type { Json } from "../../base/json.ts"
+import type { Json } from "../../core/base/json.ts"
 
 /** Downloads a value as a JSON file. */
 export const download = (name: string, content: Json): void =>

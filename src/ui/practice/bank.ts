@@ -1,9 +1,9 @@
 // The task bank and its generator. Import this module on demand.
-import { readBank, type Bank } from "../../practice/tasks/bank.ts"
+import { readBank, type Bank } from "../../teaching/practice/tasks/bank.ts"
 
-export { drawExam } from "../../practice/tasks/assigned.ts"
-export { generateTaskSet } from "../../practice/tasks/generate.ts"
-export { chooseSession } from "../../practice/tasks/schedule.ts"
+export { drawExam } from "../../teaching/practice/tasks/assigned.ts"
+export { generateTaskSet } from "../../teaching/practice/tasks/generate.ts"
+export { chooseSession } from "../../teaching/practice/tasks/schedule.ts"
 
 export const bank: Bank = readBank(
   import.meta.glob<string>("./**/*.yaml", {

@@ -1,5 +1,5 @@
-import { drawScenario, type Draw } from "../../lessons/assignments.ts"
-import type { Assignment, LessonAssignment } from "../../lessons/contract.ts"
+import { drawScenario, type Draw } from "../../teaching/lessons/assignments.ts"
+import type { Assignment, LessonAssignment } from "../../teaching/lessons/contract.ts"
 import { bundleOf } from "../course/library.ts"
 
 /**

@@ -1,11 +1,11 @@
 // Incidents by name. They are named like drills, so that links and embeds open them in the same way.
-import type { Files } from "../../lessons/contract.ts"
-import type { ScenarioResult } from "../../lessons/progress.ts"
+import type { Files } from "../../teaching/lessons/contract.ts"
+import type { ScenarioResult } from "../../teaching/lessons/progress.ts"
 import { translateMessage } from "../../messages/format.ts"
-import type { CalendarDay } from "../../practice/incidents/choose.ts"
-import { codeInName, scenarioNameOf, type Level } from "../../practice/incidents/code.ts"
-import type { Family } from "../../practice/incidents/families.ts"
-import type { IncidentPlan } from "../../practice/incidents/plan.ts"
+import type { CalendarDay } from "../../teaching/practice/incidents/choose.ts"
+import { codeInName, scenarioNameOf, type Level } from "../../teaching/practice/incidents/code.ts"
+import type { Family } from "../../teaching/practice/incidents/families.ts"
+import type { IncidentPlan } from "../../teaching/practice/incidents/plan.ts"
 import { progressStore } from "../course/progress.ts"
 
 export const todaysIncident = "incident-today"

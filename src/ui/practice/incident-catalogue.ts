@@ -1,10 +1,10 @@
 // The incident generator and its catalogue. Import this module on demand.
-import { readCatalogue, type Catalogue } from "../../practice/incidents/catalogue.ts"
+import { readCatalogue, type Catalogue } from "../../teaching/practice/incidents/catalogue.ts"
 
-export { assignedIncident, drawIncident } from "../../practice/incidents/assigned.ts"
-export { chooseIncident, incidentOfTheDay } from "../../practice/incidents/choose.ts"
-export { generateIncident, scenarioFileName } from "../../practice/incidents/generate.ts"
-export { planIncident } from "../../practice/incidents/plan.ts"
+export { assignedIncident, drawIncident } from "../../teaching/practice/incidents/assigned.ts"
+export { chooseIncident, incidentOfTheDay } from "../../teaching/practice/incidents/choose.ts"
+export { generateIncident, scenarioFileName } from "../../teaching/practice/incidents/generate.ts"
+export { planIncident } from "../../teaching/practice/incidents/plan.ts"
 
 const files = import.meta.glob<string>("./**/*.yaml", {
   base: "../../../lessons/practice/incidents",

@@ -1,5 +1,5 @@
 // Connects incidents with the lessons that teach their causes. Import this module on demand.
-import { codeInName, latestEdition, scenarioNameOf, type Level } from "../../practice/incidents/code.ts"
+import { codeInName, latestEdition, scenarioNameOf, type Level } from "../../teaching/practice/incidents/code.ts"
 import { catalogue, planIncident } from "./incident-catalogue.ts"
 
 const attemptsMax = 2_000

@@ -1,5 +1,5 @@
 // Exams, tests and practice sessions from the task bank. They are named like drills, so links open them in the same way.
-import { attemptName, attemptsIn } from "../../practice/tasks/attempts.ts"
+import { attemptName, attemptsIn } from "../../teaching/practice/tasks/attempts.ts"
 import {
   drawnSelections,
   latestEdition,
@@ -8,9 +8,9 @@ import {
   prefixOf,
   type Selection,
   type TaskSetCode,
-} from "../../practice/tasks/code.ts"
-import { trackTitled, type Track } from "../../practice/tasks/curriculum.ts"
-import type { ScenarioRunView } from "../../protocol/scenario.ts"
+} from "../../teaching/practice/tasks/code.ts"
+import { trackTitled, type Track } from "../../teaching/practice/tasks/curriculum.ts"
+import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import { library } from "../course/library.ts"
 import { addScenarioResult, progressStore } from "../course/progress.ts"
 

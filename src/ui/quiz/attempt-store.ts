@@ -1,7 +1,13 @@
 // The learner's latest attempt. It is stored on every change and shared between tabs.
 import { createStore } from "zustand/vanilla"
-import type { Json } from "../../base/json.ts"
-import { attemptShape, drawAttempt, scoreOf, type Attempt, type Item } from "../../practice/questions/attempt.ts"
+import type { Json } from "../../core/base/json.ts"
+import {
+  attemptShape,
+  drawAttempt,
+  scoreOf,
+  type Attempt,
+  type Item,
+} from "../../teaching/practice/questions/attempt.ts"
 import { addScenarioResult } from "../course/progress.ts"
 import { storage } from "../state/storage.ts"
 import { questionNamed, questions } from "./questions.ts"

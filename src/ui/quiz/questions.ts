@@ -1,4 +1,4 @@
-import { readQuestions, type Question } from "../../practice/questions/bank.ts"
+import { readQuestions, type Question } from "../../teaching/practice/questions/bank.ts"
 
 const files = import.meta.glob<string>("./*.yaml", {
   base: "../../../lessons/practice/questions",

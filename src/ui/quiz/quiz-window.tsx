@@ -1,6 +1,6 @@
 import type { ReactNode } from "react"
 import { useStore } from "zustand"
-import { examMinutes, passPercent, questionCount } from "../../practice/questions/curriculum.ts"
+import { examMinutes, passPercent, questionCount } from "../../teaching/practice/questions/curriculum.ts"
 import { StepButton } from "../widgets/card.tsx"
 import { useText } from "../text.ts"
 import { Window } from "../widgets/window.tsx"

@@ -1,6 +1,6 @@
 import { Flag } from "lucide-react"
 import { useEffect, useState, type ReactNode } from "react"
-import { choicesOf, type Attempt, type Item } from "../../practice/questions/attempt.ts"
+import { choicesOf, type Attempt, type Item } from "../../teaching/practice/questions/attempt.ts"
 import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { useText } from "../text.ts"

@@ -13,7 +13,7 @@ import {
   type Node,
   type NodeProps,
 } from "reactflow"
-import type { PathPlace, RequestPath } from "../../protocol/request-path.ts"
+import type { PathPlace, RequestPath } from "../../worker/protocol/request-path.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { useText } from "../text.ts"
 import { layOut, wireBetween, type Box, type PathLayout } from "./layout.ts"

@@ -1,6 +1,6 @@
 import { CircleX } from "lucide-react"
 import type { ReactNode } from "react"
-import type { PathHop, RequestPath } from "../../protocol/request-path.ts"
+import type { PathHop, RequestPath } from "../../worker/protocol/request-path.ts"
 import { useText } from "../text.ts"
 
 interface Props {

@@ -1,5 +1,5 @@
 // Places the machines of one connection side by side, with the Pods at the top of each and its interface at the bottom.
-import type { PathHop, PathPlace } from "../../protocol/request-path.ts"
+import type { PathHop, PathPlace } from "../../worker/protocol/request-path.ts"
 
 export interface Box {
   readonly x: number

@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight, CircleX, List, ListOrdered } from "lucide-react"
 import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from "react"
 import { useStore } from "zustand"
-import type { RequestPath } from "../../protocol/request-path.ts"
+import type { RequestPath } from "../../worker/protocol/request-path.ts"
 import { useText } from "../text.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { requestChoice } from "../controls/request-path.ts"

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from "react"
-import { requestOrigins, type RequestOrigin, type RequestsListed } from "../../protocol/request-path.ts"
+import { requestOrigins, type RequestOrigin, type RequestsListed } from "../../worker/protocol/request-path.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"

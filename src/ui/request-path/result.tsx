@@ -1,6 +1,6 @@
 import { CircleCheck, CircleX, Hourglass } from "lucide-react"
 import type { ReactNode } from "react"
-import type { RequestSummary } from "../../protocol/request-path.ts"
+import type { RequestSummary } from "../../worker/protocol/request-path.ts"
 import { useText } from "../text.ts"
 
 const looks = {

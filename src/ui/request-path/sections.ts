@@ -1,4 +1,4 @@
-import type { PathConnection, RequestPath } from "../../protocol/request-path.ts"
+import type { PathConnection, RequestPath } from "../../worker/protocol/request-path.ts"
 
 /** Consecutive hops of one connection in one direction. `first` and `last` are their indexes. */
 export interface Section {

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react"
-import type { RequestChoice, RequestsListed, RequestsQuery } from "../../protocol/request-path.ts"
+import type { RequestChoice, RequestsListed, RequestsQuery } from "../../worker/protocol/request-path.ts"
 import { listRequests } from "../engine/connection.ts"
 import { useWorld, world } from "../engine/world.ts"
 

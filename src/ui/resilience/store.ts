@@ -1,6 +1,6 @@
 import { createStore } from "zustand/vanilla"
-import type { ManifestTestResponse, ManifestTestRequest } from "../../protocol/resilience.ts"
-import { startWorker } from "../../bridge/worker/start-worker.ts"
+import type { ManifestTestResponse, ManifestTestRequest } from "../../worker/protocol/resilience.ts"
+import { startWorker } from "../../worker/session/start-worker.ts"
 
 const seeds = 3
 

@@ -1,6 +1,6 @@
 import { useEffect, type ReactNode } from "react"
 import { useStore } from "zustand"
-import type { DisruptionResult, Loss, Report } from "../../protocol/resilience.ts"
+import type { DisruptionResult, Loss, Report } from "../../worker/protocol/resilience.ts"
 import { draft } from "../editor/draft.ts"
 import { openText } from "../saved-clusters/autosave.ts"
 import { StepButton, StepButtons } from "../widgets/card.tsx"

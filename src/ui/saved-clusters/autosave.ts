@@ -1,6 +1,6 @@
-import { equalJson, type Json, type JsonObject } from "../../base/json.ts"
-import type { Micros } from "../../base/time.ts"
-import type { WorkerResponse, EngineHandle } from "../../protocol/protocol.ts"
+import { equalJson, type Json, type JsonObject } from "../../core/base/json.ts"
+import type { Micros } from "../../core/base/time.ts"
+import type { WorkerResponse, EngineHandle } from "../../worker/protocol/protocol.ts"
 import {
   firstProfile,
   latestProfile,
@@ -8,7 +8,7 @@ import {
   type Opened,
   type Saved,
   type Source,
-} from "../../protocol/time.ts"
+} from "../../worker/protocol/time.ts"
 import { translateMessage } from "../../messages/format.ts"
 import { openSource, openWorld, pace, save } from "../engine/connection.ts"
 import { refuse, world } from "../engine/world.ts"

@@ -1,6 +1,6 @@
-import { listAt, numberAt } from "../../base/json-path.ts"
-import type { JsonObject } from "../../base/json.ts"
-import type { Failed } from "../../protocol/protocol.ts"
+import { listAt, numberAt } from "../../core/base/json-path.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import type { Failed } from "../../worker/protocol/protocol.ts"
 
 /**
  * An input that came less than this long before an engine failure may have caused it. If there is no such input, the

@@ -1,5 +1,5 @@
-import type { JsonObject } from "../../base/json.ts"
-import { bootIndexPath, bootKey, type BootIndex, type SnapshotBytes } from "../../protocol/snapshot.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import { bootIndexPath, bootKey, type BootIndex, type SnapshotBytes } from "../../worker/protocol/snapshot.ts"
 import { loadSiteData } from "./site-data.ts"
 
 let index: BootIndex | undefined

@@ -1,6 +1,6 @@
 import { createStore, del, delMany, entries, get, keys, set, type UseStore } from "idb-keyval"
-import { isObject, type Json } from "../../base/json.ts"
-import type { Saved } from "../../protocol/time.ts"
+import { isObject, type Json } from "../../core/base/json.ts"
+import type { Saved } from "../../worker/protocol/time.ts"
 import { removeSnapshot, withRoomFromSnapshots } from "./snapshot-store.ts"
 import { isQuotaError } from "../state/storage.ts"
 

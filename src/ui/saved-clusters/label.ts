@@ -1,5 +1,5 @@
-import { textAt } from "../../base/json-path.ts"
-import { isObject, type JsonObject } from "../../base/json.ts"
+import { textAt } from "../../core/base/json-path.ts"
+import { isObject, type JsonObject } from "../../core/base/json.ts"
 import type { Text } from "../../messages/format.ts"
 import type { SavedCluster } from "./cluster-store.ts"
 

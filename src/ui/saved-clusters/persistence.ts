@@ -1,5 +1,5 @@
-import { textAt } from "../../base/json-path.ts"
-import { firstLesson } from "../../lessons/content.ts"
+import { textAt } from "../../core/base/json-path.ts"
+import { firstLesson } from "../../teaching/lessons/content.ts"
 import { storage } from "../state/storage.ts"
 import type { SavedCluster } from "./cluster-store.ts"
 import { inputBodies } from "./label.ts"

@@ -1,4 +1,4 @@
-import type { Opened } from "../../protocol/time.ts"
+import type { Opened } from "../../worker/protocol/time.ts"
 import type { Notice } from "./state.ts"
 
 /** How a replay on this engine compares with the recording. A different hash alone says nothing across engines. */

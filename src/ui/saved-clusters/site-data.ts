@@ -1,7 +1,7 @@
 import { translateMessage } from "../../messages/format.ts"
 import { siteUrl } from "../state/site-url.ts"
 
-/** Loads a file of the site's course (see tools/site-course.ts). Unlike `fetch`, a script works in a sandboxed frame. */
+/** Loads a file of the site's course (see tooling/site-course.ts). Unlike `fetch`, a script works in a sandboxed frame. */
 export async function loadSiteData<T>(path: string): Promise<T> {
   const script = document.createElement("script")
   script.src = siteUrl(path)

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from "vitest"
-import type { Saved } from "../../protocol/time.ts"
+import type { Saved } from "../../worker/protocol/time.ts"
 import { ClusterStore } from "./cluster-store.ts"
 import { findSnapshot, storeSnapshot } from "./snapshot-store.ts"
 

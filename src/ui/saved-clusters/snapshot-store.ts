@@ -1,7 +1,7 @@
 // Snapshots are a cache, so every failure here is ignored. They have a database of their own, which earlier releases
 // never open.
 import { clear, createStore, del, delMany, get, set, type UseStore } from "idb-keyval"
-import type { SnapshotBytes } from "../../protocol/snapshot.ts"
+import type { SnapshotBytes } from "../../worker/protocol/snapshot.ts"
 import { isQuotaError } from "../state/storage.ts"
 
 /** A snapshot takes about a megabyte. Clusters that were used less recently are replayed. */

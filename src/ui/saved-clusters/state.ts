@@ -1,6 +1,6 @@
 import { createStore } from "zustand/vanilla"
 import { useStore } from "zustand"
-import type { Micros } from "../../base/time.ts"
+import type { Micros } from "../../core/base/time.ts"
 import type { SavedCluster } from "./cluster-store.ts"
 
 /**

@@ -1,5 +1,5 @@
-import type { EngineHandle } from "../../protocol/protocol.ts"
-import type { SnapshotBytes } from "../../protocol/snapshot.ts"
+import type { EngineHandle } from "../../worker/protocol/protocol.ts"
+import type { SnapshotBytes } from "../../worker/protocol/snapshot.ts"
 import { loadBootSnapshot } from "./boot-snapshots.ts"
 import { findSnapshot, storeSnapshot } from "./snapshot-store.ts"
 

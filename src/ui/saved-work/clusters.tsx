@@ -1,4 +1,4 @@
-import { readText } from "../../base/decode-text.ts"
+import { readText } from "../../core/base/decode-text.ts"
 import { useWorld } from "../engine/world.ts"
 import { lazyComponent } from "../lazy.tsx"
 import { useText } from "../text.ts"

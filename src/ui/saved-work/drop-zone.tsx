@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react"
-import { readText } from "../../base/decode-text.ts"
-import { isObject } from "../../base/json.ts"
+import { readText } from "../../core/base/decode-text.ts"
+import { isObject } from "../../core/base/json.ts"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
 import { openFileText } from "./open-file.ts"

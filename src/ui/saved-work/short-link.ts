@@ -1,7 +1,7 @@
 // Links that name the site's own material instead of carrying a recording.
-import { textAt } from "../../base/json-path.ts"
-import type { JsonObject } from "../../base/json.ts"
-import type { Saved } from "../../protocol/time.ts"
+import { textAt } from "../../core/base/json-path.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import type { Saved } from "../../worker/protocol/time.ts"
 
 export interface ShortLink {
   readonly type: "lesson" | "scenario" | "example"

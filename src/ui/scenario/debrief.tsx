@@ -1,6 +1,6 @@
 import { useEffect, useState, type ReactNode } from "react"
-import type { Debriefed } from "../../protocol/lesson.ts"
-import type { ScenarioRunView } from "../../protocol/scenario.ts"
+import type { Debriefed } from "../../worker/protocol/lesson.ts"
+import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import { readDebrief, save } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { Blocks, type Values } from "../lesson/words.tsx"

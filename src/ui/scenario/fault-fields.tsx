@@ -1,10 +1,10 @@
 // The fields of a fault, derived from its entry in the fault registry and from what the cluster contains.
 import type { ReactNode } from "react"
-import { isObject, type Json, type JsonObject } from "../../base/json.ts"
-import { text } from "../../base/json-path.ts"
+import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import { text } from "../../core/base/json-path.ts"
 import { textOf } from "../../messages/format.ts"
-import type { MachineFacts } from "../../protocol/builder.ts"
-import type { FaultFacts } from "../../protocol/lesson.ts"
+import type { MachineFacts } from "../../worker/protocol/builder.ts"
+import type { FaultFacts } from "../../worker/protocol/lesson.ts"
 import { useText } from "../text.ts"
 import { asOptions, ChecksField, DurationField, NumberField, SelectField, TextField } from "../widgets/form-fields.tsx"
 

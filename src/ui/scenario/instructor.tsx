@@ -1,6 +1,6 @@
 import { Clapperboard, Download, FastForward, PenLine } from "lucide-react"
 import { useEffect, useState } from "react"
-import type { ScenarioRunView } from "../../protocol/scenario.ts"
+import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import { useWorld } from "../engine/world.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { downloadText } from "../platform/download.ts"

@@ -1,6 +1,6 @@
 import { EyeOff, FastForward, Lightbulb, Play } from "lucide-react"
 import { useEffect, type ReactNode } from "react"
-import type { ScenarioRunView } from "../../protocol/scenario.ts"
+import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import { formatLine } from "../../messages/format.ts"
 import { useDirectionSource } from "../diagram/direction.ts"
 import { highlight, noHighlight } from "../diagram/highlight.ts"

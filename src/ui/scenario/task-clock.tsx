@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from "react"
-import type { TaskListView } from "../../protocol/scenario.ts"
-import type { Micros } from "../../base/time.ts"
+import type { TaskListView } from "../../worker/protocol/scenario.ts"
+import type { Micros } from "../../core/base/time.ts"
 import { pace, sendToScenario } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { occasionOf } from "../course/exam-occasion.ts"

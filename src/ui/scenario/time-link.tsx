@@ -1,4 +1,4 @@
-import type { Micros } from "../../base/time.ts"
+import type { Micros } from "../../core/base/time.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"

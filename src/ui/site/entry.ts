@@ -1,8 +1,8 @@
 // Derives the browser's history entry from what is shown.
-import { textAt } from "../../base/json-path.ts"
+import { textAt } from "../../core/base/json-path.ts"
 import { translateMessage } from "../../messages/format.ts"
-import { codeInName, parseCode, scenarioNameOf } from "../../practice/incidents/code.ts"
-import { parseName } from "../../practice/tasks/code.ts"
+import { codeInName, parseCode, scenarioNameOf } from "../../teaching/practice/incidents/code.ts"
+import { parseName } from "../../teaching/practice/tasks/code.ts"
 import { assignmentsIn, drillsIn, lessonsIn, library } from "../course/library.ts"
 import { targetOf, type Linked } from "../course/page-link.ts"
 import { world } from "../engine/world.ts"

@@ -1,5 +1,5 @@
 import { translateMessage } from "../../messages/format.ts"
-import { latestProfile } from "../../protocol/time.ts"
+import { latestProfile } from "../../worker/protocol/time.ts"
 import { applyDraft } from "../editor/draft.ts"
 import { exampleNames } from "../editor/example-names.ts"
 import { loadExample } from "../editor/load-example.ts"

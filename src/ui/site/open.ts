@@ -1,5 +1,5 @@
 // Opens what an address asks for.
-import { unreachable } from "../../base/assert.ts"
+import { unreachable } from "../../core/base/assert.ts"
 import { library, lessonsIn, loadLibrary, reportIfUnknown } from "../course/library.ts"
 import { openCourseHome, openSitePage, openSandbox, returnToScenario } from "../course/navigate.ts"
 import { openGrading } from "../course/grading-store.ts"

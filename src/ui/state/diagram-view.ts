@@ -1,6 +1,6 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { diagramViews, type DiagramView } from "../../lessons/contract.ts"
+import { diagramViews, type DiagramView } from "../../teaching/lessons/contract.ts"
 import { isLive } from "./is-live.ts"
 
 interface ViewState {

@@ -1,4 +1,4 @@
-import type { ClusterNews } from "../../protocol/embed.ts"
+import type { ClusterNews } from "../../worker/protocol/embed.ts"
 
 /**
  * Listeners for the events that lessons and scenarios emit for the page that embeds Orrery (the host page). Only an

@@ -1,6 +1,6 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import type { Micros } from "../../base/time.ts"
+import type { Micros } from "../../core/base/time.ts"
 
 /** A stretch of one branch, and how long its animation lasts. */
 export interface Clip {

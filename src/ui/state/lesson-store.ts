@@ -1,7 +1,7 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import type { Micros } from "../../base/time.ts"
-import type { Lesson, Problem } from "../../lessons/contract.ts"
+import type { Micros } from "../../core/base/time.ts"
+import type { Lesson, Problem } from "../../teaching/lessons/contract.ts"
 
 /** The lesson pane's state, apart from the learner's saved progress. */
 export interface LessonState {

@@ -1,4 +1,4 @@
-import type { LaunchWindow, PackageHost } from "../../protocol/scorm.ts"
+import type { LaunchWindow, PackageHost } from "../../worker/protocol/scorm.ts"
 import { isEmbedded } from "./is-embedded.ts"
 
 function findHost(): PackageHost | undefined {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
-import { micros } from "../../base/time.ts"
-import type { Hop } from "../../protocol/protocol.ts"
+import { micros } from "../../core/base/time.ts"
+import type { Hop } from "../../worker/protocol/protocol.ts"
 import { shownHops, categoryOfHop } from "./packet-categories.ts"
 
 const hop = (kind: string, rest: Partial<Hop> = {}): Hop => ({

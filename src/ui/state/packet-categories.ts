@@ -1,4 +1,4 @@
-import type { Hop } from "../../protocol/protocol.ts"
+import type { Hop } from "../../worker/protocol/protocol.ts"
 
 /**
  * The categories of network messages that the user can hide in the diagram. There is none for the kubelet's probes,

@@ -1,5 +1,5 @@
 import { createStore } from "zustand/vanilla"
-import type { CommandReport } from "../../protocol/coach.ts"
+import type { CommandReport } from "../../worker/protocol/coach.ts"
 
 /** Where a terminal tab's input goes. */
 export interface Activity {

@@ -1,5 +1,5 @@
 import type { MessageKey } from "../../messages/format.ts"
-import type { Question } from "../../why/contract.ts"
+import type { Question } from "../../teaching/why/contract.ts"
 
 /**
  * A "Why?" question. `say` is the key of the message shown as the heading of its explanation, and `about` holds that

@@ -1,4 +1,4 @@
-import type { Candidate } from "../../protocol/protocol.ts"
+import type { Candidate } from "../../worker/protocol/protocol.ts"
 import { textWidth } from "./width.ts"
 
 /** The most tab completion candidates that are listed. More would push everything else off the screen. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { CommandReport } from "../../protocol/coach.ts"
+import type { CommandReport } from "../../worker/protocol/coach.ts"
 import type { Activity } from "../state/terminal-activity.ts"
 import { CommandTracker } from "./command-tracker.ts"
 

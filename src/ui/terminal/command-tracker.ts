@@ -1,5 +1,5 @@
-import type { CommandReport } from "../../protocol/coach.ts"
-import type { TerminalOutput } from "../../protocol/protocol.ts"
+import type { CommandReport } from "../../worker/protocol/coach.ts"
+import type { TerminalOutput } from "../../worker/protocol/protocol.ts"
 import type { Activity } from "../state/terminal-activity.ts"
 import { homeOf } from "./prompt.ts"
 

@@ -1,4 +1,4 @@
-import { fileTextOfUpload } from "../../base/decode-text.ts"
+import { fileTextOfUpload } from "../../core/base/decode-text.ts"
 
 const timeoutMillis = 20_000
 /** The size limit of a recorded input. */

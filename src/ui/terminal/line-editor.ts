@@ -1,4 +1,4 @@
-import { unreachable } from "../../base/assert.ts"
+import { unreachable } from "../../core/base/assert.ts"
 import type { Key, KeyName } from "./keys.ts"
 import { isOpen } from "./open-input.ts"
 import { after, before } from "./width.ts"

@@ -1,4 +1,4 @@
-import { gapWords, topicOfOutput } from "../../base/manual-topics.ts"
+import { gapWords, topicOfOutput } from "../../core/base/manual-topics.ts"
 
 /** Resolves names in terminal output to the selection keys of the page's objects. */
 export interface Names {

@@ -1,4 +1,4 @@
-import type { KindFacts } from "../../protocol/protocol.ts"
+import type { KindFacts } from "../../worker/protocol/protocol.ts"
 import type { Names } from "./links.ts"
 
 interface Keyed {

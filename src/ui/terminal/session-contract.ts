@@ -1,6 +1,6 @@
-import type { Micros } from "../../base/time.ts"
-import type { Candidate, TerminalOutput, EditorChoice } from "../../protocol/protocol.ts"
-import type { BranchView } from "../../protocol/time.ts"
+import type { Micros } from "../../core/base/time.ts"
+import type { Candidate, TerminalOutput, EditorChoice } from "../../worker/protocol/protocol.ts"
+import type { BranchView } from "../../worker/protocol/time.ts"
 
 /** The display that a session writes to. */
 export interface Screen {

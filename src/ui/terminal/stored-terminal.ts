@@ -1,5 +1,5 @@
 // Keeps the terminal's shells and scrollback across a reload. The engine replays the commands, but not to the screen.
-import { isObject } from "../../base/json.ts"
+import { isObject } from "../../core/base/json.ts"
 import { tabStorage } from "../state/storage.ts"
 import type { Scrollback } from "./session.ts"
 import type { Entry } from "./transcript.ts"

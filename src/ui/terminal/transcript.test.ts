@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { micros } from "../../base/time.ts"
-import type { BranchView } from "../../protocol/time.ts"
+import { micros } from "../../core/base/time.ts"
+import type { BranchView } from "../../worker/protocol/time.ts"
 import { Transcript } from "./transcript.ts"
 
 const branch = (id: number, parent: number | undefined, forkedAt: number): BranchView => ({

@@ -1,5 +1,5 @@
-import { micros, type Micros } from "../../base/time.ts"
-import type { BranchView } from "../../protocol/time.ts"
+import { micros, type Micros } from "../../core/base/time.ts"
+import type { BranchView } from "../../worker/protocol/time.ts"
 
 /** A piece of a session's output or input. */
 export interface Entry {

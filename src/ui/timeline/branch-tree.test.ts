@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { seconds } from "../../base/time.ts"
-import type { BranchView } from "../../protocol/time.ts"
+import { seconds } from "../../core/base/time.ts"
+import type { BranchView } from "../../worker/protocol/time.ts"
 import { branchRows } from "./branch-tree.ts"
 
 const branch = (id: number, parent: number | undefined, forkedAt: number): BranchView => ({

@@ -1,4 +1,4 @@
-import type { BranchView } from "../../protocol/time.ts"
+import type { BranchView } from "../../worker/protocol/time.ts"
 
 /** A branch of the simulation's history, and its depth in the tree of branches. */
 export interface BranchRow {

@@ -1,5 +1,5 @@
-import type { Micros } from "../../base/time.ts"
-import type { TimelineView } from "../../protocol/time.ts"
+import type { Micros } from "../../core/base/time.ts"
+import type { TimelineView } from "../../worker/protocol/time.ts"
 
 /** The width of a bar, wide enough to be visible. */
 const barPixels = 4

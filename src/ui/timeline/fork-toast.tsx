@@ -1,6 +1,6 @@
 import { GitBranch, X } from "lucide-react"
 import { useEffect, useRef, useState } from "react"
-import type { BranchView } from "../../protocol/time.ts"
+import type { BranchView } from "../../worker/protocol/time.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { showBranch } from "./show-branch.ts"

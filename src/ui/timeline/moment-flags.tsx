@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import type { Micros } from "../../base/time.ts"
+import type { Micros } from "../../core/base/time.ts"
 import { positionOf } from "../controls/timeline-scale.ts"
 import { useWorld } from "../engine/world.ts"
 

@@ -1,5 +1,5 @@
-import { micros } from "../../base/time.ts"
-import type { BranchView } from "../../protocol/time.ts"
+import { micros } from "../../core/base/time.ts"
+import type { BranchView } from "../../worker/protocol/time.ts"
 import { seek } from "../engine/connection.ts"
 import { inHistory, world } from "../engine/world.ts"
 

@@ -7,7 +7,7 @@ import {
   type PointerEvent,
   type RefObject,
 } from "react"
-import type { Micros } from "../../base/time.ts"
+import type { Micros } from "../../core/base/time.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { clockText, elapsedText, spanText } from "../time.ts"

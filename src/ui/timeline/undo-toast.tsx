@@ -1,6 +1,6 @@
 import { Undo2 } from "lucide-react"
 import { useEffect, useRef, useState } from "react"
-import type { EventLogLine } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../worker/protocol/protocol.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { lineText } from "../../messages/format.ts"
 import { isEmbedded } from "../state/is-embedded.ts"

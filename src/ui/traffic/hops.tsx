@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from "react"
-import type { FlowView, PathView } from "../../protocol/traffic.ts"
+import type { FlowView, PathView } from "../../worker/protocol/traffic.ts"
 import { useWorld } from "../engine/world.ts"
 import type { Text } from "../../messages/format.ts"
 import { setSelection } from "../state/settings.ts"

@@ -1,5 +1,5 @@
-import type { PodView, ResourceView } from "../../protocol/protocol.ts"
-import type { FlowView } from "../../protocol/traffic.ts"
+import type { PodView, ResourceView } from "../../worker/protocol/protocol.ts"
+import type { FlowView } from "../../worker/protocol/traffic.ts"
 import { lineText } from "../../messages/format.ts"
 import { useWorld, type World } from "../engine/world.ts"
 import { setSelection } from "../state/settings.ts"

@@ -1,5 +1,5 @@
 import { useId, useState, type FormEvent } from "react"
-import type { FlowSpec } from "../../protocol/traffic.ts"
+import type { FlowSpec } from "../../worker/protocol/traffic.ts"
 import { applyFirstExample } from "../editor/load-example.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"

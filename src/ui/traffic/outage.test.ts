@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
-import { seconds } from "../../base/time.ts"
-import type { EventLogLine } from "../../protocol/protocol.ts"
-import type { SpanView } from "../../protocol/traffic.ts"
+import { seconds } from "../../core/base/time.ts"
+import type { EventLogLine } from "../../worker/protocol/protocol.ts"
+import type { SpanView } from "../../worker/protocol/traffic.ts"
 import { endOf, lastOutage } from "./outage.ts"
 
 /** The request counts for one second (a span), of which `failed` timed out at the endpoint `place`. */

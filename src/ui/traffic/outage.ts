@@ -1,6 +1,6 @@
-import { micros, seconds, type Micros } from "../../base/time.ts"
-import type { EventLogLine } from "../../protocol/protocol.ts"
-import type { FlowView, SpanView } from "../../protocol/traffic.ts"
+import { micros, seconds, type Micros } from "../../core/base/time.ts"
+import type { EventLogLine } from "../../worker/protocol/protocol.ts"
+import type { FlowView, SpanView } from "../../worker/protocol/traffic.ts"
 
 /** A period in which requests failed. */
 export interface Outage {

@@ -1,4 +1,4 @@
-import type { PathView } from "../../protocol/traffic.ts"
+import type { PathView } from "../../worker/protocol/traffic.ts"
 import { setSelection } from "../state/settings.ts"
 
 /** Links to the NetworkPolicies that isolate the Pod at which a request was dropped. */

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
-import { micros, seconds } from "../../base/time.ts"
-import type { FlowView } from "../../protocol/traffic.ts"
+import { micros, seconds } from "../../core/base/time.ts"
+import type { FlowView } from "../../worker/protocol/traffic.ts"
 import { serviceRateOf } from "./service-rates.ts"
 
 const flow = (id: string, target: string, rest: Partial<FlowView> = {}): readonly [string, FlowView] => [

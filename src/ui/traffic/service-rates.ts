@@ -1,6 +1,6 @@
-import { micros, type Micros } from "../../base/time.ts"
-import type { ResourceView } from "../../protocol/protocol.ts"
-import type { FlowView } from "../../protocol/traffic.ts"
+import { micros, type Micros } from "../../core/base/time.ts"
+import type { ResourceView } from "../../worker/protocol/protocol.ts"
+import type { FlowView } from "../../worker/protocol/traffic.ts"
 import type { Flows } from "../engine/flows.ts"
 import { recentStatsOf } from "./stats.ts"
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
-import { micros, seconds } from "../../base/time.ts"
-import type { FlowView, SpanView } from "../../protocol/traffic.ts"
+import { micros, seconds } from "../../core/base/time.ts"
+import type { FlowView, SpanView } from "../../worker/protocol/traffic.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { translateMessage } from "../../messages/format.ts"
 import { mergeFlows, noFlows } from "../engine/flows.ts"

@@ -1,6 +1,6 @@
-import { groupBy } from "../../base/group.ts"
-import { micros, seconds, type Micros } from "../../base/time.ts"
-import { percentile, type FlowView, type SpanView } from "../../protocol/traffic.ts"
+import { groupBy } from "../../core/base/group.ts"
+import { micros, seconds, type Micros } from "../../core/base/time.ts"
+import { percentile, type FlowView, type SpanView } from "../../worker/protocol/traffic.ts"
 import type { MessageKey, Text } from "../../messages/format.ts"
 
 /** The request statistics for a span of time. */

@@ -1,5 +1,5 @@
 import { useMemo } from "react"
-import type { FlowView } from "../../protocol/traffic.ts"
+import type { FlowView } from "../../worker/protocol/traffic.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"

@@ -1,6 +1,6 @@
 import { useMemo } from "react"
-import { micros } from "../../base/time.ts"
-import type { ResourceView } from "../../protocol/protocol.ts"
+import { micros } from "../../core/base/time.ts"
+import type { ResourceView } from "../../worker/protocol/protocol.ts"
 import { useWorld } from "../engine/world.ts"
 import { serviceRateOf, secondOf, type ServiceRate } from "./service-rates.ts"
 

@@ -1,6 +1,6 @@
 import { ChevronUp } from "lucide-react"
 import { formatLine } from "../../messages/format.ts"
-import type { Chain, Sentence } from "../../why/contract.ts"
+import type { Chain, Sentence } from "../../teaching/why/contract.ts"
 import { ToneMark } from "../widgets/tone-mark.tsx"
 import { useWorld } from "../engine/world.ts"
 import { isLive } from "../state/is-live.ts"

@@ -1,4 +1,4 @@
-import type { Micros } from "../../base/time.ts"
+import type { Micros } from "../../core/base/time.ts"
 import { selectionIdOf } from "../engine/selection-id.ts"
 import { seek } from "../engine/connection.ts"
 import { isLive } from "../state/is-live.ts"

@@ -1,4 +1,4 @@
-import type { Reason } from "../../why/contract.ts"
+import type { Reason } from "../../teaching/why/contract.ts"
 import { lineText } from "../../messages/format.ts"
 import { useWorld } from "../engine/world.ts"
 import { isLive } from "../state/is-live.ts"

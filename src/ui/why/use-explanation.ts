@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react"
-import type { Micros } from "../../base/time.ts"
-import type { Question, Explanation } from "../../why/contract.ts"
+import type { Micros } from "../../core/base/time.ts"
+import type { Question, Explanation } from "../../teaching/why/contract.ts"
 import { why } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 

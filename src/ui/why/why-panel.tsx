@@ -1,7 +1,7 @@
 import { ArrowLeft, CircleHelp, RotateCw } from "lucide-react"
 import { useEffect, useRef, type ReactNode } from "react"
 import { lineText, textOf } from "../../messages/format.ts"
-import type { Explanation } from "../../why/contract.ts"
+import type { Explanation } from "../../teaching/why/contract.ts"
 import { useWorld } from "../engine/world.ts"
 import { settings } from "../state/settings.ts"
 import { useText } from "../text.ts"

@@ -1,6 +1,6 @@
 // Labelled form controls whose value lives elsewhere, and which pass on only valid input.
 import { useId, useState, type ReactNode } from "react"
-import { parseDuration } from "../../base/duration.ts"
+import { parseDuration } from "../../core/base/duration.ts"
 import { useText } from "../text.ts"
 
 const control =

@@ -1,5 +1,5 @@
 import { memo } from "react"
-import type { Look } from "../../protocol/protocol.ts"
+import type { Look } from "../../worker/protocol/protocol.ts"
 import type { MessageKey } from "../../messages/format.ts"
 
 export type Status = Look

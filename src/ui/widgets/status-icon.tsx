@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import type { Look } from "../../protocol/protocol.ts"
+import type { Look } from "../../worker/protocol/protocol.ts"
 import { StatusShape } from "./shape.tsx"
 
 /** The icon for an object's status. Kinds without a health status have none. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import { splitAtFences } from "../../base/fenced-text.ts"
+import { splitAtFences } from "../../core/base/fenced-text.ts"
 
 /** Plain text from a scenario, in which `backticks` and fenced blocks mark code. It can stand inside a paragraph. */
 export function TextWithCode({ text }: { readonly text: string }): ReactNode {

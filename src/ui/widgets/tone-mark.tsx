@@ -1,4 +1,4 @@
-import type { EventLogLine } from "../../protocol/protocol.ts"
+import type { EventLogLine } from "../../worker/protocol/protocol.ts"
 
 /**
  * The icon of an event log line, chosen by its `tone`: a diamond for the user's actions, a triangle for a warning, and

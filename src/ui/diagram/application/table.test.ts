@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { GraphEdge, GraphObject, Role } from "../../../protocol/diagram.ts"
+import type { GraphEdge, GraphObject, Role } from "../../../worker/protocol/diagram.ts"
 import { tabulate, withSampledPods } from "./table.ts"
 
 const object = (key: string, role: Role, workload = key): GraphObject => ({

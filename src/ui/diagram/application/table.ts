@@ -1,5 +1,5 @@
-import { groupBy } from "../../../base/group.ts"
-import type { GraphEdge, GraphObject, ObjectGraph, Role } from "../../../protocol/diagram.ts"
+import { groupBy } from "../../../core/base/group.ts"
+import type { GraphEdge, GraphObject, ObjectGraph, Role } from "../../../worker/protocol/diagram.ts"
 
 /** Requests reach the Pods from the left, and their owners stand to the right. */
 const columnOrder: readonly Role[] = [

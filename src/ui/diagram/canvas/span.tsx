@@ -25,7 +25,7 @@ import {
   type LucideIcon,
 } from "lucide-react"
 import { use, type ReactNode } from "react"
-import { unreachable } from "../../../base/assert.ts"
+import { unreachable } from "../../../core/base/assert.ts"
 import { act } from "../../engine/connection.ts"
 import { SeenAge } from "../../knowledge/seen-age.tsx"
 import { useText } from "../../text.ts"

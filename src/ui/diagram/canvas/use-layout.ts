@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useState, type RefCallback } from "react"
-import { equalJson, type Json } from "../../../base/json.ts"
+import { equalJson, type Json } from "../../../core/base/json.ts"
 import { useDiagramView } from "../../state/diagram-view.ts"
 import { useText } from "../../text.ts"
 import { useDisplay } from "../direction.ts"

@@ -1,6 +1,6 @@
 import { useMemo } from "react"
-import { groupBy } from "../../../base/group.ts"
-import type { GraphObject, ObjectGraph } from "../../../protocol/diagram.ts"
+import { groupBy } from "../../../core/base/group.ts"
+import type { GraphObject, ObjectGraph } from "../../../worker/protocol/diagram.ts"
 import type { Text } from "../../../messages/format.ts"
 import { useText } from "../../text.ts"
 import { factText, sentences } from "../scene.ts"

@@ -1,6 +1,6 @@
 import { Heart, HeartCrack } from "lucide-react"
 import type { ReactNode } from "react"
-import type { NodeView } from "../../../protocol/protocol.ts"
+import type { NodeView } from "../../../worker/protocol/protocol.ts"
 import { useText } from "../../text.ts"
 import { ageText } from "../../time.ts"
 import { textWidth } from "../layout/text-width.ts"

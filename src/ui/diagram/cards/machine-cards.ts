@@ -1,7 +1,7 @@
 // The cards of machines outside the cluster, and of the control plane's machines and components.
 import type { MessageKey, Text } from "../../../messages/format.ts"
-import type { EtcdView } from "../../../protocol/diagram.ts"
-import type { HostView, ProcessView } from "../../../protocol/protocol.ts"
+import type { EtcdView } from "../../../worker/protocol/diagram.ts"
+import type { HostView, ProcessView } from "../../../worker/protocol/protocol.ts"
 import { atEnd, badge, icon, phrase, present, row, status, text } from "../layout/content.ts"
 import type { Card, IconName, Mark, Phrase, Row } from "../layout/content.ts"
 import { level } from "../layout/density.ts"

@@ -1,6 +1,6 @@
 // The parts of a worker's group, above and below its Pods.
-import type { Allocation, ObjectGraph } from "../../../protocol/diagram.ts"
-import type { HostView, NodeView } from "../../../protocol/protocol.ts"
+import type { Allocation, ObjectGraph } from "../../../worker/protocol/diagram.ts"
+import type { HostView, NodeView } from "../../../worker/protocol/protocol.ts"
 import { statusMessage } from "../../widgets/shape.tsx"
 import { atEnd, badge, icon, phrase, present, row, status, text } from "../layout/content.ts"
 import type { Card, Phrase, Span } from "../layout/content.ts"

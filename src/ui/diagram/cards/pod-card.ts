@@ -1,4 +1,4 @@
-import type { GraphObject } from "../../../protocol/diagram.ts"
+import type { GraphObject } from "../../../worker/protocol/diagram.ts"
 import { atEnd, icon, phrase, row, text, type Card, type Phrase, type Row } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"

@@ -1,4 +1,4 @@
-import type { HostView, ProcessView } from "../../../protocol/protocol.ts"
+import type { HostView, ProcessView } from "../../../worker/protocol/protocol.ts"
 import { statusMessage } from "../../widgets/shape.tsx"
 import {
   balancerCard,

@@ -1,5 +1,5 @@
-import type { EtcdView, ObjectGraph, Role } from "../../../protocol/diagram.ts"
-import type { HostView, NodeView } from "../../../protocol/protocol.ts"
+import type { EtcdView, ObjectGraph, Role } from "../../../worker/protocol/diagram.ts"
+import type { HostView, NodeView } from "../../../worker/protocol/protocol.ts"
 import type { Appearance } from "../cards/appearance.ts"
 import type { Requests } from "../requests.ts"
 

@@ -1,4 +1,4 @@
-import type { GraphEdge, ObjectGraph } from "../../../protocol/diagram.ts"
+import type { GraphEdge, ObjectGraph } from "../../../worker/protocol/diagram.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { across, type Wire } from "../layout/wire.ts"
 import { centre, overlaps, type Point, type Rect } from "../rect.ts"

@@ -1,6 +1,6 @@
 import { useMemo, type ReactNode } from "react"
 import { useShallow } from "zustand/react/shallow"
-import type { ControlPlaneView as Facts, EtcdView } from "../../../protocol/diagram.ts"
+import type { ControlPlaneView as Facts, EtcdView } from "../../../worker/protocol/diagram.ts"
 import { Canvas } from "../canvas/canvas.tsx"
 import { WithTables } from "../canvas/with-tables.tsx"
 import { useDisplay } from "../direction.ts"

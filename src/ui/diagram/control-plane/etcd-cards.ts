@@ -1,5 +1,5 @@
-import type { EtcdView, RaftMemberView } from "../../../protocol/diagram.ts"
-import type { HostView, ProcessView } from "../../../protocol/protocol.ts"
+import type { EtcdView, RaftMemberView } from "../../../worker/protocol/diagram.ts"
+import type { HostView, ProcessView } from "../../../worker/protocol/protocol.ts"
 import { componentCard } from "../cards/machine-cards.ts"
 import { detailRow, statusOf } from "../cards/object-card.ts"
 import { row, type Card, type Span } from "../layout/content.ts"

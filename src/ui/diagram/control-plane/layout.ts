@@ -1,5 +1,5 @@
-import type { ControlPlaneView, EtcdView } from "../../../protocol/diagram.ts"
-import type { HostView, ProcessView } from "../../../protocol/protocol.ts"
+import type { ControlPlaneView, EtcdView } from "../../../worker/protocol/diagram.ts"
+import type { HostView, ProcessView } from "../../../worker/protocol/protocol.ts"
 import {
   balancerCard,
   cloudCard,

@@ -1,5 +1,5 @@
 import { useState } from "react"
-import type { Look, RequestView } from "../../../protocol/diagram.ts"
+import type { Look, RequestView } from "../../../worker/protocol/diagram.ts"
 import { lineText } from "../../../messages/format.ts"
 import { useText } from "../../text.ts"
 import { elapsedText } from "../../time.ts"

@@ -1,5 +1,5 @@
-import type { RaftMemberView } from "../../../protocol/diagram.ts"
-import type { HostView } from "../../../protocol/protocol.ts"
+import type { RaftMemberView } from "../../../worker/protocol/diagram.ts"
+import type { HostView } from "../../../worker/protocol/protocol.ts"
 import { processCondition } from "../process-status.ts"
 import { centre, type Point, type Rect } from "../rect.ts"
 import { across, type Wire } from "../layout/wire.ts"

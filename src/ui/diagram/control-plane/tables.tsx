@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import type { ControlPlaneView, SchedulingView } from "../../../protocol/diagram.ts"
+import type { ControlPlaneView, SchedulingView } from "../../../worker/protocol/diagram.ts"
 import { useText } from "../../text.ts"
 import { Status, Term } from "../status.tsx"
 

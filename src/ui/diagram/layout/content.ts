@@ -1,6 +1,6 @@
 // What a card contains, as plain data. `typeset.ts` breaks it into lines, and `canvas/span.tsx` draws it.
-import type { Look } from "../../../protocol/diagram.ts"
-import type { Seen } from "../../../protocol/knowledge.ts"
+import type { Look } from "../../../worker/protocol/diagram.ts"
+import type { Seen } from "../../../worker/protocol/knowledge.ts"
 
 /** "name" is bold, "label" and "problem" are medium, and the others are regular. */
 export type Tone = "name" | "label" | "plain" | "muted" | "problem"

@@ -1,5 +1,5 @@
 import type { Text } from "../../../messages/format.ts"
-import type { DiagramPart } from "../../../scenarios/direction.ts"
+import type { DiagramPart } from "../../../world/scenarios/direction.ts"
 import type { Display } from "../direction.ts"
 import type { Rect, Size } from "../rect.ts"
 import type { Card } from "./content.ts"

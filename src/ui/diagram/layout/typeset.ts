@@ -1,5 +1,5 @@
 // Breaks a card's rows into lines. The page draws exactly these lines, so a card's height is known without measuring.
-import { unreachable } from "../../../base/assert.ts"
+import { unreachable } from "../../../core/base/assert.ts"
 import type { BadgeSpan, Phrase, Row, Span, TextSpan } from "./content.ts"
 import { textWidth } from "./text-width.ts"
 

@@ -1,4 +1,4 @@
-import type { GraphEdge } from "../../../protocol/diagram.ts"
+import type { GraphEdge } from "../../../worker/protocol/diagram.ts"
 import { centre, type Point, type Rect } from "../rect.ts"
 
 /** An arrow between two boxes. */

@@ -1,4 +1,4 @@
-import type { NetworkFacts, Peer, Reach } from "../../../protocol/network.ts"
+import type { NetworkFacts, Peer, Reach } from "../../../worker/protocol/network.ts"
 import { detailRow, statusOf } from "../cards/object-card.ts"
 import { column } from "../layout/arrange.ts"
 import { phrase, present, row, text, type Card } from "../layout/content.ts"

@@ -1,5 +1,5 @@
 import { useMemo } from "react"
-import type { DropView, Isolation, NetworkFacts, Peer, Reach } from "../../../protocol/network.ts"
+import type { DropView, Isolation, NetworkFacts, Peer, Reach } from "../../../worker/protocol/network.ts"
 import { useWorld } from "../../engine/world.ts"
 import { setSelection, useSettings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"

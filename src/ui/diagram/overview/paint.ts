@@ -1,4 +1,4 @@
-import type { Look, PodView } from "../../../protocol/protocol.ts"
+import type { Look, PodView } from "../../../worker/protocol/protocol.ts"
 import type { World } from "../../engine/world.ts"
 import type { Layout } from "../layout/layout.ts"
 import type { Palette } from "../packets/palette.ts"

@@ -1,4 +1,4 @@
-import type { PodView } from "../../../protocol/protocol.ts"
+import type { PodView } from "../../../worker/protocol/protocol.ts"
 
 /** As much of a Pod's name as fits: the suffix of an owned Pod, which tells it from its siblings, or else the start. */
 export function podLabel({ name, owner }: Pick<PodView, "name" | "owner">, letters: number): string {

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useRef, type ReactNode } from "react"
 import { useStoreApi } from "reactflow"
-import type { PodView } from "../../../protocol/protocol.ts"
+import type { PodView } from "../../../worker/protocol/protocol.ts"
 import { world, type World } from "../../engine/world.ts"
 import { settings } from "../../state/settings.ts"
 import { onColoursChange } from "../../state/theme.ts"

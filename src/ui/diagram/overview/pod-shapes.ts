@@ -1,4 +1,4 @@
-import type { Look } from "../../../protocol/protocol.ts"
+import type { Look } from "../../../worker/protocol/protocol.ts"
 import type { Rect } from "../rect.ts"
 import type { Palette } from "../packets/palette.ts"
 

@@ -1,4 +1,4 @@
-import type { Hop } from "../../../protocol/protocol.ts"
+import type { Hop } from "../../../worker/protocol/protocol.ts"
 import { freePlace } from "../layout/free-place.ts"
 import { nearestPoint, overlaps, type Point, type Rect } from "../rect.ts"
 import { laneOf, pointOn, progressOf, type Lanes } from "./lanes.ts"

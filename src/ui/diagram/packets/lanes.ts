@@ -1,4 +1,4 @@
-import type { Hop } from "../../../protocol/protocol.ts"
+import type { Hop } from "../../../worker/protocol/protocol.ts"
 import { endOf } from "../../engine/traffic.ts"
 import { centre, inside, type Point, type Rect } from "../rect.ts"
 

@@ -1,7 +1,7 @@
 import { use, useEffect, useRef, type ReactNode } from "react"
 import { useStoreApi } from "reactflow"
 import type { Text } from "../../../messages/format.ts"
-import type { Hop } from "../../../protocol/protocol.ts"
+import type { Hop } from "../../../worker/protocol/protocol.ts"
 import { clock, onFrame, traffic } from "../../engine/connection.ts"
 import type { Trace } from "../../engine/traffic.ts"
 import { world } from "../../engine/world.ts"

@@ -1,7 +1,7 @@
 // Which messages are drawn, and what their labels say. The engine's labels are in the API's terms, such as "POST pods".
 import type { Text } from "../../../messages/format.ts"
-import type { Hop } from "../../../protocol/protocol.ts"
-import type { MessageLevel, Wording } from "../../../scenarios/direction.ts"
+import type { Hop } from "../../../worker/protocol/protocol.ts"
+import type { MessageLevel, Wording } from "../../../world/scenarios/direction.ts"
 
 const request = /^(GET|POST|PUT|PATCH|DELETE) ([a-z]+)(?:\/([a-z]+))?(?: (\S+))?$/
 const watchEvent = /^watch: (ADDED|MODIFIED|DELETED) (\w+)/

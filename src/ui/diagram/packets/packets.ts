@@ -1,4 +1,4 @@
-import type { Hop } from "../../../protocol/protocol.ts"
+import type { Hop } from "../../../worker/protocol/protocol.ts"
 import { traceMillis, type Trace } from "../../engine/traffic.ts"
 import type { Point } from "../rect.ts"
 import { laneOf, pointOn, progressOf, type Lane, type Lanes } from "./lanes.ts"

@@ -1,4 +1,4 @@
-import type { Look } from "../../../protocol/protocol.ts"
+import type { Look } from "../../../worker/protocol/protocol.ts"
 
 /** The colours that the canvas draws with, read from the page so that themes and forced colours hold there too. */
 export interface Palette {

@@ -1,4 +1,4 @@
-import type { ContainerDetail, PodDetail, VolumeDetail } from "../../../protocol/diagram.ts"
+import type { ContainerDetail, PodDetail, VolumeDetail } from "../../../worker/protocol/diagram.ts"
 import { detailRow, problemRow, statusOf } from "../cards/object-card.ts"
 import { atEnd, badge, icon, phrase, present, row, text, type Card, type Mark, type Phrase } from "../layout/content.ts"
 import { level } from "../layout/density.ts"

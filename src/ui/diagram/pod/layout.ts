@@ -1,4 +1,4 @@
-import type { PodDetail } from "../../../protocol/diagram.ts"
+import type { PodDetail } from "../../../worker/protocol/diagram.ts"
 import type { Appearance } from "../cards/appearance.ts"
 import { detailRow, problemRow, statusOf, titleOf } from "../cards/object-card.ts"
 import { column, type Area } from "../layout/arrange.ts"

@@ -1,5 +1,5 @@
 // What a Pod is made of on its node: processes, their parent, and one kernel.
-import type { PodDetail, ProcessDetail } from "../../../protocol/diagram.ts"
+import type { PodDetail, ProcessDetail } from "../../../worker/protocol/diagram.ts"
 import { detailRow } from "../cards/object-card.ts"
 import { column, flow, type Area } from "../layout/arrange.ts"
 import { atEnd, badge, phrase, present, row, text, type Card } from "../layout/content.ts"

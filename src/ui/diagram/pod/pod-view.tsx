@@ -1,6 +1,6 @@
 import { useMemo, useState, type ReactNode } from "react"
 import { ViewportPortal } from "reactflow"
-import type { PodDetail } from "../../../protocol/diagram.ts"
+import type { PodDetail } from "../../../worker/protocol/diagram.ts"
 import { settings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import { Canvas } from "../canvas/canvas.tsx"

@@ -1,5 +1,5 @@
 import { memo } from "react"
-import type { SequenceMessage } from "../../../protocol/diagram.ts"
+import type { SequenceMessage } from "../../../worker/protocol/diagram.ts"
 import { seek } from "../../engine/connection.ts"
 import { useText } from "../../text.ts"
 import { latencyText } from "../../traffic/stats.ts"

@@ -1,4 +1,4 @@
-import type { SequenceMessage } from "../../../protocol/diagram.ts"
+import type { SequenceMessage } from "../../../worker/protocol/diagram.ts"
 import type { Text } from "../../../messages/format.ts"
 import { componentName } from "../cards/machine-cards.ts"
 

@@ -1,5 +1,5 @@
 import { useEffect, useState, type KeyboardEvent } from "react"
-import type { SequenceMessage } from "../../../protocol/diagram.ts"
+import type { SequenceMessage } from "../../../worker/protocol/diagram.ts"
 import { lineText } from "../../../messages/format.ts"
 import { useText } from "../../text.ts"
 import { elapsedText } from "../../time.ts"

@@ -1,6 +1,6 @@
 import { createStore } from "zustand/vanilla"
-import { baseName } from "../../../base/base-name.ts"
-import { isBinary } from "../../../base/binary-text.ts"
+import { baseName } from "../../../core/base/base-name.ts"
+import { isBinary } from "../../../core/base/binary-text.ts"
 import { translateMessage } from "../../../messages/format.ts"
 import { laptopFiles } from "../../engine/laptop-files.ts"
 import { downloadText } from "../../platform/download.ts"

@@ -1,7 +1,7 @@
 import { Circle, X } from "lucide-react"
 import type { ReactNode } from "react"
 import { useStore } from "zustand"
-import { baseName } from "../../../base/base-name.ts"
+import { baseName } from "../../../core/base/base-name.ts"
 import { laptopFiles } from "../../engine/laptop-files.ts"
 import { useText } from "../../text.ts"
 import { showBuffer, useDraft } from "../draft.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { FakePage } from "../../../bridge/fixtures/page.ts"
+import { FakePage } from "../../../worker/fixtures/page.ts"
 import { updateFiles } from "../../engine/laptop-files.ts"
 import { draft, replaceDraft, showBuffer, setDraftText } from "../draft.ts"
 import { closeFile, openFile } from "./actions.ts"

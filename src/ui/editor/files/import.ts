@@ -1,4 +1,4 @@
-import { isBinary } from "../../../base/binary-text.ts"
+import { isBinary } from "../../../core/base/binary-text.ts"
 import { translateMessage } from "../../../messages/format.ts"
 import { showTab } from "../../state/settings.ts"
 import { isEditable, uploadLimits } from "../limits.ts"

@@ -1,4 +1,4 @@
-import { isObject } from "../../../base/json.ts"
+import { isObject } from "../../../core/base/json.ts"
 
 /** A laptop file that is open in the editor. */
 export interface FileTab {

@@ -1,9 +1,9 @@
 import { strToU8, zipSync } from "fflate"
 import { expect, test } from "vitest"
-import { byteArrayOf, fileTextOf } from "../../../base/binary-text.ts"
+import { byteArrayOf, fileTextOf } from "../../../core/base/binary-text.ts"
 import { openCatalogue } from "../../../messages/catalogue.ts"
-import { gunzip } from "../../../shell/gzip.ts"
-import { readTar } from "../../../base/tar-format.ts"
+import { gunzip } from "../../../machine/shell/gzip.ts"
+import { readTar } from "../../../core/base/tar-format.ts"
 import { archiveOf, holdsCourse, inBatches, readUploads, type Upload } from "./uploads.ts"
 
 openCatalogue()

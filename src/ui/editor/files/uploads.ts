@@ -1,10 +1,10 @@
 // Turns files and zips from the user's computer into laptop files, within the limits. Loaded on demand.
-import { base64OfBytes } from "../../../base/base64.ts"
-import { byteArrayOf, bytesOfArray } from "../../../base/binary-text.ts"
-import { decodeText, fileTextOfUpload, isDecodable } from "../../../base/decode-text.ts"
+import { base64OfBytes } from "../../../core/base/base64.ts"
+import { byteArrayOf, bytesOfArray } from "../../../core/base/binary-text.ts"
+import { decodeText, fileTextOfUpload, isDecodable } from "../../../core/base/decode-text.ts"
 import { translateMessage } from "../../../messages/format.ts"
-import { writeTar } from "../../../base/tar-format.ts"
-import { isZipName, readZip, type ZipFile } from "../../../base/zip.ts"
+import { writeTar } from "../../../core/base/tar-format.ts"
+import { isZipName, readZip, type ZipFile } from "../../../core/base/zip.ts"
 import { megabytes, uploadLimits } from "../limits.ts"
 import { isClutter, isManifestName, resolvePath } from "./paths.ts"
 

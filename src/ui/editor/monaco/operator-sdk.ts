@@ -1,6 +1,6 @@
 // Completion and hover for the operator SDK. Monaco's TypeScript service would add several megabytes to every site.
 import * as monaco from "monaco-editor/editor"
-import { isOperatorFile } from "../../../base/operator-file.ts"
+import { isOperatorFile } from "../../../core/base/operator-file.ts"
 import { clientMethods, topLevel, type SdkEntry } from "../../../messages/operator-sdk.ts"
 
 const afterClient = /\bclient\s*\.\s*$/

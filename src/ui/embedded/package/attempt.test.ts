@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
-import { fingerprint } from "../../../base/hash.ts"
-import { micros } from "../../../base/time.ts"
-import type { LessonRecord } from "../../../lessons/progress.ts"
-import type { Saved } from "../../../protocol/time.ts"
-import type { Body } from "../../../sim/types.ts"
+import { fingerprint } from "../../../core/base/hash.ts"
+import { micros } from "../../../core/base/time.ts"
+import type { LessonRecord } from "../../../teaching/lessons/progress.ts"
+import type { Saved } from "../../../worker/protocol/time.ts"
+import type { Body } from "../../../core/sim/types.ts"
 import { decodeAttempt, encodeAttempt } from "./attempt.ts"
 
 const script = { description: Array.from({ length: 1_000 }, (_, i) => fingerprint(`${i}`, 1)).join() }

@@ -1,9 +1,9 @@
 // An unfinished attempt as a text for the LMS, which stores only a few thousand characters.
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate"
-import { fingerprint } from "../../../base/hash.ts"
-import { equalJson, isObject, type Json, type JsonObject } from "../../../base/json.ts"
-import { readProgress, type LessonRecord } from "../../../lessons/progress.ts"
-import type { Saved } from "../../../protocol/time.ts"
+import { fingerprint } from "../../../core/base/hash.ts"
+import { equalJson, isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { readProgress, type LessonRecord } from "../../../teaching/lessons/progress.ts"
+import type { Saved } from "../../../worker/protocol/time.ts"
 
 export interface Attempt {
   /** The student's place, if it is a lesson. */

@@ -1,4 +1,4 @@
-import type { PodView, ResourceView } from "../../../protocol/protocol.ts"
+import type { PodView, ResourceView } from "../../../worker/protocol/protocol.ts"
 import type { World } from "../../engine/world.ts"
 import type { ClusterObject } from "./cluster-object.ts"
 

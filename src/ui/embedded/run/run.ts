@@ -1,7 +1,7 @@
 // Runs the host page's commands in the terminal, as a reader would type them.
-import { seconds } from "../../../base/time.ts"
-import type { CommandResult } from "../../../protocol/embed.ts"
-import { errorIn, type BlockOutcome, type RunBlock } from "../../../protocol/embed-private.ts"
+import { seconds } from "../../../core/base/time.ts"
+import type { CommandResult } from "../../../worker/protocol/embed.ts"
+import { errorIn, type BlockOutcome, type RunBlock } from "../../../worker/protocol/embed-private.ts"
 import { translateMessage } from "../../../messages/format.ts"
 import { resolvePath } from "../../editor/files/paths.ts"
 import { follow, pace } from "../../engine/connection.ts"

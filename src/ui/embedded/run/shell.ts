@@ -1,5 +1,5 @@
-import { seconds, type Micros } from "../../../base/time.ts"
-import type { CommandResult } from "../../../protocol/embed.ts"
+import { seconds, type Micros } from "../../../core/base/time.ts"
+import type { CommandResult } from "../../../worker/protocol/embed.ts"
 import { isTaskModified } from "../../editor/task.ts"
 import { pace } from "../../engine/connection.ts"
 import { terminalTabs, type TerminalTab } from "../../engine/terminal-tabs.ts"

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { noProgress } from "../../../lessons/progress.ts"
+import { noProgress } from "../../../teaching/lessons/progress.ts"
 import type { SavedCluster } from "../../saved-clusters/cluster-store.ts"
 import { backupHeader, readBackup } from "./format.ts"
 import { mergeClusters, mergeEditor } from "./merge.ts"

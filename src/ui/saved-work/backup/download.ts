@@ -1,4 +1,4 @@
-import type { Json, JsonObject } from "../../../base/json.ts"
+import type { Json, JsonObject } from "../../../core/base/json.ts"
 import { storedDrafts } from "../../builder/draft-store.ts"
 import { allImports } from "../../course/library.ts"
 import { draft, storedText } from "../../editor/draft.ts"

@@ -1,6 +1,6 @@
 // How a backup is combined with what the browser has. Nothing is replaced, and a second restore adds nothing.
-import { equalJson, type Json } from "../../../base/json.ts"
-import type { Saved } from "../../../protocol/time.ts"
+import { equalJson, type Json } from "../../../core/base/json.ts"
+import type { Saved } from "../../../worker/protocol/time.ts"
 import { scratchPath, withCopy } from "../../editor/files/copies.ts"
 import type { FileTab } from "../../editor/files/tab.ts"
 import type { EditorText } from "../../editor/stored-text.ts"

@@ -1,4 +1,4 @@
-import { mergeProgress, type Progress } from "../../../lessons/progress.ts"
+import { mergeProgress, type Progress } from "../../../teaching/lessons/progress.ts"
 import { restoreDrafts } from "../../builder/draft-store.ts"
 import { restoreImports } from "../../course/library.ts"
 import { draft, isPlaceholder, saveDraft, showBuffer } from "../../editor/draft.ts"

@@ -1,6 +1,6 @@
 import { CircleHelp } from "lucide-react"
 import { useState, type ReactNode } from "react"
-import type { DiagnosisView } from "../../../protocol/scenario.ts"
+import type { DiagnosisView } from "../../../worker/protocol/scenario.ts"
 import { Card, StepButton, StepButtons } from "../../widgets/card.tsx"
 import { useText } from "../../text.ts"
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { micros } from "../../../base/time.ts"
+import { micros } from "../../../core/base/time.ts"
 import type { Entry } from "../../terminal/transcript.ts"
 import { firstCommandShowing } from "./evidence.ts"
 

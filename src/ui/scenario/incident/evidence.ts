@@ -1,4 +1,4 @@
-import type { Micros } from "../../../base/time.ts"
+import type { Micros } from "../../../core/base/time.ts"
 import type { Entry } from "../../terminal/transcript.ts"
 
 export interface Sighting {

@@ -1,0 +1,189 @@
+// The rules that dependency-cruiser enforces in `npm run check`.
+import { engineGroups, layers, upwardImports } from "./layers.js"
+
+const folders = (list, root = "src") => `^${root}/(${list.flat(Infinity).join("|")})/`
+const engine = folders(engineGroups)
+const actors = folders(["kubernetes", "commands", "machine/terminal", "machine/containers", "world/traffic"])
+const test = "\\.test\\.tsx?$"
+
+/** The rules that let each folder of `root` import only itself and the layers below it. */
+function layerRules(root) {
+  const exempt = root === "src" ? Object.keys(upwardImports) : []
+  const ordered = layers[root].flatMap((layer, height) =>
+    layer.map((name) => ({
+      name: `layer-of-${name}`,
+      comment: `${root}/${name}/ imports only from lower layers (see config/layers.js)`,
+      from: { path: `^${root}/${name}/`, pathNot: [test, ...exempt] },
+      to: { path: `^${root}/[^/]+/`, pathNot: folders([name, layers[root].slice(0, height)], root) },
+    })),
+  )
+  const known = {
+    name: "known-folders",
+    comment: `Every folder of ${root}/ belongs to a layer (see config/layers.js)`,
+    from: {},
+    // Only ui/ has files beside its folders.
+    to: { path: root === "src/ui" ? `^${root}/[^/]+/` : `^${root}/`, pathNot: folders(layers[root], root) },
+  }
+  return [...ordered, known]
+}
+
+const directions = [
+  ...Object.keys(layers).flatMap(layerRules),
+  ...Object.entries(upwardImports).map(([file, allowed]) => ({
+    name: "listed-upward-imports",
+    comment: `Of the higher groups, ${file} imports only ${allowed}`,
+    from: { path: file },
+    to: { path: "^src/", pathNot: [folders(["core", "machine"]), allowed] },
+  })),
+  {
+    name: "shared-files-of-ui",
+    comment: "Any folder of src/ui/ may import the files beside it, so those import only the two lowest layers",
+    from: { path: "^src/ui/[^/]+$", pathNot: test },
+    to: { path: "^src/ui/[^/]+/", pathNot: folders(layers["src/ui"].slice(0, 2), "src/ui") },
+  },
+  {
+    name: "only-apiserver-imports-etcd",
+    comment: "As in Kubernetes, only the API server and etcdctl talk to etcd; world/cluster/ connects them",
+    from: {
+      path: "^src/",
+      pathNot: [
+        folders(["kubernetes/etcd", "kubernetes/apiserver", "commands/etcdctl", "world/cluster", "dev/testing"]),
+        ...Object.keys(upwardImports),
+        test,
+      ],
+    },
+    to: { path: "^src/kubernetes/etcd/" },
+  },
+  {
+    name: "clients-use-the-network",
+    comment: "Clients learn about a cluster only from its responses",
+    from: {
+      path: [folders(["kubectl", "helm", "etcdctl", "browser"], "src/commands"), "^src/world/traffic/"],
+      pathNot: test,
+    },
+    to: { path: [folders(layers["src/kubernetes"].slice(1), "src/kubernetes"), "^src/machine/containers/"] },
+  },
+  {
+    name: "state-is-private",
+    comment: "Actors share nothing: an actor's state.ts or x-state.ts is imported only by its own module",
+    from: { path: "^src/([^/]+/[^/]+)", pathNot: test },
+    to: { path: [`${actors}state\\.ts$`, `${actors}.*[/-]state\\.ts$`], pathNot: "^src/$1/" },
+  },
+  {
+    name: "page-through-worker",
+    comment: "The page reaches the engine only through the protocol and the worker's handle",
+    from: { path: "^src/(ui|embed)/", pathNot: test },
+    to: {
+      path: "^src/",
+      pathNot: [
+        folders([
+          "ui",
+          "embed",
+          "messages",
+          "core/base",
+          "teaching/practice",
+          "worker/protocol",
+          "worker/grading/sheets",
+        ]),
+        "^src/worker/session/(handle|start-worker|sandboxed-worker|visibility)\\.ts$",
+        "^src/teaching/why/contract\\.ts$",
+        "^src/teaching/lessons/(assignments|content|direction|progress|realign|step-ids|contract|expressions|lesson-state|recap|completion|unaided|versions|choices)\\.ts$",
+        "^src/world/scenarios/direction\\.ts$",
+      ],
+    },
+  },
+  {
+    name: "messages-run-in-the-page",
+    comment: "The interface's text must not pull the worker into the page",
+    from: { path: "^src/messages/", pathNot: test },
+    to: { path: "^src/worker/", pathNot: "^src/worker/protocol/" },
+  },
+  {
+    name: "practice-runs-in-the-page",
+    comment: "The generators of practice material only write files, and must not pull the engine into the page",
+    from: { path: "^src/teaching/practice/", pathNot: test },
+    to: {
+      path: "^src/",
+      pathNot: [
+        folders(["teaching/practice", "core/base"]),
+        "^src/(core/api/yaml|core/sim/random|machine/shell/quote|world/scenarios/preserve/rules)\\.ts$",
+      ],
+    },
+  },
+  {
+    name: "tests-stay-below",
+    comment: "A test of the engine may build whole clusters, but must not import the worker or the page",
+    from: { path: `${engine}.*${test}|^src/dev/testing/` },
+    to: { path: "^src/", pathNot: folders([engineGroups, "dev/testing"]) },
+  },
+  {
+    name: "testing-is-for-tests",
+    comment: "The product does not import test code",
+    from: { path: "^src/", pathNot: `${test}|^src/dev/` },
+    to: { path: `^src/dev/|${test}|^e2e/` },
+  },
+]
+
+const packages = [
+  {
+    name: "engine-is-headless",
+    comment: "The engine imports none of the page's libraries",
+    from: { path: engine, pathNot: test },
+    to: {
+      path: "^node_modules/(react|react-dom|reactflow|@xyflow|@radix-ui|zustand|wouter|i18next|lucide-react|monaco-editor|monaco-yaml)/",
+    },
+  },
+  {
+    name: "no-node-in-engine-and-page",
+    comment: "Node's modules belong to cli/, dev/, tooling/ and tests",
+    from: { path: "^src/", pathNot: ["^src/(cli|dev|tooling)/", test] },
+    to: { dependencyTypes: ["core"] },
+  },
+  {
+    name: "types-of-kubernetes-only",
+    comment: "kubernetes-models provides only types; its classes and validators stay out of the bundle",
+    from: { path: "^src/" },
+    to: { path: "^node_modules/kubernetes-models/", dependencyTypesNot: ["type-only"] },
+  },
+  {
+    name: "no-tooling-in-product",
+    comment: "The product is bundled with all that it imports, which must not include build or test tools",
+    from: { path: "^src/", pathNot: [test, "^src/(dev|tooling)/"] },
+    to: {
+      path: "^node_modules/(vite|vitest|fast-check|playwright|@playwright|@axe-core|@kubernetes|@ngrok|@xterm/headless)/",
+    },
+  },
+]
+
+/** @type {import('dependency-cruiser').IConfiguration} */
+export default {
+  forbidden: [
+    ...directions,
+    ...packages,
+    {
+      name: "no-cycles",
+      comment: "There are no import cycles, not even of types",
+      from: {},
+      to: { circular: true },
+    },
+    {
+      name: "resolvable",
+      comment: "Every import resolves",
+      from: {},
+      to: { couldNotResolve: true },
+    },
+  ].map((rule) => ({ severity: "error", ...rule })),
+  options: {
+    doNotFollow: { path: "node_modules" },
+    // Test output, which includes a built site, and users' programs.
+    exclude: { path: "^e2e/output/|^e2e/compat/0472ffac/" },
+    // Import directions hold for types too. TypeScript 7 has no compiler API yet, so swc reads the files.
+    parser: "swc",
+    tsPreCompilationDeps: true,
+    enhancedResolveOptions: {
+      exportsFields: ["exports"],
+      conditionNames: ["import", "types", "default"],
+      extensions: [".ts", ".tsx", ".js", ".json"],
+    },
+  },
+}

@@ -1,0 +1,75 @@
+// The layers of src/ and of each group in it, lowest first. A folder imports only from lower layers, never from another
+// folder in its own. import-rules.js enforces this.
+
+/** The simulation. It uses no wall clock, promises or ambient randomness. */
+export const engineGroups = ["core", "machine", "kubernetes", "commands", "world", "teaching"]
+
+export const layers = {
+  src: [
+    ...engineGroups.map((group) => [group]),
+    ["worker"],
+    ["messages"],
+    ["tooling"],
+    ["ui", "embed", "cli", "library", "dev"],
+  ],
+  "src/core": [["base"], ["cel"], ["sim", "api"]],
+  "src/machine": [
+    ["shell", "javascript"],
+    ["net", "config", "processes"],
+    ["terminal"],
+    ["command-kit"],
+    ["containers"],
+  ],
+  "src/kubernetes": [
+    ["etcd", "client", "cloud", "haproxy"],
+    ["apiserver", "controllers", "scheduler", "kubelet", "addons", "operator"],
+    ["autoscaler"],
+  ],
+  "src/commands": [
+    ["kubectl", "etcdctl", "browser"],
+    ["docker", "helm", "node-shell"],
+    ["kubeadm", "laptop"],
+  ],
+  "src/world": [["traffic"], ["scenarios"], ["cluster"], ["swarm"]],
+  "src/teaching": [
+    ["why", "resilience", "practice"],
+    ["lessons", "coach"],
+  ],
+  "src/worker": [
+    ["protocol"],
+    ["observers"],
+    ["shards"],
+    ["history"],
+    ["views", "grading"],
+    ["knowledge"],
+    ["session"],
+    ["fixtures"],
+  ],
+  "src/dev": [["testing"], ["bench"]],
+  "src/ui": [
+    ["platform", "state", "offline"],
+    ["engine"],
+    ["saved-clusters", "widgets"],
+    ["course", "glossary", "knowledge"],
+    ["editor", "practice", "why"],
+    ["controls", "coach", "resilience"],
+    ["browser", "compare", "explorer", "failure-impact", "quiz", "request-path", "timeline", "topology", "traffic"],
+    ["diagram", "terminal", "palette"],
+    ["lecture", "lesson", "panel"],
+    ["home", "scenario"],
+    ["builder", "exam", "grading"],
+    ["learning-pane", "saved-work"],
+    ["dock"],
+    ["layout"],
+    ["embedded", "live", "manual", "site"],
+    ["entry", "fixtures"],
+  ],
+}
+
+/** The only files that import from a higher group, with the paths that each may import. */
+export const upwardImports = {
+  // A container can run kubectl.
+  "src/machine/containers/programs/api-clients/kubectl.ts": "src/commands/kubectl/",
+  // etcd's data files become text when a program reads them.
+  "src/machine/containers/files/filesystem.ts": "src/kubernetes/etcd/data-files.ts",
+}

@@ -1,4 +1,0 @@
-import { schemas } from "./schemas.ts"
-
-/** The schemas of all types, as JSON. The site's build replaces this module with `bridge/worker/download-schemas.ts`. */
-export const readSchemas = (): string => schemas

@@ -1,0 +1,96 @@
+// Checks values against values.schema.json, with the messages of the validator that Helm uses.
+import { Validator, type OutputUnit, type Schema, type SchemaDraft } from "@cfworker/json-schema"
+import { readJson } from "../../core/api/json-text.ts"
+import { printError, type Run } from "../../machine/command-kit/effects.ts"
+import { commandError } from "../../machine/command-kit/errors.ts"
+import type { Flags } from "../../machine/command-kit/flags.ts"
+import { toJson, type ValueMap } from "../../machine/command-kit/go-template/values.ts"
+import { stringAt } from "../../machine/command-kit/mutable.ts"
+import type { Chart } from "./chart.ts"
+import { computedValues, withEnabledSubcharts } from "./values.ts"
+
+const quoted = (value: unknown): string => (typeof value === "string" ? `'${value}'` : JSON.stringify(value))
+
+/** The library's messages, and Helm's for the same fault. Others are shown as the library words them. */
+const wordings: readonly (readonly [RegExp, (...groups: string[]) => string])[] = [
+  [/^Instance does not have required property "(.*)"\.$/, (name) => `missing property '${name}'`],
+  [
+    /^Instance type "(\w+)" is invalid\. Expected "(.*)"\.$/,
+    (actual, expected = "") => `got ${actual}, want ${expected.replaceAll('", "', " or ")}`,
+  ],
+  [
+    /^Instance does not match any of (\[.*\])\.$/,
+    (list = "") => `value must be one of ${(JSON.parse(list) as unknown[]).map(quoted).join(", ")}`,
+  ],
+  [/^(\S+) is less than (\S+)\.$/, (actual, least) => `minimum: got ${actual}, want ${least}`],
+  [/^(\S+) is greater than (\S+)\.$/, (actual, most) => `maximum: got ${actual}, want ${most}`],
+  [/^String is too short \((\d+) < (\d+)\)\.$/, (actual, least) => `minLength: got ${actual}, want ${least}`],
+  [/^String is too long \((\d+) > (\d+)\)\.$/, (actual, most) => `maxLength: got ${actual}, want ${most}`],
+]
+
+/** Errors of these keywords only say that another one follows. */
+const containers = ["properties", "patternProperties", "additionalProperties", "items", "$ref", "allOf", "if"]
+
+function lineOf({ keyword, instanceLocation, error }: OutputUnit): string {
+  const path = decodeURI(instanceLocation.slice(1))
+  const slash = path.lastIndexOf("/")
+  if (keyword === "false")
+    return `- at '${path.slice(0, slash)}': additional properties '${path.slice(slash + 1)}' not allowed`
+  const [pattern, word] = wordings.find(([each]) => each.test(error)) ?? []
+  return `- at '${path}': ${pattern && word ? word(...(pattern.exec(error) ?? []).slice(1)) : error}`
+}
+
+function draftOf(schema: unknown): SchemaDraft {
+  const name = stringAt(schema, "$schema")
+  return name.includes("draft-04")
+    ? "4"
+    : name.includes("draft-0")
+      ? "7"
+      : name.includes("2019")
+        ? "2019-09"
+        : "2020-12"
+}
+
+function* violations(chart: Chart, text: string, values: ValueMap): Run<string[]> {
+  const read = readJson(text)
+  if (read && "problem" in read) return [read.problem]
+  const skipped = new Set<string>()
+  const schema = JSON.parse(text, (key, value: unknown) => {
+    if (key === "format" && typeof value === "string") return undefined
+    if (key !== "$ref" || typeof value !== "string" || !/^https?:/.test(value)) return value
+    skipped.add(value.replace(/#.*/, ""))
+    return undefined
+  }) as Schema
+  const warn = (what: string): Run<void> =>
+    printError(`Warning: values.schema.json of ${chart.name}: ${what} is not simulated, so it was not checked\n`)
+  for (const url of skipped) yield* warn(`the remote schema ${url}`)
+  try {
+    const { errors } = new Validator(schema, draftOf(schema), false).validate(toJson(values))
+    const faults = errors.filter(({ keyword }) => !containers.includes(keyword))
+    // The library also calls a declared property additional if its value is invalid.
+    const isEcho = (fault: OutputUnit): boolean =>
+      fault.keyword === "false" &&
+      faults.some((other) => other !== fault && `${other.instanceLocation}/`.startsWith(`${fault.instanceLocation}/`))
+    return [...new Set(faults.filter((fault) => !isEcho(fault)).map(lineOf))]
+  } catch (error) {
+    yield* warn(`a part of the schema (${String(error).split("\n")[0]})`)
+    return []
+  }
+}
+
+function* report(chart: Chart, values: ValueMap): Run<string> {
+  const text = chart.files.get("values.schema.json") ?? ""
+  const lines = text.trim() === "" ? [] : yield* violations(chart, text, values)
+  let found = lines.length === 0 ? "" : `${chart.name}:\n${lines.join("\n")}\n`
+  for (const subchart of chart.subcharts) found += yield* report(subchart, values[subchart.name] as ValueMap)
+  return found
+}
+
+/** Checks the user's values, merged with the defaults, against the schemas of a chart and its enabled subcharts. */
+export function* checkSchemas(chart: Chart, values: ValueMap, flags: Flags): Run<void> {
+  if (flags.bool("skip-schema-validation")) return
+  const enabled = withEnabledSubcharts(chart, values)
+  const found = yield* report(enabled, computedValues(enabled, values))
+  if (found !== "")
+    throw commandError(`values don't meet the specifications of the schema(s) in the following chart(s):\n${found}`)
+}

@@ -1,0 +1,114 @@
+import { filesOn } from "../../machine/terminal/files.ts"
+import { networkCommands, networkPrograms } from "../../machine/terminal/network/index.ts"
+import { terminalOn } from "../../machine/terminal/terminal.ts"
+import type { Machine } from "../../machine/terminal/machine.ts"
+import type { Shell } from "../../machine/terminal/types.ts"
+import { containerTools } from "../docker/docker.ts"
+import { performDockerOperation } from "../docker/operations.ts"
+import { helm, readsValues } from "../helm/helm.ts"
+import { identityCommands } from "../../machine/terminal/commands/identity.ts"
+import { kubectl, readsManifest } from "../kubectl/kubectl.ts"
+import { pluginCommands } from "../kubectl/plugins.ts"
+import { kustomize } from "../kubectl/kustomize/command.ts"
+import { nodeCommand } from "../../machine/containers/programs/node/command.ts"
+import { npm } from "../../machine/containers/programs/node/npm.ts"
+import { node } from "../../machine/containers/programs/node/process.ts"
+import { launchBrowser } from "../browser/inputs.ts"
+import { howToPush, minikube } from "./minikube.ts"
+import { withNotices } from "./notices/index.ts"
+import { openOperation, xdgOpen } from "./open-url.ts"
+import { operatorTool } from "./operator-tool.ts"
+import { laptopRedisCli } from "./redis-cli.ts"
+
+const home = "/home/learner"
+
+/** The initial state of a new shell. */
+const initialShell: Shell = {
+  variables: {
+    HOME: home,
+    USER: "learner",
+    LOGNAME: "learner",
+    HOSTNAME: "laptop",
+    SHELL: "/bin/bash",
+    PATH: "/usr/local/bin:/usr/bin:/bin",
+    PWD: home,
+    LANG: "C.UTF-8",
+    TERM: "xterm-256color",
+  },
+  directory: home,
+  functions: {},
+  aliases: { k: "kubectl", ll: "ls -l" },
+  code: 0,
+}
+
+const onNodes = "run it on a node: use ssh NODE, or choose Open a shell in the node's menu"
+const hintFor = (names: string, hint: string): Readonly<Record<string, string>> =>
+  Object.fromEntries(names.split(" ").map((name) => [name, hint]))
+const missingProgramHints: Readonly<Record<string, string>> = {
+  crictl: onNodes,
+  systemctl: onNodes,
+  journalctl: onNodes,
+  kubeadm: onNodes,
+  kind: `the cluster is already running. Instead of kind load, ${howToPush}`,
+  "docker-compose": "Compose is not simulated; use docker run, or write Kubernetes manifests",
+  yarn: "only npm is simulated",
+  pnpm: "only npm is simulated",
+  npx: "the programs of npm packages are not simulated",
+  nodemon: "the programs of npm packages are not simulated; use node",
+  nvm: "Node.js is already installed",
+  git: "Git repositories are not simulated",
+  man: "use kubectl explain, or --help",
+  top: "see kubectl top",
+  htop: "see kubectl top",
+  ps: "the laptop has no other processes",
+  apt: "packages cannot be installed",
+  "apt-get": "packages cannot be installed",
+  brew: "packages cannot be installed",
+  python: "only shell scripts and Node.js programs can run",
+  python3: "only shell scripts and Node.js programs can run",
+  go: "only shell scripts and Node.js programs can run",
+  make: "only shell scripts and Node.js programs can run",
+  ...hintFor("pip pip3 mvn java dotnet ruby", "only shell scripts and Node.js programs can run"),
+  ...hintFor("cfssl cfssljson easyrsa", "use openssl"),
+  ...hintFor("mongosh mysql psql", "run the client in a Pod, with kubectl exec or kubectl run -it"),
+  ...hintFor("aws az gcloud eksctl", "the simulated cloud has no command line"),
+  ...hintFor("k9s kubectx kubens kompose stern", "use kubectl"),
+  ...hintFor("etcdctl etcdutl", "run it on a control plane node: use ssh control-plane"),
+  telnet: "use nc",
+  tmux: "open another terminal",
+  screen: "open another terminal",
+}
+
+/** The machine on which the learner works. */
+export const laptop: Machine = {
+  shell: () => initialShell,
+  files: filesOn,
+  commands: {
+    ...networkCommands,
+    ...identityCommands,
+    node: nodeCommand,
+    npm,
+  },
+  resident: node,
+  programs: {
+    kubectl: { run: withNotices(kubectl), readsAll: readsManifest, plugins: pluginCommands },
+    helm: { run: withNotices(helm), readsAll: readsValues },
+    kustomize: { run: (call) => kustomize(call, helm) },
+    operator: { run: operatorTool },
+    minikube: { run: minikube },
+    "redis-cli": { run: laptopRedisCli },
+    "xdg-open": { run: xdgOpen },
+    ...containerTools,
+    ...networkPrograms,
+  },
+  perform: (context, operation, args) =>
+    operation === openOperation
+      ? (launchBrowser(context, String(args[0])) ?? null)
+      : performDockerOperation(context, operation, args),
+  absent: Object.fromEntries(
+    Object.entries(missingProgramHints).map(([name, where]) => [name, `not on this laptop: ${where}`]),
+  ),
+}
+
+/** The laptop's terminal. Its commands run in shells and reach the cluster over the network. */
+export const terminal = terminalOn(laptop)

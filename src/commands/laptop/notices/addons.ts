@@ -1,0 +1,68 @@
+// Points to Orrery's own add-on when an object needs a controller that is absent or not simulated.
+import { controllerName, controllerPlace, gatewayGroup } from "../../../kubernetes/addons/gateway/types.ts"
+import { addonPath, gatewayControllerPath } from "../../../core/base/addons.ts"
+import { nameOf, textAt } from "../../../core/base/json-path.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { readFile, type Request } from "../../../machine/terminal/effects.ts"
+import type { NetworkRun } from "../../../machine/terminal/network/effects.ts"
+import { podNetworkNotices } from "./pod-network.ts"
+import { groupOf, list, ofKind } from "./written.ts"
+
+/** Nothing if the laptop lacks that manifest, as in older profiles. */
+function* pointTo(path: string, problem: string): NetworkRun<readonly string[]> {
+  const exists = typeof (yield* readFile(path)) === "string"
+  return exists ? [`${problem}, run: kubectl apply -f ${path}`] : []
+}
+
+/** For an error message of kubectl or Helm. */
+export function* missingKindNotice(error: string): NetworkRun<readonly string[]> {
+  const isGatewayKind =
+    /no matches for kind "(Gateway|GatewayClass|HTTPRoute)" in version "gateway\.networking\.k8s\.io\/v1"/.test(
+      error,
+    ) || /doesn't have a resource type "(gateway|gatewayclass|httproute)(e?s)?"/.test(error)
+  return isGatewayKind
+    ? yield* pointTo(addonPath("gateway"), "the Gateway API is an add-on. To install it with a controller")
+    : []
+}
+
+function* ingressNotices(objects: readonly JsonObject[], request: Request): NetworkRun<readonly string[]> {
+  if (ofKind(objects, "Ingress").length === 0) return []
+  const classes = yield* list(request, "/apis/networking.k8s.io/v1/ingressclasses")
+  if (!classes || classes.some((each) => textAt(each, "spec", "controller").includes("ingress-nginx"))) return []
+  const problem =
+    classes.length > 0
+      ? "of the ingress controllers, only ingress-nginx is simulated"
+      : "no ingress controller is installed"
+  return yield* pointTo(addonPath("ingress-nginx"), `${problem}. To install ingress-nginx (class nginx)`)
+}
+
+function* gatewayNotices(objects: readonly JsonObject[], request: Request): NetworkRun<readonly string[]> {
+  const isRelevant = (object: JsonObject): boolean =>
+    groupOf(object) === gatewayGroup || nameOf(object) === `gateways.${gatewayGroup}`
+  if (!objects.some(isRelevant)) return []
+  const classes = (yield* list(request, `/apis/${gatewayGroup}/v1/gatewayclasses`)) ?? []
+  const [own] = classes.filter((each) => textAt(each, "spec", "controllerName") === controllerName)
+  // A controller that has just been installed has not created its GatewayClass yet.
+  const deployments = `/apis/apps/v1/namespaces/${controllerPlace.namespace}/deployments`
+  if (!own && (yield* list(request, deployments))?.length !== 0) return []
+  if (!own)
+    return yield* pointTo(
+      gatewayControllerPath,
+      "Gateways need a controller, and only Orrery's own is simulated. To install it",
+    )
+  const foreign = classes.filter((each) => textAt(each, "spec", "controllerName") !== controllerName).map(nameOf)
+  const isForeign = (object: JsonObject): boolean =>
+    foreign.includes(textAt(object, "spec", "gatewayClassName") || nameOf(object))
+  return ofKind(objects, "Gateway", "GatewayClass").some(isForeign)
+    ? [`the controller of this GatewayClass is not simulated. Use gatewayClassName: ${nameOf(own)}`]
+    : []
+}
+
+/** For the objects that one command wrote. `request` is one of its requests. */
+export function* addonNotices(objects: readonly JsonObject[], request: Request): NetworkRun<readonly string[]> {
+  return [
+    ...(yield* ingressNotices(objects, request)),
+    ...(yield* gatewayNotices(objects, request)),
+    ...(yield* podNetworkNotices(objects, request)),
+  ]
+}

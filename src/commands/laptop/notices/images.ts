@@ -1,0 +1,51 @@
+// Notices about a workload's images: those that get a stand-in, and those that exist only on the laptop.
+import { assumptionsFor } from "../../../core/api/images/assumptions.ts"
+import type { Reference } from "../../../core/api/images/reference.ts"
+import { textAt } from "../../../core/base/json-path.ts"
+import { internalHost } from "../../../machine/containers/images/absent.ts"
+import { isDescribed, referenceOf, standIn as mayGetStandIn } from "../../../machine/containers/images/index.ts"
+import type { RegistryResponse } from "../../../machine/containers/registry/protocol.ts"
+import { findImage } from "../../docker/names.ts"
+import { askRegistry } from "../../docker/registry-client.ts"
+import type { NetworkRun } from "../../../machine/terminal/network/effects.ts"
+import { podSpecOf, type Written } from "./written.ts"
+
+/** How to get an image from the laptop to the nodes. */
+function pushAdvice(image: string): string {
+  const reference = referenceOf(image)
+  if (reference?.host === internalHost) return `Run: docker push ${image}`
+  const pushed = `${internalHost}/${reference?.repository.replace(/^.*\//, "")}:${reference?.tag || "latest"}`
+  return `Run: docker tag ${image} ${pushed} && docker push ${pushed}. Then use ${pushed} as the image`
+}
+
+const manifestOf = ({ full }: Reference) => askRegistry<RegistryResponse>({ type: "manifest", reference: full })
+
+export function* imageNotices({
+  object,
+  request,
+  isNew,
+}: Written): NetworkRun<{ notices: string[]; standIn?: string }> {
+  const spec = podSpecOf(object)
+  const result: { notices: string[]; standIn?: string } = { notices: [] }
+  if (!spec) return result
+  const isJob = textAt(object, "kind").endsWith("Job")
+  for (const container of [...(spec.initContainers ?? []), ...spec.containers]) {
+    const { name, image = "", imagePullPolicy } = container
+    const reference = referenceOf(image)
+    if (!reference || isDescribed(reference.repository)) continue
+    if (!isNew && !JSON.stringify(request.body ?? "").includes(image)) continue
+    const isLocal = (yield* findImage("podman", image))?.name !== undefined
+    const response = isLocal || mayGetStandIn(image) ? yield* manifestOf(reference) : undefined
+    if (response?.type === "manifest" && response.standIn) {
+      const assumptions = assumptionsFor(spec, container, isJob, response.standIn)
+      result.notices.push(`${image} (container ${name}) is not simulated: ${assumptions}`)
+      result.standIn = image
+    } else if (isLocal && (response?.type.match(/^no (tag|repository|registry)$/) || imagePullPolicy === "Never")) {
+      const policy = imagePullPolicy === "Never" ? ", without imagePullPolicy: Never" : ""
+      result.notices.push(
+        `${image} is on the laptop, but the nodes get images only from a registry. ${pushAdvice(image)}${policy}`,
+      )
+    }
+  }
+  return result
+}

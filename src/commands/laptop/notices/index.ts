@@ -1,0 +1,88 @@
+// Tells the user what Orrery will assume about the objects that kubectl or Helm has just written. Only the laptop can:
+// the API server does not know which images were built or pushed. Each line starts with "Orrery:", unlike Kubernetes' own.
+import { gatewayControllerPath } from "../../../core/base/addons.ts"
+import { isObject, type JsonObject } from "../../../core/base/json.ts"
+import { printError, readFile, type Outcome, type Request } from "../../../machine/terminal/effects.ts"
+import type { CallProgram } from "../../../machine/terminal/machine.ts"
+import type { NetworkRun } from "../../../machine/terminal/network/effects.ts"
+import { addonNotices, missingKindNotice } from "./addons.ts"
+import { imageNotices } from "./images.ts"
+import { customResourceNotices, operatorNotices } from "./operators.ts"
+import type { Written } from "./written.ts"
+
+function writtenBy(request: Request, outcome: Outcome): Written | undefined {
+  const isWrite = ["POST", "PUT", "PATCH"].includes(request.method) && !request.path.includes("dryRun=")
+  if (!isWrite || "error" in outcome || outcome.status >= 300 || !isObject(outcome.body)) return undefined
+  return { request, object: outcome.body, isNew: outcome.status === 201 }
+}
+
+class Notifier {
+  readonly #printed = new Set<string>()
+  readonly #unchecked: Written[] = []
+  readonly #objects: JsonObject[] = []
+  /** The stand-in image of each workload that has one. */
+  readonly #standIns = new Map<JsonObject, string>()
+
+  add(written: Written | undefined): void {
+    if (written) this.#unchecked.push(written)
+  }
+
+  *print(notices: readonly string[]): NetworkRun<void> {
+    for (const notice of notices) {
+      if (!this.#printed.has(notice)) yield* printError(`Orrery: ${notice}\n`)
+      this.#printed.add(notice)
+    }
+  }
+
+  /** Prints the notices about single objects. */
+  *flush(): NetworkRun<void> {
+    for (const written of this.#unchecked.splice(0)) {
+      const { notices, standIn } = yield* imageNotices(written)
+      this.#objects.push(written.object)
+      if (standIn) this.#standIns.set(written.object, standIn)
+      yield* this.print([...notices, ...(yield* customResourceNotices(written))])
+    }
+  }
+
+  /** Prints the notices about what has been written so far, which may explain why the command has to wait. */
+  *beforeWaiting(): NetworkRun<void> {
+    if (this.#unchecked.length === 0) return
+    yield* this.flush()
+    yield* this.print(yield* operatorNotices(this.#objects, this.#standIns))
+  }
+
+  /** Prints the notices that depend on everything that the command wrote. */
+  *finish(lastWrite: Request | undefined): NetworkRun<void> {
+    yield* this.flush()
+    yield* this.print(yield* operatorNotices(this.#objects, this.#standIns))
+    if (lastWrite) yield* this.print(yield* addonNotices(this.#objects, lastWrite))
+  }
+}
+
+export const withNotices = (program: CallProgram["run"]): CallProgram["run"] =>
+  function* (args) {
+    // Notices send requests of their own, which would change the recordings of the profiles that lack this file.
+    if (typeof (yield* readFile(gatewayControllerPath)) !== "string") return yield* program(args)
+    const notifier = new Notifier()
+    const run = program(args)
+    let lastWrite: Request | undefined
+    let isStreaming = false
+    let step = run.next()
+    while (!step.done) {
+      const effect = step.value
+      // Asking the registry closes the command's connection, so that waits while a stream is open.
+      if (effect.type === "watch" && !isStreaming) yield* notifier.flush()
+      if (effect.type === "sleep" && !isStreaming) yield* notifier.beforeWaiting()
+      if (effect.type === "watch" || effect.type === "unwatch") isStreaming = effect.type === "watch"
+      const result = yield effect
+      if (effect.type === "http") {
+        const written = writtenBy(effect.request, result as Outcome)
+        notifier.add(written)
+        lastWrite = written?.request ?? lastWrite
+      } else if (effect.type === "out" && effect.stream === "stderr")
+        yield* notifier.print(yield* missingKindNotice(effect.text))
+      step = run.next(result)
+    }
+    yield* notifier.finish(lastWrite)
+    return step.value
+  }

@@ -1,0 +1,68 @@
+import { withLinks } from "../../machine/shell/links.ts"
+import { cniFolder } from "../../machine/config/cni.ts"
+import { notifyLocally, type LocalNotification } from "../../machine/net/local.ts"
+import type { FileSystem } from "../../machine/shell/commands/contract.ts"
+import { noticeOf, type Context, type FileChanged } from "../../core/sim/types.ts"
+import { fileSystem, normalizePath, parentOf } from "../../machine/containers/files/filesystem.ts"
+import type { Mount } from "../../machine/containers/files/mounts.ts"
+import { writingThrough } from "../../machine/containers/files/remote-volumes.ts"
+import { withWorkingDirectory } from "../../machine/shell/working-directory.ts"
+import { isTree } from "../../machine/containers/files/tree.ts"
+import { guarded } from "../../machine/containers/files/guarded.ts"
+import { fileClock, systemFiles } from "../../machine/containers/files/host-files.ts"
+import { metered } from "../../machine/containers/resources/metered.ts"
+import { rootUser } from "../../machine/shell/permissions.ts"
+import { absolute } from "../../machine/shell/index.ts"
+import { watchedFolder } from "../../kubernetes/kubelet/static-pods/static-pods.ts"
+import { kernelSettingsFiles, withKernelWrites } from "./kernel/files.ts"
+import { nodeCgroupFiles, processFiles } from "../../machine/containers/host/proc-files.ts"
+import { withContainerRoots } from "./processes/index.ts"
+import { withPodLogs } from "./pod-logs.ts"
+
+const podsFolder = "/var/lib/kubelet/pods"
+
+/** The node's file system as root sees it from `directory`, including Pod volumes and container logs. */
+export function nodeFiles(context: Context, directory: string): FileSystem {
+  const { disk } = context
+  const volumes = [...disk.entries(`${podsFolder}/`, `${podsFolder}0`)].flatMap(([path, entry]): readonly Mount[] =>
+    isTree(entry) ? [{ type: "tree", path: parentOf(path), from: path, readOnly: true }] : [],
+  )
+  const view = {
+    disk: writingThrough(context),
+    mounts: volumes,
+    layer: "",
+    image: withPodLogs(systemFiles(context.hostName), context),
+    clock: fileClock(context),
+    kernelFiles: (path: string) => ({
+      ...kernelSettingsFiles(context),
+      ...processFiles(context, path),
+      ...nodeCgroupFiles(context, path),
+    }),
+  }
+  const files = context.firstRelease
+    ? fileSystem(view)
+    : metered(guarded(fileSystem(view), view, { user: rootUser, terminationLog: "" }), context, {
+        container: "",
+        mounts: [],
+      })
+  const notifying = (path: string, problem: string | undefined): string | undefined => {
+    if (problem === undefined) notifyKubelet(context, normalizePath(absolute(directory, path)))
+    return problem
+  }
+  const seen = withWorkingDirectory(withContainerRoots(withLinks(withKernelWrites(files, context)), context), directory)
+  return {
+    ...seen,
+    write: (path, text) => notifying(path, seen.write(path, text)),
+    remove: (path) => notifying(path, seen.remove(path)),
+  }
+}
+
+/** Notifies the kubelet of a change in its manifest directory or the CNI configuration directory, as inotify would. */
+function notifyKubelet(context: Context, file: string): void {
+  const isWithin = (path: string, directory: string): boolean => `${path}/`.startsWith(`${directory}/`)
+  const manifests = watchedFolder(context.disk)
+  const folder = isWithin(manifests, file) ? manifests : [manifests, cniFolder].find((each) => isWithin(file, each))
+  if (folder === undefined) return
+  const notice: FileChanged & LocalNotification = { type: "file/changed", file, binding: noticeOf(folder) }
+  notifyLocally(context, notice)
+}

@@ -1,0 +1,29 @@
+// reboot, poweroff and shutdown.
+import { plus, seconds } from "../../../core/base/time.ts"
+import { done, failed, type CommandExit } from "../../../machine/shell/commands/contract.ts"
+import { actorId, type Context } from "../../../core/sim/types.ts"
+import { kernelCommand } from "./command.ts"
+
+/** Time for the disk to be synced and for the command to return. Services are not stopped in order. */
+const shutdownMicros = seconds(1)
+
+function shutDown(context: Context, restarts: boolean): CommandExit {
+  context.disk.sync({ type: "node-shell/synced" })
+  const type = restarts ? "host/restart" : "host/crash"
+  context.send(actorId(context.host, 0), 0, plus(context.now, shutdownMicros), { type })
+  return done(0)
+}
+
+const force = { flags: "f", long: { force: "f" } }
+
+export const reboot = kernelCommand("reboot", force, (_options, _kernel, { context }) => shutDown(context, true))
+
+export const poweroff = kernelCommand("poweroff", force, (_options, _kernel, { context }) => shutDown(context, false))
+
+const shutdownSpec = { flags: "rhHP", long: { reboot: "r", halt: "H", poweroff: "P" } }
+
+export const shutdown = kernelCommand("shutdown", shutdownSpec, ({ has, rest: [time = "+1"] }, _kernel, { context }) =>
+  ["now", "+0", "0"].includes(time)
+    ? shutDown(context, has("r"))
+    : failed("shutdown", "scheduling a shutdown is not simulated: give the time now"),
+)

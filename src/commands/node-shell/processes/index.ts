@@ -1,0 +1,47 @@
+// What root on a node can see of its processes, and do to them.
+import type { Micros } from "../../../core/base/time.ts"
+import type { FileSystem } from "../../../machine/containers/files/filesystem.ts"
+import { withProcessRoots } from "../../../machine/containers/host/process-roots.ts"
+import { commOf, hostProcesses } from "../../../machine/containers/host/processes.ts"
+import { filesThroughProc, type ProcessConfig } from "../../../machine/containers/programs/contract.ts"
+import { done, failed, type CommandExit } from "../../../machine/shell/commands/contract.ts"
+import { rootUser } from "../../../machine/shell/permissions.ts"
+import type { Context } from "../../../core/sim/types.ts"
+import type { TerminalCommand } from "../../../machine/terminal/machine.ts"
+import { lsns, nsenter } from "./namespaces.ts"
+import { listingCommands } from "./ps.ts"
+import { runc } from "./runc.ts"
+
+export const processCommands: Readonly<Record<string, TerminalCommand>> = { ...listingCommands, lsns, nsenter, runc }
+
+const killedCode = 137
+const root = { user: rootUser, capabilities: ["CHOWN", "DAC_OVERRIDE", "FOWNER"], terminationLog: "" }
+
+/** Adds /proc/PID/root. */
+export const withContainerRoots = (files: FileSystem, context: Context): FileSystem =>
+  withProcessRoots(files, (pid) => {
+    const process = hostProcesses(context).find((each) => each.pid === pid)
+    if (!process?.container) return process && !process.task ? { files, prefix: "" } : undefined
+    return { files: filesThroughProc(context, process.container.config as ProcessConfig, root), prefix: "" }
+  })
+
+/** `kill` and `pkill` for the main processes of containers. Undefined if no process matches. */
+export function signalProcess(
+  context: Context,
+  command: string,
+  target: string,
+  signal: string,
+): CommandExit | undefined {
+  const found = hostProcesses(context).filter((process) =>
+    command === "kill" ? String(process.pid) === target : commOf(process).includes(target),
+  )
+  if (found.length === 0) return undefined
+  if (signal === "EXIT") return done(0)
+  const actors = found.flatMap(({ container }) => container?.actor ?? [])
+  if (actors.length < found.length || !["KILL", "TERM"].includes(signal))
+    return failed(command, "only SIGTERM and SIGKILL to a container's process are simulated: use systemctl or crictl")
+  for (const actor of actors)
+    if (signal === "KILL") context.kill(actor, killedCode)
+    else context.send(actor, 0, (context.now + 1) as Micros, { type: "signal/term" })
+  return done(0)
+}

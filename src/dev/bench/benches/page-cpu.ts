@@ -1,0 +1,63 @@
+// The CPU time that an open page uses while its user does nothing.
+import type { Page } from "playwright"
+import { returningVisitor } from "../../../../e2e/support/chromium.ts"
+import { setTabHidden } from "../../../../e2e/support/hidden-tab.ts"
+import type { Bench, Measurement } from "../bench.ts"
+import { cpuSecondsOf, thisCheckout, withSite, lessonAction } from "../built-site.ts"
+
+/** Long enough for the page to load what it prefetches, and for the browser to finish compiling it. */
+const settleMillis = 7_000
+/** One period of the nodes' heartbeats. */
+const sampleMillis = 10_000
+
+interface Situation extends Pick<Bench, "id" | "title" | "aim" | "speedup"> {
+  /** A first visit opens the first lesson, and a later one the sandbox. */
+  readonly isFirstVisit?: true
+  readonly enter?: (page: Page) => Promise<void>
+}
+
+const measure = ({ isFirstVisit, enter }: Situation, checkout: string): Promise<Measurement> =>
+  withSite(checkout, async (browser, url) => {
+    const page = await browser.newPage({
+      viewport: { width: 1366, height: 650 },
+      serviceWorkers: "block",
+      ...(!isFirstVisit && { storageState: returningVisitor(new URL(url).origin) }),
+    })
+    await page.goto(url)
+    if (isFirstVisit) await page.locator(lessonAction).waitFor()
+    else
+      await page
+        .getByTestId("elapsed")
+        .getByText(/01:0\d/)
+        .waitFor()
+    await enter?.(page)
+    await page.waitForTimeout(settleMillis)
+    const [cpuBefore, start] = [await cpuSecondsOf(browser), performance.now()]
+    await page.waitForTimeout(sampleMillis)
+    const cpuMillis = 1_000 * ((await cpuSecondsOf(browser)) - cpuBefore)
+    return { value: (100 * cpuMillis) / (performance.now() - start) }
+  })
+
+const situations: readonly Situation[] = [
+  { id: "cpu-lesson", title: "The first lesson waits, with traffic", speedup: 3, isFirstVisit: true },
+  { id: "cpu-idle", title: "An idle sandbox", speedup: 2 },
+  {
+    id: "cpu-paused",
+    title: "A paused sandbox",
+    aim: { atMost: 2 },
+    enter: (page) => page.getByTestId("play").click(),
+  },
+  {
+    id: "cpu-hidden",
+    title: "A sandbox in a hidden tab",
+    aim: { atMost: 1 },
+    enter: (page) => setTabHidden(page, true),
+  },
+]
+
+export const pageCpu: readonly Bench[] = situations.map((situation) => ({
+  ...situation,
+  unit: "% of a core",
+  run: () => measure(situation, thisCheckout),
+  ...(situation.speedup !== undefined && { runIn: (checkout: string) => measure(situation, checkout) }),
+}))

@@ -1,0 +1,53 @@
+// Builds a checkout's site and opens it in Chromium.
+import { execFileSync } from "node:child_process"
+import { mkdtempSync, rmSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join, resolve } from "node:path"
+import { chromium, type Browser } from "playwright"
+import { preview } from "vite"
+import { findBrowser } from "../../../e2e/support/chromium.ts"
+
+export const thisCheckout = join(import.meta.dirname, "../../..")
+
+const builds = new Map<string, string>()
+
+/** Builds a checkout's production site in a temporary folder, once for all benchmarks. Returns the folder. */
+export function buildOf(checkout: string): string {
+  const known = builds.get(checkout)
+  if (known !== undefined) return known
+  const folder = mkdtempSync(join(tmpdir(), "orrery-bench-"))
+  process.once("exit", () => rmSync(folder, { recursive: true, force: true }))
+  const vite = resolve(checkout, "node_modules/vite/bin/vite.js")
+  execFileSync(process.execPath, [vite, "build", "--logLevel", "error", "--outDir", folder], { cwd: checkout })
+  builds.set(checkout, folder)
+  return folder
+}
+
+/** Serves a checkout's site, and passes its URL and a new browser to `action`. */
+export async function withSite<T>(checkout: string, action: (browser: Browser, url: string) => Promise<T>): Promise<T> {
+  const server = await preview({
+    configFile: false,
+    logLevel: "error",
+    build: { outDir: buildOf(checkout) },
+    preview: { port: 0, open: false },
+  })
+  // Without a GPU, Chromium would otherwise emulate one, which no user's browser does.
+  const browser = await chromium.launch({ executablePath: findBrowser(), args: ["--no-sandbox", "--disable-gpu"] })
+  try {
+    return await action(browser, server.resolvedUrls?.local[0] ?? "")
+  } finally {
+    await browser.close()
+    await server.close()
+  }
+}
+
+/** The CPU seconds that all of a browser's running processes have used. */
+export async function cpuSecondsOf(browser: Browser): Promise<number> {
+  const session = await browser.newBrowserCDPSession()
+  const { processInfo } = await session.send("SystemInfo.getProcessInfo")
+  await session.detach()
+  return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0)
+}
+
+/** The first lesson's button. A baseline from release 0.1.0 has the second test id. */
+export const lessonAction = "[data-testid=lesson-action], [data-testid=grant]"

@@ -1,0 +1,396 @@
+import { certificateIn } from "../../../core/api/x509/server-certificates.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import type { Result } from "../../../core/base/result.ts"
+import { stamps } from "../../../machine/containers/logs.ts"
+import { reviewIn, reviewResponse } from "../../../machine/containers/programs/webhook-server.ts"
+import { machineOf } from "../../../machine/containers/programs/startup.ts"
+import { goFlags } from "../../../machine/containers/programs/tools/options.ts"
+import type { TlsReply, WebRequest, WebResponse } from "../../../machine/net/web.ts"
+import { Table } from "../../../core/base/table.ts"
+import { deepFreeze } from "../../../core/base/freeze.ts"
+import { nextOnGrid, plus, seconds, type Micros } from "../../../core/base/time.ts"
+import {
+  apiClient,
+  sendRequest,
+  requester,
+  receiveReplies,
+  type ApiClient,
+  type Requester,
+} from "../../client/api-client.ts"
+import {
+  isForInformer,
+  startInformer,
+  onInformerInput,
+  informer,
+  objectsOf,
+  type Informer,
+} from "../../client/informer.ts"
+import { exchange, retryOpen, type ExchangeFailed, type RetryOpen } from "../../../machine/net/exchange.ts"
+import { tapOf } from "../../../machine/net/packet-tap.ts"
+import { noSockets, type Sockets } from "../../../machine/net/sockets.ts"
+import type { Body, Context, Impaired, Program } from "../../../core/sim/types.ts"
+import {
+  exitWith,
+  respondToRequest,
+  isProcessRequest,
+  portBinding,
+  writeOutput,
+  type Outcome,
+  type PortRequest,
+  type ProcessRequest,
+  type ProcessConfig,
+} from "../../../machine/containers/programs/contract.ts"
+import type { Endpoint, EndpointSlice, Service } from "../kube-proxy/services.ts"
+import { endpointsOf } from "../service-endpoints.ts"
+import { certificateFor, fakeCertificate, redirectsToHttps } from "./tls.ts"
+import { admitIngress } from "./admission.ts"
+import type { Ingress } from "./ingress.ts"
+import { publishedAddresses } from "./published-addresses.ts"
+import { chooseRoute, type Route } from "./routes.ts"
+
+type Get = ProcessRequest & Extract<PortRequest, { readonly type: "container/get" }>
+
+/** A client request that is being proxied to a Pod. */
+interface ProxiedRequest {
+  readonly request: Get
+  readonly route: Route
+  /** The endpoints ("address:port") that the request has been sent to so far. */
+  readonly tried: readonly string[]
+}
+
+interface IngressState {
+  readonly config: ProcessConfig
+  readonly flags: Readonly<Record<string, string>>
+  readonly net: Sockets
+  readonly client: ApiClient
+  readonly requester: Requester
+  readonly startedAt: Micros
+  readonly ingresses: Informer
+  readonly classes: Informer
+  readonly services: Informer
+  readonly slices: Informer
+  readonly secrets: Informer
+  /** The certificate warnings found by the last check, kept so that each is logged only when it first appears. */
+  warnings?: readonly string[]
+  next: number
+  /** Whether an injected fault makes the health check fail. */
+  failing: boolean
+  readonly proxied: Table<number, ProxiedRequest>
+}
+
+const httpPort = 80
+const httpsPort = 443
+/** The port of the health check (`--healthz-port`). */
+const healthPort = 10254
+/**
+ * `connectMax` is how long to wait for an endpoint to respond before the "ingress/late" timer fires and the next
+ * endpoint is tried (nginx's `proxy_connect_timeout`). `triesMax` is the maximum number of endpoints to try for one
+ * request.
+ */
+const connectMax = seconds(5)
+const triesMax = 3
+/** `--post-shutdown-grace-period`. */
+const shutdownDelay = seconds(10)
+/**
+ * The Ingresses' status addresses are updated at multiples of this interval after the process started, if any are out
+ * of date.
+ */
+const statusPeriod = seconds(60)
+const defaultControllerClass = "k8s.io/ingress-nginx"
+
+/**
+ * The ingress-nginx controller. An Ingress has no effect without a controller. It watches Ingresses, Services and their
+ * endpoints, and like the real one proxies each request directly to a Pod, bypassing the cluster IP.
+ *
+ * https://kubernetes.github.io/ingress-nginx/how-it-works/
+ */
+export const ingressNginx: Program<IngressState> = {
+  name: "ingress-nginx",
+  start(context, config) {
+    const own = config as unknown as ProcessConfig
+    const user = requester({
+      name: "ingress-nginx",
+      user: {
+        name: "system:serviceaccount:ingress-nginx:ingress-nginx",
+        groups: ["system:serviceaccounts", "system:authenticated"],
+      },
+      qps: 5,
+      burst: 10,
+    })
+    const { KUBERNETES_SERVICE_HOST: host = "", KUBERNETES_SERVICE_PORT: port = "443" } = own.env
+    const watched = (group: string, plural: string, namespaced = true): Informer =>
+      informer(plural, { group, version: "v1", plural, namespaced }, user)
+    const state: IngressState = {
+      config: own,
+      flags: Object.freeze(goFlags(own.argv)),
+      net: noSockets(),
+      client: apiClient([`${host}:${port}`], true, own.address),
+      requester: user,
+      startedAt: context.now,
+      next: 1,
+      failing: false,
+      proxied: new Table(),
+      ingresses: watched("networking.k8s.io", "ingresses"),
+      classes: watched("networking.k8s.io", "ingressclasses", false),
+      services: watched("", "services"),
+      slices: watched("discovery.k8s.io", "endpointslices"),
+      secrets: watched("", "secrets"),
+    }
+    const ports = [httpPort, healthPort, httpsPort, ...webhookPortOf(state)]
+    const free = ports.every((each) => context.bind(portBinding(own.address, each)))
+    writeOutput(
+      context,
+      own,
+      free ? "NGINX Ingress controller\n" : `listen tcp ${own.address}:${httpPort}: bind: address already in use\n`,
+    )
+    if (state.flags["configmap"])
+      writeOutput(context, own, `Orrery: the settings in the ConfigMap ${state.flags["configmap"]} are not simulated\n`)
+    if (!free) context.timer("exit", plus(context.now, 1 as Micros), { type: "ingress/exit" })
+    else for (const each of informersOf(state)) startInformer(context, state.net, state.client, each)
+    return state
+  },
+  handle(state, body, context) {
+    if (body.type === "ingress/exit") return context.exit(1)
+    if (body.type === "ingress/stopped") return exitWith(context, state.config, 0)
+    if (body.type === "process/impaired") return void (state.failing = (body as Impaired).failing)
+    if (body.type === "ingress/status") return updateStatuses(state, context)
+    if (body.type === "ingress/late") return tryNextEndpoint(state, context, (body as ConnectTimeout).number)
+    if (body.type === "container/outcome")
+      return onResponse(state, context, (body as Outcome).tag, (body as Outcome).result)
+    if (body.type === "exchange/failed") return tryNextEndpoint(state, context, Number((body as ExchangeFailed).tag))
+    if (body.type === "exchange/again") return void retryOpen(context, body as RetryOpen)
+    if (isProcessRequest(body)) return onRequest(state, context, body)
+    const events = receiveReplies(context, state.net, state.client, body)?.replies ?? []
+    for (const own of informersOf(state))
+      for (const each of [...events, body]) {
+        if (!isForInformer(own, each)) continue
+        onInformerInput(context, state.net, state.client, own, each)
+        if (own !== state.services && own !== state.slices) warnOfCertificates(state, context)
+      }
+    if (context.armed("status") === undefined && withStaleStatus(state, context).length > 0)
+      context.backgroundTimer("status", nextOnGrid(state.startedAt, statusPeriod, context.now), {
+        type: "ingress/status",
+      })
+  },
+}
+
+interface ConnectTimeout extends Body {
+  readonly type: "ingress/late"
+  readonly number: number
+}
+
+/** The port in `--validating-webhook=:8443`, if there is one. */
+const webhookPortOf = ({ flags }: IngressState): readonly number[] =>
+  /:(\d+)$/
+    .exec(flags["validating-webhook"] ?? "")
+    ?.slice(1)
+    .map(Number) ?? []
+
+function review(state: IngressState, request: Get): WebResponse {
+  const asked = reviewIn(request)
+  const ingress = asked?.["object"] as Ingress | null | undefined
+  if (!asked || !ingress?.metadata) return page(400, "Bad Request")
+  return reviewResponse(asked, isOwn(state, ingress) ? admitIngress(ingress, ownIngresses(state)) : { allowed: true })
+}
+
+const informersOf = ({ ingresses, classes, services, slices, secrets }: IngressState): readonly Informer[] => [
+  ingresses,
+  classes,
+  services,
+  slices,
+  secrets,
+]
+
+const certificateOf = (state: IngressState, host: string): Result<string> | undefined =>
+  certificateFor(ownIngresses(state), host, (key) => state.secrets.cache.get(key))
+
+function warnOfCertificates(state: IngressState, context: Context): void {
+  if (!state.secrets.synced) return
+  const hosts = ownIngresses(state).flatMap(({ spec }) => (spec?.rules ?? []).flatMap(({ host }) => host ?? []))
+  const warnings = [...new Set(hosts)].flatMap((host) => {
+    const certificate = certificateOf(state, host)
+    return certificate?.ok === false ? certificate.error : []
+  })
+  for (const warning of warnings)
+    if (!state.warnings?.includes(warning))
+      writeOutput(context, state.config, `[${stamps.milli}] Warning: ${warning}\n`)
+  state.warnings = Object.freeze(warnings)
+}
+
+const isHttps = ({ binding }: PortRequest): boolean => binding.endsWith(`:${httpsPort}`)
+
+function handshake(state: IngressState, context: Context, serverName: string): NonNullable<TlsReply["tls"]> {
+  const own = certificateOf(state, serverName)
+  if (own?.ok) return { certificate: own.value }
+  const secret = state.secrets.cache.get(state.flags["default-ssl-certificate"] ?? "")
+  const defaultValue = secret && certificateIn(secret as unknown as JsonObject)
+  return { certificate: defaultValue?.ok ? defaultValue.value : fakeCertificate(context.epochMicros + state.startedAt) }
+}
+
+/** The request fields forwarded to the backend, besides the path and the host. */
+const forwarded = ({ method = "GET", headers, body, tls, passage, client }: Get): Partial<WebRequest> => ({
+  method,
+  headers: { ...headers, "x-forwarded-for": passage?.client ?? client, "x-forwarded-proto": tls ? "https" : "http" },
+  ...(body === undefined ? {} : { body }),
+})
+
+function onRequest(state: IngressState, context: Context, request: ProcessRequest): void {
+  // The published manifests run this as their preStop hook. It stops the controller.
+  if (request.type === "container/exec" && request.argv[0] === "/wait-shutdown") {
+    context.timer("exit", plus(context.now, shutdownDelay), { type: "ingress/stopped" })
+    return respondToRequest(context, request, { type: "exited", code: 0, output: "" })
+  }
+  if (request.type === "container/exec")
+    return respondToRequest(context, request, {
+      type: "exited",
+      code: 126,
+      output: `exec: "${request.argv[0] ?? ""}": not simulated in this image\n`,
+    })
+  if (request.type === "container/connect") {
+    if (request.serverName === undefined) return respondToRequest(context, request, { type: "connected" })
+    const tls = isHttps(request) ? handshake(state, context, request.serverName) : "plain HTTP"
+    return respondToRequest(context, request, { type: "connected", tls })
+  }
+  if (request.type !== "container/get") return
+  if (request.binding.endsWith(`:${healthPort}`))
+    return respondToRequest(
+      context,
+      request,
+      !state.failing && informersOf(state).every(({ synced }) => synced)
+        ? { type: "http", status: 200, body: "ok" }
+        : { type: "http", status: 500, body: "not synced\n" },
+    )
+  if (webhookPortOf(state).some((port) => request.binding.endsWith(`:${port}`)))
+    return respondToRequest(context, request, review(state, request))
+  if (isHttps(request) && !request.tls)
+    return respondToRequest(context, request, page(400, "The plain HTTP request was sent to HTTPS port"))
+  const { host = "", path, tls, agent, headers } = request
+  const chosen = chooseRoute(ownIngresses(state), host, path, {
+    headers: { "user-agent": agent, ...headers },
+    draw: (below) => context.draw("canary weight", below),
+  })
+  const matched = chosen && { object: chosen.route.ingress.metadata.name, rule: chosen.rule }
+  tapOf(context)?.proxied(context, { kind: "Ingress", host, path, ...matched })
+  if (!chosen) return respondToRequest(context, request, page(404, "Not Found"))
+  const { route, settings = route.ingress } = chosen
+  if (!tls && redirectsToHttps(settings, certificateOf(state, host) !== undefined)) {
+    const location = `https://${host}${path}`
+    return respondToRequest(context, request, { ...page(308, "Permanent Redirect"), headers: { location } })
+  }
+  if ((state.services.cache.get(route.service) as Service | undefined)?.spec?.type === "ExternalName") {
+    const body = `Orrery: an ExternalName Service (${route.service}) as the backend of an Ingress is not simulated\n`
+    return respondToRequest(context, request, { type: "http", status: 503, body })
+  }
+  const number = state.next++
+  state.proxied.set(number, deepFreeze({ request, route, tried: [] }))
+  send(state, context, number)
+}
+
+/** Whether an Ingress's class belongs to this controller, by `ingressClassName` or the legacy annotation. */
+function isOwn({ classes, flags }: IngressState, { spec, metadata }: Ingress): boolean {
+  const name = spec?.ingressClassName ?? metadata.annotations?.["kubernetes.io/ingress.class"]
+  if (name === undefined) return flags["watch-ingress-without-class"] === "true"
+  const controller = (classes.cache.get(name) as ClassObject | undefined)?.spec?.controller
+  return controller === (flags["controller-class"] ?? defaultControllerClass)
+}
+
+const ownIngresses = (state: IngressState): readonly Ingress[] =>
+  objectsOf<Ingress>(state.ingresses).filter((ingress) => isOwn(state, ingress))
+
+type ClassObject = Ingress & { readonly spec?: { readonly controller?: string } }
+
+/** Sends a request to the next untried endpoint, round robin. */
+function send(state: IngressState, context: Context, number: number): void {
+  const proxied = state.proxied.get(number)
+  if (!proxied) return
+  const { request, route, tried } = proxied
+  const endpoints = backendsOf(state, route.service, route.port).filter(
+    (endpoint) => !tried.includes(hostPortOf(endpoint)),
+  )
+  const endpoint = endpoints[number % Math.max(1, endpoints.length)]
+  if (!endpoint)
+    return end(
+      state,
+      context,
+      number,
+      tried.length === 0 ? page(503, "Service Temporarily Unavailable") : page(502, "Bad Gateway"),
+    )
+  state.proxied.set(number, deepFreeze({ ...proxied, tried: [...tried, hostPortOf(endpoint)] }))
+  exchange(
+    context,
+    state.config.address,
+    { protocol: "tcp", address: endpoint.address, port: endpoint.port },
+    {
+      type: "container/get",
+      tag: String(number),
+      path: route.path,
+      agent: request.agent,
+      client: request.client,
+      host: request.host,
+      ...forwarded(request),
+    } as Body & { readonly tag: string },
+    request.passage?.steps !== undefined,
+  )
+  const timeout: ConnectTimeout = { type: "ingress/late", number }
+  context.backgroundTimer(`late/${number}`, plus(context.now, connectMax), timeout)
+}
+
+const hostPortOf = ({ address, port }: Endpoint): string => `${address}:${port}`
+
+function backendsOf({ services, slices }: IngressState, name: string, port: number | string): readonly Endpoint[] {
+  const service = services.cache.get(name) as Service | undefined
+  return (service && endpointsOf(service, objectsOf<EndpointSlice>(slices), port)) ?? []
+}
+
+/** Retries a request with another endpoint after one failed to respond. Responds with 504 after `triesMax` tries. */
+function tryNextEndpoint(state: IngressState, context: Context, number: number): void {
+  context.cancel(`late/${number}`)
+  const proxied = state.proxied.get(number)
+  if (!proxied) return
+  if (proxied.tried.length < triesMax) send(state, context, number)
+  else end(state, context, number, page(504, "Gateway Time-out"))
+}
+
+const onResponse = (state: IngressState, context: Context, tag: string, result: Outcome["result"]): void =>
+  end(state, context, Number(tag), result)
+
+function end(state: IngressState, context: Context, number: number, result: Outcome["result"]): void {
+  const proxied = state.proxied.get(number)
+  if (!proxied) return
+  state.proxied.delete(number)
+  context.cancel(`late/${number}`)
+  respondToRequest(context, proxied.request, result)
+}
+
+const page = (status: number, title: string): WebResponse => ({
+  type: "http",
+  status,
+  body: `<html>\r\n<head><title>${status} ${title}</title></head>\r\n<body>\r\n<center><h1>${status} ${title}</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n`,
+})
+
+const addressesOf = ({ flags, services, slices }: IngressState, context: Context): readonly JsonObject[] =>
+  publishedAddresses(flags, services, slices, machineOf(context).resolve)
+
+/** The Ingresses whose status does not list the controller's current addresses. */
+function withStaleStatus(state: IngressState, context: Context): readonly Ingress[] {
+  const text = JSON.stringify(addressesOf(state, context))
+  return ownIngresses(state).filter(({ status }) => JSON.stringify(status?.loadBalancer?.ingress ?? []) !== text)
+}
+
+function updateStatuses(state: IngressState, context: Context): void {
+  const body = { status: { loadBalancer: { ingress: addressesOf(state, context) } } }
+  for (const { metadata } of withStaleStatus(state, context))
+    sendRequest(
+      context,
+      state.net,
+      state.client,
+      state.requester,
+      {
+        method: "PATCH",
+        path: `/apis/networking.k8s.io/v1/namespaces/${metadata.namespace}/ingresses/${metadata.name}/status`,
+        body,
+        contentType: "application/merge-patch+json",
+      },
+      "status",
+    )
+}

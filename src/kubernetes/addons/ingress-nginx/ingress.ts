@@ -1,0 +1,44 @@
+import type { ApiObject } from "../../../core/api/meta.ts"
+
+/** The fields of an Ingress that routing reads. */
+export interface Ingress extends ApiObject {
+  readonly spec?: {
+    readonly ingressClassName?: string
+    readonly tls?: readonly { readonly hosts?: readonly string[]; readonly secretName?: string }[]
+    readonly defaultBackend?: Backend
+    readonly rules?: readonly { readonly host?: string; readonly http?: { readonly paths?: readonly Path[] } }[]
+  }
+  readonly status?: { readonly loadBalancer?: { readonly ingress?: readonly { readonly ip?: string }[] } }
+}
+
+interface Path {
+  readonly path?: string
+  readonly pathType?: string
+  readonly backend: Backend
+}
+
+export interface Backend {
+  readonly service?: { readonly name: string; readonly port?: { readonly name?: string; readonly number?: number } }
+}
+
+/**
+ * Reads an ingress-nginx annotation. Those that have an effect are listed in
+ * core/api/kinds/networking/ingress-not-simulated.ts.
+ */
+export const annotationOf = ({ metadata }: Ingress, name: string): string | undefined =>
+  metadata.annotations?.[`nginx.ingress.kubernetes.io/${name}`]
+
+/** One path of one rule. `host` is empty for a rule without one. */
+export interface Rule {
+  readonly ingress: Ingress
+  readonly host: string
+  readonly path: Path
+}
+
+export const rulesOf = (ingress: Ingress): readonly Rule[] =>
+  (ingress.spec?.rules ?? []).flatMap(({ host = "", http }) =>
+    (http?.paths ?? []).map((path) => ({ ingress, host, path })),
+  )
+
+export const isSameLocation = (a: Rule, b: Rule): boolean =>
+  a.host === b.host && (a.path.path || "/") === (b.path.path || "/")

@@ -1,0 +1,68 @@
+import { defaultIngressClass, defaultStorageClass } from "./default-class.ts"
+import { defaultTolerationSeconds } from "./default-toleration-seconds.ts"
+import { limitRanger } from "./limit-ranger.ts"
+import { namespaceLifecycle } from "./namespace-lifecycle.ts"
+import type { AdmissionPlugin } from "./plugin.ts"
+import { podTopologyLabels } from "./pod-topology-labels.ts"
+import { priority } from "./priority.ts"
+import { resourceQuota } from "./resource-quota.ts"
+import { serviceAccount } from "./service-account.ts"
+import { storageProtection } from "./storage-protection.ts"
+import { taintNodesByCondition } from "./taint-nodes-by-condition.ts"
+import { derived } from "../../../core/base/memo.ts"
+import { certificateApproval, certificateSigning, certificateSubjectRestriction } from "./certificates.ts"
+import { nodeRestriction } from "./node-restriction.ts"
+import { notEnforced } from "./not-enforced.ts"
+import { podSecurity } from "./pod-security.ts"
+import { rbacEscalation } from "./rbac-escalation.ts"
+import { runtimeClass } from "./runtime-class.ts"
+import { dynamicPlugins } from "./dynamic/index.ts"
+import { claimResize } from "./claim-resize.ts"
+import { podResizeValidator } from "./pod-resize.ts"
+
+/** The enabled plugins, in upstream's order. */
+export const admissionPlugins: readonly AdmissionPlugin[] = [
+  namespaceLifecycle,
+  limitRanger,
+  serviceAccount,
+  nodeRestriction,
+  taintNodesByCondition,
+  podSecurity,
+  priority,
+  defaultTolerationSeconds,
+  defaultStorageClass,
+  storageProtection,
+  claimResize,
+  runtimeClass,
+  certificateApproval,
+  certificateSigning,
+  certificateSubjectRestriction,
+  defaultIngressClass,
+  podTopologyLabels,
+  podResizeValidator,
+  ...dynamicPlugins,
+  rbacEscalation,
+  resourceQuota,
+]
+
+const accessControlPlugins: readonly AdmissionPlugin[] = [
+  nodeRestriction,
+  podSecurity,
+  claimResize,
+  runtimeClass,
+  certificateApproval,
+  certificateSigning,
+  certificateSubjectRestriction,
+  podResizeValidator,
+  ...dynamicPlugins,
+  rbacEscalation,
+]
+
+/**
+ * For clusters of Orrery's first release, which had no access control: removes those plugins and appends `notEnforced`,
+ * which warns that their objects have no effect.
+ */
+export const withoutAccessControl = derived((plugins: readonly AdmissionPlugin[]): readonly AdmissionPlugin[] => [
+  ...plugins.filter((plugin) => !accessControlPlugins.includes(plugin)),
+  notEnforced,
+])

@@ -1,0 +1,71 @@
+import type { Pod, Volume } from "../../../core/api/kinds/core/pod/types.ts"
+import { millis, seconds, type Micros } from "../../../core/base/time.ts"
+import { request, sleep, type SyncFlow } from "../pod-workers/sync-requests.ts"
+import type { SyncFailure } from "../pod-workers/resync.ts"
+import { typeOfVolume, type Mounted } from "./pod-volumes.ts"
+
+/** The kubelet polls for a Pod's volumes every 300 ms, for just over two minutes. */
+const pollMicros = millis(300)
+const mountTimeout = seconds(123)
+/** A failed mount is retried after 500 ms. The delay doubles up to about two minutes. */
+const retryFirst = millis(500)
+const retryMax = seconds(122)
+
+/**
+ * Mounts a Pod's volumes or updates their contents, retrying until all are mounted or `mountTimeout` expires. `isNew`
+ * is true if the Pod has no sandbox yet. Upstream: WaitForAttachAndMount.
+ */
+export function* mountVolumes(pod: Pod, isNew: boolean): SyncFlow<SyncFailure | undefined> {
+  const { volumes = [] } = pod.spec
+  if (volumes.length === 0) return undefined
+  if (isNew) yield* warnOfUnsimulatedVolumes()
+  const startedAt = yield* request<Micros>({ type: "now" })
+  for (let wait: number = retryFirst; ;) {
+    const failures = yield* tryAll()
+    const now = yield* request<Micros>({ type: "now" })
+    if (failures.length === 0) {
+      // The kubelet notices the mounts at its next poll.
+      if (isNew || now > startedAt) yield* sleep((pollMicros - ((now - startedAt) % pollMicros)) as Micros)
+      return undefined
+    }
+    const messages = failures.flatMap(({ message }) => message ?? [])
+    for (const message of messages) yield* request({ type: "event", kind: "Warning", reason: "FailedMount", message })
+    const left = startedAt + mountTimeout - now
+    if (messages.length === 0) {
+      // An attach or a mount is still in progress. The kubelet records no Event for that, even when the wait times out.
+      if (left <= 0) return { type: "error" }
+      yield* request({ type: "await mount", micros: left as Micros })
+      continue
+    }
+    yield* sleep(Math.max(1, Math.min(wait, left)) as Micros)
+    if (wait >= left) return yield* giveUp(failures.map(({ volume }) => volume))
+    wait = Math.min(retryMax, wait * 2)
+  }
+}
+
+function* tryAll(): SyncFlow<Mounted["failures"]> {
+  yield* request({ type: "objects" })
+  let fetched = true
+  while (fetched) fetched = yield* request<boolean>({ type: "token" })
+  const { failures } = yield* request<Mounted>({ type: "mount" })
+  return failures
+}
+
+function* giveUp(volumes: readonly string[]): SyncFlow<SyncFailure> {
+  const message = `Unable to attach or mount volumes: unmounted volumes=[${volumes.toSorted((a, b) => (a < b ? -1 : 1)).join(" ")}], unattached volumes=[], failed to process volumes=[]: context deadline exceeded`
+  yield* request({ type: "event", kind: "Warning", reason: "FailedMount", message })
+  return { type: "error" }
+}
+
+/** Records one warning for the volumes whose types are not simulated. */
+function* warnOfUnsimulatedVolumes(): SyncFlow<void> {
+  const volumes = yield* request<readonly Volume[]>({ type: "unsimulated volumes" })
+  const descriptions = volumes.map((volume) => `volume ${volume.name} (${typeOfVolume(volume)})`)
+  if (descriptions.length > 0)
+    yield* request({
+      type: "event",
+      kind: "Warning",
+      reason: "NotSimulated",
+      message: `${descriptions.join(", ")}: not simulated; the containers see an empty directory`,
+    })
+}

@@ -1,0 +1,18 @@
+import type { JsonObject } from "../../../core/base/json.ts"
+import { flagOf } from "./component.ts"
+import { runs, type Image } from "./image.ts"
+
+/** The cloud's CSI drivers. A real controller Pod has a container for each sidecar; here one process does their work. */
+export const csiDriver: Image = {
+  repository: "orrery.dev/csi-driver",
+  tags: /^1$/,
+  sizeBytes: 38_000_000,
+  entrypoint: ["/csi-node"],
+  cmd: [],
+  commands: false,
+  own(process) {
+    const program = ["csi-controller", "csi-node"].find((name) => runs(process, name))
+    const config = { ...process, server: flagOf(process, "master") ?? "", leaderElect: false } as JsonObject
+    return program === undefined ? undefined : { type: "run", program, processName: program, config }
+  },
+}

@@ -1,0 +1,43 @@
+import { expect, it, test } from "vitest"
+import { defaultTopology, readTopology, type Topology } from "../../../world/cluster/topology.ts"
+import { runCase } from "../../../dev/testing/case-runner.ts"
+
+const shop = {
+  name: "example.com/shop:1.0",
+  from: "orrery.dev/server:1",
+  user: "1000",
+  env: { PORT: "3000", TEXT: "shop 1.0" },
+  files: { "/app/VERSION": "1.0\n" },
+}
+
+it("runs a declared image, and has no other tag of its repository", () => {
+  const session = `
+$ kubectl run shop --image=example.com/shop:1.0 --overrides='{"spec":{"securityContext":{"runAsNonRoot":true}}}'
+$ kubectl run next --image=example.com/shop:2.0
+run 20s
+$ kubectl exec shop -- sh -c 'id -u; cat /app/VERSION; curl -s localhost:3000'
+expect ^1000\\n1.0\\nshop 1.0$
+$ kubectl describe pod shop
+reject placeholder
+$ kubectl get pod next
+expect ErrImagePull|ImagePullBackOff`
+  expect(runCase(session, readTopology({ images: [shop] }) as Topology)).toEqual([])
+})
+
+test.each([
+  [[{ ...shop, from: "nginx:1.91" }], 'topology.images[0].from: "nginx:1.91" is not a simulated image'],
+  [[{ ...shop, name: "My Shop" }], 'topology.images[0].name: "My Shop" is not a valid image name'],
+  [[shop, shop], "topology.images[1].name"],
+  [[{ ...shop, files: { "../x": "" } }], "topology.images[0].files"],
+])("rejects %j", (images, error) => {
+  expect(readTopology({ images })).toEqual({ error: expect.stringContaining(error) as string })
+})
+
+it("keeps the images of profile 1", () => {
+  const session = `
+$ kubectl run typo --image=nginx:1.91; kubectl run cache --image=redis:7; kubectl run code --image=python
+run 30s
+$ kubectl get pods; kubectl exec cache -- redis-cli ping
+expect ^code .*(ErrImagePull|ImagePullBackOff).*\\ntypo +1/1 .*\\nPONG`
+  expect(runCase(session, { ...defaultTopology, profile: 1 })).toEqual([])
+})

@@ -1,0 +1,28 @@
+// Orrery's own implementation of the Gateway API.
+import type { JsonObject } from "../../../core/base/json.ts"
+import { defineImage } from "./description.ts"
+import type { Image } from "./image.ts"
+import { handledBy } from "./starters.ts"
+
+export const gatewayImages: readonly Image[] = [
+  defineImage({
+    repository: "orrery.dev/gateway-controller",
+    tags: /^(latest|1)$/,
+    sizeBytes: 24_000_000,
+    entrypoint: ["/controller"],
+    programs: {
+      controller: (process) => ({
+        type: "run",
+        program: "gateway-controller",
+        config: { ...process } as unknown as JsonObject,
+      }),
+    },
+  }),
+  defineImage({
+    repository: "orrery.dev/gateway-proxy",
+    tags: /^(latest|1)$/,
+    sizeBytes: 18_000_000,
+    entrypoint: ["/proxy"],
+    programs: { proxy: handledBy("gatewayProxy") },
+  }),
+]

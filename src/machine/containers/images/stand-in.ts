@@ -1,0 +1,41 @@
+import { assumedToFinish } from "../../../core/api/images/assumptions.ts"
+import { assumedPorts, noExpectations, type StandInRule } from "../../../core/api/images/stand-in.ts"
+import { isCommand } from "../programs/commands/index.ts"
+import type { ProcessConfig } from "../programs/contract.ts"
+import { placeholderPath } from "../programs/stand-in/gaps.ts"
+import type { PlaceholderConfig } from "../programs/stand-in/placeholder.ts"
+import { isListed } from "../programs/tools/listed.ts"
+import type { Image, Launch } from "./image.ts"
+import { ends, serves } from "./starters.ts"
+
+const workMicros = 100_000
+
+const noteOf = (assumption: string): string =>
+  `Orrery: this image is not simulated. A placeholder runs instead, and ${assumption}.\n`
+
+/** An image outside the catalogue. It runs the command if the shell has it, and otherwise a placeholder. */
+export const standIn = (repository: string, rule: StandInRule): Image => ({
+  repository,
+  tags: /^.+$/,
+  sizeBytes: 50_000_000,
+  // Without an entrypoint, a container's args are run as its command.
+  entrypoint: rule === "declared ports" ? [placeholderPath] : [],
+  cmd: rule === "declared ports" ? [] : [placeholderPath],
+  commands: true,
+  extra: rule === "declared ports" ? [] : ["curl", "kubectl"],
+  own(process) {
+    const [file = ""] = process.argv
+    return isCommand(file) || isListed(process, file) ? undefined : placeholder(repository, rule, process)
+  },
+})
+
+function placeholder(repository: string, rule: StandInRule, process: ProcessConfig): Launch {
+  const expected = process.standIn ?? noExpectations
+  if (expected.finishes) return ends(process, noteOf(assumedToFinish), 0, workMicros)
+  const { required, optional, isAny = false, text } = assumedPorts(repository, process.ports, rule, expected)
+  const greeting = noteOf(text)
+  const page = `${repository} (stand-in)\n${greeting}`
+  if (rule === "declared ports") return serves(process, required, { otherwise: page, greeting, health: true })
+  const config: PlaceholderConfig = { ...process, placeholder: { required, optional, page } }
+  return serves(config, [], { handler: "placeholder", greeting, anyPort: isAny })
+}

@@ -1,0 +1,36 @@
+// The ways in which an image's executable can run.
+import type { Json } from "../../../core/base/json.ts"
+import type { ProcessConfig } from "../programs/contract.ts"
+import { serverConfig, type ServerConfig } from "../programs/server-config.ts"
+import type { HandlerName } from "../programs/servers/index.ts"
+import type { Launch } from "./image.ts"
+
+/** A process that prints something and exits. */
+export const ends = (process: ProcessConfig, says: string, code: number, micros = 1): Launch => ({
+  type: "run",
+  program: "task",
+  config: { ...process, task: { says, code, micros } } as unknown as Json,
+})
+
+/** A server with fixed pages. Without ports it only waits. */
+export const serves = (
+  process: ProcessConfig,
+  ports: readonly number[],
+  server: Partial<ServerConfig["server"]> = {},
+): Launch => ({
+  type: "run",
+  program: "web-server",
+  config: serverConfig(process, { termCode: 0, takenCode: 1, ...server }, ports),
+})
+
+/** A server with a program of its own. */
+export const handledBy =
+  (handler: HandlerName) =>
+  (process: ProcessConfig): Launch =>
+    serves(process, [], { handler })
+
+/** A line for the log if a volume is mounted at or below a path that the real server would read. */
+export const ignoredConfiguration = ({ mounts }: ProcessConfig, directory: string): string =>
+  mounts.some(({ path }) => path.startsWith(directory))
+    ? `Orrery: reading the configuration in ${directory} is not simulated\n`
+    : ""

@@ -1,0 +1,84 @@
+// One request that a program sends over the network, with a structured result.
+import { isObject, type Json } from "../../../core/base/json.ts"
+import type { DnsResponse } from "../../net/resolver.ts"
+import type { NetError } from "../../net/sockets.ts"
+import type { WebRequest, WebResponse } from "../../net/web.ts"
+
+/** A request in a protocol other than HTTP. Each one models a whole connection. */
+export interface ProtocolRequest {
+  readonly type: "container/request"
+  readonly protocol: "redis" | "mysql" | "postgres" | "dns" | "text"
+  readonly message: Json
+}
+
+export interface ProtocolReply {
+  readonly type: "reply"
+  readonly message: Json
+}
+
+/** One UDP datagram of text. The call ends with the first reply. */
+export interface TextDatagram {
+  readonly type: "udp"
+  readonly text: string
+}
+
+/** The payload of such a datagram, and of its reply. */
+export const isTextPayload = (payload: Json): payload is { readonly id: number; readonly text: string } =>
+  isObject(payload) && typeof payload["text"] === "string"
+
+/** Resolves a host and sends it a request. Without a request it only resolves the host. */
+export interface Call {
+  readonly type: "call"
+  readonly host: string
+  readonly port: number
+  readonly request?: WebRequest | ProtocolRequest | TextDatagram | { readonly type: "container/connect" }
+  readonly limitMicros?: number
+}
+
+export const isLoopbackName = (host: string): boolean => host === "localhost" || host.startsWith("127.")
+
+/** Queries a name server and returns its response, including an error response. */
+export interface Lookup {
+  readonly type: "resolve"
+  readonly raw: true
+  readonly host: string
+  readonly server?: string
+  readonly record?: "SRV"
+}
+
+export interface DnsReply {
+  readonly type: "dns"
+  readonly server: string
+  readonly answer: DnsResponse
+}
+
+const delayMicrosMax = 365 * 24 * 3_600_000_000
+
+/** Converts a user-supplied delay to one that a timer accepts. */
+export const delayOf = (micros: number): number => Math.min(Math.max(1, Math.round(micros) || 1), delayMicrosMax)
+
+/** Converts user-supplied seconds to microseconds. Returns `usual` unless they are a positive number. */
+export const microsOf = (text: string | undefined, usual: number): number =>
+  Number(text) > 0 ? delayOf(Number(text) * 1_000_000) : usual
+
+export type CallFailure = "unresolved" | "timeout" | NetError["code"]
+
+export type CallResult = { readonly address: string } & (
+  | {
+      readonly type: "done"
+      readonly response?: WebResponse | ProtocolReply | DnsReply | { readonly type: "said"; readonly text: string }
+    }
+  | { readonly type: "failed"; readonly why: CallFailure }
+)
+
+/** The C library's number and message for a failed connection. */
+export function errnoOf(why: CallFailure): { readonly errno: number; readonly text: string } {
+  if (why === "refused") return { errno: 111, text: "Connection refused" }
+  if (why === "unreachable") return { errno: 113, text: "No route to host" }
+  if (why === "timeout") return { errno: 110, text: "Connection timed out" }
+  return { errno: 104, text: "Connection reset by peer" }
+}
+
+/** The message of a reply in the caller's own protocol. Undefined if another kind of server responded. */
+export const replyIn = <T>(result: CallResult): T | undefined =>
+  result.type === "done" && result.response?.type === "reply" ? (result.response.message as T) : undefined

@@ -1,0 +1,271 @@
+// nginx's master process: start-up, reloads, proxying and logs.
+import { instantAt, type Instant } from "../../../../core/base/instant.ts"
+import type { Micros } from "../../../../core/base/time.ts"
+import type { WebResponse } from "../../../net/web.ts"
+import type { FileSystem } from "../../files/filesystem.ts"
+import { stamped } from "../../log-lines.ts"
+import { stamps } from "../../logs.ts"
+import { cannotLeaveRoot, hasCapability, mayBind } from "../../security.ts"
+import { delayOf, errnoOf, type CallResult } from "../calls.ts"
+import { makeDirectories, withErrno } from "../servers/data-directory.ts"
+import { headersOf, http, loopback, portOf, type Handler, type IncomingHttp, type Server } from "../servers/handler.ts"
+import { loadConfiguration, type Configuration, type Peer, type Scope } from "./configuration.ts"
+import { errorPage, route, serverFor, withErrorPage, withVariables, type Routed, type Visit } from "./routing.ts"
+import { commandLineOf } from "./tool.ts"
+
+/** nginx resolves upstream hosts once, when it loads its configuration. */
+interface Loaded {
+  readonly configuration: Configuration
+  readonly addresses: Readonly<Record<string, string>>
+}
+
+interface Memory {
+  readonly loaded: Loaded | undefined
+  /** For round-robin among an upstream's servers. */
+  readonly proxied: number
+}
+
+type Proxied = Extract<Routed, { proxy: unknown }>
+
+type Pending =
+  | { readonly type: "lookup"; readonly loading: Loaded; readonly peer: Peer }
+  | {
+      readonly type: "proxy"
+      readonly request: IncomingHttp
+      readonly routed: Proxied
+      /** The server being tried, followed by the fallbacks. */
+      readonly peers: readonly Peer[]
+    }
+
+type Nginx = Server<Memory, Pending>
+
+const workerUid = 101
+/** A log file in a volume keeps its newest lines. */
+const logFileCharactersMax = 64 * 1_024
+
+const logged = (level: string, ...lines: readonly string[]): string =>
+  lines.map((line) => `${stamps.error} [${level}] 1#1: ${line}\n`).join("")
+
+export const nginx: Handler<Memory, Pending> = {
+  start(server) {
+    server.memory = { loaded: undefined, proxied: 0 }
+    if (server.config.viaEntrypoint) {
+      renderTemplates(server)
+      server.log("/docker-entrypoint.sh: Configuration complete; ready for start up\n")
+    }
+    load(server)
+  },
+  reload(server) {
+    server.log(logged("notice", "signal 1 (SIGHUP) received, reconfiguring"))
+    load(server)
+  },
+  accepts(server, request) {
+    const port = portOf(request)
+    const isLocal = server.clientOf(request) === loopback
+    const servers = server.memory.loaded?.configuration.servers ?? []
+    return servers.some(({ listens }) => listens.some((each) => each.port === port && (isLocal || !each.loopbackOnly)))
+  },
+  http(server, request) {
+    const visit = visitOf(server, request)
+    const virtual = serverFor(server.memory.loaded?.configuration.servers ?? [], visit)
+    if (!virtual) return server.refuse(request)
+    // The master process has the port, but no worker could start to answer.
+    if (cannotLeaveRoot(server.config.security)) return
+    if (virtual.listens.some(({ port, tls }) => tls && port === visit.port))
+      return server.respond(request, http(501, "Orrery: TLS in nginx is not simulated\n"))
+    const routed = route(virtual, visit, workerFiles(server))
+    if ("response" in routed) return finish(server, request, visit, routed)
+    const { peers } = routed.proxy
+    const first = server.memory.proxied % peers.length
+    server.memory = { ...server.memory, proxied: server.memory.proxied + 1 }
+    forward(server, request, routed, [...peers.slice(first), ...peers.slice(0, first)])
+  },
+  called(server, pending, result) {
+    if (pending.type === "proxy") return proxied(server, pending, result)
+    const { loading, peer } = pending
+    if (result.type === "failed") return emergency(server, `host not found in upstream "${peer.text}" in ${peer.place}`)
+    resolve(server, { ...loading, addresses: { ...loading.addresses, [peer.host]: result.address } })
+  },
+  terminate: (server) => server.exit(0, logged("notice", "signal 15 (SIGTERM) received, exiting", "exit")),
+}
+
+/** The image's entrypoint fills environment variables into /etc/nginx/templates/*.template. */
+function renderTemplates(server: Nginx): void {
+  const { files, config } = server
+  for (const name of files.list("/etc/nginx/templates").filter((each) => each.endsWith(".template"))) {
+    const [from, to] = [`/etc/nginx/templates/${name}`, `/etc/nginx/conf.d/${name.slice(0, -".template".length)}`]
+    const text = (files.read(from) ?? "").replaceAll(/\$\{(\w+)\}|\$(\w+)/g, (all, braced?: string, bare?: string) => {
+      const variable = braced ?? bare ?? ""
+      return Object.hasOwn(config.env, variable) ? (config.env[variable] ?? "") : all
+    })
+    const outcome =
+      files.write(to, text) === undefined
+        ? `Running envsubst on ${from} to ${to}`
+        : "ERROR: /etc/nginx/templates exists, but /etc/nginx/conf.d is not writable"
+    server.log(`20-envsubst-on-templates.sh: ${outcome}\n`)
+  }
+}
+
+/** Ends a start. A failed reload keeps the old configuration. */
+function emergency(server: Nginx, message: string): void {
+  if (server.memory.loaded) server.log(logged("emerg", message))
+  else server.exit(1, `${logged("emerg", message)}nginx: [emerg] ${message}\n`)
+}
+
+function load(server: Nginx): void {
+  const { file, globals } = commandLineOf(server.config.argv.slice(1))
+  const configuration = loadConfiguration(server.files, file, globals)
+  if ("error" in configuration) emergency(server, configuration.error)
+  else resolve(server, { configuration, addresses: {} })
+}
+
+function resolve(server: Nginx, loading: Loaded): void {
+  const peer = loading.configuration.peers.find(({ host }) => !Object.hasOwn(loading.addresses, host))
+  if (peer) server.call({ type: "call", host: peer.host, port: peer.port }, { type: "lookup", loading, peer })
+  else activate(server, loading)
+}
+
+function activate(server: Nginx, loaded: Loaded): void {
+  const { configuration } = loaded
+  const isFirst = !server.memory.loaded
+  for (const what of configuration.unsimulated) server.log(`Orrery: ${what} is not simulated\n`)
+  const problem = isFirst ? prepareFiles(server, configuration) : undefined
+  if (problem !== undefined) return emergency(server, problem)
+  const taken = server.listen(configuration.servers.flatMap(({ listens }) => listens.map(({ port }) => port)))
+  const { security } = server.config
+  if (taken) {
+    const why = mayBind(security, taken) ? "98: Address already in use" : "13: Permission denied"
+    return emergency(server, `bind() to 0.0.0.0:${taken} failed (${why})`)
+  }
+  // A daemon forks, and the container ends with its first process.
+  if (configuration.daemon) return server.exit(0)
+  server.memory = { ...server.memory, loaded }
+  server.log(logged("notice", 'using the "epoll" event method', "start worker processes", "start worker process 29"))
+  if (!cannotLeaveRoot(security)) return
+  const call = hasCapability(security, "SETGID") ? "setuid" : "setgid"
+  server.log(logged("emerg", `${call}(${workerUid}) failed (1: Operation not permitted)`))
+  server.log(logged("alert", "worker process 29 exited with fatal code 2 and cannot be respawned"))
+}
+
+/** Creates the temporary directory and the PID file. Returns the error that stops the start, if any. */
+function prepareFiles(server: Nginx, { tempDirectory, pidFile, switchesUser }: Configuration): string | undefined {
+  const { files, config } = server
+  const isRoot = (config.security?.user.uid ?? 0) === 0
+  if (!isRoot && switchesUser !== undefined) {
+    const warning = `the "user" directive makes sense only if the master process runs with super-user privileges, ignored in ${switchesUser}`
+    server.log(`${logged("warn", warning)}nginx: [warn] ${warning}\n`)
+  }
+  const uncreated = makeDirectories(files, tempDirectory)
+  if (uncreated !== undefined) return `mkdir() "${tempDirectory}" failed (${withErrno(uncreated)})`
+  if (isRoot && !hasCapability(config.security, "CHOWN"))
+    return `chown("${tempDirectory}", ${workerUid}) failed (1: Operation not permitted)`
+  const problem = files.write(pidFile, "1\n")
+  return problem === undefined ? undefined : `open() "${pidFile}" failed (${withErrno(problem)})`
+}
+
+/** The master process reads the configuration and opens the logs, but the workers read what they serve. */
+function workerFiles(server: Nginx): FileSystem {
+  const worker = server.memory.loaded?.configuration.worker
+  return worker ? server.filesAs(worker) : server.files
+}
+
+const visitOf = (server: Nginx, request: IncomingHttp): Visit => ({
+  method: request.method ?? "GET",
+  target: request.path,
+  headers: headersOf(request, server.config.address),
+  client: server.clientOf(request),
+  port: portOf(request),
+  variables: {
+    hostname: server.config.env["HOSTNAME"] ?? "",
+    server_addr: server.config.address,
+    nginx_version: server.config.env["NGINX_VERSION"] ?? "",
+  },
+})
+
+function forward(server: Nginx, request: IncomingHttp, routed: Proxied, peers: readonly Peer[]): void {
+  const { scope, proxy, target } = routed
+  const visit = visitOf(server, request)
+  const added = scope.proxyHeaders.map(([name, value]) => [
+    name,
+    withVariables(value, visit, "", { proxy_host: proxy.authority }),
+  ])
+  const merged: Record<string, string> = { ...request.headers, host: proxy.authority, ...Object.fromEntries(added) }
+  const { host = "", ...headers } = merged
+  const { port = 0, host: name = "" } = peers[0] ?? {}
+  server.call(
+    {
+      type: "call",
+      host: server.memory.loaded?.addresses[name] ?? name,
+      port,
+      limitMicros: delayOf(scope.proxyTimeoutMicros),
+      request: {
+        type: "container/get",
+        path: target,
+        agent: request.agent,
+        client: "",
+        host: host.replace(/:\d+$/, ""),
+        method: visit.method,
+        headers,
+        ...(request.body === undefined ? {} : { body: request.body }),
+      },
+    },
+    { type: "proxy", request, routed, peers },
+  )
+}
+
+function proxied(server: Nginx, pending: Extract<Pending, { type: "proxy" }>, result: CallResult): void {
+  const { request, routed, peers } = pending
+  const { scope } = routed
+  const visit = visitOf(server, request)
+  if (result.type === "done" && result.response?.type === "http")
+    return finish(server, request, visit, { scope, response: result.response })
+  const why = result.type === "failed" ? result.why : "reset"
+  const { errno, text } = errnoOf(why)
+  const upstream = `http://${result.address}:${peers[0]?.port}${routed.target}`
+  const failure = why === "timeout" ? "upstream timed out" : "connect() failed"
+  logError(server, visit, `${failure} (${errno}: ${text}) while connecting to upstream`, `, upstream: "${upstream}"`)
+  if (peers.length > 1) return forward(server, request, routed, peers.slice(1))
+  const failed = { scope, response: errorPage(why === "timeout" ? 504 : 502, visit) }
+  const virtual = serverFor(server.memory.loaded?.configuration.servers ?? [], visit)
+  finish(server, request, visit, virtual ? withErrorPage(virtual, visit, workerFiles(server), failed) : failed)
+}
+
+function finish(
+  server: Nginx,
+  request: IncomingHttp,
+  visit: Visit,
+  { scope, response, error }: { readonly scope: Scope; readonly response: WebResponse; readonly error?: string },
+): void {
+  if (error !== undefined) logError(server, visit, error)
+  const { status } = response
+  const body = visit.method === "HEAD" ? "" : response.body
+  const added = status < 400 ? scope.headers.map(([name, value]) => [name, withVariables(value, visit)] as const) : []
+  const identity = `nginx/${visit.variables["nginx_version"]}`
+  const facts = { status: String(status), body_bytes_sent: String(body.length), time_local: stamps.access }
+  const { path, format } = scope.accessLog
+  if (path !== "off") writeLog(server, path, `${withVariables(format, visit, "-", facts)}\n`)
+  // Clients take Content-Length from the body, and drop the body of a response to HEAD.
+  server.respond(
+    request,
+    http(status, response.body, { ...response.headers, server: identity, ...Object.fromEntries(added) }),
+  )
+}
+
+function logError(server: Nginx, { client, method, target, headers }: Visit, message: string, upstream = ""): void {
+  const about = `client: ${client}, request: "${method} ${target} HTTP/1.1"${upstream}, host: "${headers["host"]}"`
+  writeLog(server, "/var/log/nginx/error.log", `${stamps.error} [error] 29#29: ${message}, ${about}\n`)
+}
+
+/** The image links its two log files to stdout and stderr. A volume that is mounted over them hides the links. */
+function writeLog(server: Nginx, path: string, line: string): void {
+  const isLink =
+    /^\/var\/log\/nginx\/(access|error)\.log$/.test(path) &&
+    !server.config.mounts.some((mount) => path.startsWith(`${mount.path}/`))
+  if (isLink || /^\/(dev|proc)\//.test(path)) server.log(line)
+  else append(server.files, path, stamped(line, instantAt(server.clock as Instant, 0 as Micros)))
+}
+
+function append(files: FileSystem, path: string, line: string): void {
+  const text = (files.read(path) ?? "") + line
+  files.write(path, text.length > logFileCharactersMax ? text.slice(text.indexOf("\n", text.length / 2) + 1) : text)
+}

@@ -1,0 +1,124 @@
+// `npm install`, `ci`, `uninstall` and `ls`. There is no registry: a package is a stand-in, or fails when it is loaded.
+import { isObject, type Json, type JsonObject } from "../../../../core/base/json.ts"
+import { done, type CommandExit } from "../../../shell/commands/contract.ts"
+import { NpmError, readJson, write, writeJson, type Project } from "./npm-project.ts"
+
+/** The packages that src/machine/javascript/node/lib/ implements, with the version that each follows. */
+const standIns: Readonly<Record<string, string>> = {
+  "body-parser": "2.2.0",
+  cors: "2.8.5",
+  dotenv: "16.6.1",
+  express: "5.1.0",
+  redis: "5.8.2",
+}
+
+const sections = ["dependencies", "devDependencies"] as const
+type Ranges = Readonly<Record<string, Json>>
+
+const rangesIn = (manifest: Json | undefined, section: string): Ranges =>
+  isObject(manifest) && isObject(manifest[section]) ? manifest[section] : {}
+const allRanges = (manifest: Json | undefined): Ranges =>
+  Object.assign({}, ...sections.map((section) => rangesIn(manifest, section))) as Ranges
+
+const hasStandIn = (name: string): boolean => Object.hasOwn(standIns, name)
+const versionOf = (name: string): string => (hasStandIn(name) && standIns[name]) || "0.0.0"
+const count = (names: readonly unknown[]): string => `${names.length} package${names.length === 1 ? "" : "s"}`
+
+function checked(name: string): string {
+  if (/^(@[\w-][\w.-]*\/)?[\w-][\w.-]*$/.test(name)) return name
+  throw new NpmError("EINVALIDPACKAGENAME", `Invalid package name "${name}". Paths and URLs are not simulated`)
+}
+
+/** The manifest with other ranges in a section, which npm keeps sorted. */
+function withRanges(manifest: JsonObject, section: string, ranges: Ranges): JsonObject {
+  const { [section]: _, ...others } = manifest
+  const entries = Object.entries(ranges).toSorted(([a], [b]) => (a < b ? -1 : 1))
+  return entries.length > 0 ? { ...manifest, [section]: Object.fromEntries(entries) } : others
+}
+
+function writeLock(project: Project, manifest: JsonObject): void {
+  const { name = project.name, version = "1.0.0" } = manifest
+  const own = Object.entries(manifest).filter(([key]) => sections.some((section) => section === key))
+  const packages = Object.keys(allRanges(manifest)).map((each) => [
+    `node_modules/${each}`,
+    { version: versionOf(each) },
+  ])
+  writeJson(project, "package-lock.json", {
+    name,
+    version,
+    lockfileVersion: 3,
+    requires: true,
+    packages: { "": { name, version, ...Object.fromEntries(own) }, ...(Object.fromEntries(packages) as JsonObject) },
+  })
+}
+
+function unpack(project: Project, manifest: JsonObject): CommandExit {
+  const omitsDev = project.env["NODE_ENV"] === "production" || project.has(/^--(production|omit=dev|only=prod\w*)$/)
+  const names = Object.keys(omitsDev ? rangesIn(manifest, "dependencies") : allRanges(manifest)).map(checked)
+  const added = names.filter((name) => !project.files.isDirectory(`${project.root}/node_modules/${name}`))
+  for (const name of added) {
+    const code = hasStandIn(name)
+      ? `module.exports = require("orrery:${name}")\n`
+      : `throw new Error("The package '${name}' is not simulated")\n`
+    writeJson(project, `node_modules/${name}/package.json`, { name, version: versionOf(name), type: "commonjs" })
+    write(project, `node_modules/${name}/index.js`, code)
+    if (name === "dotenv") write(project, "node_modules/dotenv/config.js", 'require("orrery:dotenv").config()\n')
+  }
+  const warnings = added
+    .filter((name) => !hasStandIn(name))
+    .map(
+      (name) =>
+        `npm warn ${name} is not simulated, and fails when it is loaded (simulated: ${Object.keys(standIns).join(", ")})\n`,
+    )
+  return done(0, `\n${added.length > 0 ? `added ${count(added)}` : "up to date"} in 1s\n`, warnings.join(""))
+}
+
+export function install(project: Project, specs: readonly string[]): CommandExit {
+  if (project.has(/^(-g|--global)$/)) throw new NpmError("ENOTSUP", "Installing a global package is not simulated")
+  const section = project.has(/^(-D|--save-dev)$/) ? "devDependencies" : "dependencies"
+  const before = specs.length > 0 ? (readJson(project, "package.json") ?? {}) : project.manifest()
+  const requested = specs.map((spec): [string, string] => {
+    const [, name = spec, range = "latest"] = /^(.[^@]*)(?:@(.+))?$/.exec(spec) ?? []
+    return [checked(name), range === "latest" ? `^${versionOf(name)}` : range]
+  })
+  const manifest = withRanges(before, section, { ...rangesIn(before, section), ...Object.fromEntries(requested) })
+  const result = unpack(project, manifest)
+  if (project.has(/^--no-save$/)) return result
+  if (specs.length > 0) writeJson(project, "package.json", manifest)
+  writeLock(project, manifest)
+  return result
+}
+
+export function cleanInstall(project: Project): CommandExit {
+  const lock = readJson(project, "package-lock.json")
+  if (!lock) throw new NpmError("EUSAGE", "The `npm ci` command can only install with an existing package-lock.json")
+  const manifest = project.manifest()
+  const locked = allRanges(rangesIn(lock, "packages")[""])
+  const missing = Object.keys(allRanges(manifest)).filter((name) => !Object.hasOwn(locked, name))
+  if (missing.length > 0)
+    throw new NpmError(
+      "EUSAGE",
+      "`npm ci` can only install packages when your package.json and package-lock.json are in sync. Please update your lock file with `npm install` before continuing.",
+      ...missing.map((name) => `Missing: ${name}@${versionOf(name)} from lock file`),
+    )
+  project.files.remove(`${project.root}/node_modules`)
+  return unpack(project, manifest)
+}
+
+export function uninstall(project: Project, names: readonly string[]): CommandExit {
+  let manifest = project.manifest()
+  for (const section of sections) {
+    const kept = Object.entries(rangesIn(manifest, section)).filter(([name]) => !names.includes(name))
+    manifest = withRanges(manifest, section, Object.fromEntries(kept))
+  }
+  for (const name of names.map(checked)) project.files.remove(`${project.root}/node_modules/${name}`)
+  writeJson(project, "package.json", manifest)
+  writeLock(project, manifest)
+  return done(0, `\nremoved ${count(names)} in 1s\n`)
+}
+
+export function list(project: Project): CommandExit {
+  const names = project.files.list(`${project.root}/node_modules`)
+  const rows = names.map((name, index) => `${index < names.length - 1 ? "├" : "└"}── ${name}@${versionOf(name)}\n`)
+  return done(0, `${project.root}\n${rows.join("") || "└── (empty)\n"}\n`)
+}

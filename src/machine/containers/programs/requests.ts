@@ -1,0 +1,282 @@
+import { parseAddress } from "../../../core/base/cidr.ts"
+import { deepFreeze } from "../../../core/base/freeze.ts"
+import { seconds, type Micros } from "../../../core/base/time.ts"
+import { noteFlow } from "../../net/conntrack.ts"
+import { isDatagram, isDatagramRefused, sendDatagram } from "../../net/datagram.ts"
+import { exchange, retryOpen, type ExchangeFailed, type RetryOpen } from "../../net/exchange.ts"
+import {
+  attempts,
+  candidatesOf,
+  hasRecords,
+  inHosts,
+  isDnsResponse,
+  parseResolvConf,
+  timeoutSeconds,
+  type DnsResponse,
+  type DnsQuery,
+} from "../../net/resolver.ts"
+import type { Body, Context } from "../../../core/sim/types.ts"
+import type { FileSystem } from "../files/filesystem.ts"
+import { isLoopbackName, isTextPayload, type Call } from "./calls.ts"
+import { filesOf, type Outcome, type ProcessConfig } from "./contract.ts"
+import {
+  formatOutcome,
+  type RequestProgress,
+  type RequestOutcome,
+  type CommandOutput,
+  type RequestSpec,
+} from "./request-results.ts"
+
+/** A command's network request in progress. Frozen. */
+export interface Request extends RequestProgress {
+  readonly startedAt: Micros
+  /** The names still to query, starting with the current one. Empty once the address is known. */
+  readonly candidates: readonly string[]
+  /** `tries` is the number of DNS queries sent for the current name. `question` is the ID of the latest query. */
+  readonly tries: number
+  readonly question: number
+}
+
+/** The process settings that a request needs: the source address, and the files that configure the resolver. */
+export type RequestSource = Pick<ProcessConfig, "container" | "address" | "env" | "mounts" | "files">
+
+/** Linux gives up on a connection attempt after about two minutes. */
+const connectMicros = seconds(130)
+
+interface RequestTimer extends Body {
+  readonly type: "request/dns" | "request/late"
+  readonly process: number
+  readonly question: number
+}
+
+/** The process whose network request this event belongs to, if any. */
+export function requesterOf(body: Body): number | undefined {
+  if (body.type === "request/dns" || body.type === "request/late") return (body as RequestTimer).process
+  if (
+    (isDatagram(body) || isDatagramRefused(body)) &&
+    typeof (body.payload as { readonly id?: unknown } | null)?.id === "number"
+  )
+    return Math.floor((body.payload as { readonly id: number }).id / queriesPerProcess)
+  const tag =
+    body.type === "exchange/again"
+      ? (body as RetryOpen).ask.tag
+      : body.type === "exchange/failed" || body.type === "container/outcome"
+        ? (body as ExchangeFailed).tag
+        : ""
+  return tag.startsWith("request/") ? Number(tag.slice("request/".length)) : undefined
+}
+
+/**
+ * The number of DNS query IDs reserved for each process. It is more than one lookup can need: 33 candidate names, three
+ * servers, two attempts each.
+ */
+const queriesPerProcess = 1_000
+
+/** Starts a request, resolving its host first if necessary. */
+export function beginRequest(
+  context: Context,
+  config: RequestSource,
+  process: number,
+  spec: RequestSpec,
+): Request | CommandOutput {
+  const files = filesOf(context, config)
+  const known = spec.type === "resolve" ? undefined : addressOf(config, files, spec.host)
+  const request: Request = {
+    spec,
+    startedAt: context.now,
+    candidates: [],
+    tries: 0,
+    question: process * queriesPerProcess,
+    address: known ?? "",
+    missed: [],
+  }
+  if ("limitMicros" in spec && spec.limitMicros !== undefined)
+    armTimeout(context, process, request.question, spec.limitMicros)
+  if (known !== undefined) return connect(context, config, process, request)
+  const names = candidatesOf(spec.host, parseResolvConf(files.read("/etc/resolv.conf") ?? ""))
+  return queryDns(context, config, process, { ...request, candidates: names })
+}
+
+/** Resolves a host without DNS: an IP address, the Pod's own names, or an entry in /etc/hosts. */
+function addressOf({ address, env }: RequestSource, files: FileSystem, host: string): string | undefined {
+  if (isLoopbackName(host) || host === env["HOSTNAME"]) return address
+  return parseAddress(host)?.family === 4 ? host : inHosts(files.read("/etc/hosts") ?? "", host)
+}
+
+const armTimeout = (context: Context, process: number, question: number, micros: number): void =>
+  context.timer(
+    `request/${process}`,
+    (context.now + Math.max(1, micros)) as Micros,
+    { type: "request/late", process, question } as Body,
+  )
+
+/** The name servers to query, in turn. */
+function serversOf({ spec }: Request, files: FileSystem): readonly string[] {
+  if (spec.type === "resolve" && spec.server) return [spec.server]
+  const { servers } = parseResolvConf(files.read("/etc/resolv.conf") ?? "")
+  return servers.length > 0 ? servers : ["127.0.0.1"]
+}
+
+/** The name server that was queried last. */
+function serverOf(request: Request, files: FileSystem): string {
+  const servers = serversOf(request, files)
+  return servers[Math.max(0, request.tries - 1) % servers.length] ?? ""
+}
+
+/** Queries the next name server for the current candidate name. */
+function queryDns(context: Context, config: RequestSource, process: number, request: Request): Request | CommandOutput {
+  const [name] = request.candidates
+  if (name === undefined) return ended(context, request, { type: "unresolved", server: undefined })
+  const queried = deepFreeze({ ...request, tries: request.tries + 1, question: request.question + 1 })
+  const record = request.spec.type === "resolve" ? request.spec.record : undefined
+  const question: DnsQuery = { id: queried.question, name, type: record ?? (name.endsWith(".arpa") ? "PTR" : "A") }
+  sendDatagram(context, serverOf(queried, filesOf(context, config)), 53, Object.freeze(question), config.address)
+  context.timer(
+    `dns/${process}`,
+    (context.now + seconds(timeoutSeconds)) as Micros,
+    { type: "request/dns", process, question: queried.question } as Body,
+  )
+  return queried
+}
+
+/** Handles an event for a request. Returns the updated request, or its result. */
+export function onRequestEvent(
+  context: Context,
+  config: RequestSource,
+  process: number,
+  request: Request,
+  body: Body,
+): Request | CommandOutput {
+  if (body.type === "exchange/again") {
+    const again = body as RetryOpen
+    // Skip the retry if the dropped connection attempt predates this request. It then belongs to an earlier command of
+    // the same script, which has given up.
+    if (!again.dropped || again.dropped.at >= request.startedAt) retryOpen(context, again)
+    return request
+  }
+  if (body.type === "request/late")
+    return ended(context, request, { type: "late", resolving: request.candidates.length > 0 })
+  if (body.type === "request/dns")
+    return (body as RequestTimer).question === request.question
+      ? onDnsTimeout(context, config, process, request)
+      : request
+  if ((isDatagram(body) || isDatagramRefused(body)) && isTextPayload(body.payload)) {
+    cancelRequestTimers(context, process)
+    if (!isDatagram(body)) return ended(context, request, { type: "failed", why: "refused" })
+    noteFlow(context, body.flow, "over")
+    return ended(context, request, { type: "got", result: { type: "said", text: body.payload.text } })
+  }
+  if (isDatagramRefused(body))
+    return (body.payload as { readonly id: number }).id === request.question
+      ? onDnsTimeout(context, config, process, request)
+      : request
+  if (isDatagram(body)) noteFlow(context, body.flow, "over")
+  if (isDatagram(body))
+    return isDnsResponse(body.payload) && body.payload.id === request.question
+      ? onDnsResponse(context, config, process, request, body.payload)
+      : request
+  cancelRequestTimers(context, process)
+  const { passed } = body as Partial<ExchangeFailed>
+  if (passed) noteFlow(context, passed.flow, body.type === "exchange/failed" ? "refused" : "over")
+  if (body.type === "exchange/failed")
+    return ended(context, request, { type: "failed", why: (body as ExchangeFailed).error.code })
+  return ended(context, request, { type: "got", result: (body as Outcome).result })
+}
+
+/** Cancels a request's timers. */
+export function cancelRequestTimers(context: Context, process: number): void {
+  context.cancel(`dns/${process}`)
+  context.cancel(`request/${process}`)
+}
+
+/** Retries after a DNS query has timed out or been refused, and gives up after all attempts, as musl and glibc do. */
+function onDnsTimeout(
+  context: Context,
+  config: RequestSource,
+  process: number,
+  request: Request,
+): Request | CommandOutput {
+  if (request.tries < attempts * serversOf(request, filesOf(context, config)).length)
+    return queryDns(context, config, process, request)
+  cancelRequestTimers(context, process)
+  return ended(context, request, { type: "unresolved", server: undefined })
+}
+
+function onDnsResponse(
+  context: Context,
+  config: RequestSource,
+  process: number,
+  request: Request,
+  answer: DnsResponse,
+): Request | CommandOutput {
+  context.cancel(`dns/${process}`)
+  const { spec, candidates } = request
+  const [address] = answer.addresses
+  if (address !== undefined && spec.type !== "resolve")
+    return connect(context, config, process, { ...request, candidates: [], address })
+  const server = serverOf(request, filesOf(context, config))
+  if (spec.type === "resolve" && hasRecords(answer))
+    return ended(context, request, { type: "resolved", server, answer })
+  const next: Request = { ...request, missed: [...request.missed, { name: answer.name, code: answer.code }] }
+  if (candidates.length > 1)
+    return queryDns(context, config, process, { ...next, candidates: candidates.slice(1), tries: 0 })
+  cancelRequestTimers(context, process)
+  return ended(context, next, { type: "unresolved", server })
+}
+
+const ended = (context: Context, request: Request, end: RequestOutcome): CommandOutput =>
+  formatOutcome(request, end, context.now - request.startedAt)
+
+/** A connection to a loopback name travels to the Pod's own address, so the request states its source. */
+const sourceOf = (config: RequestSource, { spec, address }: Request): string =>
+  isLoopbackName(spec.host) || isLoopbackName(address) ? "127.0.0.1" : config.address
+
+function send(
+  context: Context,
+  config: RequestSource,
+  process: number,
+  request: Request,
+  call: Call,
+): Request | CommandOutput {
+  if (!call.request) {
+    cancelRequestTimers(context, process)
+    return ended(context, request, { type: "addressed" })
+  }
+  if (call.limitMicros === undefined) armTimeout(context, process, request.question, connectMicros)
+  const to = { protocol: "tcp", address: request.address, port: call.port } as const
+  if (call.request.type === "udp") {
+    const payload = Object.freeze({ id: request.question, text: call.request.text })
+    sendDatagram(context, to.address, to.port, payload, config.address)
+  } else {
+    const body = {
+      client: sourceOf(config, request),
+      ...call.request,
+      tag: `request/${process}`,
+    }
+    exchange(context, config.address, to, body)
+  }
+  return deepFreeze(request)
+}
+
+const agents = { curl: "curl/8.14.1", nc: "-" } as const
+
+function connect(context: Context, config: RequestSource, process: number, request: Request): Request | CommandOutput {
+  const { spec, address } = request
+  if (spec.type === "call") return send(context, config, process, request, spec)
+  if (spec.type !== "get") return request
+  if (spec.sends) return send(context, config, process, request, { ...spec, type: "call", request: spec.sends })
+  if (spec.limitMicros === undefined) armTimeout(context, process, request.question, connectMicros)
+  const header = spec.hostHeader === undefined ? {} : { host: spec.hostHeader }
+  const client = sourceOf(config, request)
+  const words =
+    spec.path === ""
+      ? { type: "container/connect", client }
+      : { type: "container/get", path: spec.path, agent: agents[spec.client], client, ...header }
+  exchange(
+    context,
+    config.address,
+    { protocol: "tcp", address, port: spec.port },
+    { ...words, tag: `request/${process}` },
+  )
+  return deepFreeze(request)
+}

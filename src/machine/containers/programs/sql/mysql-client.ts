@@ -1,0 +1,171 @@
+// mysql and mysqladmin.
+import { seconds } from "../../../../core/base/time.ts"
+import { errnoOf, microsOf, replyIn } from "../calls.ts"
+import { flag, parseOptions, valued, type Option, type Options } from "../tools/options.ts"
+import { call, fail, print, readLine, withFiles, type Invocation, type Running, type Tool } from "../tools/tool.ts"
+import { allStatements, type ResultSet, type SqlProblem } from "./engine.ts"
+import { mysqlSocket } from "./mysql-server.ts"
+import { readStatements } from "./prompt.ts"
+import { usedDatabase, type SqlReply, type SqlRequest } from "./storage.ts"
+
+const connectionOptions: readonly Option[] = [
+  valued("-h", "--host"),
+  valued("-P", "--port"),
+  valued("-u", "--user"),
+  { names: ["-p", "--password"], value: "attached" },
+  valued("--connect-timeout", "--connect_timeout"),
+  flag("-s", "--silent"),
+]
+const clientOptions = [
+  ...connectionOptions,
+  valued("-e", "--execute"),
+  valued("-D", "--database"),
+  flag("-N", "--skip-column-names"),
+  flag("-B", "--batch"),
+  flag("-t", "--table"),
+]
+
+const problems: Readonly<Record<SqlProblem, (name: string) => string>> = {
+  "not simulated": (name) => `ERROR: this SQL is invalid or not simulated: ${name}`,
+  "write failed": (reason) => `ERROR 1030 (HY000): Got error '${reason}' from storage engine`,
+  "no database selected": () => "ERROR 1046 (3D000): No database selected",
+  "unknown database": (name) => `ERROR 1049 (42000): Unknown database '${name}'`,
+  "database exists": (name) => `ERROR 1007 (HY000): Can't create database '${name}'; database exists`,
+  "unknown table": (name) => `ERROR 1146 (42S02): Table '${name}' doesn't exist`,
+  "table exists": (name) => `ERROR 1050 (42S01): Table '${name}' already exists`,
+  "unknown column": (name) => `ERROR 1054 (42S22): Unknown column '${name}' in 'field list'`,
+  "unknown user": (name) => `ERROR 1396 (HY000): Operation ALTER USER failed for '${name}'@'%'`,
+  "no privilege": (name) =>
+    `ERROR 1227 (42000): Access denied; you need (at least one of) the ${name} privilege(s) for this operation`,
+  constraint: (message) => `ERROR ${message}`,
+  "column count": () => "ERROR 1136 (21S01): Column count doesn't match value count at row 1",
+}
+
+interface Login extends Pick<SqlRequest, "user" | "password"> {
+  readonly host: string
+  readonly port: number
+  readonly limitMicros: number
+}
+
+function* loginOf({ file, env }: Invocation, { values }: Options): Running<Login> {
+  let password = values["-p"] ?? env["MYSQL_PWD"] ?? ""
+  if (values["-p"] === "") {
+    yield* print("Enter password: ")
+    password = (yield* readLine()) ?? ""
+  } else if (values["-p"] && !("MARIADB_VERSION" in env))
+    yield* fail(`${file}: [Warning] Using a password on the command line interface can be insecure.`)
+  return {
+    host: values["-h"] ?? env["MYSQL_HOST"] ?? "localhost",
+    port: Number(values["-P"]) || 3306,
+    limitMicros: microsOf(values["--connect-timeout"], seconds(130)),
+    user: values["-u"] ?? "root",
+    password,
+  }
+}
+
+type Unreachable = { readonly code: number; readonly unreachable: string }
+
+/** "localhost" means the Unix socket, which only this container has. */
+function* send(login: Login, database: string, statement: string): Running<SqlReply | Unreachable> {
+  const { host, limitMicros, user, password } = login
+  const port = host === "localhost" ? Number(yield* withFiles((files) => files.read(mysqlSocket) ?? "")) : login.port
+  if (!port)
+    return { code: 2002, unreachable: `Can't connect to local MySQL server through socket '${mysqlSocket}' (2)` }
+  const message: SqlRequest = { user, password, database, statement }
+  const result = yield* call({
+    host,
+    port,
+    limitMicros,
+    request: { type: "container/request", protocol: "mysql", message },
+  })
+  if (result.type === "done")
+    return (
+      replyIn<SqlReply>(result) ?? {
+        code: 2013,
+        unreachable: "Lost connection to MySQL server at 'reading initial communication packet'",
+      }
+    )
+  return result.why === "unresolved"
+    ? { code: 2005, unreachable: `Unknown MySQL server host '${host}' (-2)` }
+    : { code: 2003, unreachable: `Can't connect to MySQL server on '${host}:${port}' (${errnoOf(result.why).errno})` }
+}
+
+export const mysqlAdmin: Tool = function* (invocation) {
+  const options = parseOptions(invocation.args, connectionOptions)
+  const { file } = invocation
+  if (options.unknown !== undefined) return yield* fail(`${file}: the option ${options.unknown} is not simulated`)
+  if (options.operands.join(" ") !== "ping") return yield* fail(`${file}: commands other than ping are not simulated`)
+  const login = yield* loginOf(invocation, options)
+  const reply = yield* send(login, "", "")
+  const failed = `${file}: connect to server at '${login.host}' failed`
+  if ("unreachable" in reply)
+    return "-s" in options.values ? 1 : yield* fail(`${failed}\nerror: '${reply.unreachable}'`)
+  // A server that refuses the login is running, so the exit code is 0.
+  if ("denied" in reply) return yield* fail(`${failed}\nerror: '${reply.denied}'`, 0)
+  yield* print("mysqld is alive\n")
+  return 0
+}
+
+export const mysqlClient: Tool = function* (invocation) {
+  const options = parseOptions(invocation.args, clientOptions)
+  const { values, operands, unknown } = options
+  if (unknown !== undefined) return yield* fail(`${invocation.file}: the option ${unknown} is not simulated`)
+  const login = yield* loginOf(invocation, options)
+  const isTerminal = invocation.tty && !("-B" in values || "-s" in values)
+  const isInteractive = isTerminal && !("-e" in values)
+  const format = isTerminal || "-t" in values ? boxed : tabSeparated
+  let database = values["-D"] ?? operands[0] ?? ""
+
+  /** Returns 1 if the statement failed. */
+  function* run(statement: string): Running<number | undefined> {
+    const used = usedDatabase(statement)
+    const reply = yield* send(login, used ?? database, used ? "" : statement)
+    if ("unreachable" in reply) return yield* fail(`ERROR ${reply.code} (HY000): ${reply.unreachable}`)
+    if ("denied" in reply) return yield* fail(`ERROR 1045 (28000): ${reply.denied}`)
+    if ("problem" in reply) return yield* fail(problems[reply.problem](reply.name))
+    database = used ?? database
+    if ("rows" in reply && reply.rows.length > 0) yield* print(format(reply, !("-N" in values)))
+    if (isInteractive && statement !== "")
+      yield* print(used ? "Database changed\n" : `${summaryOf(reply)} (0.00 sec)\n\n`)
+    return undefined
+  }
+
+  if (yield* run("")) return 1
+  if ("-e" in values) {
+    for (const statement of allStatements(values["-e"] ?? "")) if (yield* run(statement)) return 1
+    return 0
+  }
+  if (!isInteractive) return yield* readStatements(() => "", run)
+  yield* print("Welcome to the MySQL monitor.  Commands end with ;\n\n")
+  return yield* readStatements(
+    (continued) => (continued ? "    -> " : "mysql> "),
+    function* (statement) {
+      return void (yield* run(statement))
+    },
+  )
+}
+
+const rowCount = (count: number): string => `${count} ${count === 1 ? "row" : "rows"}`
+
+function summaryOf(result: ResultSet | { readonly affected: number }): string {
+  if (!("rows" in result)) return `Query OK, ${rowCount(result.affected)} affected`
+  return result.rows.length === 0 ? "Empty set" : `${rowCount(result.rows.length)} in set`
+}
+
+const cellsOf = ({ columns, rows }: ResultSet, withNames: boolean): readonly (readonly string[])[] => [
+  ...(withNames ? [columns] : []),
+  ...rows.map((row) => row.map((value) => value ?? "NULL")),
+]
+
+const tabSeparated = (result: ResultSet, withNames: boolean): string =>
+  cellsOf(result, withNames)
+    .map((row) => `${row.join("\t")}\n`)
+    .join("")
+
+function boxed(result: ResultSet, withNames: boolean): string {
+  const cells = cellsOf(result, withNames)
+  const widths = result.columns.map((_, index) => Math.max(...cells.map((row) => row[index]?.length ?? 0)))
+  const rule = `+${widths.map((width) => "-".repeat(width + 2)).join("+")}+\n`
+  const lines = cells.map((row) => `| ${row.map((cell, index) => cell.padEnd(widths[index] ?? 0)).join(" | ")} |\n`)
+  return rule + (withNames ? lines.toSpliced(1, 0, rule) : lines).join("") + rule
+}

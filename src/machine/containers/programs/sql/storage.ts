@@ -1,0 +1,117 @@
+// Storage shared by MySQL and PostgreSQL: a data directory with accounts and databases, kept as one JSON file.
+import { formatTime, type Instant } from "../../../../core/base/instant.ts"
+import { parseData } from "../servers/data-directory.ts"
+import type { Server } from "../servers/handler.ts"
+import { allStatements, execute, type Database, type Session, type SqlResult } from "./engine.ts"
+import { alterPassword, type Account } from "./passwords.ts"
+import type { HbaRule } from "./postgres-hba.ts"
+
+export type Data = {
+  /** Set when the directory is initialized. Later changes to the environment do not affect them. */
+  readonly accounts: readonly Account[]
+  readonly databases: readonly Database[]
+}
+
+export interface SqlMemory {
+  readonly file: string
+  readonly data: Data
+  readonly version: string
+  /** PostgreSQL: the rules of pg_hba.conf, as they were last loaded. */
+  readonly hba?: readonly HbaRule[]
+}
+
+export type SqlServer = Server<SqlMemory>
+
+/** Logs in and, if there is a statement, runs it. */
+export type SqlRequest = {
+  readonly user: string
+  readonly password: string
+  readonly database: string
+  readonly statement: string
+  /** PostgreSQL: whether the client uses the Unix socket. */
+  readonly isOverSocket?: boolean
+}
+
+export type SqlReply = SqlResult | { readonly denied: string }
+
+export const readData = (text: string): Data | undefined =>
+  parseData<Data>(
+    text,
+    ({ accounts, databases }) =>
+      accounts.every(({ user }) => typeof user === "string") &&
+      databases.every(({ tables }) =>
+        tables.every(
+          ({ columns, definitions, notNull, keys, rows }) =>
+            [...columns, ...definitions, ...notNull, ...keys.flatMap((key) => key.columns)].every((each) =>
+              each.trim(),
+            ) &&
+            [columns, definitions, notNull, ...keys.map((key) => key.columns), ...rows].every(Array.isArray) &&
+            Array.isArray(rows),
+        ),
+      ),
+  )
+
+/** A variable of the entrypoint scripts, which may also be in the file that NAME_FILE names. */
+export function secretOf({ config, files }: SqlServer, name: string): string {
+  const file = config.env[`${name}_FILE`]
+  return config.env[name] || (file ? (files.read(file) ?? "").trimEnd() : "")
+}
+
+/** Runs a statement and writes changed data to the data directory. */
+export function runStatement(
+  server: SqlServer,
+  { user, database, statement }: Omit<SqlRequest, "password">,
+): SqlResult {
+  const { file, data, version } = server.memory
+  if (database !== "" && !data.databases.some(({ name }) => name === database))
+    return { problem: "unknown database", name: database }
+  if (statement === "") return { command: "", affected: 0 }
+  const now = formatTime(server.clock as Instant)
+    .replace("T", " ")
+    .replace("Z", "")
+  const constants = {
+    "version()": version,
+    "@@version": version,
+    "@@hostname": server.config.env["HOSTNAME"] ?? "",
+    "now()": now,
+    current_timestamp: now,
+    current_user: user,
+    "database()": database,
+    "current_database()": database,
+  }
+  const session: Session = {
+    databases: data.databases,
+    database,
+    constants,
+    isPostgres: version.startsWith("PostgreSQL"),
+  }
+  const altered = alterPassword(data.accounts, statement, { user, isPostgres: session.isPostgres })
+  const { accounts, result } = altered ?? { accounts: data.accounts, result: execute(session, statement) }
+  if (session.databases === data.databases && accounts === data.accounts) return result
+  const changed = { ...data, accounts, databases: session.databases }
+  const problem = server.files.write(file, JSON.stringify(changed))
+  if (problem !== undefined) return { problem: "write failed", name: problem }
+  server.memory = { ...server.memory, data: changed }
+  return result
+}
+
+/** Runs the SQL files in /docker-entrypoint-initdb.d, as the entrypoints do after they initialize a directory. */
+export function runInitScripts(server: SqlServer, user: string, firstDatabase: string): void {
+  const directory = "/docker-entrypoint-initdb.d"
+  for (const name of server.files.list(directory).filter((each) => /\.(sql|sh)$/.test(each))) {
+    const path = `${directory}/${name}`
+    const isSql = name.endsWith(".sql")
+    server.log(isSql ? `docker-entrypoint.sh: running ${path}\n` : `Orrery: running ${path} is not simulated\n`)
+    let database = firstDatabase
+    for (const statement of isSql ? allStatements(server.files.read(path) ?? "") : []) {
+      const used = usedDatabase(statement)
+      database = used ?? database
+      const result = runStatement(server, { user, database, statement: used ? "" : statement })
+      if ("problem" in result) server.log(`Orrery: skipped a statement in ${path}: ${result.problem}: ${result.name}\n`)
+    }
+  }
+}
+
+/** The database that `USE name` or `\c name` switches to. */
+export const usedDatabase = (statement: string): string | undefined =>
+  /^(?:use|\\c|\\connect)\s+`?(\w+)`?$/i.exec(statement)?.[1]

@@ -1,0 +1,102 @@
+// A gap is something that a script needed and Orrery lacks: a program, an option, or a file of an unknown image. After
+// one, the script's failure says nothing about a real cluster, so it must not fail a probe or a stand-in's container.
+import { baseName } from "../../../../core/base/base-name.ts"
+import { Table } from "../../../../core/base/table.ts"
+import { millis } from "../../../../core/base/time.ts"
+import { isInJob } from "../../../processes/table.ts"
+import { done, type CommandResult } from "../../../shell/commands/contract.ts"
+import { writeOutput, type ProcessConfig } from "../contract.ts"
+import { isLast, mainSession, type ContainerHost } from "../process-table.ts"
+
+/** The executable of a stand-in's placeholder. */
+export const placeholderPath = "/entrypoint"
+
+/** Marks a placeholder's reply to a request in a protocol other than HTTP. */
+export const standInHeader = "orrery-stand-in"
+
+const notesMax = 30
+/** The time that an assumed program takes, so that a loop around it lets time pass. */
+const assumedMicros = millis(10)
+
+const sessionOf = ({ table }: ContainerHost, id: number): string => table.active.get(id)?.session ?? ""
+
+const isProbeOrHook = ({ table }: ContainerHost, session: string): boolean =>
+  table.execs.get(session)?.caller.isProbeOrHook === true
+
+/** Whether nobody is at the session who could act on an error. */
+export const isUnattended = (host: ContainerHost, session: string): boolean =>
+  session === mainSession ? host.config.reads?.stdin !== true : isProbeOrHook(host, session)
+
+/** Writes a line to the container's log, once. */
+export function note({ table, context, config }: ContainerHost, text: string): void {
+  const { notes = [] } = table
+  if (notes.includes(text) || notes.length >= notesMax) return
+  table.notes = Object.freeze([...notes, text])
+  writeOutput(context, config, `Orrery: ${text}\n`)
+}
+
+export function recordGap(host: ContainerHost, session: string, gap: "program" | "other"): void {
+  const matters = session === mainSession ? host.config.standIn !== undefined : isProbeOrHook(host, session)
+  if (!matters || !isUnattended(host, session)) return
+  const gaps = (host.table.gaps ??= new Table())
+  if (gaps.get(session) !== "program") gaps.set(session, gap)
+}
+
+/** Whether a path belongs to the image, rather than to a volume or a directory that starts empty. */
+export const isImagePath = ({ mounts }: ProcessConfig, path: string): boolean =>
+  !["/tmp", ...mounts.map((mount) => mount.path.replace(/\/$/, ""))].some((root) => `${path}/`.startsWith(`${root}/`))
+
+const fileError = /No such file|can't (open|cd|stat)|not found|Permission denied|nonexistent/i
+
+/** Whether an error is about a file that the real image may well have. */
+export function isAboutImageFile(config: ProcessConfig, error: string): boolean {
+  if (!config.standIn || !fileError.test(error)) return false
+  // A shell's message starts with the script's own path.
+  const path = error.match(/(?<![\w.])\/[^\s:'"]*/g)?.at(-1)
+  return path === undefined || isImagePath(config, path)
+}
+
+/** Looks for a gap in what a command wrote to standard error. Every command reports one as "not simulated". */
+export function onError(host: ContainerHost, session: string, text: string): void {
+  if (/not simulated|\/dev\/tcp\//.test(text) || isAboutImageFile(host.config, text)) recordGap(host, session, "other")
+}
+
+/** Whether a probe looks at a file or a local port, which the program that a placeholder replaces could provide. */
+export const inspectsProgram = ([file = "", ...args]: readonly string[]): boolean =>
+  (file.includes("/") && !/^(\/usr)?\/bin\//.test(file)) ||
+  /(^|[\s"'=<])\/(?!dev\/null)|localhost|127\.0\.0\.1|hostname|\.sh\b/i.test(args.join(" "))
+
+/** Runs a program that a stand-in's image is assumed to have. Undefined if the placeholder takes over. */
+export function runAssumed(host: ContainerHost, id: number, argv: readonly string[]): CommandResult | undefined {
+  const { table, config } = host
+  const [session, name] = [sessionOf(host, id), baseName(argv[0] ?? "")]
+  const isServer = session === mainSession && !config.standIn?.finishes && isInJob(table, id)
+  if (isLast(table, id) || (isServer && isUnattended(host, session)))
+    return void (table.pendingExec = { process: id, argv: [placeholderPath], env: config.env })
+  if (!isUnattended(host, session))
+    return done(127, "", `${name}: not simulated: this container runs a stand-in for ${config.image}\n`)
+  recordGap(host, session, "program")
+  note(host, `${name} is not simulated. It is assumed to exist in the image, and to succeed`)
+  return { type: "sleep", micros: assumedMicros }
+}
+
+/** The exit code that the kubelet gets from a probe or a hook. */
+export function reportedCode(host: ContainerHost, session: string, code: number, output: string): number {
+  if (!host.table.gaps?.delete(session) || code === 0) return code
+  const [reason] = /^.*not simulated.*$/m.exec(output) ?? []
+  note(
+    host,
+    `a probe or hook depends on something that is not simulated, so it is assumed to succeed${reason ? ` (${reason})` : ""}`,
+  )
+  return 0
+}
+
+/** Starts the placeholder if a stand-in's script has ended only because of a gap. Returns whether it did. */
+export function replaceFailedScript(host: ContainerHost, code: number): boolean {
+  const { table, config } = host
+  const gap = table.gaps?.get(mainSession)
+  if (!gap || table.isTerminating || (code === 0 && (gap === "other" || config.standIn?.finishes))) return false
+  note(host, `the script depends on parts of the image that are not simulated, so its exit code ${code} is ignored`)
+  table.pendingExec = { process: 0, argv: [placeholderPath], env: config.env }
+  return true
+}

@@ -1,0 +1,57 @@
+// The server that runs in place of an image that is not simulated.
+import { serverCertificate } from "../../../../core/api/x509/server-certificates.ts"
+import { listAt, textAt } from "../../../../core/base/json-path.ts"
+import { bindError } from "../../security.ts"
+import type { ProcessConfig } from "../contract.ts"
+import { http, type Handler, type Server } from "../servers/handler.ts"
+import { conversionResponse, reviewIn, reviewResponse } from "../webhook-server.ts"
+import { standInHeader } from "./gaps.ts"
+
+export interface PlaceholderConfig extends ProcessConfig {
+  readonly placeholder: {
+    readonly required: readonly number[]
+    readonly optional: readonly number[]
+    /** Its response to every HTTP request. */
+    readonly page: string
+  }
+}
+
+const settingsOf = ({ config }: Server<undefined>): PlaceholderConfig["placeholder"] =>
+  (config as PlaceholderConfig).placeholder
+
+export const placeholder: Handler<undefined> = {
+  start(server) {
+    const { required, optional } = settingsOf(server)
+    const taken = server.listen(required)
+    if (taken !== undefined)
+      return server.exit(1, `cannot bind port ${taken}: ${bindError(server.config.security, taken)}\n`)
+    for (const port of optional) server.listen([port])
+  },
+  handshake: ({ clock, uptimeMicros }, _port, name) => ({
+    certificate: serverCertificate([["CN", "Orrery stand-in"]], name ? [name] : [], clock - uptimeMicros),
+  }),
+  http(server, request) {
+    const review = request.method === "POST" ? reviewIn(request) : undefined
+    if (!review) return server.respond(request, http(200, settingsOf(server).page))
+    const notSimulated = `Orrery: the webhook in ${server.config.image} is not simulated.`
+    const apiVersion = textAt(review, "desiredAPIVersion")
+    if (apiVersion !== "")
+      return server.respond(
+        request,
+        conversionResponse(review, {
+          result: { status: "Success" },
+          convertedObjects: listAt(review, "objects").map((object) => ({ ...object, apiVersion })),
+          warning: `${notSimulated} Its stand-in converted objects by changing only their apiVersion`,
+        }),
+      )
+    const warning = `${notSimulated} Its stand-in admitted this request without checking or changing it`
+    server.respond(request, reviewResponse(review, { allowed: true, warnings: [warning] }))
+  },
+  protocol: "any",
+  request(server, request) {
+    const text = `the server is a stand-in for ${server.config.image}, whose protocol is not simulated\n`
+    server.respond(request, http(501, text, { [standInHeader]: "true" }))
+  },
+  health: () => "serving",
+  terminate: (server) => server.exit(0),
+}

@@ -1,0 +1,294 @@
+import { Table } from "../../../core/base/table.ts"
+import { millis, seconds, type Micros } from "../../../core/base/time.ts"
+import { refuseExchange } from "../../net/exchange.ts"
+import type { Body, Context, Impaired, Program } from "../../../core/sim/types.ts"
+import {
+  respondToRequest,
+  exitWith,
+  isProcessRequest,
+  bindPort,
+  writeOutput,
+  type ProcessRequest,
+  type ProcessConfig,
+} from "./contract.ts"
+import { beginRequest, onRequestEvent, requesterOf, type Request } from "./requests.ts"
+import { noContainerProcesses, type ContainerProcesses } from "./process-table.ts"
+import { onProcessEvent, onExec } from "./exec.ts"
+import { compute, hold } from "./usage.ts"
+import { finishAt, isNodeBusy } from "../resources/cpu.ts"
+import { mayBind } from "../security.ts"
+
+/** The server's settings. They are documented in images/teaching.ts. */
+export interface Behaviour {
+  readonly text: string
+  readonly port: number
+  /** If set, this path is answered at once, and any other than "/" is not found. */
+  readonly healthPath: string
+  readonly latencyMillis: number
+  readonly jitterMillis: number
+  readonly processorMillis: number
+  /** The maximum number of concurrent requests, or 0 for no limit. */
+  readonly capacity: number
+  readonly queue: number
+  readonly failPercent: number
+  readonly startSeconds: number
+  /** The seconds until the server crashes (`crashSeconds`) or hangs (`hangSeconds`). 0 means never. */
+  readonly crashSeconds: number
+  readonly hangSeconds: number
+  readonly calls: readonly Call[]
+  readonly callMillisMax: number
+  readonly errorText: string
+  readonly fallback: string | undefined
+  readonly shutdown: "graceful" | "abrupt" | "never"
+}
+
+export interface Call {
+  readonly host: string
+  readonly port: number
+  readonly path: string
+}
+
+export interface TeachingConfig extends ProcessConfig {
+  readonly behaviour: Behaviour
+}
+
+type Get = Extract<ProcessRequest, { readonly type: "container/get" }>
+
+/** A request being processed: its start time, and the upstream responses so far. Frozen. */
+interface Work {
+  readonly since: Micros
+  readonly responses: readonly string[]
+}
+
+interface TeachingServer {
+  readonly config: TeachingConfig
+  readonly processes: ContainerProcesses
+  /**
+   * Requests that have no response yet, by number. If the process exits, the network stack resets their connections.
+   */
+  readonly unanswered: Table<number, Get>
+  readonly work: Table<number, Work>
+  readonly waiting: Table<number, true>
+  /** Upstream calls in flight, by number, with the request that each belongs to. */
+  readonly calls: Table<number, { readonly work: number; readonly request: Request }>
+  stage: "starting" | "serving" | "hung" | "ending"
+  /** When its queued CPU work finishes. */
+  busyUntil: Micros
+  next: number
+  /** Set by an injected fault. Every HTTP GET then gets a 503, unless the server hangs or is shutting down. */
+  failing: boolean
+}
+
+/** The CPU time charged per request if `processorMillis` is 0. It delays the response only while the node is busy. */
+const defaultCpuMicros = 500
+
+/** The memory used per request in flight. */
+const requestBytes = 1_048_576
+
+interface ServerTimer extends Body {
+  readonly type: "teaching/listen" | "teaching/crash" | "teaching/hang" | "teaching/worked"
+  readonly work: number
+}
+
+/**
+ * A demo server that can be configured to be slow, limited in capacity, failing, slow to start, or dependent on
+ * upstreams.
+ */
+export const teachingServer: Program<TeachingServer> = {
+  name: "teaching-server",
+  graceful: true,
+  start(context, config) {
+    const own = config as unknown as TeachingConfig
+    const { startSeconds, crashSeconds, hangSeconds } = own.behaviour
+    schedule(context, "listen", seconds(startSeconds))
+    if (crashSeconds > 0) schedule(context, "crash", seconds(crashSeconds))
+    if (hangSeconds > 0) schedule(context, "hang", seconds(hangSeconds))
+    if (startSeconds > 0) writeOutput(context, own, `starting, which takes ${startSeconds} s (START_SECONDS)\n`)
+    return {
+      config: own,
+      processes: noContainerProcesses(),
+      unanswered: new Table(),
+      work: new Table(),
+      waiting: new Table(),
+      calls: new Table(),
+      stage: "starting",
+      busyUntil: context.now,
+      next: 1,
+      failing: false,
+    }
+  },
+  handle(state, body, context) {
+    if (body.type.startsWith("teaching/")) return onTimer(state, context, body as ServerTimer)
+    if (body.type === "signal/term") return onTerm(state, context)
+    if (body.type === "process/impaired") return void (state.failing = (body as Impaired).failing)
+    const call = state.calls.get(requesterOf(body) ?? 0)
+    if (call)
+      return onUpstreamProgress(
+        state,
+        context,
+        requesterOf(body) ?? 0,
+        call.work,
+        onRequestEvent(context, state.config, requesterOf(body) ?? 0, call.request, body),
+      )
+    if (!onProcessEvent(state.processes, context, state.config, body) && isProcessRequest(body))
+      onRequest(state, context, body)
+  },
+}
+
+function schedule(context: Context, what: "listen" | "crash" | "hang", after: Micros): void {
+  const timer: ServerTimer = { type: `teaching/${what}`, work: 0 }
+  context.timer(what, (context.now + Math.max(1, after)) as Micros, timer)
+}
+
+function onTimer(state: TeachingServer, context: Context, { type, work }: ServerTimer): void {
+  const { config } = state
+  const { port, crashSeconds, hangSeconds } = config.behaviour
+  if (type === "teaching/worked") return worked(state, context, work)
+  if (type === "teaching/crash") {
+    writeOutput(context, config, `crashing after ${crashSeconds} s (CRASH_AFTER)\n`)
+    return exitWith(context, config, 1)
+  }
+  if (type === "teaching/hang") {
+    writeOutput(context, config, `hanging after ${hangSeconds} s (HANG_AFTER)\n`)
+    state.stage = "hung"
+  } else if (!bindPort(context, config, port)) {
+    writeOutput(
+      context,
+      config,
+      mayBind(config.security, port) ? `port ${port} is already in use\n` : `port ${port}: permission denied\n`,
+    )
+    exitWith(context, config, 1)
+  } else {
+    writeOutput(context, config, `listening on port ${port}\n`)
+    state.stage = "serving"
+  }
+}
+
+function onTerm(state: TeachingServer, context: Context): void {
+  const { config, unanswered } = state
+  const { shutdown } = config.behaviour
+  if (shutdown === "never") return
+  writeOutput(
+    context,
+    config,
+    shutdown === "abrupt" || unanswered.size === 0
+      ? "shutting down\n"
+      : `shutting down: waiting for ${unanswered.size} in-flight requests\n`,
+  )
+  state.stage = "ending"
+  if (shutdown === "abrupt") exitWith(context, config, 143)
+  else if (unanswered.size === 0) exitWith(context, config, 0)
+}
+
+function onRequest(state: TeachingServer, context: Context, request: ProcessRequest): void {
+  if (onExec(state.processes, context, state.config, request)) return
+  if (request.type === "container/health")
+    return respondToRequest(context, request, { type: state.stage === "hung" ? "unimplemented" : "serving" })
+  if (request.type === "container/connect") return respondToRequest(context, request, { type: "connected" })
+  if (request.type === "container/request")
+    return respondToRequest(context, request, { type: "http", status: 400, body: "" })
+  if (request.type !== "container/get") return
+  // During shutdown, finish the requests in flight but refuse new connections.
+  if (state.stage === "ending" && !request.passage?.established)
+    return request.passage
+      ? refuseExchange(context, { ...request, passage: request.passage })
+      : respondToRequest(context, request, { type: "refused" })
+  const number = state.next++
+  const { capacity, queue, healthPath } = state.config.behaviour
+  state.unanswered.set(number, request)
+  // Update the memory usage only when a request arrives, not when one finishes, because most servers do not release
+  // memory promptly.
+  hold(context, state.config, state.unanswered.size * requestBytes)
+  if (state.stage === "hung") return
+  if (state.failing) respond(state, context, number, 503, "503 Service Unavailable\n")
+  else if (healthPath && request.path === healthPath) respond(state, context, number, 200, "ok\n")
+  else if (healthPath && request.path !== "/") finish(state, context, number, 404, "not found\n")
+  else if (capacity === 0 || state.work.size < capacity) begin(state, context, number)
+  else if (state.waiting.size < queue) state.waiting.set(number, true)
+  else respond(state, context, number, 503, "request queue is full (QUEUE)\n")
+}
+
+function begin(state: TeachingServer, context: Context, number: number, atLeast = 0): void {
+  const { latencyMillis, jitterMillis, processorMillis } = state.config.behaviour
+  state.work.set(number, Object.freeze({ since: context.now, responses: Object.freeze([]) }))
+  const micros =
+    atLeast + millis(latencyMillis) + (jitterMillis > 0 ? context.draw("latency", millis(jitterMillis)) : 0)
+  const cpuMicros = millis(processorMillis) || (isNodeBusy(context) ? defaultCpuMicros : 0)
+  state.busyUntil = finishAt(context, state.config, state.busyUntil, cpuMicros)
+  const timer: ServerTimer = { type: "teaching/worked", work: number }
+  const until = Math.max(context.now + micros, state.busyUntil) as Micros
+  if (until > context.now) context.timer(`work/${number}`, until, timer)
+  else worked(state, context, number)
+}
+
+/** Runs after a request's own work is done. Calls the upstreams one at a time, then responds. */
+function worked(state: TeachingServer, context: Context, number: number): void {
+  const { calls, callMillisMax, failPercent } = state.config.behaviour
+  const { responses: known = [] } = state.work.get(number) ?? {}
+  const next = calls[known.length]
+  if (!next)
+    return context.draw("failures", 100) < failPercent
+      ? finish(state, context, number, 500, "failed (FAIL_PERCENT)\n")
+      : finish(state, context, number, 200, `${state.config.behaviour.text}\n${known.join("")}`)
+  const call = state.processes.next++
+  onUpstreamProgress(
+    state,
+    context,
+    call,
+    number,
+    beginRequest(context, state.config, call, {
+      type: "get",
+      client: "curl",
+      quiet: false,
+      fail: true,
+      limitMicros: millis(callMillisMax),
+      ...next,
+    }),
+  )
+}
+
+/** Handles the progress or result of an upstream call. */
+function onUpstreamProgress(
+  state: TeachingServer,
+  context: Context,
+  call: number,
+  number: number,
+  next: ReturnType<typeof beginRequest>,
+): void {
+  if (!("code" in next)) return state.calls.set(call, Object.freeze({ work: number, request: next }))
+  state.calls.delete(call)
+  const work = state.work.get(number)
+  const { calls, fallback } = state.config.behaviour
+  const host = calls[work?.responses.length ?? 0]?.host ?? ""
+  if (!work) return
+  if (next.code !== 0 && fallback === undefined)
+    return finish(state, context, number, 502, `${host}: ${next.errors.replace(/^curl: \(\d+\) /, "")}`)
+  const response = next.code === 0 ? next.output : `${fallback ?? ""}\n`
+  state.work.set(
+    number,
+    Object.freeze({ ...work, responses: Object.freeze([...work.responses, response.replace(/^(?=.)/gm, "  ")]) }),
+  )
+  worked(state, context, number)
+}
+
+function finish(state: TeachingServer, context: Context, number: number, status: number, body: string): void {
+  const { since = context.now } = state.work.get(number) ?? {}
+  compute(context, state.config, millis(state.config.behaviour.processorMillis) || defaultCpuMicros)
+  state.work.delete(number)
+  const line = `${state.unanswered.get(number)?.path ?? ""} ${status} after ${Math.round((context.now - since) / 1_000)} ms`
+  // The body of a 502 says why the upstream call failed.
+  writeOutput(context, state.config, status === 502 ? `${line}: ${body.trimEnd()}\n` : `${line}\n`)
+  const { errorText } = state.config.behaviour
+  respond(state, context, number, status, status === 502 && errorText ? `${errorText}\n` : body)
+  const first = state.waiting.first()
+  if (!first) return
+  state.waiting.delete(first[0])
+  begin(state, context, first[0], 1)
+}
+
+function respond(state: TeachingServer, context: Context, number: number, status: number, body: string): void {
+  const request = state.unanswered.get(number)
+  state.unanswered.delete(number)
+  if (request) respondToRequest(context, request, { type: "http", status, body })
+  if (state.stage === "ending" && state.unanswered.size === 0) exitWith(context, state.config, 0)
+}

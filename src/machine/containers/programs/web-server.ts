@@ -1,0 +1,223 @@
+import type { Micros } from "../../../core/base/time.ts"
+import { sourcePortOf } from "../../net/host-network.ts"
+import type { Body, Context, Impaired, Program } from "../../../core/sim/types.ts"
+import { stamps } from "../logs.ts"
+import {
+  asWorker,
+  respondToRequest,
+  exitWith,
+  fileOf,
+  filesOf,
+  isProcessRequest,
+  bindPort,
+  loopbackMark,
+  refuseRequest,
+  portBinding,
+  writeOutput,
+  type Outcome,
+  type ProcessRequest,
+} from "./contract.ts"
+import { onProcessEvent, onExec } from "./exec.ts"
+import { noContainerProcesses, type ContainerProcesses } from "./process-table.ts"
+import type { ServerConfig } from "./server-config.ts"
+import { clientOf, http, loopback, portOf } from "./servers/handler.ts"
+import { handlerOf } from "./servers/index.ts"
+import { acceptsHtml } from "./servers/sample-page.ts"
+import { newHandlerState, ServerProcess, type HandlerState } from "./servers/process.ts"
+import { compute } from "./usage.ts"
+import { finishAt, isNodeBusy } from "../resources/cpu.ts"
+import { mayBind } from "../security.ts"
+import { takeIoWait } from "../files/impaired-volumes.ts"
+
+interface ServerState {
+  readonly config: ServerConfig
+  readonly processes: ContainerProcesses
+  readonly startedAt: Micros
+  /** The number of responses so far. */
+  answers: number
+  /** When its queued CPU work finishes. */
+  busyUntil: Micros
+  /** Set by an injected fault that simulates a lost dependency. HTTP requests then get a 503. */
+  failing: boolean
+  readonly handling: HandlerState
+}
+
+/** Fires when the CPU work and I/O for a response are done. */
+interface WorkDone extends Body {
+  readonly type: "server/worked"
+  readonly ask: ProcessRequest
+  readonly result: Outcome["result"]
+}
+
+/**
+ * The CPU time charged per response if the server sets no `workMicros`. Such a response is sent immediately, unless the
+ * node is busy.
+ */
+const defaultCpuMicros = 500
+
+/**
+ * A generic simulated server, configured by its image. It serves its ports until it is terminated. With no ports it
+ * only waits.
+ */
+export const webServer: Program<ServerState> = {
+  name: "web-server",
+  graceful: true,
+  start(context, config) {
+    const own = config as unknown as ServerConfig
+    const { greeting = "", taken = "" } = own.server
+    const free = own.ports.every((port) => bindPort(context, own, port))
+    const denied = own.ports.find((port) => !mayBind(own.security, port))
+    writeOutput(
+      context,
+      own,
+      free ? greeting : denied === undefined ? taken : `cannot bind port ${denied}: Permission denied\n`,
+    )
+    if (free && own.server.isLoopbackOnly)
+      for (const port of own.ports) context.bind(loopbackMark(portBinding(own.address, port)))
+    if (own.server.anyPort) context.bind(portBinding(own.address, "*"))
+    if (own.server.handler) context.timer("server/start", (context.now + 1) as Micros, { type: "server/start" })
+    if (!free) context.timer("server/taken", (context.now + 1) as Context["now"], { type: "server/taken" })
+    return {
+      config: own,
+      processes: noContainerProcesses(),
+      startedAt: context.now,
+      answers: 0,
+      busyUntil: context.now,
+      failing: false,
+      handling: newHandlerState(),
+    }
+  },
+  handle(state, body, context) {
+    const { config, processes } = state
+    if (!isProcessRequest(body) && serverOf(state, context)?.hear(body)) return
+    if (body.type === "server/taken") exitWith(context, config, config.server.takenCode)
+    else if (body.type === "signal/term") {
+      if (config.server.ignoresTerm) return
+      writeOutput(context, config, config.server.farewell ?? "")
+      exitWith(context, config, config.server.termCode)
+    } else if (body.type === "server/worked") {
+      compute(context, config, config.server.workMicros ?? defaultCpuMicros)
+      respondToRequest(context, (body as WorkDone).ask, (body as WorkDone).result)
+    } else if (body.type === "process/impaired") state.failing = (body as Impaired).failing
+    else if (!onProcessEvent(processes, context, config, body) && isProcessRequest(body))
+      onRequest(state, context, body)
+  },
+}
+
+/**
+ * Wraps this process for its image-specific request handler (`config.server.handler`). Undefined if it has no handler.
+ */
+function serverOf(state: ServerState, context: Context): ServerProcess | undefined {
+  const { handler } = state.config.server
+  if (!handler) return undefined
+  return new ServerProcess(handlerOf(handler), state, context, (request, result) => {
+    state.answers++
+    respond(state, context, request, result)
+  })
+}
+
+function onRequest(state: ServerState, context: Context, request: ProcessRequest): void {
+  const { config, processes, startedAt } = state
+  if (onExec(processes, context, config, request)) return
+  if (config.server.isLoopbackOnly && "binding" in request && clientOf(request, config.address) !== loopback)
+    return refuseRequest(context, request)
+  if (request.type === "container/request" && (state.failing || !config.server.handler))
+    return respondToRequest(context, request, http(400, ""))
+  const server = state.failing && request.type === "container/get" ? undefined : serverOf(state, context)
+  if (server && "binding" in request) return server.accept(request)
+  if (request.type === "container/health")
+    return respondToRequest(context, request, { type: config.server.health ? "serving" : "unimplemented" })
+  if (request.type === "container/connect") return respondToRequest(context, request, { type: "connected" })
+  if (request.type !== "container/get") return
+  state.answers++
+  const forBrowser = acceptsHtml(request) ? config.server.forBrowsers : undefined
+  const path = request.path.replace(/[?#].*$/, "")
+  const page: Page = forBrowser === undefined ? pageAt(config, context, path) : [200, forBrowser]
+  const failing = context.now >= startedAt + (config.server.failsAfterMicros ?? Infinity)
+  const [status, body] = state.failing
+    ? [503, "503 Service Unavailable\n"]
+    : failing
+      ? [500, `error: ${(context.now - startedAt) / 1_000_000}`]
+      : page
+  const uptime = (context.now - startedAt) / 1_000_000
+  if (config.server.access === "bootcamp")
+    writeOutput(
+      context,
+      config,
+      `Running On: ${config.env["HOSTNAME"] ?? ""} | Total Requests: ${state.answers} | App Uptime: ${uptime.toFixed(3)} seconds | Log Time: ${stamps.milli}\n`,
+    )
+  else if (config.server.access === "path") writeOutput(context, config, `${stamps.error} Serving request: ${path}\n`)
+  else if (config.server.access === "http-echo") {
+    if (path !== "/health")
+      writeOutput(context, config, httpEchoLine({ ...request, path }, config.address, status, body.length))
+  } else if (config.server.access)
+    writeOutput(
+      context,
+      config,
+      accessLine(
+        config.server.access,
+        request.passage && request.client !== "127.0.0.1" ? { ...request, client: request.passage.client } : request,
+        status,
+        body.length,
+      ),
+    )
+  respond(state, context, request, { type: "http", status, body })
+}
+
+function respond(state: ServerState, context: Context, request: ProcessRequest, result: Outcome["result"]): void {
+  const { workMicros = isNodeBusy(context) ? defaultCpuMicros : undefined } = state.config.server
+  const ioWait = takeIoWait(context, state.config.container)
+  if (workMicros === undefined && ioWait === 0) {
+    compute(context, state.config, defaultCpuMicros)
+    return respondToRequest(context, request, result)
+  }
+  state.busyUntil = finishAt(context, state.config, state.busyUntil, workMicros ?? defaultCpuMicros)
+  const worked: WorkDone = { type: "server/worked", ask: request, result }
+  context.timer(`answer/${state.answers}`, (state.busyUntil + ioWait) as Micros, worked)
+}
+
+type Page = readonly [status: number, body: string]
+
+function pageAt(config: ServerConfig, context: Context, path: string): Page {
+  const { pages, root, worker, listsDirectories, otherwise, otherwiseStatus = 200 } = config.server
+  const fallback: Page = otherwise === undefined ? [404, "404 page not found\n"] : [otherwiseStatus, otherwise]
+  const own = pages?.[path]
+  if (own !== undefined) return [200, own]
+  if (root === undefined) return fallback
+  const file = `${root}${path.endsWith("/") ? `${path}index.html` : path}`
+  const text = fileOf(context, worker ? asWorker(config, worker) : config, file)
+  if (text !== undefined) return [200, text]
+  if (worker && filesOf(context, config).size(file) !== undefined) return [403, "403 Forbidden\n"]
+  const links = listsDirectories ? listing(config, context, root + path) : undefined
+  return links === undefined ? fallback : [200, links]
+}
+
+function listing(config: ServerConfig, context: Context, directory: string): string | undefined {
+  const files = filesOf(context, config)
+  const links = files.list(directory).map((name) => `<a href="${name}">${name}</a>\n`)
+  return files.isDirectory(directory) ? `<pre>\n${links.join("")}</pre>\n` : undefined
+}
+
+/** A line of http-echo's access log. The request's duration is a constant. */
+function httpEchoLine(
+  request: Extract<ProcessRequest, { type: "container/get" }>,
+  address: string,
+  status: number,
+  bytes: number,
+): string {
+  const { host = address, method = "GET", path, agent, passage } = request
+  const port = "binding" in request && portOf(request) !== 80 ? `:${portOf(request)}` : ""
+  const client = `${clientOf(request, address)}:${sourcePortOf(passage?.flow ?? 0)}`
+  return `${stamps.error} ${host}${port} ${client} "${method} ${path} HTTP/1.1" ${status} ${bytes} "${agent}" 20µs\n`
+}
+
+/** An access log line in the real servers' format. */
+function accessLine(
+  format: "combined" | "common",
+  { path, agent, client }: Extract<ProcessRequest, { type: "container/get" }>,
+  status: number,
+  bytes: number,
+): string {
+  const common = `${client} - - [${stamps.access}] "GET ${path} HTTP/1.1" ${status} ${bytes}`
+  return format === "common" ? `${common}\n` : `${common} "-" "${agent}" "-"\n`
+}

@@ -1,0 +1,84 @@
+// The images that were pushed, on the registry's disk. A manifest never changes; a tag points to one of them.
+import { prefixEnd } from "../../../core/base/table.ts"
+import type { Disk } from "../../../core/sim/types.ts"
+import { isLoopbackHost } from "../images/absent.ts"
+import type { ImageContent } from "../images/content-types.ts"
+import { baseLayerDigest, downloadBytes, layersOf, manifestDigestOf } from "../images/content.ts"
+import { findImage, referenceOf } from "../images/index.ts"
+import type { Reference } from "../../../core/api/images/reference.ts"
+import { authorizePull, whyNotPush, type RegistryData } from "./accounts.ts"
+import { hashOfCredentials, type Credentials } from "./credentials.ts"
+import type { PushRequest, PushResponse, RegistryResponse } from "./protocol.ts"
+
+export const manifestsMax = 200
+
+const manifestsRoot = "manifests/"
+const manifestKey = (repository: string, digest: string): string => `${manifestsRoot}${repository}@${digest}`
+const tagKey = ({ repository, tag }: Reference): string => `tags/${repository}:${tag}`
+const reservedKey = (repository: string): string => `reserved/${repository}`
+
+const valuesBelow = (disk: Disk, prefix: string): readonly ImageContent[] =>
+  Array.from(disk.entries(prefix, prefixEnd(prefix)), ([, value]) => value as ImageContent)
+
+const manifestsOf = (disk: Disk, repository: string): readonly ImageContent[] =>
+  valuesBelow(disk, manifestKey(repository, ""))
+
+export const reserve = (disk: Disk, repository: string): void => disk.write(reservedKey(repository), true)
+
+export function manifestFor(
+  data: RegistryData,
+  name: string,
+  credentials: readonly Credentials[],
+  firstRelease: boolean,
+): RegistryResponse {
+  const reference = referenceOf(name)
+  if (!reference) return { type: "no repository" }
+  const access = authorizePull(data, reference, credentials)
+  if (access === "no credentials" || access === "bad credentials") return { type: access }
+  const response = lookUp(data, reference, firstRelease)
+  return response.type === "manifest" && access !== "public"
+    ? { ...response, accepted: hashOfCredentials(access) }
+    : response
+}
+
+function lookUp({ disk, declared }: RegistryData, reference: Reference, firstRelease: boolean): RegistryResponse {
+  const { repository } = reference
+  const digest = reference.digest || ((disk.read(tagKey(reference)) as string | undefined) ?? "")
+  const content = disk.read(manifestKey(repository, digest)) as ImageContent | undefined
+  if (content) return { type: "manifest", sizeBytes: downloadBytes(content), content }
+  const found = findImage(reference, firstRelease, declared)
+  const isReal = found.type === "image" && !found.standIn
+  if (!isReal && manifestsOf(disk, repository).length > 0) return { type: "no tag" }
+  if (found.type !== "image") return found
+  if (found.standIn && disk.read(reservedKey(repository))) return { type: "no repository" }
+  const { image, declared: declaration, ...origin } = found
+  return {
+    ...origin,
+    type: "manifest",
+    sizeBytes: image.sizeBytes,
+    ...(declaration && withoutCredentials(declaration)),
+  }
+}
+
+const withoutCredentials = ({ credentials: _secret, ...declared }: RegistryData["declared"][number]) => ({ declared })
+
+export function push(data: RegistryData, { type, reference: name, content, credentials }: PushRequest): PushResponse {
+  const { disk } = data
+  const reference = referenceOf(name)
+  if (!reference) return { type: "denied" }
+  if (isLoopbackHost(reference.host)) return { type: "no registry" }
+  const refusal = whyNotPush(data, reference, credentials)
+  if (refusal) return { type: refusal }
+  const digest = manifestDigestOf(content)
+  const key = manifestKey(reference.repository, digest)
+  if (!disk.read(key) && valuesBelow(disk, manifestsRoot).length >= manifestsMax) return { type: "full" }
+  const existing = manifestsOf(disk, reference.repository).flatMap((each) => [
+    baseLayerDigest(each),
+    ...layersOf(each).map((layer) => layer.digest),
+  ])
+  if (type === "put manifest") {
+    disk.write(key, content)
+    disk.write(tagKey(reference), digest)
+  }
+  return { type: "accepted", existing: [...new Set(existing)] }
+}

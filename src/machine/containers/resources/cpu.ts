@@ -1,0 +1,168 @@
+// The kernel's CPU scheduler: busy CPUs are shared in proportion to requests, and a limit is a quota per period.
+import { millis, type Micros } from "../../../core/base/time.ts"
+import type { Context, Disk } from "../../../core/sim/types.ts"
+import { cgroupOf, nodeResourcesOf, sumOf, type Cgroup, type Reader } from "./cgroups.ts"
+import { count } from "./counters.ts"
+
+export const quotaPeriod = millis(100)
+const milliPerThread = 1_000
+/** The weight of a container without a CPU request. */
+const minimumWeight = 2
+const minimumQuota = millis(1)
+
+export const quotaOf = (limitMilli: number): number =>
+  Math.max(minimumQuota, (limitMilli * quotaPeriod) / milliPerThread)
+
+export interface Demand {
+  readonly weight: number
+  readonly milli: number
+}
+
+/** Weighted max-min fairness: a share that one container does not need is divided among the others. */
+function shareCpu(demands: readonly Demand[], capacityMilli: number): readonly number[] {
+  const granted = demands.map(() => 0)
+  const modestFirst = [...demands.entries()].toSorted(([, a], [, b]) => a.milli / a.weight - b.milli / b.weight)
+  let [milliLeft, weightLeft] = [capacityMilli, sumOf(demands, ({ weight }) => weight)]
+  for (const [index, { weight, milli }] of modestFirst) {
+    const share = Math.min(milli, (milliLeft * weight) / weightLeft)
+    granted[index] = share
+    milliLeft -= share
+    weightLeft -= weight
+  }
+  return granted
+}
+
+/** The node's runnable threads. */
+interface RunQueue {
+  /** Threads that are permanently busy, by container. */
+  readonly busy: Readonly<Record<string, number>>
+  /** Threads that have a piece of work to finish. */
+  readonly working: readonly { readonly container: string; readonly thread: number; readonly until: Micros }[]
+}
+
+const queueKey = "cgroups/run-queue"
+const emptyQueue: RunQueue = Object.freeze({ busy: Object.freeze({}), working: Object.freeze([]) })
+const queueOf = (disk: Reader): RunQueue => (disk.read(queueKey) as RunQueue | undefined) ?? emptyQueue
+
+/** False on a node where nothing has ever competed for a CPU or reached a limit. */
+export const hasRunQueue = (disk: Reader): boolean => queueOf(disk) !== emptyQueue
+
+/** A container's use of its quota, as in cpu.stat. */
+interface Bandwidth {
+  /** The last period for which work is planned, and how much of its quota that takes. */
+  readonly period: number
+  readonly usedMicros: number
+  readonly throttledPeriods: number
+  readonly throttledMicros: number
+  /** When planned work is last held back. */
+  readonly throttledUntil: number
+  /** While busy threads use up every quota: since when, and the part of each period that they wait. */
+  readonly saturated?: { readonly since: Micros; readonly waiting: number } | undefined
+}
+
+const bandwidthKey = (container: string): string => `containers/${container}/bandwidth`
+const unthrottled: Bandwidth = { period: -1, usedMicros: 0, throttledPeriods: 0, throttledMicros: 0, throttledUntil: 0 }
+
+export function bandwidthOf(disk: Reader, container: string, now: Micros): Bandwidth {
+  const stored = (disk.read(bandwidthKey(container)) as Bandwidth | undefined) ?? unthrottled
+  if (!stored.saturated) return stored
+  const { since, waiting } = stored.saturated
+  return {
+    ...stored,
+    throttledPeriods: stored.throttledPeriods + Math.floor(now / quotaPeriod) - Math.floor(since / quotaPeriod),
+    throttledMicros: stored.throttledMicros + Math.round((now - since) * waiting),
+    throttledUntil: Math.max(stored.throttledUntil, now),
+    saturated: { since: now, waiting },
+  }
+}
+
+export const forgetBandwidth = (disk: Disk, container: string): void => disk.remove(bandwidthKey(container))
+
+function demandOf(group: Cgroup | undefined, threads: number): Demand {
+  const { cpuRequestMilli = 0, cpuLimitMilli = Infinity } = group?.settings ?? {}
+  return { weight: Math.max(minimumWeight, cpuRequestMilli), milli: Math.min(threads * milliPerThread, cpuLimitMilli) }
+}
+
+/** Sets a container's number of permanently busy threads, and redistributes the CPUs among all such containers. */
+export function setBusyThreads(context: Context, container: string, threads: number): void {
+  const { disk, now } = context
+  const queue = queueOf(disk)
+  if (threads === 0 && queue.busy[container] === undefined) return
+  const entries = Object.entries({ ...queue.busy, [container]: threads })
+  const demands = entries.map(([id, own]) => demandOf(cgroupOf(disk, id), own))
+  const granted = shareCpu(demands, nodeResourcesOf(disk)?.cpuMilli ?? 0)
+  entries.forEach(([id, own], index) => {
+    const cpuMilli = granted[index] ?? 0
+    const isAtLimit = cpuMilli === demands[index]?.milli && cpuMilli < own * milliPerThread
+    const saturated = isAtLimit ? { since: now, waiting: 1 - cpuMilli / (own * milliPerThread) } : undefined
+    count(context, id, 0, { cpuMilli })
+    disk.write(bandwidthKey(id), { ...bandwidthOf(disk, id, now), saturated })
+  })
+  disk.write(queueKey, { ...queue, busy: Object.fromEntries(entries.filter(([, own]) => own > 0)) })
+}
+
+/** Whether the node has permanently busy threads, so that even a cheap request may have to wait for a CPU. */
+export const isNodeBusy = ({ disk }: Pick<Context, "disk">): boolean => Object.keys(queueOf(disk).busy).length > 0
+
+/**
+ * When a thread of a container finishes work that takes `micros` of CPU time and starts no earlier than `from`. The time
+ * is fixed now, by the threads that are runnable now. Servers have one thread; each run of a shell is another.
+ */
+export function finishAt(
+  { disk, now }: Pick<Context, "disk" | "now">,
+  { container }: { readonly container: string },
+  from: Micros,
+  micros: number,
+  thread = 0,
+): Micros {
+  const start = Math.max(now, from)
+  const group = micros > 0 ? cgroupOf(disk, container) : undefined
+  if (!group) return (start + micros) as Micros
+  const { busy, working } = queueOf(disk)
+  const others = working.filter((each) => each.until > now && (each.container !== container || each.thread !== thread))
+  const threads = new Map([[container, 0], ...Object.entries(busy)])
+  for (const each of [{ container }, ...others]) threads.set(each.container, (threads.get(each.container) ?? 0) + 1)
+  const demands = Array.from(threads, ([id, own]) => demandOf(cgroupOf(disk, id), own))
+  const [granted = 0] = shareCpu(demands, nodeResourcesOf(disk)?.cpuMilli ?? 0)
+  const requested = (threads.get(container) ?? 1) * milliPerThread
+  const isLimited = granted < requested && granted === group.settings.cpuLimitMilli
+  const until = (
+    isLimited
+      ? throttle(disk, now, container, { start, micros, quota: quotaOf(granted), busyThreads: busy[container] ?? 0 })
+      : start + Math.ceil((micros * requested) / granted)
+  ) as Micros
+  disk.write(queueKey, { busy, working: [...others, { container, thread, until }] })
+  return until
+}
+
+interface Work {
+  readonly start: number
+  readonly micros: number
+  readonly quota: number
+  readonly busyThreads: number
+}
+
+/** Work runs at full speed until the period's quota is used up, and then waits for the next period. */
+function throttle(disk: Disk, now: Micros, container: string, { start, micros, quota, busyThreads }: Work): number {
+  const bandwidth = bandwidthOf(disk, container, now)
+  const period = Math.max(bandwidth.period, Math.floor(start / quotaPeriod))
+  const begins = Math.max(start, period * quotaPeriod)
+  const used = period === bandwidth.period ? bandwidth.usedMicros : 0
+  // Busy threads take their part of the quota from the first moment of each period.
+  const perPeriod = Math.max(1, Math.floor(Math.min(quotaPeriod, quota / (busyThreads + 1))))
+  const stopsAt = period * quotaPeriod + (busyThreads > 0 ? perPeriod : quotaPeriod)
+  const room = Math.max(0, Math.min(quota - used, stopsAt - begins))
+  const periods = Math.max(0, Math.ceil((micros - room) / perPeriod))
+  const usedMicros = periods === 0 ? used + micros : micros - room - (periods - 1) * perPeriod
+  const end = periods === 0 ? begins + micros : (period + periods) * quotaPeriod + usedMicros
+  const waited = bandwidth.saturated ? 0 : end - begins - micros
+  disk.write(bandwidthKey(container), {
+    ...bandwidth,
+    period: period + periods,
+    usedMicros,
+    throttledPeriods: bandwidth.throttledPeriods + (waited > 0 ? periods : 0),
+    throttledMicros: bandwidth.throttledMicros + waited,
+    throttledUntil: waited > 0 ? end : bandwidth.throttledUntil,
+  })
+  return end
+}

@@ -1,0 +1,91 @@
+// Hooks for following a packet from outside the simulation. They only report, so a history is the same with or
+// without a tap.
+import type { Tap } from "../../core/sim/kernel-api.ts"
+import type { Context, HostId } from "../../core/sim/types.ts"
+import type { Endpoint } from "./host-network.ts"
+import type { Rule } from "./netfilter.ts"
+import type { Route } from "./places.ts"
+import type { RoutingResult } from "./routing-result.ts"
+import type { LinkOutcome } from "./rules.ts"
+import type { OuterHeader, VxlanPeer } from "./vxlan-device.ts"
+
+/** A request or datagram that a process is about to send. */
+export interface Departure {
+  readonly flow: number
+  readonly source: string
+  readonly to: Endpoint
+  readonly payload: unknown
+  /** Set if it uses a connection that is already open. */
+  readonly reused?: true
+}
+
+export interface MatchedRule {
+  readonly chain: string
+  readonly rule: Rule
+}
+
+/** What one host consulted to route a packet. `routePacket` fills it in. */
+export interface RoutingLog {
+  /** The rules that matched, in order: destination NAT, the filter table and source NAT. */
+  readonly dnat: MatchedRule[]
+  readonly filter: MatchedRule[]
+  readonly snat: MatchedRule[]
+  /** Absent for a loopback address. */
+  decision?: {
+    /** The destination after NAT. */
+    readonly target: Endpoint
+    readonly route: Route | undefined
+    /** The filter table's built-in chain, and whether the packet passed it. */
+    readonly hook: string
+    readonly isAccepted: boolean
+    /** Set if it was dropped before that chain, because IP forwarding is off. */
+    readonly forwardingOff?: true
+    readonly bridgeUnfiltered?: true
+  }
+}
+
+/** The rule that dropped or rejected a packet. Without `by`, it was the chain's policy. */
+export interface FilterDrop {
+  readonly hook: "INPUT" | "OUTPUT"
+  readonly by?: MatchedRule
+}
+
+/** The outer packet that a host built for a packet, and what stopped it on that host. */
+export interface Encapsulation {
+  readonly outer: OuterHeader
+  readonly peer: VxlanPeer
+  readonly drop: FilterDrop | undefined
+}
+
+export type Decapsulation = "delivered" | "no device" | FilterDrop
+
+/** The rule by which a proxy chose a backend. Without `object`, no rule matched. */
+export interface ProxyDecision {
+  readonly kind: "Ingress" | "HTTPRoute"
+  readonly host: string
+  readonly path: string
+  readonly object?: string
+  readonly rule?: string
+}
+
+export interface PacketTap extends Tap {
+  departing(context: Context, departure: Departure): void
+  /** A client retransmits its SYN. With `keepsRoute`, its own host does not route it again. */
+  retrying(flow: number, keepsRoute: boolean): void
+  follows(flow: number): boolean
+  routed(context: Context, flow: number, log: RoutingLog, result: RoutingResult): void
+  /** A packet was sent to the host `to`, or lost on the way. */
+  transmitted(
+    context: Context,
+    flow: number,
+    to: HostId,
+    body: object,
+    lostBy?: LinkOutcome,
+    encapsulation?: Encapsulation,
+  ): void
+  decapsulated(context: Context, flow: number, result: Decapsulation): void
+  sentLocally(context: Context, request: { readonly binding: string; readonly tag: string }): void
+  proxied(context: Context, decision: ProxyDecision): void
+}
+
+export const tapOf = (context: Context): PacketTap | undefined => context.tap as PacketTap | undefined

@@ -1,0 +1,97 @@
+import { parseAddress } from "../../core/base/cidr.ts"
+import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+
+/** The cluster DNS Service's address and domain: the kubelet's --cluster-dns and --cluster-domain. */
+export const clusterDns = Object.freeze({ address: "10.96.0.10", domain: "cluster.local" })
+
+/** The contents of /etc/resolv.conf (resolv.conf(5)). */
+export interface ResolverConfig {
+  readonly servers: readonly string[]
+  readonly search: readonly string[]
+  /** A name with fewer dots is tried with the search list first. */
+  readonly ndots: number
+}
+
+/** Linux queries each server twice, with a five-second timeout. */
+export const attempts = 2
+export const timeoutSeconds = 5
+const serversMax = 3
+const ndotsMax = 15
+
+export function parseResolvConf(text: string): ResolverConfig {
+  const lines = text.split("\n").map((line) => line.trim().split(/\s+/))
+  const all = (key: string): readonly string[] =>
+    lines.filter(([first]) => first === key).flatMap(([, ...rest]) => rest)
+  const ndots = all("options").flatMap((option) => (/^ndots:\d+$/.test(option) ? [Number(option.slice(6))] : []))
+  return {
+    servers: all("nameserver").slice(0, serversMax),
+    search: lines.findLast(([first]) => first === "search")?.slice(1) ?? [],
+    ndots: Math.min(ndotsMax, ndots.at(-1) ?? 1),
+  }
+}
+
+/** The names to query in order until one resolves. An IPv4 address gives its reverse-lookup name. */
+export function candidatesOf(name: string, { search, ndots }: ResolverConfig): readonly string[] {
+  if (parseAddress(name)?.family === 4) return [`${name.split(".").toReversed().join(".")}.in-addr.arpa`]
+  if (name.endsWith(".")) return [name.slice(0, -1)]
+  const searched = search.map((domain) => `${name}.${domain}`)
+  return name.split(".").length - 1 >= ndots ? [name, ...searched] : [...searched, name]
+}
+
+/** Looks up a name's IPv4 address in /etc/hosts. */
+export function inHosts(text: string, name: string): string | undefined {
+  for (const line of text.split("\n")) {
+    const [address, ...names] = line.replace(/#.*/, "").trim().split(/\s+/)
+    if (address && parseAddress(address)?.family === 4 && names.includes(name)) return address
+  }
+  return undefined
+}
+
+/** The DNS record types that clients look up. The cluster has no IPv6 addresses, so an AAAA query finds no records. */
+export type RecordType = "A" | "AAAA" | "CNAME" | "SRV"
+
+/** A DNS query, sent as a datagram's payload. */
+export interface DnsQuery extends JsonObject {
+  readonly id: number
+  readonly name: string
+  readonly type: RecordType | "PTR" | "HINFO"
+  /** How many servers have forwarded it. Real queries have no such field; it only ends forwarding loops. */
+  readonly hops?: number
+}
+
+/** A DNS response. If the name exists but has no records of the requested type, `code` is still NOERROR. */
+export interface DnsResponse extends JsonObject {
+  readonly id: number
+  readonly name: string
+  readonly code: "NOERROR" | "NXDOMAIN" | "SERVFAIL" | "REFUSED"
+  /** The time to live, in seconds. */
+  readonly ttl: number
+  /** The names that CNAME or PTR records point to, in order. */
+  readonly leads?: readonly string[]
+  readonly addresses: readonly string[]
+  /** SRV records, each as "PRIORITY WEIGHT PORT TARGET" without the final dot. */
+  readonly services?: readonly string[]
+}
+
+/** Whether a resolver stops at this answer, instead of trying the next search domain. */
+export const hasRecords = ({ addresses, leads, services }: DnsResponse): boolean =>
+  addresses.length > 0 || leads !== undefined || services !== undefined
+
+export const isDnsResponse = (payload: Json): payload is DnsResponse =>
+  isObject(payload) && typeof payload["code"] === "string" && Array.isArray(payload["addresses"])
+
+export const isDnsQuery = (payload: Json): payload is DnsQuery =>
+  isObject(payload) &&
+  typeof payload["name"] === "string" &&
+  typeof payload["type"] === "string" &&
+  payload["code"] === undefined
+
+/** The name server in the nodes' /etc/resolv.conf. The simulated host named `internet` answers at this address. */
+export const nodeResolver = "10.0.0.2"
+
+/**
+ * Whether a name is on the public internet, judged by its top-level domain. Names such as "shop.example.com" are
+ * excluded, because lessons use them for Ingresses.
+ */
+export const isPublicName = (host: string): boolean =>
+  /\.(com|org|net|io|edu|gov|sh|ch|de|uk)\.?$/.test(host) && !/(^|\.)example\./.test(host)

@@ -1,0 +1,123 @@
+// Signals, and the commands that send them: `kill` and `pkill`.
+import { baseName } from "../../core/base/base-name.ts"
+import { done, failed, type CommandExit } from "../shell/commands/contract.ts"
+import { signalName, signalNumber } from "../shell/index.ts"
+import { signalNames } from "../shell/traps.ts"
+import { wake, type Host } from "./host.ts"
+import { jobAt } from "./jobs.ts"
+import { completeCommand, exitProcess, signalExit } from "./lifecycle.ts"
+import { isReplaced, processesWhere, updateShell, type ProcessTable } from "./table.ts"
+
+const ignoredByDefault: readonly string[] = ["CHLD", "CONT", "URG", "WINCH"]
+const stopping: readonly string[] = ["STOP", "TSTP", "TTIN", "TTOU"]
+/** Signal 0 only checks that a process exists. */
+const probe = signalName("0")
+
+/** The process that has a PID now: the last of those that have replaced one another. */
+export const processWithPid = (table: ProcessTable, requested: number): number | undefined =>
+  processesWhere(table, ({ pid }) => pid === requested).at(-1)?.[0] ??
+  (table.active.has(requested) ? requested : undefined)
+
+/**
+ * Delivers a signal. A trap runs between two commands, and interrupts `wait`. Without a trap, most signals terminate
+ * the process.
+ */
+export function deliverSignal(host: Host, id: number, signal: string): void {
+  const process = host.table.active.get(id)
+  if (!process || signal === probe) return
+  const { shell, activity } = process
+  const trap = signal === "KILL" ? undefined : shell.traps[signal]
+  if (trap === undefined) {
+    if (signal !== "KILL" && isReplaced(process) && host.signalProgram?.(id, signal)) return
+    if (!ignoredByDefault.includes(signal) && !host.ignoresSignal(process, signal))
+      exitProcess(host, id, signalExit(signal))
+  } else if (trap !== "") {
+    if (!shell.signals.includes(signal)) updateShell(host.table, id, { signals: [...shell.signals, signal] })
+    if (activity?.type === "wait") completeCommand(host, id, done(signalExit(signal)))
+    else if (process.needsInput && !activity) wake(host, id)
+  }
+}
+
+function listSignals(words: readonly string[]): CommandExit {
+  const names = signalNames.slice(1)
+  if (words.length === 0) return done(0, `${names.join(" ")}\n`)
+  const translated = words.map((word) =>
+    /^\d+$/.test(word)
+      ? signalNames[Number(word) - (Number(word) > 128 ? 128 : 0)]
+      : signalNumber(signalName(word)) >= 0
+        ? signalNumber(signalName(word))
+        : undefined,
+  )
+  if (translated.includes(undefined)) return failed("kill", `${words.join(" ")}: invalid signal specification`)
+  return done(0, `${translated.join("\n")}\n`)
+}
+
+/** Splits "-9", "-KILL" or "-s KILL" from the other arguments. */
+function parseSignal(
+  command: string,
+  args: readonly string[],
+): { readonly signal: string; readonly rest: readonly string[] } | CommandExit {
+  const [first = "", second = ""] = args
+  const count = /^(-[sn]|--signal)$/.test(first) ? 2 : /^-[^-]/.test(first) ? 1 : 0
+  const word = count === 0 ? "TERM" : count === 1 ? first.slice(1) : second
+  const signal = signalName(word)
+  if (command === "pkill" && signalNumber(signal) < 0) return failed(command, `the option ${first} is not simulated`, 2)
+  if (signalNumber(signal) < 0) return failed(command, `${word}: invalid signal specification`)
+  if (stopping.includes(signal)) return failed(command, `stopping a process with SIG${signal} is not simulated`, 2)
+  return { signal, rest: args.slice(count).filter((each) => each !== "--") }
+}
+
+export function kill(host: Host, id: number, args: readonly string[]): CommandExit {
+  if (args[0] === "-l" || args[0] === "-L") return listSignals(args.slice(1))
+  const parsed = parseSignal("kill", args)
+  if ("type" in parsed) return parsed
+  const { signal, rest } = parsed
+  if (rest.length === 0) return failed("kill", "usage: kill [-s sigspec | -sigspec] pid | jobspec ...", 2)
+  const results = rest.map((word): CommandExit => {
+    if (/^(0|-\d+)$/.test(word)) return failed("kill", "process groups are not simulated")
+    const target = processWithPid(host.table, word.startsWith("%") ? (jobAt(host.table, id, word) ?? 0) : Number(word))
+    if (target !== undefined) {
+      deliverSignal(host, target, signal)
+      return done(0)
+    }
+    const message =
+      host.dialect === "sh"
+        ? `sh: can't kill pid ${word}: No such process\n`
+        : `bash: kill: (${word}) - No such process\n`
+    const isKnown = word.startsWith("%") || host.table.jobs.has(Number(word))
+    return (isKnown ? undefined : host.signalOther("kill", word, signal)) ?? done(1, "", message)
+  })
+  return done(Math.max(...results.map(({ code }) => code)), "", results.map(({ errors }) => errors).join(""))
+}
+
+/** `pkill`: signals the commands whose name or, with -f, whose command line contains a text. */
+export function pkill(host: Host, id: number, args: readonly string[]): CommandExit {
+  const parsed = parseSignal(
+    "pkill",
+    args.filter((arg) => arg !== "-f"),
+  )
+  if ("type" in parsed) return parsed
+  const { signal, rest } = parsed
+  const [text] = rest
+  if (text === undefined || rest.length > 1 || /^-|[*^$|[\\]/.test(text))
+    return failed("pkill", "only pkill [-SIGNAL] [-f] TEXT is simulated, without regular expressions", 2)
+  const ancestors = new Set<number>()
+  for (let each = id; each > 0; each = host.table.active.get(each)?.parent ?? 0) ancestors.add(each)
+  const targets = processesWhere(
+    host.table,
+    ({ foreground }) =>
+      foreground?.type === "command" &&
+      (args.includes("-f") ? foreground.argv.join(" ") : baseName(foreground.argv[0] ?? "")).includes(text),
+  ).filter(([target]) => !ancestors.has(target))
+  for (const [target, process] of targets) {
+    if (process.activity?.type === "script") deliverSignal(host, process.activity.child, signal)
+    else if (isReplaced(process)) deliverSignal(host, target, signal)
+    else if (
+      signal !== probe &&
+      !ignoredByDefault.includes(signal) &&
+      (signal === "KILL" || !host.signalProgram?.(target, signal))
+    )
+      completeCommand(host, target, done(signalExit(signal)))
+  }
+  return targets.length > 0 ? done(0) : (host.signalOther("pkill", text, signal) ?? done(1))
+}

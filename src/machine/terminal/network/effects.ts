@@ -1,0 +1,134 @@
+import { parseAddress } from "../../../core/base/cidr.ts"
+import { seconds, type Micros } from "../../../core/base/time.ts"
+import {
+  attempts,
+  candidatesOf,
+  hasRecords,
+  inHosts,
+  parseResolvConf,
+  timeoutSeconds,
+  type DnsResponse,
+  type DnsQuery,
+  type RecordType,
+} from "../../net/resolver.ts"
+import type { NetError } from "../../net/sockets.ts"
+import type { TlsHello, TlsReply, WebRequest, WebResponse } from "../../net/web.ts"
+import type { Flow } from "../../../core/sim/flows.ts"
+import { readFile, type Effect } from "../effects.ts"
+import type { RpcEffect } from "../rpc.ts"
+
+/**
+ * The payload of an exchange, which is one TCP request and its response: a connection attempt, an HTTP request or a DNS
+ * query.
+ */
+export type ExchangePayload =
+  | TlsHello
+  | WebRequest
+  | { readonly type: "container/request"; readonly protocol: "dns"; readonly message: DnsQuery }
+
+/**
+ * The effects that network programs, such as curl, dig and ssh, can yield in addition to the general {@link Effect}s.
+ */
+export type NetworkEffect =
+  | RpcEffect
+  | {
+      readonly type: "exchange"
+      readonly address: string
+      readonly port: number
+      readonly words: ExchangePayload
+      readonly withinMicros: Micros
+    }
+  /**
+   * Sends a ping. The result is "refused" if the host replied (a ping is simulated as a datagram that the host
+   * refuses), "rejected" if a firewall rule blocked it, or "late" on timeout.
+   */
+  | { readonly type: "echo"; readonly address: string; readonly withinMicros: Micros }
+  /** Sends a DNS query. The result is the {@link DnsResponse}, or why there is none. */
+  | {
+      readonly type: "question"
+      readonly server: string
+      readonly name: string
+      readonly record: RecordType
+      readonly withinMicros: Micros
+    }
+  /** Calls the process that listens on one of the machine's Unix sockets. Without a response, the result is "late". */
+  | {
+      readonly type: "local"
+      readonly binding: string
+      readonly words: { readonly type: string }
+      readonly withinMicros: Micros
+    }
+  /** Requests a machine-specific operation through `Machine.perform`, such as starting a systemd unit. */
+  | { readonly type: "operation"; readonly operation: string; readonly args: readonly unknown[] }
+  /** Waits for text on standard input. The result is null at its end. */
+  | { readonly type: "input" }
+  /** Starts a machine's ssh server, if it is not running. */
+  | { readonly type: "activate ssh"; readonly address: string }
+
+/** The result of an exchange. */
+export type ExchangeResult =
+  | ({ readonly type: string } & Partial<Omit<WebResponse, "type">> & Pick<TlsReply, "tls">)
+  | { readonly error: NetError }
+
+export type NetworkRun<T> = Flow<Effect | NetworkEffect, T>
+
+/**
+ * The result of a DNS lookup, with the server and name queried. If no name in the search list exists, this is the last
+ * response.
+ */
+export interface Resolved {
+  readonly server: string
+  readonly name: string
+  readonly answer: DnsResponse | "refused" | "rejected" | "late"
+}
+
+const text = (file: unknown): string => (typeof file === "string" ? file : "")
+
+/** Resolves a name according to the machine's /etc/resolv.conf, or with the given server. */
+export function* resolve(
+  host: string,
+  onlyServer?: string,
+  limit?: Micros,
+  record: RecordType = "A",
+  overTcp = false,
+): NetworkRun<Resolved> {
+  const deadline = limit === undefined ? Infinity : ((yield { type: "now" }) as Micros) + limit
+  const config = parseResolvConf(text(yield* readFile("/etc/resolv.conf")))
+  const servers = onlyServer === undefined ? config.servers : [onlyServer]
+  let last: Resolved = { server: servers[0] ?? "127.0.0.1", name: host, answer: "refused" }
+  for (const name of candidatesOf(host, config)) {
+    for (let tries = 0; tries < attempts * servers.length; tries++) {
+      const server = servers[tries % servers.length] as string
+      const left = limit === undefined ? Infinity : deadline - ((yield { type: "now" }) as Micros)
+      if (left <= 0) return last
+      const withinMicros = Math.min(left, seconds(timeoutSeconds)) as Micros
+      const answer = overTcp
+        ? yield* queryOverTcp(server, { id: 0, name, type: record }, withinMicros)
+        : ((yield { type: "question", server, name, record, withinMicros }) as Resolved["answer"])
+      last = { server, name, answer }
+      if (typeof answer === "object") break
+    }
+    // Stop at the first name that has records. Also stop if no server responded, since a query for the next name would
+    // fail in the same way.
+    if (typeof last.answer === "string" || hasRecords(last.answer)) return last
+  }
+  return last
+}
+
+function* queryOverTcp(address: string, message: DnsQuery, withinMicros: Micros): NetworkRun<Resolved["answer"]> {
+  const words: ExchangePayload = { type: "container/request", protocol: "dns", message }
+  const got = (yield { type: "exchange", address, port: 53, words, withinMicros }) as
+    | { readonly message?: DnsResponse }
+    | "late"
+  return got === "late" ? got : (got.message ?? "refused")
+}
+
+/** A host's address: the host itself if it is an IP address, or else from /etc/hosts or DNS. */
+export function* addressOf(host: string, limit?: Micros): NetworkRun<string | undefined> {
+  if (host === "localhost") return "127.0.0.1"
+  if (parseAddress(host)?.family === 4) return host
+  const known = inHosts(text(yield* readFile("/etc/hosts")), host)
+  if (known !== undefined) return known
+  const { answer } = yield* resolve(host, undefined, limit)
+  return typeof answer === "object" ? answer.addresses[0] : undefined
+}

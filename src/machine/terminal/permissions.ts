@@ -1,0 +1,61 @@
+import { directoryBytes, type Access, type Ownership, type Permissions } from "../shell/permissions.ts"
+import { sizeOfText } from "../shell/large-files.ts"
+import type { Context } from "../../core/sim/types.ts"
+
+const learnerId = 1_000
+const notPermitted = "Operation not permitted"
+const ownerBits: Readonly<Record<Access, number>> = { read: 0o400, write: 0o200, execute: 0o100 }
+
+/** The laptop's accounts. */
+export const accountFiles: Readonly<Record<string, string>> = {
+  "/etc/passwd": `root:x:0:0:root:/root:/bin/bash\nlearner:x:${learnerId}:${learnerId}::/home/learner:/bin/bash\n`,
+  "/etc/group": `root:x:0:\nlearner:x:${learnerId}:\n`,
+}
+
+/** The disk key for a changed mode or owner. */
+export const ownershipKey = (path: string): string => `ownership:${path}`
+export const modifiedKey = (path: string): string => `modified:${path}`
+
+interface Files {
+  read(path: string): string | undefined
+  isDirectory(path: string): boolean
+}
+
+/** Modes and owners on the laptop. They are kept and shown, but do not stop the learner from using a file. */
+export function permissionsOn(
+  { disk, epochMicros }: Context,
+  files: Files,
+  absolute: (path: string) => string,
+): Permissions {
+  const stat: Permissions["stat"] = (path) => {
+    const [isDirectory, text] = [files.isDirectory(path), files.read(path)]
+    if (!isDirectory && text === undefined) return undefined
+    const owner = /^\/(home\/learner|tmp\/)/.test(absolute(path)) ? learnerId : 0
+    const changed = disk.read(ownershipKey(absolute(path))) as Ownership | undefined
+    const writtenAt = disk.read(modifiedKey(absolute(path))) as number | undefined
+    // A script that came with the laptop is executable.
+    const isExecutable = isDirectory || (writtenAt === undefined && text?.startsWith("#!") === true)
+    const usual = { uid: owner, gid: owner, mode: isExecutable ? 0o755 : 0o644 }
+    const modifiedAt = writtenAt ?? epochMicros
+    return {
+      ...(changed ?? usual),
+      modifiedAt,
+      isDirectory,
+      sizeBytes: isDirectory ? directoryBytes : sizeOfText(text ?? ""),
+    }
+  }
+  const change = (path: string, fields: (before: Ownership) => Ownership): string | undefined => {
+    const before = stat(path)
+    if (!before) return notPermitted
+    disk.write(ownershipKey(absolute(path)), Object.freeze(fields(before)))
+    return undefined
+  }
+  return {
+    user: { uid: learnerId, gid: learnerId, groups: [learnerId] },
+    stat,
+    allows: (path, access) => ((stat(path)?.mode ?? 0) & ownerBits[access]) !== 0,
+    setMode: (path, mode) => change(path, ({ uid, gid }) => ({ uid, gid, mode })),
+    setOwner: (path, uid, gid) =>
+      change(path, (before) => ({ uid: uid ?? before.uid, gid: gid ?? before.gid, mode: before.mode })),
+  }
+}

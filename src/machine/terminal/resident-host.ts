@@ -1,0 +1,57 @@
+// Connects a machine's resident commands (see resident.ts) to the terminal's processes.
+import type { Body } from "../../core/sim/types.ts"
+import type { Terminal } from "./machine.ts"
+import { completeCommand, writeCommandOutput } from "../processes/lifecycle.ts"
+import { isInJob, processesWhere, programStateOf, update } from "../processes/table.ts"
+import { done } from "../shell/commands/contract.ts"
+import type { ProgramState } from "./types.ts"
+import type { ResidentHost } from "./resident.ts"
+
+const hostOf = (terminal: Terminal, process: number): ResidentHost => ({
+  context: terminal.context,
+  files: terminal.machine.files(terminal.context, "/"),
+  pid: terminal.state.processes.active.get(process)?.pid ?? process,
+  isInit: false,
+  write: (fd, text) => writeCommandOutput(terminal.host, process, { fd, text }),
+  exit: (code) => completeCommand(terminal.host, process, done(code)),
+})
+
+export function startResident(terminal: Terminal, process: number, launch: object): void {
+  const { state, machine } = terminal
+  update(state.processes, process, {
+    activity: { type: "program", state: { isInterrupted: false } satisfies ProgramState },
+  })
+  machine.resident?.start((state.residents ??= machine.resident.initial()), hostOf(terminal, process), process, launch)
+}
+
+export function onResidentEvent(terminal: Terminal, body: Body): boolean {
+  const { state, context, machine } = terminal
+  if (!state.residents || !machine.resident) return false
+  return machine.resident.handle(state.residents, context, body, (process) => hostOf(terminal, process))
+}
+
+/** Returns false if the process is not running a resident. */
+export function signalResident(terminal: Terminal, process: number, name: string): boolean {
+  const { state, machine } = terminal
+  return (
+    state.residents !== undefined &&
+    machine.resident?.signal(state.residents, hostOf(terminal, process), process, name) === true
+  )
+}
+
+/**
+ * Sends Ctrl-C to the resident in the foreground of a line. Returns whether it is still running, because it handles the
+ * signal. A second Ctrl-C is not passed on, so that a terminal can always be freed.
+ */
+export function interruptResident(terminal: Terminal, run: string): boolean {
+  const table = terminal.state.processes
+  const stateOf = (id: number): ProgramState | undefined => programStateOf(table, id) as ProgramState | undefined
+  const [id] =
+    processesWhere(table, ({ session }) => session === run).find(
+      ([each]) => stateOf(each)?.isInterrupted === false && !isInJob(table, each),
+    ) ?? []
+  if (id === undefined) return false
+  update(table, id, { activity: { type: "program", state: { isInterrupted: true } satisfies ProgramState } })
+  signalResident(terminal, id, "INT")
+  return stateOf(id) !== undefined
+}

@@ -1,6 +1,0 @@
-import { exitErrorKey, type ExitError } from "../containers/programs/startup.ts"
-import type { Context, ProcessFacts } from "../sim/types.ts"
-
-/** Why a unit that is not running exited, if it did so by itself. */
-export const exitErrorOf = ({ disk }: Context, { name, condition }: ProcessFacts): ExitError | undefined =>
-  condition === "ended" ? (disk.read(exitErrorKey(name)) as ExitError | undefined) : undefined

@@ -1,4 +1,0 @@
-import { test } from "vitest"
-import { expectDemoToShowAnswer, questionsWithDemos } from "../../testing/questions.ts"
-
-test.each(questionsWithDemos)("the cluster of $id shows its answer", expectDemoToShowAnswer)

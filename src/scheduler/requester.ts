@@ -1,9 +1,0 @@
-import { deepFreeze } from "../base/freeze.ts"
-import type { Requester } from "../client/api-client.ts"
-
-export const schedulerRequester: Requester = deepFreeze({
-  name: "kube-scheduler",
-  user: { name: "system:kube-scheduler", groups: ["system:authenticated"] },
-  qps: 50,
-  burst: 100,
-})

@@ -1,0 +1,383 @@
+import { describe, expect, test } from "vitest"
+import { seconds } from "../../core/base/time.ts"
+import { boot, type HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
+import { readTopology, type Topology } from "../../world/cluster/topology.ts"
+import { advise } from "./coach.ts"
+import type { Advice, CoachQuestion, CommandReport, LessonReport, Snippet } from "./contract.ts"
+import { commandSituation, objectFacts } from "./facts.ts"
+import type { ClusterFacts } from "./situation.ts"
+
+const base = boot(readTopology({ profile: 3, nodes: 2 }) as Topology)
+base.command(`kubectl create deployment web --image=nginx:1.27 && kubectl expose deployment web --port=80
+kubectl create namespace shop && kubectl create deployment till --image=nginx:1.27 -n shop
+kubectl expose deployment till --port=80 -n shop && kubectl run client --image=nginx:1.27
+kubectl get deployment web -o yaml > web.yaml`)
+base.run(seconds(15))
+
+interface Options extends Partial<Pick<CommandReport, "host" | "phase" | "typed" | "stdin">> {
+  readonly editor?: CoachQuestion["editor"]
+  readonly cluster?: HeadlessCluster
+  readonly lesson?: Partial<LessonReport>
+  readonly unsavedFiles?: readonly string[]
+  readonly facts?: Partial<ClusterFacts> | "hidden"
+}
+
+/** Runs a line in a real cluster, and asks the coach about what it printed. */
+function coach(line: string, options: Options = {}): Advice | undefined {
+  const { cluster = base.fork(), host, stdin, phase = "ended", typed, unsavedFiles = [], facts } = options
+  const progress = cluster.start(line, { host, stdin, shell: "a" })
+  cluster.runUntil(() => progress().hasEnded, seconds(phase === "running" || phase === "waiting" ? 1 : 10))
+  const { output, problem, hasEnded } = progress()
+  if (phase === "settled") cluster.run(seconds(8))
+  const exit = hasEnded ? Number(problem !== "") : undefined
+  const directory = host ? "/root" : "/home/learner"
+  const command = { line, output, exit, host, stdin, phase, typed, directory, shell: "a" }
+  const lesson = options.lesson && { snippets: [], text: "", conditions: "", ...options.lesson }
+  const situation = commandSituation(
+    cluster.kernel,
+    { command, lesson, unsavedFiles, editor: options.editor },
+    cluster.recording.inputs,
+    true,
+  )
+  if (facts === "hidden") return advise(situation, undefined)
+  return advise(situation, {
+    ...objectFacts(cluster.kernel, situation.machine),
+    isPaused: false,
+    future: undefined,
+    feedback: undefined,
+    ...facts,
+  })
+}
+
+const inserted = (advice: Advice | undefined): string | undefined =>
+  advice?.fixes.flatMap((fix) => (fix.type === "insert" ? fix.line : []))[0]
+
+const block = (text: string, more: Partial<Snippet> = {}): Snippet => ({
+  language: "console",
+  text,
+  fails: false,
+  place: "current",
+  isShown: true,
+  ...more,
+})
+
+test.each([
+  ["$ kubectl get pods", "kubectl get pods"],
+  ["learner@laptop:~$ kubectl get pods", "kubectl get pods"],
+  ["kubectl get pods –l app=web", "kubectl get pods -l app=web"],
+  ["kubectl scale deploy web —replicas=2", "kubectl scale deploy web --replicas=2"],
+  ["kubectl create cm a --from-literal=a=“b c”", 'kubectl create cm a --from-literal=a="b c"'],
+  ["kubctl get pods", "kubectl get pods"],
+  ["Kubectl get pods", "kubectl get pods"],
+  ["kubectlget pods", "kubectl get pods"],
+  ["get pods", "kubectl get pods"],
+  ["kubectl gte pods", "kubectl get pods"],
+  ["kubectl create deploymnt a --image=nginx", "kubectl create deployment a --image=nginx"],
+  ["kubectl rollout stauts deploy/web", "kubectl rollout status deploy/web"],
+  ["helm lsit", "helm list"],
+  ["docker imaegs", "docker images"],
+  ["kubectl get pdos", "kubectl get pods"],
+  ["kubectl describe web", "kubectl describe deployment web"],
+  ["kubectl get web deployment", "kubectl get deployment web"],
+  ["kubectl scale deploy web --replica=2", "kubectl scale deploy web --replicas=2"],
+  ["kubectl scale deploy web -replicas=2", "kubectl scale deploy web --replicas=2"],
+  ["kubectl scale deploy web replicas=2", "kubectl scale deploy web --replicas=2"],
+  ["kubectl scale deploy web 2", "kubectl scale deploy web --replicas=2"],
+  ["kubectl get pods -a", "kubectl get pods -A"],
+  ["kubectl get pods -o wid", "kubectl get pods -o wide"],
+  ["kubectl taint node node-1 a=b:Noschedule", "kubectl taint node node-1 a=b:NoSchedule"],
+  ["kubectl exec client ls -l", "kubectl exec client -- ls -l"],
+  ["kubectl exec client -c client ls", "kubectl exec client -c client -- ls"],
+  ["kubectl exec client --ls", "kubectl exec client -- ls"],
+  ["kubectl logs deployment web", "kubectl logs deployment/web"],
+  ["kubectl logs web", "kubectl logs deployment/web"],
+  ["kubectl logs client -c nginx", "kubectl logs client -c client"],
+  ["kubectl label pod client run=a", "kubectl label pod client run=a --overwrite"],
+  ["kubectl label pod client a:b", "kubectl label pod client a=b"],
+  ["kubectl create cm a b=c", "kubectl create cm a --from-literal=b=c"],
+  ["kubectl set image deploy/web web=nginx:1.28", "kubectl set image deploy/web nginx=nginx:1.28"],
+  ["kubectl diff web.yaml", "kubectl diff -f web.yaml"],
+  ["kubectl get -f wbe.yaml", "kubectl get -f web.yaml"],
+  ["kubectl get deploy wbe | cat", "kubectl get deploy web | cat"],
+  ["kubectl get --raw /apis/apps/v1/deployment", "kubectl get --raw /apis/apps/v1/deployments"],
+  ["kubectl get -f home/learner/web.yaml", "kubectl get -f /home/learner/web.yaml"],
+  ["kubectl cordon node1", "kubectl cordon node-1"],
+  ["ssh node1 hostname", "ssh node-1 hostname"],
+  ["kubectl get deploy till", "kubectl get deploy till -n shop"],
+  ["kubectl exec deploy/till -- ls", "kubectl exec deploy/till -n shop -- ls"],
+  ["kubectl get deploy till | head -n 5", "kubectl get deploy till -n shop | head -n 5"],
+  ["kubectl exec deploy/till -- head -n 1 /etc/hosts", "kubectl exec deploy/till -n shop -- head -n 1 /etc/hosts"],
+  ["kubectl get deploy till # the till", "kubectl get deploy till -n shop # the till"],
+  ["kubectl get deploy web -nshop", "kubectl get deploy web -ndefault"],
+  ["kubectl get deploy web -n shop", "kubectl get deploy web -n default"],
+  ["kubectl get pods -n shpo", "kubectl get pods -n shop"],
+  ["kubectl run a --image=nginx -n shpo", "kubectl run a --image=nginx -n shop"],
+  ["kubectl get pods -l app=wbe", "kubectl get pods -l app=web"],
+  ["kubectl get pods -l app=till", "kubectl get pods -l app=till -n shop"],
+  ["kubectl exec client -- curl -s till", "kubectl exec client -- curl -s till.shop"],
+  ["kubectl run client --image=nginx", "kubectl delete pod client && kubectl run client --image=nginx"],
+])("corrects %s to a command that works", (line, corrected) => {
+  const cluster = base.fork()
+  const advice = coach(line, { cluster })
+  expect(advice).toBeDefined()
+  expect(inserted(advice)).toBe(corrected)
+  if (!line.includes("“")) expect(cluster.command(corrected).problem).toBe("")
+})
+
+test.for<readonly [string, string, Options?]>([
+  ["kubectl get pod NAME", "`NAME` looks like a placeholder"],
+  ["kubectl logs <pod-name> -c a", "`<pod-name>` is a placeholder"],
+  ["kubectl get pod <name>", "`<name>` is a placeholder"],
+  ["kubectl get pods >", "needs the name of a file"],
+  ["kubectl get pods -o jsonpath='{.items}", "The quote `'` is not closed", { phase: "running" }],
+  ["grep web", "reads what you type", { phase: "running" }],
+  ["kubectl get pods -w", "is still running", { phase: "running", typed: "kubectl get nodes" }],
+  ["kubectl get pods -w", "keeps running", { phase: "waiting" }],
+  ["sleep 100", "waits for simulated time", { phase: "waiting" }],
+  ["scp 10.0.0.99:/etc/hostname .", "has had no answer yet", { phase: "waiting" }],
+  ["apiVersion: v1", "This is YAML"],
+  ["systemctl status kubelet", "`systemctl` is on the cluster's machines"],
+  ["helm list", "This ran on `node-1`, but `helm` is on the laptop", { host: "node-1" }],
+  ["kubectl get pods", "has no kubeconfig", { host: "node-1" }],
+  ["kubectl get pod $POD", "`$POD` is not set"],
+  ["kubectl get -f web.yaml", "are not saved", { unsavedFiles: ["/home/learner/web.yaml"] }],
+  ["kubectl logs web-5d7f8c9b6d-x2k4p", "Each new Pod of `web` gets a new name"],
+  ["kubectl get cm settings", "The namespace has `kube-root-ca.crt`"],
+  ["kubectl exec client -- curl -sS -m 1 web:8080", "has no port 8080, only `80`"],
+  [
+    "kubectl get cm a",
+    "Apply the manifest first",
+    { editor: { path: undefined, text: "kind: ConfigMap\nmetadata: {name: a}" } },
+  ],
+  ["kubectl get pods -l", "`-l` needs a value"],
+  ["helm upgrade RELEASE CHART", "looks like a placeholder"],
+  ["helm install a demo/web", "no repository named `demo`"],
+  ["kubectl create ingress a --rule=/=wbe:80", "no Service of that name. Did you mean `web`?"],
+  ["kubectl set resources deploy web --requests=cpu=500", "write `500m`"],
+  ["curl localhost:8001/api/v1/namespaces/default/pod", "`pods`, not `pod`"],
+  ["helm status web", "no such release"],
+  ["kubectl run a --image=nginx; kubectl logs a", "had not started yet"],
+  [`kubectl patch pod client -p '{"spec":{"restartPolicy":"Never"}}'`, "cannot be changed"],
+  [`kubectl patch deploy web -p '{"spec":{"replica":2}}'`, "ignored `spec.replica`"],
+  ["sed -i s/replicas:/replica:/ web.yaml; kubectl apply -f web.yaml", "Did you mean `replicas`?"],
+  ["kubectl apply -f -", "no-break space", { stdin: "apiVersion:\u00a0 v1\nkind: ConfigMap\nmetadata: {name: a}\n" }],
+  ["kubectl run a --image=ngnix:1.27", "Did you mean `nginx:1.27`?", { phase: "settled" }],
+  ["kubectl create service clusterip wbe --tcp=80", "Did you mean `app=web`?", { phase: "settled" }],
+  ["kubectl set resources deploy web --requests=cpu=900", "found no node", { phase: "settled" }],
+  ["kubectl scale deploy web --replicas=2", "is paused", { phase: "settled", facts: { isPaused: true } }],
+])("explains %s", ([line, sentence, options]) => expect(coach(line, options)?.text).toContain(sentence))
+
+test.for<readonly [string, Options?]>([
+  ["kubectl get pods"],
+  ["kubectl get jobs"],
+  ["kubectl create ingress a --rule=/=web:80"],
+  ["kubectl set resources deploy web --requests=cpu=500m"],
+  ["kubectl get --raw /api/v1/namespaces/default"],
+  [`kubectl exec client -- echo "curl: (6) Could not resolve host: till"`],
+  ["kubectl exec client -- cat /etc/missing"],
+  ["kubectl get pods | grep missing"],
+  ["echo “quoted” 'NAME'"],
+  ["for i in 1 2; do kubectl get node node-$i; done"],
+  ["kubectl delete deployment web"],
+  ["kubectl apply -f - <<EOF", { phase: "running" }],
+  ["kubectl exec -it client -- sh", { phase: "waiting", typed: "ls" }],
+  ["kubectl scale deploy web --replicas=2", { phase: "settled" }],
+])("says nothing about %s", ([line, options]) => expect(coach(line, options)).toBeUndefined())
+
+test("without the cluster, corrects spelling but does not say where an object is", () => {
+  expect(inserted(coach("kubectl get pdos", { facts: "hidden" }))).toBe("kubectl get pods")
+  expect(coach("kubectl get deploy till", { facts: "hidden" })).toBeUndefined()
+})
+
+describe("in a lesson", () => {
+  const goal = { id: "a", condition: "get('Deployment', 'api', 'shop').spec.replicas == 1" }
+  const create = "kubectl create deployment api --image=nginx:1.27 -n shop"
+
+  test("stays quiet about a failure or a broken image that the lesson plans", () => {
+    const line = "kubectl run client --image=nginx"
+    expect(coach(line, { lesson: { snippets: [block(line, { fails: true })] } })).toBeUndefined()
+    const snippets = [block("kubectl set image deploy/web nginx=nginx:9.9")]
+    expect(
+      coach("kubectl set image deployment web nginx=nginx:9.9", { phase: "settled", lesson: { snippets } }),
+    ).toBeUndefined()
+  })
+
+  test("offers the command that was skipped, but not one from a hint that has not been taken", () => {
+    const line = "kubectl get deployment api -n shop"
+    expect(inserted(coach(line, { lesson: { snippets: [block(create)] } }))).toBe(create)
+    expect(inserted(coach(line, { lesson: { snippets: [block(create, { isShown: false })] } }))).toBeUndefined()
+  })
+
+  test.each([
+    ["kubectl create deployment api --image=nginx:1.27", "expects it in `shop`"],
+    ["kubectl create deployment apis --image=nginx:1.27 -n shop", "expects the name `api`"],
+  ])("offers to undo %s", (line, sentence) => {
+    const advice = coach(line, { lesson: { goal } })
+    expect(advice?.text).toContain(sentence)
+    expect(advice?.fixes).toMatchObject([{ type: "undo", line }])
+  })
+
+  test("names every namespace in which the lesson uses a name", () => {
+    const snippets = ["shop", "games"].map((namespace) => block(`kubectl -n ${namespace} create sa deployer`))
+    expect(coach("kubectl create sa deployer", { lesson: { snippets } })?.text).toContain("in `shop` and `games`")
+  })
+
+  test("offers an upgrade, not a second install, for a release with a misspelt value", () => {
+    const cluster = base.fork()
+    cluster.command("helm create app")
+    const snippets = [block("helm install a ./app --set replicaCount=2")]
+    const corrected = inserted(coach("helm install a ./app --set replicacount=2", { cluster, lesson: { snippets } }))
+    expect(corrected).toBe("helm upgrade a ./app --set replicaCount=2")
+    expect(cluster.command(corrected ?? "").problem).toBe("")
+  })
+
+  test("notices work on a node that the step does not mention", () => {
+    const snippets = [
+      block("kubectl drain node-2", { isShown: false }),
+      block("systemctl stop kubelet", { host: "node-2" }),
+    ]
+    const lesson = { snippets, goal: { id: "a", condition: "node('node-2').unschedulable" } }
+    expect(coach("kubectl cordon node-1", { lesson })?.text).toContain("this step is about `node-2`")
+    expect(coach("systemctl stop kubelet; true", { lesson, host: "node-1" })?.text).toContain("are for `node-2`")
+    expect(coach("kubectl cordon node-1", { lesson: { ...lesson, text: "Then node-1." } })).toBeUndefined()
+  })
+
+  test("on Check, points out a manifest that was written but not applied", () => {
+    const cluster = base.fork()
+    const lesson = { snippets: [], text: "", conditions: "", goal: { id: "a", condition: "exists('ConfigMap', 'a')" } }
+    const text = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}"
+    const check = (editor?: CoachQuestion["editor"]): string | undefined => {
+      const question = { lesson, unsavedFiles: [], editor }
+      const situation = commandSituation(cluster.kernel, question, cluster.recording.inputs, true)
+      const facts = objectFacts(cluster.kernel, situation.machine)
+      return advise(situation, { ...facts, isPaused: false, future: undefined, feedback: "Not yet." })?.text
+    }
+    expect(check({ path: "/home/learner/a.yaml", text })).toContain("is in the editor, but not in the cluster")
+    cluster.command(`echo '${text}' > a.yaml`)
+    expect(check()).toContain("You have not applied `a.yaml`")
+    cluster.command("kubectl apply -f a.yaml")
+    expect(check()).toBeUndefined()
+  })
+
+  test("points out a typo in a command that succeeded", () => {
+    const snippets = [block("kubectl label node node-1 disk=ssd")]
+    expect(coach("kubectl label node node-1 disk=sdd", { lesson: { snippets } })?.text).toContain("`disk=ssd` where")
+  })
+
+  test("points out a typo in a here-document, but not a changed number", () => {
+    const line = "cat > a.yaml <<EOF\nreplicaCount: 2\nEOF"
+    const lesson = { snippets: [block(line)] }
+    expect(coach(line.replace("Count", "Cont"), { lesson })?.text).toContain("`replicaCount` where")
+    expect(coach(line.replace("2", "3"), { lesson })).toBeUndefined()
+  })
+
+  test("accepts another spelling of the lesson's command", () => {
+    const snippets = [block("kubectl scale deployment web --replicas=2")]
+    expect(coach("kubectl scale deployments web --replicas 2", { lesson: { snippets } })).toBeUndefined()
+  })
+
+  test("warns while a needed namespace is still being deleted", () => {
+    const advice = coach("kubectl delete namespace shop", { phase: "running", lesson: { conditions: goal.condition } })
+    expect(advice?.fixes).toMatchObject([{ type: "undo" }])
+  })
+
+  test("does not suggest deleting an object that the learner has not created", () => {
+    expect(coach("kubectl create serviceaccount default", { lesson: {} })?.fixes).toEqual([])
+  })
+
+  test("sends a command to the machine that the lesson names", () => {
+    const snippets = [block("crictl ps", { host: "node-2" })]
+    expect(coach("crictl ps", { lesson: { snippets } })?.fixes).toEqual([
+      { type: "insert", line: "crictl ps", host: "node-2" },
+    ])
+  })
+
+  test("offers to undo a deletion that the lesson does not ask for, also later", () => {
+    const [cluster, line] = [base.fork(), "kubectl delete deployment web"]
+    const conditions = "exists('Deployment', 'web')"
+    expect(coach(line, { cluster, lesson: { conditions } })?.fixes).toMatchObject([{ type: "undo", line }])
+    expect(coach("kubectl get deploy web", { cluster })?.fixes).toMatchObject([{ type: "undo", line }])
+    const snippets = [block("kubectl delete deploy/web", { isShown: false })]
+    expect(coach(line, { lesson: { conditions, snippets } })).toBeUndefined()
+  })
+
+  test("passes on the author's feedback after a change that does not finish the task", () => {
+    const options: Options = { phase: "settled", lesson: { goal }, facts: { feedback: "It needs three Pods." } }
+    expect(coach("kubectl scale deploy web --replicas=2", options)?.text).toContain("It needs three Pods.")
+  })
+})
+
+describe("commands that the coach offers", () => {
+  const cluster = base.fork()
+  cluster.command(`cp web.yaml 'my app.yaml' && kubectl create role 'a;b c' --verb=get --resource=pods
+kubectl config set-context shop --cluster=kubernetes --user=kubernetes-admin --namespace=shop`)
+
+  test.each([
+    ["kubectl get -f myapp.yaml", "kubectl get -f 'my app.yaml'"],
+    ["kubectl get role 'a;bc'", "kubectl get role 'a;b c'"],
+    ["kubectl run a --image=nginx -n 'x; y'", "kubectl create namespace 'x; y'"],
+    [
+      "kubectl create role 'a;b c' --verb=get --resource=pods",
+      "kubectl delete role 'a;b c' && kubectl create role 'a;b c' --verb=get --resource=pods",
+    ],
+    ["kubectl exec client | cat", "kubectl exec client -it -- sh | cat"],
+    ["kubectl --context shop get deploy tll", "kubectl --context shop get deploy till"],
+  ])("answers %s with %s", (line, corrected) => {
+    expect(inserted(coach(line, { cluster: cluster.fork() }))).toBe(corrected)
+  })
+
+  test.each([
+    "kubectl --context shop create deploy till --image=nginx",
+    "kubectl create deploy web --image=nginx --dry-run=server",
+    "kubectl create cm a && kubectl create deploy web --image=nginx",
+  ])("offers no deletion after %s", (line) => {
+    expect(coach(line, { cluster: cluster.fork() })).toEqual({ text: expect.stringContaining("exists"), fixes: [] })
+  })
+
+  test("does not take a variable for the name of a namespace", () => {
+    expect(coach("N=shop; kubectl get deploy web -n $N")).toBeUndefined()
+  })
+})
+
+test.each([
+  [
+    "",
+    "kubectl config set-context --current --namespace=shpo",
+    "kubectl config set-context --current --namespace=shop",
+  ],
+  [
+    "kubectl config set-context --current --user=kubernetes-admn",
+    "kubectl get pods",
+    "kubectl config set-context --current --user=kubernetes-admin",
+  ],
+  ["mkdir app", "docker build -t a app", "edit app/Dockerfile"],
+  ["mkdir app; echo FROM nginx > app/Dockerfile", "docker build -t a .", "docker build -t a app"],
+  ["echo FROM nginx > DockerFile", "docker build -t a .", "mv ./DockerFile ./Dockerfile"],
+  [
+    "echo FROM nginx > Dockerfile; docker build -t a .",
+    "docker push a",
+    "docker tag a registry.internal/a && docker push registry.internal/a",
+  ],
+])("after `%s`, answers `%s` with `%s`, whatever manifest is unsaved", (setup, line, corrected) => {
+  const cluster = base.fork()
+  if (setup) cluster.command(setup)
+  expect(inserted(coach(line, { cluster, unsavedFiles: ["/home/learner/web.yaml"] }))).toBe(corrected)
+})
+
+test.each([
+  ["There is no Service yet.", []],
+  ["The Pods are not ready yet.", [{ type: "speed-up" }]],
+])("offers to speed up only if waiting can change the feedback: %s", (feedback, fixes) => {
+  expect(coach("kubectl create cm a", { phase: "settled", facts: { feedback } })?.fixes).toEqual(fixes)
+})
+
+test("goes to the line of a malformed quantity", () => {
+  const stdin =
+    "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: a}\nspec:\n  resources:\n    requests:\n      storage: 1GB\n"
+  expect(coach("kubectl apply -f -", { stdin })?.fixes).toMatchObject([{ type: "show-line", line: 7 }])
+})
+
+test("does not blame the editor for a file in another folder", () => {
+  const editor = { path: undefined, text: "kind: Pod" }
+  expect(coach("kubectl apply -f addons/a.yaml", { editor })?.text).toBe("There is no `a.yaml` in `addons/`.")
+})

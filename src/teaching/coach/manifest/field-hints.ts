@@ -1,0 +1,166 @@
+import type { Registry } from "../../../core/api/registry.ts"
+import {
+  definitionAt,
+  definitionOf,
+  isDefined,
+  type Definition,
+  type FieldType,
+} from "../../../core/api/schema/definition.ts"
+import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { textAt } from "../../../core/base/json-path.ts"
+import { nearest } from "../../../core/base/spelling.ts"
+
+/** How to correct a field. `path` is the field that the sentence is about, or "" if that is not known. */
+export interface FieldHint {
+  readonly path: string
+  readonly text: string
+}
+
+/** Explains one of Kubernetes' messages about a document. Undefined if the message is not about this document. */
+export function hintFor(document: Json, message: string, registry: Registry): FieldHint | undefined {
+  if (!isObject(document)) return undefined
+  const kind = registry.byKind(textAt(document, "apiVersion"), textAt(document, "kind"))
+  if (!kind) return /no matches for kind|not set|is missing/.test(message) ? typeHint(document, registry) : undefined
+  if (kind.defined || !isDefined(kind.schema)) return undefined
+  const root: Level = { name: "", value: document, definition: definitionOf(kind.schema) }
+  for (const [, path = ""] of message.matchAll(/unknown field "([^"]+)"/g)) {
+    const text = unknownFieldHint(root, path)
+    if (text !== undefined) return { path, text }
+  }
+  return valueHint(document, message)
+}
+
+function typeHint(document: JsonObject, registry: Registry): FieldHint | undefined {
+  for (const field of ["apiVersion", "kind"]) {
+    const typed = field in document ? undefined : nearest(field, Object.keys(document))
+    if (typed) return { path: typed, text: `\`${typed}\` is not a field. Did you mean \`${field}\`?` }
+  }
+  const name = textAt(document, "kind")
+  const kinds = registry.kinds.filter(({ verbs }) => verbs.includes("create"))
+  const same = kinds.find(({ kind }) => kind === name)
+  if (same) return { path: "apiVersion", text: `This cluster serves ${name} as \`apiVersion: ${same.apiVersion}\`.` }
+  const meant = nearest(
+    name,
+    kinds.map(({ kind }) => kind),
+  )
+  return meant ? { path: "kind", text: `This cluster has no kind \`${name}\`. Did you mean \`${meant}\`?` } : undefined
+}
+
+/** A mapping in a document, with its key and its type. */
+interface Level {
+  readonly name: string
+  readonly value: JsonObject
+  readonly definition: Definition
+}
+
+const structOf = (type: FieldType | undefined): Definition | undefined =>
+  type?.is === "ref" ? definitionAt(type.number) : type?.is === "list" ? structOf(type.of) : undefined
+
+/** The mapping under a key, or an item of the list under it. The default is the last item. */
+function enter({ value, definition }: Level, name: string, index = -1): Level | undefined {
+  const inner = structOf(definition.fields.get(name)?.type)
+  const child = value[name]
+  const item = Array.isArray(child) ? (child as readonly Json[]).at(index) : child
+  return inner && item !== undefined ? { name, value: isObject(item) ? item : {}, definition: inner } : undefined
+}
+
+const accepts = ({ value, definition }: Level, key: string): boolean => definition.fields.has(key) && !value[key]
+
+function unknownFieldHint(root: Level, path: string): string | undefined {
+  const segments = path.split(".")
+  const levels = [root]
+  let level = root
+  for (;;) {
+    const [, name = "", index] = /^([^[]*)(?:\[(\d+)\])?$/.exec(segments[0] ?? "") ?? []
+    const inner = segments.length > 1 && enter(level, name, Number(index ?? -1))
+    if (!inner) break
+    levels.push((level = inner))
+    segments.shift()
+  }
+  const key = segments.join(".")
+  if (!Object.hasOwn(level.value, key)) return undefined
+  if (key.includes("\u00a0")) return "This line has a no-break space (U+00A0). Replace it with a normal space."
+  const outer = levels.findLast((each) => each !== level && accepts(each, key))
+  const meant = nearest(
+    key,
+    [...level.definition.fields.keys()].filter((name) => !(name in level.value)),
+  )
+  const above = keyAbove(level, key)
+  if (above !== undefined) return `Indent \`${key}\` under ${above}.`
+  if (outer) {
+    const sibling = levels[levels.indexOf(outer) + 1]?.name
+    return `\`${key}\` is not a field of \`${level.name}\`. Indent it less, to line up with \`${sibling}\`.`
+  }
+  if (meant) return `\`${key}\` is not a field here. Did you mean \`${meant}\`?`
+  const home = homeOf(level.definition, key)
+  return home && `\`${key}\` is not a field here. It belongs under \`${home}\`.`
+}
+
+/** Finds the mapping that ends on the lines above a key, and that would take the key if it were indented more. */
+function keyAbove(level: Level, key: string): string | undefined {
+  const keys = Object.keys(level.value)
+  let name = keys.slice(0, keys.indexOf(key)).findLast((each) => level.definition.fields.has(each))
+  for (let outer: Level | undefined = level; outer && name !== undefined;) {
+    const type = outer.definition.fields.get(name)?.type
+    if (type?.is === "map" && outer.value[name] === null) return `\`${name}\``
+    const inner = enter(outer, name)
+    if (inner && accepts(inner, key)) return type?.is === "list" ? `the item of \`${name}\`` : `\`${name}\``
+    outer = inner
+    name = Object.keys(inner?.value ?? {}).at(-1)
+  }
+  return undefined
+}
+
+const depthMax = 4
+
+/** The path to the nearest nested type that has this field, if there is just one. */
+function homeOf(definition: Definition, key: string): string | undefined {
+  let places = [{ path: [] as readonly string[], definition }]
+  for (let depth = 0; depth < depthMax; depth++) {
+    places = places.flatMap((place) =>
+      [...place.definition.fields.values()].flatMap(({ name, type }) => {
+        const inner = /^(status|initContainers|ephemeralContainers)$/.test(name) ? undefined : structOf(type)
+        return inner ? [{ path: [...place.path, name], definition: inner }] : []
+      }),
+    )
+    const homes = places.filter((place) => place.definition.fields.has(key))
+    if (homes.length > 0) return homes.length === 1 ? homes[0]?.path.join(".") : undefined
+  }
+  return undefined
+}
+
+const quantityField = /\.(sizeLimit|(requests|limits|hard|capacity|overhead)\.[^.]+)$/
+const quantity = /^[+-]?[\d.]+([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$/
+
+/** The paths of the malformed quantities in a value. Kubernetes' message does not name the field. */
+function badQuantities(value: Json | undefined, path = ""): readonly string[] {
+  if (typeof value === "string") return quantityField.test(path) && !quantity.test(value) ? [path] : []
+  if (Array.isArray(value)) return (value as readonly Json[]).flatMap((item, i) => badQuantities(item, `${path}[${i}]`))
+  if (value === undefined || !isObject(value)) return []
+  return Object.entries(value).flatMap(([key, child]) => badQuantities(child, path === "" ? key : `${path}.${key}`))
+}
+
+function valueHint(document: JsonObject, message: string): FieldHint | undefined {
+  const [, found, path = "", type = ""] = /unmarshal (\w+).* field \w+\.(\S+) of type (\S+)/.exec(message) ?? []
+  const field = `\`${path.split(".").at(-1)}\``
+  const about = (text: string): FieldHint => ({ path, text })
+  if (found && found !== "array" && type.startsWith("[]"))
+    return about(`${field} is a list. Start each of its items with a dash and a space.`)
+  if (found === "array") return about(`${field} is not a list. Remove the dash from the lines under it.`)
+  if ((found === "number" || found === "bool") && type === "string")
+    return about(`A value in ${field} must be a string. Put it in quotes.`)
+  if (found === "string" && type.startsWith("int")) return about(`${field} must be a number, without quotes or a unit.`)
+  if (found === "string" && /^(v\d|map)/.test(type))
+    return about(`${field} needs \`key: value\` lines under it, with a space after each colon.`)
+  if (message.includes("`selector` does not match template `labels`"))
+    return { path: "spec.selector", text: "Every label in `spec.selector` must also be in the Pod template's labels." }
+  if (message.includes("quantities must match"))
+    return {
+      path: badQuantities(document)[0] ?? "",
+      text: "A quantity is a number with an optional suffix, such as `250m`, `128Mi` or `1Gi`.",
+    }
+  const [, at = "", value = "", choices = ""] =
+    /(?:(\S+): )?Unsupported value: "([^"]*)": supported values: (.*)/.exec(message) ?? []
+  const meant = nearest(value, choices.match(/(?<=")\w+(?=")/g) ?? [])
+  return meant ? { path: at, text: `Did you mean \`${meant}\` instead of \`${value}\`?` } : undefined
+}

@@ -1,0 +1,63 @@
+import { expect, test } from "vitest"
+import { builtinRegistry } from "../../../core/api/kinds/index.ts"
+import { decodeObject, unknownField } from "../../../core/api/schema/decode.ts"
+import { readToolDocuments } from "../../../core/api/yaml.ts"
+import { hintFor } from "./field-hints.ts"
+import { syntaxHint } from "./syntax-hints.ts"
+
+const deployment = `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+spec:
+  replicas: 2
+  template:
+    metadata:
+      labels:
+        app: web
+    spec:
+      containers:
+      - name: web
+        image: nginx
+        ports:
+        - containerPort: 80
+      dnsPolicy: Default
+`
+
+function hintAfter(from: string, to: string): string | undefined {
+  const text = deployment.replace(from, to)
+  const { documents, problem } = readToolDocuments(text)
+  if (problem) return syntaxHint(text, problem, builtinRegistry)?.text
+  const value = documents[0]?.value ?? null
+  const decoded = decodeObject("apps/v1/Deployment", value)
+  const message = decoded.ok ? decoded.value.unknownFields.map(unknownField).join() : decoded.error
+  return hintFor(value, message || "no matches for kind", builtinRegistry)?.text
+}
+
+test.each([
+  ["replicas", "replica", "Did you mean `replicas`?"],
+  ["containerPort", "containerport", "Did you mean `containerPort`?"],
+  ["  name: web", "name: web", "Indent `name` under `metadata`."],
+  ["        app: web", "      app: web", "Indent `app` under `labels`."],
+  ["      dnsPolicy", "        dnsPolicy", "Indent it less, to line up with `containers`."],
+  ["      dnsPolicy: Default", "      env: []", "Indent `env` under the item of `containers`."],
+  ["  replicas: 2", "  containers: []", "It belongs under `template.spec`."],
+  ["- containerPort", "  containerPort", "`ports` is a list."],
+  ["replicas: 2", 'replicas: "2"', "`replicas` must be a number"],
+  ["app: web", "app: 1", "Put it in quotes."],
+  ["apps/v1", "v1", "`apiVersion: apps/v1`"],
+  ["Deployment", "deployment", "Did you mean `Deployment`?"],
+  ["        image", "       image", "Line 14 is indented by 7 spaces. Indent it by 8."],
+  ["        image", "          image", "Line 14 is indented by 10 spaces. Indent it by 8."],
+  ["  replicas", "   replicas", "Line 6 is indented by 3 spaces. Indent it by 2."],
+  ["image: nginx", "image:nginx", "Line 14 needs a space after the colon."],
+  ["dnsPolicy: Default", "securityContext: {sysctls:[]}", "Line 17 needs a space after the colon."],
+  ["image: nginx", "args: [-listen, :80]", "Line 14 has a value inside brackets that"],
+  ["image: nginx", "livenessProbe: {httpGet: {path: /a?b, port: 80}}", "Put it in quotes."],
+  ["replicas: 2", "replicas 2", "Line 6 needs a colon after its key."],
+  ["  replicas", "\treplicas", "Line 6 is indented with a tab."],
+  ["apiVersion: ", "apiVersion:\u00a0 ", "Line 1 has a no-break space"],
+  ["apiVersion", "```yaml\napiVersion", "Line 1 is a Markdown code fence."],
+])("explains %j written as %j", (from, to, hint) => expect(hintAfter(from, to)).toContain(hint))
+
+test("has no hint for a field that is unlike any other", () => expect(hintAfter("replicas", "colour")).toBeUndefined())

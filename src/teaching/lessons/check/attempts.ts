@@ -1,0 +1,92 @@
+import type { JsonObject } from "../../../core/base/json.ts"
+import { minutes } from "../../../core/base/time.ts"
+import { boot, type HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
+import { readTopology } from "../../../world/cluster/topology.ts"
+import type { Files, Lesson, Problem } from "../contract.ts"
+import { readActions, type Action } from "./actions.ts"
+import { CheckFailure, Learner, type Observer } from "./learner.ts"
+
+const setupTimeout = minutes(5)
+const solutionTimeout = minutes(20)
+
+/** One scripted way to take a lesson: doing nothing, a solution, or a typical mistake. */
+export interface Attempt {
+  /** "" for doing nothing. */
+  readonly file: string
+  readonly actions: readonly Action[]
+}
+
+/** Whether the attempt must complete the lesson. */
+export const isSolution = ({ file }: Attempt): boolean => file.startsWith("solve")
+
+/** Doing nothing and the attempts in a lesson's folder, with the errors in their files. */
+export function attemptsIn(files: Files): {
+  readonly attempts: readonly Attempt[]
+  readonly problems: readonly Problem[]
+} {
+  const names = Object.keys(files).filter((name) => /^(solve(-\d+)?|wrong-[\w-]+)\.txt$/.test(name))
+  const read = names.toSorted().map((file) => ({ file, ...readActions(files, file) }))
+  const problems = read.flatMap((each) => each.problems)
+  const report = (file: string, message: string): void => void problems.push({ file, line: 1, field: "", message })
+  for (const attempt of read)
+    if (!isSolution(attempt) && !attempt.actions.some(({ type }) => type === "expect"))
+      report(attempt.file, "add an expect-message line with the feedback that this mistake must get")
+  return { attempts: [{ file: "", actions: [] }, ...read], problems }
+}
+
+/** Runs every attempt once per seed. Yields, for each seed, the error of each attempt, or "" if it had none. */
+export function* runAttempts(
+  lesson: Lesson,
+  attempts: readonly Attempt[],
+  seeds: readonly number[],
+  observer: Observer = {},
+): Generator<readonly string[]> {
+  const topology = readTopology(lesson.cluster)
+  const booted = "error" in topology ? topology.error : boot(topology)
+  for (const seed of seeds) {
+    const cluster = typeof booted === "string" ? booted : orFailure(() => setUp(booted, lesson.script, seed))
+    yield attempts.map((attempt) =>
+      typeof cluster === "string" ? cluster : orFailure(() => run(lesson, cluster.fork(), attempt, observer)),
+    )
+  }
+}
+
+/** Runs `use` in the cluster that the lesson starts with. Returns the error if that cannot be set up. */
+export function inStartingCluster<T>(lesson: Lesson, use: (cluster: HeadlessCluster) => T): T | string {
+  const topology = readTopology(lesson.cluster)
+  return "error" in topology ? topology.error : orFailure(() => use(setUp(boot(topology), lesson.script, 1)))
+}
+
+/** Applies the lesson's manifests in a copy of the cluster, with randomness drawn from the seed. */
+function setUp(booted: HeadlessCluster, script: JsonObject, seed: number): HeadlessCluster {
+  const cluster = booted.fork()
+  cluster.sendToRunner({ type: "play/start", script, seed })
+  if (!cluster.runUntil(() => cluster.scenarioRun?.status !== "setting", setupTimeout))
+    throw new CheckFailure("the cluster is not set up after five minutes")
+  if (cluster.scenarioRun?.status === "broken") throw new CheckFailure(cluster.scenarioRun.why)
+  return cluster
+}
+
+function run(lesson: Lesson, cluster: HeadlessCluster, attempt: Attempt, observer: Observer): string {
+  observer.log?.(`--- ${attempt.file || "doing nothing"}`)
+  const learner = new Learner(lesson, cluster, attempt.actions, observer)
+  for (const action of attempt.actions) learner.do(action)
+  if (isSolution(attempt)) learner.wait(solutionTimeout)
+  // Waiting cannot complete the lesson after a mistake in an earlier task.
+  else if (attempt.file === "" || learner.isAtLastTask) learner.wait()
+  if (!isSolution(attempt)) return learner.isDone ? "passes" : ""
+  if (attempt.file === "solve.txt") for (const warning of learner.warnings) observer.warnOfScript?.(warning)
+  if (!learner.isDone) return `does not pass: ${learner.status}`
+  for (const key of learner.unseenHighlights)
+    observer.warn?.(`focus or spotlight names ${JSON.stringify(key)}, which is not in the cluster`, key)
+  return ""
+}
+
+function orFailure<T>(action: () => T): T | string {
+  try {
+    return action()
+  } catch (error) {
+    if (error instanceof CheckFailure) return error.message
+    throw error
+  }
+}

@@ -1,0 +1,36 @@
+// The rules for course files that the CLI and the page share.
+import { decodeText } from "../../core/base/decode-text.ts"
+import { fingerprint } from "../../core/base/hash.ts"
+import { imageTypes } from "./contract.ts"
+
+declare function btoa(binary: string): string
+
+const imageTypeOf = (path: string): string | undefined =>
+  Object.entries(imageTypes).find(([extension]) => path.toLowerCase().endsWith(`.${extension}`))?.[1]
+
+/** Whether a relative path lies in, or is, something that tools leave in a folder. */
+export const isIgnored = (path: string): boolean =>
+  path.split("/").some((part) => /^(\.|node_modules$|__MACOSX$)/.test(part))
+
+/** Whether a lesson or scenario can use this file. */
+export const isContentFile = (path: string): boolean =>
+  !isIgnored(path) && (/\.(md|ya?ml|json|txt)$/i.test(path) || imageTypeOf(path) !== undefined)
+
+/** A file's entry in `Files`: its text, or a `data:` URL for an image. */
+export function contentOf(path: string, bytes: Uint8Array): string {
+  const type = imageTypeOf(path)
+  if (type === undefined) return decodeText(bytes)
+  return `data:${type};base64,${btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""))}`
+}
+
+/** The id of the lesson that a first visit opens. */
+export const firstLesson = "start"
+
+/** Where a site keeps its catalog. */
+export const catalogPath = "course/index.js"
+
+/** Where a site keeps the texts that a lesson had in earlier releases. */
+export const archivedLessonPath = (id: string): string => `course/archive/${id}.js`
+
+/** Where a site keeps the files of one lesson or drill. */
+export const bundlePath = (key: string): string => `course/${fingerprint(key, 2)}.js`

@@ -1,0 +1,349 @@
+import type { JsonObject } from "../../core/base/json.ts"
+import type { ExamPool, IncidentPool } from "../practice/assigned.ts"
+import type { Direction } from "../../world/scenarios/direction.ts"
+
+/** The contents of a lesson's files by relative path: "lesson.md", "start/shop.yaml". Images are `data:` URLs. */
+export type Files = Readonly<Record<string, string>>
+
+/** The CEL source of a condition or value in a lesson. */
+export type Expression = string
+
+/** Text with embedded expressions, whose values come from the running cluster. */
+export type Template = readonly (string | Value)[]
+export interface Value {
+  readonly value: Expression
+}
+
+/** An inline Markdown element of a lesson. It never contains anything that the page would execute. */
+export type Inline =
+  | string
+  | Value
+  | { readonly type: "strong" | "emphasis"; readonly words: readonly Inline[] }
+  | { readonly type: "code"; readonly text: Template }
+  | { readonly type: "image"; readonly source: string; readonly alt: string }
+  /**
+   * `to` is a URL, a checkpoint of the lesson to rewind to ("#before"), a pane ("view:terminal"), a diagram view
+   * ("diagram:pod"), the path of the learner's latest request that contains a text ("path:web") or a glossary term
+   * ("glossary:pod").
+   */
+  | { readonly type: "link"; readonly to: string; readonly words: readonly Inline[] }
+
+/** The panes beside the diagram that a lesson can link to. */
+export const views = [
+  "details",
+  "editor",
+  "browser",
+  "objects",
+  "events",
+  "terminal",
+  "traffic",
+  "compare",
+  "outline",
+] as const
+
+/** The diagram's views, in the order of the switcher. Links, lessons and embeds use these ids. */
+export const diagramViews = ["cluster", "application", "pod", "control-plane", "sequence", "network", "path"] as const
+export type DiagramView = (typeof diagramViews)[number]
+
+/** The image files that a lesson may show, by extension. */
+export const imageTypes: Readonly<Record<string, string>> = {
+  png: "image/png",
+  jpg: "image/jpeg",
+  jpeg: "image/jpeg",
+  gif: "image/gif",
+  webp: "image/webp",
+  svg: "image/svg+xml",
+}
+
+/**
+ * A fenced code block. With the language "console" it holds commands for the terminal, and with "yaml" it holds text
+ * for the editor.
+ */
+export interface CodeBlock {
+  readonly type: "code"
+  readonly language: string
+  readonly text: Template
+  /** The machine that the commands run on, if not the laptop. */
+  readonly host?: string
+  /** The name under which the editor opens the block, as a file in the learner's home directory. */
+  readonly file?: string
+  /**
+   * How `lesson check` treats the block. With "fails", running it must fail. With "example", it is validated but not
+   * applied.
+   */
+  readonly expects?: "fails" | "example"
+}
+
+export type Block =
+  | { readonly type: "paragraph" | "heading"; readonly words: readonly Inline[] }
+  | { readonly type: "list"; readonly ordered: boolean; readonly items: readonly (readonly Block[])[] }
+  | CodeBlock
+  /** Rows of cells; the first row is the header. */
+  | { readonly type: "table"; readonly rows: readonly (readonly (readonly Inline[])[])[] }
+  | { readonly type: "quote"; readonly blocks: readonly Block[] }
+
+/** What a step asks the diagram to draw. */
+export type StepDirection = Direction<Template>
+
+/** The page that a step opens in the Browser pane. */
+export interface StepPage {
+  readonly url: Template
+  readonly autoRefresh: boolean
+}
+
+/** One step of a lesson. Steps are shown in order. */
+export type Step = {
+  /** The diagram view to switch to when the step opens. */
+  readonly view?: DiagramView
+  readonly diagram?: StepDirection
+  readonly browser?: StepPage
+} & (
+  | { readonly type: "words"; readonly blocks: readonly Block[] }
+  /** A named point in time that the learner can rewind to. */
+  | { readonly type: "mark"; readonly id: string; readonly blocks: readonly Block[] }
+  | Prediction
+  /** Runs the cluster until `until` holds, at `speed` times real time. */
+  | {
+      readonly type: "run"
+      readonly id?: string
+      readonly until: Expression
+      readonly speed: number
+      readonly blocks: readonly Block[]
+    }
+  /**
+   * Shows an explanation. If `for` names a prediction, the step compares the learner's guess with the outcome. If it
+   * names a goal, the step is shown once the goal is reached.
+   */
+  | { readonly type: "explain"; readonly for: string; readonly blocks: readonly Block[] }
+  /** Highlights an element of the diagram while this step is being read. */
+  | {
+      readonly type: "spotlight"
+      readonly on: Template
+      readonly wish: SuggestedAction | undefined
+      readonly blocks: readonly Block[]
+    }
+  /** A goal for the learner to reach, with increasingly specific hints. */
+  | {
+      readonly type: "check"
+      readonly goal: string
+      /** Set for a requirement. Consecutive requirements form a checklist, and are met in any order. */
+      readonly title?: string
+      readonly blocks: readonly Block[]
+      readonly hints: readonly (readonly Block[])[]
+    }
+  | Attack
+  | { readonly type: "debrief"; readonly blocks: readonly Block[] }
+)
+
+/**
+ * A button on a highlighted element: its label (`words`), and the kubectl command that it runs (`line`). Without a
+ * command, the button opens the "Why?" explanation of an object, or the menu of a machine's component.
+ */
+export interface SuggestedAction {
+  readonly words: string
+  readonly line: Template | undefined
+}
+
+/**
+ * Tests the learner's result in the open cluster. Starting it sets the mark `id`, on which the scenario's faults wait.
+ * It is finished when all of its goals have passed.
+ */
+export interface Attack {
+  readonly type: "attack"
+  readonly id: string
+  readonly speed: number
+  /** The rows of the report. */
+  readonly goals: readonly { readonly id: string; readonly words: readonly Inline[] }[]
+  readonly blocks: readonly Block[]
+  readonly hints: readonly (readonly Block[])[]
+}
+
+export interface Prediction {
+  readonly type: "predict"
+  readonly id: string
+  readonly blocks: readonly Block[]
+  /** The choices of a multiple-choice question. Empty if the answer is a number. */
+  readonly choices: readonly {
+    readonly id: string
+    readonly words: readonly Inline[]
+    readonly feedback?: readonly Block[]
+  }[]
+  /** Whether the choices are shown in the order in which they are written, instead of shuffled. */
+  readonly isOrderFixed?: true
+  /** The unit of a numeric answer: "seconds", "Pods". */
+  readonly unit: string
+  /** The correct answer: a choice's id, or an expression that is evaluated when the prediction is explained. */
+  readonly truth: string | Value
+}
+
+export interface Lesson {
+  readonly id: string
+  readonly title: string
+  /** Set if this is the archived text of an earlier release, on which the learner began. */
+  readonly release?: string
+  /** The lesson's language, if it is not English. */
+  readonly language?: string
+  /** The prerequisite lessons. */
+  readonly needs: readonly string[]
+  readonly minutes: number
+  /** One sentence for the course page. */
+  readonly summary?: string | undefined
+  /** The exam competencies that it practises, such as "K1.1". */
+  readonly exam?: readonly string[] | undefined
+  /** The diagram view that it starts with. */
+  readonly view?: DiagramView | undefined
+  /** What the diagram draws at the start. */
+  readonly diagram?: Direction | undefined
+  readonly cluster: JsonObject
+  /** The diagram elements to highlight; the rest is dimmed. */
+  readonly focus: readonly string[]
+  /** How faithful the simulation is, by subject. */
+  readonly fidelity: Readonly<Record<string, Fidelity>>
+  /** The ids of the predictions that are asked again days later. */
+  readonly recap: readonly string[]
+  /** The ids of the tasks of the task bank that review it. They take the place of `recap`. */
+  readonly review?: readonly string[] | undefined
+  readonly steps: readonly Step[]
+  /**
+   * The script that the scenario runner executes in the lesson's cluster: the lesson's goals, its initial manifests and
+   * any timeline of faults.
+   */
+  readonly script: JsonObject
+}
+
+/** A lesson's entry in the course list. */
+export interface LessonTitle extends Pick<
+  Lesson,
+  "id" | "title" | "minutes" | "needs" | "summary" | "exam" | "review"
+> {
+  /** Its folder: "30-silent-node". */
+  readonly folder: string
+  /** The files of its `start/` folder, if the front matter lists them. */
+  readonly start?: readonly string[] | undefined
+  /** Whether the site also has its text from earlier releases. */
+  readonly isArchived?: true
+}
+
+export interface Course {
+  readonly title: string
+  /** Whether its lessons are projects, which the course home lists apart from the map. */
+  readonly projects?: boolean | undefined
+  readonly lessons: readonly LessonTitle[]
+}
+
+/** A way through the course towards a goal. The page adds the lessons of its exam, and all prerequisites. */
+export interface LearningPath {
+  readonly id: string
+  readonly title: string
+  readonly summary?: string | undefined
+  /** An exam such as "CKA". */
+  readonly exam?: string | undefined
+  /** Lesson ids. */
+  readonly lessons: readonly string[]
+}
+
+/** An entry in the course list for a drill, which is a standalone troubleshooting scenario. */
+export interface DrillTitle {
+  /** `path` is the scenario file's path in the course directory, and `file` is the last part of that path. */
+  readonly path: string
+  readonly file: string
+  readonly name: string
+  readonly title: string
+  readonly description: string
+  /** The estimated time to solve it; 0 if the scenario gives no estimate. */
+  readonly minutes: number
+  /** From 1 to 3, if the scenario states it. */
+  readonly difficulty?: number
+  /** The number of tasks. A scenario that has some is listed as a practice exam. */
+  readonly tasks?: number
+  /** Whether it runs in exam mode. */
+  readonly isExam?: true
+}
+
+interface AssignmentBase {
+  /** Unique in its course. */
+  readonly id: string
+  readonly title: string
+  /** The estimated time, or an exam's time limit; 0 if unknown. */
+  readonly minutes: number
+}
+
+export interface LessonAssignment extends AssignmentBase {
+  readonly kind: "lesson"
+  /** The id under which progress is saved. */
+  readonly name: string
+  /** The key of its bundle. */
+  readonly key: string
+}
+
+/** A drill or exam that is written in a file. */
+export interface ScenarioAssignment extends AssignmentBase {
+  readonly kind: "drill" | "exam"
+  /** The scenario's name, under which its result is saved. */
+  readonly name: string
+  /** The key of its bundle, and the scenario file in it. */
+  readonly key: string
+  readonly file: string
+  /** The course's seed. */
+  readonly seed: number
+}
+
+export interface IncidentAssignment extends AssignmentBase {
+  readonly kind: "incident"
+  readonly seed: number
+  readonly pool: IncidentPool
+}
+
+/** An exam from the task bank. Its scenario has the assignment's id as its name. */
+export interface DrawnExamAssignment extends AssignmentBase {
+  readonly kind: "exam"
+  readonly seed: number
+  readonly pool: ExamPool
+}
+
+/** One thing that a course asks of a student. One with a `pool` is generated for each student. */
+export type Assignment = LessonAssignment | ScenarioAssignment | IncidentAssignment | DrawnExamAssignment
+
+export interface Week {
+  readonly title: string
+  readonly summary?: string | undefined
+  readonly assignments: readonly Assignment[]
+}
+
+/** The plan of a course whose index lists `items`. */
+export interface Syllabus {
+  readonly title?: string | undefined
+  readonly weeks: readonly Week[]
+}
+
+/** The courses and drills that the course page lists. */
+export interface Catalog {
+  readonly courses: readonly Course[]
+  readonly paths?: readonly LearningPath[] | undefined
+  readonly drills: readonly DrillTitle[]
+  readonly syllabus?: Syllabus | undefined
+}
+
+/** The lessons and drills found in a directory. */
+export interface Library extends Catalog {
+  /** The files of each lesson by its `folder`, and of each drill by its `path`. */
+  readonly bundles: Readonly<Record<string, Files>>
+  /** Paths that are referred to but absent. */
+  readonly missing: readonly string[]
+  /** The scenario files that a syllabus omits, and that are therefore not published. */
+  readonly unlisted?: readonly string[]
+  /** Errors in `index.yaml`. */
+  readonly problems: readonly Problem[]
+}
+
+export type Fidelity = "real" | "simplified" | "not simulated"
+
+/** An error in a lesson file, with its location. */
+export interface Problem {
+  readonly file: string
+  /** Starts at 1. */
+  readonly line: number
+  /** A field path such as "goal.within"; "" if the error is not in a field. */
+  readonly field: string
+  readonly message: string
+}

@@ -1,0 +1,26 @@
+import { mapDirection, type Direction } from "../../world/scenarios/direction.ts"
+import type { Lesson } from "./contract.ts"
+import { filledIn } from "./expressions.ts"
+import type { LessonState } from "./lesson-state.ts"
+
+/** The index of the first step of the current part: the steps after the last completed or skipped one. */
+export const partStart = ({ past }: Pick<LessonState, "past">): number =>
+  Math.max(0, ...Object.keys(past).map((step) => Number(step) + 1))
+
+/**
+ * What the lesson asks of the diagram at the learner's position. A field stays in effect until a later step changes it,
+ * except the camera and callouts, which end with their part.
+ */
+export function directionAt(lesson: Pick<Lesson, "diagram" | "steps">, state: LessonState): Direction {
+  const start = partStart(state)
+  const lasting = (direction: Direction): Direction => ({ ...direction, camera: undefined, callouts: undefined })
+  let current: Direction = start === 0 ? (lesson.diagram ?? {}) : lasting(lesson.diagram ?? {})
+  for (const [index, { diagram }] of lesson.steps.slice(0, state.open).entries()) {
+    if (!diagram) continue
+    const values = new Map(Object.entries(state.values[index] ?? {}))
+    const next = mapDirection(diagram, (text) => filledIn(text, values))
+    const callouts = [...(current.callouts ?? []), ...(next.callouts ?? [])]
+    current = { ...current, ...(index < start ? lasting(next) : { ...next, callouts }) }
+  }
+  return current
+}

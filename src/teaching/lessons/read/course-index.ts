@@ -1,0 +1,96 @@
+import { positionsIn } from "../../../core/api/yaml-positions.ts"
+import { readDocuments } from "../../../core/api/yaml.ts"
+import { optional, record } from "../../../core/base/shape/record.ts"
+import { booleanShape, integerShape, text } from "../../../core/base/shape/scalars.ts"
+import { either, list, mapShape, type Problem as FieldProblem, type Shaped } from "../../../core/base/shape/shape.ts"
+import { copyingMistake } from "../../../world/scenarios/script/yaml-mistakes.ts"
+import type { Course, LearningPath, Problem } from "../contract.ts"
+import { idShape, itemShape, titleShape as title } from "./index-items.ts"
+
+export const indexFile = "index.yaml"
+
+const folders = list(text({ max: 100 }), { max: 100 })
+const track = record(
+  {
+    title,
+    summary: optional(text({ max: 500 })),
+    projects: optional(booleanShape),
+    lessons: optional(folders),
+    items: optional(list(itemShape, { max: 100 })),
+  },
+  { one: ["lessons", "items"] },
+)
+const tracks = list(track, { max: 50 })
+const path = record({
+  id: idShape,
+  title,
+  summary: optional(text({ max: 200 })),
+  tracks: optional(list(title, { max: 50 })),
+  lessons: optional(folders),
+  exam: optional(text({ max: 20 })),
+})
+const mapping = record({
+  title: optional(title),
+  seed: optional(integerShape(0, 2 ** 31 - 1)),
+  paths: optional(list(path, { max: 20 })),
+  tracks,
+})
+
+/** The contents of `index.yaml`: tracks with their lessons or items in order, and paths by goal. */
+export type CourseIndex = Shaped<typeof mapping>
+
+/** A course without paths may be written as its list of tracks. */
+export const indexShape = either(
+  mapping,
+  mapShape(tracks, (all): CourseIndex => ({ tracks: all })),
+)
+
+/** Reads `index.yaml`. One with problems has no tracks. */
+export function readIndex(source: string): CourseIndex & { readonly problems: readonly Problem[] } {
+  const { documents, problem: syntaxError } = readDocuments(source)
+  const problem = syntaxError && (copyingMistake(source) ?? syntaxError)
+  const value = documents[0]?.value ?? []
+  const malformed = indexShape.problems(value, "")
+  const found = malformed.length > 0 ? malformed : unknownNames(indexShape.parse(value))
+  const problems = [
+    ...(problem ? [{ file: indexFile, line: problem.line, field: "", message: problem.message }] : []),
+    ...locateInIndex(source, found),
+  ]
+  return problems.length > 0 ? { tracks: [], problems } : { ...indexShape.parse(value), problems }
+}
+
+/** Adds the lines to problems in the fields of an index. */
+export function locateInIndex(source: string, problems: readonly FieldProblem[]): readonly Problem[] {
+  const positionOf = positionsIn(source)
+  return problems.map(({ path: field, message }) => ({ file: indexFile, line: positionOf(field).line, field, message }))
+}
+
+function unknownNames(index: CourseIndex): readonly FieldProblem[] {
+  const titles = index.tracks.map((each) => each.title)
+  const listed = index.tracks
+    .flatMap(({ lessons, items }) => lessons ?? items ?? [])
+    .map((item) => (typeof item !== "string" && "lesson" in item ? item.lesson : item))
+  return (index.paths ?? []).flatMap((each, i, all) => [
+    ...(all.findIndex(({ id }) => id === each.id) < i
+      ? [{ path: `paths[${i}].id`, message: `another path has the id ${each.id}` }]
+      : []),
+    ...(each.tracks ?? [])
+      .filter((name) => !titles.includes(name))
+      .map((name) => ({ path: `paths[${i}].tracks`, message: `no track has the title ${name}` })),
+    ...(each.lessons ?? [])
+      .filter((folder) => !listed.includes(folder))
+      .map((folder) => ({ path: `paths[${i}].lessons`, message: `no track lists the folder ${folder}` })),
+  ])
+}
+
+/** The paths, with the ids of the lessons that their tracks and folders name. */
+export function pathsOf({ paths = [] }: CourseIndex, courses: readonly Course[]): readonly LearningPath[] {
+  return paths.map(({ tracks: titles = [], lessons = [], ...rest }) => ({
+    ...rest,
+    lessons: courses.flatMap((course) =>
+      course.lessons
+        .filter(({ id, folder }) => titles.includes(course.title) || lessons.includes(folder) || lessons.includes(id))
+        .map(({ id }) => id),
+    ),
+  }))
+}

@@ -1,0 +1,67 @@
+// The entries of `tracks[].items` in index.yaml.
+import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { optional, record } from "../../../core/base/shape/record.ts"
+import { integerShape, oneOf, text } from "../../../core/base/shape/scalars.ts"
+import { list, quoted, type Shape, type Shaped } from "../../../core/base/shape/shape.ts"
+import { latestEdition as latestIncidentEdition } from "../../practice/incidents/code.ts"
+import { families } from "../../practice/incidents/families.ts"
+import { latestEdition as latestTaskEdition } from "../../practice/tasks/code.ts"
+import { examNames, tracks } from "../../practice/tasks/curriculum.ts"
+import { examShape } from "../../../world/scenarios/exam.ts"
+
+export const titleShape: Shape<string> = text({ max: 100 })
+export const idShape: Shape<string> = text({
+  max: 60,
+  pattern: /^[a-z0-9][-a-z0-9]*$/,
+  like: "a name of lower case letters, digits and hyphens",
+})
+
+export const examTasksMax = 20
+
+const name = text({ max: 100 })
+const rules: Shape<JsonObject> = { ...examShape, parse: (value) => value as JsonObject }
+
+const shapes = {
+  lesson: record({ lesson: name }),
+  drill: record({ drill: name }),
+  incident: record({
+    incident: idShape,
+    title: optional(titleShape),
+    level: optional(integerShape(1, 3)),
+    topic: optional(oneOf(...families)),
+    edition: optional(integerShape(1, latestIncidentEdition)),
+  }),
+  exam: record({
+    exam: idShape,
+    title: optional(titleShape),
+    curriculum: optional(oneOf(...examNames)),
+    tracks: optional(list(oneOf(...tracks), { min: 1, max: tracks.length })),
+    tasks: optional(list(name, { min: 1, max: 200 })),
+    count: optional(integerShape(1, examTasksMax)),
+    minutes: optional(integerShape(1, 180)),
+    passPercent: optional(integerShape(1, 100)),
+    rules: optional(rules),
+    edition: optional(integerShape(1, latestTaskEdition)),
+  }),
+} as const
+const kinds = Object.keys(shapes) as readonly (keyof typeof shapes)[]
+
+export type IncidentItem = Shaped<typeof shapes.incident>
+export type ExamItem = Shaped<typeof shapes.exam>
+/** A string is the path of one of the author's lesson folders or scenario files. */
+export type Item = string | Shaped<(typeof shapes)[keyof typeof shapes]>
+
+function shapeFor(value: Json): Shape<Item> | undefined {
+  if (typeof value === "string") return name
+  const kind = isObject(value) ? kinds.find((each) => Object.hasOwn(value, each)) : undefined
+  return kind && shapes[kind]
+}
+
+export const itemShape: Shape<Item> = {
+  schema: { anyOf: [name, ...Object.values(shapes)].map(({ schema }) => schema) },
+  problems: (value, path) =>
+    shapeFor(value)?.problems(value, path) ?? [
+      { path, message: `must be a path, or a mapping with one of ${kinds.join(", ")}, not ${quoted(value)}` },
+    ],
+  parse: (value) => (shapeFor(value) as Shape<Item>).parse(value),
+}

@@ -1,0 +1,41 @@
+import { readDocuments } from "../../../core/api/yaml.ts"
+import { isObject, type JsonObject } from "../../../core/base/json.ts"
+import { withFiles } from "../../../world/scenarios/script/files.ts"
+import type { Files } from "../contract.ts"
+import { readMarkdown, type Node } from "./markdown.ts"
+import { frontMatterOf, splitLesson } from "./split.ts"
+import { imagePathOf } from "./blocks.ts"
+
+/** The first document of a YAML text, or an empty mapping. */
+export function mappingIn(text: string): JsonObject {
+  const value = readDocuments(text).documents[0]?.value
+  return isObject(value) ? value : {}
+}
+
+/** The manifests that a scenario names. */
+export function scenarioReferences({ spec }: JsonObject): readonly string[] {
+  const names: string[] = []
+  if (isObject(spec)) withFiles(spec, (name) => void names.push(name))
+  return names
+}
+
+/** The files that a lesson needs in a browser, whether or not its folder has them. Solutions are not among them. */
+export function lessonReferences(folder: Files): readonly string[] {
+  return Object.entries(folder).flatMap(([name, text]) => {
+    if (/^start\/[^/]+\.ya?ml$/.test(name)) return [name]
+    if (!/^lesson(\.[\w-]+)?\.md$/.test(name)) return []
+    const { scenario, start = [] } = frontMatterOf(text)?.head ?? {}
+    const body = splitLesson(text, () => undefined)?.body ?? ""
+    return [
+      name,
+      ...start.map((manifest) => `start/${manifest}`),
+      ...(scenario ? [scenario, ...scenarioReferences(mappingIn(folder[scenario] ?? ""))] : []),
+      ...(body.includes("![") ? readMarkdown(body).root.children.flatMap(imagesIn) : []),
+    ]
+  })
+}
+
+function imagesIn(node: Node): readonly string[] {
+  if (node.type === "image") return [imagePathOf(node.url)]
+  return "children" in node ? node.children.flatMap(imagesIn) : []
+}

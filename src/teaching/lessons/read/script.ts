@@ -1,0 +1,106 @@
+import { positionsIn } from "../../../core/api/yaml-positions.ts"
+import { readDocuments } from "../../../core/api/yaml.ts"
+import { formatDuration } from "../../../core/base/duration.ts"
+import type { Json, JsonObject } from "../../../core/base/json.ts"
+import type { Problem as FieldProblem } from "../../../core/base/shape/shape.ts"
+import { scenarioShape } from "../../../world/cluster/scenario-file.ts"
+import { withFiles } from "../../../world/scenarios/script/files.ts"
+import { readScenario, type Scenario } from "../../../world/scenarios/script/scenario.ts"
+import { unquotedTemplate } from "../../../world/scenarios/script/unquoted-template.ts"
+import type { Files, Problem, Step } from "../contract.ts"
+import { goalsOf, type FrontMatter } from "./front-matter.ts"
+import type { ParsedFrontMatter } from "./split.ts"
+
+const scenarioFile = "scenario.yaml"
+
+type Problems = { readonly problems: readonly Problem[] }
+
+/**
+ * Builds the script that the scenario runner executes for a lesson, from the lesson's goals, its checkpoints
+ * (`:::mark`), the manifests in `start/` and its scenario file. Returns the problems found if the script is invalid.
+ * `file` is the file with the front matter.
+ */
+export function readScript(
+  files: Files,
+  file: string,
+  { head, lineOf }: ParsedFrontMatter,
+  steps: readonly Step[],
+): { readonly script: JsonObject; readonly play: Scenario } | Problems {
+  const spec = head.scenario === undefined ? {} : readSpec(files)
+  if (hasProblems(spec)) return spec
+  const goals = goalsOf(head)
+  const { cluster: _, seed: __, goals: more = [], manifests = [], ...rest } = spec
+  const start = Object.keys(files)
+    .filter((name) => /^start\/(?!\._)[^/]+\.ya?ml$/.test(name))
+    .toSorted()
+  const present = start.map((name) => name.slice("start/".length)).join(", ")
+  if (head.start && head.start.toSorted().join(", ") !== present) {
+    const message = `lists [${head.start.join(", ")}], but the files found in start/ are [${present}]`
+    return { problems: [{ file, line: lineOf("start"), field: "start", message }] }
+  }
+  const script = {
+    ...rest,
+    lesson: head.id,
+    title: head.title,
+    marks: steps.flatMap((step) => (step.type === "mark" || step.type === "attack" ? [step.id] : [])),
+    manifests: [...(manifests as readonly Json[]), ...start.map((name) => ({ name, text: files[name] ?? "" }))],
+    goals: [...goals.map(scriptGoalOf), ...(more as readonly Json[])],
+  }
+  const read = readScenario(script)
+  if ("play" in read) return { script, play: read.play }
+  return { problems: read.problems.map((problem) => locate(problem, files, file, { head, lineOf })) }
+}
+
+/** Finds the file and line of a problem with a lesson's script: in the front matter of `file`, or in the scenario. */
+export function locate(
+  { path, message }: FieldProblem,
+  files: Files,
+  file: string,
+  { head, lineOf }: ParsedFrontMatter,
+): Problem {
+  const field = frontMatterFieldOf(head, path)
+  return field === undefined
+    ? inScenario(files, { path: `spec.${path}`, message })
+    : { file, line: lineOf(field), field, message }
+}
+
+const hasProblems = (spec: JsonObject | Problems): spec is Problems => "problems" in spec
+
+/** Reads the `spec` of the lesson's scenario file, which has the same schema as any scenario. */
+function readSpec(files: Files): JsonObject | Problems {
+  const {
+    documents: [document],
+    problem = document?.duplicate,
+  } = readDocuments(files[scenarioFile] ?? "")
+  if (problem) {
+    const { line, message } = unquotedTemplate(files[scenarioFile] ?? "") ?? problem
+    return { problems: [{ file: scenarioFile, line, field: "", message }] }
+  }
+  const value = document?.value ?? null
+  const schemaProblems = scenarioShape.problems(value, "")
+  if (schemaProblems.length > 0) return { problems: schemaProblems.map((each) => inScenario(files, each)) }
+  return withFiles((value as { readonly spec: JsonObject }).spec, (name) => files[name])
+}
+
+const inScenario = (files: Files, { path, message }: FieldProblem): Problem => ({
+  file: scenarioFile,
+  line: positionsIn(files[scenarioFile] ?? "")(path).line,
+  field: path,
+  message,
+})
+
+/** Maps a path in the script to a front matter field; undefined if the path belongs to the scenario file. */
+function frontMatterFieldOf(head: FrontMatter, path: string): string | undefined {
+  const [, index = "", field = ""] = /^goals\[(\d+)\](.*)$/.exec(path) ?? []
+  if (index === "" || Number(index) >= goalsOf(head).length) return undefined
+  return `${head.goal ? (index === "0" ? "goal" : `goals[${Number(index) - 1}]`) : `goals[${index}]`}${field}`
+}
+
+/** Converts a front matter goal to the script's format. */
+const scriptGoalOf = ({ id, within, stable, ...rest }: ReturnType<typeof goalsOf>[number]): JsonObject =>
+  ({
+    name: id,
+    ...rest,
+    ...(within === undefined ? {} : { within: formatDuration(within) }),
+    ...(stable === undefined ? {} : { stable: formatDuration(stable) }),
+  }) as JsonObject

@@ -1,0 +1,39 @@
+import { findUnrendered } from "../../../core/base/unrendered-markdown.ts"
+import { missingProfileWarning } from "../../../world/cluster/profile-ids.ts"
+import { choiceWarnings } from "../choices.ts"
+import type { Files, Lesson, Problem } from "../contract.ts"
+import { frontMatterOf } from "./split.ts"
+
+/** What is probably a mistake in a lesson.md or its translations, but does not keep the lesson from opening. */
+export const lessonFileWarnings = (files: Files): readonly Problem[] => [
+  ...profileWarnings(files["lesson.md"] ?? ""),
+  ...Object.entries(files).flatMap(([file, text]) =>
+    /^lesson(\.[\w-]+)?\.md$/.test(file) ? markdownWarnings(file, text) : [],
+  ),
+]
+
+function profileWarnings(text: string): readonly Problem[] {
+  const frontMatter = frontMatterOf(text)
+  if (!frontMatter || frontMatter.head.cluster?.["profile"] !== undefined) return []
+  const line = frontMatter.lineOf("cluster")
+  return [{ file: "lesson.md", line, field: "warning", message: `cluster: ${missingProfileWarning}` }]
+}
+
+function markdownWarnings(file: string, text: string): readonly Problem[] {
+  // The front matter becomes empty lines, which keeps the line numbers.
+  const body = text.replace(/^\s*---[^]*?\n---/, (head) => head.replaceAll(/[^\n]/g, ""))
+  return findUnrendered(body, "lesson").map(({ line, message }) => ({ file, line, field: "warning", message }))
+}
+
+/** The predictions whose answer can be guessed, or whose choices cannot be shuffled. `text` is the lesson.md. */
+export const predictionWarnings = ({ steps }: Lesson, text: string): readonly Problem[] =>
+  steps.flatMap((step) => {
+    if (step.type !== "predict") return []
+    const line = text.split("\n").findIndex((each) => each.includes("predict{") && each.includes(`#${step.id} `)) + 1
+    return choiceWarnings(step, steps).map((message) => ({
+      file: "lesson.md",
+      line: Math.max(1, line),
+      field: "warning",
+      message: `prediction ${step.id}: ${message}`,
+    }))
+  })

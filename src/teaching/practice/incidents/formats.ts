@@ -1,0 +1,141 @@
+// The files of the incident catalogue. docs/incidents.md describes their fields.
+import { optional, record } from "../../../core/base/shape/record.ts"
+import { booleanShape, duration, integerShape, oneOf, text } from "../../../core/base/shape/scalars.ts"
+import { list, type Shaped } from "../../../core/base/shape/shape.ts"
+import { allowShape } from "../../../world/scenarios/preserve/rules.ts"
+import { mappingShape, variablesShape } from "../template.ts"
+
+/** What a new Pod, and then a request to it, must get through. A cause at one stage hides a cause at a later one. */
+export const stages = [
+  "create",
+  "schedule",
+  "mount",
+  "pull",
+  "configure",
+  "start",
+  "ready",
+  "route",
+  "connect",
+] as const
+
+const word = text({ max: 100 })
+const prose = text({ max: 2_000 })
+const script = text({ max: 20_000 })
+const words = list(word, { max: 20 })
+const steps = list(mappingShape, { max: 10 })
+const edition = optional(integerShape(1, 26))
+
+/** A condition on the cluster, and the feedback while it is false. */
+const requirement = record({ expect: prose, say: prose })
+export type Requirement = Shaped<typeof requirement>
+const requirements = list(requirement, { max: 6 })
+
+const causeHeadFields = {
+  lesson: word,
+  title: text({ max: 200 }),
+  edition,
+  level: integerShape(1, 3),
+  stage: optional(oneOf(...stages)),
+  alone: optional(booleanShape),
+  symptoms: list(word, { min: 1, max: 10 }),
+  needs: words,
+  variables: optional(variablesShape),
+}
+
+/** The fields by which a cause is chosen. */
+export const causeHeadShape = record(causeHeadFields)
+
+export const causeShape = record({
+  ...causeHeadFields,
+  podNetwork: optional(oneOf("flannel", "any")),
+  manifest: optional(script),
+  controlPlanes: optional(integerShape(1, 3)),
+  rps: optional(integerShape(1, 200)),
+  settle: optional(duration),
+  prepare: optional(script),
+  inject: optional(script),
+  fault: optional(mappingShape),
+  release: optional(
+    record({
+      build: optional(mappingShape),
+      container: optional(mappingShape),
+      pod: optional(mappingShape),
+      spec: optional(mappingShape),
+    }),
+  ),
+  evidence: list(record({ run: prose, shows: text({ max: 200 }) }), { min: 1, max: 4 }),
+  repair: script,
+  restartRepairs: optional(booleanShape),
+  allow: optional(allowShape),
+  keep: optional(requirements),
+  test: optional(steps),
+  shortcuts: optional(list(script, { max: 5 })),
+  why: prose,
+  hints: list(prose, { min: 2, max: 2 }),
+  explanation: prose,
+  docs: prose,
+})
+export type CauseSpec = Shaped<typeof causeShape>
+
+const workload = record(
+  {
+    name: word,
+    namespace: word,
+    kind: optional(oneOf("Deployment", "StatefulSet")),
+    replicas: integerShape(1, 10),
+    calls: optional(word),
+    traits: words,
+    values: optional(mappingShape),
+    template: optional(word),
+    build: optional(mappingShape),
+    image: optional(word),
+  },
+  { one: ["template", "build", "image"] },
+)
+export type WorkloadSpec = Shaped<typeof workload>
+
+/** The fields by which an application and its workload are chosen. */
+export const applicationHeadShape = record({
+  edition,
+  variables: variablesShape,
+  workloads: list(mappingShape, { min: 1, max: 8 }),
+})
+
+export const applicationShape = record({
+  edition,
+  variables: variablesShape,
+  title: word,
+  about: prose,
+  addons: optional(words),
+  entrances: words,
+  workloads: list(workload, { min: 1, max: 8 }),
+  prepare: optional(script),
+  keep: optional(requirements),
+  test: optional(steps),
+})
+export type ApplicationSpec = Shaped<typeof applicationShape>
+
+/** The image and the objects that several workloads have in common. */
+export const workloadTemplateShape = record({ build: mappingShape, manifest: script })
+
+export const symptomHeadShape = record({ trigger: optional(oneOf("release", "scale", "replace")) })
+
+export const symptomShape = record({
+  trigger: optional(oneOf("release", "scale", "replace")),
+  variables: optional(variablesShape),
+  title: text({ max: 200 }),
+  message: prose,
+  task: prose,
+  afterwards: optional(script),
+  settle: duration,
+  shows: prose,
+  finish: optional(script),
+  keep: optional(requirements),
+  test: optional(steps),
+  hint: prose,
+  about: optional(words),
+})
+export type SymptomSpec = Shaped<typeof symptomShape>
+
+export const distractorShape = record({ prepare: script, allow: optional(allowShape), explanation: prose })
+export type DistractorSpec = Shaped<typeof distractorShape>

@@ -1,0 +1,49 @@
+// Adds to a task's own checks what all tasks require.
+import { listAt, textAt } from "../../../core/base/json-path.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import type { FilledTask } from "./fill.ts"
+
+export function checksOf({ fields }: FilledTask): readonly JsonObject[] {
+  const { guard = "" } = fields
+  const [condition, explained] = typeof guard === "string" ? [guard, []] : ["", guard]
+  // Only a step of a test has feedback of its own. Its wait lets probes answer.
+  const guardSteps = explained.map((each) => ({ ...each, within: "3s" }))
+  return fields.checks.map((check) => {
+    const expect = allOf([condition, textAt(check, "expect")])
+    const lasting = allOf([...explained.map((each) => each.expect), expect])
+    const own = listAt(check, "test")
+    const needsNewPods = readsPods.test(lasting) && !own.some(replacesPods)
+    const newPodSteps = needsNewPods ? [{ survives: "NewPods", expect: lasting }] : []
+    const test = [...guardSteps, ...newPodSteps, ...own]
+    return { ...check, ...(expect === "" ? {} : { expect }), ...(test.length === 0 ? {} : { test }) }
+  })
+}
+
+const allOf = (conditions: readonly string[]): string =>
+  conditions
+    .filter((each) => each !== "")
+    .map((each) => `(${each})`)
+    .join(" && ")
+
+/** A condition that a change to a running Pod, or a reference to its address, can satisfy. */
+const readsPods = /\b(http|reaches|env|endpoints)\(|\bfile\((p\.name|'app=)/
+
+const replacesPods = (step: JsonObject): boolean =>
+  textAt(step, "survives") === "NewPods" || textAt(step, "run").includes("delete pods")
+
+/**
+ * A task that has the cluster to itself must preserve all of it. Among others, it answers for its own objects and
+ * nodes, and if it has locks, for the system components too.
+ */
+export function preserveOf(own: FilledTask, tasks: readonly FilledTask[]): JsonObject {
+  const { allow = [], unchanged = [] } = own.fields
+  if (tasks.length === 1) return { allow, unchanged }
+  const scope = [`*${own.namespace}*`, ...own.nodes]
+  if (!own.task.locks) return { allow, unchanged, scope }
+  const sharing = tasks.filter(({ task }) => task.locks)
+  return {
+    allow: sharing.flatMap(({ fields }) => fields.allow ?? []),
+    unchanged,
+    scope: [...scope, "kube-system", ...own.task.locks],
+  }
+}

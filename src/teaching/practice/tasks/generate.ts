@@ -1,0 +1,133 @@
+// Writes a set of tasks as an ordinary timed scenario.
+import { dump } from "js-yaml"
+import { numberAt } from "../../../core/base/json-path.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { preserveRule } from "../common-rules.ts"
+import type { Bank } from "./bank.ts"
+import { checksOf, preserveOf } from "./checks.ts"
+import { formatSeed, nameOf, type TaskSetCode } from "./code.ts"
+import { defaultPassPercent, examMinutes, trackTitles } from "./curriculum.ts"
+import { apportion, drawTasks } from "./draw.ts"
+import { fillTasks, sharedNodeCount, type FilledTask } from "./fill.ts"
+import { inContext, isSetUp, setupOf, solutionOf } from "./setup.ts"
+
+export interface TaskSet {
+  readonly code: TaskSetCode
+  readonly tasks: readonly FilledTask[]
+  /** The text of the scenario file. */
+  readonly scenario: string
+  /** The text of the solution file. */
+  readonly solution: string
+}
+
+/** Outside an exam, the time limit is this multiple of the tasks' estimates. */
+const timeFactor = { test: 2, practice: 4 }
+
+/** Throws a `DrawError` for an impossible code, and a `TemplateError` for an invalid task. */
+export function generateTaskSet(bank: Bank, code: TaskSetCode): TaskSet {
+  const tasks = fillTasks(drawTasks(bank, code), code.seed)
+  const estimate = tasks.reduce((sum, { task }) => sum + task.minutes, 0)
+  const heading: Heading = {
+    name: nameOf(code).replace(/_.*/, ""),
+    title: `${titleOf(code)} (${formatSeed(code).toUpperCase()})`,
+    notes: [
+      `The link \`?scenario=${nameOf(code)}\` opens these tasks again.`,
+      ...(code.kind === "exam" ? [disclaimer] : []),
+    ],
+    minutes: code.kind === "exam" ? examMinutes : estimate * timeFactor[code.kind],
+    passPercent: defaultPassPercent,
+    rules: { allow: ["solutions"] },
+    taskSet: nameOf(code),
+    hasAnswers: true,
+  }
+  return { code, tasks, ...writeTaskSet(tasks, heading) }
+}
+
+/** All that a set's scenario has besides its tasks. */
+interface Heading {
+  readonly name: string
+  readonly title: string
+  /** Paragraphs that follow the instructions. */
+  readonly notes: readonly string[]
+  readonly minutes: number
+  readonly passPercent: number
+  readonly rules: JsonObject
+  readonly taskSet?: string
+  /** Whether the scenario holds the tasks' explanations and solutions. */
+  readonly hasAnswers: boolean
+}
+
+export function writeTaskSet(tasks: readonly FilledTask[], heading: Heading): Pick<TaskSet, "scenario" | "solution"> {
+  return { scenario: yamlOf(scenarioOf(tasks, heading)), solution: yamlOf({ timeline: solutionOf(tasks) }) }
+}
+
+const yamlOf = (value: JsonObject): string => dump(value, { lineWidth: -1, noRefs: true })
+
+function scenarioOf(tasks: readonly FilledTask[], heading: Heading): JsonObject {
+  const { name, title, notes, minutes, passPercent, rules, taskSet, hasAnswers } = heading
+  return {
+    apiVersion: "orrery.dev/v1alpha1",
+    kind: "Scenario",
+    metadata: { name },
+    spec: {
+      title,
+      description: [instructions, preserveRule, ...notes].join("\n\n"),
+      minutes,
+      passPercent,
+      exam: rules,
+      cluster: clusterOf(tasks),
+      ...(taskSet === undefined ? {} : { taskSet }),
+      timeline: setupOf(tasks),
+      openWhen: isSetUp,
+      tasks: tasks.map((task) => ({ ...taskOf(task, tasks), ...(hasAnswers && answersOf(task)) })),
+    },
+  }
+}
+
+function titleOf(code: TaskSetCode): string {
+  if (code.kind === "exam") return `${code.exam.toUpperCase()}-style practice exam`
+  return code.kind === "test" ? `Test: ${trackTitles[code.track]}` : "Practice tasks"
+}
+
+const instructions =
+  "Each task has its own kubectl context, and a node with the taint `dedicated` belongs to one task. `k` is short for `kubectl`."
+const disclaimer =
+  "The tasks are Orrery's own. The exam is not affiliated with or endorsed by the CNCF or the Linux Foundation, and its score does not predict yours."
+
+function clusterOf(tasks: readonly FilledTask[]): JsonObject {
+  return {
+    profile: 3,
+    zones: 1,
+    ...Object.fromEntries(tasks.flatMap(({ fields }) => Object.entries(fields.cluster ?? {}))),
+    nodes: sharedNodeCount + tasks.flatMap(({ nodes }) => nodes).length,
+    images: tasks.flatMap(({ fields }) => fields.images ?? []),
+  }
+}
+
+function taskOf(filled: FilledTask, tasks: readonly FilledTask[]): JsonObject {
+  const { task, domain, namespace, fields } = filled
+  const { title, host, text, docs, checks } = fields
+  const weights = checks.map((check) => numberAt(check, "points") || 1)
+  const points = apportion(filled.points, weights)
+  return {
+    name: task.id,
+    title,
+    ...(domain === undefined ? {} : { domain }),
+    text: [
+      `Context: \`kubectl config use-context ${namespace}\``,
+      ...(host === undefined ? [] : [`Host: \`ssh ${host}\``]),
+      text.trimEnd(),
+    ].join("\n"),
+    links: docs,
+    checks: checksOf(filled).map((check, i) => ({ ...check, points: points[i] as number })),
+    preserve: preserveOf(filled, tasks),
+  }
+}
+
+function answersOf(filled: FilledTask): JsonObject {
+  const { explanation, solution } = filled.fields
+  return {
+    explanation,
+    solution: inContext(filled, solution).map(({ line, node }) => (node === undefined ? line : { node, line })),
+  }
+}

@@ -1,0 +1,194 @@
+// Brings a manifest to the healthy state from which every disruption starts.
+import { standInsOf } from "../../core/api/images/assumptions.ts"
+import { isReady, type Container, type Pod } from "../../core/api/kinds/core/pod/types.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import { wholeValue } from "../../core/base/quantity.ts"
+import { refusal, success, type Result } from "../../core/base/result.ts"
+import { minutes, seconds } from "../../core/base/time.ts"
+import { boot, type CommandResult, type HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
+import { defaultTopology, type Topology } from "../../world/cluster/topology.ts"
+import { quoted } from "../../machine/shell/index.ts"
+import type { Trace } from "../../world/traffic/traces.ts"
+import { waitingInitContainer } from "./adaptations.ts"
+import { isRolledOut, ownObjects, podsIn, targetsIn, workloadsIn, type Target } from "./application.ts"
+import { workerZones } from "./disruptions.ts"
+import { entrancesOf } from "./entrances.ts"
+import { objectsIn } from "./manifest.ts"
+import { requestsOf } from "./pod-specs.ts"
+import { withSurroundings } from "./surroundings.ts"
+
+/** Two nodes in each zone, so that losing a node differs from losing a zone. */
+const topology: Topology = { ...defaultTopology, zones: 3, nodes: 6 }
+const largeNode = { ...topology.nodeSize, cpu: "128", memory: "512Gi" }
+export const requestsPerSecond = 10
+const flowSpec = { rate: requestsPerSecond, path: "/", timeoutMillis: 2_000, from: "inside", keepAlive: false } as const
+/** MySQL, PostgreSQL, RabbitMQ, Redis, memcached and MongoDB. */
+const databasePorts: readonly number[] = [3_306, 5_432, 5_672, 6_379, 11_211, 27_017]
+const flowsMax = 10
+const podsMax = 100
+const startupMinutes = 15
+
+export interface Serving {
+  readonly cluster: HeadlessCluster
+  readonly targets: readonly Target[]
+  /** The ID of the flow of each target that receives traffic. */
+  readonly flows: ReadonlyMap<Target, string>
+  readonly assumptions: readonly string[]
+  readonly limits: readonly string[]
+}
+
+/** A cluster in which the manifest runs and answers its traffic. */
+export function deploy(manifest: string, seed: number, waiting: readonly Container[] = []): Result<Serving> {
+  const objects = objectsIn(manifest)
+  const isLarge = needsLargeNodes(objects ?? [])
+  const cluster = boot({ ...topology, seed, ...(isLarge && { nodeSize: largeNode }) })
+  const prepared = withSurroundings(objects ?? [], cluster, waiting)
+  const assumptions = [
+    ...prepared.assumptions,
+    ...(isLarge ? [`Each node has ${largeNode.cpu} CPUs and ${largeNode.memory} of memory, to fit the requests.`] : []),
+  ]
+  const refuse = (why: string): Result<never> =>
+    refusal([why, ...(assumptions.length > 0 ? ["", "Assumed:", ...assumptions] : [])].join("\n"))
+
+  const labels = quoted(prepared.nodeLabels)
+  if (labels) cluster.command(`kubectl label nodes ${[...workerZones(cluster).keys()].join(" ")} ${labels}`)
+  // kubectl words the error of a manifest that cannot be read.
+  const text = objects ? prepared.objects.map((object) => JSON.stringify(object)).join("\n") : manifest
+  const applied = apply(cluster, text)
+  if (applied.problem !== "") return refuse(`kubectl apply failed:\n${errorsIn(applied)}`)
+  const { targets: found, skipped } = targetsIn(cluster, entrancesOf(objects ?? []))
+  if (found.length === 0)
+    return refuse(["The manifest needs a Service with a selector, to send the traffic to.", ...skipped].join("\n"))
+  cluster.run(seconds(10))
+  if (podsIn(cluster).length > podsMax) return refuse(`The test takes at most ${podsMax} Pods. Lower the replicas.`)
+  const isRunning = (): boolean => workloadsIn(cluster).every(isRolledOut) && podsIn(cluster).every(isReady)
+  if (!cluster.runUntil(isRunning, minutes(startupMinutes), seconds(1))) {
+    const more = podsIn(cluster)
+      .flatMap((pod) => waitingInitContainer(pod) ?? [])
+      .filter(({ name }) => !waiting.some((known) => known.name === name))
+    return more.length > 0 ? deploy(manifest, seed, [...waiting, ...more]) : refuse(whyNotRunning(cluster))
+  }
+  cluster.run(seconds(10))
+
+  const hasPods = (target: Target): boolean => podsIn(cluster).some(target.selects)
+  const targets = found.filter(hasPods)
+  const withoutPods = found.filter((target) => !hasPods(target))
+  const noEndpoints = ({ name }: Target): string =>
+    `Service ${name} was not tested, because it fails without any disruption (it has no endpoints; check its selector).`
+  if (targets.length === 0 || withoutPods.some(({ isEntrance }) => isEntrance))
+    return refuse(withoutPods.map(noEndpoints).join("\n"))
+
+  const traffic = startTraffic(cluster, targets, assumptions)
+  if (!traffic.ok) return refuse(traffic.error)
+  const warnings = applied.output.split("\n").filter((line) => line.startsWith("Warning:"))
+  const limits = [...skipped, ...withoutPods.map(noEndpoints), ...traffic.value.limits, ...warnings]
+  return success({
+    cluster,
+    targets,
+    flows: traffic.value.flows,
+    assumptions,
+    limits: [...limits, ...failedJobs(cluster), ...imageLimits(cluster)],
+  })
+}
+
+/** Whether the default nodes would lack the room to replace Pods during a rollout, or after the loss of a zone. */
+function needsLargeNodes(objects: readonly JsonObject[]): boolean {
+  return (["cpu", "memory"] as const).some((resource) => {
+    const node = wholeValue(topology.nodeSize[resource])
+    const requests = objects.map((object) => requestsOf(object, resource))
+    return requests.some(({ each }) => each > node / 2) || requests.reduce((sum, { all }) => sum + all, 0) > 2 * node
+  })
+}
+
+function apply(cluster: HeadlessCluster, stdin: string): CommandResult {
+  const first = cluster.command("kubectl apply -f -", { stdin })
+  if (!/no matches for kind|failed calling webhook|annotations: Too long/.test(first.problem)) return first
+  // By then the manifest's own definitions and webhooks are up. A large definition fits only a server-side apply.
+  cluster.run(minutes(1))
+  return cluster.command("kubectl apply --server-side --force-conflicts -f -", { stdin })
+}
+
+const errorsIn = ({ output, problem }: CommandResult): string =>
+  output
+    .split("\n")
+    .filter((line) => !/^(Orrery:|\S+ (created|serverside-applied)$)/.test(line))
+    .join("\n")
+    .trim() || problem
+
+/** Sends traffic to the targets that answer it. The others are only watched. */
+function startTraffic(
+  cluster: HeadlessCluster,
+  targets: readonly Target[],
+  assumptions: string[],
+): Result<Pick<Serving, "flows" | "limits">> {
+  const flows = new Map<Target, string>()
+  const limits: string[] = []
+  const watch = ({ name }: Target, why: string): void =>
+    void limits.push(`Service ${name} got no traffic (${why}), and counts as available while it has a ready Pod.`)
+  let started = 0
+  const tryFlow = (target: Target, address: string): Trace | undefined => {
+    const id = `service-${++started}`
+    cluster.sendTraffic({ type: "traffic/start", id, target: address, ...flowSpec })
+    cluster.run(seconds(3))
+    const [failure] = cluster.flows[id]?.failing.values() ?? []
+    if (failure) cluster.sendTraffic({ type: "traffic/stop", id })
+    else flows.set(target, id)
+    return failure
+  }
+  for (const target of targets) {
+    const { address, name, isEntrance } = target
+    if (address === undefined || flows.size === flowsMax) {
+      watch(target, address ? `at most ${flowsMax} Services do` : "it has no cluster IP with a TCP port")
+      continue
+    }
+    let failure = tryFlow(target, address)
+    if (failure?.drop) {
+      cluster.command("kubectl delete networkpolicies --all --all-namespaces")
+      cluster.run(seconds(5))
+      assumptions.push("The NetworkPolicies were removed, because the test's clients are not among those they allow.")
+      failure = tryFlow(target, address)
+    }
+    if (!failure) continue
+    if (databasePorts.includes(Number(failure.endpoint.split(":").at(-1)))) {
+      watch(target, "it does not speak HTTP")
+      continue
+    }
+    const why =
+      failure.endpoint === "" ? "no Pod has its targetPort" : `GET / on ${failure.endpoint}: ${failure.outcome}`
+    if (isEntrance && isBroken(failure, podsIn(cluster).filter(target.selects)))
+      return refusal(`Service ${name}, which users reach, fails without any disruption (${why}).`)
+    watch(target, why)
+  }
+  if (flows.size > 0) return success({ flows, limits })
+  return refusal(["No Service answers HTTP requests, even without any disruption.", ...limits].join("\n"))
+}
+
+/** Whether a failure shows a mistake, as opposed to another protocol or a port that a stand-in does not know of. */
+const isBroken = ({ endpoint, outcome }: Trace, pods: readonly Pod[]): boolean =>
+  endpoint === "" || (/^(5xx|refused)$/.test(outcome) && pods.every((pod) => standInsOf(pod).length === 0))
+
+function whyNotRunning(cluster: HeadlessCluster): string {
+  const late = podsIn(cluster).find((pod) => !isReady(pod)) ?? workloadsIn(cluster).find((each) => !isRolledOut(each))
+  const scope = `-n ${late?.metadata.namespace ?? "default"}`
+  const { output } = cluster.command(
+    `kubectl get pods ${scope}; kubectl get events ${scope} --field-selector type=Warning | tail -3`,
+  )
+  return `The application was not ready after ${startupMinutes} minutes, without any disruption:\n${output.trim()}`
+}
+
+function failedJobs(cluster: HeadlessCluster): readonly string[] {
+  const failed = ownObjects<Pod>(cluster, "pods").filter(({ status }) => status.phase === "Failed")
+  return failed.map(({ metadata: { name, labels } }) => {
+    const job = labels?.["batch.kubernetes.io/job-name"]
+    return `${job ? `A Pod of Job ${job}` : `Pod ${name}`} failed. Pods that run to completion are not part of the test.`
+  })
+}
+
+function imageLimits(cluster: HeadlessCluster): readonly string[] {
+  const images = [...new Set(podsIn(cluster).flatMap((pod) => standInsOf(pod).map(({ image }) => image)))]
+  const standIns = `A stand-in that answers every request ran in place of ${images.join(", ")}. The real start-up time, handling of SIGTERM, memory use and calls to other Services are unknown.`
+  return [
+    ...(images.length > 0 ? [standIns] : []),
+    "Requests are short, are not retried and use a new connection each. Long requests, keep-alive connections and load balancers can lose more.",
+  ]
+}

@@ -1,0 +1,48 @@
+import type { Saved } from "../../core/sim/recording.ts"
+
+export type DisruptionName = "rollout" | "drain" | "node-loss" | "zone-loss"
+
+/** What happened to a manifest's Services under each disruption, summed over the seeds. */
+export interface Report {
+  readonly seeds: number
+  /** The Services that received traffic, as "name" or "name.namespace". */
+  readonly services: readonly string[]
+  /** Those of `services` and `watched` that users reach from outside the cluster. */
+  readonly entrances: readonly string[]
+  /** The Services that cannot receive the traffic, such as databases. They are available while they have a ready Pod. */
+  readonly watched: readonly string[]
+  /** What was supplied or left out so that the manifest could run. */
+  readonly assumptions: readonly string[]
+  readonly disruptions: readonly DisruptionResult[]
+  /** Notes on what was not tested and on the limits of the simulation. */
+  readonly limits: readonly string[]
+}
+
+export interface DisruptionResult {
+  readonly name: DisruptionName
+  readonly title: string
+  /** Requests that were answered or failed. */
+  readonly requests: number
+  readonly failed: number
+  /** The share of successful requests, in percent. */
+  readonly availability: number
+  /** The lowest availability of any Service on any seed, in percent, and that Service. */
+  readonly worstAvailability: number
+  readonly worstService: string
+  /** Whether a rollout or drain did not finish. Its availability then says little. */
+  readonly stuck: boolean
+  /** Largest first. */
+  readonly losses: readonly Loss[]
+  /** Problems other than failed requests, such as a drain that never finishes. */
+  readonly problems: readonly string[]
+}
+
+/** Failed requests to one Service that have the same cause. */
+export interface Loss {
+  readonly service: string
+  readonly failed: number
+  readonly cause: string
+  readonly advice: string
+  /** The run up to the end of the second in which the first of these requests failed. */
+  readonly moment: Saved
+}

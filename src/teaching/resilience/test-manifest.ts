@@ -1,0 +1,86 @@
+import { groupBy } from "../../core/base/group.ts"
+import { success, type Result } from "../../core/base/result.ts"
+import type { Target } from "./application.ts"
+import { deploy, type Serving } from "./deploy.ts"
+import { disruptions, type Disruption } from "./disruptions.ts"
+import type { DisruptionResult, Loss, Report } from "./report.ts"
+import { availabilityOf, runTrial, type Measurement, type Trial } from "./trial.ts"
+
+export interface TestOptions {
+  readonly seeds: number
+  /** Defaults to all. */
+  readonly only?: readonly string[] | undefined
+  readonly onProgress?: (done: number, total: number) => void
+}
+
+/** Runs a manifest under traffic through each disruption, on a fresh cluster for each seed. */
+export function testManifest(manifest: string, { seeds, only, onProgress }: TestOptions): Result<Report> {
+  const chosen = disruptions.filter(({ name }) => only?.includes(name) ?? true)
+  const runs = new Map<Disruption, (readonly Trial[])[]>(chosen.map((disruption) => [disruption, []]))
+  const lists = { services: [], entrances: [], watched: [], assumptions: [], limits: [] } as Lists
+  let done = 0
+  for (let seed = 1; seed <= seeds; seed++) {
+    const deployed = deploy(manifest, seed)
+    if (!deployed.ok) return deployed
+    const serving = deployed.value
+    for (const [name, added] of Object.entries(listsOf(serving)) as [keyof Lists, readonly string[]][])
+      lists[name] = [...new Set([...lists[name], ...added])]
+    for (const [disruption, bySeed] of runs) {
+      bySeed.push(disruption.plans(serving.cluster, serving.targets).map((plan) => runTrial(serving, disruption, plan)))
+      onProgress?.(++done, seeds * chosen.length)
+    }
+  }
+  return success({ seeds, ...lists, disruptions: [...runs].map(([disruption, each]) => summarize(disruption, each)) })
+}
+
+type Lists = Record<"services" | "entrances" | "watched" | "assumptions" | "limits", readonly string[]>
+
+function listsOf({ targets, flows, assumptions, limits }: Serving): Lists {
+  const namesOf = (holds: (target: Target) => boolean): readonly string[] =>
+    targets.filter(holds).map(({ name }) => name)
+  return {
+    services: namesOf((target) => flows.has(target)),
+    entrances: namesOf(({ isEntrance }) => isEntrance),
+    watched: namesOf((target) => !flows.has(target)),
+    assumptions,
+    limits,
+  }
+}
+
+const worstOf = (measurements: readonly Measurement[]): Measurement =>
+  measurements.reduce((worst, each) => (each.availability < worst.availability ? each : worst))
+
+const worstOfEachService = (measurements: readonly Measurement[]): readonly Measurement[] =>
+  [...groupBy(measurements, ({ service }) => service).values()].map(worstOf)
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0)
+
+/** On each seed, only a Service's worst trial counts, so that the trials that spared it do not improve its result. */
+function summarize({ name, title }: Disruption, bySeed: readonly (readonly Trial[])[]): DisruptionResult {
+  const counted = bySeed.flatMap((trials) => worstOfEachService(trials.flatMap(({ measurements }) => measurements)))
+  const requests = sum(counted.map((each) => each.requests))
+  const failed = sum(counted.map((each) => each.failed))
+  const byCause = groupBy(
+    counted.flatMap(({ losses }) => losses),
+    ({ service, cause }) => `${service} ${cause}`,
+  )
+  const losses = [...byCause.values()].map((same): Loss => ({
+    ...(same[0] as Loss),
+    failed: sum(same.map((loss) => loss.failed)),
+  }))
+  const worst = worstOf(counted)
+  const trials = bySeed.flat()
+  const outages = worstOfEachService(counted).flatMap(({ outage }) => outage ?? [])
+  return {
+    name,
+    title,
+    requests,
+    failed,
+    availability: availabilityOf(requests, failed),
+    worstAvailability: worst.availability,
+    worstService: worst.service,
+    stuck: trials.some(({ stuck }) => stuck),
+    losses: losses.toSorted((a, b) => b.failed - a.failed),
+    problems: [...outages, ...new Set(trials.flatMap(({ problems }) => problems))],
+  }
+}

@@ -1,0 +1,171 @@
+import type { JsonObject } from "../../core/base/json.ts"
+import { listAt, nameOf, numberAt, textAt } from "../../core/base/json-path.ts"
+import type { Micros } from "../../core/base/time.ts"
+import type { ObjectChange } from "../../world/cluster/observe.ts"
+import { nothing, type EventId } from "../../core/sim/types.ts"
+import { linesOfChange } from "./lines/changes.ts"
+import { keyOfObject, ownerOf } from "./names.ts"
+import type { Message } from "./message.ts"
+
+/** One revision of an API object, with the request that caused it and its lines in the event log. */
+export interface Change {
+  readonly revision: number
+  /** The key by which the UI identifies the object, such as "services/default/web". */
+  readonly key: string
+  readonly kind: string
+  readonly name: string
+  /** The key of the object that controls it, or "". */
+  readonly owner: string
+  /**
+   * What happened to the object. `made`: it was created. `asked`: its spec changed. `placed`: it was assigned to a
+   * node. `going`: it was marked for deletion and still exists. `gone`: it was removed. `changed`: any other update.
+   */
+  readonly what: "made" | "changed" | "asked" | "placed" | "going" | "gone"
+  readonly at: Micros
+  /** The event that delivered the request to the API server; `nothing` if the request got no response. */
+  readonly event: EventId
+  /** The requesting user, such as "system:node:node-2", or "" if unknown. */
+  readonly user: string
+  readonly lines: readonly Message[]
+  /** The conditions that it changed. */
+  readonly conditions: readonly Condition[]
+}
+
+export interface Condition {
+  readonly type: string
+  readonly status: string
+  readonly reason: string
+  readonly message: string
+}
+
+/** The origin of a revision, from the API server's audit log. */
+export interface Written {
+  readonly event: EventId
+  readonly user: string
+}
+
+const changesMax = 50_000
+
+/**
+ * A bounded history of the most recent changes to API objects and the events that caused them, indexed by revision,
+ * object and event. Lease renewals are not kept, because they would fill the history.
+ */
+export class Ledger {
+  readonly #changes = new Map<number, Change>()
+  readonly #ofKey = new Map<string, number[]>()
+  readonly #ofEvent = new Map<EventId, number[]>()
+  /** Audit entries that arrived before etcd reported their revision. */
+  readonly #written = new Map<number, Written>()
+
+  /** Records a change that etcd made at `at`. */
+  note(change: ObjectChange, at: Micros): void {
+    // If one revision has several changes, as when the default RBAC roles are written together, only the first is kept.
+    if (this.#changes.has(change.revision)) return
+    const object = (change.object ?? change.before) as JsonObject
+    const lines = linesOfChange(change)
+    if (textAt(object, "kind") === "Lease" && lines.length === 0 && change.before && change.object) return
+    const { event = nothing, user = "" } = this.#written.get(change.revision) ?? {}
+    this.#written.delete(change.revision)
+    this.#store({
+      revision: change.revision,
+      key: keyOfObject(object),
+      kind: textAt(object, "kind"),
+      name: nameOf(object),
+      owner: ownerOf(object),
+      what: whatOf(change),
+      at,
+      event,
+      user,
+      lines,
+      conditions: conditionsOf(change),
+    })
+  }
+
+  /** Records the request that wrote a revision, once it has been answered. */
+  wrote(revision: number, written: Written): void {
+    const change = this.#changes.get(revision)
+    if (!change) this.#written.set(revision, written)
+    else this.#store({ ...change, ...written })
+    if (this.#written.size > changesMax)
+      for (const oldest of this.#written.keys()) return void this.#written.delete(oldest)
+  }
+
+  /**
+   * Drops the changes after `revision`. Call it when etcd was restored to that revision, because etcd will then reuse
+   * the later revision numbers.
+   */
+  forgetAfter(revision: number): void {
+    for (const change of [...this.#changes.values()].reverse()) if (change.revision > revision) this.#remove(change)
+    this.#written.clear()
+  }
+
+  byRevision(revision: number): Change | undefined {
+    return this.#changes.get(revision)
+  }
+
+  /** The changes written by the request that this event delivered, oldest first. */
+  byEvent(event: EventId): readonly Change[] {
+    return (this.#ofEvent.get(event) ?? []).flatMap((revision) => this.#changes.get(revision) ?? [])
+  }
+
+  /**
+   * The retained changes of an object, oldest first. Empty for a Kubernetes Event, because Events are not indexed by
+   * key.
+   */
+  byKey(key: string): readonly Change[] {
+    return (this.#ofKey.get(key) ?? []).flatMap((revision) => this.#changes.get(revision) ?? [])
+  }
+
+  #store(change: Change): void {
+    const known = this.#changes.has(change.revision)
+    this.#changes.set(change.revision, change)
+    if (!known && change.kind !== "Event") push(this.#ofKey, change.key, change.revision)
+    if (change.event !== nothing) push(this.#ofEvent, change.event, change.revision)
+    if (this.#changes.size > changesMax) for (const oldest of this.#changes.values()) return this.#remove(oldest)
+  }
+
+  #remove({ revision, key, event }: Change): void {
+    this.#changes.delete(revision)
+    drop(this.#ofKey, key, revision)
+    drop(this.#ofEvent, event, revision)
+  }
+}
+
+function push<K>(lists: Map<K, number[]>, key: K, revision: number): void {
+  const list = lists.get(key)
+  if (list) list.push(revision)
+  else lists.set(key, [revision])
+}
+
+function drop<K>(lists: Map<K, number[]>, key: K, revision: number): void {
+  const rest = lists.get(key)?.filter((each) => each !== revision) ?? []
+  if (rest.length > 0) lists.set(key, rest)
+  else lists.delete(key)
+}
+
+function whatOf({ object, before }: ObjectChange): Change["what"] {
+  if (!object) return "gone"
+  if (!before) return "made"
+  const became = (...path: readonly string[]): boolean =>
+    textAt(object, ...path) !== "" && textAt(before, ...path) === ""
+  if (became("metadata", "deletionTimestamp")) return "going"
+  if (became("spec", "nodeName")) return "placed"
+  return numberAt(object, "metadata", "generation") > numberAt(before, "metadata", "generation") ? "asked" : "changed"
+}
+
+function conditionsOf({ object, before }: ObjectChange): readonly Condition[] {
+  const was = listAt(before, "status", "conditions")
+  return listAt(object, "status", "conditions").flatMap((condition) => {
+    const old = was.find(({ type }) => type === condition["type"])
+    return old && ["status", "reason", "message"].every((field) => old[field] === condition[field])
+      ? []
+      : [
+          {
+            type: textAt(condition, "type"),
+            status: textAt(condition, "status"),
+            reason: textAt(condition, "reason"),
+            message: textAt(condition, "message"),
+          },
+        ]
+  })
+}

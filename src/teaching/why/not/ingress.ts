@@ -1,0 +1,77 @@
+import type { Ingress } from "../../../kubernetes/addons/ingress-nginx/ingress.ts"
+import { readCertificate } from "../../../core/api/x509/pki.ts"
+import { certificateIn, isValidFor } from "../../../core/api/x509/server-certificates.ts"
+import { formatTime } from "../../../core/base/instant.ts"
+import { nameOf, textAt } from "../../../core/base/json-path.ts"
+import type { Reason } from "../contract.ts"
+import { unready } from "./controlled-pods.ts"
+import { isDeleting, reason, type Diagnosis, type DiagnosisContext, type Subject } from "./diagnosis.ts"
+import { backendsOf, isLive, isServing, podsIn, serviceAt, serviceKey, servicesOf } from "./pods.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+
+const nginxController = "k8s.io/ingress-nginx"
+
+/** An Ingress that no controller serves, or whose backends or certificates do not work. */
+export const ingressNotServed: Diagnosis = {
+  kinds: ["Ingress"],
+  reasons(subject, ctx) {
+    if (isDeleting(subject)) return []
+    return [
+      ...controllerProblems(subject, ctx),
+      ...backendProblems(subject, ctx),
+      ...servicesOf(subject, ctx).flatMap((service) => ctx.blockersOf(serviceKey(service))),
+      ...certificateProblems(subject, ctx),
+    ]
+  },
+}
+
+function controllerProblems({ object, key, name }: Subject, ctx: DiagnosisContext): readonly Reason[] {
+  const classes = ctx.list("ingressclasses").map(nameOf).join(", ")
+  const className =
+    textAt(object, "spec", "ingressClassName") ||
+    textAt(object, "metadata", "annotations", "kubernetes.io/ingress.class")
+  if (classes === "") return [reason("not/ingress-no-controller", { name }, key)]
+  if (className === "") return [reason("not/ingress-classless", { name, classes }, key)]
+  const controller = textAt(ctx.object(`ingressclasses/${className}`), "spec", "controller")
+  if (controller === "") return [reason("not/ingress-class", { name, className, classes }, key)]
+  if (controller !== nginxController) return [reason("not/ingress-foreign", { className, controller }, key)]
+  const pods = podsIn(ctx).filter(
+    (pod) => isLive(pod) && pod.spec.containers.some(({ image = "" }) => image.includes("ingress-nginx/controller")),
+  )
+  if (pods.some(isServing)) return []
+  const reasons = unready(pods as unknown as readonly JsonObject[], ctx)
+  return [reason("not/ingress-controller-down", { name }, key, { reasons })]
+}
+
+function backendProblems({ object, key, name, namespace }: Subject, ctx: DiagnosisContext): readonly Reason[] {
+  return backendsOf(object as unknown as Ingress).flatMap((backend) => {
+    const service = serviceAt(ctx, `services/${namespace}/${backend.name}`)
+    const about = { name, service: backend.name, namespace }
+    if (!service) return [reason("not/ingress-no-service", about, key)]
+    const requested = backend.port?.number ?? backend.port?.name ?? ""
+    const ports = service.spec?.ports ?? []
+    if (
+      service.spec?.type === "ExternalName" ||
+      ports.some((each) => each.port === requested || each.name === requested)
+    )
+      return []
+    return [
+      reason("not/ingress-port", { ...about, port: requested, ports: ports.map(({ port }) => port).join(", ") }, key),
+    ]
+  })
+}
+
+function certificateProblems({ object, key, namespace }: Subject, ctx: DiagnosisContext): readonly Reason[] {
+  return ((object as unknown as Ingress).spec?.tls ?? []).flatMap(({ hosts = [], secretName: secret }) => {
+    if (secret === undefined) return []
+    const found = ctx.object(`secrets/${namespace}/${secret}`)
+    if (!found) return [reason("not/tls", { secret, context: "missing" }, key)]
+    const pem = certificateIn(found)
+    if (!pem.ok) return [reason("not/tls", { secret, error: pem.error, context: "invalid" }, key)]
+    const notAfter = readCertificate(pem.value)?.notAfter
+    if (notAfter !== undefined && notAfter < ctx.epochMicros + ctx.now)
+      return [reason("not/tls", { secret, time: formatTime(notAfter), context: "expired" }, key)]
+    const host = hosts.find((each) => !isValidFor(pem.value, each))
+    return host === undefined ? [] : [reason("not/tls", { secret, host, context: "name" }, key)]
+  })
+}

@@ -1,0 +1,102 @@
+import { listAt, textAt } from "../../../core/base/json-path.ts"
+import type { DecisionRecord } from "../../../kubernetes/scheduler/decisions.ts"
+import type { Reason } from "../contract.ts"
+import { whyRefused } from "../request.ts"
+import { componentOutage } from "./components.ts"
+import {
+  bounded,
+  conditionOf,
+  eventsOf,
+  isDeleting,
+  reason,
+  sinceOf,
+  type DiagnosisContext,
+  type Diagnosis,
+  type Subject,
+} from "./diagnosis.ts"
+import { claimWaits } from "./storage.ts"
+
+const ownScheduler = "default-scheduler"
+
+/**
+ * Why a Pod is unscheduled: it is gated, its scheduler is unavailable, its binding is in progress or was refused, every
+ * node was rejected, it waits for a PersistentVolumeClaim, or it is still in the scheduling queue.
+ */
+export const pendingPod: Diagnosis = {
+  kinds: ["Pod"],
+  reasons(subject, ctx) {
+    const { object, key, name } = subject
+    if (textAt(object, "spec", "nodeName") !== "" || isDeleting(subject)) return []
+    const created = sinceOf(ctx, textAt(object, "metadata", "creationTimestamp"))
+    const gates = listAt(object, "spec", "schedulingGates").map((gate) => textAt(gate, "name"))
+    if (gates.length > 0) return [reason("not/gated", { name, gates: gates.join(", ") }, key, { since: created })]
+    const scheduler = textAt(object, "spec", "schedulerName") || ownScheduler
+    const isOwn = scheduler === ownScheduler
+    if (!isOwn && !ctx.hasScheduler?.(scheduler))
+      return [reason("not/other-scheduler", { name, scheduler }, key, { since: created })]
+    const outage = isOwn ? componentOutage(ctx, "kube-scheduler") : undefined
+    const decided = lastAttempt(subject, ctx)
+    if (outage)
+      return [reason("not/no-scheduler", { name }, key, { since: outage.since, reasons: [outage] }), ...decided]
+    const refused = ctx.refusal(
+      (entry) =>
+        entry.user === "system:kube-scheduler" &&
+        entry.subresource === "binding" &&
+        entry.name === name &&
+        entry.namespace === subject.namespace,
+    )
+    if (refused) return whyRefused(refused)
+    const found = [...decided, ...claimWaits(subject, ctx)]
+    // Whether the scheduler runs is unknown while the machines' real state is hidden.
+    const context = ctx.machines.length === 0 ? "unobserved" : ""
+    return found.length > 0 ? found : [reason("not/in-line", { name, context }, key, { since: created })]
+  },
+}
+
+/**
+ * The scheduler's last result for the Pod: its in-memory decision or, after a restart, the Pod's PodScheduled
+ * condition.
+ */
+function lastAttempt(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
+  const { object, key, name } = subject
+  const condition = conditionOf(object, "PodScheduled")
+  const since = sinceOf(ctx, textAt(condition, "lastTransitionTime"))
+  const decision = ctx.decision(textAt(object, "metadata", "uid"))
+  if (decision && decision.node !== "")
+    return [reason("not/binding", { name, node: decision.node }, key, { since: decision.at })]
+  if (decision)
+    return [
+      reason("not/fits-nowhere", { name, message: decision.message }, key, {
+        since: since ?? decision.at,
+        reasons: rejectionReasons(decision),
+      }),
+    ]
+  if (textAt(condition, "status") !== "False") return []
+  const refused = eventsOf(ctx, subject).findLast((event) => event.reason === "FailedScheduling")
+  return [
+    reason("not/fits-nowhere", { name, message: textAt(condition, "message") || (refused?.message ?? "") }, key, {
+      since,
+    }),
+  ]
+}
+
+/** The plugin and message that rejected each node, and any preemption in progress. */
+function rejectionReasons({ nominated, victims, rejections }: DecisionRecord): readonly Reason[] {
+  const preemption =
+    nominated === ""
+      ? []
+      : [
+          reason(
+            "not/room",
+            { node: nominated, victims: victims.join(", "), count: victims.length },
+            `nodes/${nominated}`,
+          ),
+        ]
+  const nodes = bounded(
+    Object.entries(rejections).toSorted(([a], [b]) => (a < b ? -1 : 1)),
+    ([node, { plugin, reasons }]) => [
+      reason("not/node-refuses", { node, plugin, reason: reasons.join(", ") }, `nodes/${node}`),
+    ],
+  )
+  return [...preemption, ...nodes]
+}

@@ -1,0 +1,93 @@
+// Finds the Pods behind an object.
+import type { IService } from "kubernetes-models/v1"
+import { gatewayGroup, type HttpRoute } from "../../../kubernetes/addons/gateway/types.ts"
+import type { Ingress } from "../../../kubernetes/addons/ingress-nginx/ingress.ts"
+import { isReady, type Pod } from "../../../core/api/kinds/core/pod/types.ts"
+import type { Served } from "../../../core/api/meta.ts"
+import { fromMap, matches } from "../../../core/api/selectors.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { textAt } from "../../../core/base/json-path.ts"
+import { controlledBy, type Subject } from "./diagnosis.ts"
+import type { ClusterSnapshot } from "./snapshot.ts"
+
+export type Service = Served<IService>
+export type ServicePort = NonNullable<NonNullable<IService["spec"]>["ports"]>[number]
+
+export const podKey = ({ metadata }: Pod): string => `pods/${metadata.namespace}/${metadata.name}`
+export const serviceKey = ({ metadata }: Service): string => `services/${metadata.namespace}/${metadata.name}`
+export const serviceAt = (ctx: ClusterSnapshot, key: string): Service | undefined =>
+  ctx.object(key) as Service | undefined
+export const podsIn = (ctx: ClusterSnapshot, namespace?: string): readonly Pod[] =>
+  ctx.list("pods", namespace) as unknown as readonly Pod[]
+
+export const isLive = ({ metadata, status }: Pod): boolean =>
+  !metadata.deletionTimestamp && status.phase !== "Succeeded" && status.phase !== "Failed"
+export const isServing = (pod: Pod): boolean => isLive(pod) && isReady(pod)
+
+export function selectedBy(ctx: ClusterSnapshot, { metadata, spec }: Service): readonly Pod[] {
+  const selector = fromMap(spec?.selector ?? {})
+  return selector.length === 0
+    ? []
+    : podsIn(ctx, metadata.namespace).filter((pod) => matches(selector, pod.metadata.labels))
+}
+
+/** The number that a Service's `targetPort` has on a Pod; undefined if no container has a port of that name. */
+export function targetPortOn({ spec }: Pod, { port, targetPort = port }: ServicePort): number | undefined {
+  if (typeof targetPort === "number") return targetPort
+  const ports = [...spec.containers, ...(spec.initContainers ?? [])].flatMap((container) => container.ports ?? [])
+  return ports.find(({ name }) => name === targetPort)?.containerPort
+}
+
+export const backendsOf = ({ spec }: Ingress) =>
+  [
+    spec?.defaultBackend,
+    ...(spec?.rules ?? []).flatMap(({ http }) => http?.paths ?? []).map(({ backend }) => backend),
+  ].flatMap((backend) => backend?.service ?? [])
+
+/** The subject if it is a Service, and the existing backends if it is an Ingress or HTTPRoute. */
+export function servicesOf({ kind, key, object, namespace }: Subject, ctx: ClusterSnapshot): readonly Service[] {
+  const keys = (): readonly string[] => {
+    if (kind.defined && kind.group !== gatewayGroup) return []
+    if (kind.kind === "Service") return [key]
+    if (kind.kind === "Ingress")
+      return backendsOf(object as unknown as Ingress).map(({ name }) => `services/${namespace}/${name}`)
+    const rules = kind.kind === "HTTPRoute" ? (object as unknown as HttpRoute).spec?.rules : undefined
+    return (rules ?? [])
+      .flatMap(({ backendRefs = [] }) => backendRefs)
+      .map((backend) => `services/${backend.namespace ?? namespace}/${backend.name}`)
+  }
+  return [...new Set(keys())].flatMap((each) => serviceAt(ctx, each) ?? [])
+}
+
+/** The kinds that own Pods through another kind. */
+const intermediates: Readonly<Record<string, string>> = { Deployment: "replicasets", CronJob: "jobs" }
+
+/** The subject if it is a Pod, the Pods that it owns, or those to which it sends requests. */
+export function podsBehind(subject: Subject, ctx: ClusterSnapshot): readonly Pod[] {
+  const { kind, object, namespace } = subject
+  if (kind.defined && kind.group !== gatewayGroup) return []
+  if (kind.kind === "Pod") return [object as unknown as Pod]
+  if (!kind.namespaced) return []
+  const plural = intermediates[kind.kind]
+  const owners = plural ? controlledBy(ctx, plural, subject) : [object]
+  const owned = owners.flatMap((owner) => controlledBy(ctx, "pods", { object: owner, namespace }))
+  return [...(owned as unknown as readonly Pod[]), ...servicesOf(subject, ctx).flatMap((each) => selectedBy(ctx, each))]
+}
+
+/** The Deployments and StatefulSets whose Pod template a Service selects. */
+export function workloadsBehind(ctx: ClusterSnapshot, { metadata, spec }: Service): readonly JsonObject[] {
+  const selector = fromMap(spec?.selector ?? {})
+  return ["deployments", "statefulsets"]
+    .flatMap((plural) => ctx.list(plural, metadata.namespace))
+    .filter((workload) => {
+      const { spec: own } = workload as { readonly spec?: { readonly template?: Pick<Pod, "metadata"> } }
+      return selector.length > 0 && matches(selector, own?.template?.metadata?.labels)
+    })
+}
+
+/** The name of a Pod's workload, or its own. A ReplicaSet's name is its Deployment's and the template's hash. */
+export function workloadNameOf({ metadata }: Pod): string {
+  const owner = metadata.ownerReferences?.find(({ controller }) => controller)
+  const suffix = `-${textAt(metadata.labels, "pod-template-hash")}`
+  return owner?.name.endsWith(suffix) ? owner.name.slice(0, -suffix.length) : (owner?.name ?? metadata.name)
+}

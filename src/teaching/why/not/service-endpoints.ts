@@ -1,0 +1,113 @@
+import { fromMap, matches, selectorText, type Labels } from "../../../core/api/selectors.ts"
+import { isObject, type JsonObject } from "../../../core/base/json.ts"
+import { listAt, nameOf, numberAt, textAt } from "../../../core/base/json-path.ts"
+import type { Reason } from "../contract.ts"
+import { unready } from "./controlled-pods.ts"
+import { componentOutage } from "./components.ts"
+import {
+  conditionOf,
+  isDeleting,
+  keyOf,
+  reason,
+  type DiagnosisContext,
+  type Diagnosis,
+  type Subject,
+} from "./diagnosis.ts"
+import { workloadsBehind, type Service } from "./pods.ts"
+
+/** A Service whose selector matches no Pods, or whose Pods are not all ready endpoints. */
+export const serviceEndpoints: Diagnosis = {
+  kinds: ["Service"],
+  reasons(subject, ctx) {
+    const { object, key, name, namespace } = subject
+    const selector = labelsAt(object, "spec", "selector")
+    // A Service without a selector is not diagnosed. Its endpoints are managed manually or, for an ExternalName, not
+    // needed.
+    if (isDeleting(subject) || Object.keys(selector).length === 0) return []
+    const all = ctx.list("pods", namespace)
+    const pods = all.filter((pod) => matches(fromMap(selector), labelsAt(pod, "metadata", "labels")))
+    const workloads = pods.length === 0 ? workloadsBehind(ctx, object as unknown as Service) : []
+    // The selector is right if it matches a Pod template, so the cause is whatever keeps those Pods from existing.
+    if (workloads.length > 0)
+      return [reason("not/no-pods", { name }, key, { reasons: workloads.flatMap((each) => whyNoPods(each, ctx)) })]
+    if (pods.length === 0)
+      return [
+        reason(
+          "not/no-pod-matches",
+          { name, namespace, selector: selectorText(fromMap(selector)), ...nearest(selector, all) },
+          key,
+        ),
+      ]
+    const live = pods.filter((pod) => !["Succeeded", "Failed"].includes(textAt(pod, "status", "phase")))
+    if (live.length === 0) return [reason("not/all-ended", { name, count: pods.length }, key)]
+    return [...unready(live, ctx), ...unlisted(subject, live, ctx)]
+  },
+}
+
+function whyNoPods(workload: JsonObject, ctx: DiagnosisContext): readonly Reason[] {
+  if (numberAt(workload, "spec", "replicas") > 0) return ctx.blockersOf(keyOf(workload))
+  return [reason("not/scaled-to-zero", { kind: textAt(workload, "kind"), name: nameOf(workload) }, keyOf(workload))]
+}
+
+/** Ready Pods that the EndpointSlice controller has not listed yet. */
+function unlisted(
+  { key, name, namespace }: Subject,
+  pods: readonly JsonObject[],
+  ctx: DiagnosisContext,
+): readonly Reason[] {
+  const slices = ctx
+    .list("endpointslices", namespace)
+    .filter((slice) => labelsAt(slice, "metadata", "labels")["kubernetes.io/service-name"] === name)
+  const listed = new Set(
+    slices
+      .flatMap((slice) => listAt(slice, "endpoints"))
+      .filter((endpoint) => isObject(endpoint["conditions"]) && endpoint["conditions"]["ready"] !== false)
+      .map((endpoint) => textAt(endpoint, "targetRef", "name")),
+  )
+  const left = pods.filter(
+    (pod) =>
+      textAt(conditionOf(pod, "Ready"), "status") === "True" &&
+      textAt(pod, "metadata", "deletionTimestamp") === "" &&
+      !listed.has(nameOf(pod)),
+  )
+  if (left.length === 0) return []
+  const outage = componentOutage(ctx, "kube-controller-manager")
+  return [
+    reason("not/slice-late", { name, count: left.length, pods: left.slice(0, 5).map(nameOf).join(", ") }, key, {
+      reasons: outage ? [outage] : [],
+    }),
+  ]
+}
+
+/**
+ * The message values that name the Pod whose labels best match the selector. Empty if no Pod has any of the selector's
+ * keys.
+ */
+function nearest(selector: Labels, pods: readonly JsonObject[]): Record<string, string> {
+  let best: { readonly pod: JsonObject; readonly score: number } | undefined
+  for (const pod of pods) {
+    const labels = labelsAt(pod, "metadata", "labels")
+    const score = Object.entries(selector).reduce(
+      (sum, [label, value]) => sum + (labels[label] === value ? 2 : label in labels ? 1 : 0),
+      0,
+    )
+    if (score > (best?.score ?? 0)) best = { pod, score }
+  }
+  if (!best) return {}
+  const labels = labelsAt(best.pod, "metadata", "labels")
+  return {
+    context: "nearest",
+    pod: nameOf(best.pod),
+    labels: Object.entries(labels)
+      .filter(([label]) => label in selector)
+      .map(([label, value]) => `${label}=${value}`)
+      .join(","),
+    nearest: keyOf(best.pod),
+  }
+}
+
+function labelsAt(object: JsonObject, ...path: readonly string[]): Labels {
+  let value: unknown = object
+  for (const step of path) value = isObject(value) ? value[step] : undefined
+  return isObject(value) ? (value as Labels) : {}
+}

@@ -1,8 +1,0 @@
-// Runs before each test file. Property tests draw the same cases in every run unless ORRERY_TEST_SEED names others.
-import { readFileSync } from "node:fs"
-import { createRequire } from "node:module"
-import fc from "fast-check"
-import { provideQuickJs } from "../javascript/binary.ts"
-
-provideQuickJs(() => readFileSync(createRequire(import.meta.url).resolve("quickjs-wasi/quickjs.wasm")))
-fc.configureGlobal({ seed: Number(process.env["ORRERY_TEST_SEED"] ?? 1) })

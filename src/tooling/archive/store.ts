@@ -1,0 +1,55 @@
+// Reads and writes archive/RELEASE/PART.json.gz; see archive/README.md. The installed CLI uses this module too.
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
+import { dirname, join } from "node:path"
+import { fileURLToPath } from "node:url"
+import { gunzipSync, gzipSync } from "node:zlib"
+import type { JsonObject } from "../../core/base/json.ts"
+
+type ByName<T> = Readonly<Record<string, T>>
+
+/** What the archive keeps of a release. */
+export interface ArchiveParts {
+  /** The files of each lesson, by its id. */
+  readonly lessons: ByName<ByName<string>>
+  /** The drills and exams, including their manifests. */
+  readonly scenarios: ByName<{ readonly seed: number; readonly topology: JsonObject; readonly script: JsonObject }>
+  /** The templates of the release's edition, by path. */
+  readonly practice: { readonly edition: number; readonly tasks: ByName<string>; readonly incidents: ByName<string> }
+  /** The seed and hash of the scenario that a code such as "ckad-a1" generates. */
+  readonly draws: ByName<string>
+  /** Fingerprints of the hosts, units and files that sample clusters start with. */
+  readonly profiles: readonly { readonly cluster: JsonObject; readonly data: ByName<string> }[]
+  /** Recorded solutions, by a name such as "drills/no-names". */
+  readonly corpus: ByName<{ readonly text: string; readonly identifiers: ByName<string> }>
+}
+
+export type Part = keyof ArchiveParts
+
+export interface Archived<P extends Part> {
+  readonly release: string
+  readonly content: ArchiveParts[P]
+}
+
+export const archiveDirectory: string = fileURLToPath(new URL("../../../archive", import.meta.url))
+
+const pathOf = (release: string, part: Part): string => join(archiveDirectory, release, `${part}.json.gz`)
+
+export const isArchived = (release: string, part: Part): boolean => existsSync(pathOf(release, part))
+
+/** One part of every release that has it, oldest first. */
+export function readArchive<P extends Part>(part: P): readonly Archived<P>[] {
+  return readdirSync(archiveDirectory)
+    .filter((release) => isArchived(release, part))
+    .toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }))
+    .map((release) => {
+      const json = gunzipSync(readFileSync(pathOf(release, part))).toString()
+      return { release, content: JSON.parse(json) as ArchiveParts[P] }
+    })
+}
+
+/** Throws if the part exists, because users' saved work depends on it. */
+export function writeArchive<P extends Part>(release: string, part: P, content: ArchiveParts[P]): void {
+  const path = pathOf(release, part)
+  mkdirSync(dirname(path), { recursive: true })
+  writeFileSync(path, gzipSync(JSON.stringify(content), { level: 9 }), { flag: "wx" })
+}

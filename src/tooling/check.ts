@@ -1,0 +1,36 @@
+// `npm run check`: formatting, types, lint, import directions and dead code. Prints each check's result, and the output
+// of those that fail.
+import { spawnSync } from "node:child_process"
+import { fileURLToPath } from "node:url"
+import { generate } from "./generate/generate.ts"
+
+const checks = [
+  { title: "formatting", command: "oxfmt", options: ["--check"] },
+  { title: "types", command: "tsc", options: ["-b", "--pretty"] },
+  { title: "lint", command: "oxlint", options: [] },
+  { title: "import directions", command: "depcruise", options: ["src", "e2e", "--config", "config/import-rules.js"] },
+  { title: "dead code", command: "knip", options: ["--config", "config/knip.jsonc", "--treat-config-hints-as-errors"] },
+]
+
+/** Runs every check, even after a failure, and counts the results. */
+export function check(): { passed: number; failed: number } {
+  generate()
+  let failed = 0
+  for (const { title, command, options } of checks) {
+    const started = performance.now()
+    // On Windows, npm installs tools as .cmd files, which only a shell can start.
+    const result = spawnSync([command, ...options].join(" "), {
+      shell: true,
+      cwd: fileURLToPath(new URL("../..", import.meta.url)),
+      encoding: "utf8",
+    })
+    const seconds = ((performance.now() - started) / 1000).toFixed(1)
+    console.log(`${result.status === 0 ? "✓" : "✗"} ${title} (${seconds} s)`)
+    if (result.status === 0) continue
+    failed++
+    console.log(result.error?.message ?? result.stdout + result.stderr)
+  }
+  return { passed: checks.length - failed, failed }
+}
+
+if (import.meta.main) process.exitCode = check().failed === 0 ? 0 : 1

@@ -1,0 +1,26 @@
+// Writes src/world/cluster/engine-id.ts: the hash of every source file that can change how a simulation unfolds (its
+// history). Recordings store it, so that another build of the engine can warn that its replay may differ. Called by
+// generate.ts.
+import { createHash } from "node:crypto"
+import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs"
+import { fileURLToPath } from "node:url"
+
+const root = fileURLToPath(new URL("../../..", import.meta.url))
+const output = "src/world/cluster/engine-id.ts"
+/** Modules that cannot affect a history. Everything else counts, so a new module is covered by default. */
+const outsideEngine =
+  /^src\/(?:cli|dev|embed|library|messages|teaching\/lessons|teaching\/why|tooling|ui)\/|\/fixtures\/|\.test\.ts$/
+
+export function generateEngineId(): void {
+  const files = globSync("src/**/*.ts", { cwd: root })
+    .map((file) => file.replaceAll("\\", "/"))
+    .filter((file) => file !== output && !outsideEngine.test(file))
+  const hash = createHash("sha256")
+  for (const file of ["package-lock.json", ...files.toSorted()])
+    hash
+      .update(`${file}\0`)
+      .update(readFileSync(root + file))
+      .update("\0")
+  const text = `// Generated: the hash of the engine's sources.\nexport const engineId = "${hash.digest("hex").slice(0, 16)}"\n`
+  if (!existsSync(root + output) || readFileSync(root + output, "utf8") !== text) writeFileSync(root + output, text)
+}

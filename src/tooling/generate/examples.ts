@@ -1,0 +1,16 @@
+// Writes src/world/cluster/examples.ts: the manifests of lessons/examples, which become files on the learner's laptop. Called
+// by generate.ts.
+import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs"
+import { fileURLToPath } from "node:url"
+
+const root = fileURLToPath(new URL("../../..", import.meta.url))
+const output = `${root}src/world/cluster/examples.ts`
+
+export function generateExamples(): void {
+  const files = globSync("lessons/examples/*.yaml", { cwd: root }).toSorted()
+  const texts = Object.fromEntries(
+    files.map((file) => [file.replace(/^.*[/\\]/, ""), readFileSync(root + file, "utf8")]),
+  )
+  const text = `// Generated: the manifests of lessons/examples.\nexport const examples: Readonly<Record<string, string>> = ${JSON.stringify(texts, null, 2)}\n`
+  if (!existsSync(output) || readFileSync(output, "utf8") !== text) writeFileSync(output, text)
+}

@@ -1,0 +1,52 @@
+// The files of the site's manual/ folder.
+import { readFileSync, statSync } from "node:fs"
+import { join } from "node:path"
+import type { ManualSection } from "../../worker/protocol/manual.ts"
+import { textOf } from "./html.ts"
+import { documentOf } from "./layout.ts"
+import { readManual, readText, repository, type Manual } from "./manual.ts"
+import { addressOf, indexPath } from "./page.ts"
+
+/** The reference pages that are written in HTML. Search covers them too. */
+const referencePages = ["public/real.html", "public/embed.html"]
+
+/** `bundle` turns a module and its imports into one classic script, which also runs from a disk. */
+export async function manualFiles(
+  bundle: (entry: string) => Promise<string>,
+): Promise<ReadonlyMap<string, string | Buffer>> {
+  const manual = readManual()
+  const files = new Map<string, string | Buffer>()
+  const add = (path: string, content: string | Buffer): void => void files.set(`manual/${addressOf(path)}`, content)
+  for (const page of manual.pages) add(page.path, documentOf(page, manual.parts))
+  for (const path of attachmentsOf(manual)) add(path, readFileSync(join(repository, path)))
+  const search = await bundle(join(repository, "src/ui/manual/search-results.ts"))
+  return files
+    .set("manual/manual.css", readText("src/ui/manual/manual.css"))
+    .set("manual/manual.js", await bundle(join(repository, "src/ui/manual/main.ts")))
+    .set("manual/search.js", `const manualSections = ${JSON.stringify(sectionsOf(manual))};\n${search}`)
+}
+
+/** The images and example files below docs/ that a page links to. */
+const attachmentsOf = ({ pages }: Manual): readonly string[] =>
+  pages
+    .flatMap(({ links }) => links.map(({ path }) => path))
+    .filter((path) => path.startsWith("docs/") && !path.endsWith(".md"))
+    .filter((path) => statSync(join(repository, path), { throwIfNoEntry: false })?.isFile())
+
+/** Splits every page at its headings. */
+export function sectionsOf({ pages }: Manual): readonly ManualSection[] {
+  const documents = [
+    ...pages.filter(({ path }) => path !== indexPath),
+    ...referencePages.map((path) => ({ path, html: readText(path) })),
+  ]
+  return documents.flatMap(({ path, html }) => {
+    const found = [...html.matchAll(/<h([1-3])(?: id="([^"]*)")?>(.*?)<\/h\1>([^]*?)(?=<h[1-3][ >]|$)/g)]
+    const page = textOf(found[0]?.[3] ?? "")
+    return found.map(([, depth, anchor, heading = "", body = ""]) => ({
+      address: `${addressOf(path)}${depth === "1" || anchor === undefined ? "" : `#${anchor}`}`,
+      page,
+      heading: depth === "1" ? "" : textOf(heading),
+      text: textOf(body),
+    }))
+  })
+}

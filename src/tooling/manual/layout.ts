@@ -1,0 +1,74 @@
+// The document around a page of the manual. Every address in it is relative, so it works under any path.
+import { escapeHtml } from "../../core/base/html.ts"
+import { manualText as text } from "../../messages/manual.ts"
+import type { Part } from "./manual.ts"
+import { addressOf, indexPath, type Page } from "./page.ts"
+
+/** Live examples need the embed's script and its frame. */
+const policy =
+  "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; frame-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none'"
+
+export function documentOf(page: Page, parts: readonly Part[]): string {
+  const title = page.path === indexPath ? text.title : `${page.title} – ${text.title}`
+  const outline = outlineOf(page)
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8" />
+<meta name="viewport" content="width=device-width, initial-scale=1" />
+<meta http-equiv="Content-Security-Policy" content="${policy}" />
+<title>${escapeHtml(title)} – Orrery</title>
+<link rel="icon" href="data:," />
+<link rel="stylesheet" href="manual.css" />
+<script src="manual.js"></script>
+</head>
+<body>
+<a class="skip" href="#main-text">${text.skip}</a>
+<header>
+<strong>Orrery</strong>
+<nav aria-label="${text.site}"><a href="../?page=course">${text.course}</a><a href="../?sandbox">${text.sandbox}</a><a href="index.html" aria-current="true">${text.title}</a></nav>
+</header>
+<nav class="pages" aria-label="${text.pages}">${parts.map((part) => partOf(part, page, outline)).join("")}</nav>
+<main id="main-text">
+${outline && `<details class="outline"><summary>${text.onThisPage}</summary>${outline}</details>`}
+${articleOf(page)}
+${neighboursOf(page, parts)}
+</main>
+</body>
+</html>
+`
+}
+
+/** In the index, each "Title: description" becomes a link above its description. */
+const articleOf = ({ path, html }: Page): string =>
+  path === indexPath
+    ? `<article class="index">${html.replaceAll(/<\/a>: (.)/g, (_, first: string) => `</a> ${first.toUpperCase()}`)}</article>`
+    : `<article>${html}</article>`
+
+const linkTo = ({ path, title }: Page, attributes = ""): string =>
+  `<a href="${addressOf(path)}"${attributes}>${escapeHtml(title)}</a>`
+
+function partOf({ title, pages }: Part, current: Page, outline: string): string {
+  const items = pages.map(
+    (page) => `<li>${page === current ? linkTo(page, ' aria-current="page"') + outline : linkTo(page)}</li>`,
+  )
+  const isOpen = pages.includes(current) || current.path === indexPath
+  return `<details${isOpen ? " open" : ""}><summary>${escapeHtml(title)}</summary><ul>${items.join("")}</ul></details>`
+}
+
+/** Empty for a page with fewer than two sections. */
+function outlineOf({ headings }: Page): string {
+  const sections = headings.filter(({ depth }) => depth === 2)
+  const items = sections.map((section) => `<li><a href="#${section.anchor}">${escapeHtml(section.text)}</a></li>`)
+  return items.length < 2 ? "" : `<ul>${items.join("")}</ul>`
+}
+
+function neighboursOf(page: Page, parts: readonly Part[]): string {
+  const pages = parts.find((part) => part.pages.includes(page))?.pages
+  if (!pages) return ""
+  const neighbour = (offset: number, label: string): string => {
+    const other = pages[pages.indexOf(page) + offset]
+    return `<p>${other ? `${label} ${linkTo(other)}` : ""}</p>`
+  }
+  return `<nav class="neighbours" aria-label="${text.neighbours}">${neighbour(-1, text.previous)}${neighbour(1, text.next)}</nav>`
+}

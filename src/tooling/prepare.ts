@@ -1,0 +1,41 @@
+// Builds what the package ships: the site in lib/site, and the CLI and the library with their dependencies in lib/cli.
+// This is npm's `prepare` script, the only one that runs both for `npm pack` and for an install from a Git URL.
+import { mkdirSync, realpathSync, rmSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { fileURLToPath } from "node:url"
+import { buildSite } from "./build-site.ts"
+import { bundleScripts, declarationsIn, libraryChunks, libraryEntry, shrunk } from "./bundle-scripts.ts"
+import { noticesFor } from "./licenses/notices.ts"
+import { noticesText } from "./licenses/render.ts"
+import { unlistedPackages } from "./licenses/unlisted-packages.ts"
+
+const root = realpathSync(fileURLToPath(new URL("../..", import.meta.url)))
+const directory = join(root, "lib/cli")
+const entries = ["src/cli/main.ts", "src/cli/grade/grade-worker.ts", libraryEntry, "src/library/react.ts"]
+
+/** npm also runs `prepare` after installing a clone's own dependencies. A clone runs from source and needs no build yet. */
+function isInstallInClone(): boolean {
+  const { npm_command: command = "", npm_config_local_prefix: project = "." } = process.env
+  return ["ci", "install"].includes(command) && realpathSync(project) === root
+}
+
+const write = (name: string, text: string): void => writeFileSync(join(directory, name), text)
+
+if (!isInstallInClone()) {
+  await buildSite()
+  const packages = new Set<string>()
+  const chunks = await bundleScripts(entries, packages)
+  rmSync(directory, { recursive: true, force: true })
+  mkdirSync(directory)
+  for (const { fileName, code } of chunks) write(fileName, code)
+  write("licenses.txt", noticesText(noticesFor(packages)))
+  const unlisted = unlistedPackages(directory)
+  if (unlisted.length > 0) throw new Error(`lib/cli/licenses.txt omits ${unlisted.join(", ")}`)
+  // Only now, because that check reads the bundle's comments.
+  for (const chunk of chunks)
+    write(chunk.fileName, `${chunk.fileName === "react.js" ? '"use client";' : ""}${shrunk(chunk)}`)
+  write("orrery.d.ts", declarationsIn("src/library/contract.ts"))
+  write("react.d.ts", declarationsIn("src/library/react-contract.ts"))
+  write("embed.d.ts", declarationsIn("src/worker/protocol/embed.ts"))
+  write("library-files.json", JSON.stringify(["orrery.d.ts", ...libraryChunks(chunks).map(({ fileName }) => fileName)]))
+}

@@ -1,0 +1,49 @@
+// Turns a directory of lessons and drills into files of a site. The installed CLI uses this module too.
+import { readdirSync, readFileSync, statSync } from "node:fs"
+import { join } from "node:path"
+import { bundlePath, catalogPath, contentOf, isContentFile, isIgnored } from "../teaching/lessons/content.ts"
+import type { Files, Library } from "../teaching/lessons/contract.ts"
+import { readLibrary } from "../teaching/lessons/read/library.ts"
+import { studentCopy } from "../world/scenarios/student-copy.ts"
+import { withFiles, type SiteFiles } from "./site-files.ts"
+
+/** The relative paths of the texts and images below a directory. */
+export function contentPathsIn(directory: string): readonly string[] {
+  return readdirSync(directory)
+    .filter((name) => !isIgnored(name))
+    .flatMap((name) => {
+      const stats = statSync(join(directory, name), { throwIfNoEntry: false })
+      if (stats?.isDirectory()) return contentPathsIn(join(directory, name)).map((path) => `${name}/${path}`)
+      return stats?.isFile() && isContentFile(name) ? [name] : []
+    })
+}
+
+/** The texts and images below a directory, by relative path. */
+export const filesIn = (directory: string): Files =>
+  Object.fromEntries(
+    contentPathsIn(directory).map((path) => [path, contentOf(path, readFileSync(join(directory, path)))]),
+  )
+
+/** The lessons and drills in a directory. */
+export const libraryIn = (directory: string): Library => readLibrary(filesIn(directory))
+
+/** The catalog, and one file for each lesson and drill in it. Exams are published as their students' copies. */
+export function courseFiles({ courses, paths, drills, syllabus, bundles }: Library): SiteFiles {
+  const folders = courses.flatMap(({ lessons }) => lessons.map(({ folder }) => folder))
+  return new Map([
+    [catalogPath, dataScript({ courses, paths, drills, syllabus })],
+    ...folders.map((folder) => [bundlePath(folder), dataScript(bundles[folder] ?? {})] as const),
+    ...drills.map(({ path, file }) => {
+      const files = bundles[path] ?? {}
+      return [bundlePath(path), dataScript({ ...files, [file]: studentCopy(files[file] ?? "") })] as const
+    }),
+  ])
+}
+
+/** Replaces a site's course. */
+export const withCourse = (site: SiteFiles, library: Library): SiteFiles =>
+  withFiles(new Map([...site].filter(([path]) => !path.startsWith("course/"))), courseFiles(library))
+
+/** Data as a classic script, the only kind of file that a sandboxed frame can read from a server without CORS. */
+export const dataScript = (data: object): Buffer =>
+  Buffer.from(`document.currentScript.dataset.json = ${JSON.stringify(JSON.stringify(data))}\n`)

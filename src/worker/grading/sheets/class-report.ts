@@ -1,0 +1,55 @@
+// A class sheet as CSV and JSON.
+import type { ClassSheet, Column, StudentRow, VerifiedWork } from "../../protocol/class-sheet.ts"
+import { toCsv, type Cell } from "./csv.ts"
+import { selfReportedCells, selfReportedColumns } from "./result-sheet.ts"
+
+export const workOf = ({ work }: StudentRow, { id }: Column): VerifiedWork | undefined =>
+  work.find(({ assignment }) => assignment === id)
+
+/** A student's flags or notes, each with the assignment that it is about. */
+export const remarksOf = (row: StudentRow, type: "flags" | "notes"): readonly string[] => [
+  ...row[type],
+  ...row.work.flatMap((work) => work[type].map((text) => `${work.assignment}: ${text}`)),
+]
+
+export const isFlagged = (row: StudentRow): boolean => remarksOf(row, "flags").length > 0
+
+export const passedCount = ({ work }: StudentRow): number => work.filter(({ passed }) => passed).length
+
+/** One row for each student and each unreadable file. Work that was not handed in has empty cells, not zeros. */
+export function classCsv({ assignments, students, unreadable }: ClassSheet): string {
+  const groups = assignments.map((column) => ({
+    column,
+    fields: ["points", "pointsMax", "status", ...(column.kind === "exam" ? selfReportedColumns : [])],
+  }))
+  const workColumns = groups.flatMap(({ column, fields }) => fields.map((field) => `${column.id}:${field}`))
+  const rows = students.map((row): readonly Cell[] => [
+    row.student,
+    row.account?.name ?? "",
+    row.account?.id ?? "",
+    isFlagged(row) ? "flagged" : "ok",
+    passedCount(row),
+    ...groups.flatMap(({ column, fields }) => cellsOf(workOf(row, column)).slice(0, fields.length)),
+    remarksOf(row, "flags").join("; "),
+    remarksOf(row, "notes").join("; "),
+  ])
+  const blank = ["passed", ...workColumns].map(() => "")
+  const errors = unreadable.map(({ file, error }) => ["", "", "", "error", ...blank, `${file}: ${error}`, ""])
+  const header = ["student", "account", "accountId", "status", "passed", ...workColumns, "flags", "notes"]
+  return toCsv([header, ...rows, ...errors])
+}
+
+function cellsOf(work: VerifiedWork | undefined): readonly Cell[] {
+  if (!work) return ["", "", "", ...selfReportedCells(undefined)]
+  const status = work.flags.length > 0 ? "flagged" : work.passed ? "passed" : "not passed"
+  return [work.points, work.pointsMax, status, ...selfReportedCells(work.selfReported)]
+}
+
+/** The sheet without its recordings. */
+export function classJson(sheet: ClassSheet): string {
+  const students = sheet.students.map((row) => ({
+    ...row,
+    work: row.work.map(({ run: _run, fingerprints: _fingerprints, ...work }) => work),
+  }))
+  return JSON.stringify({ ...sheet, students }, null, 2)
+}

@@ -1,0 +1,139 @@
+// Finds the assignment that a run of a drill, incident or exam belongs to, and grades it against that.
+import { goalTitle } from "../../core/base/goal-title.ts"
+import { listAt, textAt } from "../../core/base/json-path.ts"
+import { normalizeStudent } from "../../core/base/student-name.ts"
+import { inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
+import { readSaved } from "../../world/cluster/recording/read.ts"
+import { readScenarioFile, type ScenarioFile } from "../../world/cluster/scenario-file.ts"
+import type { Candidate, RunWork, StepOutcome, Verification } from "../protocol/class-sheet.ts"
+import type { GradedRun } from "../protocol/grading.ts"
+import { allowedFeatures } from "../../world/scenarios/exam.ts"
+import { isScenarioInput } from "../../world/scenarios/inputs.ts"
+import type { Saved } from "../../core/sim/recording.ts"
+import { fingerprintsOf } from "./fingerprints.ts"
+import { gradeRun, wasEdited } from "./grade.ts"
+import { claimsIn, hashOfEitherCopy, isStart, type Start, type Submitted } from "./result.ts"
+import { forbiddenText, notesOf } from "./sheets/result-sheet.ts"
+
+/** The name under which the page starts a practice exam if the student gives none. */
+const anonymous = "practice"
+
+type Graded = Omit<GradedRun, "file">
+type Match = Candidate & { readonly scenario: ScenarioFile }
+
+export function verifyRun({ student, cluster, candidates }: RunWork): Verification {
+  const read = readSaved(cluster.saved)
+  if (!read.ok) throw new Error(read.error)
+  const saved = read.value
+  const start = inputsOf(saved, saved.branch).find(isStart)?.body
+  if (!start) throw new Error("no scenario was started in it")
+  const title = textAt(start.script, "title")
+  const match = findMatch(candidates, saved, start)
+  if (!match) return { ignored: `"${title}" is not one of this student's assignments` }
+  if (!hasAssignedSeed(match, start)) return { ignored: `a run of "${title}" is not this student's variation of it` }
+
+  const { scenario, archive } = match
+  const submitted: Submitted = { saved, ...(cluster.result && { claims: claimsIn(cluster.result) }) }
+  const isPractice = start.student === undefined && !("exam" in scenario.script)
+  const graded = isPractice ? gradeBestBranch(match, submitted) : gradeRun(scenario, archive, submitted)
+  // In a drill, rewinding is part of the practice, and revealing the cause is how one gives up.
+  const forbidden = graded.forbidden.filter(({ type }) => !isPractice || type !== "rewind").map(forbiddenText)
+  const gaveUp = isPractice && graded.points === 0
+  const takenAs = isOwnRun(scenario, graded.student, student) ? undefined : graded.student
+  return {
+    assignment: match.assignment,
+    points: graded.points,
+    pointsMax: graded.pointsMax,
+    passed: graded.verdict === "passed",
+    flags: [
+      ...(takenAs === undefined ? [] : [`it was taken under the name "${takenAs}"`]),
+      ...(gaveUp ? [] : forbidden),
+      ...graded.warnings,
+    ],
+    notes: [
+      ...(match.isUnassigned ? [scenario.name] : []),
+      ...(gaveUp ? forbidden : []),
+      ...notesOf({ ...graded, file: "", forbidden: [], warnings: [] }),
+      ...(graded.hints > 0 ? [`hints opened: ${graded.hints}, at a cost of ${graded.hintCost}`] : []),
+    ],
+    selfReported: graded.selfReported,
+    steps: stepsOf(scenario, graded, saved),
+    predictions: [],
+    fingerprints: fingerprintsOf(cluster.id, saved),
+    takenAs,
+    ...(wasEdited(graded) && { isEdited: true }),
+    run: graded.run,
+  }
+}
+
+/** Only a practice exam, which allows solutions, may be taken without a name. */
+function isOwnRun({ script }: ScenarioFile, takenAs: string, student: string): boolean {
+  const name = normalizeStudent(takenAs)
+  const isNameless = name === "" || (name === anonymous && allowedFeatures(script).includes("solutions"))
+  return isNameless || name === normalizeStudent(student)
+}
+
+/** By hash if possible. An edited or outdated script is matched by its title, and is then flagged by grading. */
+function findMatch(candidates: readonly Candidate[], saved: Saved, start: Start): Match | undefined {
+  const matches = candidates.map((candidate) => ({ ...candidate, scenario: scenarioOf(candidate) }))
+  const hash = hashOfEitherCopy(saved.topology, start.script)
+  const isRecorded = ({ topology, script }: ScenarioFile): boolean => hashOfEitherCopy(topology, script) === hash
+  const exact = matches.filter(
+    ({ scenario, archive }) => isRecorded(scenario) || archive?.released.some((each) => isRecorded(each.scenario)),
+  )
+  return (
+    exact.find((match) => hasAssignedSeed(match, start)) ??
+    exact[0] ??
+    matches.find(({ isUnassigned }) => isUnassigned) ??
+    matches.find(({ scenario }) => scenario.script["title"] === start.script["title"])
+  )
+}
+
+/** Exam mode derives the seed from the student's name instead. */
+const hasAssignedSeed = ({ seed, scenario }: Match, start: Start): boolean =>
+  seed === undefined || start.student !== undefined || "exam" in scenario.script || start.seed === seed
+
+/** Every run is compared with every assignment, so each file is parsed once. */
+const parsed = new Map<string, ScenarioFile>()
+
+function scenarioOf({ assignment, file, files }: Candidate): ScenarioFile {
+  const key = JSON.stringify([file, files])
+  const known = parsed.get(key)
+  if (known) return known
+  const read = readScenarioFile(files[file] ?? "", (name) => (Object.hasOwn(files, name) ? files[name] : undefined))
+  if ("problems" in read) throw new Error(`the assignment ${assignment} is invalid: ${read.problems[0]?.message}`)
+  parsed.set(key, read.scenario)
+  return read.scenario
+}
+
+/** A student who has solved a drill may go back and try other things, so any of its branches can count. */
+function gradeBestBranch({ scenario, archive }: Match, submitted: Submitted): Graded {
+  let best = gradeRun(scenario, archive, submitted)
+  const { hash: _hash, ...saved } = submitted.saved
+  for (const { id, end } of saved.branches) {
+    if (best.verdict === "passed" || id === saved.branch || !inputsOf(saved, id).some(isStart)) continue
+    const other = gradeRun(scenario, archive, { saved: { ...saved, branch: id, now: end } })
+    if (other.verdict === "passed" || other.points > best.points) best = other
+  }
+  return best
+}
+
+/** The tasks of a timed exam, or else the goals. */
+function stepsOf({ script }: ScenarioFile, { goals }: Graded, saved: Saved): readonly StepOutcome[] {
+  const tasks = listAt(script, "tasks").map((task) => {
+    const id = textAt(task, "name")
+    const checks = goals.filter(({ name }) => name.replace(/-\d+$/, "") === id)
+    return { id, title: textAt(task, "title"), passed: checks.every(({ passed }) => passed), tookHint: false }
+  })
+  if (tasks.length > 0) return tasks
+  const hints = listAt(script, "hints")
+  const opened = inputsOf(saved, saved.branch).flatMap(({ body }) =>
+    isScenarioInput(body) && body.type === "play/hint" ? [textAt(hints[body.hint], "goal")] : [],
+  )
+  return goals.map(({ name, passed }) => ({
+    id: name,
+    title: goalTitle(name),
+    passed,
+    tookHint: opened.some((goal) => goal === name || goal === ""),
+  }))
+}

@@ -1,0 +1,16 @@
+import type { Verification, VerifyRequest } from "../protocol/class-sheet.ts"
+import { scriptIn } from "./sheets/hand-in.ts"
+import { textAt } from "../../core/base/json-path.ts"
+import { verifyLesson } from "./verify-lesson.ts"
+import { verifyRun } from "./verify-run.ts"
+
+/** Verifies one student's work on a lesson, or one of their runs, by replay. Never throws. */
+export function verify(request: VerifyRequest): Verification {
+  try {
+    return "record" in request ? verifyLesson(request) : verifyRun(request)
+  } catch (error) {
+    const title = "record" in request ? request.assignment : textAt(scriptIn(request.cluster), "title").slice(0, 200)
+    const why = error instanceof Error ? error.message : String(error)
+    return { error: `${title === "" ? "a recording" : `"${title}"`} could not be graded: ${why}` }
+  }
+}

@@ -1,0 +1,189 @@
+import { millis, minutes, seconds, type Micros } from "../../core/base/time.ts"
+import type { RequestChoice, RequestsListed, RequestsQuery, RequestsStatus } from "../protocol/request-path.ts"
+import type { CapturedRequest } from "../observers/packets/captured-request.ts"
+import { PacketCapture, sampleInterval } from "../observers/packets/packet-capture.ts"
+import { localOf, type History } from "./history.ts"
+
+/** How far back the first search looks for the requests of all programs, and at most for the learner's. */
+const recentSpan = seconds(30)
+const earlierSpan = minutes(10)
+/** The first search reaches back over this many of the learner's inputs. */
+const inputsSearched = 20
+/** How long a replay goes on after the requests that it looks for have begun, so that they can end. */
+const completionSpan = seconds(15)
+/** How far a request may be from the time that a choice gives. */
+const nearby = seconds(1)
+const eventsPerYield = 200
+
+/** The requests that began between `from` and `to`, as they were at `until`. */
+interface Replay {
+  readonly from: Micros
+  readonly to: Micros
+  readonly until: Micros
+  readonly requests: readonly CapturedRequest[]
+}
+
+/**
+ * The requests up to the current time, and their paths. Those since the last seek are captured as they happen. Earlier
+ * ones are found by replaying the past in a scratch world.
+ */
+export class RequestLog {
+  readonly #history: History
+  readonly #yieldToTasks: () => Promise<void>
+  #live: PacketCapture
+  /** Since when `#live` has captured the learner's requests, and since when those of all programs. */
+  #commandsSince: Micros
+  #allSince: Micros
+  /** Newest first, without gaps. */
+  #replays: readonly Replay[] = []
+  /** The replay around a chosen request that the others do not have. */
+  #lookup: Replay | undefined
+  #seeks = 0
+
+  constructor(history: History, yieldToTasks: () => Promise<void>) {
+    this.#history = history
+    this.#yieldToTasks = yieldToTasks
+    this.#live = new PacketCapture(history.local.kernel)
+    this.#commandsSince = this.#allSince = history.now
+  }
+
+  /** Starts again after a seek has replaced the world. */
+  reset(): void {
+    const { capturesAll } = this.#live
+    this.#live = new PacketCapture(this.#history.local.kernel)
+    this.#live.capturesAll = capturesAll
+    this.#commandsSince = this.#allSince = this.#history.now
+    this.#forgetReplays()
+    this.#seeks++
+  }
+
+  get status(): RequestsStatus {
+    // Only this worker's hosts could be observed.
+    if (this.#history.local.kernel.setup.owns) return { type: "split" }
+    const version = [this.#seeks, this.#live.version, this.#isOutdated(this.#replays[0])].join()
+    return { type: "available", version, latest: this.#live.latestCommand?.summary }
+  }
+
+  /** Answers from what has been captured so far. */
+  list({ id, choice, search, close }: RequestsQuery): RequestsListed {
+    // A search may end after the view has closed, so it must not turn the capture on again.
+    if (!search) this.#captureAll(!close)
+    const requests = this.#merged(this.#replays)
+    const chosen = this.#choose(choice)
+    return {
+      type: "requests",
+      id,
+      requests: requests.map(({ summary }) => summary),
+      path: chosen?.path,
+      canSearch: this.#needsRecent || (!chosen && this.#needsLookup(choice)),
+      since: this.#replays.at(-1)?.from ?? this.#allSince,
+    }
+  }
+
+  /** Replays the part of the past that a query asks for. Nothing is kept if a seek happens meanwhile. */
+  async search({ choice, search }: RequestsQuery): Promise<void> {
+    const [live, allSince] = [this.#live, this.#allSince]
+    const isCurrent = (): boolean => this.#live === live && live.capturesAll && this.#allSince === allSince
+    if (this.#needsRecent) {
+      const recent = await this.#replay(this.#replays[0]?.from ?? this.#startOfRecent(), allSince, isCurrent)
+      if (recent) this.#replays = [recent, ...this.#replays.slice(1)]
+    }
+    const oldest = this.#replays.at(-1)?.from ?? 0
+    if (search === "earlier" && oldest > 0 && isCurrent()) {
+      const earlier = await this.#replay(oldest - earlierSpan, oldest, isCurrent)
+      if (earlier) this.#replays = [...this.#replays, earlier]
+    }
+    const { at } = choice
+    if (at !== undefined && isCurrent() && !this.#choose(choice) && this.#needsLookup(choice))
+      this.#lookup = await this.#replay(at - nearby, at + nearby, isCurrent)
+  }
+
+  #captureAll(on: boolean): void {
+    if (on === this.#live.capturesAll) return
+    this.#live.capturesAll = on
+    this.#allSince = this.#history.now
+    this.#forgetReplays()
+  }
+
+  get #needsRecent(): boolean {
+    return this.#replays.length === 0 || this.#isOutdated(this.#replays[0])
+  }
+
+  #needsLookup({ at }: RequestChoice): boolean {
+    const lookup = this.#lookup
+    return at !== undefined && at <= this.#history.now && !(lookup && lookup.from <= at && at <= lookup.to)
+  }
+
+  /** Whether a replay ended during one of the learner's requests, which has gone on since. */
+  #isOutdated(replay: Replay | undefined): boolean {
+    return (
+      replay !== undefined &&
+      replay.until < replay.to + completionSpan &&
+      this.#history.now > replay.until + millis(100) &&
+      replay.requests.some(
+        ({ origin, first, summary }) =>
+          origin === "command" && first.at <= this.#commandsSince && summary.outcome === "pending",
+      )
+    )
+  }
+
+  #startOfRecent(): number {
+    const history = this.#history
+    const inputs = history.receivedInputs.filter(({ at }) => at <= this.#commandsSince).slice(-inputsSearched)
+    const firstInput = inputs.find(({ at }) => at > this.#commandsSince - earlierSpan)?.at ?? Infinity
+    const from = Math.max(0, Math.min(this.#allSince - recentSpan, firstInput - 1))
+    // The time before a snapshot can take long to replay, so that is left to an explicit search.
+    const isLong = history.startOfLongReplay(history.branch, from as Micros) !== undefined
+    return isLong ? Math.max(this.#commandsSince + sampleInterval, this.#allSince - recentSpan) : from
+  }
+
+  async #replay(start: number, to: number, isCurrent: () => boolean): Promise<Replay | undefined> {
+    const history = this.#history
+    const from = Math.max(0, start - (start % sampleInterval)) as Micros
+    const until = Math.min(history.now, to + completionSpan) as Micros
+    if (from >= until) return { from: until, to: to as Micros, until, requests: [] }
+    try {
+      const world = await history.scratch(history.branch.id, from, this.#yieldToTasks)
+      try {
+        const capture = new PacketCapture(localOf(world).kernel)
+        capture.capturesAll = true
+        capture.until = to as Micros
+        while (isCurrent() && (await world.advance(until, eventsPerYield))) await this.#yieldToTasks()
+        return isCurrent() ? { from, to: to as Micros, until, requests: capture.requests } : undefined
+      } finally {
+        world.close()
+      }
+    } catch (error) {
+      // After a seek, the branch that was being replayed may have been deleted.
+      if (isCurrent()) throw error
+      return undefined
+    }
+  }
+
+  /** Newest first. A replay may have a request whole of which the live capture saw only the end. */
+  #merged(replays: readonly Replay[]): readonly CapturedRequest[] {
+    const all = [...replays.flatMap(({ requests }) => requests), ...this.#live.requests]
+    const continuations = new Set(all.flatMap(({ connections }) => connections.slice(1).map(({ id }) => id)))
+    return [...new Map(all.map((request) => [request.first.id, request])).values()]
+      .filter(({ first }) => !continuations.has(first.id))
+      .toSorted((a, b) => b.first.at - a.first.at)
+  }
+
+  #choose({ id, text = "", at }: RequestChoice): CapturedRequest | undefined {
+    const requests = this.#merged(this.#lookup ? [this.#lookup, ...this.#replays] : this.#replays)
+    if (id !== undefined) return requests.find(({ first }) => first.id === id)
+    const matching = requests.filter(
+      ({ origin, summary, names }) =>
+        origin === "command" && [summary.title, ...names].some((each) => each.includes(text)),
+    )
+    if (at === undefined) return matching[0]
+    const distance = ({ connections }: CapturedRequest): number =>
+      Math.min(...connections.map((each) => Math.abs(each.at - at)))
+    return matching.filter((each) => distance(each) <= nearby).toSorted((a, b) => distance(a) - distance(b))[0]
+  }
+
+  #forgetReplays(): void {
+    this.#replays = []
+    this.#lookup = undefined
+  }
+}

@@ -1,0 +1,148 @@
+// The file that a student hands in for a whole course, and the sheet that is made from a class's files.
+import type { JsonObject } from "../../core/base/json.ts"
+import type { Draw } from "../../teaching/lessons/assignments.ts"
+import type { Assignment, Files } from "../../teaching/lessons/contract.ts"
+import type { LessonRecord } from "../../teaching/lessons/progress.ts"
+import type { ReleasedFiles } from "../../teaching/lessons/versions.ts"
+import type { ScenarioArchive, SelfReported } from "./grading.ts"
+import type { Saved } from "./time.ts"
+
+/** The file that a student hands in. Only what its recordings achieve in a replay earns points. */
+export interface HandIn {
+  readonly kind: "OrreryHandIn"
+  readonly version: 1
+  readonly orreryVersion: string
+  readonly student: string
+  /** In milliseconds since 1970. */
+  readonly createdAt: number
+  /** The progress in each lesson, by its id. */
+  readonly lessons: Readonly<Record<string, LessonRecord>>
+  /** The clusters of those lessons, and of drills, incidents and exams. */
+  readonly clusters: readonly { readonly id: string; readonly saved: Saved }[]
+}
+
+/** A recording from a student's file, not yet validated. */
+export interface HandedInCluster {
+  readonly id: string
+  readonly saved: JsonObject
+  /** The fields of the result file around it, if it came in one. */
+  readonly result?: JsonObject
+}
+
+/** A scenario that a run may belong to. */
+export interface Candidate extends Draw {
+  readonly assignment: string
+  readonly archive?: ScenarioArchive | undefined
+  /** Whether it was generated from the name that the run itself gives. */
+  readonly isUnassigned?: boolean
+}
+
+/** Asks a worker to verify one lesson or one run of a scenario. It needs no open cluster. */
+export type VerifyRequest = { readonly type: "verify" } & (LessonWork | RunWork)
+
+export interface LessonWork {
+  readonly assignment: string
+  readonly files: Files
+  readonly released: readonly ReleasedFiles[]
+  readonly record: LessonRecord
+  /** One for each attempt. */
+  readonly clusters: readonly HandedInCluster[]
+}
+
+export interface RunWork {
+  /** The name on the file. */
+  readonly student: string
+  readonly cluster: HandedInCluster
+  readonly candidates: readonly Candidate[]
+}
+
+/** The response to a {@link VerifyRequest}. Work is `ignored` if it belongs to no assignment. */
+export type Verification = VerifiedWork | { readonly ignored: string } | { readonly error: string }
+
+/** What a replay found of one student's work on one assignment. */
+export interface VerifiedWork {
+  readonly assignment: string
+  /** For a lesson, one point for each task. */
+  readonly points: number
+  readonly pointsMax: number
+  readonly passed: boolean
+  /** What the instructor should look into. */
+  readonly flags: readonly string[]
+  readonly notes: readonly string[]
+  readonly selfReported?: SelfReported | undefined
+  /** The tasks or goals that the student reached. */
+  readonly steps: readonly StepOutcome[]
+  readonly predictions: readonly PredictionOutcome[]
+  /** Values that independent work does not share. */
+  readonly fingerprints: readonly string[]
+  /** The name under which an exam was taken, if that is not the name on the file. */
+  readonly takenAs?: string | undefined
+  /** Whether the recording of a run was changed afterwards. */
+  readonly isEdited?: true
+  /** The recording with exam mode off, for the instructor to open. */
+  readonly run: Saved | undefined
+}
+
+export interface StepOutcome {
+  readonly id: string
+  readonly title: string
+  readonly passed: boolean
+  readonly tookHint: boolean
+}
+
+export interface PredictionOutcome {
+  readonly id: string
+  readonly question: string
+  readonly answer: string
+  readonly isWrong: boolean
+}
+
+export type Column = Pick<Assignment, "id" | "kind" | "title">
+
+/** A student's account on a learning platform, as the names of its exported files give it. */
+export interface Account {
+  readonly platform: "Moodle" | "Canvas"
+  readonly name: string
+  readonly id: string
+}
+
+export interface StudentRow {
+  /** The name in the student's latest file; "" if none of their files could be read. */
+  readonly student: string
+  readonly account: Account | undefined
+  readonly files: readonly string[]
+  /** The work that counts for each assignment. */
+  readonly work: readonly VerifiedWork[]
+  readonly flags: readonly string[]
+  readonly notes: readonly string[]
+}
+
+/** A task or goal, and how many students reached it, did not pass it, and opened a hint for it. */
+export interface StuckStep {
+  readonly assignment: string
+  readonly step: string
+  readonly title: string
+  readonly reached: number
+  readonly stuck: number
+  readonly tookHint: number
+}
+
+/** A wrong answer, and how many of the students who `answered` the question gave it. */
+export interface WrongPrediction {
+  readonly assignment: string
+  readonly prediction: string
+  readonly question: string
+  readonly answer: string
+  readonly students: number
+  readonly answered: number
+}
+
+export interface ClassSheet {
+  readonly assignments: readonly Column[]
+  readonly students: readonly StudentRow[]
+  /** The worst first. */
+  readonly stuck: readonly StuckStep[]
+  readonly wrongPredictions: readonly WrongPrediction[]
+  /** Files that could not be read and belong to no known student. */
+  readonly unreadable: readonly { readonly file: string; readonly error: string }[]
+}

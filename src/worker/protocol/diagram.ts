@@ -1,0 +1,318 @@
+import type { Micros } from "../../core/base/time.ts"
+import type { NetworkFacts } from "./network.ts"
+import type { StageReport } from "../../teaching/why/request.ts"
+import type { Message } from "../../teaching/why/message.ts"
+import type { Seen } from "./knowledge.ts"
+
+/** An object's status at a glance. */
+export type Look = "ready" | "starting" | "notReady" | "failed" | "unknown" | "terminating" | "completed"
+
+/** What the visible view needs. The engine computes nothing else. */
+export interface DiagramRequest {
+  readonly parts: readonly Exclude<keyof DiagramData, "error">[]
+  readonly hiddenNamespaces: readonly string[]
+  /** Prefixes of the keys of objects that the graph has although their namespace is hidden. */
+  readonly include?: readonly string[] | undefined
+  /** The overview draws Pods from their own views, so its graph has none. */
+  readonly withoutPods?: boolean | undefined
+  readonly selection?: string | undefined
+  /** The input whose messages the Sequence view shows; by default the latest change. */
+  readonly action?: number | undefined
+  /** A second branch to run in lockstep with the current one. */
+  readonly otherBranch?: number | undefined
+}
+
+/** The facts that the views draw. A frame carries only the parts that changed. */
+export interface DiagramData {
+  /** The replicas that the visible workloads ask for. Sent for every view. */
+  readonly desiredPods?: number
+  readonly graph?: ObjectGraph
+  readonly etcd?: EtcdView
+  readonly controlPlane?: ControlPlaneView
+  readonly pod?: PodDetail | null
+  readonly sequence?: SequenceView
+  readonly network?: NetworkFacts
+  /** Why the parts could not be computed; null once they can again. */
+  readonly error?: string | null
+}
+
+/** Kubernetes' own text, or a message of the catalogue under `views>fact`. */
+export type Fact = string | { readonly say: FactName; readonly about?: Readonly<Record<string, string | number>> }
+
+type FactName =
+  | "ready"
+  | "rollingUpdate"
+  | "updateHeld"
+  | "paused"
+  | "completions"
+  | "endpoints"
+  | "selector"
+  | "noMatch"
+  | "nearMatch"
+  | "scaledToZero"
+  | "workloadHasNoPods"
+  | "noReadyEndpoints"
+  | "externalIpPending"
+  | "apiServer"
+  | "notFound"
+  | "notFoundBesideStandIn"
+  | "missing"
+  | "requests"
+  | "throttled"
+  | "volumeErrors"
+  | "slowVolume"
+  | "clockSkew"
+  | "networkFault"
+  | "dnsFault"
+  | "nodeUnreachable"
+  | "evictionDue"
+  | "otherScheduler"
+  | "surging"
+  | "claimOf"
+  | "multiAttach"
+  | "awaitsConsumer"
+  | "attachedTo"
+  | "attachingTo"
+  | "detachingFrom"
+  | "pullFailed"
+  | "exited"
+  | "readinessFailing"
+  | "keys"
+  | "scales"
+  | "disruptions"
+  | "isolatesIngress"
+  | "isolatesEgress"
+  | "isolatesBoth"
+  | "allowRules"
+  | "selectsNoPods"
+  | "notSimulated"
+  | "noAddress"
+  | "noController"
+  | "anyHost"
+  | "notAttached"
+  | "grantsTo"
+  | "containers"
+  | "withSidecars"
+  | "initialising"
+  | "customResource"
+  | "noOwner"
+  | "identity"
+  | "appliesIn"
+  | "appliesEverywhere"
+  | "rules"
+
+/** What an object does for an application. Views place objects by role and know no kinds. */
+export type Role =
+  | "gateway"
+  | "route"
+  | "service"
+  | "pod"
+  | "revision"
+  | "workload"
+  | "attachment"
+  | "volume"
+  | "binding"
+  | "permissions"
+
+/** An API object, or a placeholder for one that is referred to and does not exist. */
+export interface GraphObject {
+  readonly key: string
+  readonly kind: string
+  readonly namespace: string
+  readonly name: string
+  readonly role: Role
+  readonly look: Look | "none"
+  readonly status: Fact
+  /** "2/3": stands in for the status where space is short. */
+  readonly count?: string | undefined
+  readonly detail?: Fact | undefined
+  readonly problem?: Fact | undefined
+  /** The key of its topmost owner, or its own. A Service takes that of its Pods; a placeholder has the key of its referrer. */
+  readonly workload: string
+  readonly missing?: true
+  /** If this is set, a Pod without a node may have one that no command has shown. */
+  readonly seen?: Seen
+  /** Set on ReplicaSets, and on Pods once their workload has more than one revision. */
+  readonly revision?: Revision | undefined
+  readonly pod?: { readonly node: string; readonly ip: string; readonly restarts: number; readonly standIn: boolean }
+  /** What a Pod's card shows on request. Each is empty if the Pod has none. */
+  readonly facts?: {
+    readonly labels: string
+    readonly ports: string
+    readonly requests: string
+    readonly owner: string
+  }
+  /** A Service's cluster IP and ports, as `kubectl get` prints them. */
+  readonly address?: string
+}
+
+export interface Revision {
+  readonly number: number
+  /** "old" and "new" during a rollout; "retired" for an earlier revision without Pods. */
+  readonly stage: "current" | "new" | "old" | "retired"
+}
+
+export interface GraphEdge {
+  readonly from: string
+  readonly to: string
+  readonly type: "owns" | "selects" | "routes" | "uses" | "binds" | "scales" | "protects" | "subject" | "grants"
+  /** "inactive": an endpoint that is not ready, or a route that is not attached. "broken": one end does not exist. */
+  readonly state: "active" | "inactive" | "broken"
+}
+
+export interface ObjectGraph {
+  /** Oldest first, so that a new object does not displace the others. */
+  readonly objects: readonly GraphObject[]
+  readonly edges: readonly GraphEdge[]
+  /** By node name. Pods of hidden namespaces count too. `disks` names the claims whose disks are attached. */
+  readonly allocation: Readonly<
+    Record<string, { readonly cpu: Allocation; readonly memory: Allocation; readonly disks?: readonly string[] }>
+  >
+  /** How many objects were left out because there are too many to draw. */
+  readonly omitted: number
+  /** The number of Pods without a node, including those in hidden namespaces. */
+  readonly unscheduled: number
+}
+
+/** In cores or GiB. */
+export interface Allocation {
+  readonly requested: number
+  readonly allocatable: number
+}
+
+export interface EtcdView {
+  readonly revision: number
+  readonly size: number
+  readonly available: number
+  readonly quorum: number
+  readonly state: "healthy" | "noLeader" | "noQuorum" | "noSpace"
+}
+
+export interface RaftMemberView {
+  readonly host: string
+  readonly role: "leader" | "follower" | "candidate" | "preCandidate" | "learner"
+  readonly term: number
+  /** Members with different cluster IDs ignore each other. */
+  readonly cluster: string
+  readonly votedFor: string
+  readonly votes: number
+  readonly lastIndex: number
+  readonly commitIndex: number
+}
+
+export interface ControlPlaneView {
+  /** Members whose process exists. */
+  readonly members: readonly RaftMemberView[]
+  readonly leases: readonly { readonly name: string; readonly holder: string; readonly expired: boolean }[]
+  /** etcd's keys by prefix, each with the key that was written last. */
+  readonly keys: readonly {
+    readonly prefix: string
+    readonly count: number
+    /** How many of the values are encrypted at rest. */
+    readonly encrypted: number
+    readonly latest: string
+    readonly revision: number
+  }[]
+  readonly scheduling: SchedulingView | undefined
+  /** Newest first. */
+  readonly requests: readonly RequestView[]
+}
+
+/** One API request and what each stage of the API server made of it. */
+export interface RequestView {
+  readonly id: string
+  readonly at: Micros
+  readonly user: string
+  readonly verb: string
+  /** "pods/web-0/log" */
+  readonly target: string
+  readonly code: number
+  /** Whether a stage before storage refused it. */
+  readonly refused: boolean
+  readonly stages: readonly StageReport[]
+}
+
+/** One decision of the scheduler, as nodes × plugins. */
+export interface SchedulingView {
+  readonly pod: string
+  /** "" if no node fits. */
+  readonly chosen: string
+  readonly plugins: readonly { readonly name: string; readonly weight: number }[]
+  readonly nodes: readonly {
+    readonly name: string
+    readonly rejection?: { readonly plugin: string; readonly reason: string }
+    readonly scores: readonly number[]
+    readonly total?: number | undefined
+  }[]
+  readonly omitted: number
+}
+
+export interface PodDetail {
+  readonly object: GraphObject
+  readonly owner: string
+  readonly labels: readonly string[]
+  readonly containers: readonly ContainerDetail[]
+  readonly volumes: readonly VolumeDetail[]
+  /** Its running containers as Linux sees them. */
+  readonly processes: readonly ProcessDetail[]
+}
+
+export interface ProcessDetail {
+  /** The container's name. Empty for the pause container. */
+  readonly name: string
+  /** Its types of Linux namespace, by whose they are. */
+  readonly namespaces: Readonly<Record<"own" | "pod" | "target" | "node", readonly string[]>>
+  /** Files of its cgroup with their values, such as "memory.max 67108864". */
+  readonly limits: readonly string[]
+  readonly privileged: boolean
+}
+
+export interface ContainerDetail {
+  readonly name: string
+  readonly type: "init" | "sidecar" | "app" | "ephemeral"
+  readonly image: string
+  readonly look: Look
+  readonly state: string
+  readonly problem: Fact | undefined
+  readonly restarts: number
+  readonly ports: readonly string[]
+  readonly requests: string
+  readonly limits: string
+  /** `passing` is undefined where the Pod's status does not record the result. */
+  readonly probes: readonly {
+    readonly type: "startup" | "readiness" | "liveness"
+    readonly action: string
+    readonly passing: boolean | undefined
+  }[]
+  /** An empty path stands for environment variables. */
+  readonly mounts: readonly { readonly volume: string; readonly path: string; readonly readOnly: boolean }[]
+}
+
+/** A volume, or a ConfigMap or Secret that environment variables come from. */
+export interface VolumeDetail {
+  readonly id: string
+  readonly name: string
+  readonly type: "volume" | "environment"
+  readonly source: string
+  readonly problem: Fact | undefined
+}
+
+export interface SequenceView {
+  readonly actions: readonly { readonly number: number; readonly at: Micros; readonly line: Message }[]
+  readonly action: number | undefined
+  readonly messages: readonly SequenceMessage[]
+  /** Whether the action caused more messages than are listed. */
+  readonly truncated: boolean
+}
+
+export interface SequenceMessage {
+  readonly id: number
+  /** "host/process" */
+  readonly from: string
+  readonly to: string
+  readonly sentAt: Micros
+  readonly label: string
+  readonly type: "request" | "response" | "watch"
+  /** A write, an error, or a watch event that led to a write. The rest is shown on request. */
+  readonly essential: boolean
+}

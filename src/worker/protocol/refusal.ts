@@ -1,0 +1,54 @@
+import type { Reason } from "../../core/base/reason.ts"
+import type { BrowserReason } from "../../commands/browser/inputs.ts"
+import type { TopologyReason } from "../../world/cluster/topology-inputs.ts"
+import type { TrafficReason } from "../../world/traffic/flows.ts"
+
+/**
+ * What the user can do after a refusal; the page's message catalogue has the text. The value names the situation: the
+ * simulation has "stopped" or is still "opening", the recording is "full", there are too many "branches", the branch to
+ * delete is the one "shown", there is no "room" for more machines or zones, or the target is "gone".
+ */
+export type NextStep = "stopped" | "opening" | "full" | "branches" | "shown" | "room" | "gone"
+
+/** Why a request was refused. "problem" carries the error found in external data, unchanged. */
+export type RefusalReason =
+  | BrowserReason
+  | TrafficReason
+  | TopologyReason
+  | Reason<
+      | "world/over"
+      | "world/opening"
+      | "world/full"
+      | "branch/many"
+      | "branch/none"
+      | "branch/shown"
+      | "branch/moments"
+      | "branch/same"
+      | "moment/none"
+      | "exam/off"
+      | "paths/off"
+      | "knowledge/hidden"
+      | "live/off"
+      | "live/laptop"
+    >
+  | Reason<"users/none" | "host/none" | "process/none" | "console/none" | "line/long" | "text/long" | "problem">
+
+/** A request was invalid or impossible. Nothing was lost. */
+export interface Refused {
+  readonly type: "refused"
+  readonly why: RefusalReason
+  /** The ID of the refused request. */
+  readonly id?: number
+  /** The ID of the command line that was not run. */
+  readonly run?: string
+  readonly next?: NextStep
+  /** Opening another cluster failed, and the current one stays open. */
+  readonly unopened?: true
+  /**
+   * A comparison of branches was refused. The page retries when the branches or the cluster change, so the user is not
+   * notified.
+   */
+  readonly compared?: true
+  /** A request for a share link was refused, so the UI that waits for it should show the reason. */
+  readonly shared?: true
+}

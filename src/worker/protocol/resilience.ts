@@ -1,0 +1,15 @@
+import type { Result } from "../../core/base/result.ts"
+import type { Report } from "../../teaching/resilience/report.ts"
+
+export type { DisruptionResult, Loss, Report } from "../../teaching/resilience/report.ts"
+
+/** Asks a worker of its own to test a manifest. */
+export interface ManifestTestRequest {
+  readonly type: "test-manifest"
+  readonly manifest: string
+  readonly seeds: number
+}
+
+export type ManifestTestResponse =
+  | { readonly type: "progress"; readonly done: number; readonly total: number }
+  | { readonly type: "result"; readonly result: Result<Report> }

@@ -1,0 +1,23 @@
+import { assert } from "../../core/base/assert.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import { epochMicros, headStart } from "../../world/cluster/epoch.ts"
+import type { Topology } from "../../world/cluster/topology.ts"
+import type { SnapshotBytes } from "../protocol/snapshot.ts"
+import { encodeSnapshot } from "../history/world-snapshot.ts"
+import { ObservedHistory } from "./observed-history.ts"
+import { newWorldOptions, openWorld } from "./open-world.ts"
+
+const eventsPerPoll = 200
+
+/** Runs a new cluster's first minute as a session would, and returns its snapshot. */
+export async function bootSnapshot(topology: Topology): Promise<SnapshotBytes> {
+  const options = newWorldOptions(topology.seed, topology as unknown as JsonObject)
+  const world = await openWorld(options, { workers: () => 1, openRemoteShards: () => [] })
+  assert(!("error" in world), "a topology that was read is valid")
+  const observed = new ObservedHistory(world.history, () => Promise.resolve())
+  while (await world.history.advance(headStart, eventsPerPoll)) observed.poll(false)
+  observed.poll(true)
+  const snapshot = observed.snapshot({ topology: world.topology, epochMicros })
+  assert(snapshot, "a booted cluster has a snapshot")
+  return encodeSnapshot(snapshot, () => Promise.resolve())
+}

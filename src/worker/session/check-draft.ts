@@ -1,0 +1,67 @@
+// Runs the scenario builder's draft without its solution and with it.
+import type { JsonObject } from "../../core/base/json.ts"
+import { listAt, text } from "../../core/base/json-path.ts"
+import type { Problem } from "../../core/base/shape/shape.ts"
+import { seconds } from "../../core/base/time.ts"
+import { BatchRunner } from "../../world/cluster/batch-runner.ts"
+import type { HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
+import { readScenarioFile, readSolution } from "../../world/cluster/scenario-file.ts"
+import type { CheckRun, DraftFiles } from "../protocol/builder.ts"
+import { filesOf } from "./inspect-draft.ts"
+
+/** The runs of a valid draft, seed by seed. */
+export function* checkDraft(draft: DraftFiles, seeds: number): Generator<CheckRun> {
+  const read = readScenarioFile(draft.scenario, filesOf(draft))
+  if ("problems" in read) throw new Error(read.problems[0]?.message)
+  const { topology, script, seed: first } = read.scenario
+  const solved = draft.solution.trim() === "" ? undefined : readSolution(draft.solution, filesOf(draft), read.scenario)
+  if (solved && "problems" in solved) throw new Error(solved.problems[0]?.message)
+  const runner = new BatchRunner(topology)
+  for (let seed = first; seed < first + seeds; seed++) {
+    yield { ...runOnce(runner, script, seed), isSolved: false }
+    if (solved) yield { ...runOnce(runner, solved.script, seed), isSolved: true }
+  }
+}
+
+function runOnce(runner: BatchRunner, script: JsonObject, seed: number): Omit<CheckRun, "isSolved"> {
+  const samples: Sample[] = []
+  const { scenarioRun, until, warnings } = runner.run(script, seed, (cluster) => {
+    if (cluster.now >= (samples.at(-1)?.at ?? 0) + sampleInterval) samples.push(sampleOf(cluster))
+  })
+  const { status, why, goals, begunAt, startedAt = begunAt } = scenarioRun
+  return {
+    seed,
+    verdict: status === "passed" || status === "broken" ? status : "failed",
+    why: status === "broken" ? why : status === "playing" ? "no result after one simulated hour" : "",
+    seconds: (until - startedAt) / 1e6,
+    goals: goals.map((goal) => ({ name: goal.name, passed: goal.state === "passed", why: goal.why || goal.evidence })),
+    warnings: warnings.map((warning) => warningText(script, warning)),
+    success: samples.flatMap(({ at, succeeded, ended }, i) => {
+      const before = samples[i - 1]
+      return before && at > startedAt && ended > before.ended
+        ? [{ seconds: (at - startedAt) / 1e6, rate: (succeeded - before.succeeded) / (ended - before.ended) }]
+        : []
+    }),
+  }
+}
+
+const sampleInterval = seconds(4)
+
+/** The counts of all user requests so far. */
+interface Sample {
+  readonly at: number
+  readonly succeeded: number
+  readonly ended: number
+}
+
+function sampleOf(cluster: HeadlessCluster): Sample {
+  const flows = Object.values(cluster.flows)
+  const succeeded = flows.reduce((total, { answered }) => total + answered, 0)
+  return { at: cluster.now, succeeded, ended: flows.reduce((total, { failed }) => total + failed, succeeded) }
+}
+
+/** Names the step or goal in place of its path, such as "timeline[2]". */
+function warningText(script: JsonObject, { path, message }: Problem): string {
+  const [, list = "", index = ""] = /^(\w+)\[(\d+)\]/.exec(path) ?? []
+  return `${text(listAt(script, list)[Number(index)]?.["name"]) || path}: ${message}`
+}

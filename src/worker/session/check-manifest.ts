@@ -1,0 +1,197 @@
+import { draftOf } from "../../core/api/draft.ts"
+import { instant } from "../../core/base/instant.ts"
+import type { Kind } from "../../core/api/kind.ts"
+import { builtinRegistry } from "../../core/api/kinds/index.ts"
+import type { ApiObject } from "../../core/api/meta.ts"
+import { notSimulatedIn } from "../../core/api/not-simulated.ts"
+import type { Registry } from "../../core/api/registry.ts"
+import { decodeObject } from "../../core/api/schema/decode.ts"
+import { prepareForCreate, validateObject } from "../../core/api/strategy.ts"
+import { readToolDocuments, type YamlDocument } from "../../core/api/yaml.ts"
+import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import { listAt, nameOf, textAt } from "../../core/base/json-path.ts"
+import { hintFor } from "../../teaching/coach/manifest/field-hints.ts"
+import { syntaxHint } from "../../teaching/coach/manifest/syntax-hints.ts"
+import { nearest } from "../../core/base/spelling.ts"
+import { readScenarioFile } from "../../world/cluster/scenario-file.ts"
+import type { DeclaredImage } from "../../machine/containers/images/declared.ts"
+import { standIn } from "../../machine/containers/images/index.ts"
+import type { Checked, CheckedDocument, CheckedProblem } from "../protocol/protocol.ts"
+
+interface CheckOptions {
+  readonly hasHints: boolean
+  /** The images that the cluster's lesson or scenario declares. */
+  readonly images: readonly DeclaredImage[]
+}
+
+/**
+ * Validates a scenario, or a manifest as if it were applied to an empty cluster with these kinds. It checks the YAML
+ * syntax, the kinds, and each object's schema, defaults and validation rules, with Kubernetes' own messages. Checks
+ * that need cluster state (missing namespaces, immutable fields) are left to the API server.
+ */
+export function checkText(
+  text: string,
+  files: Readonly<Record<string, string>> = {},
+  registry: Registry = builtinRegistry,
+  { hasHints = true, images = [] }: Partial<CheckOptions> = {},
+): Omit<Checked, "type" | "id"> {
+  const { documents, problem } = readToolDocuments(text)
+  const checkAll = (): readonly CheckedDocument[] =>
+    documents.map((document, i) => checkDocument(document, i, registry, { hasHints, images }))
+  if (problem) {
+    const hint = hasHints ? syntaxHint(text, problem, registry)?.text : undefined
+    return { syntax: { ...problem, ...(hint && { hint }) }, documents: checkAll() }
+  }
+  const scenario = documents.find(({ value }) => isObject(value) && value["kind"] === "Scenario")
+  return {
+    documents: scenario ? [checkScenario(text, files, scenario)] : checkAll(),
+  }
+}
+
+/** A scenario is not an API object, so the scenario parser validates it. */
+function checkScenario(
+  text: string,
+  files: Readonly<Record<string, string>>,
+  { value, line }: YamlDocument,
+): CheckedDocument {
+  const read = readScenarioFile(text, (name) => (Object.hasOwn(files, name) ? files[name] : undefined))
+  // A problem without a field path is located by the line and column that the parser reported.
+  const problems =
+    "problems" in read
+      ? read.problems.map(({ path, message, ...at }) => ({ ...error(path, message), ...(path === "" ? { at } : {}) }))
+      : read.warnings.map(({ path, message }) => warning(path, message))
+  return {
+    index: 0,
+    line,
+    kind: "Scenario",
+    name: nameOf(value as JsonObject),
+    problems: problems.slice(0, problemsMax),
+  }
+}
+
+function checkDocument(
+  { value, line, duplicate }: YamlDocument,
+  index: number,
+  registry: Registry,
+  options: CheckOptions,
+): CheckedDocument {
+  const object = isObject(value) ? value : undefined
+  const problems = [
+    ...(duplicate
+      ? [
+          {
+            ...warning("", `line ${duplicate.line}: ${duplicate.message}; the last value is used`),
+            at: { line: duplicate.line, column: duplicate.column },
+          },
+        ]
+      : []),
+    ...itemsOf(value).flatMap(({ item, path }) =>
+      problemsOf(item, registry, options)
+        .slice(0, problemsMax)
+        .map((found) => within(path, options.hasHints ? withHint(found, item, registry) : found)),
+    ),
+  ]
+  return { index, line, kind: textAt(object, "kind"), name: nameOf(object), problems: problems.slice(0, problemsMax) }
+}
+
+function withHint(problem: CheckedProblem, document: Json, registry: Registry): CheckedProblem {
+  const hint = problem.severity === "error" ? hintFor(document, problem.message, registry)?.text : undefined
+  return hint === undefined ? problem : { ...problem, hint }
+}
+
+/** The most problems reported per document. */
+const problemsMax = 100
+
+const error = (path: string, message: string): CheckedProblem => ({ path, message, severity: "error" })
+const warning = (path: string, message: string): CheckedProblem => ({ path, message, severity: "warning" })
+const info = (path: string, message: string): CheckedProblem => ({ path, message, severity: "info" })
+
+/** The items of a `kind: List` with their paths, or else the value itself. */
+function itemsOf(value: Json): readonly { readonly item: Json; readonly path: string }[] {
+  const items = isObject(value) ? value["items"] : undefined
+  if (!isObject(value) || !Array.isArray(items) || !textAt(value, "kind").endsWith("List"))
+    return [{ item: value, path: "" }]
+  return (items as readonly Json[]).map((item, i) => ({ item, path: `items[${i}]` }))
+}
+
+const within = (place: string, problem: CheckedProblem): CheckedProblem =>
+  place === "" ? problem : { ...problem, path: problem.path === "" ? place : `${place}.${problem.path}` }
+
+function problemsOf(value: Json, registry: Registry, options: CheckOptions): readonly CheckedProblem[] {
+  if (!isObject(value)) return [error("", "invalid object to validate: a manifest must have apiVersion and kind")]
+  const missing = ["apiVersion", "kind"].filter((field) => textAt(value, field) === "")
+  if (missing.length > 0) return missing.map((field) => error(field, `${field} not set`))
+  const kind = registry.byKind(textAt(value, "apiVersion"), textAt(value, "kind"))
+  if (!kind?.verbs.includes("create"))
+    return [error("kind", `no matches for kind "${textAt(value, "kind")}" in version "${textAt(value, "apiVersion")}"`)]
+  const decoded = kind.defined ? kind.defined.read(value) : decodeObject(kind.schema, value)
+  if (!decoded.ok)
+    return [
+      error(
+        decoded.error.includes("quantities must match") ? (quantityPath(value) ?? "") : typePath(decoded.error),
+        decoded.error,
+      ),
+    ]
+  const { value: object, unknownFields } = decoded.value
+  return [
+    ...unknownFields.map((field) => error(field, `unknown field "${field}"`)),
+    ...validationProblems(kind, object),
+    ...notes(kind, object, options),
+  ]
+}
+
+/**
+ * Extracts the field path from a Go decoding error, which has no list indexes: "spec.containers" from "…into Go struct
+ * field PodSpec.spec.containers of type…".
+ */
+const typePath = (message: string): string => /Go struct field \w+\.(\S+) of type/.exec(message)?.[1] ?? ""
+
+const quantity = /^[+-]?[0-9.]+([KMGTPE]i|[numkMGTPE]|[eE][+-]?\d+)?$/
+const quantityField = /(^|\.)(sizeLimit$|(requests|limits|capacity|hard|default|defaultRequest|min|max)\.)/
+
+/** The path of the first malformed quantity. Go's error does not say where it is. */
+function quantityPath(value: Json | undefined, path = ""): string | undefined {
+  if (typeof value === "string") return quantityField.test(path) && !quantity.test(value) ? path : undefined
+  if (typeof value !== "object" || value === null) return undefined
+  const pathOf = (key: string): string => (Array.isArray(value) ? `${path}[${key}]` : path ? `${path}.${key}` : key)
+  return Object.entries(value)
+    .map(([key, each]) => quantityPath(each as Json, pathOf(key)))
+    .find((found) => found !== undefined)
+}
+
+/** Applies the kind's defaults, then returns its validation errors and warnings. */
+function validationProblems(kind: Kind, object: ApiObject): readonly CheckedProblem[] {
+  const draft = draftOf(object)
+  if (kind.namespaced) draft.metadata.namespace ??= "default"
+  kind.defaults(draft)
+  const context = { subresource: "", now: instant(0) }
+  prepareForCreate(kind, draft, context)
+  const errors = validateObject(kind, draft, undefined, context).map(({ field, body }) => error(field, body))
+  return [...errors, ...kind.warnings(draft, undefined).map((text) => warning("", text))]
+}
+
+function notes(kind: Kind, object: ApiObject, options: CheckOptions): readonly CheckedProblem[] {
+  const unsimulated = notSimulatedIn(kind, object).map(({ path, why }) => info(path, `not simulated: ${why}`))
+  if (kind.podSpec === "") return unsimulated
+  const images = ["initContainers", "containers"].flatMap((list) =>
+    listAt(object as unknown as JsonObject, ...kind.podSpec.split("."), list).flatMap((container, i) =>
+      imageNotes(`${kind.podSpec}.${list}[${i}].image`, textAt(container, "image"), options),
+    ),
+  )
+  return [...unsimulated, ...images]
+}
+
+function imageNotes(path: string, image: string, { hasHints, images }: CheckOptions): readonly CheckedProblem[] {
+  if (!standIn(image, images)) return []
+  const note = info(
+    path,
+    "this image is not simulated: a placeholder runs instead, unless you push it or the lesson declares it",
+  )
+  const meant = hasHints
+    ? nearest(
+        image,
+        images.map(({ name }) => name),
+      )
+    : undefined
+  return [meant === undefined ? note : { ...note, hint: `Did you mean \`${meant}\`?` }]
+}

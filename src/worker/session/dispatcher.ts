@@ -1,0 +1,103 @@
+import { because } from "../../core/base/reason.ts"
+import type { Micros } from "../../core/base/time.ts"
+import { epochMicros } from "../../world/cluster/epoch.ts"
+import { engineId } from "../../world/cluster/engine-id.ts"
+import type { LessonRequest } from "../protocol/lesson.ts"
+import { handleLessonRequest } from "./lesson-reader.ts"
+import type { WorkerRequest } from "../protocol/protocol.ts"
+import { newWorldOptions, savedWorldOptions } from "./open-world.ts"
+import { Session } from "./session.ts"
+import { readSource } from "../history/saved-source.ts"
+import type { WorkerEnvironment } from "./environment.ts"
+
+const isLessonRequest = (request: WorkerRequest): request is LessonRequest => /^(lesson|scenario)\//.test(request.type)
+
+/**
+ * The entry point for the page's requests. It opens simulated clusters (worlds) one at a time and forwards other
+ * requests to the open one. Requests wait while a world boots. If a world cannot be opened, the previous one stays.
+ */
+export class Dispatcher {
+  readonly #env: WorkerEnvironment
+  #session: Promise<Session | undefined> = Promise.resolve(undefined)
+
+  constructor(env: WorkerEnvironment) {
+    this.#env = env
+  }
+
+  dispatch(request: WorkerRequest): void {
+    // Requests that list or parse lessons and scenarios need no world, so they are answered at once.
+    if (isLessonRequest(request)) return this.#read(request)
+    this.#session = this.#session.then((session) => {
+      if (request.type === "boot") return this.#boot(request, session)
+      if (request.type === "open") return this.#open(request, session)
+      session?.handle(request)
+      return session
+    })
+  }
+
+  /** Closes the open world, in a worker that stays in use. */
+  close(): void {
+    this.#session = this.#session.then((session) => {
+      session?.close()
+      return undefined
+    })
+  }
+
+  #read(request: LessonRequest): void {
+    try {
+      this.#env.respond(handleLessonRequest(request))
+    } catch (error) {
+      this.#env.respond({ type: "refused", id: request.id, why: because("problem", { problem: String(error) }) })
+    }
+  }
+
+  async #boot(
+    { seed, topology, start, workers, snapshot }: Extract<WorkerRequest, { type: "boot" }>,
+    before: Session | undefined,
+  ): Promise<Session | undefined> {
+    try {
+      const options = { ...newWorldOptions(seed, topology, { start, workers }), snapshot }
+      return this.#replace(await Session.open(this.#env, options), before)
+    } catch (error) {
+      this.#env.respond({
+        type: "failed",
+        message: String(error),
+        seed,
+        eventsHandled: 0,
+        recording: { version: 1, engine: engineId, seed, epochMicros, topology, inputs: [] },
+        now: 0 as Micros,
+      })
+      return before
+    }
+  }
+
+  /**
+   * Opens a saved session, file or link. Such data comes from outside and may be invalid, so a failure is reported as
+   * "refused", not as a bug ("failed").
+   */
+  async #open(
+    { from, snapshot }: Extract<WorkerRequest, { type: "open" }>,
+    before: Session | undefined,
+  ): Promise<Session | undefined> {
+    try {
+      const read = await readSource(from)
+      if (read.ok) {
+        const { saved } = read.value
+        // Links, files and the work of another engine are checked by replaying them.
+        const isOwn = from.type === "saved" && saved.engine === engineId
+        const options = { ...savedWorldOptions(saved), snapshot: isOwn ? snapshot : undefined }
+        return this.#replace(await Session.open(this.#env, options, read.value), before)
+      }
+      this.#env.respond({ type: "refused", why: because("problem", { problem: read.error }), unopened: true })
+    } catch (error) {
+      this.#env.respond({ type: "refused", why: because("problem", { problem: String(error) }), unopened: true })
+    }
+    return before
+  }
+
+  /** Returns the session to use from now on, and closes the previous one if it was replaced. */
+  #replace(session: Session | undefined, before: Session | undefined): Session | undefined {
+    if (session) before?.close()
+    return session ?? before
+  }
+}

@@ -1,0 +1,169 @@
+import type { Micros } from "../../core/base/time.ts"
+import type {
+  Action,
+  Findings,
+  Measurement,
+  MeasurementReader,
+} from "../../teaching/resilience/failure-impact/contract.ts"
+import { measure } from "../../teaching/resilience/failure-impact/measure.ts"
+import { outagesOf, type Outage } from "../../teaching/resilience/failure-impact/outages.ts"
+import { setUp } from "../../teaching/resilience/failure-impact/workload.ts"
+import type { TerminalInput, TerminalOutput } from "../../machine/shell/terminal.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
+import { actorId, type ActorId, type HostId } from "../../core/sim/types.ts"
+import { clusterSnapshot } from "../../teaching/why/not/snapshot.ts"
+import { inputOf } from "./actions.ts"
+import { localOf, type History } from "../history/history.ts"
+import type { ShardedWorld } from "../shards/sharded-world.ts"
+import type { FailureImpact, FailureImpactResponse, FailureImpactRequest } from "../protocol/failure-impact.ts"
+
+/** The number of events to run before yielding to other tasks. */
+const eventsPerYield = 200
+
+/**
+ * Measures which of the cluster's capabilities, such as writes or scheduling, work. It tries them in temporary copies
+ * of the simulation (scratch worlds) forked at the current time, so the current one is unaffected.
+ */
+export class FailureImpactAnalyzer {
+  readonly #history: History
+  /** Yields to other pending tasks. */
+  readonly #yieldToTasks: () => Promise<void>
+  /**
+   * The series of measurements in progress: its start time, and a generator that takes down the next component on each
+   * "next" request.
+   */
+  #series: { readonly at: Micros; readonly parts: AsyncGenerator<FailureImpact> } | undefined
+
+  constructor(history: History, turn: () => Promise<void>) {
+    this.#history = history
+    this.#yieldToTasks = turn
+  }
+
+  /** Handles a request. Calls must not overlap. */
+  async handle({ id, of, address, component }: FailureImpactRequest): Promise<FailureImpactResponse> {
+    const { now } = this.#history
+    if (of === "now") return { type: "surveyed", id, at: now, impact: await this.measureNow(address) }
+    if (of !== "next") {
+      await this.#series?.parts.return(undefined)
+      this.#series = of === "first" ? { at: now, parts: this.#measureComponents(component) } : undefined
+    }
+    const next = await this.#series?.parts.next()
+    // No "next" follows a request for a single component, so release the series.
+    if (component !== undefined) await this.#series?.parts.return(undefined)
+    return { type: "surveyed", id, at: this.#series?.at ?? now, impact: next?.done === false ? next.value : undefined }
+  }
+
+  /**
+   * Measures what works in the current state. Test traffic goes to `address`, the address of a Service with Pods. If
+   * `address` is undefined, a test workload is deployed first.
+   */
+  async measureNow(address: string | undefined): Promise<FailureImpact> {
+    const world = await this.#fork()
+    try {
+      const serviceAddress = address ?? (await this.#drive(world, setUp()))
+      return { component: undefined, findings: await this.#drive(world, measure(serviceAddress)) }
+    } finally {
+      world.close()
+    }
+  }
+
+  /** Measures what still works while each component is down in turn, or only the named one. */
+  async *#measureComponents(only: string | undefined): AsyncGenerator<FailureImpact> {
+    const base = await this.#fork()
+    try {
+      const address = await this.#drive(base, setUp())
+      const checkpoint = await this.#history.checkpointScratch(base)
+      try {
+        for (const component of outagesOf(await base.machines()).filter(
+          ({ name }) => only === undefined || name === only,
+        )) {
+          const world = await base.fork(checkpoint, base.inputs)
+          const findings = await this.#without(world, component, address).finally(() => world.close())
+          yield {
+            component: { name: component.name, host: component.host, how: component.how, micros: component.micros },
+            findings,
+          }
+        }
+      } finally {
+        await base.discardCheckpoints([checkpoint])
+      }
+    } finally {
+      base.close()
+    }
+  }
+
+  async #without(world: ShardedWorld, component: Outage, address: string | undefined): Promise<Findings> {
+    await this.#drive(world, change(component.failActions, component.micros))
+    return this.#drive(world, measure(address))
+  }
+
+  #fork(): Promise<ShardedWorld> {
+    return this.#history.scratch(this.#history.branch.id, this.#history.now, this.#yieldToTasks)
+  }
+
+  /**
+   * Drives a measurement, which is a generator. Each time it yields, this performs its actions, runs the world for the
+   * requested time and passes back the resulting state.
+   */
+  async #drive<T>(world: ShardedWorld, measuring: Measurement<T>): Promise<T> {
+    const lines = new CommandResults()
+    let turn = measuring.next()
+    while (!turn.done) {
+      const { actions, micros } = turn.value
+      for (const action of actions) this.#perform(world, action)
+      const until = (world.now + micros) as Micros
+      while (await world.advance(until, eventsPerYield)) await this.#yieldToTasks()
+      turn = measuring.next(await readerOf(world, lines))
+    }
+    return turn.value
+  }
+
+  #perform(world: ShardedWorld, action: Action): void {
+    if (action.type === "line") {
+      const { run, line, stdin } = action
+      const entered: TerminalInput = { type: "terminal/line", run, line, ...(stdin === undefined ? {} : { stdin }) }
+      world.input(laptopIn(localOf(world).kernel), entered)
+    } else {
+      const input = inputOf(action, localOf(world).kernel.hosts, world.inputs)
+      if (!("refused" in input)) world.input(input.to, input.body)
+    }
+  }
+}
+
+/** The terminal of the laptop. */
+const laptopIn = ({ hosts }: Kernel): ActorId =>
+  actorId((hosts.findIndex(({ spec }) => spec.facts["role"] === "laptop") + 1) as HostId, 1)
+
+/** Performs actions, then runs for `micros`. */
+function* change(actions: readonly Action[], micros: Micros): Measurement<void> {
+  yield { actions, micros }
+}
+
+async function readerOf(world: ShardedWorld, lines: CommandResults): Promise<MeasurementReader> {
+  const { kernel } = localOf(world)
+  lines.add(kernel.takeOutputs() as unknown as readonly TerminalOutput[])
+  const trafficSeries = await world.trafficSeries()
+  return {
+    ...clusterSnapshot(kernel, []),
+    line: (run) => lines.of(run),
+    flow: (id) => trafficSeries.find((series) => series.id === id),
+  }
+}
+
+/** Collects the output and exit codes of commands on the laptop. */
+class CommandResults {
+  readonly #texts = new Map<string, string>()
+  readonly #ended = new Map<string, number>()
+
+  add(outputs: readonly TerminalOutput[]): void {
+    for (const output of outputs) {
+      if (output.type === "terminal/out") this.#texts.set(output.run, (this.#texts.get(output.run) ?? "") + output.text)
+      else if (output.type === "terminal/end") this.#ended.set(output.run, output.exit)
+    }
+  }
+
+  of(run: string): ReturnType<MeasurementReader["line"]> {
+    const exit = this.#ended.get(run)
+    return exit === undefined ? undefined : { exit, text: this.#texts.get(run) ?? "" }
+  }
+}

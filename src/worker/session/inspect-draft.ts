@@ -1,0 +1,61 @@
+// Validates the scenario builder's files as `orrery scenario run` does, without running them.
+import { dump } from "js-yaml"
+import { readDocuments } from "../../core/api/yaml.ts"
+import { isObject, type JsonObject } from "../../core/base/json.ts"
+import { listAt, text, valueAt } from "../../core/base/json-path.ts"
+import { hostsOf } from "../../world/cluster/hosts.ts"
+import { firstProfile } from "../../world/cluster/profile-ids.ts"
+import { readScenarioFile, readSolution } from "../../world/cluster/scenario-file.ts"
+import { readTopology } from "../../world/cluster/topology.ts"
+import type { DraftFiles, DraftInspected, DraftProblem, MachineFacts } from "../protocol/builder.ts"
+import { withFiles, type Files } from "../../world/scenarios/script/files.ts"
+import { studentScript } from "../../world/scenarios/student-copy.ts"
+import { manifestErrors } from "./manifest-errors.ts"
+
+export const filesOf =
+  ({ manifests }: DraftFiles): Files =>
+  (name) =>
+    Object.hasOwn(manifests, name) ? manifests[name] : undefined
+
+export function inspectDraft(draft: DraftFiles): Omit<DraftInspected, "type" | "id"> {
+  const parsed = readDocuments(draft.scenario).documents[0]?.value
+  const file = isObject(parsed) ? parsed : {}
+  const spec = withFiles(isObject(file["spec"]) ? file["spec"] : {}, filesOf(draft))
+  const machines = machinesOf(spec)
+  const read = readScenarioFile(draft.scenario, filesOf(draft))
+  const inManifests = listAt(spec, "manifests").flatMap((manifest) => problemsOfManifest(draft, manifest))
+  if ("problems" in read)
+    return { machines, problems: [...read.problems.map((each) => ({ ...each, file: "scenario" })), ...inManifests] }
+  if (inManifests.length > 0) return { machines, problems: inManifests }
+  const solved = draft.solution.trim() === "" ? undefined : readSolution(draft.solution, filesOf(draft), read.scenario)
+  return {
+    machines,
+    problems: solved && "problems" in solved ? solved.problems.map((each) => ({ ...each, file: "solution" })) : [],
+    valid: {
+      scenario: read.scenario,
+      warnings: read.warnings.map((each) => ({ ...each, file: "scenario" })),
+      studentText: dump({ ...file, spec: studentScript(spec) }, { lineWidth: -1, noRefs: true }),
+    },
+  }
+}
+
+function problemsOfManifest({ manifests }: DraftFiles, manifest: JsonObject): readonly DraftProblem[] {
+  const [name, source] = [text(manifest["name"]), text(manifest["text"])]
+  return manifestErrors(source, { allowsCustomKinds: true }).map((error) =>
+    manifests[name] === source
+      ? { ...error, file: name, path: "" }
+      : { file: "scenario", line: 1, column: 1, path: `${name}:${error.line}`, message: error.message },
+  )
+}
+
+/** The forms list at most this many machines. Others are chosen by count, by zone or in the YAML. */
+const machinesMax = 60
+
+function machinesOf(spec: JsonObject): readonly MachineFacts[] {
+  const cluster = valueAt(spec, ["cluster"])
+  const topology = readTopology({ profile: firstProfile, ...(isObject(cluster) ? cluster : {}) })
+  if ("error" in topology) return []
+  return hostsOf({ ...topology, nodes: Math.min(topology.nodes, machinesMax), autoscaledNodes: 0 }).map(
+    ({ name, facts }) => ({ name, role: text(facts["role"]), zone: text(facts["zone"]) }),
+  )
+}

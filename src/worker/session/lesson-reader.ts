@@ -1,0 +1,69 @@
+import type { JsonObject } from "../../core/base/json.ts"
+import { readSaved } from "../../world/cluster/recording/read.ts"
+import { readScenarioFile } from "../../world/cluster/scenario-file.ts"
+import { startedScenarioIn, writeScenario, writeSolution } from "../../world/cluster/scenario-export.ts"
+import { readDebrief } from "../../teaching/lessons/read/debrief.ts"
+import { readLibrary } from "../../teaching/lessons/read/library.ts"
+import { readLesson } from "../../teaching/lessons/read/lesson.ts"
+import { faultFacts } from "../views/fault-facts.ts"
+import type { LessonResponse, LessonRequest } from "../protocol/lesson.ts"
+import { inspectDraft } from "./inspect-draft.ts"
+import { typedCommands } from "../views/typed-commands.ts"
+
+/** Handles the page's requests about lessons and scenarios. */
+export function handleLessonRequest(request: LessonRequest): LessonResponse {
+  if (request.type === "scenario/read") {
+    const read = readScenarioFile(request.text, (name) =>
+      Object.hasOwn(request.files, name) ? request.files[name] : undefined,
+    )
+    return {
+      type: "scenario/read",
+      id: request.id,
+      ...("problems" in read
+        ? { scenario: undefined, problems: read.problems }
+        : { scenario: read.scenario, problems: [] }),
+    }
+  }
+  if (request.type === "scenario/faults") return { type: request.type, id: request.id, faults: faultFacts() }
+  if (request.type === "scenario/inspect") return { type: request.type, id: request.id, ...inspectDraft(request.draft) }
+  if (request.type === "scenario/solution") {
+    const saved = readSaved(request.saved)
+    if (!saved.ok) throw new Error(saved.error)
+    return { type: request.type, id: request.id, ...writeSolution(saved.value, request.from) }
+  }
+  if (request.type === "scenario/write") {
+    const saved = readSaved(request.saved)
+    if (!saved.ok) throw new Error(saved.error)
+    const started = startedScenarioIn(saved.value)
+    return {
+      type: request.type,
+      id: request.id,
+      ...writeScenario(saved.value, request.from),
+      setup: started && {
+        name: "",
+        cluster: started.topology as unknown as JsonObject,
+        script: started.script,
+        seed: started.seed,
+      },
+    }
+  }
+  if (request.type === "scenario/debrief") {
+    const saved = readSaved(request.saved)
+    if (!saved.ok) throw new Error(saved.error)
+    return {
+      type: request.type,
+      id: request.id,
+      blocks: readDebrief(request.markdown),
+      commands: typedCommands(saved.value),
+    }
+  }
+  if (request.type === "lesson/list") {
+    return { type: "lesson/listed", id: request.id, library: readLibrary(request.files, request.builtin) }
+  }
+  const read = readLesson(request.files, request.language)
+  return {
+    type: "lesson/read",
+    id: request.id,
+    ...("problems" in read ? { lesson: undefined, problems: read.problems } : { lesson: read, problems: [] }),
+  }
+}

@@ -1,0 +1,82 @@
+import { because } from "../../core/base/reason.ts"
+import { branchesMax, inputsMax, textsMax } from "../../world/cluster/recording/limits.ts"
+import type { History } from "../history/history.ts"
+import { isAllowedRequest, type Exam } from "./exam-mode.ts"
+import { mutatingRequests, terminalRequests, type WorldRequest } from "./request-categories.ts"
+import { sizeOfInput } from "./terminal-input.ts"
+import type { WorkerResponse, WorkerRequest } from "../protocol/protocol.ts"
+import type { Moment } from "../protocol/lecture.ts"
+import type { Refused } from "../protocol/refusal.ts"
+import type { KnowledgeFilter } from "../knowledge/filter.ts"
+
+/** Why a request is refused, and what the user can do about it. */
+export type Refusal = Pick<Refused, "why" | "next">
+
+/** The session state that decides whether a request is accepted. */
+interface SessionState {
+  readonly exam: Exam | undefined
+  readonly knowledge: Pick<KnowledgeFilter, "allows">
+  readonly isStopped: boolean
+  /** Whether a saved simulation (a world) is still being replayed. */
+  readonly isOpening: boolean
+  /** The total characters of the commands and texts recorded so far. */
+  readonly textSize: number
+  readonly moments: readonly Moment[]
+  readonly history: Pick<History, "branch" | "branches" | "isFull" | "isInPast">
+}
+
+/** The requests that are still accepted after the simulation has stopped. They only read its state and history. */
+const requestsAfterStop: readonly string[] = ["frame", "record", "save", "share", "result"]
+
+/** Returns why a request must be refused, or undefined if it is accepted. */
+export function whyNot(
+  request: WorldRequest,
+  { exam, knowledge, isStopped, isOpening, textSize, moments, history }: SessionState,
+): Refusal | undefined {
+  const { branch, branches, isFull, isInPast } = history
+  const { type } = request
+  if (isStopped) return requestsAfterStop.includes(type) ? undefined : { why: because("world/over"), next: "stopped" }
+  if (exam && !isAllowedRequest(exam, request)) return { why: because("exam/off") }
+  if (!knowledge.allows(request)) return { why: because("knowledge/hidden") }
+  if (isOpening && mutatingRequests.includes(type)) return { why: because("world/opening"), next: "opening" }
+  const addsInput = type === "act" || type === "play" || terminalRequests.includes(type)
+  // A recording that exceeded the limit by its last input could not be opened again.
+  if (addsInput && (branch.inputs.length >= inputsMax || textSize + sizeOfInput({ body: request }) > textsMax))
+    return { why: because("world/full", { inputs: inputsMax, characters: textsMax }), next: "full" }
+  if (isFull && (type === "fork" || (addsInput && isInPast)))
+    return { why: because("branch/many", { max: branchesMax }), next: "branches" }
+  const named = "branch" in request ? request.branch : undefined
+  if (named !== undefined && !branches.some(({ id }) => id === named))
+    return { why: because("branch/none", { branch: named }) }
+  if (type === "branch/delete" && named === branch.id) return { why: because("branch/shown"), next: "shown" }
+  if (type === "branch/delete" && moments.some((moment) => moment.branch === named))
+    return { why: because("branch/moments") }
+  if (type === "compare" && named === branch.id) return { why: because("branch/same") }
+  return type === "seek" && !(Number.isSafeInteger(request.at) && request.at >= 0)
+    ? { why: because("moment/none", { at: request.at }) }
+    : undefined
+}
+
+/** The responses to a refused request. A refused command also ends, so that its terminal does not wait for it. */
+export function refusalResponses(refusal: Refusal, request: WorkerRequest): readonly WorkerResponse[] {
+  const refused: Refused = {
+    type: "refused",
+    ...refusal,
+    ...("id" in request ? { id: request.id } : {}),
+    ...(request.type === "compare" ? { compared: true } : {}),
+    ...(request.type === "share" ? { shared: true } : {}),
+    ...(request.type === "run" ? { run: request.run } : {}),
+  }
+  if (request.type !== "run") return [refused]
+  return [refused, { type: "output", outputs: [{ type: "terminal/end", run: request.run, exit: 1 }] }]
+}
+
+/**
+ * The hint for a refused action. A refusal to add a machine or zone gets "room", which says that a limit was reached. A
+ * refused action on a machine, process or link gets "gone", which says that its target no longer exists.
+ */
+export function nextStepFor(request: WorkerRequest): Pick<Refusal, "next"> {
+  if (request.type !== "act") return {}
+  if (request.action.type.startsWith("topology/add-")) return { next: "room" }
+  return /^(host|process|link)\//.test(request.action.type) ? { next: "gone" } : {}
+}

@@ -1,0 +1,41 @@
+import type { LessonRequest } from "../protocol/lesson.ts"
+import type { WorkerRequest } from "../protocol/protocol.ts"
+
+/** A request that needs an open simulated cluster (a world). */
+export type WorldRequest = Exclude<WorkerRequest, { readonly type: "boot" | "open" } | LessonRequest>
+
+/**
+ * Requests that only read. Two requests to move in time (seeks) still count as consecutive, and can be merged, if only
+ * these come between them.
+ */
+export const readOnlyRequests: readonly WorkerRequest["type"][] = [
+  "frame",
+  "peek",
+  "check",
+  "coach",
+  "complete",
+  "evaluate",
+  "requests",
+]
+/** Requests from a terminal. */
+export const terminalRequests: readonly WorkerRequest["type"][] = [
+  "run",
+  "type",
+  "interrupt",
+  "eof",
+  "edited",
+  "downloaded",
+]
+/** Requests that change the world, and so are refused while a saved one is still being replayed. */
+export const mutatingRequests: readonly WorkerRequest["type"][] = [
+  "act",
+  "play",
+  ...terminalRequests,
+  "fork",
+  "step",
+  "skip",
+  "seek",
+  "until",
+  "moments",
+  "replay",
+]

@@ -1,0 +1,224 @@
+import { expect, test, vi } from "vitest"
+import type { JsonObject } from "../../core/base/json.ts"
+import { seconds, type Micros } from "../../core/base/time.ts"
+import { FakePage } from "../fixtures/page.ts"
+import type { DiagramData, DiagramRequest } from "../protocol/diagram.ts"
+import type { Frame, WorkerRequest } from "../protocol/protocol.ts"
+import { ObjectIndex } from "./graph/object-index.ts"
+
+const everything: DiagramRequest = {
+  parts: ["graph", "etcd", "controlPlane", "pod", "sequence"],
+  hiddenNamespaces: ["kube-system"],
+}
+
+/** A paused cluster, and the diagram as a page would have it. */
+async function openCluster(topology: JsonObject = {}, request = everything) {
+  const page = await new FakePage(1).boot(1, topology)
+  const diagram: DiagramData = {}
+  const look = async (more: Partial<DiagramRequest> = {}): Promise<Frame> => {
+    page.send({ type: "frame", watch: [], diagram: { ...request, ...more } })
+    await page.advance()
+    const frame = page.last("frame") as Frame
+    Object.assign(diagram, frame.diagram)
+    return frame
+  }
+  const after = async (request: WorkerRequest, duration: number): Promise<Frame> => {
+    const { now } = await look()
+    page.send(request, { type: "seek", at: (now + seconds(duration)) as Micros, beyond: true })
+    await page.advance()
+    return look()
+  }
+  const run = (line: string, duration = 15, stdin = "") =>
+    after({ type: "run", run: line, line, stdin, follow: false }, duration)
+  const object = (key: string) => diagram.graph?.objects.find((each) => each.key === key)
+  return { page, diagram, look, after, run, object }
+}
+
+const createWeb = "kubectl create deployment web --image=nginx:1.27 --replicas=2"
+
+test.each(["", "--bump-revision 1000000000 --mark-compacted"])(
+  "the diagram follows a restore of an external etcd %s",
+  async (flags) => {
+    const { run, object, diagram } = await openCluster({ nodes: 1, etcdTopology: "external" })
+    const pki = "/etc/kubernetes/pki/etcd"
+    const save = `etcdctl --cacert ${pki}/ca.crt --cert ${pki}/server.crt --key ${pki}/server.key snapshot save s.db`
+    const restore = `systemctl stop etcd; rm -r /var/lib/etcd; etcdutl snapshot restore s.db --data-dir /var/lib/etcd ${flags}`
+    await run(`sleep 8; ${createWeb}; ssh etcd-1 ${save}`, 10)
+    await run(`kubectl delete deployment web; ${createWeb.replace("web", "later")}`, 3)
+    const shown = () => ["web", "later"].filter((name) => object(`deployments/default/${name}`))
+    expect(shown()).toEqual(["later"])
+    await run(`ssh etcd-1 '${restore}; systemctl start etcd'`, 3)
+    expect(shown()).toEqual(["web"])
+    expect(diagram.etcd).toMatchObject({ size: 1, available: 1, state: "healthy" })
+  },
+)
+
+test("broken references and unschedulable Pods carry their reasons", async () => {
+  const { run, object, diagram, look } = await openCluster()
+  const manifest = `
+{ apiVersion: v1, kind: Pod, metadata: { name: app, labels: { app: web } }, spec: {
+  containers: [{ name: c, image: nginx, volumeMounts: [{ name: v, mountPath: /v }], envFrom: [{ secretRef: { name: extra, optional: true } }] }],
+  volumes: [{ name: v, configMap: { name: settings } }] } }
+---
+{ apiVersion: v1, kind: Pod, metadata: { name: big }, spec: { containers: [{ name: c, image: nginx, resources: { requests: { cpu: 64, memory: "1e400" } } }] } }
+---
+{ apiVersion: v1, kind: Service, metadata: { name: web }, spec: { selector: { app: wbe }, ports: [{ port: 80 }] } }
+---
+{ apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: { name: shop }, spec: { defaultBackend: { service: { name: gone, port: { number: 80 } } } } }`
+  await run("kubectl apply -f -", 10, `---${manifest}`)
+  expect(object("services/default/web")?.problem).toEqual({
+    say: "nearMatch",
+    about: { selector: "app=wbe", labels: "app=web" },
+  })
+  expect(object("pods/default/app")?.problem).toEqual({
+    say: "notFound",
+    about: { kind: "ConfigMap", name: "settings" },
+  })
+  expect(object("pods/default/big")?.problem).toMatch(/3 Insufficient cpu, 3 Insufficient memory$/)
+  expect(object("pods/default/big")?.detail).toEqual({ say: "requests", about: { amounts: "cpu 64" } })
+  const broken = () => diagram.graph?.edges.filter(({ state }) => state === "broken").map(({ to }) => to)
+  expect(broken()).toEqual(["services/default/gone", "configmaps/default/settings"])
+
+  await look({ selection: "pods/default/big" })
+  expect(
+    diagram.controlPlane?.scheduling?.nodes.filter(({ rejection }) => rejection?.plugin === "NodeResourcesFit"),
+  ).toHaveLength(3)
+  await run("kubectl create configmap settings", 30)
+  expect(broken()).toEqual(["services/default/gone"])
+  expect(diagram.pod?.containers).toMatchObject([{ type: "app", look: "ready" }])
+})
+
+test("a rollout has an old and a new ReplicaSet, and the sequence shows who wrote what", async () => {
+  const { run, diagram } = await openCluster()
+  await run(createWeb)
+  const writes = diagram.sequence?.messages.filter(({ essential, label }) => essential && label.startsWith("POST"))
+  expect(new Set(writes?.map(({ from, label }) => `${from.split("/")[1]} ${label.split(" ")[1]}`))).toEqual(
+    new Set([
+      "terminal deployments",
+      "kube-controller-manager replicasets",
+      "kube-controller-manager pods",
+      "kube-scheduler pods/binding",
+    ]),
+  )
+  expect(diagram.sequence?.messages).toContainEqual(
+    expect.objectContaining({ label: "watch: ADDED Deployment web", essential: true }),
+  )
+  const revisions = () =>
+    diagram.graph?.objects
+      .filter(({ role }) => role === "revision")
+      .map(({ revision, count }) => `${revision?.stage} ${count}`)
+  await run("kubectl set image deployment/web nginx=nginx:nope")
+  expect(revisions()).toEqual(["old 2/2", "new 0/1"])
+  await run("kubectl rollout undo deployment/web", 40)
+  expect(revisions()).toEqual(["current 2/2", "retired 0/0"])
+})
+
+test("the sequence shows the CRI calls that start a Pod, and how cri-dockerd passes them on", async () => {
+  const { run, look, diagram } = await openCluster({ nodes: 1, runtimes: ["docker"] })
+  const { hosts } = await look()
+  const processes = hosts.find(({ name }) => name === "node-1")?.processes.map(({ name }) => name)
+  expect(processes).toEqual(expect.arrayContaining(["containerd", "docker", "cri-docker"]))
+  expect(processes).not.toContain("crio")
+  await run("sleep 12", 12)
+  await run("kubectl run web --image=nginx:1.27")
+  const calls = diagram.sequence?.messages.filter(({ essential, to }) => essential && to.endsWith("docker"))
+  expect(calls?.map(({ from, to, label }) => `${from} > ${to}: ${label}`.replaceAll("node-1/", ""))).toEqual([
+    "kubelet > cri-docker: CRI RunPodSandbox web",
+    "cri-docker > docker: POST /containers/create (pause)",
+    "kubelet > cri-docker: CRI PullImage docker.io/library/nginx:1.27",
+    "cri-docker > docker: POST /images/create",
+    "kubelet > cri-docker: CRI CreateContainer web",
+    "cri-docker > docker: POST /containers/create",
+    "kubelet > cri-docker: CRI StartContainer",
+    "cri-docker > docker: POST /containers/{id}/start",
+  ])
+})
+
+test("partitioning etcd's leader causes a logged election, and a second failure loses quorum", async () => {
+  const { look, after, diagram } = await openCluster({ controlPlanes: 3, nodes: 1 })
+  // The log of the first minute takes several frames.
+  while ((await look()).lines.length > 0);
+  const { host = "", term = 0 } = diagram.controlPlane?.members.find(({ role }) => role === "leader") ?? {}
+  const { lines, hosts } = await after({ type: "act", action: { type: "link/partition", host } }, 6)
+  expect(hosts.filter(({ cut }) => cut).map(({ name }) => name)).toEqual([host])
+  const leader = diagram.controlPlane?.members.find(({ role }) => role === "leader")
+  expect(leader?.term).toBeGreaterThan(term)
+  expect(lines.find(({ say }) => say === "etcd/elected")?.about).toEqual({
+    host: leader?.host,
+    term: leader?.term,
+    votes: 2,
+    size: 3,
+  })
+  expect(diagram.etcd).toMatchObject({ state: "healthy", available: 2 })
+  await after({ type: "act", action: { type: "host/crash", host: leader?.host ?? "" } }, 3)
+  expect(diagram.etcd).toMatchObject({ state: "noQuorum", available: 1, quorum: 2 })
+})
+
+test("a second branch runs in lockstep, and no view changes the history", async () => {
+  const hashes = []
+  for (const isWatched of [true, false]) {
+    const { page, run, look } = await openCluster({}, isWatched ? everything : { parts: [], hiddenNamespaces: [] })
+    const { branch } = await run(createWeb, 0.1)
+    page.send({ type: "fork" })
+    const { now } = await run("kubectl scale deployment web --replicas=4")
+    const { otherBranch } = await look({ otherBranch: isWatched ? branch : undefined })
+    const ready = otherBranch?.diagram.graph?.objects.find(({ role }) => role === "workload")?.count
+    expect([otherBranch?.now, ready]).toEqual(isWatched ? [now, "2/2"] : [undefined, undefined])
+    await run("kubectl get pods", 1)
+    hashes.push((await page.record()).hash)
+  }
+  expect(hashes[0]).toBe(hashes[1])
+})
+
+test("a view that throws reports the error and recovers, while the cluster keeps running", async () => {
+  const { run, look, diagram, object } = await openCluster({}, { ...everything, parts: ["graph"] })
+  const broken = vi.spyOn(ObjectIndex.prototype, "ancestry").mockImplementation(() => {
+    throw new Error("broken")
+  })
+  await run(createWeb).finally(() => broken.mockRestore())
+  expect(diagram.error).toBe("Error: broken")
+  await look()
+  expect(diagram.error).toBeNull()
+  expect(object("deployments/default/web")?.count).toBe("2/2")
+})
+
+test("Pods show a missing node or scheduler, their ControllerRevision and their eviction time", async () => {
+  const { run, after, diagram, object } = await openCluster({}, { ...everything, parts: ["graph", "controlPlane"] })
+  const containers = "containers: [{ name: c, image: nginx }]"
+  const spec = (app: string) => `updateStrategy: { type: OnDelete }, selector: { matchLabels: { app: ${app} } },
+    template: { metadata: { labels: { app: ${app} } }, spec: { nodeName: node-1, ${containers} } }`
+  const manifest = `---
+{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: { nodeName: typo, ${containers} } }
+---
+{ apiVersion: v1, kind: Pod, metadata: { name: b }, spec: { schedulerName: mine, ${containers} } }
+---
+{ apiVersion: apps/v1, kind: StatefulSet, metadata: { name: db }, spec: { ${spec("db")} } }
+---
+{ apiVersion: apps/v1, kind: DaemonSet, metadata: { name: agent }, spec: { ${spec("agent")} } }`
+  await run("kubectl apply -f -", 10, manifest)
+  expect(object("pods/default/a")?.problem).toEqual({ say: "notFound", about: { kind: "Node", name: "typo" } })
+  expect(object("pods/default/b")?.problem).toEqual({ say: "otherScheduler", about: { name: "mine" } })
+  expect(diagram.controlPlane?.keys.find(({ prefix }) => prefix === "/registry/minions/")?.count).toBe(4)
+  await run("kubectl set image statefulset/db daemonset/agent c=nginx:1.28", 2)
+  await after({ type: "act", action: { type: "host/crash", host: "node-1" } }, 70)
+  const revision = { number: 1, stage: "old" }
+  expect(
+    ["db-", "agent-"].map((prefix) => diagram.graph?.objects.find(({ name }) => name.startsWith(prefix))),
+  ).toMatchObject([
+    { revision, problem: { say: "evictionDue", about: { time: expect.stringMatching(/^12:0[5-7]:\d\d$/) } } },
+    { revision, problem: { say: "nodeUnreachable" } },
+  ])
+})
+
+test("a container that its CPU limit holds back is marked until the limit is raised", async () => {
+  const { run, object, diagram } = await openCluster()
+  const manifest = `---
+{ apiVersion: v1, kind: Pod, metadata: { name: busy }, spec: { containers: [
+  { name: c, image: vish/stress, args: [-cpus, "1"], resources: { requests: { cpu: 100m }, limits: { cpu: 200m } } }] } }`
+  await run("kubectl apply -f -", 10, manifest)
+  expect(object("pods/default/busy")?.detail).toEqual({ say: "throttled" })
+  expect(diagram.pod?.containers).toMatchObject([{ limits: "cpu 200m", problem: { say: "throttled" } }])
+  const patch = '{"spec": {"containers": [{"name": "c", "resources": {"limits": {"cpu": "2"}}}]}}'
+  await run(`kubectl patch pod busy --subresource=resize -p '${patch}'`, 15)
+  expect(object("pods/default/busy")?.detail).toEqual({ say: "noOwner" })
+})

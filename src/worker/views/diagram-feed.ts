@@ -1,0 +1,118 @@
+import type { History } from "../history/history.ts"
+import type { DiagramData, DiagramRequest } from "../protocol/diagram.ts"
+import type { Frame } from "../protocol/protocol.ts"
+import { viewControlPlane, viewEtcd } from "./control-plane-view.ts"
+import { desiredPods } from "./desired-pods.ts"
+import { viewGraph } from "./graph/graph.ts"
+import { viewNetwork } from "./network-view.ts"
+import type { ObjectTracker } from "./object-changes.ts"
+import { OtherBranch } from "./other-branch.ts"
+import { viewPodDetail } from "./pod-detail.ts"
+import { SequenceTracer } from "./sequence-view.ts"
+import { viewDegradations } from "./degradations.ts"
+
+/** While time runs, the views are recomputed at most this often, and less often in a large cluster. */
+const intervalMillis = 90
+const intervalMillisPerObject = 0.1
+
+/** A served cluster has no history, and so no Sequence view and no other branches. */
+type Source = History | Pick<History, "local">
+
+/** Computes what the visible view asks for and returns what changed. It only reads the simulation. */
+export class DiagramFeed {
+  readonly #history: Source
+  readonly #objects: ObjectTracker
+  readonly #turn: () => Promise<void>
+  readonly #sequence = new SequenceTracer()
+  readonly #other = new OtherBranch()
+  /** The JSON of each part as it was last sent. */
+  readonly #sent = new Map([["error", "null"]])
+  #showsMachines = true
+  #last = { request: "", version: -1, wallMillis: -Infinity }
+
+  constructor(history: Source, objects: ObjectTracker, turn: () => Promise<void>) {
+    this.#history = history
+    this.#objects = objects
+    this.#turn = turn
+  }
+
+  async take(
+    request: DiagramRequest,
+    wallMillis: number,
+    isRunning: boolean,
+  ): Promise<Pick<Frame, "diagram" | "otherBranch">> {
+    const current = { request: JSON.stringify(request), version: this.#objects.version, wallMillis }
+    const isSameRequest = current.request === this.#last.request
+    const interval = Math.max(
+      isRunning ? intervalMillis : 0,
+      this.#objects.all.size * intervalMillisPerObject - intervalMillis,
+    )
+    if (isSameRequest && wallMillis - this.#last.wallMillis < interval) return {}
+    const objectsChanged = !isSameRequest || current.version !== this.#last.version
+    this.#last = current
+    let data: DiagramData
+    let otherBranch: Frame["otherBranch"]
+    try {
+      data = { ...(await this.#compute(request, objectsChanged)), error: null }
+      otherBranch = await this.#otherBranch(request)
+    } catch (error) {
+      // A failed view must not stop the cluster. The next frame computes every part again.
+      data = { error: String(error) }
+      this.#last.version = -1
+    }
+    const changed = Object.entries(data).filter(([part, value]) => this.#isNew(part, value))
+    return { ...(changed.length > 0 && { diagram: Object.fromEntries(changed) }), ...(otherBranch && { otherBranch }) }
+  }
+
+  /** Makes the next frame carry every part again. `showsMachines` is whether cards may use the machines' real state. */
+  resendAll(showsMachines: boolean): void {
+    this.#showsMachines = showsMachines
+    this.#sent.clear()
+    this.#last = { request: "", version: -1, wallMillis: -Infinity }
+    this.close()
+  }
+
+  close(): void {
+    this.#sequence.close()
+    this.#other.close()
+  }
+
+  async #compute(
+    { parts, hiddenNamespaces, selection, action, ...graphOptions }: DiagramRequest,
+    objectsChanged: boolean,
+  ): Promise<DiagramData> {
+    const history = this.#history
+    const { kernel } = history.local
+    if (!parts.includes("sequence")) this.#sequence.close()
+    const degradations = this.#showsMachines ? viewDegradations(kernel) : {}
+    const changed = this.#isNew("degradations", degradations) || objectsChanged
+    return {
+      ...(objectsChanged && { desiredPods: desiredPods(this.#objects, hiddenNamespaces) }),
+      ...(parts.includes("graph") &&
+        changed && { graph: viewGraph(this.#objects, hiddenNamespaces, degradations, graphOptions) }),
+      ...(parts.includes("pod") &&
+        changed && { pod: viewPodDetail(this.#objects, selection, hiddenNamespaces, degradations) }),
+      ...(parts.includes("etcd") && { etcd: viewEtcd(kernel) }),
+      ...(parts.includes("controlPlane") && { controlPlane: viewControlPlane(kernel, selection) }),
+      ...(parts.includes("network") && { network: viewNetwork(kernel, this.#objects.all, hiddenNamespaces) }),
+      ...(parts.includes("sequence") &&
+        "branch" in history && { sequence: await this.#sequence.view(history, action, this.#turn) }),
+    }
+  }
+
+  async #otherBranch({ otherBranch, hiddenNamespaces }: DiagramRequest): Promise<Frame["otherBranch"]> {
+    if (!("branch" in this.#history)) return undefined
+    const { branches, branch: current } = this.#history
+    const other = branches.find(({ id }) => id === otherBranch && id !== current.id)
+    if (other) return this.#other.view(this.#history, other.id, hiddenNamespaces, this.#turn)
+    this.#other.close()
+    return undefined
+  }
+
+  #isNew(part: string, value: unknown): boolean {
+    const json = JSON.stringify(value)
+    if (this.#sent.get(part) === json) return false
+    this.#sent.set(part, json)
+    return true
+  }
+}

@@ -1,0 +1,120 @@
+import { expect, test } from "vitest"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { ObjectTracker } from "../object-changes.ts"
+import { describeObject } from "./graph.ts"
+import { containerProblem } from "./kinds/pod.ts"
+import { ObjectIndex } from "./object-index.ts"
+
+function entry(kind: string, name: string, fields: JsonObject, metadata: JsonObject = {}): [string, JsonObject] {
+  const apiVersion = kind === "Service" || kind === "Pod" ? "v1" : "apps/v1"
+  return [
+    `${kind.toLowerCase()}s/default/${name}`,
+    {
+      apiVersion,
+      kind,
+      metadata: { name, namespace: "default", uid: name, ...metadata },
+      spec: {},
+      status: {},
+      ...fields,
+    },
+  ]
+}
+
+const detailOf = (subject: [string, JsonObject], ...others: [string, JsonObject][]) =>
+  describeObject(subject[0], new ObjectTracker(0), new ObjectIndex(new Map([subject, ...others])))?.object.detail
+
+test.each<[JsonObject, string]>([
+  [{ type: "NodePort", ports: [{ port: 80, targetPort: 8080, nodePort: 30080 }] }, "NodePort :80 (node :30080) → 8080"],
+  [{ type: "ClusterIP", clusterIP: "None", ports: [{ port: 80 }] }, "Headless :80 → 80"],
+])("the Service %j reads %s", (spec, expected) => {
+  expect(detailOf(entry("Service", "web", { spec }))).toBe(expected)
+})
+
+test.each<[string, JsonObject, string]>([
+  ["StatefulSet", { type: "OnDelete" }, "updateHeld"],
+  ["StatefulSet", { rollingUpdate: { partition: 2 } }, "updateHeld"],
+  ["StatefulSet", { rollingUpdate: { partition: 1 } }, "rollingUpdate"],
+  ["DaemonSet", { type: "OnDelete" }, "updateHeld"],
+  ["DaemonSet", { type: "RollingUpdate" }, "rollingUpdate"],
+])("a %s with %j and one of three Pods updated says %s", (kind, updateStrategy, say) => {
+  const status: JsonObject =
+    kind === "StatefulSet"
+      ? { currentRevision: "a", updateRevision: "b", updatedReplicas: 1 }
+      : { desiredNumberScheduled: 3, currentNumberScheduled: 3, updatedNumberScheduled: 1 }
+  const workload = entry(kind, "db", { spec: { replicas: 3, updateStrategy }, status })
+  expect(detailOf(workload)).toEqual({ say, about: { updated: 1, desired: 3 } })
+})
+
+test("a failed Pod of an old ReplicaSet does not keep a Deployment rolling out", () => {
+  const ownedBy = (uid: string) => ({ ownerReferences: [{ uid, controller: true }] })
+  const replicaSets = ["1", "2"].map((revision) => {
+    const annotations = { "deployment.kubernetes.io/revision": revision }
+    return entry("ReplicaSet", `web-${revision}`, {}, { ...ownedBy("web"), annotations })
+  })
+  const withOldPod = (phase: string) =>
+    detailOf(
+      entry("Deployment", "web", {}),
+      ...replicaSets,
+      entry("Pod", "old", { status: { phase } }, ownedBy("web-1")),
+    )
+  expect(withOldPod("Running")).toMatchObject({ say: "rollingUpdate" })
+  expect(withOldPod("Failed")).toBeUndefined()
+})
+
+const unpack = 'rpc error: code = NotFound desc = failed to pull and unpack image "docker.io/library/nginx:x": '
+const resolve = `${unpack}failed to resolve reference "docker.io/library/nginx:x": `
+
+test.each([
+  [`${resolve}docker.io/library/nginx:x: not found`, "not found"],
+  [`Back-off pulling image "nginx:x": ErrImagePull: ${resolve}pull access denied`, "pull access denied"],
+  [`${unpack}no match for platform in manifest: not found`, "no match for platform in manifest: not found"],
+])("a card reduces the pull error %s to its cause", (message, cause) => {
+  const container = { name: "web", image: "nginx:x" }
+  const status = { ...container, imageID: "", ready: false, restartCount: 0, state: { waiting: { message } } }
+  expect(containerProblem(container, status)).toEqual({ say: "pullFailed", about: { image: "nginx:x", cause } })
+})
+
+test("a RoleBinding connects its ServiceAccounts to its role, and reports a missing role", () => {
+  const fields = { roleRef: { kind: "Role", name: "reader" }, subjects: [{ kind: "ServiceAccount", name: "robot" }] }
+  const binding = entry("RoleBinding", "read", { ...fields, apiVersion: "rbac.authorization.k8s.io/v1" })
+  expect(describeObject(binding[0], new ObjectTracker(0), new ObjectIndex(new Map([binding])))).toMatchObject({
+    object: { role: "binding", problem: { say: "notFound", about: { kind: "Role", name: "reader" } } },
+    references: [
+      { key: "serviceaccounts/default/robot", type: "subject", reversed: true },
+      { key: "roles/default/reader", type: "grants" },
+    ],
+  })
+})
+
+test("a NetworkPolicy counts the rules of its policy types, or says that it selects no Pods", () => {
+  const spec = {
+    podSelector: { matchLabels: { app: "api" } },
+    policyTypes: ["Egress"],
+    ingress: [{}],
+    egress: [{}, {}],
+  }
+  const policy: [string, JsonObject] = [
+    "networkpolicies/default/api",
+    { ...entry("Pod", "policy", { spec })[1], apiVersion: "networking.k8s.io/v1", kind: "NetworkPolicy" },
+  ]
+  const pod = (app: string) => entry("Pod", app, {}, { labels: { app } })
+  expect(detailOf(policy, pod("api"))).toEqual({ say: "allowRules", about: { count: 2 } })
+  expect(detailOf(policy, pod("web"))).toEqual({ say: "selectsNoPods" })
+})
+
+test("a claim that names its class in the legacy annotation waits for a Pod", () => {
+  const annotations = { "volume.beta.kubernetes.io/storage-class": "late" }
+  const claim = entry(
+    "PersistentVolumeClaim",
+    "data",
+    { apiVersion: "v1", status: { phase: "Pending" } },
+    { annotations },
+  )
+  const late = {
+    apiVersion: "storage.k8s.io/v1",
+    kind: "StorageClass",
+    metadata: { name: "late", uid: "late" },
+    volumeBindingMode: "WaitForFirstConsumer",
+  }
+  expect(detailOf(claim, ["storageclasses/late", late])).toMatchObject({ say: "awaitsConsumer" })
+})

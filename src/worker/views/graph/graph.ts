@@ -1,0 +1,127 @@
+import type { ApiObject } from "../../../core/api/meta.ts"
+import { isCustom } from "../../../world/cluster/etcd-keys.ts"
+import type { DiagramRequest, GraphEdge, GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
+import type { ObjectTracker } from "../object-changes.ts"
+import { allocationOf } from "./allocation.ts"
+import type { GraphKind, Reference } from "./contract.ts"
+import { customResource } from "./kinds/custom-resource.ts"
+import { graphKindOf } from "./kinds/index.ts"
+import { ObjectIndex, pluralOf } from "./object-index.ts"
+import type { Degradations } from "../degradations.ts"
+
+/** The Cluster view draws up to 200 Pods, plus the control plane's mirror Pods. */
+export const podsMax = 220
+export const othersMax = 400
+const clusterDns = "services/kube-system/kube-dns"
+
+interface Described {
+  readonly object: GraphObject
+  readonly references: readonly Reference[]
+}
+
+/** The objects of the visible namespaces, and the references between them. */
+export function viewGraph(
+  objects: ObjectTracker,
+  hiddenNamespaces: readonly string[],
+  degradations: Degradations = {},
+  { include = [], withoutPods = false }: Pick<DiagramRequest, "include" | "withoutPods"> = {},
+): ObjectGraph {
+  const index = new ObjectIndex(objects.all)
+  const isVisible = (key: string, namespace = ""): boolean =>
+    !(withoutPods && pluralOf(key) === "pods") &&
+    (!hiddenNamespaces.includes(namespace) || include.some((prefix) => key.startsWith(prefix)))
+  const visible = [...index.all]
+    .filter(([key, { metadata }]) => isVisible(key, metadata.namespace) && drawnKindOf(key))
+    .map(([key, object]) => ({ key, order: `${orderOf(object)} ${key}` }))
+    .sort((a, b) => (a.order < b.order ? -1 : 1))
+    .map(({ key }) => key)
+  const keys = [
+    ...visible.filter((key) => pluralOf(key) !== "pods").slice(0, othersMax),
+    ...visible.filter((key) => pluralOf(key) === "pods").slice(0, podsMax),
+  ]
+  const described = keys
+    .flatMap((key) => describeObject(key, objects, index) ?? [])
+    .map((each): Described => {
+      const [first] = degradations[index.all.get(each.object.key)?.metadata.uid ?? ""] ?? []
+      return first ? { ...each, object: { ...each.object, detail: { say: first.kind } } } : each
+    })
+  // A DNS outage breaks every application, so it shows even while kube-system is hidden.
+  const dns = keys.includes(clusterDns) ? undefined : describeObject(clusterDns, objects, index)
+  if (dns?.object.problem) described.push(dns)
+  return {
+    ...connect(described, index),
+    allocation: allocationOf(index),
+    omitted: visible.length - keys.length,
+    unscheduled: index.pods.filter(({ spec }) => !spec?.nodeName).length,
+  }
+}
+
+export const drawnKindOf = (key: string): GraphKind | undefined =>
+  graphKindOf(key) ?? (isCustom(key) ? customResource : undefined)
+
+const orderOf = ({ metadata }: ApiObject): string =>
+  `${metadata.namespace === "kube-system" ? 1 : 0} ${metadata.creationTimestamp}`
+
+/** One object's box and references; undefined if it does not exist or is not drawn. */
+export function describeObject(key: string, objects: ObjectTracker, index: ObjectIndex): Described | undefined {
+  const source = index.all.get(key)
+  const kind = drawnKindOf(key)
+  if (!source || !kind) return undefined
+  const view = objects.resourceView(key, source)
+  const description = kind.describe(source, index, view)
+  if (!description) return undefined
+  const { references = [], ...content } = description
+  const owner = index.ownerKey(source)
+  const firstPod = references.find(({ type }) => type === "selects")?.key
+  // A Gateway owns its proxy's Deployment, which is a workload all the same.
+  const canBeWorkload = (each: string): boolean => (graphKindOf(each)?.role ?? "gateway") !== "gateway"
+  const workload = index.ancestry(firstPod ?? key).findLast(canBeWorkload) ?? key
+  const isController = kind.role === "workload" || kind.role === "revision"
+  const role = isController ? (workload === key ? "workload" : "revision") : kind.role
+  return {
+    object: {
+      key,
+      kind: kind.kind || source.kind,
+      namespace: view.namespace,
+      name: view.name,
+      role,
+      look: view.look,
+      workload,
+      ...content,
+    },
+    references: owner === undefined ? references : [{ key: owner, type: "owns", reversed: true }, ...references],
+  }
+}
+
+function connect(described: readonly Described[], index: ObjectIndex): Pick<ObjectGraph, "objects" | "edges"> {
+  const objects = new Map(described.map(({ object }) => [object.key, object]))
+  const edges = new Map<string, GraphEdge>()
+  for (const { object, references } of described)
+    for (const { key, type, inactive, reversed } of references) {
+      const missing = index.all.has(key) ? undefined : placeholder(key, object.key)
+      if (missing) objects.set(key, missing)
+      if (!objects.has(key)) continue
+      const [from, to] = reversed ? [key, object.key] : [object.key, key]
+      edges.set(`${from} ${to}`, { from, to, type, state: missing ? "broken" : inactive ? "inactive" : "active" })
+    }
+  return { objects: [...objects.values()], edges: [...edges.values()] }
+}
+
+function placeholder(key: string, referrer: string): GraphObject | undefined {
+  const kind = graphKindOf(key)
+  const [, first = "", second] = key.split("/")
+  const [namespace, name] = second === undefined ? ["", first] : [first, second]
+  return (
+    kind && {
+      key,
+      kind: kind.kind,
+      role: kind.role,
+      namespace,
+      name,
+      look: "failed",
+      status: { say: "missing" },
+      workload: referrer,
+      missing: true,
+    }
+  )
+}

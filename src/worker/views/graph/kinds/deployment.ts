@@ -1,0 +1,27 @@
+import type { IDeployment } from "kubernetes-models/apps/v1"
+import type { Served } from "../../../../core/api/meta.ts"
+import type { Fact } from "../../../protocol/diagram.ts"
+import type { GraphKind } from "../contract.ts"
+import { conditionMessage, readyReplicas } from "../replicas.ts"
+import { revisionOf } from "./replica-set.ts"
+
+export const deployment: GraphKind<Served<IDeployment>> = {
+  kind: "Deployment",
+  plural: "deployments",
+  role: "workload",
+  describe(object, index) {
+    const { spec, status } = object
+    const isRolling = index.ownedBy(object).some((each) => revisionOf(each, index)?.stage === "old")
+    const about = { updated: status?.updatedReplicas ?? 0, desired: spec?.replicas ?? 0 }
+    const pods = status?.replicas ?? 0
+    const rollout: Fact =
+      pods > about.desired ? { say: "surging", about: { ...about, pods } } : { say: "rollingUpdate", about }
+    return {
+      ...readyReplicas(status?.readyReplicas, spec?.replicas),
+      detail: spec?.paused ? { say: "paused" } : isRolling ? rollout : undefined,
+      problem:
+        conditionMessage(status?.conditions, "ReplicaFailure", "True") ??
+        conditionMessage(status?.conditions, "Progressing", "False"),
+    }
+  },
+}

@@ -1,0 +1,147 @@
+import { possibleWriter } from "../../../../core/api/images/assumptions.ts"
+import { isSidecar, type Container, type ContainerStatus, type Pod } from "../../../../core/api/kinds/core/pod/types.ts"
+import { podRequests } from "../../../../core/api/rules/pod-requests.ts"
+import type { JsonObject } from "../../../../core/base/json.ts"
+import { formatQuantity, milliQuantity, quantityOf } from "../../../../core/base/quantity.ts"
+import type { Fact, GraphObject } from "../../../protocol/diagram.ts"
+import { nodeStatus } from "../../node-view.ts"
+import { viewPod } from "../../pod-view.ts"
+import { attachProblem } from "../attachments.ts"
+import type { GraphKind } from "../contract.ts"
+import type { ObjectIndex } from "../object-index.ts"
+import { missingDependency, podDependencies, type Dependency } from "../pod-dependencies.ts"
+import { conditionMessage } from "../replicas.ts"
+import { podRevision } from "../pod-revision.ts"
+import { unreachableProblem } from "../unreachable.ts"
+
+export const pod: GraphKind<Pod> = {
+  kind: "Pod",
+  plural: "pods",
+  role: "pod",
+  describe(object, index, { key }) {
+    const nodeObject = index.all.get(`nodes/${object.spec.nodeName}`) as JsonObject | undefined
+    const isUnreachable = nodeObject !== undefined && nodeStatus(nodeObject) === "unknown"
+    const { look, status, ready, node, ip, restarts, standIn } = viewPod(key, object, 0, isUnreachable)
+    const revision = podRevision(object, index)
+    return {
+      look,
+      status: status.startsWith("Init:") ? status : `${status} ${ready}`,
+
+      detail: detailOf(object) ?? (object.metadata.ownerReferences?.length ? undefined : { say: "noOwner" }),
+      problem: isUnreachable && look !== "completed" ? unreachableProblem(object, index) : problemOf(object, index),
+      revision: revision?.number === 1 && revision.stage === "current" ? undefined : revision,
+      pod: { node, ip, restarts, standIn },
+      facts: factsOf(object),
+      references: [...podDependencies(object), accountOf(object)]
+        .filter((dependency) => !dependency.optional || index.all.has(dependency.key))
+        .map((dependency) => ({ key: dependency.key, type: "uses" })),
+    }
+  },
+}
+
+/** Optional, because a running Pod outlives its ServiceAccount. */
+function accountOf({ metadata, spec: { serviceAccountName: name = "" } }: Pod): Dependency {
+  return { key: `serviceaccounts/${metadata.namespace}/${name}`, kind: "ServiceAccount", name, optional: true }
+}
+
+function detailOf(object: Pod): Fact | undefined {
+  const { nodeName, containers, initContainers = [] } = object.spec
+  if (!nodeName) return object.status.conditions?.length ? requestsOf(object) : undefined
+  const init = initContainers.find((each) => !isSidecar(each) && statusOf(object, each)?.state?.running)
+  if (init) return { say: "initialising", about: { name: init.name } }
+  // Every new Pod waits for its probe, so this is no problem in itself.
+  const awaitsProbe = (container: Container): boolean => {
+    const status = statusOf(object, container)
+    return container.readinessProbe !== undefined && status?.started === true && !status.ready
+  }
+  if (containers.some(awaitsProbe)) return { say: "readinessFailing" }
+  const names = containers.map(({ name }) => name).join(", ")
+  const sidecars = initContainers.filter(isSidecar).map(({ name }) => name)
+  if (sidecars.length > 0) return { say: "withSidecars", about: { names, sidecars: sidecars.join(", ") } }
+  return containers.length > 1 ? { say: "containers", about: { names } } : undefined
+}
+
+/** Labels that controllers and admission add. They would crowd out those that selectors use. */
+const generatedLabel =
+  /^(pod-template-(hash|generation)|controller-(revision-hash|uid)|(topology|statefulset|apps|batch)\.kubernetes\.io\/.*)$/
+
+function factsOf(object: Pod): NonNullable<GraphObject["facts"]> {
+  const { labels = {}, ownerReferences = [] } = object.metadata
+  const owner = ownerReferences.find(({ controller }) => controller)
+  const own = Object.entries(labels).filter(([name]) => !generatedLabel.test(name))
+  return {
+    labels: own.map(([name, value]) => `${name}=${value}`).join(", "),
+    ports: object.spec.containers
+      .flatMap(({ ports = [] }) => ports.map(({ containerPort }) => containerPort))
+      .join(", "),
+    requests: requestedAmounts(object),
+    owner: owner ? `${owner.kind} ${owner.name}` : "",
+  }
+}
+
+function requestsOf(object: Pod): Fact | undefined {
+  const amounts = requestedAmounts(object)
+  return amounts === "" ? undefined : { say: "requests", about: { amounts } }
+}
+
+function requestedAmounts(object: Pod): string {
+  const { cpu, memory } = podRequests(object)
+  // A valid quantity such as 1e400 is too large for a number.
+  const amounts = [
+    ...(cpu && Number.isSafeInteger(cpu) ? [`cpu ${formatQuantity(milliQuantity(cpu))}`] : []),
+    ...(memory && Number.isSafeInteger(memory) ? [`memory ${formatQuantity(quantityOf(memory, "BinarySI"))}`] : []),
+  ]
+  return amounts.join(", ")
+}
+
+function problemOf(object: Pod, index: ObjectIndex): Fact | undefined {
+  const { metadata, spec, status } = object
+  if (metadata.deletionTimestamp || status.phase === "Succeeded") return undefined
+  if (!spec.nodeName) return schedulingProblem(object)
+  if (!index.all.has(`nodes/${spec.nodeName}`)) return { say: "notFound", about: { kind: "Node", name: spec.nodeName } }
+  const missing =
+    status.phase === "Pending" ? (awaitedObject(object, index) ?? attachProblem(object, index)) : undefined
+  const containers = [...(spec.initContainers ?? []), ...spec.containers]
+  return (
+    missing ?? status.message ?? containers.map((each) => containerProblem(each, statusOf(object, each))).find(Boolean)
+  )
+}
+
+/** The first missing dependency, with the stand-in whose real program might have created it. */
+function awaitedObject(object: Pod, index: ObjectIndex): Fact | undefined {
+  const missing = missingDependency(podDependencies(object), index)
+  if (typeof missing !== "object" || missing.about?.["kind"] === "PersistentVolumeClaim") return missing
+  const image = possibleWriter(index.pods.filter(({ metadata }) => metadata.namespace === object.metadata.namespace))
+  return image ? { say: "notFoundBesideStandIn", about: { ...missing.about, image } } : missing
+}
+
+function schedulingProblem({ spec: { schedulerName: name }, status }: Pod): Fact | undefined {
+  // The first sentence has the reasons; the rest is about preemption.
+  const reasons = conditionMessage(status.conditions, "PodScheduled", "False")?.split(". ")[0]
+  return reasons ?? (name && name !== "default-scheduler" ? { say: "otherScheduler", about: { name } } : undefined)
+}
+
+/** The status that the kubelet last reported for a container. */
+export const statusOf = ({ status }: Pod, { name }: Container): ContainerStatus | undefined =>
+  [status.initContainerStatuses, status.containerStatuses, status.ephemeralContainerStatuses]
+    .flat()
+    .find((each) => each?.name === name)
+
+/** The runtime names the image up to three times before the cause, which a card would cut off. */
+const pullFailure =
+  /failed to pull and unpack image "([^"]+)": (?:failed to resolve reference "\1": )?(?:\1: )?(?<cause>.+)/
+
+/** Why a container is not running; undefined if it is fine or starting normally. */
+export function containerProblem(
+  { name, image = "" }: Container,
+  status: ContainerStatus | undefined,
+): Fact | undefined {
+  const { waiting, terminated } = status?.state ?? {}
+  const isCrashLooping = waiting?.reason === "CrashLoopBackOff"
+  const exit = isCrashLooping ? status?.lastState?.terminated : terminated
+  if (exit && (isCrashLooping || exit.exitCode !== 0))
+    return { say: "exited", about: { name, code: exit.exitCode, reason: exit.reason ?? "" } }
+
+  const cause = pullFailure.exec(waiting?.message ?? "")?.groups?.["cause"]
+  return cause ? { say: "pullFailed", about: { image, cause } } : waiting?.message
+}

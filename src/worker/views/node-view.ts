@@ -1,0 +1,60 @@
+import { simulatedRelease } from "../../core/base/release.ts"
+import { parseInstant } from "../../core/base/instant.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import type { Micros } from "../../core/base/time.ts"
+import { monitorGrace } from "../../kubernetes/controllers/node-lifecycle/health.ts"
+import { listAt, nameOf, textAt } from "../../core/base/json-path.ts"
+import type { ConditionView, NodeView } from "../protocol/protocol.ts"
+
+/** A Node and its Lease, as the API reports them. */
+export function viewNode(node: JsonObject, lease: JsonObject | undefined, epochMicros: number): NodeView {
+  const conditions = listAt(node, "status", "conditions")
+  const renewed = parseInstant(textAt(lease, "spec", "renewTime"))
+  // The Ready condition's `lastHeartbeatTime` also counts as a heartbeat, although it has only whole seconds. Until the
+  // Lease exists, it is the only record of a heartbeat.
+  const reported = parseInstant(
+    textAt(
+      conditions.find(({ type }) => type === "Ready"),
+      "lastHeartbeatTime",
+    ),
+  )
+  const lastHeartbeat = Math.max(renewed ?? 0, reported ?? 0)
+  const kubelet = textAt(node, "status", "nodeInfo", "kubeletVersion")
+  const isOlder = Number(kubelet.split(".")[1]) < simulatedRelease.minor
+  return {
+    name: nameOf(node),
+    host: nameOf(node),
+    zone: textAt(node, "metadata", "labels", "topology.kubernetes.io/zone"),
+    status: nodeStatus(node),
+    unschedulable: (node["spec"] as JsonObject | undefined)?.["unschedulable"] === true,
+    ...(isOlder && { olderKubelet: kubelet }),
+    taints: listAt(node, "spec", "taints").map((taint) => ({
+      key: textAt(taint, "key"),
+      effect: textAt(taint, "effect"),
+    })),
+    lastHeartbeatAt: lastHeartbeat === 0 ? undefined : (Math.max(0, lastHeartbeat - epochMicros) as Micros),
+    renewedAt: renewed === undefined ? undefined : ((renewed - epochMicros) as Micros),
+    graceMicros: monitorGrace,
+    conditions: conditions.map(viewCondition),
+  }
+}
+
+/** A Node's status according to its Ready condition. */
+export function nodeStatus(node: JsonObject): NodeView["status"] {
+  const ready = textAt(
+    listAt(node, "status", "conditions").find(({ type }) => type === "Ready"),
+    "status",
+  )
+  return ready === "True" ? "ready" : ready === "Unknown" ? "unknown" : "notReady"
+}
+
+function viewCondition(condition: JsonObject): ConditionView {
+  const at = (key: string): string => textAt(condition, key)
+  return {
+    type: at("type"),
+    status: at("status"),
+    reason: at("reason"),
+    message: at("message"),
+    since: at("lastTransitionTime"),
+  }
+}

@@ -1,0 +1,64 @@
+import { etcdSnapshot, isReplacedSince, etcdRevision } from "../../world/cluster/observe.ts"
+import { localOf, type History } from "../history/history.ts"
+import type { OtherBranchView } from "../protocol/protocol.ts"
+import type { ShardedWorld } from "../shards/sharded-world.ts"
+import { viewEtcd } from "./control-plane-view.ts"
+import { viewGraph } from "./graph/graph.ts"
+import { ObjectTracker } from "./object-changes.ts"
+
+const eventsPerTurn = 500
+
+interface Copy {
+  readonly branch: number
+  readonly engine: ShardedWorld
+  readonly objects: ObjectTracker
+  revision: number
+  /** The time and filter of the last view. */
+  shown: string
+}
+
+/** Runs a copy of another branch in lockstep with the current one. The branch itself does not change. */
+export class OtherBranch {
+  #copy: Copy | undefined
+
+  /** The branch at the current time; undefined if that was already returned. */
+  async view(
+    history: History,
+    branch: number,
+    hiddenNamespaces: readonly string[],
+    turn: () => Promise<void>,
+  ): Promise<OtherBranchView | undefined> {
+    const { now } = history
+    if (this.#copy?.branch !== branch || this.#copy.engine.now > now) {
+      this.close()
+      const objects = new ObjectTracker(history.local.kernel.setup.epochMicros)
+      this.#copy = { branch, engine: await history.scratch(branch, now, turn), objects, revision: 0, shown: "" }
+    }
+    const copy = this.#copy
+    const shown = [now, ...hiddenNamespaces].join()
+    if (copy.shown === shown) return undefined
+    copy.shown = shown
+    const { engine, objects } = copy
+    while (await engine.advance(now, eventsPerTurn)) await turn()
+    const { kernel } = localOf(engine)
+    const hasChanged = etcdRevision(kernel) > copy.revision || isReplacedSince(kernel, copy.revision)
+    const stored = hasChanged ? etcdSnapshot(kernel) : undefined
+    if (stored) {
+      objects.replaceAll(stored.changes)
+      copy.revision = stored.revision
+    }
+    return {
+      branch,
+      now,
+      hosts: await engine.machines(),
+      nodes: objects.nodeViews(),
+      traffic: (await engine.takeUpdates([])).traffic,
+      diagram: { graph: viewGraph(objects, hiddenNamespaces), etcd: viewEtcd(kernel) },
+    }
+  }
+
+  close(): void {
+    this.#copy?.engine.close()
+    this.#copy = undefined
+  }
+}

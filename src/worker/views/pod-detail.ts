@@ -1,0 +1,127 @@
+import {
+  isSidecar,
+  type Container,
+  type ContainerStatus,
+  type Pod,
+  type Probe,
+} from "../../core/api/kinds/core/pod/types.ts"
+import type { ContainerDetail, Look, PodDetail, VolumeDetail } from "../protocol/diagram.ts"
+import { describeObject } from "./graph/graph.ts"
+import { containerProblem, statusOf } from "./graph/kinds/pod.ts"
+import { ObjectIndex, podKey } from "./graph/object-index.ts"
+import {
+  declaredVolumes,
+  environmentDependencies,
+  missingDependency,
+  volumeDependencies,
+} from "./graph/pod-dependencies.ts"
+import { shortImage } from "./graph/replicas.ts"
+import type { ObjectTracker } from "./object-changes.ts"
+import type { ResourceList } from "../../core/api/rules/resources.ts"
+import { viewPodProcesses } from "./pod-processes.ts"
+import type { Degradations } from "./degradations.ts"
+
+/** The inside of the selected Pod, or of a Pod of the selected workload, or else of the first visible Pod. */
+export function viewPodDetail(
+  objects: ObjectTracker,
+  selection: string | undefined,
+  hiddenNamespaces: readonly string[],
+  degradations: Degradations = {},
+): PodDetail | null {
+  const index = new ObjectIndex(objects.all)
+  const pods = index.pods.toSorted((a, b) => (podKey(a) < podKey(b) ? -1 : 1))
+  const pod =
+    pods.find((each) => index.ancestry(podKey(each)).includes(selection ?? "")) ??
+    pods.find(({ metadata }) => !hiddenNamespaces.includes(metadata.namespace ?? ""))
+  const object = pod && describeObject(podKey(pod), objects, index)?.object
+  if (!pod || !object) return null
+  const { initContainers = [], containers, ephemeralContainers = [] } = pod.spec
+  const owner = index.owner(pod)
+  const degraded = degradations[pod.metadata.uid ?? ""] ?? []
+  return {
+    object,
+    owner: owner ? `${owner.kind} ${owner.metadata.name}` : "",
+    labels: Object.entries(pod.metadata.labels ?? {}).map(([key, value]) => `${key}=${value}`),
+    containers: [
+      ...initContainers.map((each) => viewContainer(pod, each, isSidecar(each) ? "sidecar" : "init")),
+      ...containers.map((each) => viewContainer(pod, each, "app")),
+      ...ephemeralContainers.map((each) => viewContainer(pod, each, "ephemeral")),
+    ].map((each) => {
+      const own = degraded.find(({ container = each.name }) => container === each.name)
+      return own ? { ...each, problem: each.problem ?? { say: own.kind } } : each
+    }),
+    volumes: viewVolumes(pod, index),
+    processes: viewPodProcesses(pod),
+  }
+}
+
+function viewContainer(pod: Pod, container: Container, type: ContainerDetail["type"]): ContainerDetail {
+  const status = statusOf(pod, container)
+  const { running, waiting, terminated } = status?.state ?? {}
+  const volumes = new Set(declaredVolumes(pod).map(({ name }) => name))
+  const environment = new Set(environmentDependencies(pod, container).map(({ key }) => key))
+  const passing = { startup: status?.started, readiness: status?.ready, liveness: undefined }
+  return {
+    name: container.name,
+    type,
+    image: shortImage(container.image),
+    look: lookOf(status, type),
+    state: running ? "Running" : (terminated?.reason ?? waiting?.reason ?? "Waiting"),
+    problem: containerProblem(container, status),
+    restarts: status?.restartCount ?? 0,
+    ports: (container.ports ?? []).map(({ containerPort, protocol }) => `${containerPort}/${protocol}`),
+    requests: amountsText(container.resources?.requests),
+    limits: amountsText(container.resources?.limits),
+    probes: (["startup", "readiness", "liveness"] as const).flatMap((probeType) => {
+      const probe = container[`${probeType}Probe`]
+      return probe ? [{ type: probeType, action: actionOf(probe), passing: running && passing[probeType] }] : []
+    }),
+    mounts: [
+      ...(container.volumeMounts ?? [])
+        .filter(({ name }) => volumes.has(name))
+        .map(({ name, mountPath, readOnly = false }) => ({ volume: name, path: mountPath, readOnly })),
+      ...[...environment].map((volume) => ({ volume, path: "", readOnly: false })),
+    ],
+  }
+}
+
+const amountsText = (list: ResourceList = {}): string =>
+  Object.entries(list)
+    .map(([name, amount]) => `${name} ${amount}`)
+    .join(", ")
+
+function lookOf(status: ContainerStatus | undefined, type: ContainerDetail["type"]): Look {
+  const { running, waiting, terminated } = status?.state ?? {}
+  if (terminated) return terminated.exitCode === 0 ? "completed" : "failed"
+  if (running && type !== "init") return status?.ready || type === "ephemeral" ? "ready" : "notReady"
+  return waiting?.message ? "failed" : "starting"
+}
+
+function actionOf({ httpGet, tcpSocket, grpc, exec }: Probe): string {
+  if (httpGet) return `GET :${httpGet.port}${httpGet.path ?? "/"}`
+  if (tcpSocket) return `TCP :${tcpSocket.port}`
+  return grpc ? `gRPC :${grpc.port}` : (exec?.command ?? []).join(" ")
+}
+
+function viewVolumes(pod: Pod, index: ObjectIndex): readonly VolumeDetail[] {
+  const volumes = declaredVolumes(pod).map((volume): VolumeDetail => {
+    const { name, ...source } = volume
+    const dependencies = volumeDependencies(pod, volume)
+    const objects = dependencies.map((each) => `${each.kind} ${each.name}`).join(", ")
+    const plain = [...Object.keys(source), volume.hostPath?.path ?? ""].join(" ").trim()
+    return { id: name, name, type: "volume", source: objects || plain, problem: missingDependency(dependencies, index) }
+  })
+  const environment = [...(pod.spec.initContainers ?? []), ...pod.spec.containers].flatMap((each) =>
+    environmentDependencies(pod, each),
+  )
+  const sources = [...new Map(environment.map((each) => [each.key, each])).values()].map(
+    ({ key, kind, name }): VolumeDetail => {
+      const problem = missingDependency(
+        environment.filter((each) => each.key === key),
+        index,
+      )
+      return { id: key, name, type: "environment", source: kind, problem }
+    },
+  )
+  return [...volumes, ...sources]
+}

@@ -1,0 +1,29 @@
+import type { JsonObject } from "../../../core/base/json.ts"
+import { coredns, corednsImage } from "./coredns.ts"
+import { kubeProxy, kubeProxyImage } from "./kube-proxy.ts"
+import { kindnet, kindnetImage } from "./kindnet.ts"
+
+/**
+ * The add-ons that clusters of every profile start with, in creation order. Profile 1, that of the first Orrery
+ * release, has only these; what later profiles add goes into `profiles.ts`. `endpoint` is the API server's address, and
+ * `clusterCidr` is the Pod CIDR.
+ */
+export const addonsFor = (endpoint: string, clusterCidr: string): readonly JsonObject[] => [
+  ...kubeProxy(endpoint, clusterCidr),
+  ...kindnet(endpoint),
+  ...coredns(),
+]
+
+/** The images of the add-ons. Every node has them on its disk before it starts. */
+export const addonImages: readonly string[] = [kubeProxyImage, kindnetImage, corednsImage]
+
+/** The process names of the add-ons on their machines. */
+export const addonProcesses: readonly string[] = [
+  "cluster-autoscaler",
+  "coredns",
+  "flanneld",
+  "kindnetd",
+  "kube-proxy",
+  "csi-controller",
+  "csi-node",
+]

@@ -1,0 +1,31 @@
+// Add-ons whose manifests are on the laptop, to be installed with `kubectl apply -f`.
+import { toYaml } from "../../../core/api/yaml-writer.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { memoised } from "../../../core/base/memo.ts"
+import { addonPath, gatewayControllerPath, type AddonName } from "../../../core/base/addons.ts"
+import { examples } from "../examples.ts"
+import { dashboardAddon } from "./dashboard.ts"
+import { flannel } from "./flannel.ts"
+import { gatewayAddon, gatewayController } from "./gateway.ts"
+import { kindnet } from "./kindnet.ts"
+import { kindnetRole } from "./rbac.ts"
+
+const manifest = (objects: readonly JsonObject[]): string => objects.map((object) => toYaml(object)).join("---\n")
+
+/** The manifests by path. `endpoint` is the address of the API server. */
+export const addonFiles = memoised((endpoint): Readonly<Record<string, string>> => {
+  const texts: Readonly<Partial<Record<AddonName, string>>> = {
+    gateway: manifest(gatewayAddon),
+    "ingress-nginx": examples["ingress-nginx.yaml"] ?? "",
+    kindnet: manifest([...kindnetRole, ...kindnet(endpoint)]),
+  }
+  return Object.fromEntries(Object.entries(texts).map(([name, text]) => [addonPath(name as AddonName), text]))
+})
+
+/** The same for profile 3. */
+export const laterAddonFiles = memoised((endpoint): Readonly<Record<string, string>> => ({
+  ...addonFiles(endpoint),
+  [addonPath("dashboard")]: manifest(dashboardAddon),
+  [addonPath("flannel")]: manifest(flannel("10.244.0.0/16")),
+  [gatewayControllerPath]: manifest(gatewayController),
+}))

@@ -1,0 +1,72 @@
+import { parseDuration } from "../../core/base/duration.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import { listAt, numberAt, textAt } from "../../core/base/json-path.ts"
+import type { Problem } from "../../core/base/shape/shape.ts"
+import { minutes, seconds, type Micros } from "../../core/base/time.ts"
+import type { ScenarioRunView } from "../scenarios/view.ts"
+import type { Recording } from "../../core/sim/recording.ts"
+import { boot, type HeadlessCluster } from "./headless-cluster.ts"
+import type { Topology } from "./topology.ts"
+
+/** The result of a scenario run. */
+export interface RunResult {
+  /** The final state of the run, including the timeline steps that are hidden from the learner. */
+  readonly scenarioRun: ScenarioRunView
+  /** When the run ended or timed out. */
+  readonly until: Micros
+  /** A recording that can replay the run to any time, also in the page. */
+  readonly recording: Recording
+  /**
+   * The timeline steps that failed and the likely mistakes of the scenario's author, each with the path of its field in
+   * the script.
+   */
+  readonly warnings: readonly Problem[]
+}
+
+/** How long a run that does not end by itself goes on after the last time that its script names. */
+const runTimeout = minutes(60)
+
+/** The simulated time after which a run of this script is given up. */
+export function runTimeoutOf(script: JsonObject): Micros {
+  const latest = (field: string, ...names: readonly string[]): number =>
+    Math.max(
+      0,
+      ...listAt(script, field).map((each) =>
+        names.reduce((sum, name) => sum + (parseDuration(textAt(each, name)) ?? 0), 0),
+      ),
+    )
+  const timeLimit = minutes(listAt(script, "tasks").length > 0 ? numberAt(script, "minutes") : 0)
+  return (timeLimit + latest("timeline", "at") + latest("goals", "within", "stable") + runTimeout) as Micros
+}
+
+/** The interval between checks of whether the run has ended. */
+const pollInterval = seconds(2)
+
+/**
+ * Runs scenarios without a UI. The constructor simulates a cluster's first minute once, and each run starts from a copy
+ * of that cluster.
+ */
+export class BatchRunner {
+  readonly #booted: HeadlessCluster
+
+  constructor(topology: Topology) {
+    this.#booted = boot(topology)
+  }
+
+  /**
+   * Runs a script until it ends or times out.
+   * `observe` may read the cluster every `pollInterval`.
+   */
+  run(script: JsonObject, seed: number, observe?: (cluster: HeadlessCluster) => void): RunResult {
+    const cluster = this.#booted.fork()
+    cluster.sendToRunner({ type: "play/start", script, seed })
+    const hasEnded = (): boolean => {
+      observe?.(cluster)
+      return cluster.hasEnded
+    }
+    cluster.runUntil(hasEnded, runTimeoutOf(script), pollInterval)
+    const { scenarioRun, recording } = cluster
+    if (!scenarioRun) throw new Error("the scenario runner did not start the scenario")
+    return { scenarioRun, until: scenarioRun.endedAt ?? cluster.now, recording, warnings: cluster.warnings }
+  }
+}

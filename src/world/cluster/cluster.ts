@@ -1,0 +1,75 @@
+import { deepFreeze } from "../../core/base/freeze.ts"
+import type { Micros } from "../../core/base/time.ts"
+import { fabric } from "../../machine/net/fabric.ts"
+import { defaultLatencies, floorBetweenHosts } from "../../machine/net/places.ts"
+import type { Setup } from "../../core/sim/kernel-api.ts"
+import type { Recording } from "../../core/sim/recording.ts"
+import { World, type Split } from "../../core/sim/world.ts"
+import { engineId } from "./engine-id.ts"
+import { hostsOf, shardOf } from "./hosts.ts"
+import { withOperatingSystem } from "./operating-system.ts"
+import { noteOutcome } from "./outcomes.ts"
+import { profileOf } from "./profiles.ts"
+import { programs } from "./programs.ts"
+import { changeOf } from "./topology-inputs.ts"
+import { readTopology, type Topology } from "./topology.ts"
+import type { HostSpec } from "../../core/sim/types.ts"
+import { kubeadmSetup } from "./kubeadm-setup.ts"
+import { runtimeSetup } from "./node-runtime.ts"
+import { withNodeFiles } from "./node-files.ts"
+
+export interface Cluster {
+  readonly setup: Setup
+  /**
+   * How the hosts are divided among shards, which are parts of the simulation that can run in separate workers.
+   * Undefined for a single shard.
+   */
+  readonly split: Split | undefined
+}
+
+/** Prepares a topology to run: its hosts, programs and network, and its split into shards. */
+export function openCluster(
+  topology: Topology,
+  options: { readonly epochMicros: number; readonly shards: number; readonly strict?: boolean },
+): Cluster {
+  // Actors keep parts of it in their states, and a copy that was posted to a worker is no longer frozen.
+  deepFreeze(topology)
+  const withSetup = kubeadmSetup(topology)
+  const withRuntime = runtimeSetup(topology)
+  const provision = (spec: HostSpec): HostSpec =>
+    withOperatingSystem(withRuntime(withSetup(withNodeFiles(spec, topology, options.epochMicros))), topology)
+  const change: Setup["change"] = (members, body) => {
+    const changed = changeOf(topology, members, body)
+    return changed && { ...changed, joins: changed.joins.map(provision) }
+  }
+  const setup: Setup = {
+    seed: topology.seed,
+    epochMicros: options.epochMicros,
+    hosts: hostsOf(topology).map(provision),
+    programs,
+    fabric: fabric(),
+    firstRelease: profileOf(topology).firstRelease ?? false,
+    noteOutcome,
+    change,
+    strict: options.strict ?? false,
+  }
+  if (options.shards === 1) return { setup, split: undefined }
+  const shards = shardOf(topology, options.shards)
+  return { setup, split: { shards: options.shards, shardOf: shards, floor: floorBetweenHosts(defaultLatencies) } }
+}
+
+/**
+ * Replays a recording up to `until`. Returns the simulation at that time, or an error if the recording's topology is
+ * invalid.
+ */
+export function replay(recording: Recording, until: Micros): World | { readonly error: string } {
+  const topology = readTopology({ ...recording.topology, seed: recording.seed })
+  if ("error" in topology) return topology
+  const { setup } = openCluster(topology, { epochMicros: recording.epochMicros, shards: 1 })
+  const world = new World(setup)
+  world.addInputs(recording.inputs)
+  world.run(until)
+  return world
+}
+
+export { engineId }

@@ -1,0 +1,72 @@
+// One host that stands for everything outside the cluster: the upstream DNS servers and a few web sites.
+import { publicAuthority, serverCertificate } from "../../core/api/x509/server-certificates.ts"
+import { deepFreeze } from "../../core/base/freeze.ts"
+import { millis, seconds, type Micros } from "../../core/base/time.ts"
+import { respondToRequest, isProcessRequest, portBinding } from "../../machine/containers/programs/contract.ts"
+import { http, portOf, type Incoming } from "../../machine/containers/programs/servers/handler.ts"
+import { replyToDatagram, isDatagram } from "../../machine/net/datagram.ts"
+import { isPublicName, isDnsQuery, nodeResolver, type DnsResponse, type DnsQuery } from "../../machine/net/resolver.ts"
+import type { Context, HostSpec, Program } from "../../core/sim/types.ts"
+import type { Topology } from "./topology.ts"
+import { publicAddressOf, publicSites, virtualHosts } from "../../machine/net/public-sites.ts"
+
+const resolvers = [nodeResolver, "1.1.1.1", "8.8.8.8", "8.8.4.4"]
+
+const ports = { http: 80, https: 443 }
+const ttl = 300
+
+export function internetHosts({ nodes, controlPlane, without }: Topology): readonly HostSpec[] {
+  if (nodes === 0 || controlPlane !== "pods" || without.includes("kubelets") || without.includes("addons")) return []
+  return [
+    {
+      name: "internet",
+      facts: { role: "internet", zone: "", address: "198.51.100.1", aliases: [...resolvers, ...publicSites.values()] },
+      units: [{ name: "internet", program: "internet", config: {}, restartMicros: seconds(1) }],
+      fsyncMicros: millis(1),
+      startMicros: 0 as Micros,
+      bootMicros: seconds(5),
+    },
+  ]
+}
+
+export const internet: Program = {
+  name: "internet",
+  start(context) {
+    for (const address of resolvers) for (const protocol of ["udp", "tcp"]) context.bind(`${protocol}/${address}:53`)
+    for (const address of publicSites.values())
+      for (const port of Object.values(ports)) context.bind(portBinding(address, port))
+    return {}
+  },
+  handle(_, body, context) {
+    if (isDatagram(body) && isDnsQuery(body.payload)) replyToDatagram(context, body, deepFreeze(answerOf(body.payload)))
+    else if (isProcessRequest(body) && "binding" in body) serve(context, body)
+  },
+}
+
+/** Other public names may exist, so their lookup fails instead of reporting that they do not. */
+function answerOf({ id, name, type }: DnsQuery): DnsResponse {
+  const address = publicAddressOf(name)
+  const code = address !== undefined ? "NOERROR" : isPublicName(name) ? "SERVFAIL" : "NXDOMAIN"
+  return { id, name, code, ttl, addresses: address !== undefined && type === "A" ? [address] : [] }
+}
+
+function serve(context: Context, ask: Incoming): void {
+  const [site = ""] = [...publicSites].find(([, address]) => address === ask.passage?.to.address) ?? []
+  if (ask.type === "container/request" && isDnsQuery(ask.message))
+    return respondToRequest(context, ask, { type: "reply", message: deepFreeze(answerOf(ask.message)) })
+  const isHttps = portOf(ask) === ports.https
+  if (ask.type === "container/connect") {
+    if (ask.serverName === undefined) return respondToRequest(context, ask, { type: "connected" })
+    const certificate = serverCertificate(
+      [["CN", site]],
+      [site, `www.${site}`],
+      context.epochMicros + context.now,
+      publicAuthority,
+    )
+    return respondToRequest(context, ask, { type: "connected", tls: isHttps ? { certificate } : "plain HTTP" })
+  }
+  if (ask.type !== "container/get" || (isHttps && !ask.tls)) return respondToRequest(context, ask, http(400, ""))
+  const shown = virtualHosts.find((name) => name === ask.host) ?? site
+  const page = `<html><title>${shown}</title><body>This page stands in for ${shown}. Its real content is not simulated.</body></html>\n`
+  respondToRequest(context, ask, http(200, page, { "content-type": "text/html" }))
+}

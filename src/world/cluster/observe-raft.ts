@@ -1,0 +1,31 @@
+import { type MemberState, nameOf } from "../../kubernetes/etcd/member.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
+
+/** The Raft state of each etcd member whose process exists, read from outside the simulation. */
+export function raftMembers(kernel: Kernel) {
+  const members = membersOn(kernel.hosts.filter(({ spec }) => spec.facts["role"] !== "worker"))
+  // `kubeadm init` can make any machine a control plane.
+  return members.length > 0 ? members : membersOn(kernel.hosts)
+}
+
+function membersOn(hosts: Kernel["hosts"]) {
+  return hosts.flatMap(({ spec, actors }) => {
+    const actor = actors.find((each) => each?.program === "etcd" && each.condition !== "ended")
+    const { group, term = 0, last = 0, clusterId = "" } = (actor?.state ?? {}) as Partial<MemberState>
+    if (!group) return []
+    const voterRole = group.role === "candidate" && group.isPreVote ? ("preCandidate" as const) : group.role
+    const role = group.isVoter ? voterRole : ("learner" as const)
+    return [
+      {
+        host: spec.name,
+        role,
+        term,
+        cluster: clusterId,
+        votedFor: nameOf({ group }, group.vote),
+        votes: group.votes.size,
+        lastIndex: last,
+        commitIndex: group.commit,
+      },
+    ]
+  })
+}

@@ -1,0 +1,90 @@
+import { listAt, numberAt, textAt } from "../../core/base/json-path.ts"
+import type { Json, JsonObject } from "../../core/base/json.ts"
+import type { Table } from "../../core/base/table.ts"
+import type { RunnerState } from "../scenarios/run-state.ts"
+import type { TerminalOutput } from "../../machine/shell/terminal.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
+import type { Input, Outcomes } from "../../core/sim/recording.ts"
+import { hostOf } from "../../core/sim/types.ts"
+import { servedUnder } from "./observe.ts"
+
+// The subjects and values below are compared with those in saved files: their wording is part of the format.
+
+/** Keeps links to large clusters short. */
+const stateMax = 100
+
+/** Notes how each command ends. The exit code alone would hide the failure in `kubectl delete pod x; sleep 1`. */
+export function noteOutcome(notes: Table<string, string>, value: Json): void {
+  const output = value as unknown as TerminalOutput | null
+  if (output?.type === "terminal/out" && output.stream === "stderr" && /^error\b/im.test(output.text))
+    notes.set(`errors/${output.run}`, " with errors")
+  if (output?.type === "terminal/end")
+    notes.set(`end/${output.run}`, `exit code ${output.exit}${notes.get(`errors/${output.run}`) ?? ""}`)
+}
+
+function commandsIn(
+  kernel: Kernel,
+  inputs: readonly Input[],
+): { number: number; line: string; outcome: string | undefined }[] {
+  return inputs.flatMap(({ number, to, body }) => {
+    // In a cluster that runs in two workers, only the other one knows how a command on a node ended.
+    if (!kernel.owns(hostOf(to))) return []
+    const { run = "", line } = body as { readonly run?: string; readonly line?: string }
+    return line === undefined ? [] : [{ number, line, outcome: kernel.outcomes.get(`end/${run}`) }]
+  })
+}
+
+/** The resulting state: goals, and the readiness of the user's workloads and of Nodes. */
+function stateOf(kernel: Kernel): ReadonlyMap<string, string> {
+  const state = new Map<string, string>()
+  const objects = (plural: string) => servedUnder(kernel, `/registry/${plural}/`) as unknown as readonly JsonObject[]
+  const runner = kernel.inspect("director")[0] as RunnerState | undefined
+  for (const [name, goal] of runner?.runState?.goals.entries() ?? [])
+    state.set(`Goal ${name}`, goal.state === "passed" || goal.state === "failed" ? goal.state : "undecided")
+  for (const workload of ["deployments", "statefulsets", "daemonsets"].flatMap(objects)) {
+    const namespace = textAt(workload, "metadata", "namespace")
+    const ready = numberAt(workload, "status", "readyReplicas") || numberAt(workload, "status", "numberReady")
+    if (namespace !== "kube-system")
+      state.set(`${textAt(workload, "kind")} ${namespace}/${textAt(workload, "metadata", "name")}`, `${ready} ready`)
+  }
+  for (const node of objects("nodes")) {
+    const ready = listAt(node, "status", "conditions").find((condition) => textAt(condition, "type") === "Ready")
+    state.set(`Node ${textAt(node, "metadata", "name")}`, `Ready=${textAt(ready, "status")}`)
+  }
+  return state
+}
+
+/** The outcomes of a cluster's inputs at the present moment. */
+export function outcomesOf(kernel: Kernel, inputs: readonly Input[]): Outcomes {
+  const finished = commandsIn(kernel, inputs).flatMap(({ number, outcome }) =>
+    outcome === undefined ? [] : [[number, outcome] as const],
+  )
+  return { actions: Object.fromEntries(finished), state: Object.fromEntries([...stateOf(kernel)].slice(0, stateMax)) }
+}
+
+/** An outcome that differs in a replay. */
+export interface OutcomeDifference {
+  /** A command with its number, or an object or goal. */
+  readonly subject: string
+  readonly recorded: string
+  readonly replayed: string
+}
+
+/** Compares a replay with the recorded outcomes: commands first, in order, then the final state. */
+export function compareOutcomes(
+  outcomes: Outcomes,
+  kernel: Kernel,
+  inputs: readonly Input[],
+): readonly OutcomeDifference[] {
+  const state = stateOf(kernel)
+  const commands = commandsIn(kernel, inputs).flatMap(({ number, line, outcome: replayed = "still running" }) => {
+    const recorded = outcomes.actions[number]
+    return recorded === undefined ? [] : [{ subject: `Action ${number} (${line.slice(0, 120)})`, recorded, replayed }]
+  })
+  const results = Object.entries(outcomes.state).map(([subject, recorded]) => ({
+    subject,
+    recorded,
+    replayed: state.get(subject) ?? "missing",
+  }))
+  return [...commands, ...results].filter(({ recorded, replayed }) => recorded !== replayed)
+}

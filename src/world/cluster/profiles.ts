@@ -1,0 +1,81 @@
+import { assert } from "../../core/base/assert.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import type { HostSpec } from "../../core/sim/types.ts"
+import { addonImages, addonsFor } from "./addons/index.ts"
+import { addonFiles, laterAddonFiles } from "./addons/installable.ts"
+import { addonRoles } from "./addons/rbac.ts"
+import { cloudHost, hasCloud } from "./cloud.ts"
+import { examples } from "./examples.ts"
+import { internetHosts } from "./internet.ts"
+import type { Topology } from "./topology.ts"
+
+/**
+ * The initial data of one generation of clusters. Saved work names its profile, so the data of a released profile never
+ * changes. The engine behaves alike in all of them: a capability is on because its host, add-on, file or flag is there.
+ * See docs/compatibility.md.
+ */
+export interface Profile {
+  /** Hosts besides the nodes, the load balancer, the registry, the users and the laptop. They come after those. */
+  readonly extraHosts: (topology: Topology) => readonly HostSpec[]
+  /** The objects that kubeadm creates, given the API server's address and the Pod CIDR. */
+  readonly addons: (endpoint: string, clusterCidr: string) => readonly JsonObject[]
+  /** The images that every node has before it starts. */
+  readonly addonImages: readonly string[]
+  /** The example manifests in the laptop's home directory, by file name. */
+  readonly examples: Readonly<Record<string, string>>
+  /** Files on the laptop besides the kubeconfig and the examples, by path, given the API server's address. */
+  readonly laptopFiles: (endpoint: string) => Readonly<Record<string, string>>
+  /** Whether the laptop has a browser. */
+  readonly browser?: true
+  /** Whether the laptop's kubeconfig is the one that kubeadm writes, with a client certificate. Otherwise it has a token. */
+  readonly adminCertificate?: true
+  /** Whether kubelets have a serving certificate, and authenticate and authorize their clients. */
+  readonly protectedKubelets?: true
+  /** Whether machines have swap, kernel modules and kernel parameters, and the files that set them at boot. */
+  readonly kernelSettings?: true
+  /** Whether the API servers' load balancer has a shell and obeys /etc/haproxy/haproxy.cfg. */
+  readonly haproxyConfig?: true
+  /** The one exception to "data only": see `Setup.firstRelease`. */
+  readonly firstRelease?: true
+}
+
+const addedInProfile3 = ["shop.yaml", "shop-ingress.yaml"]
+const earlierExamples = Object.fromEntries(Object.entries(examples).filter(([name]) => !addedInProfile3.includes(name)))
+
+const profile1: Profile = {
+  extraHosts: () => [],
+  addons: addonsFor,
+  addonImages,
+  examples: earlierExamples,
+  laptopFiles: () => ({}),
+  firstRelease: true,
+}
+
+const profile2: Profile = {
+  extraHosts: (topology) => [...(hasCloud(topology) ? [cloudHost] : []), ...internetHosts(topology)],
+  addons: (endpoint, clusterCidr) => [...addonRoles, ...addonsFor(endpoint, clusterCidr)],
+  addonImages,
+  examples: earlierExamples,
+  laptopFiles: addonFiles,
+}
+
+/** Not released yet: new hosts, add-ons, files and flags go here. */
+const profile3: Profile = {
+  ...profile2,
+  examples,
+  laptopFiles: laterAddonFiles,
+  browser: true,
+  adminCertificate: true,
+  protectedKubelets: true,
+  kernelSettings: true,
+  haproxyConfig: true,
+}
+
+const profiles: readonly Profile[] = [profile1, profile2, profile3]
+
+/** The profile that a topology names. */
+export function profileOf({ profile }: Pick<Topology, "profile">): Profile {
+  const found = profiles[profile - 1]
+  assert(found, "there is no such cluster profile", profile)
+  return found
+}

@@ -1,0 +1,141 @@
+import { dashboard, dashboardPort } from "../../kubernetes/addons/dashboard/dashboard.ts"
+import { flanneld, isFlannelReady } from "../../kubernetes/addons/flannel/flanneld.ts"
+import { apiServer } from "../../kubernetes/apiserver/apiserver.ts"
+import { isReady as isApiServerReady, isServing } from "../../kubernetes/apiserver/health.ts"
+import { csiNodePlugin } from "../../kubernetes/addons/csi/node-plugin.ts"
+import { storageServer } from "../../kubernetes/cloud/storage-server.ts"
+import { volumeIo } from "../../machine/containers/files/volume-io.ts"
+import { csiController } from "../../kubernetes/controllers/csi/csi-controller.ts"
+import { cloudApi } from "../../kubernetes/cloud/api-server.ts"
+import { clusterAutoscaler } from "../../kubernetes/autoscaler/autoscaler.ts"
+import { healthChecker } from "../../kubernetes/cloud/health-checker.ts"
+import { cloudControllerManager } from "../../kubernetes/controllers/cloud/manager.ts"
+import { serveStatus } from "../../kubernetes/addons/kube-proxy/health-checks.ts"
+import { controllerManager } from "../../kubernetes/controllers/controller-manager.ts"
+import { terminal } from "../../commands/laptop/laptop.ts"
+import { haproxy } from "./haproxy.ts"
+import { nodeConsole } from "./node-machine.ts"
+import { coreDns, isHealthy, knowsNames, serveMetrics } from "../../kubernetes/addons/coredns/coredns.ts"
+import { gatewayController, isGatewayControllerReady } from "../../kubernetes/addons/gateway/controller.ts"
+import { ingressNginx } from "../../kubernetes/addons/ingress-nginx/ingress-nginx.ts"
+import { kubelet } from "../../kubernetes/kubelet/kubelet.ts"
+import { kindnetd } from "../../kubernetes/addons/kindnet/kindnetd.ts"
+import { configApi } from "../../machine/containers/programs/gateway/config.ts"
+import { containerPrograms } from "../../machine/containers/programs/index.ts"
+import { isSynced, kubeProxy } from "../../kubernetes/addons/kube-proxy/kube-proxy.ts"
+import { registry } from "../../machine/containers/registry/registry.ts"
+import { dockerDaemon } from "../../machine/containers/daemon/daemon.ts"
+import { containerd } from "../../machine/containers/runtime/containerd.ts"
+import { crio } from "../../machine/containers/runtime/crio.ts"
+import { criDockerd, dockerd } from "../../machine/containers/runtime/docker.ts"
+import { asService } from "../../commands/node-shell/systemd/service.ts"
+import { operator } from "../../kubernetes/operator/operator.ts"
+import { scenarioRunner } from "../scenarios/runner.ts"
+import { isReady, scheduler } from "../../kubernetes/scheduler/scheduler.ts"
+import type { Program } from "../../core/sim/types.ts"
+import { browser } from "../../commands/browser/browser.ts"
+import { trafficClient } from "../traffic/client.ts"
+import { autoscalerFlags, managerFlags, withFlags } from "./cloud-flags.ts"
+import { component } from "./component.ts"
+import { etcdTool } from "./etcd/exec.ts"
+import { etcdServer } from "./etcd/server.ts"
+import { internet } from "./internet.ts"
+import { kubeadm } from "./kubeadm.ts"
+import { scenarioAgent } from "./scenario-agent.ts"
+import { readerFrom } from "./cluster-reader.ts"
+import { resourceMonitor } from "../../machine/containers/resources/monitor.ts"
+import { readProxyConfig } from "../../kubernetes/addons/kube-proxy/configuration.ts"
+import { readApiServerConfig } from "../../kubernetes/apiserver/configuration.ts"
+import { readManagerConfig } from "../../kubernetes/controllers/configuration.ts"
+import { readSchedulerConfig } from "../../kubernetes/scheduler/configuration.ts"
+import { configured } from "./configured.ts"
+
+/** The programs that a cluster's binaries and container processes run, by name. */
+export const programs: Readonly<Record<string, Program>> = {
+  etcd: asService(etcdServer),
+  "etcd-tool": etcdTool as Program,
+  "kube-apiserver": configured(
+    component(apiServer, {
+      ports: [6443],
+      secure: true,
+      paths: { "/healthz": isServing, "/livez": isServing, "/readyz": isApiServerReady },
+      needsCredentials: ({ config }) => !config.anonymousAuth,
+    }),
+    "server.go:150",
+    "Starting kube-apiserver",
+    readApiServerConfig,
+  ),
+  "kube-controller-manager": configured(
+    component(controllerManager, {
+      ports: [10257],
+      secure: true,
+      paths: { "/healthz": () => true },
+    }),
+    "controllermanager.go:189",
+    "Starting",
+    readManagerConfig,
+  ),
+  "kube-scheduler": configured(
+    component(scheduler, {
+      ports: [10259],
+      secure: true,
+      paths: { "/healthz": () => true, "/livez": () => true, "/readyz": isReady },
+    }),
+    "server.go:175",
+    "Starting Kubernetes Scheduler",
+    readSchedulerConfig,
+  ),
+  kubeadm: kubeadm as Program,
+  kubelet: asService(kubelet as Program),
+  containerd: asService(containerd as Program),
+  crio: asService(crio as Program),
+  docker: asService(dockerd as Program),
+  "cri-docker": asService(criDockerd),
+  "docker-daemon": dockerDaemon as Program,
+  "resource-monitor": resourceMonitor,
+  registry: registry as Program,
+  coredns: component(coreDns, {
+    ports: [8080, 8181],
+    paths: { "/health": isHealthy, "/ready": knowsNames },
+    failureStatus: 503,
+    servesProtocols: true,
+    serve: serveMetrics,
+  }),
+  "cloud-api": cloudApi as Program,
+  "cluster-autoscaler": withFlags(component(clusterAutoscaler), autoscalerFlags),
+  "health-checker": healthChecker as Program,
+  "cloud-controller-manager": withFlags(component(cloudControllerManager), managerFlags),
+  "cloud-storage": storageServer as Program,
+  "csi-controller": component(csiController),
+  "csi-node": component(csiNodePlugin),
+  "volume-io": volumeIo,
+  internet,
+  haproxy: asService(haproxy as Program),
+  dashboard: component(dashboard, { ports: [dashboardPort], paths: {}, servedPorts: [dashboardPort] }),
+  flanneld: component(flanneld, { ports: [], paths: { "/healthz": () => true, "/readyz": isFlannelReady } }),
+  kindnetd: component(kindnetd),
+  "kube-proxy": configured(
+    component(kubeProxy, {
+      ports: [10256],
+      paths: { "/healthz": isSynced, "/livez": isSynced },
+      serve: serveStatus,
+    }),
+    "server.go:529",
+    "Version info",
+    readProxyConfig,
+  ),
+  operator: component(operator),
+  terminal: terminal as Program,
+  "node-shell": nodeConsole,
+  browser: browser as Program,
+  traffic: trafficClient as Program,
+  director: scenarioRunner(readerFrom),
+  "scenario-agent": scenarioAgent as Program,
+  "gateway-controller": component(gatewayController, {
+    ports: [8081],
+    paths: { "/healthz": () => true, "/readyz": isGatewayControllerReady },
+    servedPorts: [configApi.port],
+  }),
+  "ingress-nginx": ingressNginx as Program,
+  ...containerPrograms,
+}

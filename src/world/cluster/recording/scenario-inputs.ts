@@ -1,0 +1,68 @@
+import { isObject, whyNotJson, type JsonObject } from "../../../core/base/json.ts"
+import { yamlCharactersMax } from "../../../core/api/yaml-limits.ts"
+import type { ScenarioInput } from "../../scenarios/inputs.ts"
+import { readScenario } from "../../scenarios/script/scenario.ts"
+import { RecordingError, type FieldReader } from "./fields.ts"
+import { studentMax } from "./limits.ts"
+
+/** The allowed fields of each scenario runner input. */
+export const scenarioInputFields: Readonly<Record<ScenarioInput["type"], readonly string[]>> = {
+  "play/start": ["script", "seed", "hides", "student"],
+  "play/update": ["script"],
+  "play/mark": ["name"],
+  "play/answer": ["id", "answer"],
+  "play/hint": ["hint"],
+  "play/submit": [],
+  "play/reveal": [],
+  "play/fault": ["fault"],
+  "play/recover": ["cue"],
+  "play/end": [],
+}
+
+const nameMax = 100
+
+/** Validates a scenario runner input from an untrusted recording. */
+export function readScenarioInput(fields: FieldReader, type: ScenarioInput["type"]): ScenarioInput {
+  switch (type) {
+    case "play/start":
+      return {
+        type,
+        script: scriptIn(fields, "script", (script) => script),
+        ...(fields.get("seed") === undefined ? {} : { seed: fields.integer("seed", 0, 2 ** 31 - 1) }),
+        ...(fields.get("hides") === true ? { hides: true as const } : {}),
+        ...(fields.get("student") === undefined ? {} : { student: fields.text("student", studentMax) }),
+      }
+    case "play/update":
+      return { type, script: scriptIn(fields, "script", (script) => script) }
+    case "play/mark":
+      return { type, name: fields.text("name", nameMax) }
+    case "play/answer":
+      return { type, id: fields.text("id", nameMax), answer: fields.text("answer", nameMax) }
+    case "play/hint":
+      return { type, hint: fields.integer("hint", 0, 1_000) }
+    case "play/recover":
+      return { type, cue: fields.text("cue", nameMax) }
+    case "play/fault":
+      return { type, fault: scriptIn(fields, "fault", (fault) => ({ timeline: [{ name: "fault", at: "0s", fault }] })) }
+    default:
+      return { type }
+  }
+}
+
+/**
+ * Reads a field that holds a scenario script or a part of one, and throws unless it is valid. `toScript` wraps a part
+ * in a complete script, so that it can be validated.
+ */
+function scriptIn(fields: FieldReader, field: string, toScript: (part: JsonObject) => JsonObject): JsonObject {
+  const value = fields.get(field)
+  if (
+    !isObject(value) ||
+    whyNotJson(value, "", 30) !== undefined ||
+    JSON.stringify(value).length > 2 * yamlCharactersMax
+  )
+    throw new RecordingError(`${fields.pathOf(field)}: must be a mapping within the size and nesting limits`)
+  const read = readScenario(toScript(value))
+  if ("play" in read) return value
+  const [problem] = read.problems
+  throw new RecordingError(`${fields.pathOf(field)}.${problem?.path}: ${problem?.message}`)
+}

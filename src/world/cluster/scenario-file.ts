@@ -1,0 +1,192 @@
+import { positionsIn, type YamlPosition } from "../../core/api/yaml-positions.ts"
+import { readDocuments } from "../../core/api/yaml.ts"
+import { listAt } from "../../core/base/json-path.ts"
+import type { Json, JsonObject } from "../../core/base/json.ts"
+import { optional, record } from "../../core/base/shape/record.ts"
+import { oneOf, text, integerShape } from "../../core/base/shape/scalars.ts"
+import { described, type Problem, type Shape } from "../../core/base/shape/shape.ts"
+import { scriptFields, solutionShape } from "../scenarios/script/fields.ts"
+import { withFiles, type Files } from "../scenarios/script/files.ts"
+import { readScenario } from "../scenarios/script/scenario.ts"
+import { firstProfile, missingProfileWarning } from "./profile-ids.ts"
+import { unquotedTemplate } from "../scenarios/script/unquoted-template.ts"
+import { copyingMistake } from "../scenarios/script/yaml-mistakes.ts"
+import { booleanParams, emptyHints, publishedComments } from "./scenario-mistakes.ts"
+import { textWarnings } from "./scenario-text-warnings.ts"
+import { readTopology, topologyShape, type Topology } from "./topology.ts"
+
+/** A parsed scenario file. */
+export interface ScenarioFile {
+  readonly name: string
+  readonly seed: number
+  readonly topology: Topology
+  /** The estimated time to solve the scenario, in minutes. */
+  readonly minutes?: number | undefined
+  /** Markdown to show when the scenario has ended. */
+  readonly debrief?: string | undefined
+  /** The script, with its referenced files inlined. */
+  readonly script: JsonObject
+}
+
+/** A problem in a file, with its line and column. */
+export interface FileProblem extends Problem, YamlPosition {}
+
+/** The schema of a scenario file. It has the form of a Kubernetes resource, but no cluster serves it. */
+export const scenarioShape = record({
+  apiVersion: oneOf("orrery.dev/v1alpha1"),
+  kind: oneOf("Scenario"),
+  metadata: record({
+    name: text({
+      max: 60,
+      pattern: /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/,
+      like: "a name of lower case letters, digits and hyphens",
+    }),
+  }),
+  spec: record({
+    seed: optional(
+      described(
+        "The random seed: the same seed gives the same run. 0 keeps the seed of the cluster",
+        integerShape(0, 2 ** 31 - 1),
+      ),
+    ),
+    cluster: optional(topologyShape),
+    ...scriptFields,
+  }),
+})
+
+interface InvalidFile {
+  readonly problems: readonly FileProblem[]
+}
+
+/** Adds line and column numbers to the problems. */
+function withPositions(source: string, problems: readonly Problem[]): InvalidFile {
+  const placeOf = positionsIn(source)
+  return { problems: problems.map((each) => ({ ...each, ...placeOf(each.path) })) }
+}
+
+/** Parses a file's single YAML document and validates it against `shape`. */
+function documentOf(source: string, shape: Shape<unknown>): { readonly value: JsonObject } | InvalidFile {
+  const { documents, problem } = readDocuments(source)
+  const [document, ...more] = documents
+  const bad =
+    (problem && (unquotedTemplate(source) ?? copyingMistake(source))) ??
+    problem ??
+    more.map(({ line }) => ({ line, column: 1, message: "the file must contain exactly one YAML document" }))[0] ??
+    document?.duplicate
+  if (bad) return { problems: [{ path: "", ...bad }] }
+  if (source.trim() === "") return { problems: [{ path: "", line: 1, column: 1, message: "the file is empty" }] }
+  const value = document?.value ?? null
+  const schemaProblems = shape.problems(value, "")
+  return schemaProblems.length > 0 ? withPositions(source, schemaProblems) : { value: value as JsonObject }
+}
+
+/** Reads a solution file and returns the scenario's script with the solution's steps appended. Never throws. */
+export function readSolution(
+  source: string,
+  files: Files,
+  { script }: ScenarioFile,
+): { readonly script: JsonObject } | InvalidFile {
+  const read = documentOf(source, solutionShape)
+  if ("problems" in read) return read
+  const own = (script["timeline"] ?? []) as readonly Json[]
+  const solved = { ...script, timeline: [...own, ...(withFiles(read.value, files)["timeline"] as readonly Json[])] }
+  const parsed = readScenario(solved)
+  // Report step indices relative to the solution's own timeline.
+  return "play" in parsed
+    ? { script: solved }
+    : withPositions(
+        source,
+        parsed.problems.map(({ path, message }) => ({
+          path: path.replace(/^timeline\[(\d+)\]/, (_, place) => `timeline[${Number(place) - own.length}]`),
+          message,
+        })),
+      )
+}
+
+/** Parses a scenario file, or returns the problems found, each with its line and field. Never throws. */
+export function readScenarioFile(
+  source: string,
+  files: Files,
+): { readonly scenario: ScenarioFile; readonly warnings: readonly FileProblem[] } | InvalidFile {
+  const document = documentOf(source, scenarioShape)
+  if ("problems" in document) return document
+  const { metadata, spec } = document.value as unknown as {
+    readonly metadata: { readonly name: string }
+    readonly spec: JsonObject & { readonly minutes?: number; readonly debrief?: string }
+  }
+  const { seed = 1, cluster = {}, ...rest } = spec
+  const script = withFiles({ title: metadata.name, ...rest }, files)
+  const read = readScenario(script)
+  if ("problems" in read)
+    return withPositions(source, [
+      ...booleanParams(spec),
+      ...read.problems.map(({ path, message }) => ({ path: `spec.${path}`, message })),
+    ])
+  if (
+    !read.play.taskList &&
+    read.play.stops.length === 0 &&
+    !read.play.goals.some(({ mode, within }) => mode === "Eventually" || within !== undefined)
+  )
+    return withPositions(source, [
+      {
+        path: "spec.goals",
+        message: "the scenario would never end: add an Eventually goal, a goal with within, or stopWhen",
+      },
+    ])
+  const topology = readTopology({ profile: firstProfile, ...(cluster as JsonObject) })
+  const hasProfile = (cluster as JsonObject)["profile"] !== undefined
+  return "error" in topology
+    ? withPositions(source, [{ path: "spec.cluster", message: topology.error }])
+    : {
+        scenario: {
+          name: metadata.name,
+          seed: seed as number,
+          topology,
+          minutes: spec.minutes,
+          debrief: spec.debrief,
+          script,
+        },
+        warnings: [
+          ...(hasProfile
+            ? []
+            : withPositions(source, [{ path: "spec.cluster", message: missingProfileWarning }]).problems),
+          ...textWarnings(source, spec),
+          ...withPositions(source, [...emptyHints(script), ...publishedComments(script)]).problems,
+        ],
+      }
+}
+
+/** Locates a step's runtime error in a scenario or solution file. Empty if the file has no such step. */
+export function problemsOfStep(source: string, step: string, message: string): readonly FileProblem[] {
+  const file = readDocuments(source).documents[0]?.value as JsonObject
+  const timeline = "spec" in file ? ["spec", "timeline"] : ["timeline"]
+  return withPositions(
+    source,
+    listAt(file, ...timeline).flatMap(({ name }, i) =>
+      name === step ? [{ path: `${timeline.join(".")}[${i}]`, message }] : [],
+    ),
+  ).problems
+}
+
+/** A file's name and text. */
+interface SourceFile {
+  readonly file: string
+  readonly source: string
+}
+
+/** Formats a warning of a run with its file and line. The solution's steps follow the scenario's in the script. */
+export function warningText({ path, message }: Problem, scenario: SourceFile, solution?: SourceFile): string {
+  const ownSteps = listAt(readDocuments(scenario.source).documents[0]?.value as JsonObject, "spec", "timeline").length
+  const [, step, rest = ""] = /^timeline\[(\d+)\](.*)$/.exec(path) ?? []
+  const isInSolution = solution !== undefined && Number(step) >= ownSteps
+  const { file, source } = isInSolution ? solution : scenario
+  const field = isInSolution ? `timeline[${Number(step) - ownSteps}]${rest}` : `spec.${path}`
+  return problemText(file, { path: field, message, ...positionsIn(source)(field) })
+}
+
+/**
+ * Formats a problem with its position, for example "zone-loss.yaml:12:5: spec.timeline[2].at: must be a duration such
+ * as 90s or 2m, not 5".
+ */
+export const problemText = (file: string, { line, column, path, message }: FileProblem): string =>
+  `${file}:${line}:${column}: ${path === "" ? "" : `${path}: `}${message}`

@@ -1,0 +1,274 @@
+import { parseDuration } from "../../core/base/duration.ts"
+import { deepFreeze } from "../../core/base/freeze.ts"
+import type { Json } from "../../core/base/json.ts"
+import { parseQuantity } from "../../core/base/quantity.ts"
+import { availableMinors, latestOf, simulatedRelease, type Release } from "../../core/base/release.ts"
+import { optional, record } from "../../core/base/shape/record.ts"
+import { oneOf, booleanShape, integerShape } from "../../core/base/shape/scalars.ts"
+import { described, list, scalar, type Shape } from "../../core/base/shape/shape.ts"
+import { runtimeNames, type RuntimeName } from "../../machine/config/runtimes.ts"
+import { declaredImageShape, type DeclaredImage } from "../../machine/containers/images/declared.ts"
+import { problemOfDeclarations } from "../../machine/containers/images/index.ts"
+import { hasCloud } from "./cloud.ts"
+import { firstProfile, latestProfile } from "./profile-ids.ts"
+
+/** The description of a cluster. The page, recordings, lessons and scenarios share this schema. */
+export interface Topology {
+  /**
+   * The cluster profile: a version number for the hosts, add-ons, files and flags that a cluster starts with. Profile 1
+   * is that of the first Orrery release. See `profiles.ts`.
+   */
+  readonly profile: number
+  readonly zones: number
+  readonly nodes: number
+  /**
+   * The number of machines that each run an API server, a controller manager and a scheduler. More than one get a load
+   * balancer.
+   */
+  readonly controlPlanes: number
+  /**
+   * The number of etcd members. By default they are stacked as with kubeadm, one each on the first control plane
+   * machines.
+   */
+  readonly etcd: number
+  /**
+   * Where the etcd members run. With "external", each has a machine of its own instead of sharing a control plane
+   * machine.
+   */
+  readonly etcdTopology?: "stacked" | "external"
+  /**
+   * How the control plane runs: as a kubelet's static Pods ("pods"), or directly under the machine's init system
+   * ("processes"). With "processes" the machine has no kubelet, Node object or mirror Pods, as in the traces recorded
+   * from a real control plane. A cluster without kubelets always uses the init system.
+   */
+  readonly controlPlane: "pods" | "processes"
+  readonly seed: number
+  readonly nodeSize: NodeSize
+  /** The components that are left out. */
+  readonly without: readonly OptionalComponent[]
+  /** Overrides of how long container runtime operations take. */
+  readonly delays: RuntimeDelays
+  /**
+   * Whether the controllers, the scheduler and the kubelets obey their client rate limits. Without them, a cluster
+   * works as fast as it can.
+   */
+  readonly clientLimits: boolean
+  /**
+   * Where the machines run. The default is the cloud, but some clusters are always on bare metal, such as those of
+   * profile 1, with a manual setup or without workers. Read it through `hasCloud`.
+   */
+  readonly provider?: "cloud" | "bare-metal"
+  /** How many workers a cluster autoscaler may add. There is no autoscaler if this is absent or 0. */
+  readonly autoscaledNodes?: number
+  /**
+   * The minor release that is installed, such as "1.35"; the simulated release if absent. Read it through `releaseOf`.
+   */
+  readonly version?: string
+  /**
+   * How the cluster is set up. With "manual", the machines have their packages but form no cluster until the learner
+   * runs kubeadm.
+   */
+  readonly setup?: "automatic" | "manual"
+  /**
+   * False for the blank machines of a manual setup: swap is on, IP forwarding is off, no container runtime is installed,
+   * and the load balancer has no frontend.
+   */
+  readonly prepared?: boolean
+  /**
+   * The container runtimes. The workers are assigned them in turn, and control plane nodes use the first. All use
+   * containerd if this is absent.
+   */
+  readonly runtimes?: readonly RuntimeName[]
+  /** The Pod network add-on; kindnet if absent. With a manual setup, the learner installs one. */
+  readonly podNetwork?: "kindnet" | "flannel"
+  /** Images that the registry has besides the usual ones. */
+  readonly images?: readonly DeclaredImage[]
+}
+
+/**
+ * How long the container runtime takes to create a sandbox, pull an image, and start or stop a container, as durations
+ * such as "500ms". Unless `pull` is given, a pull's duration depends on the image's size.
+ */
+export type RuntimeDelays = Partial<Readonly<Record<"sandbox" | "pull" | "start" | "stop", string>>>
+
+export interface NodeSize {
+  /** `cpu`, `memory` and `ephemeralStorage` are Kubernetes quantities, such as "4" or "8Gi". */
+  readonly cpu: string
+  readonly memory: string
+  readonly pods: number
+  readonly ephemeralStorage: string
+}
+
+/** A component that can be left out. "addons" stands for the Pod network, kube-proxy and CoreDNS. */
+export type OptionalComponent = "scheduler" | "controllers" | "kubelets" | "addons"
+
+export const defaultTopology: Topology = deepFreeze({
+  profile: latestProfile,
+  zones: 3,
+  nodes: 3,
+  controlPlanes: 1,
+  etcd: 1,
+  controlPlane: "pods",
+  seed: 1,
+  nodeSize: { cpu: "4", memory: "8Gi", pods: 110, ephemeralStorage: "40Gi" },
+  without: [],
+  delays: {},
+  clientLimits: true,
+})
+
+const versions: readonly string[] = availableMinors.map((minor) => `1.${minor}`)
+
+/** The release that a cluster starts with: the latest patch release of its version. */
+export const releaseOf = ({ version }: Topology): Release =>
+  latestOf(Number(version?.split(".")[1])) ?? simulatedRelease
+
+/** The largest cluster that Kubernetes itself supports. */
+export const nodesMax = 5_000
+const autoscaledNodesMax = 50
+export const zonesMax = 26
+export const controlPlanesMax = 5
+/** The maximum number of Pods per node, which is limited by the size of a node's Pod CIDR (/24). */
+const podsMax = 250
+const runtimesMax = 50
+
+const quantity = (like: string): Shape<string> =>
+  scalar(
+    { type: ["string", "number"] },
+    (value) => {
+      const written = typeof value === "string" || typeof value === "number" ? String(value) : ""
+      return written.length <= 20 && (parseQuantity(written)?.nanos ?? 0n) > 0n ? written : undefined
+    },
+    `a quantity such as ${like}`,
+  )
+const delay = scalar(
+  { type: "string" },
+  (value) => (typeof value === "string" && (parseDuration(value) ?? 0) >= 1 ? value : undefined),
+  'a duration such as "500ms"',
+)
+
+const componentNames: readonly OptionalComponent[] = ["scheduler", "controllers", "kubelets", "addons"]
+/** The components that may be left out. */
+export const optionalComponents: readonly string[] = componentNames
+
+/** The schema of a topology in a file. All fields are optional. */
+export const topologyShape = record(
+  {
+    zones: optional(integerShape(1, zonesMax)),
+    nodes: optional(described("Number of worker nodes", integerShape(0, nodesMax))),
+    nodesPerZone: optional(integerShape(0, nodesMax)),
+    controlPlanes: optional(integerShape(1, controlPlanesMax)),
+    etcd: optional(
+      described("Number of etcd members. Defaults to one per control plane node", integerShape(1, controlPlanesMax)),
+    ),
+    etcdTopology: optional(
+      described(
+        "Where etcd runs: stacked on the first control plane nodes (the default), or external, on machines of its own",
+        oneOf("stacked", "external"),
+      ),
+    ),
+    controlPlane: optional(oneOf("pods", "processes")),
+    seed: optional(integerShape(0, 2 ** 31 - 1)),
+    nodeSize: optional(
+      record({
+        cpu: optional(quantity("4")),
+        memory: optional(quantity("8Gi")),
+        pods: optional(integerShape(1, podsMax)),
+        ephemeralStorage: optional(quantity("40Gi")),
+      }),
+    ),
+    without: optional(list(oneOf(...componentNames), { max: componentNames.length })),
+    delays: optional(
+      record({ sandbox: optional(delay), pull: optional(delay), start: optional(delay), stop: optional(delay) }),
+    ),
+    version: optional(
+      described(
+        'The Kubernetes version that is installed, in quotes. Every version behaves like "1.36"',
+        oneOf(...versions),
+      ),
+    ),
+    setup: optional(
+      described("With manual, there is no cluster until kubeadm is run on the machines", oneOf("automatic", "manual")),
+    ),
+    prepared: optional(
+      described(
+        "With false, the machines of a manual setup have swap on, no IP forwarding and no runtime",
+        booleanShape,
+      ),
+    ),
+    runtimes: optional(
+      described(
+        "Container runtimes. Workers take them in turn, and control plane nodes the first",
+        list(oneOf(...runtimeNames), { max: runtimesMax }),
+      ),
+    ),
+    podNetwork: optional(
+      described(
+        "kindnet routes and enforces NetworkPolicies. Flannel is a VXLAN overlay and does not",
+        oneOf("kindnet", "flannel"),
+      ),
+    ),
+    clientLimits: optional(booleanShape),
+    autoscaledNodes: optional(
+      described(
+        "Installs the cluster autoscaler, which may add this many worker nodes",
+        integerShape(0, autoscaledNodesMax),
+      ),
+    ),
+    provider: optional(
+      described("Where the machines run. Bare metal has no load balancers or disks", oneOf("cloud", "bare-metal")),
+    ),
+    images: optional(described("Images of your own", list(declaredImageShape, { max: 20 }))),
+    profile: optional(
+      described(
+        "The generation of cluster components; 1 if a file omits it",
+        integerShape(firstProfile, latestProfile),
+      ),
+    ),
+  },
+  { one: ["nodes", "nodesPerZone"], none: true },
+)
+
+/** Validates a user-written topology and fills in the defaults. An error names the invalid field. */
+export function readTopology(value: Json): Topology | { readonly error: string } {
+  const [problem] = topologyShape.problems(value, "topology")
+  if (problem) return { error: `${problem.path}: ${problem.message}` }
+  const { nodesPerZone, nodeSize, ...given } = topologyShape.parse(value)
+  const { controlPlanes = defaultTopology.controlPlanes, etcd = controlPlanes } = given
+  if (etcd > controlPlanes && given.etcdTopology !== "external")
+    return {
+      error: `topology.etcd: ${etcd} members need one control plane node each, but controlPlanes is ${controlPlanes}`,
+    }
+  const read = { ...defaultTopology, ...given, etcd, nodeSize: { ...defaultTopology.nodeSize, ...nodeSize } }
+  if (read.provider === "cloud" && read.profile === firstProfile)
+    return { error: "topology.provider: cloud needs profile 2 or later" }
+  if (read.etcdTopology === "external" && read.profile === firstProfile)
+    return { error: "topology.etcdTopology: external needs profile 2 or later" }
+  if (read.runtimes && read.profile === firstProfile) return { error: "topology.runtimes: needs profile 2 or later" }
+  if (read.podNetwork === "flannel" && read.profile < 3)
+    return { error: "topology.podNetwork: flannel needs profile 3 or later" }
+  if (read.podNetwork && read.setup === "manual")
+    return { error: "topology.podNetwork: with a manual setup, install the Pod network with kubectl apply" }
+  const needsKubeadm = read.setup === "manual" ? "setup" : read.version === undefined ? undefined : "version"
+  const hasKubeadm = read.profile > firstProfile && read.controlPlane === "pods" && read.without.length === 0
+  if (needsKubeadm && (!hasKubeadm || (nodesPerZone ?? read.nodes) === 0))
+    return {
+      error: `topology.${needsKubeadm}: needs a complete cluster of profile 2 or later with at least one worker`,
+    }
+  if (read.setup === "manual" && read.provider === "cloud")
+    return { error: "topology.setup: a manual setup in the cloud is not simulated" }
+  if (read.prepared === false && (read.setup !== "manual" || read.profile < 3 || read.runtimes))
+    return { error: "topology.prepared: false needs a manual setup of profile 3 or later, without runtimes" }
+  const invalid = problemOfDeclarations(read.images ?? [], read.profile === firstProfile)
+  if (invalid) return { error: `topology.images${invalid}` }
+  const nodes = nodesPerZone === undefined ? read.nodes : nodesPerZone * read.zones
+  if (read.autoscaledNodes && !hasCloud({ ...read, nodes }))
+    return {
+      error:
+        "topology.autoscaledNodes: needs a complete cluster of profile 2 or later in the cloud, with at least one worker",
+    }
+  return nodes > nodesMax
+    ? {
+        error: `topology.nodesPerZone: ${read.zones} zones would have ${nodes} nodes in total, and the limit is ${nodesMax}`,
+      }
+    : deepFreeze({ ...read, nodes })
+}

@@ -1,0 +1,40 @@
+import type { Json } from "../../../core/base/json.ts"
+import type { Micros } from "../../../core/base/time.ts"
+import type { AgentResult, AgentTask } from "../agent-protocol.ts"
+import type { ClusterReader } from "./cluster-reader.ts"
+
+/** Everything that a condition can read: the cluster, and the state of the scenario run. */
+export interface EvalContext {
+  readonly reader: ClusterReader
+  /** When the scenario's clock started. */
+  readonly startedAt: Micros
+  /** When the timeline step or the mark (a named checkpoint) of that name was reached; undefined if it has not been. */
+  readonly timeOf: (name: string) => Micros | undefined
+  readonly answerTo: (id: string) => string | undefined
+  readonly traffic: (flow: string) => TrafficStats | undefined
+  /** A success rate is 1 until this many requests have finished. The default is 1. */
+  readonly sampleSizeMin?: number
+  /** Called with a description of each selector, and whether it matched anything. */
+  readonly onSelect?: (sought: string, found: boolean) => void
+  /**
+   * The latest result of a task on a machine, such as reading a file or probing a port; undefined while the first
+   * result is pending.
+   */
+  readonly sample: (machine: string, task: AgentTask) => AgentResult | undefined
+  /** The latest Pod that the running test has started. */
+  readonly newPod?: { readonly name: string; readonly namespace: string } | undefined
+  /** The scenario's parameter values, fixed or picked at random, by name. */
+  readonly params: Readonly<Record<string, Json>>
+}
+
+/**
+ * The request counts of a stream of user traffic since the latest of three times: the start of the stream, the start of
+ * the scenario's clock, and the latest mark.
+ */
+export interface TrafficStats {
+  readonly sent: number
+  readonly succeeded: number
+  readonly failed: number
+  /** The response latency at a percentile given in thousandths; 0 without responses. */
+  readonly latencyAt: (permille: number) => Micros
+}

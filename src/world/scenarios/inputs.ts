@@ -1,0 +1,45 @@
+import type { JsonObject } from "../../core/base/json.ts"
+import type { Body } from "../../core/sim/types.ts"
+
+/**
+ * An external input to the scenario runner. Recordings store only these inputs, and a replay reproduces their effects.
+ */
+export type ScenarioInput =
+  /**
+   * Starts a scenario, replacing the previous one. A seed other than 0 reseeds the simulation's random numbers, so that
+   * the same cluster state and seed give the same run. With `hides`, steps that affect the cluster are revealed only at
+   * the end, whatever the script says.
+   */
+  | {
+      readonly type: "play/start"
+      readonly script: JsonObject
+      readonly seed?: number
+      readonly hides?: true
+      /** Makes the run an exam of the student with this name or code. */
+      readonly student?: string
+    }
+  /**
+   * Replaces the script with a newer version. Goals and steps keep their state by name; manifests are not applied
+   * again.
+   */
+  | { readonly type: "play/update"; readonly script: JsonObject }
+  /**
+   * Sets a mark (a named checkpoint that conditions can refer to) at the current time, and resets the traffic counts.
+   */
+  | { readonly type: "play/mark"; readonly name: string }
+  | { readonly type: "play/answer"; readonly id: string; readonly answer: string }
+  /** The learner opens a hint. `hint` is its index in the script. */
+  | { readonly type: "play/hint"; readonly hint: number }
+  /** The learner finishes the tasks of a timed scenario early. */
+  | { readonly type: "play/submit" }
+  /** Reveals all hidden steps. */
+  | { readonly type: "play/reveal" }
+  /** An instructor's manual fault, in the same format as in a timeline step. */
+  | { readonly type: "play/fault"; readonly fault: JsonObject }
+  /** Ends the fault of the step named `cue`. */
+  | { readonly type: "play/recover"; readonly cue: string }
+  /** Ends the run and its active faults. */
+  | { readonly type: "play/end" }
+
+export const isScenarioInput = (body: Body): body is ScenarioInput =>
+  body.type.startsWith("play/") && body.type !== "play/turn"

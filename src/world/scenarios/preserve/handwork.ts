@@ -1,0 +1,51 @@
+// What was written by hand although a controller should write it. `metadata.managedFields` names each field's writer.
+import { manualAgent, type ManualWrite } from "../../../kubernetes/apiserver/manual-writes.ts"
+import { listAt, textAt } from "../../../core/base/json-path.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { changesTo, harmIf, type Change, type Harm } from "./change.ts"
+import { isStaticPod, isTerminating, mappingAt, namespaceOf, ofKind, type Inventory } from "./inventory.ts"
+
+export function handworkIn(objects: Inventory, writes: readonly ManualWrite[]): readonly Change[] {
+  return objects.flatMap((object) => {
+    const uid = textAt(object, "metadata", "uid")
+    const entries = listAt(object, "metadata", "managedFields").filter(
+      ({ manager, time, subresource = "" }) =>
+        manualAgent.test(typeof manager === "string" ? manager : "") ||
+        writes.some((w) => w.uid === uid && w.manager === manager && w.time === time && w.subresource === subresource),
+    )
+    return entries.length === 0 || isTerminating(object) ? [] : changesTo(object, harmsOf(object, entries, objects))
+  })
+}
+
+/** A writer stays the manager of a field until a controller writes another value to it. */
+function harmsOf(object: JsonObject, entries: readonly JsonObject[], objects: Inventory): readonly Harm[] {
+  const kind = textAt(object, "kind")
+  const written = entries.filter((entry) => !("subresource" in entry)).map((entry) => mappingAt(entry, "fieldsV1"))
+  const isForged = entries.some((entry) => entry["subresource"] === "status")
+  const listsEndpoints = written.some((fields) => "f:subsets" in fields || "f:endpoints" in fields)
+  const isControlled =
+    ["Pod", "ReplicaSet"].includes(kind) &&
+    !isStaticPod(object) &&
+    listAt(object, "metadata", "ownerReferences").some((owner) => owner["controller"] !== false)
+  return [
+    ...harmIf(isForged, "status", "has a status that was written by hand"),
+    ...harmIf(listsEndpoints, "handmade", "lists addresses that were written by hand, and will not follow the Pods"),
+    ...harmIf(
+      isControlled && written.some((fields) => "f:spec" in fields || changesSelection(object, fields, objects)),
+      "handmade",
+      "was made or changed by hand, so its replacement will differ from it",
+    ),
+  ]
+}
+
+/** Whether one of these fields is a label by which a Service or NetworkPolicy selects Pods. */
+function changesSelection(pod: JsonObject, fields: JsonObject, objects: Inventory): boolean {
+  const keys = Object.keys(mappingAt(fields, "f:metadata", "f:labels")).map((key) => JSON.stringify(key.slice(2)))
+  const selectors = [
+    ...ofKind(objects, "Service")
+      .filter((service) => namespaceOf(service) === namespaceOf(pod))
+      .map((service) => mappingAt(service, "spec", "selector")),
+    ...ofKind(objects, "NetworkPolicy").map((policy) => mappingAt(policy, "spec")),
+  ]
+  return keys.some((key) => JSON.stringify(selectors).includes(key))
+}

@@ -1,0 +1,89 @@
+// The field `preserve` of a goal or task: which changes to the rest of the cluster it accepts.
+import { optional, record } from "../../../core/base/shape/record.ts"
+import { text } from "../../../core/base/shape/scalars.ts"
+import { described, list, type Shaped } from "../../../core/base/shape/shape.ts"
+import { aspects, explicitAspects, type Change } from "./change.ts"
+
+const target = String.raw`[A-Za-z*|]+/\S+`
+const aspect = String.raw`(?:${aspects.join("|")})(?::\S+)?`
+
+export const allowShape = list(
+  text({
+    max: 400,
+    pattern: new RegExp(`^${target}(?: ${aspect})*$`),
+    like: `KIND/NAME, followed by any of ${aspects.join(", ")}`,
+  }),
+  { max: 100 },
+)
+export const unchangedShape = list(text({ max: 400, pattern: new RegExp(`^${target}$`), like: "KIND/NAME" }), {
+  max: 20,
+})
+
+export const preserveShape = described(
+  "Fails while something else in the cluster is deleted, replaced or weakened",
+  record({
+    allow: optional(described("The changes to accept, such as Deployment/web image env:TEXT", allowShape)),
+    unchanged: optional(described("Objects that must not change at all, such as Deployment/web", unchangedShape)),
+    scope: optional(
+      described("Only these namespaces, and these names of objects without one", list(text({ max: 100 }), { max: 20 })),
+    ),
+    since: optional(described("The step or mark at which the cluster is recorded", text({ max: 60 }))),
+  }),
+)
+
+export type Preserve = Shaped<typeof preserveShape>
+
+/** In a pattern, `|` separates alternatives and `*` stands for any text. */
+const matches = (pattern: string, value: string): boolean =>
+  pattern.split("|").some((alternative) => matchesParts(alternative.split("*"), value))
+
+function matchesParts([first = "", ...rest]: readonly string[], value: string): boolean {
+  const last = rest.pop()
+  if (last === undefined) return value === first
+  let from = first.length
+  for (const part of rest) {
+    const at = value.indexOf(part, from)
+    if (at < 0) return false
+    from = at + part.length
+  }
+  return value.startsWith(first) && value.slice(from).endsWith(last)
+}
+
+type Target = Pick<Change, "kind" | "namespace" | "name">
+
+/** The patterns in KIND/NAME or KIND/NAMESPACE/NAME. The name of a user or group may itself contain slashes. */
+function patternsIn(entry: string, { namespace }: Target): Target {
+  const [kind = "", ...rest] = entry.split("/")
+  const isQualified = namespace !== "" && rest.length > 1
+  return { kind, namespace: (isQualified && rest[0]) || "*", name: rest.slice(isQualified ? 1 : 0).join("/") }
+}
+
+function agreesIn(fields: readonly (keyof Target)[], entry: string, target: Target): boolean {
+  const patterns = patternsIn(entry, target)
+  return fields.every((field) => matches(patterns[field], target[field]))
+}
+
+/** Whether an entry without aspects stands for that object. */
+export const names = (entry: string, target: Target): boolean => agreesIn(["kind", "namespace", "name"], entry, target)
+
+function allows(entry: string, change: Change): boolean {
+  const [object = "", ...allowed] = entry.split(" ")
+  const path = [change.aspect, ...change.details]
+  const covers = (each: string): boolean => each.split(":").every((part, i) => matches(part, path[i] ?? ""))
+  // Where a policy may be edited, a second one is another way to the same end.
+  const isPolicy = change.aspect === "created" && change.kind !== "Secret"
+  if (isPolicy && agreesIn(["kind", "namespace"], object, change)) return true
+  if (!names(object, change)) return false
+  return allowed.length === 0 ? !explicitAspects.some((each) => each === change.aspect) : allowed.some(covers)
+}
+
+/** Whether `preserve.scope` includes any of these namespaces or names. */
+export const isInScope = ({ scope = ["*"] }: Preserve, scopes: readonly string[]): boolean =>
+  scope.some((pattern) => scopes.some((each) => matches(pattern, each)))
+
+export const isAccepted = (preserve: Preserve, change: Change): boolean =>
+  (preserve.allow ?? []).some((entry) => allows(entry, change)) || !isInScope(preserve, change.scopes)
+
+/** The entry of `allow` that accepts just this change. */
+export const entryFor = ({ kind, name, aspect, details }: Change): string =>
+  `${kind}/${name} ${[aspect, ...details].join(":")}`

@@ -1,0 +1,476 @@
+import { launchBrowser } from "../../commands/browser/inputs.ts"
+import { browserShape } from "./script/browser.ts"
+import { deepFreeze } from "../../core/base/freeze.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import { Table } from "../../core/base/table.ts"
+import { millis, nextOnGrid, plus, seconds, type Micros } from "../../core/base/time.ts"
+import type { LineEnded } from "../../machine/shell/terminal.ts"
+import type { ForkEnded } from "../../core/sim/fork.ts"
+import type { ReseedInput } from "../../core/sim/inputs.ts"
+import type { ActorId, Context, Program } from "../../core/sim/types.ts"
+import { expireSamples, receiveReply } from "./agent-client.ts"
+import type { AgentReply } from "./agent-protocol.ts"
+import type { ClusterReader } from "./conditions/cluster-reader.ts"
+import { valueIn } from "./conditions/vocabulary.ts"
+import { dueSteps, runStep } from "./timeline.ts"
+import { isDecided, isSameState, finalizeGoal, advanceGoal, opened, initialGoalState, type GoalState } from "./goals.ts"
+import {
+  sendInput,
+  endRun,
+  startCommand,
+  evaluate,
+  evidenceOf,
+  runContextOf,
+  holds,
+  holdsIgnoringSmallSamples,
+  isPending,
+  lineName,
+  reportProblem,
+  textOf,
+  sendTraffic,
+  type RunContext,
+} from "./run-context.ts"
+import { isScenarioInput, type ScenarioInput } from "./inputs.ts"
+import { countsNow, timeOf, initialRunnerState, type StepState, type RunnerState, type RunState } from "./run-state.ts"
+import { inputOf, touchesCluster } from "./script/actions.ts"
+import type { Goal } from "./script/goal.ts"
+import { readScenario } from "./script/scenario.ts"
+import type { TaskList } from "./script/tasks.ts"
+import { areWorkloadsReady } from "./workload-readiness.ts"
+import { objectionTo, recordBaselines, withPreserve } from "./preserve/check.ts"
+import { gradeTasks, gradingTime } from "./tasks.ts"
+import { receiveResult, withFinalTest, withTest } from "./tests/request-test.ts"
+import { beginTest, onTestCommandEnded, scenarioUnderTest, tickTest } from "./tests/run-test.ts"
+import type { BeginTest } from "./tests/test-state.ts"
+import { manualStepPrefix, syncPodFaults, recover, reinject, type Reinject } from "./fault-injection.ts"
+
+/** The interval between evaluations of goals and conditions. */
+const period = 100_000 as Micros
+/**
+ * How long the setup waits for the applied workloads to become ready (`workloadsTimeout`), and for the first responses
+ * to user traffic (`trafficTimeout`). After a timeout the run starts anyway.
+ */
+const workloadsTimeout = seconds(60)
+const trafficTimeout = seconds(15)
+/**
+ * How long to wait after the last Pod is ready, until every node has the Service rules for it. kube-proxy writes its
+ * rules at most once a second.
+ */
+const rulesDelay = millis(1_500)
+const openingTimeout = seconds(120)
+/**
+ * How long a run continues after a step, so that its effects can appear. A cluster needs most of this time to detect an
+ * unresponsive node. For a fault that lasts at most `shortFaultMax`, the period starts when the fault ends.
+ */
+const observationPeriod = seconds(60)
+const shortFaultMax = seconds(300)
+
+/**
+ * The scenario runner: a process on the learner's simulated laptop that reads the whole cluster, executes a scenario's
+ * timeline and evaluates its goals. Its state is part of the simulation, so a run can be rewound and forked. It costs
+ * nothing until a scenario starts.
+ */
+export function scenarioRunner(readerFrom: (context: Context) => ClusterReader): Program {
+  const runContextFor = (context: Context, runState: RunState): RunContext | undefined => {
+    const read = readScenario(runState.script)
+    if (!("play" in read)) return undefined
+    const reader = readerFrom(context)
+    runState.traffic = countsNow(runState.traffic, reader.traffic)
+    const scenario = runState.testRun ? scenarioUnderTest(read.play, runState, runState.testRun) : read.play
+    return runContextOf(context, runState, scenario, reader)
+  }
+  const program: Program<RunnerState> = {
+    name: "director",
+    start: initialRunnerState,
+    handle(state, body, context) {
+      if (body.type === "play/start")
+        begin(state, context, body as Extract<ScenarioInput, { readonly type: "play/start" }>, runContextFor)
+      const { runState } = state
+      const ctx = runState && runContextFor(context, runState)
+      if (!ctx) return
+      if (ctx.scenario.taskList && runState.phase === "playing" && isScenarioInput(body)) scheduleTick(context)
+      if (isScenarioInput(body)) onInput(ctx, body)
+      else if (body.type === "line/ended") onCommandEnded(ctx, body as unknown as LineEnded)
+      else if (body.type === "agent/reply") onAgentReply(ctx, body as AgentReply)
+      else if (body.type === "fault/reinject") reinject(ctx, body as Reinject)
+      else if (body.type === "play/turn") tick(ctx)
+      else if (body.type === "test/begin") onCopied(ctx, body as BeginTest)
+      else if (body.type === "fork/ended") onTestEnded(ctx, body as ForkEnded)
+    },
+  }
+  return program as Program
+}
+
+function begin(
+  state: RunnerState,
+  context: Context,
+  { script, hides }: Extract<ScenarioInput, { readonly type: "play/start" }>,
+  runContextFor: (context: Context, runState: RunState) => RunContext | undefined,
+): void {
+  const before = state.runState && runContextFor(context, state.runState)
+  if (before) end(before)
+  const runState: RunState = {
+    script: deepFreeze(script),
+    hides: hides === true,
+    number: ++state.runCount,
+    phase: "manifests",
+    why: "",
+    begunAt: context.now,
+    since: context.now,
+    startedAt: undefined,
+    endedAt: undefined,
+    applied: 0,
+    params: Object.freeze({}),
+    version: 0,
+    marks: new Table(),
+    answers: new Table(),
+    steps: new Table(),
+    goals: new Table(),
+    tests: new Table(),
+    repeats: new Table(),
+    samples: new Table(),
+    suspicions: new Table(),
+    messages: Object.freeze([]),
+    focus: Object.freeze([]),
+    pausedAt: undefined,
+    hints: Object.freeze([]),
+    revealed: false,
+    traffic: Object.freeze({}),
+    trafficAtMark: Object.freeze({}),
+  }
+  state.runState = runState
+  const read = readScenario(runState.script)
+  if ("play" in read) return
+  runState.phase = "broken"
+  runState.why = `${read.problems[0]?.path}: ${read.problems[0]?.message}`
+}
+
+function onInput(ctx: RunContext, input: ScenarioInput): void {
+  const { runState, context } = ctx
+  runState.version++
+  switch (input.type) {
+    case "play/start":
+      if (!input.seed) return advanceSetup(ctx)
+      reseed(ctx, input.seed)
+      return context.backgroundTimer("turn", plus(context.now, millis(2)), { type: "play/turn" })
+    case "play/update":
+      return update(ctx, input.script)
+    case "play/mark":
+      runState.marks.set(input.name, context.now)
+      runState.trafficAtMark = runState.traffic
+      return void recordBaselines(ctx)
+    case "play/answer":
+      return runState.answers.set(input.id, input.answer)
+    case "play/hint":
+      if (!runState.hints.includes(input.hint)) runState.hints = Object.freeze([...runState.hints, input.hint])
+      return
+    case "play/submit":
+      if (ctx.scenario.taskList && runState.phase === "playing") runState.submittedAt ??= context.now
+      return
+    case "play/reveal":
+      return void (runState.revealed = true)
+    case "play/fault":
+      return addManualFault(ctx, input.fault)
+    case "play/recover":
+      // The timer of a fault with a duration sends this message too. At any other time than `recoversAt`, it comes from
+      // the user.
+      return recover(ctx, input.cue, runState.steps.get(input.cue)?.recoversAt !== context.now)
+    case "play/end":
+      return end(ctx)
+  }
+}
+
+function update({ runState, context }: RunContext, script: JsonObject): void {
+  if (!("play" in readScenario(script))) return
+  runState.script = deepFreeze(script)
+  if (runState.phase !== "passed") return
+  // Resume a run that has passed, because the new version of the script may have further goals.
+  runState.phase = "playing"
+  runState.endedAt = undefined
+  scheduleTick(context)
+}
+
+/** Reseeds the randomness of all actors. It takes effect after the short delay of `sendInput`. */
+function reseed(ctx: RunContext, seed: number): void {
+  const chance: ReseedInput = { type: "chance/seed", seed }
+  sendInput(ctx, { to: 0 as ActorId, body: chance })
+}
+
+/** Appends an instructor's manual fault to the script's timeline, so that it can be saved and run again. */
+function addManualFault({ runState, context }: RunContext, fault: JsonObject): void {
+  const timeline = (runState.script["timeline"] ?? []) as readonly JsonObject[]
+  const name = `${manualStepPrefix}${timeline.length + 1}`
+  const offset = `${Math.floor((context.now - (runState.startedAt ?? context.now)) / 1_000)}ms`
+  const script = deepFreeze({ ...runState.script, timeline: [...timeline, { name, at: offset, fault }] })
+  if (!("play" in readScenario(script))) return
+  runState.script = script
+  if (context.armed("turn") === undefined)
+    context.backgroundTimer("turn", plus(context.now, 1 as Micros), { type: "play/turn" })
+}
+
+/** Ends the run: undoes its faults and stops its traffic. */
+function end(ctx: RunContext): void {
+  const { runState, scenario, context } = ctx
+  for (const { name } of scenario.steps) recover(ctx, name)
+  for (const id of flowNamesOf(scenario)) sendTraffic(ctx, { type: "traffic/stop", id })
+  context.cancel("turn")
+  if (runState.endedAt !== undefined) return
+  runState.phase = "ended"
+  runState.endedAt = context.now
+}
+
+/** The names of all traffic flows in a scenario, including those that timeline steps start. */
+const flowNamesOf = ({ traffic, steps }: RunContext["scenario"]): readonly string[] => [
+  ...new Set([
+    ...traffic.map(({ name }) => name),
+    ...steps.flatMap(({ action }) => (action.type === "traffic" ? [action.input.id] : [])),
+  ]),
+]
+
+/** Advances the setup through every phase that is already complete. After the last phase, it starts the clock. */
+function advanceSetup(ctx: RunContext): void {
+  const { runState, scenario, context } = ctx
+  const next = (phase: RunState["phase"]): void => {
+    runState.phase = phase
+    runState.since = context.now
+  }
+  if (runState.phase === "manifests") {
+    const manifest = scenario.manifests[runState.applied]
+    const run = `manifest-${runState.applied}`
+    if (manifest?.text !== undefined) return startCommand(ctx, run, "kubectl apply -f -", { stdin: manifest.text })
+    if (manifest) return startCommand(ctx, run, `kubectl apply -f ${manifest.name}`, {})
+    next("workloads")
+  }
+  const isLate = (timeout: Micros): boolean => context.now >= plus(runState.since, timeout)
+  if (
+    runState.phase === "workloads" &&
+    (scenario.manifests.length === 0 ||
+      isLate(workloadsTimeout) ||
+      (ctx.reader.store && areWorkloadsReady(ctx.reader.store)))
+  )
+    next("services")
+  const waitsForRules = scenario.manifests.length > 0 && scenario.traffic.length > 0
+  if (runState.phase === "services" && (!waitsForRules || isLate(rulesDelay))) {
+    next("traffic")
+    for (const users of scenario.traffic) sendTraffic(ctx, inputOf(users))
+  }
+  if (
+    runState.phase === "traffic" &&
+    (isLate(trafficTimeout) || scenario.traffic.every(({ name }) => (runState.traffic[name]?.answered ?? 0) > 0))
+  )
+    return startClock(ctx)
+  scheduleTick(context)
+}
+
+/** Picks the random parameters and starts the scenario's clock. */
+function startClock(ctx: RunContext): void {
+  const { runState, scenario, context, evalContext } = ctx
+  runState.trafficAtMark = runState.traffic
+  runState.startedAt = context.now
+  const params: Record<string, (typeof runState.params)[string]> = {}
+  for (const param of scenario.params) {
+    const result =
+      "pick" in param
+        ? param.pick.run({ ...evalContext, params }, valueIn({ ...evalContext, params }))
+        : { value: param.value }
+    const value = "value" in result ? result.value : undefined
+    const picked = "pick" in param && Array.isArray(value) ? (value as readonly (typeof value)[]) : undefined
+    if (value === undefined || picked?.length === 0)
+      return endRun(
+        ctx,
+        "broken",
+        `params.${param.name}.pick: ${"error" in result ? result.error : "the list is empty"}`,
+      )
+    params[param.name] = picked ? (picked[context.draw(`param/${param.name}`, picked.length)] as never) : value
+  }
+  runState.params = deepFreeze(params)
+  const page = runState.script["browser"] && browserShape.parse(runState.script["browser"])
+  const problem = page ? launchBrowser(context, page.url, page.autoRefresh) : undefined
+  if (problem !== undefined) return endRun(ctx, "broken", `browser: ${problem}`)
+  runState.phase = "playing"
+  if (scenario.openWhen) runState.isOpening = true
+  recordBaselines(ctx)
+  scheduleTick(context)
+}
+
+/**
+ * Whether the scenario can be shown to the learner. It also opens after a timeout or at a pause, because `openWhen`
+ * might otherwise never hold.
+ */
+function isOpened(ctx: RunContext): boolean {
+  const { runState, scenario, context } = ctx
+  const isLate = context.now >= plus(runState.startedAt ?? context.now, openingTimeout)
+  return isLate || runState.pausedAt !== undefined || !scenario.openWhen || holds(ctx, scenario.openWhen) === true
+}
+
+const scheduleTick = (context: Context): void =>
+  context.backgroundTimer("turn", nextOnGrid(0 as Micros, period, context.now), { type: "play/turn" })
+
+function tick(ctx: RunContext): void {
+  const { runState, scenario, context } = ctx
+  if (runState.startedAt === undefined) return advanceSetup(ctx)
+  expireSamples(context, runState)
+  if (runState.testRun) return tickTest(ctx, runState.testRun) ? scheduleTick(context) : undefined
+  for (const step of dueSteps(ctx)) runStep(ctx, step)
+  const hasPodFaults = syncPodFaults(ctx)
+  // Keep ticking after the run has ended while Pod faults are active: they last until their duration is over, and must
+  // still be applied to new containers.
+  if (runState.phase !== "playing") return hasPodFaults ? scheduleTick(context) : undefined
+  if (runState.isOpening && isOpened(ctx)) {
+    runState.isOpening = false
+    runState.openedAt = context.now
+    // Without its symptom there is nothing to diagnose, and its goal might never open.
+    if (scenario.diagnosis && scenario.openWhen && holds(ctx, scenario.openWhen) !== true)
+      return endRun(ctx, "broken", "The symptom did not appear. Commands that ran before the alert can prevent it.")
+  }
+  const awaitsBaseline = recordBaselines(ctx)
+  if (scenario.taskList) return tickWithTasks(ctx, scenario.taskList, hasPodFaults || awaitsBaseline)
+  evaluateGoals(ctx)
+  const stop = scenario.stops.find(({ when }) => holds(ctx, when) === true)
+  if (stop) finish(ctx, stop.verdict)
+  else if (isComplete(ctx)) finish(ctx, "Passed")
+  if (runState.endedAt === undefined || hasPodFaults) scheduleTick(context)
+}
+
+/** From here on, this runner is the one in a copy of the cluster, and only runs the test. */
+function onCopied(ctx: RunContext, { goal }: BeginTest): void {
+  beginTest(ctx, goal)
+  scheduleTick(ctx.context)
+}
+
+/** The tests at the end of a run follow each other at once, so that they all see the same cluster. */
+function onTestEnded(ctx: RunContext, ended: ForkEnded): void {
+  const { runState, scenario } = ctx
+  receiveResult(ctx, ended)
+  if (runState.phase !== "playing") return
+  if (scenario.taskList) gradeTasks(ctx, scenario.taskList)
+  else if (runState.ending) finish(ctx, runState.ending)
+}
+
+/**
+ * The tick of a scenario with graded tasks. Once the timeline is finished, it stops polling unless it `mustPoll`: the
+ * next tick is at the time of grading, or after an input.
+ */
+function tickWithTasks(ctx: RunContext, list: TaskList, mustPoll: boolean): void {
+  const { runState, scenario, context } = ctx
+  if (runState.isOpening) return scheduleTick(context)
+  gradeTasks(ctx, list)
+  if (runState.endedAt !== undefined && !mustPoll) return
+  const gradedAt = gradingTime(runState, list)
+  const hasSteps = scenario.steps.some(({ name, repeat }) => repeat !== undefined || !runState.steps.has(name))
+  if (mustPoll || hasSteps || context.now >= gradedAt) scheduleTick(context)
+  else context.backgroundTimer("turn", gradedAt, { type: "play/turn" })
+}
+
+/**
+ * Whether an `Always` or `Never` goal is violated only because the success rate of user traffic is based on very few
+ * requests. Without this check, one early failed request would fail the goal permanently. At its deadline, the goal is
+ * judged however few requests there were.
+ */
+function isViolatedTooEarly(ctx: RunContext, goal: Goal, { openedAt }: GoalState): boolean {
+  const { mode, expect, within } = goal
+  if ((mode !== "Always" && mode !== "Never") || !expect.uses.has("traffic")) return false
+  if (within !== undefined && openedAt !== undefined && ctx.context.now >= plus(openedAt, within)) return false
+  return holds(ctx, expect) === (mode === "Never") && holdsIgnoringSmallSamples(ctx, expect) === (mode === "Always")
+}
+
+function evaluateGoals(ctx: RunContext): void {
+  const { runState, scenario, context } = ctx
+  for (const goal of scenario.goals) {
+    const before = runState.goals.get(goal.name) ?? initialGoalState
+    const isOpen = goal.since === undefined ? true : timeOf(runState)(goal.since) !== undefined
+    if (!isOpen || isDecided(before)) continue
+    const result = evaluate(ctx, goal.expect)
+    if (isPending(result) || isViolatedTooEarly(ctx, goal, before)) {
+      runState.goals.set(goal.name, Object.freeze(opened(before, context.now)))
+      continue
+    }
+    const expects = result.holds ?? (ctx.reader.store ? undefined : "blind")
+    const reason = expects === true ? undefined : goal.unless.find(({ when }) => holds(ctx, when) === true)
+    const objection = expects === true ? objectionTo(ctx, goal) : undefined
+    const advanced = advanceGoal(goal, before, objection ? false : expects, context.now)
+    const feedback = objection ?? { why: reason ? textOf(ctx, reason.say) : "", evidence: "" }
+    const after = withTest(ctx, goal, { ...advanced, ...feedback })
+    const evidence = after.evidence || (isDecided(after) ? evidenceOf(ctx, goal.expect) : "")
+    if (!isSameState(before, { ...after, evidence }))
+      runState.goals.set(goal.name, Object.freeze({ ...after, evidence }))
+  }
+}
+
+/**
+ * Whether the run can end. It needs at least one goal that is `Eventually` or has a deadline, and all such goals must
+ * be decided. The timeline must be finished, except for steps with a `when` trigger, and no undecided goal may be
+ * waiting for its first file, log or probe result. If some goal is undecided and none has failed, the run also waits
+ * for the `observationPeriod` of each step that affects the cluster.
+ */
+function isComplete(ctx: RunContext): boolean {
+  const { runState, scenario, context } = ctx
+  const stateOf = ({ name }: Goal): GoalState => runState.goals.get(name) ?? initialGoalState
+  const boundedGoals = scenario.goals.filter(({ mode, within }) => mode === "Eventually" || within !== undefined)
+  if (boundedGoals.length === 0 || !boundedGoals.map(stateOf).every(isDecided)) return false
+  const states = scenario.goals.map(stateOf)
+  const isOpen = !states.every(isDecided) && !states.some(({ state }) => state === "failed")
+  const isTimelineOver = scenario.steps.every(({ name, trigger, repeat, action }) => {
+    const step = runState.steps.get(name)
+    if (!step) return "when" in trigger
+    const { firstAt = step.at, runs = 1 } = runState.repeats.get(name) ?? {}
+    if (runs < (repeat?.times ?? 1) && !("when" in trigger)) return false
+    const isEndless = repeat !== undefined && repeat.times === undefined
+    return (
+      !isOpen ||
+      !touchesCluster(action) ||
+      context.now >= (isEndless ? plus(firstAt, observationPeriod) : observedUntil(step))
+    )
+  })
+  return (
+    isTimelineOver && !scenario.goals.some((goal) => !isDecided(stateOf(goal)) && isPending(evaluate(ctx, goal.expect)))
+  )
+}
+
+const observedUntil = ({ at: ranAt, recoversAt, recoveredAt }: StepState): Micros =>
+  plus(
+    recoveredAt ?? (recoversAt !== undefined && recoversAt - ranAt <= shortFaultMax ? recoversAt : ranAt),
+    observationPeriod,
+  )
+
+function finish(ctx: RunContext, verdict: "Passed" | "Failed"): void {
+  const { runState, scenario, context } = ctx
+  for (const goal of scenario.goals) {
+    const before = runState.goals.get(goal.name) ?? initialGoalState
+    if (isDecided(before)) continue
+    const judged = finalizeGoal(goal, before, holds(ctx, goal.expect), context.now)
+    const final = withFinalTest(
+      ctx,
+      goal,
+      withPreserve(ctx, goal, { ...judged, evidence: evidenceOf(ctx, goal.expect) }),
+    )
+    if (!final) return void (runState.ending = verdict)
+    runState.goals.set(goal.name, Object.freeze(final))
+  }
+  delete runState.ending
+  const failed = scenario.goals.find(({ name }) => runState.goals.get(name)?.state === "failed")
+  endRun(ctx, verdict === "Passed" && !failed ? "passed" : "failed", failed?.name ?? "")
+}
+
+/** Handles the end of a command that the scenario started. */
+function onCommandEnded(ctx: RunContext, ended: LineEnded): void {
+  const { runState, scenario } = ctx
+  const { run, exit, errors } = ended
+  if (runState.testRun) return onTestCommandEnded(ctx, runState.testRun, ended)
+  const step = stepOf(ctx, run)
+  if (step !== undefined && exit !== 0) return reportProblem(ctx, step, errors || `exit code ${exit}`)
+  if (runState.phase !== "manifests" || run !== lineName(runState, `manifest-${runState.applied}`)) return
+  if (exit !== 0) return endRun(ctx, "broken", `${scenario.manifests[runState.applied]?.name}: ${errors}`)
+  runState.applied++
+  advanceSetup(ctx)
+}
+
+function onAgentReply(ctx: RunContext, reply: AgentReply): void {
+  receiveReply(ctx.context, ctx.runState, reply)
+  const step = stepOf(ctx, reply.id)
+  if (step !== undefined && "error" in reply.result) reportProblem(ctx, step, reply.result.error)
+}
+
+/** The step that started the command, or the task on a machine (such as a ping), that has this ID. */
+const stepOf = ({ runState }: RunContext, id: string): string | undefined =>
+  runState.steps.keys().find((name) => `${id}/`.startsWith(`${lineName(runState, name)}/`))

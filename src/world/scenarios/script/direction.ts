@@ -1,0 +1,21 @@
+import { optional, record } from "../../../core/base/shape/record.ts"
+import { oneOf, text } from "../../../core/base/shape/scalars.ts"
+import { described, list } from "../../../core/base/shape/shape.ts"
+import { calloutLengthMax, cardFacts, diagramParts, messageLevels, wordings } from "../direction.ts"
+
+const key = text({ max: 300 })
+
+/** The schema of `diagram` in a scenario and in a lesson's front matter. */
+export const directionShape = record({
+  show: optional(described("The parts that are drawn", list(oneOf(...diagramParts, "all"), { min: 1, max: 20 }))),
+  facts: optional(described("What cards show besides name and status", list(oneOf(...cardFacts), { max: 10 }))),
+  messages: optional(described("Which messages between components are drawn", oneOf(...messageLevels))),
+  wording: optional(described("Whether messages are labelled in plain words or the API's", oneOf(...wordings))),
+  include: optional(
+    described("Objects of hidden namespaces to draw, by the start of their key", list(key, { max: 10 })),
+  ),
+  camera: optional(described("The cards to bring into view", list(key, { max: 10 }))),
+  callouts: optional(
+    described("Short notes on cards", list(record({ card: key, text: text({ max: calloutLengthMax }) }), { max: 5 })),
+  ),
+})

@@ -1,0 +1,305 @@
+import { scenarioTextMax } from "../../../core/api/yaml-limits.ts"
+import { addonNames } from "../../../core/base/addons.ts"
+import type { Json, JsonObject } from "../../../core/base/json.ts"
+import { isObject, whyNotJson } from "../../../core/base/json.ts"
+import { linkShape } from "../../../core/base/shape/link.ts"
+import { optional, record } from "../../../core/base/shape/record.ts"
+import { duration, oneOf, text, booleanShape, integerShape } from "../../../core/base/shape/scalars.ts"
+import {
+  described,
+  dictionary,
+  either,
+  list,
+  mapShape,
+  scalar,
+  type Shape,
+  type Shaped,
+} from "../../../core/base/shape/shape.ts"
+import { browserShape } from "./browser.ts"
+import { directionShape } from "./direction.ts"
+import { diagnosisShape } from "../diagnosis.ts"
+import { examShape } from "../exam.ts"
+import { faultKinds } from "../faults/index.ts"
+import { knowledgeLevels } from "../knowledge.ts"
+import { preserveShape } from "../preserve/rules.ts"
+
+const name = text({
+  max: 60,
+  pattern: /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/,
+  like: "a name of lower case letters, digits and hyphens",
+})
+const param = /^[a-z][A-Za-z0-9]{0,39}$/
+const expression = described("A CEL expression, such as pods('app=web').size() >= 3", text({ max: 2_000 }))
+const prose = text({ max: 2_000 })
+const json: Shape<Json> = {
+  schema: {},
+  problems: (value, path) =>
+    whyNotJson(value, path, 20) === undefined ? [] : [{ path, message: "is nested too deeply" }],
+  parse: (value) => value,
+}
+const mapping = scalar<JsonObject>(
+  { type: "object" },
+  (value) => (isObject(value) && whyNotJson(value, "", 20) === undefined ? value : undefined),
+  "a mapping",
+)
+
+/** A file in the scenario's folder: its name and, once inlined, its text. */
+export interface Manifest {
+  readonly name: string
+  readonly text?: string
+}
+
+const fileName = text({
+  max: 200,
+  pattern: /^(\w[\w.-]*\/)*\w[\w.-]*\.(ya?ml|json)$/,
+  like: "the name of a YAML file in the scenario's folder",
+})
+const manifest: Shape<Manifest> = either(
+  mapShape(fileName, (file): Manifest => ({ name: file })),
+  record({ name: fileName, text: text({ max: scenarioTextMax }) }),
+)
+
+const object = described(
+  "An object as kubectl names it: deployment/web",
+  text({
+    max: 300,
+    pattern: /^[a-z][a-z0-9.]*\/[a-z0-9]([-.a-z0-9]*[a-z0-9])?$/,
+    like: "an object such as deployment/web",
+  }),
+)
+const namespace = optional(name)
+
+/** A shell command. All commands of a scenario share one shell, unless they name another. */
+export interface ShellCommand {
+  readonly line: string
+  /** The command's complete standard input. */
+  readonly stdin?: string
+  readonly shell?: string
+  readonly node?: string
+}
+
+const source = text({ max: scenarioTextMax })
+const shellCommand: Shape<ShellCommand> = either(
+  mapShape(source, (line): ShellCommand => ({ line })),
+  record({
+    line: source,
+    stdin: optional(source),
+    shell: optional(name),
+    node: optional(described("Run the command as root on this node", text({ max: 300 }))),
+  }),
+)
+
+const service = described("A Service: svc/web, or its name", text({ max: 300 }))
+const path = text({ max: 200 })
+const failOn4xx = optional(described("Count a 4xx response as a failed request, like a 5xx", booleanShape))
+
+/**
+ * The schema of a `traffic` action. With `to`, it starts a stream of user requests. Without `to`, it changes the rate
+ * of the stream called `name`, and a rate of 0 stops that stream.
+ */
+const trafficSpec = record({
+  name,
+  to: optional(service),
+  rps: integerShape(0, 20_000),
+  path: optional(path),
+  from: optional(oneOf("inside", "outside")),
+  keepAlive: optional(booleanShape),
+  failOn4xx,
+  timeout: optional(duration),
+})
+
+const action = record(
+  {
+    apply: optional(manifest),
+    patch: optional(record({ object, namespace, with: mapping })),
+    delete: optional(either(object, record({ object, namespace }))),
+    kubectl: optional(described("The arguments of a kubectl command", prose)),
+    run: optional(described("A shell command, run on the laptop or on a node", shellCommand)),
+    traffic: optional(described("Start, change or stop a stream of requests", trafficSpec)),
+    say: optional(prose),
+    focus: optional(list(text({ max: 300 }), { max: 20 })),
+    diagram: optional(described("Change what the diagram draws", directionShape)),
+    pause: optional(booleanShape),
+  },
+  { one: ["apply", "patch", "delete", "kubectl", "run", "traffic", "say", "focus", "diagram", "pause"] },
+)
+
+const target = record({
+  names: optional(list(text({ max: 300 }), { min: 1, max: 100 })),
+  selector: optional(described("A label selector, such as app=web", text({ max: 500 }))),
+  namespace,
+  zones: optional(list(name, { min: 1, max: 26 })),
+  count: optional(integerShape(1, 1_000)),
+  percent: optional(integerShape(1, 100)),
+})
+
+const fault = record({
+  kind: oneOf(...faultKinds),
+  target: optional(target),
+  with: optional(mapping),
+  duration: optional(duration),
+})
+
+const step = record(
+  {
+    name,
+    at: optional(duration),
+    after: optional(name),
+    when: optional(expression),
+    every: optional(described("Repeat the step at this interval, at least 1s", duration)),
+    times: optional(described("With `every`: how many times the step runs in all", integerShape(1, 10_000))),
+    fault: optional(fault),
+    do: optional(action),
+    reveal: optional(oneOf("Always", "OnGoal", "Never")),
+  },
+  { one: ["at", "after", "when"] },
+  { one: ["fault", "do"] },
+)
+
+const podField = optional(text({ max: 300 }))
+
+const testStep = record({
+  let: optional(described("Values to remember for later steps", dictionary(expression, { name: param, max: 10 }))),
+  pod: optional(
+    described(
+      "Start a new Pod. Expressions probe from it with the source 'new'",
+      record({
+        namespace: podField,
+        labels: optional(dictionary(text({ max: 300 }), { name: /^[\w./-]{1,317}$/, max: 20 })),
+        serviceAccount: podField,
+        node: podField,
+        image: podField,
+      }),
+    ),
+  ),
+  fault: optional(fault),
+  traffic: optional(trafficSpec),
+  run: optional(described("A shell command that must succeed. What it prints is the variable output", source)),
+  node: optional(described("Run the command as root on this node", text({ max: 300 }))),
+  fails: optional(described("The command must fail", booleanShape)),
+  survives: optional(
+    described(
+      "Replace the Pods, reboot the machines or let minutes pass. What was ready, and the goal's expect, must hold again",
+      oneOf("NewPods", "Reboot", "Time"),
+    ),
+  ),
+  wait: optional(duration),
+  expect: optional(expression),
+  within: optional(described("How long the expression may take to become true. Default 10s", duration)),
+  stable: optional(described("How long the expression must then stay true", duration)),
+  say: optional(described("The feedback if this step fails. Default: that of the next step", prose)),
+})
+
+/** The schema of a goal's or a check's `test`. */
+export const testShape = described(
+  "Steps that run in a copy of the cluster once `expect` holds",
+  list(testStep, { min: 1, max: 20 }),
+)
+
+const reason = record({ when: expression, say: prose })
+
+const goal = record({
+  name,
+  mode: optional(oneOf("Eventually", "Always", "Never", "AtEnd")),
+  expect: optional(expression),
+  test: optional(testShape),
+  preserve: optional(preserveShape),
+  within: optional(described("The deadline in simulated time, counted from `since` or from the start", duration)),
+  since: optional(described("The step or mark at which the goal opens", name)),
+  stable: optional(described("How long the expression must stay true", duration)),
+  points: optional(integerShape(0, 1_000)),
+  unless: optional(list(reason, { max: 20 })),
+})
+
+const hint = record({
+  goal: optional(name),
+  after: optional(duration),
+  cost: optional(integerShape(0, 1_000)),
+  reveals: optional(
+    described("The level of knowledge that opening the hint raises the page to", oneOf("API", "Everything")),
+  ),
+  text: prose,
+})
+
+const check = record({
+  text: described("What is checked, in words. Shown after grading", prose),
+  expect: optional(expression),
+  test: optional(testShape),
+  points: optional(integerShape(0, 1_000)),
+})
+
+const task = record({
+  name,
+  title: text({ max: 200 }),
+  domain: optional(described("The subject area. The result adds up the points of each", text({ max: 200 }))),
+  text: described('Each line is a paragraph, or a list item if it starts with "- ". Backticks mark code', prose),
+  links: optional(described("Pages of documentation that the learner may open", list(linkShape, { max: 5 }))),
+  checks: list(check, { min: 1, max: 6 }),
+  preserve: optional(preserveShape),
+  explanation: optional(described("Shown above the solution", prose)),
+  solution: optional(described("The commands of a model solution", list(shellCommand, { max: 20 }))),
+})
+
+/** The schema of a solution file: timeline steps that run together with the scenario's own. */
+export const solutionShape = record({ timeline: list(step, { min: 1, max: 100 }) })
+
+/** The fields of a script: a scenario's `spec` without its cluster and seed. */
+export const scriptFields = {
+  title: optional(text({ max: 200 })),
+  description: optional(text({ max: 5_000 })),
+  minutes: optional(
+    described("Estimated time to solve it, in minutes. With tasks, the time limit", integerShape(1, 600)),
+  ),
+  difficulty: optional(described("1, 2 or 3. The course page lists easier drills first", integerShape(1, 3))),
+  debrief: optional(
+    described("Markdown shown at the end: the cause, useful commands, a link to a report", text({ max: 10_000 })),
+  ),
+  diagnosis: optional(described("Asks the learner for the cause at the end, and shows how to find it", diagnosisShape)),
+  diagram: optional(described("What the diagram draws at the start", directionShape)),
+  browser: optional(described("The page that the Browser pane opens when the clock starts", browserShape)),
+  exam: optional(examShape),
+  knowledge: optional(
+    described(
+      "What the page shows until the run ends: everything (the default), only what the API reports, or only what the learner's commands have shown",
+      oneOf(...knowledgeLevels),
+    ),
+  ),
+  marks: optional(list(name, { max: 50 })),
+  params: optional(
+    dictionary(record({ pick: optional(expression), value: optional(json) }, { one: ["pick", "value"] }), {
+      name: param,
+      max: 20,
+    }),
+  ),
+  addons: optional(described("Installed before the manifests", list(oneOf(...addonNames), { max: addonNames.length }))),
+  manifests: optional(list(manifest, { max: 50 })),
+  traffic: optional(
+    list(record({ name, to: service, rps: integerShape(1, 1_000), path: optional(path), failOn4xx }), { max: 10 }),
+  ),
+  timeline: optional(list(step, { max: 100 })),
+  goals: optional(list(goal, { max: 50 })),
+  tasks: optional(
+    described("Numbered tasks that are graded at the end, instead of goals", list(task, { min: 1, max: 30 })),
+  ),
+  taskSet: optional(
+    described("Set by the task bank: the name under which the page records the result", text({ max: 500 })),
+  ),
+  passPercent: optional(
+    described("With tasks: the share of the points needed to pass. Default 100", integerShape(1, 100)),
+  ),
+  hints: optional(list(hint, { max: 50 })),
+  openWhen: optional(described("The learner sees the scenario as being prepared until this is true", expression)),
+  stopWhen: optional(list(record({ when: expression, verdict: oneOf("Passed", "Failed") }), { max: 20 })),
+}
+
+/** The schema of a script, as it is written and recorded. `lesson` is the id of the lesson that it belongs to. */
+export const script = record({ ...scriptFields, lesson: optional(name) })
+
+export type Script = Shaped<typeof script>
+export type StepSpec = Shaped<typeof step>
+export type GoalSpec = Shaped<typeof goal>
+export type TestStepSpec = Shaped<typeof testStep>
+export type FaultSpec = Shaped<typeof fault>
+export type TargetSpec = Shaped<typeof target>
+export type ActionSpec = Shaped<typeof action>
+export type TrafficSpec = Shaped<typeof trafficSpec>

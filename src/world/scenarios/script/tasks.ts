@@ -1,0 +1,65 @@
+import { minutes, type Micros } from "../../../core/base/time.ts"
+import type { Script, ShellCommand } from "./fields.ts"
+import type { Goal } from "./goal.ts"
+import type { ScriptReader } from "./reader.ts"
+import { readExpectation } from "./test.ts"
+
+/** A numbered task of a timed scenario. */
+export interface Task {
+  readonly name: string
+  readonly title: string
+  readonly domain: string
+  readonly text: string
+  readonly links?: readonly string[]
+  readonly checks: readonly { readonly text: string; readonly goal: Goal }[]
+  readonly explanation: string
+  readonly solution: readonly ShellCommand[]
+}
+
+/** The tasks of a timed scenario, and the rules for them. */
+export interface TaskList {
+  readonly tasks: readonly Task[]
+  readonly timeLimit: Micros
+  readonly passPercent: number
+  /** The name of a set that was generated from the task bank. */
+  readonly name?: string | undefined
+}
+
+/** Each check becomes an `AtEnd` goal named TASK-NUMBER. Undefined for a scenario without tasks. */
+export function readTaskList(reader: ScriptReader, script: Script): TaskList | undefined {
+  if (!script.tasks) {
+    if (script.passPercent !== undefined) reader.problem("passPercent", "requires tasks")
+    return undefined
+  }
+  for (const field of ["goals", "hints", "stopWhen"] as const)
+    if (script[field]) reader.problem(field, "cannot be combined with tasks")
+  if (script.minutes === undefined) reader.problem("tasks", "require minutes, the time limit")
+  const tasks = script.tasks.map(
+    ({ domain = "", explanation = "", solution = [], checks, preserve, ...task }, i): Task => ({
+      ...task,
+      domain,
+      explanation,
+      solution,
+      checks: checks.map(({ text, points = 1, ...check }, j) => ({
+        text,
+        goal: {
+          name: `${task.name}-${j + 1}`,
+          mode: "AtEnd",
+          ...readExpectation(reader, check, `tasks[${i}].checks[${j}]`),
+          preserve,
+          within: undefined,
+          since: undefined,
+          stable: 0 as Micros,
+          points,
+          unless: [],
+        },
+      })),
+    }),
+  )
+  return {
+    tasks,
+    timeLimit: minutes(script.minutes ?? 0),
+    passPercent: script.passPercent ?? 100,
+    name: script.taskSet,
+  }
+}

@@ -1,0 +1,55 @@
+import type { Micros } from "../../core/base/time.ts"
+import type { RunState } from "./run-state.ts"
+import type { Task, TaskList } from "./script/tasks.ts"
+import { deadlineOf } from "./tasks.ts"
+
+/** The learner's view of a timed scenario. */
+export interface TaskListView extends Pick<TaskList, "name"> {
+  readonly tasks: readonly TaskView[]
+  readonly deadline: Micros
+  readonly submittedAt: Micros | undefined
+  readonly passPercent: number
+}
+
+export interface TaskView extends Pick<Task, "name" | "title" | "domain" | "text" | "links"> {
+  readonly pointsMax: number
+  /** Undefined until the task is graded. */
+  readonly points: number | undefined
+  /** Undefined until the run has ended, and in an exam that does not allow solutions. */
+  readonly review: TaskReview | undefined
+}
+
+export interface TaskReview extends Pick<Task, "explanation" | "solution"> {
+  readonly checks: readonly {
+    readonly text: string
+    readonly points: number
+    readonly passed: boolean
+    /** The feedback of the check's test, if that failed. */
+    readonly why: string
+  }[]
+}
+
+/** The current state of the tasks. */
+export const viewTaskList = (runState: RunState, list: TaskList): TaskListView => ({
+  tasks: list.tasks.map((task) => viewTask(runState, task)),
+  deadline: deadlineOf(runState, list),
+  submittedAt: runState.submittedAt,
+  passPercent: list.passPercent,
+  ...(list.name !== undefined && { name: list.name }),
+})
+
+function viewTask({ goals, phase }: RunState, { explanation, solution, checks: written, ...task }: Task): TaskView {
+  const checks = written.map(({ text, goal: { name, points } }) => ({
+    text,
+    points,
+    passed: goals.get(name)?.state === "passed",
+    why: goals.get(name)?.why ?? "",
+  }))
+  const isGraded = phase === "passed" || phase === "failed"
+  return {
+    ...task,
+    pointsMax: checks.reduce((sum, { points }) => sum + points, 0),
+    points: isGraded ? checks.reduce((sum, { points, passed }) => sum + (passed ? points : 0), 0) : undefined,
+    review: isGraded ? { checks, explanation, solution } : undefined,
+  }
+}

@@ -1,0 +1,53 @@
+// Grades the tasks of a timed scenario. No check is evaluated before that, so a long exam costs no more than its cluster.
+import { plus, seconds, type Micros } from "../../core/base/time.ts"
+import { isDecided, finalizeGoal, initialGoalState } from "./goals.ts"
+import { withPreserve } from "./preserve/check.ts"
+import { endRun, evaluate, evidenceOf, isPending, type RunContext } from "./run-context.ts"
+import type { RunState } from "./run-state.ts"
+import type { TaskList } from "./script/tasks.ts"
+import { withFinalTest } from "./tests/request-test.ts"
+
+/** After an early submission, the last commands get this long to take effect. */
+const settlingTime = seconds(30)
+/** Longer than a probe's timeout, so that every file, log and probe has a result before a check is decided. */
+const samplingTime = seconds(3)
+/** A check that still waits for a result after this long fails. */
+const samplingMax = seconds(15)
+
+/** When the time is up. */
+export const deadlineOf = (
+  { begunAt, startedAt = begunAt, openedAt = startedAt }: RunState,
+  { timeLimit }: TaskList,
+): Micros => plus(openedAt, timeLimit)
+
+/** When grading begins. */
+export function gradingTime(runState: RunState, list: TaskList): Micros {
+  const { submittedAt = Infinity } = runState
+  return Math.min(deadlineOf(runState, list), submittedAt + settlingTime) as Micros
+}
+
+/** Decides the checks that can be decided now, and ends the run once all are. */
+export function gradeTasks(ctx: RunContext, list: TaskList): void {
+  const { runState, scenario, context } = ctx
+  const elapsed = context.now - gradingTime(runState, list)
+  if (elapsed < 0) return
+  const stateOf = (name: string) => runState.goals.get(name) ?? initialGoalState
+  for (const goal of scenario.goals.filter(({ name }) => !isDecided(stateOf(name)))) {
+    const answer = evaluate(ctx, goal.expect)
+    if (elapsed < (isPending(answer) ? samplingMax : samplingTime)) continue
+    const judged = finalizeGoal(goal, initialGoalState, answer.holds, context.now)
+    const final = withFinalTest(ctx, goal, withPreserve(ctx, goal, judged))
+    if (final)
+      runState.goals.set(
+        goal.name,
+        Object.freeze({ ...final, evidence: final.evidence || evidenceOf(ctx, goal.expect) }),
+      )
+  }
+  if (!scenario.goals.every(({ name }) => isDecided(stateOf(name)))) return
+  const failed = scenario.goals.filter(({ name }) => stateOf(name).state === "failed")
+  const [lost, total] = [pointsOf(failed), pointsOf(scenario.goals)]
+  const isPassed = 100 * (total - lost) >= list.passPercent * total
+  endRun(ctx, isPassed ? "passed" : "failed", isPassed ? "" : (failed[0]?.name ?? ""))
+}
+
+const pointsOf = (goals: RunContext["scenario"]["goals"]): number => goals.reduce((sum, { points }) => sum + points, 0)

@@ -1,0 +1,58 @@
+import type { Micros } from "../../../core/base/time.ts"
+
+/** The body of the fork timer. Only the copy of the cluster receives it. */
+export interface BeginTest {
+  readonly type: "test/begin"
+  readonly goal: string
+}
+
+/** What the copy reports. `feedback` is for the learner, and `evidence` names the failed step for the author. */
+export type TestResult = {
+  readonly passed: boolean
+  readonly feedback: string
+  readonly evidence: string
+  /** The simulated time that the test took. */
+  readonly duration: Micros
+}
+
+/** The latest test of a goal, in the original cluster. Frozen. */
+export interface TestRecord {
+  readonly at: Micros
+  /** Whether the goal would have passed at that time, had it no test. */
+  readonly isDecisive: boolean
+  /** Undefined for the microsecond between the request and its result. */
+  readonly result: TestResult | undefined
+  /** How many tests in a row came before it while the cluster did not change. */
+  readonly repeats: number
+  /** Whether the cluster has changed between the test and the etcd revision `revision`. */
+  readonly hasChanged: boolean
+  readonly revision: number
+  /** How many `docker` commands had run. They change images and containers, which are not in etcd. */
+  readonly dockerCommands: number
+}
+
+/** A Ready node, or a workload whose Pods are all ready. Frozen. */
+export interface Working {
+  /** Its kind and name, as feedback shows them. */
+  readonly title: string
+  readonly namespace: string
+  readonly pods: readonly string[]
+  readonly restarts: number
+}
+
+/** The progress of a test, in the copy. */
+export interface TestRun {
+  readonly goal: string
+  readonly begunAt: Micros
+  /** The index of the current operation, and when it began. */
+  index: number
+  since: Micros | undefined
+  /** The exit code of the operation's command, once it has ended. */
+  exit: number | undefined
+  /** Since when the operation's condition has held. */
+  holdsSince: Micros | undefined
+  /** What was working before the latest disruption. */
+  working: readonly Working[]
+  /** The latest Pod that the test has started. Frozen. */
+  pod: { readonly name: string; readonly namespace: string } | undefined
+}

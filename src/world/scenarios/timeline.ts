@@ -1,0 +1,95 @@
+import { plus } from "../../core/base/time.ts"
+import { deepFreeze } from "../../core/base/freeze.ts"
+import { mapDirection } from "./direction.ts"
+import { callAgent, hostNamed } from "./agent-client.ts"
+import { startCommand, holds, lineName, reportProblem, textOf, sendTraffic, type RunContext } from "./run-context.ts"
+import type { Action } from "./script/actions.ts"
+import type { TimelineStep } from "./script/scenario.ts"
+import { beginFault, initialStepState, recover } from "./fault-injection.ts"
+
+/** The timeline steps that are due now. */
+export function dueSteps(ctx: RunContext): readonly TimelineStep[] {
+  const { runState, scenario, context } = ctx
+  return scenario.steps.filter((step) => {
+    const { name, trigger } = step
+    if (runState.startedAt === undefined || (runState.steps.has(name) && !isRepeatDue(ctx, step))) return false
+    if ("at" in trigger) return context.now >= plus(runState.startedAt, trigger.at)
+    return "after" in trigger ? runState.steps.has(trigger.after) : holds(ctx, trigger.when) === true
+  })
+}
+
+function isRepeatDue({ runState, context }: RunContext, { name, repeat }: TimelineStep): boolean {
+  if (!repeat || runState.phase !== "playing") return false
+  const lastAt = runState.steps.get(name)?.at ?? context.now
+  return (
+    (runState.repeats.get(name)?.runs ?? 0) < (repeat.times ?? Infinity) && context.now >= plus(lastAt, repeat.every)
+  )
+}
+
+/** Executes a timeline step. */
+export function runStep(ctx: RunContext, { name, repeat, action }: TimelineStep): void {
+  const { runState, context } = ctx
+  const line =
+    action.type === "line"
+      ? textOf(ctx, action.line)
+      : action.type === "apply"
+        ? `kubectl apply -f ${action.manifest.name}`
+        : ""
+  runState.version++
+  const { firstAt = context.now, runs = 0 } = runState.repeats.get(name) ?? {}
+  if (repeat) runState.repeats.set(name, Object.freeze({ firstAt, runs: runs + 1 }))
+  if (runs > 0) recover(ctx, name)
+  // The command of an earlier repetition may still be running, so each repetition gets its own command name.
+  const run = runs === 0 ? name : `${name}/${runs + 1}`
+  runState.steps.set(
+    name,
+    Object.freeze({ ...initialStepState(context.now, line), problem: runState.steps.get(name)?.problem ?? "" }),
+  )
+  switch (action.type) {
+    case "fault":
+      return beginFault(ctx, name, action)
+    case "apply":
+      return startCommand(ctx, run, "kubectl apply -f -", { stdin: action.manifest.text })
+    case "line":
+      return runCommand(ctx, name, run, line, action)
+    case "traffic":
+      return sendTraffic(ctx, action.input)
+    case "say":
+      runState.messages = Object.freeze(
+        [...runState.messages, Object.freeze({ at: context.now, text: textOf(ctx, action.words) })].slice(-messagesMax),
+      )
+      return
+    case "focus":
+      runState.focus = Object.freeze(action.on.map((template) => textOf(ctx, template)))
+      return
+    case "diagram":
+      runState.diagram = deepFreeze({
+        ...runState.diagram,
+        ...mapDirection(action.direction, (template) => textOf(ctx, template)),
+      })
+      return
+    case "pause":
+      runState.pausedAt = context.now
+  }
+}
+
+const messagesMax = 50
+
+function runCommand(
+  ctx: RunContext,
+  step: string,
+  run: string,
+  line: string,
+  command: Extract<Action, { type: "line" }>,
+): void {
+  if (!command.node) return startCommand(ctx, run, line, command)
+  const node = textOf(ctx, command.node)
+  const host = hostNamed(ctx.context, node)
+  const role = host && ctx.context.machines[host - 1]?.spec.facts["role"]
+  if (!host || !["worker", "control-plane", "etcd", "load-balancer"].some((each) => each === role))
+    return reportProblem(ctx, step, `there is no node ${node}`)
+  startCommand(ctx, run, line, { ...command, host })
+  // Ping the node too. A machine that is off silently drops the command, and the ping's timeout then reports the
+  // problem.
+  callAgent(ctx.context, node, lineName(ctx.runState, run), { type: "ping" })
+}

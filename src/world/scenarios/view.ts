@@ -1,0 +1,263 @@
+import type { Json } from "../../core/base/json.ts"
+import type { Direction } from "./direction.ts"
+import { plus, type Micros } from "../../core/base/time.ts"
+import { viewDiagnosis, type DiagnosisView } from "./diagnosis-view.ts"
+import type { RunnerState } from "./run-state.ts"
+import { isDecided, initialGoalState, type GoalState } from "./goals.ts"
+import type { RunState, Message } from "./run-state.ts"
+import { touchesCluster, type Action } from "./script/actions.ts"
+import type { Goal } from "./script/goal.ts"
+import { readScenario, type TimelineStep, type Scenario } from "./script/scenario.ts"
+import { viewTaskList, type TaskListView } from "./task-view.ts"
+import { withParams } from "./param-text.ts"
+import { highestLevel, type Knowledge } from "./knowledge.ts"
+
+/**
+ * How much of a scenario's hidden steps the learner may see: none ("down"), those revealed at the end of the run
+ * ("over"), or all ("lifted"). Rewinding does not hide them again.
+ */
+export type RevealLevel = "down" | "over" | "lifted"
+
+/** The learner's view of a scenario run. It leaves out hidden steps. */
+export interface ScenarioRunView {
+  /** The run's sequence number among the runs in this cluster. */
+  readonly number: number
+  /** Whether the run belongs to a lesson. Its goals then make little sense without the lesson's text. */
+  readonly isOfLesson: boolean
+  readonly title: string
+  readonly description: string
+  /** The author's explanation, in Markdown. Absent until the scenario has ended or was revealed. */
+  readonly debrief?: string
+  /** Absent until then too. */
+  readonly diagnosis?: DiagnosisView
+  /** Whether there will be a diagnosis. The page then offers to give up, instead of to reveal the cause. */
+  readonly asksCause?: true
+  /** The code of a generated incident. */
+  readonly incident?: string | undefined
+  /**
+   * "setting": the clock has not started yet, or the run is still waiting for the script's `openWhen`. "broken": the
+   * script cannot run, and `why` has the reason.
+   */
+  readonly status: "setting" | "playing" | "passed" | "failed" | "ended" | "broken"
+  /** The name of the first goal that failed or, if the status is "broken", the error. */
+  readonly why: string
+  readonly begunAt: Micros
+  readonly startedAt: Micros | undefined
+  /** When `openWhen` let the learner in, if the script has one. */
+  readonly openedAt?: Micros
+  readonly endedAt: Micros | undefined
+  readonly params: Readonly<Record<string, Json>>
+  readonly marks: readonly { readonly name: string; readonly at: Micros }[]
+  readonly answers: Readonly<Record<string, string>>
+  readonly goals: readonly GoalView[]
+  /** Only in a timed scenario, whose `goals` are the checks of these tasks. */
+  readonly taskList?: TaskListView
+  readonly steps: readonly StepView[]
+  /**
+   * Whether the script has steps that are currently hidden. It is true even before they run, so it does not give away
+   * their timing.
+   */
+  readonly hides: boolean
+  readonly curtain: RevealLevel
+  /** The least that the page shows of the cluster. Absent if the script names no level. */
+  readonly knowledge?: Knowledge
+  readonly said: readonly Message[]
+  readonly focus: readonly string[]
+  readonly diagram?: Direction
+  /** When a step last requested a pause. */
+  readonly pausedAt: Micros | undefined
+  readonly hints: readonly HintView[]
+  readonly points: number
+  readonly pointsMax: number
+}
+
+export interface GoalView extends Pick<Goal, "name" | "mode" | "text" | "within" | "stable" | "points"> {
+  readonly state: GoalState["state"]
+  readonly openedAt: Micros | undefined
+  readonly holdsSince: Micros | undefined
+  readonly decidedAt: Micros | undefined
+  /** The author's feedback on why the goal is not met yet; "" if there is none. */
+  readonly why: string
+  readonly evidence: string
+}
+
+export interface StepView {
+  readonly name: string
+  /** The fault's kind, or the type of any other action. */
+  readonly act: Exclude<Action["type"], "fault"> | Extract<Action, { readonly type: "fault" }>["kind"]
+  readonly at: Micros
+  readonly recoversAt: Micros | undefined
+  readonly recoveredAt: Micros | undefined
+  /** Whether the user ended its fault. */
+  readonly endedByUser: boolean
+  /** The machines that its fault targets. */
+  readonly machines: readonly string[]
+  /** The command that the step ran; "" for other actions. */
+  readonly line: string
+  readonly problem: string
+}
+
+export interface HintView {
+  /** The hint's index in the script, which is sent to open it. */
+  readonly hint: number
+  readonly goal: string | undefined
+  readonly cost: number
+  /** Undefined until the hint is opened. */
+  readonly text: string | undefined
+}
+
+/**
+ * The learner's current view of the run; undefined before the first run. `known` is the reveal level that the learner
+ * had already reached in this run before rewinding.
+ */
+export function viewScenarioRun(
+  { runState }: RunnerState,
+  now: Micros,
+  known: RevealLevel = "down",
+): ScenarioRunView | undefined {
+  const read = runState && readScenario(runState.script)
+  if (!read) return undefined
+  const revealLevel =
+    runState.revealed || known === "lifted" ? "lifted" : runState.endedAt === undefined ? known : "over"
+  const scenario = "play" in read ? read.play : emptyScenario
+  return viewOf(runState, { ...scenario, ...withParams(scenario)(runState.params) }, now, revealLevel)
+}
+
+const emptyScenario: Pick<
+  Scenario,
+  "title" | "description" | "debrief" | "diagnosis" | "knowledge" | "goals" | "steps" | "hints" | "params" | "taskList"
+> = {
+  title: "",
+  description: "",
+  debrief: "",
+  goals: [],
+  steps: [],
+  hints: [],
+  params: [],
+  taskList: undefined,
+}
+
+function statusOf({ phase, isOpening }: RunState): ScenarioRunView["status"] {
+  if (phase === "manifests" || phase === "workloads" || phase === "services" || phase === "traffic") return "setting"
+  return phase === "playing" && isOpening ? "setting" : phase
+}
+
+function viewOf(
+  runState: RunState,
+  scenario: typeof emptyScenario,
+  now: Micros,
+  revealLevel: RevealLevel,
+): ScenarioRunView {
+  const { number, why, begunAt, startedAt, endedAt, marks, answers, messages, focus, pausedAt, params } = runState
+  const visible = scenario.steps.filter((step) => isVisible(runState, revealLevel, step))
+  const goals = scenario.goals.map((goal) => viewGoal(runState, goal))
+  const taken = scenario.hints.filter((_, i) => runState.hints.includes(i))
+  const passed = goals.filter(({ state }) => state === "passed")
+  const sum = (list: readonly { readonly points: number }[]): number =>
+    list.reduce((total, { points }) => total + points, 0)
+  return {
+    number,
+    isOfLesson: "lesson" in runState.script,
+    title: scenario.title,
+    description: scenario.description,
+    ...(revealLevel === "down" || scenario.debrief === "" ? {} : { debrief: scenario.debrief }),
+    ...(revealLevel !== "down" && scenario.diagnosis && { diagnosis: viewDiagnosis(scenario.diagnosis, runState) }),
+    ...(scenario.diagnosis && { asksCause: true, incident: scenario.diagnosis.incident }),
+    status: statusOf(runState),
+    why,
+    begunAt,
+    startedAt,
+    ...(runState.openedAt !== undefined && { openedAt: runState.openedAt }),
+    endedAt,
+    params: Object.fromEntries(
+      Object.entries(params).filter(
+        ([name]) => !scenario.steps.some((step) => mentions(step, name) && !visible.includes(step)),
+      ),
+    ),
+    marks: [...marks.entries()].map(([name, at]) => ({ name, at })),
+    answers: Object.fromEntries(answers.entries()),
+    goals,
+    ...(scenario.taskList && { taskList: viewTaskList(runState, scenario.taskList) }),
+    steps: visible.flatMap((step) => viewStep(runState, step)),
+    hides: visible.length < scenario.steps.length,
+    curtain: revealLevel,
+    ...(scenario.knowledge && {
+      knowledge:
+        revealLevel === "down"
+          ? highestLevel(scenario.knowledge, ...taken.map(({ reveals }) => reveals))
+          : "Everything",
+    }),
+    said: messages,
+    focus,
+    diagram: { ...(runState.script["diagram"] as Direction | undefined), ...runState.diagram },
+    pausedAt,
+    hints: scenario.hints.flatMap((hint, i): HintView[] =>
+      isOffered(runState, scenario, i, now)
+        ? [{ hint: i, goal: hint.goal, cost: hint.cost, text: runState.hints.includes(i) ? hint.text : undefined }]
+        : [],
+    ),
+    points: Math.max(0, sum(passed) - taken.reduce((total, { cost }) => total + cost, 0)),
+    pointsMax: sum(goals),
+  }
+}
+
+function viewGoal({ goals, tests }: RunState, { name, mode, text, within, stable, points }: Goal): GoalView {
+  const { state, openedAt, holdsSince: since, decidedAt, why, evidence } = goals.get(name) ?? initialGoalState
+  // To the learner, a goal whose test fails does not hold.
+  const holdsSince = tests.get(name)?.result?.passed === false ? undefined : since
+  return { name, mode, text, within, stable, points, state, openedAt, holdsSince, decidedAt, why, evidence }
+}
+
+/** The view of a step; empty if it has not run yet. */
+function viewStep({ steps }: RunState, { name, action }: TimelineStep): readonly StepView[] {
+  const state = steps.get(name)
+  if (!state) return []
+  const { at, recoversAt, recoveredAt, machines, line, problem, endedByUser = false } = state
+  return [
+    {
+      name,
+      act: action.type === "fault" ? action.kind : action.type,
+      at,
+      recoversAt,
+      recoveredAt,
+      endedByUser,
+      machines,
+      line,
+      problem,
+    },
+  ]
+}
+
+/**
+ * Whether the learner may see a step. A step with `reveal: Always` is visible from the start, unless the run hides all
+ * steps that affect the cluster. The other steps appear when the run has ended, except that those with `reveal: Never`
+ * appear only when everything is revealed.
+ */
+function isVisible({ hides }: RunState, revealLevel: RevealLevel, { reveal, action }: TimelineStep): boolean {
+  const isOpen = reveal === "Always" && !(hides && touchesCluster(action))
+  return revealLevel === "lifted" || isOpen || (reveal !== "Never" && revealLevel === "over")
+}
+
+/** Whether a step's target uses the parameter, so that the parameter's value would give the step away. */
+function mentions({ action }: TimelineStep, param: string): boolean {
+  return action.type === "fault" && (action.target.names ?? []).some(({ uses }) => uses.has(param))
+}
+
+/**
+ * Whether the hint at `index` is offered to the learner. A hint is offered once its delay has passed and the earlier
+ * hints for its goal have been opened, until the goal is decided. An opened hint stays offered.
+ */
+function isOffered(
+  { hints, startedAt, goals }: RunState,
+  scenario: Pick<Scenario, "hints">,
+  index: number,
+  now: Micros,
+): boolean {
+  const hint = scenario.hints[index]
+  if (!hint || startedAt === undefined) return false
+  if (hints.includes(index)) return true
+  const goal = hint.goal === undefined ? undefined : (goals.get(hint.goal) ?? initialGoalState)
+  const since = goal ? goal.openedAt : startedAt
+  const earlier = scenario.hints.some((other, i) => i < index && other.goal === hint.goal && !hints.includes(i))
+  return !earlier && !(goal && isDecided(goal)) && since !== undefined && now >= plus(since, hint.after)
+}

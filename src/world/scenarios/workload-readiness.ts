@@ -1,0 +1,33 @@
+import { kinds } from "./conditions/objects.ts"
+import type { EtcdReader } from "./conditions/cluster-reader.ts"
+import type { ApiObject } from "../../core/api/meta.ts"
+import { listAt, numberAt, textAt } from "../../core/base/json-path.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import type { Kind } from "../../core/api/kind.ts"
+
+/** Workloads in these namespaces belong to the cluster itself, and are not waited for. */
+const systemNamespaces: readonly string[] = ["kube-system", "kube-public", "kube-node-lease"]
+
+/**
+ * Whether the applied workloads are up: outside the system namespaces, every Deployment is fully rolled out and
+ * available, and every Pod is ready or has succeeded.
+ */
+export function areWorkloadsReady(store: EtcdReader): boolean {
+  const userObjects = (kind: Kind): readonly JsonObject[] =>
+    store
+      .objects(kind)
+      .filter(isUserObject)
+      .map((object) => object as unknown as JsonObject)
+  return userObjects(kinds.deployments).every(isAvailable) && userObjects(kinds.pods).every(isReadyOrSucceeded)
+}
+
+const isUserObject = ({ metadata }: ApiObject): boolean => !systemNamespaces.includes(metadata.namespace ?? "")
+
+const isAvailable = (deployment: JsonObject): boolean =>
+  numberAt(deployment, "status", "observedGeneration") === numberAt(deployment, "metadata", "generation") &&
+  numberAt(deployment, "status", "availableReplicas") === numberAt(deployment, "spec", "replicas") &&
+  numberAt(deployment, "status", "updatedReplicas") === numberAt(deployment, "spec", "replicas")
+
+const isReadyOrSucceeded = (pod: JsonObject): boolean =>
+  textAt(pod, "status", "phase") === "Succeeded" ||
+  listAt(pod, "status", "conditions").some(({ type, status }) => type === "Ready" && status === "True")

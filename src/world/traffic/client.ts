@@ -1,0 +1,453 @@
+import type { Json } from "../../core/base/json.ts"
+import { Table } from "../../core/base/table.ts"
+import type { Micros } from "../../core/base/time.ts"
+import { noteFlow } from "../../machine/net/conntrack.ts"
+import { isDatagram, isDatagramRefused } from "../../machine/net/datagram.ts"
+import {
+  exchange,
+  exchangeOnConnection,
+  retryOpen,
+  type OpenConnection,
+  type ExchangeFailed,
+  type RetryOpen,
+  type RequestPath,
+} from "../../machine/net/exchange.ts"
+import type { Hop } from "../../machine/net/packet-header.ts"
+import { fabricOf } from "../../machine/net/places.ts"
+import type { RoutingResult } from "../../machine/net/routing-result.ts"
+import type { Body, Context, Program } from "../../core/sim/types.ts"
+import { initialTrafficState } from "./initial-state.ts"
+import {
+  addEndpoint,
+  addTo,
+  addToSlot,
+  closeBucket,
+  openBucket,
+  addBucket,
+  latencySlot,
+  tickOf,
+  type OpenBucket,
+  type Failure,
+  type History,
+} from "./buckets.ts"
+import { clusterDns } from "../../machine/net/resolver.ts"
+import {
+  isTrafficInput,
+  readTarget,
+  refusalOf,
+  runningAfter,
+  type FlowSpec,
+  type Target,
+  type TrafficInput,
+} from "./flows.ts"
+import type { FlowState, InFlightRequest, TrafficState } from "./types.ts"
+import { cacheResponse, lookUp, failQuery, type DnsEntry } from "./dns-cache.ts"
+import { keepTrace, type Trace } from "./traces.ts"
+
+/**
+ * The limit on requests in flight per flow (a steady stream of requests to one target). Further requests are not sent.
+ */
+const openMax = 50_000
+/** The limit on idle keep-alive connections per flow. */
+const idleMax = 100
+/** The minimum delay of the send timer, in microseconds. Requests that fall due in the meantime are sent together. */
+const paceMin = 1_000
+/**
+ * If a flow falls this many microseconds behind, for example after a hang, it restarts its schedule instead of catching
+ * up.
+ */
+const behindMax = 1_000_000
+const agent = "orrery-traffic/1.0"
+
+/** Sends requests and counts their outcomes. Inputs control it; see {@link TrafficInput}. */
+export const trafficClient: Program<TrafficState> = {
+  name: "traffic",
+  start: initialTrafficState,
+  handle: handleEvent,
+}
+
+function handleEvent(state: TrafficState, body: Body, context: Context): void {
+  if (isTrafficInput(body)) onInput(state, context, body)
+  else if (body.type === "traffic/pace") pace(state, context)
+  else if (body.type === "traffic/late") onTimeout(state, context)
+  else if (body.type === "exchange/again") onRetryOpen(state, context, body as RetryOpen)
+  else if (body.type === "exchange/failed") onExchangeFailed(state, context, body as ExchangeFailed)
+  else if (body.type === "container/outcome") onResponse(state, context, body as ServerResponse)
+  else if (isDatagram(body)) {
+    noteFlow(context, body.flow, "over")
+    onResolved(state, context, cacheResponse(state.names, context, body.payload))
+  } else if (isDatagramRefused(body)) onDnsRefused(state, context, body.payload)
+}
+
+/** The fields of a server's response that the client uses. */
+interface ServerResponse extends Body {
+  readonly tag: string
+  readonly result: { readonly type: string; readonly status?: number }
+  readonly passed?: RequestPath
+}
+
+function onInput(state: TrafficState, context: Context, input: TrafficInput): void {
+  if (refusalOf(state.running, input) !== undefined) return
+  state.running = runningAfter(state.running, input)
+  if (input.type === "traffic/start") begin(state, context, input)
+  const flow = state.flows[input.id]
+  if (!flow) return
+  if (input.type === "traffic/stop") flow.stopped = true
+  else {
+    flow.spec = Object.freeze({ ...flow.spec, rate: input.rate })
+    flow.since = context.now
+    flow.planned = 0
+    plan(flow, context)
+  }
+  armPace(state, context)
+}
+
+function begin(
+  state: TrafficState,
+  context: Context,
+  { id, target: targetText, rate, path, timeoutMillis, from, keepAlive, failOn4xx }: FlowSpec,
+): void {
+  const spec: FlowSpec = Object.freeze({
+    id,
+    target: targetText,
+    rate,
+    path,
+    timeoutMillis,
+    from,
+    keepAlive,
+    ...(failOn4xx && { failOn4xx }),
+  })
+  const target = readTarget(targetText)
+  if (!target) return
+  const history: History = { tenths: new Table(), seconds: new Table(), tens: new Table() }
+  // A new flow replaces a stopped one with the same ID. If there are too many flows, the oldest stopped one is dropped.
+  const stopped = Object.entries(state.flows).find(([, each]) => each.stopped)?.[0]
+  if (stopped !== undefined && !(spec.id in state.flows) && Object.keys(state.flows).length >= 20)
+    delete state.flows[stopped]
+  delete state.flows[spec.id]
+  state.flows[spec.id] = {
+    spec,
+    target: Object.freeze(target),
+    startedAt: context.now,
+    stopped: false,
+    since: context.now,
+    planned: 0,
+    dueAt: context.now,
+    nextNumber: 1,
+    nextNode: 0,
+    open: new Table(),
+    waiting: new Table(),
+    idle: new Table(),
+    nextIdle: 1,
+    unsent: 0,
+    sent: 0,
+    answered: 0,
+    failed: 0,
+    latencies: {},
+    now: openBucket(tickOf(context.now)),
+    history,
+    tracedAt: -1 as Micros,
+    traces: new Table(),
+    failing: new Table(),
+  }
+}
+
+/** Schedules the next request at even intervals, with a jitter of up to a fifth of the interval. */
+function plan(flow: FlowState, context: Context): void {
+  const { rate } = flow.spec
+  if (context.now - flow.since > behindMax + 1_000_000) {
+    flow.since = context.now
+    flow.planned = 0
+  }
+  const spacing = Math.floor(1_000_000 / rate)
+  flow.dueAt = (flow.since +
+    Math.floor((flow.planned * 1_000_000) / rate) +
+    (spacing >= 5 ? context.draw("pace", Math.floor(spacing / 5)) : 0)) as Micros
+  flow.planned++
+  if (flow.planned >= rate) {
+    flow.planned -= rate
+    flow.since = (flow.since + 1_000_000) as Micros
+  }
+}
+
+function armPace(state: TrafficState, context: Context): void {
+  let first = Infinity
+  for (const id in state.running) first = Math.min(first, state.flows[id]?.dueAt ?? Infinity)
+  if (first === Infinity) return context.cancel("pace")
+  context.backgroundTimer("pace", Math.max(first, context.now + paceMin) as Micros, { type: "traffic/pace" })
+}
+
+function pace(state: TrafficState, context: Context): void {
+  for (const id in state.running) {
+    const flow = state.flows[id]
+    while (flow && flow.dueAt <= context.now) {
+      send(state, context, flow)
+      plan(flow, context)
+    }
+  }
+  armPace(state, context)
+}
+
+function send(state: TrafficState, context: Context, flow: FlowState): void {
+  if (flow.open.size >= openMax) {
+    flow.unsent++
+    return
+  }
+  const number = flow.nextNumber++
+  const counts = currentBucket(flow, context)
+  counts.sent++
+  flow.sent++
+  const traced = flow.tracedAt !== counts.at
+  if (traced) flow.tracedAt = counts.at
+  attempt(state, context, flow, number, { at: context.now, traced })
+  const deadline = context.now + flow.spec.timeoutMillis * 1_000
+  if ((context.armed("late") ?? Infinity) > deadline)
+    context.backgroundTimer("late", deadline as Micros, { type: "traffic/late" })
+}
+
+/** Sends a request on an idle connection, or opens one to the target's current address. */
+function attempt(
+  state: TrafficState,
+  context: Context,
+  flow: FlowState,
+  number: number,
+  { at, traced }: Pick<InFlightRequest, "at" | "traced">,
+): void {
+  const idle = flow.spec.keepAlive ? flow.idle.last() : undefined
+  if (idle) {
+    const [key, connection] = idle
+    flow.idle.delete(key)
+    flow.open.set(number, {
+      at,
+      traced,
+      steps: noSteps,
+      name: undefined,
+      endpoint: hostPortOf(connection.to),
+      reused: true,
+    })
+    return exchangeOnConnection(context, connection, requestOf(state, flow, number), traced)
+  }
+  const destination = addressOf(state, context, flow)
+  if (destination === "asked") {
+    flow.waiting.set(number, true)
+    flow.open.set(number, { at, traced, steps: noSteps, name: pendingLookup(flow.target), endpoint: "", reused: false })
+  } else if (destination.address === undefined) {
+    flow.open.set(number, { at, traced, steps: noSteps, name: destination.name, endpoint: "", reused: false })
+    fail(flow, context, number, "dns")
+  } else {
+    const { target } = flow
+    const route = exchange(
+      context,
+      state.address,
+      { protocol: "tcp", address: destination.address, port: target.port },
+      requestOf(state, flow, number),
+      traced,
+    )
+    flow.open.set(number, {
+      at,
+      traced,
+      steps: traced
+        ? stepsOf(context, route, { protocol: "tcp", address: destination.address, port: target.port })
+        : noSteps,
+      name: destination.name,
+      endpoint: endpointOf(route),
+      ...(context.now > at && { resolvedAt: context.now }),
+      reused: false,
+    })
+  }
+}
+
+const noSteps: readonly Hop[] = Object.freeze([])
+
+const stepsOf = ({ host, now }: Context, route: RoutingResult, to: RequestPath["to"]): readonly Hop[] => [
+  { host, at: now, to: route.type === "to" ? route.to : to, chains: route.chains },
+]
+
+const endpointOf = (route: RoutingResult): string => (route.type === "to" ? hostPortOf(route.to) : "")
+const hostPortOf = ({ address, port }: RequestPath["to"]): string => `${address}:${port}`
+
+const requestOf = ({ address }: TrafficState, { spec }: FlowState, number: number): Body & { readonly tag: string } =>
+  ({ type: "container/get", tag: `${spec.id}/${number}`, path: spec.path, agent, client: address }) as Body & {
+    readonly tag: string
+  }
+
+/** Resolves the flow's target. Returns "asked" while a DNS lookup is pending. */
+function addressOf(
+  { names }: TrafficState,
+  context: Context,
+  flow: FlowState,
+): { readonly address: string | undefined; readonly name: Trace["name"] } | "asked" {
+  const { target } = flow
+  if (target.type === "address") return { address: target.address, name: undefined }
+  if (target.type === "node") return { address: nodeAddress(context, flow, target.name), name: undefined }
+  const known = lookUp(names, context, target.name)
+  return known ? { address: known.addresses[0], name: nameOf(target.name, known) } : "asked"
+}
+
+/** The trace's DNS details while there is no DNS response. */
+const pendingLookup = (target: Target): Trace["name"] =>
+  target.type === "name"
+    ? { name: target.name, address: "", server: clusterDns.address, micros: 0 as Micros, silent: true }
+    : undefined
+
+const nameOf = (name: string, { addresses, server, micros }: DnsEntry): Trace["name"] => ({
+  name,
+  address: addresses[0] ?? "",
+  server,
+  micros,
+})
+
+/**
+ * The address of the named node or, without a name, of the next worker node in round-robin order. Spare machines are
+ * skipped. Removed workers are included, because an external client does not know that they are gone.
+ */
+function nodeAddress(context: Context, flow: FlowState, name: string | undefined): string | undefined {
+  const { places } = fabricOf(context)
+  if (name !== undefined) return places.find((place) => place.name === name)?.address
+  const workers = places.filter((place, i) => /^node-\d+$/.test(place.name) && !context.machines[i]?.spec.spare)
+  return workers[flow.nextNode++ % Math.max(1, workers.length)]?.address
+}
+
+function openOf(
+  state: TrafficState,
+  tag: string,
+): { readonly flow: FlowState; readonly number: number; readonly open: InFlightRequest } | undefined {
+  const slash = tag.lastIndexOf("/")
+  const flow = state.flows[tag.slice(0, slash)]
+  const number = Number(tag.slice(slash + 1))
+  const open = flow?.open.get(number)
+  return flow && open ? { flow, number, open } : undefined
+}
+
+/** Retransmits the SYN if the request is still in flight. */
+function onRetryOpen(state: TrafficState, context: Context, body: RetryOpen): void {
+  const found = openOf(state, body.ask.tag)
+  if (!found) return
+  const endpoint = endpointOf(retryOpen(context, body))
+  found.flow.open.set(found.number, { ...found.open, endpoint, ...(body.dropped ? { drop: body.dropped.by } : {}) })
+}
+
+function onResponse(state: TrafficState, context: Context, { tag, result, passed }: ServerResponse): void {
+  const found = openOf(state, tag)
+  const keepsAlive =
+    found !== undefined &&
+    found.flow.spec.keepAlive &&
+    !found.flow.stopped &&
+    passed?.server !== undefined &&
+    found.flow.idle.size < idleMax
+  if (passed) noteFlow(context, passed.flow, keepsAlive ? "open" : "over")
+  if (!found) return
+  const { flow, number, open } = found
+  const status = result.status ?? 200
+  if (keepsAlive) flow.idle.set(flow.nextIdle++, passed as OpenConnection)
+  if (status >= 500) return fail(flow, context, number, "5xx", passed)
+  if (status >= 400 && flow.spec.failOn4xx) return fail(flow, context, number, "4xx", passed)
+  const counts = currentBucket(flow, context)
+  flow.open.delete(number)
+  flow.answered++
+  addTo(counts.ok, `${Math.floor(status / 100)}xx`)
+  const slot = latencySlot((context.now - open.at) as Micros)
+  addToSlot(counts.latency, slot)
+  addToSlot(flow.latencies, slot)
+  addEndpoint(counts.endpoints, passed ? hostPortOf(passed.to) : open.endpoint)
+  if (open.traced) keepTrace(flow.traces, traceOf(flow, context, number, open, String(status), passed))
+}
+
+function onExchangeFailed(state: TrafficState, context: Context, { tag, error, passed }: ExchangeFailed): void {
+  if (passed) noteFlow(context, passed.flow, "refused")
+  const found = openOf(state, tag)
+  if (!found) return
+  const { flow, number, open } = found
+  // The reused keep-alive connection had been closed by the server. Retry on another connection, as Go's client does
+  // for an idempotent request.
+  if (error.code === "reset" && open.reused) return attempt(state, context, flow, number, open)
+  fail(flow, context, number, error.code === "refused" || error.code === "unreachable" ? error.code : "reset", passed)
+}
+
+function fail(flow: FlowState, context: Context, number: number, kind: Failure, passed?: RequestPath): void {
+  const open = flow.open.get(number)
+  if (!open) return
+  const counts = currentBucket(flow, context)
+  flow.open.delete(number)
+  flow.waiting.delete(number)
+  flow.failed++
+  addTo(counts.errors, kind)
+  const endpoint = passed ? hostPortOf(passed.to) : open.endpoint
+  // A request that spent most of its time waiting for DNS says nothing about the endpoint.
+  const isLookupSlow = kind === "timeout" && (open.resolvedAt ?? open.at) - open.at > (context.now - open.at) / 2
+  if (endpoint !== "" && !isLookupSlow) addEndpoint(counts.failing, endpoint)
+  const trace = traceOf(flow, context, number, { ...open, endpoint }, kind, passed)
+  flow.failing.set(kind, trace)
+  if (open.traced) keepTrace(flow.traces, trace)
+}
+
+const traceOf = (
+  flow: FlowState,
+  context: Context,
+  number: number,
+  open: InFlightRequest,
+  outcome: string,
+  passed: RequestPath | undefined,
+): Trace => ({
+  number,
+  at: open.at,
+  micros: (context.now - open.at) as Micros,
+  target: flow.spec.target,
+  outcome,
+  endpoint: passed ? hostPortOf(passed.to) : open.endpoint,
+  reused: open.reused,
+  name: open.name,
+  steps: passed?.steps ?? open.steps,
+  server: passed?.server?.actor,
+  ...(open.drop && outcome === "timeout" ? { drop: open.drop } : {}),
+})
+
+/** Fails the requests that have timed out. Each flow's requests are ordered oldest first. */
+function onTimeout(state: TrafficState, context: Context): void {
+  let next = Infinity
+  for (const id in state.flows) {
+    const flow = state.flows[id] as FlowState
+    const timeout = flow.spec.timeoutMillis * 1_000
+    for (let first = flow.open.first(); first; first = flow.open.first()) {
+      const [number, { at }] = first
+      if (at + timeout > context.now) {
+        next = Math.min(next, at + timeout)
+        break
+      }
+      fail(flow, context, number, flow.waiting.has(number) ? "dns" : "timeout")
+    }
+    currentBucket(flow, context)
+  }
+  if (next < Infinity) context.backgroundTimer("late", next as Micros, { type: "traffic/late" })
+}
+
+/** Sends the requests that were waiting for this name to resolve. */
+function onResolved(state: TrafficState, context: Context, name: string | undefined): void {
+  if (name === undefined) return
+  for (const flow of flowsTo(state, name)) {
+    for (const number of flow.waiting.keys()) {
+      const open = flow.open.get(number)
+      flow.waiting.delete(number)
+      if (open) attempt(state, context, flow, number, open)
+    }
+  }
+}
+
+function onDnsRefused(state: TrafficState, context: Context, payload: Json): void {
+  const name = failQuery(state.names, payload)
+  if (name === undefined) return
+  for (const flow of flowsTo(state, name)) for (const number of flow.waiting.keys()) fail(flow, context, number, "dns")
+}
+
+const flowsTo = ({ flows }: TrafficState, name: string): readonly FlowState[] =>
+  Object.values(flows).filter(({ target }) => target.type === "name" && target.name === name)
+
+/** Returns the current bucket, closing the previous one if its time span has ended. */
+function currentBucket(flow: FlowState, { now }: Pick<Context, "now">): OpenBucket {
+  const at = tickOf(now)
+  if (flow.now.at === at) return flow.now
+  if (flow.now.sent > 0 || Object.keys(flow.now.ok).length > 0 || Object.keys(flow.now.errors).length > 0)
+    addBucket(flow.history, closeBucket(flow.now))
+  flow.now = openBucket(at)
+  return flow.now
+}

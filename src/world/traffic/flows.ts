@@ -1,0 +1,121 @@
+import { parseAddress } from "../../core/base/cidr.ts"
+import { because, type Reason } from "../../core/base/reason.ts"
+import { addressPool } from "../../kubernetes/cloud/load-balancer.ts"
+import { clusterDns } from "../../machine/net/resolver.ts"
+import type { Body } from "../../core/sim/types.ts"
+
+/**
+ * A traffic flow: requests sent at a steady rate regardless of their outcomes. This is an open load model, as in
+ * vegeta.
+ */
+export interface FlowSpec {
+  readonly id: string
+  /**
+   * Where to send the requests: a Service ("web", "web.shop", "web.shop.svc.cluster.local:8080"), an address
+   * ("10.96.0.7:80"), one node ("node-2:30080"), or each worker node in turn ("node:30080").
+   */
+  readonly target: string
+  /** Requests per second. */
+  readonly rate: number
+  readonly path: string
+  /** The timeout for each request. */
+  readonly timeoutMillis: number
+  /** An inside client is on the cluster's network. An outside client can reach only nodes and load balancers. */
+  readonly from: "inside" | "outside"
+  /** Whether requests reuse open connections. A reused connection keeps going to the same endpoint. */
+  readonly keepAlive: boolean
+  /** Whether a 4xx response is a failure, as it is for users who ask for a page that should exist. */
+  readonly failOn4xx?: true
+}
+
+/** Commands for the traffic client. They are recorded as simulation inputs, so that they can be replayed. */
+export type TrafficInput =
+  | ({ readonly type: "traffic/start" } & FlowSpec)
+  | { readonly type: "traffic/stop"; readonly id: string }
+  | { readonly type: "traffic/rate"; readonly id: string; readonly rate: number }
+
+export const isTrafficInput = (body: Body): body is TrafficInput =>
+  body.type === "traffic/start" || body.type === "traffic/stop" || body.type === "traffic/rate"
+
+export const flowsMax = 20
+/** The maximum requests per second, for one flow and for all together. */
+const rateMax = 20_000
+const timeoutMillisMin = 100
+const timeoutMillisMax = 30_000
+
+/** The rates of the running flows, by ID. Frozen. */
+export type RunningFlows = Readonly<Record<string, number>>
+
+export const noFlows: RunningFlows = Object.freeze({})
+
+type Refusal =
+  | ReturnType<typeof refusalOfSpec>
+  | Reason<"flow/none" | "flow/rate" | "flow/total" | "flow/taken" | "flow/many">
+export type TrafficReason = NonNullable<Refusal>
+
+/** Why an input is rejected given the running flows, or undefined if it is valid. */
+export function refusalOf(running: RunningFlows, input: TrafficInput): Refusal {
+  const runs = Object.hasOwn(running, input.id)
+  if (input.type === "traffic/stop") return runs ? undefined : because("flow/none", { id: input.id })
+  if (input.type === "traffic/rate" && !runs) return because("flow/none", { id: input.id })
+  if (!Number.isInteger(input.rate) || input.rate < 1 || input.rate > rateMax)
+    return because("flow/rate", { max: rateMax })
+  const others = Object.entries(running).filter(([id]) => id !== input.id)
+  const total = others.reduce((sum, [, rate]) => sum + rate, input.rate)
+  if (total > rateMax) return because("flow/total", { max: rateMax, total })
+  if (input.type === "traffic/rate") return undefined
+  if (runs) return because("flow/taken", { id: input.id })
+  if (others.length >= flowsMax) return because("flow/many", { max: flowsMax })
+  return refusalOfSpec(input)
+}
+
+function refusalOfSpec({
+  id,
+  path,
+  timeoutMillis,
+  target,
+  from,
+}: FlowSpec): Reason<"flow/id" | "flow/path" | "flow/timeout" | "flow/target" | "flow/outside"> | undefined {
+  if (!/^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$/.test(id)) return because("flow/id")
+  if (!path.startsWith("/") || path.length > 200 || /[^\x21-\x7e]/.test(path)) return because("flow/path")
+  if (!Number.isInteger(timeoutMillis) || timeoutMillis < timeoutMillisMin || timeoutMillis > timeoutMillisMax)
+    return because("flow/timeout", { min: timeoutMillisMin, max: timeoutMillisMax })
+  const read = readTarget(target)
+  if (!read) return because("flow/target")
+  const isExposed = read.type === "node" || (read.type === "address" && addressPool.includes(read.address))
+  return from === "outside" && !isExposed ? because("flow/outside") : undefined
+}
+
+/** The running flows after a valid input. */
+export function runningAfter(running: RunningFlows, input: TrafficInput): RunningFlows {
+  const rest = Object.fromEntries(Object.entries(running).filter(([id]) => id !== input.id))
+  return Object.freeze(input.type === "traffic/stop" ? rest : { ...rest, [input.id]: input.rate })
+}
+
+export type Target =
+  | { readonly type: "name"; readonly name: string; readonly port: number }
+  | { readonly type: "address"; readonly address: string; readonly port: number }
+  /** Without a name, targets each worker node in turn. */
+  | { readonly type: "node"; readonly name: string | undefined; readonly port: number }
+
+const label = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?"
+const namePattern = new RegExp(`^${label}(\\.${label})*$`)
+
+/** Parses a target, or returns undefined. Short names are completed as for a Pod in the "default" namespace. */
+export function readTarget(text: string): Target | undefined {
+  const [, host = "", digits] = /^([^:]{1,253})(?::(\d{1,5}))?$/.exec(text) ?? []
+  const port = digits === undefined ? 80 : Number(digits)
+  if (host === "" || port < 1 || port > 65_535) return undefined
+  if (parseAddress(host)?.family === 4) return { type: "address", address: host, port }
+  if (!namePattern.test(host)) return undefined
+  if (host === "node" || /^(node-\d+|control-plane(-\d+)?)$/.test(host))
+    return { type: "node", name: host === "node" ? undefined : host, port }
+  return { type: "name", name: completeName(host), port }
+}
+
+function completeName(name: string): string {
+  const labels = name.split(".")
+  if (labels.length === 1) return `${name}.default.svc.${clusterDns.domain}`
+  if (labels.length === 2) return `${name}.svc.${clusterDns.domain}`
+  return labels.length === 3 && labels[2] === "svc" ? `${name}.${clusterDns.domain}` : name
+}

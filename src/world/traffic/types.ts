@@ -1,0 +1,73 @@
+import type { Table } from "../../core/base/table.ts"
+import type { Micros } from "../../core/base/time.ts"
+import type { OpenConnection } from "../../machine/net/exchange.ts"
+import type { Hop } from "../../machine/net/packet-header.ts"
+import type { PolicyDrop } from "../../machine/net/policy-rules.ts"
+import type { OpenBucket, History } from "./buckets.ts"
+import type { FlowSpec, RunningFlows, Target } from "./flows.ts"
+import type { DnsCache } from "./dns-cache.ts"
+import type { Trace } from "./traces.ts"
+
+/** A request in flight. */
+export interface InFlightRequest {
+  readonly at: Micros
+  /** When it was sent, if it had to wait for a DNS lookup. */
+  readonly resolvedAt?: Micros
+  /** The address and port that this host's rules chose, if known. "" during the DNS lookup. */
+  readonly endpoint: string
+  readonly traced: boolean
+  /** For a traced request, its first hop: the netfilter chains that it traversed on this machine. */
+  readonly steps: readonly Hop[]
+  readonly name: Trace["name"]
+  /** Whether it reused an open connection. */
+  readonly reused: boolean
+  readonly drop?: PolicyDrop
+}
+
+export interface FlowState {
+  spec: FlowSpec
+  readonly target: Target
+  readonly startedAt: Micros
+  stopped: boolean
+  /**
+   * The flow's send schedule: `planned` requests have been scheduled since the time `since`, and the next is due at
+   * `dueAt`.
+   */
+  since: Micros
+  planned: number
+  dueAt: Micros
+  nextNumber: number
+  /** The next node in round-robin order. */
+  nextNode: number
+  readonly open: Table<number, InFlightRequest>
+  /** The numbers of the requests waiting for DNS. */
+  readonly waiting: Table<number, true>
+  /** Idle keep-alive connections, by number. The most recent is reused first, as in Go's client. */
+  readonly idle: Table<number, OpenConnection>
+  nextIdle: number
+  /** Requests that were not sent because too many were in flight. */
+  unsent: number
+  sent: number
+  answered: number
+  failed: number
+  /** A histogram of the latencies of all successful responses, keyed by `latencySlot`. */
+  readonly latencies: Record<string, number>
+  now: OpenBucket
+  readonly history: History
+  /**
+   * The start of the 100 ms bucket in which a request was last traced. Only the first request of each bucket is traced.
+   */
+  tracedAt: Micros
+  readonly traces: Table<number, Trace>
+  /** The latest trace for each kind of failure. */
+  readonly failing: Table<string, Trace>
+}
+
+export interface TrafficState {
+  /** This machine's own address. */
+  readonly address: string
+  readonly names: DnsCache
+  /** The flows (steady streams of requests to one target) by ID, including stopped ones. */
+  readonly flows: Record<string, FlowState>
+  running: RunningFlows
+}
