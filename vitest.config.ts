@@ -21,6 +21,12 @@ export default defineConfig(({ mode }) => ({
   test: {
     environment: "node",
     setupFiles: ["src/dev/testing/setup.ts"],
+    coverage: {
+      include: ["src/**/*.ts"],
+      exclude: ["src/dev/**", "**/fixtures/**", "**/*.d.ts"],
+      reporter: ["text-summary", "html"],
+      reportsDirectory: "e2e/output/coverage",
+    },
     // Use every core; the default leaves one idle.
     maxWorkers: "100%",
     projects:
