@@ -1,4 +1,4 @@
-import { defineConfig } from "vitest/config"
+import { defineConfig, type TestUserConfig } from "vitest/config"
 import { generate } from "./src/tooling/generate/generate.ts"
 
 generate()
@@ -6,7 +6,9 @@ generate()
 const all = ["src/**/*.test.ts", "e2e/**/*.test.ts"]
 /** Many-seed and other slow runs, for `npm run test:long`. */
 const long = ["src/**/*.long.test.ts", "e2e/**/*.long.test.ts"]
-/** Tests that run in both, with more cases in `npm run test:long`. */
+/** One play of everything in the course, for `npm run test:content`. */
+const content = ["e2e/**/*.content.test.ts"]
+/** Tests that run in `npm test`, and with more cases in `npm run test:long`. */
 const scaled = ["src/**/*.property.test.ts", "src/cli/serve/load.test.ts"]
 /** These tests mock modules or change their state, so each file needs its own copies. */
 const isolated = ["src/ui/**/*.test.ts", "e2e/compat/engine-changes.test.ts"]
@@ -16,6 +18,25 @@ const isolated = ["src/ui/**/*.test.ts", "e2e/compat/engine-changes.test.ts"]
  * runner makes every call across modules slower.
  */
 const shared = { isolate: false, experimental: { viteModuleRunner: false, nodeLoader: false } }
+
+function projectsOf(mode: string): TestUserConfig[] {
+  if (mode === "content") return [{ name: "content", include: content, ...shared }]
+  if (mode === "long")
+    return [
+      {
+        name: "long",
+        include: [...long, ...scaled],
+        exclude: isolated,
+        ...shared,
+        env: { ORRERY_TEST_LONG: "1" },
+        testTimeout: 1_800_000,
+      },
+    ]
+  return [
+    { name: "shared", include: all, exclude: [...isolated, ...long, ...content], ...shared },
+    { name: "alone", include: isolated, exclude: long },
+  ]
+}
 
 export default defineConfig(({ mode }) => ({
   test: {
@@ -29,25 +50,7 @@ export default defineConfig(({ mode }) => ({
     },
     // Use every core; the default leaves one idle.
     maxWorkers: "100%",
-    projects:
-      mode === "long"
-        ? [
-            {
-              extends: true,
-              test: {
-                name: "long",
-                include: [...long, ...scaled],
-                exclude: isolated,
-                ...shared,
-                env: { ORRERY_TEST_LONG: "1" },
-                testTimeout: 1_800_000,
-              },
-            },
-          ]
-        : [
-            { extends: true, test: { name: "shared", include: all, exclude: [...isolated, ...long], ...shared } },
-            { extends: true, test: { name: "alone", include: isolated, exclude: long } },
-          ],
+    projects: projectsOf(mode).map((test) => ({ extends: true, test })),
     // Generous, because a loaded two-core machine runs whole clusters slowly.
     testTimeout: 180_000,
     expect: { poll: { timeout: 30_000 } },
