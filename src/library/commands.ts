@@ -124,7 +124,7 @@ class CommandRun {
   }
 
   #collect(outputs: readonly Json[]): boolean {
-    for (const output of outputs as unknown as readonly TerminalOutput[]) {
+    for (const output of outputs as readonly TerminalOutput[]) {
       if (output.run !== this.id) continue
       if (output.type === "terminal/end") this.#exitCode = output.exit
       if (output.type === "terminal/out") this.#print(output.stream, output.text)

@@ -69,7 +69,7 @@ export class Simulation {
   /** The recording up to now. */
   get saved(): Saved {
     const { inputs, now } = this.#world
-    const topology = this.topology as unknown as JsonObject
+    const topology: JsonObject = this.topology
     const recording = { version: 1, engine: engineId, seed: this.topology.seed, epochMicros, topology, inputs } as const
     return { ...savedAt(recording, now), outcomes: outcomesOf(this.kernel, inputs) }
   }

@@ -57,7 +57,7 @@ function clustersOf(library: Library): Iterable<BootedCluster> {
     const topology = readTopology({ ...requested, seed })
     if ("error" in topology || topology.nodes > nodesMax) return
     // A saved cluster without inputs is opened as a new one, with its topology spelled out.
-    const key = bootKey(seed, topology as unknown as JsonObject)
+    const key = bootKey(seed, topology)
     const cluster = clusters.get(key) ?? { topology, keys: new Set([key]), uses: 0 }
     cluster.keys.add(bootKey(seed, requested))
     cluster.uses += uses
@@ -71,7 +71,7 @@ function clustersOf(library: Library): Iterable<BootedCluster> {
   for (const { path, file } of library.drills) {
     const files = library.bundles[path] ?? {}
     const read = readScenarioFile(files[file] ?? "", (name) => (Object.hasOwn(files, name) ? files[name] : undefined))
-    if (!("problems" in read)) add(read.scenario.topology.seed, read.scenario.topology as unknown as JsonObject, 1)
+    if (!("problems" in read)) add(read.scenario.topology.seed, read.scenario.topology, 1)
   }
   return clusters.values()
 }

@@ -213,7 +213,7 @@ export class LiveCluster {
       const outputs = this.kernel.takeOutputs()
       this.observer?.ran(events, outputs)
       for (const output of outputs) for (const listener of this.outputListeners) listener(output)
-      this.#notifyListeners(outputs as unknown as readonly GatewayOutput[])
+      this.#notifyListeners(outputs as readonly GatewayOutput[])
       if (performance.now() > end) return false
     }
   }

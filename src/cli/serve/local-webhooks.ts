@@ -33,7 +33,7 @@ export const withLocalWebhooks = (setup: Setup, isEnabled: boolean): Setup => ({
 export function callLocalWebhooks(cluster: LiveCluster): () => void {
   const inProgress = new Set<AbortController>()
   cluster.outputListeners.add((output) => {
-    const call = output as unknown as LocalWebhookCall | null
+    const call = output as LocalWebhookCall | null
     if (call?.type !== "webhook/call") return
     void cluster.inRealTime(async () => {
       const controller = new AbortController()

@@ -43,7 +43,7 @@ function runLine(cluster: LiveCluster, terminal: ActorId, line: string, stdin: s
   let errors = ""
   return new Promise((resolve) => {
     const listener = (value: Json): void => {
-      const output = value as unknown as TerminalOutput | null
+      const output = value as TerminalOutput | null
       if (output?.run !== input.run) return
       if (output.type === "terminal/out" && output.stream === "stderr") errors += output.text
       if (output.type !== "terminal/end") return

@@ -1,7 +1,6 @@
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http"
 import { failure, timeout, tooManyRequests, unauthorized } from "../../core/api/status.ts"
 import { unreachable } from "../../core/base/assert.ts"
-import type { Json } from "../../core/base/json.ts"
 import type { Status } from "../../core/api/meta.ts"
 import type { GatewayOutput } from "../../world/cluster/gateway.ts"
 import type { HttpRequest, HttpResponse } from "../../machine/net/http.ts"
@@ -215,7 +214,7 @@ const responseOf = (status: Status): HttpResponse => {
       "content-type": "application/json",
       ...(seconds === undefined ? {} : { "retry-after": String(seconds) }),
     },
-    body: status as unknown as Json,
+    body: status,
   }
 }
 

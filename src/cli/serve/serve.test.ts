@@ -35,7 +35,7 @@ it("has no Node and no Pod if the topology has no worker nodes", async () => {
 it("starts with Ready workers and a clock that matches the wall clock", async () => {
   serving = await Serving.start({ topology: { nodes: 2 } })
   const { body } = await serving.request("/api/v1/nodes")
-  const items = body["items"] as unknown as {
+  const items = body["items"] as {
     metadata: { name: string; creationTimestamp: string }
     status: { conditions: { type: string; status: string }[] }
   }[]

@@ -23,7 +23,7 @@ const clusterBinding = (name: string, role: string, subject: JsonObject): JsonOb
   subjects: [subject],
 })
 
-const rulesOf = (only: PolicyRule): Json => [only] as unknown as Json
+const rulesOf = (only: PolicyRule): Json => [only]
 
 /** A Role and its RoleBinding that let the subjects read one object. */
 const readAccess = (

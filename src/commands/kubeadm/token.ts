@@ -121,7 +121,7 @@ const list: Command = {
     const secrets = yield* wrap("failed to list bootstrap tokens", api.once.list(path))
     const at = yield* instantNow()
     const rows = secrets
-      .flatMap((secret) => readTokenSecret(secret as unknown as ApiObject) ?? [])
+      .flatMap((secret) => readTokenSecret(secret as ApiObject) ?? [])
       .map((token) => [
         formatToken(token),
         (token.expires === undefined ? "<forever>" : shortHumanDuration((token.expires - at) as Micros)).padEnd(9),

@@ -89,7 +89,7 @@ function* storedScope(call: Call, { parent, name, id }: ApplySet): Run<Scope | u
   const found = yield* call.client.attempt("GET", objectPath(parent, call.namespace, name))
   if (!found.ok && isNotFound(found.failure)) return undefined
   if (!found.ok) throw new CommandError([found.failure])
-  const { labels = {}, annotations = {} } = (found.body as unknown as ApiObject).metadata
+  const { labels = {}, annotations = {} } = (found.body as ApiObject).metadata
   const subject = `ApplySet parent object "${parent.plural}./${name}"`
   const [tool] = annotations[toolingAnnotation]?.split("/") ?? []
   if (tool === undefined)

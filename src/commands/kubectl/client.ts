@@ -163,7 +163,7 @@ export class Client {
 
   /** Lists all objects of a kind, page by page. An empty namespace means all namespaces. */
   *list(kind: ResourceType, namespace: string, query: Query = {}): Run<List<ApiObject>> {
-    const [first, ...more] = (yield* this.pages(kind, namespace, query)) as unknown as readonly [
+    const [first, ...more] = (yield* this.pages(kind, namespace, query)) as readonly [
       List<ApiObject>,
       ...List<ApiObject>[],
     ]
@@ -181,7 +181,7 @@ export class Client {
       )
       if (!response.ok) throw new CommandError([withListContext(response.failure, kind, query)])
       pages.push(response.body)
-      from = (response.body as unknown as List<ApiObject>).metadata.continue || undefined
+      from = (response.body as List<ApiObject>).metadata.continue || undefined
       if (from === undefined) return pages
     }
   }

@@ -4,7 +4,7 @@ import { apiVersionOf } from "../../core/api/meta.ts"
 import type { ResourceType } from "../../core/api/resource-type.ts"
 import { nameTypes, type TypeNames } from "../../core/api/type-names.ts"
 import { assert } from "../../core/base/assert.ts"
-import type { Json, JsonObject } from "../../core/base/json.ts"
+import type { JsonObject } from "../../core/base/json.ts"
 import type { Run } from "../../machine/command-kit/effects.ts"
 import type { Client } from "./client.ts"
 import { CommandError } from "../../machine/command-kit/errors.ts"
@@ -57,7 +57,7 @@ export class Discovery {
 
   *#refresh(): Run<ServedTypes> {
     const all = yield* fetchTypes(this.#client)
-    yield { type: "remember", key: this.#key, value: all as unknown as Json }
+    yield { type: "remember", key: this.#key, value: all }
     this.#isCached = false
     return (this.#types = { ...nameTypes(all), all })
   }
@@ -75,7 +75,7 @@ function* fetchTypes(client: Client): Run<readonly ResourceType[]> {
     const response = attempt.body as JsonObject
     all.push(
       ...(response["kind"] === "APIGroupDiscoveryList"
-        ? aggregated(response as unknown as Aggregated)
+        ? aggregated(response as Aggregated)
         : yield* legacyDiscovery(client, root, response)),
     )
   }
@@ -85,7 +85,7 @@ function* fetchTypes(client: Client): Run<readonly ResourceType[]> {
 /** The group versions whose APIService is not available. */
 export function* staleVersions(client: Client): Run<readonly string[]> {
   const attempt = yield* client.fetch("/apis", aggregatedType)
-  const { items = [] } = attempt.ok ? (attempt.body as unknown as Partial<Aggregated>) : {}
+  const { items = [] } = attempt.ok ? (attempt.body as Partial<Aggregated>) : {}
   return items.flatMap(({ metadata, versions }) =>
     versions.filter(({ freshness }) => freshness === "Stale").map(({ version }) => `${metadata?.name}/${version}`),
   )
@@ -94,7 +94,7 @@ export function* staleVersions(client: Client): Run<readonly string[]> {
 const aggregatedType = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json"
 
 /** An APIGroupDiscoveryList of apidiscovery.k8s.io/v2. */
-interface Aggregated {
+type Aggregated = {
   readonly items: readonly {
     readonly metadata?: { readonly name?: string }
     readonly versions: readonly {
@@ -105,7 +105,7 @@ interface Aggregated {
   }[]
 }
 
-interface AggregatedResource {
+type AggregatedResource = {
   readonly resource: string
   readonly singularResource: string
   readonly responseKind: { readonly kind: string }
@@ -137,7 +137,7 @@ function aggregated({ items }: Aggregated): ResourceType[] {
 }
 
 /** An APIResourceList. */
-interface Listed {
+type Listed = {
   readonly resources?: readonly {
     readonly name: string
     readonly singularName: string
@@ -153,9 +153,9 @@ function* legacyDiscovery(client: Client, root: string, response: JsonObject): R
   const groups =
     root === "/api"
       ? [{ group: "", versions: (response["versions"] ?? []) as readonly string[] }]
-      : (
-          (response["groups"] ?? []) as unknown as readonly { name: string; versions: readonly { version: string }[] }[]
-        ).map(({ name, versions }) => ({ group: name, versions: versions.map(({ version }) => version) }))
+      : ((response["groups"] ?? []) as readonly { name: string; versions: readonly { version: string }[] }[]).map(
+          ({ name, versions }) => ({ group: name, versions: versions.map(({ version }) => version) }),
+        )
   const all: ResourceType[] = []
   for (const { group, versions } of groups) {
     for (const version of versions) {
@@ -163,7 +163,7 @@ function* legacyDiscovery(client: Client, root: string, response: JsonObject): R
         group === "" ? `/api/${version}` : `/apis/${group}/${version}`,
         "application/json",
       )
-      if (attempt.ok) all.push(...listed(group, version, attempt.body as unknown as Listed))
+      if (attempt.ok) all.push(...listed(group, version, attempt.body as Listed))
     }
   }
   return all

@@ -13,7 +13,7 @@ describe("kubectl, run synchronously", () => {
     const store = (request: Request): Outcome => {
       sent.push(request)
       return request.method === "GET"
-        ? response(404, notFound({ group: "", resource: "configmaps" }, "a") as unknown as Json)
+        ? response(404, notFound({ group: "", resource: "configmaps" }, "a"))
         : response(201, request.body as Json)
     }
     const result = runAgainst(
@@ -130,7 +130,7 @@ describe("kubectl, run synchronously", () => {
     let patches = 0
     const store = ({ method }: Request): Outcome => {
       if (method !== "PATCH" || ++patches > conflicts) return response(200, settings("{}"))
-      return response(409, conflict({ group: "", resource: "configmaps" }, "a") as unknown as Json)
+      return response(409, conflict({ group: "", resource: "configmaps" }, "a"))
     }
     const result = runAgainst(
       { argv: ["apply", "-f-"], stdin: "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {b: c}}" },

@@ -1,7 +1,6 @@
 import { unreachable } from "../../core/base/assert.ts"
 import type { Instant } from "../../core/base/instant.ts"
 import type { Status } from "../../core/api/meta.ts"
-import type { Json } from "../../core/base/json.ts"
 import type { KernelRequest } from "../../core/sim/flows.ts"
 import type { FileEffect, FileProblem, KubectlAsk, Outcome, Request } from "../../machine/command-kit/effects.ts"
 import { compiledTypes } from "./discovery.ts"
@@ -87,7 +86,7 @@ export function runAgainst(
       case "remember":
         return null
       case "recall":
-        return usesDiscovery ? null : (compiledTypes.all as unknown as Json)
+        return usesDiscovery ? null : compiledTypes.all
       case "edit":
         return edit?.(effect.text) ?? null
       case "file":

@@ -119,7 +119,7 @@ function* isCancelled(original: string, edited: string): Run<boolean> {
 }
 
 function textOf(subjects: readonly Subject[], isJson: boolean): string {
-  const objects = subjects.map(({ object }) => stripManagedFields(object as unknown as JsonObject))
+  const objects = subjects.map(({ object }) => stripManagedFields(object))
   const whole: Json =
     objects.length === 1 ? (objects[0] as JsonObject) : { apiVersion: "v1", items: objects, kind: "List", metadata: {} }
   return isJson ? `${goJsonIndented(whole)}\n` : toYaml(whole)
@@ -196,7 +196,7 @@ function* sendRound(
         type: "text",
         message: `no original object found for ${JSON.stringify(object)}`,
       })
-    const before = stripManagedFields(subject.object as unknown as JsonObject)
+    const before = stripManagedFields(subject.object)
     if (equalJson(before, object)) {
       yield* report(call, subject.kind, object, "skipped")
       continue

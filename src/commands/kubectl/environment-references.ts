@@ -57,7 +57,7 @@ export class Resolver {
       return yield* this.#keyOf("ConfigMap", "config map", at("configMapKeyRef", "name"), at("configMapKeyRef", "key"))
     if (source["secretKeyRef"])
       return yield* this.#keyOf("Secret", "secret", at("secretKeyRef", "name"), at("secretKeyRef", "key"))
-    if (source["fieldRef"]) return fieldOf(this.#subject.object as unknown as JsonObject, at("fieldRef", "fieldPath"))
+    if (source["fieldRef"]) return fieldOf(this.#subject.object, at("fieldRef", "fieldPath"))
     if (source["resourceFieldRef"])
       return amountOf(container, at("resourceFieldRef", "resource"), at("resourceFieldRef", "divisor"))
     return { why: "invalid valueFrom" }
@@ -69,7 +69,7 @@ export class Resolver {
       return {
         why: found.failure.type === "status" ? (found.failure.status.message ?? "") : messageForError(found.failure),
       }
-    const { data = {} } = found.body as unknown as { readonly data?: Readonly<Record<string, string>> }
+    const { data = {} } = found.body as { readonly data?: Readonly<Record<string, string>> }
     const value = Object.hasOwn(data, key) ? data[key] : undefined
     if (value === undefined) return { why: `key ${key} not found in ${words} ${name}` }
     return kind === "Secret" ? fromBase64(value) : value

@@ -98,7 +98,7 @@ function* evict(call: Call, pod: Pod, timedOut: boolean, timeout: Micros): Run<S
     )
   else return failed(why)
   const fresh = yield* call.client.attempt("GET", objectPath(kind, namespace, name))
-  return { pod: fresh.ok ? (fresh.body as unknown as Pod) : pod, next: "evict", after: retryInterval }
+  return { pod: fresh.ok ? (fresh.body as Pod) : pod, next: "evict", after: retryInterval }
 }
 
 const textOf = (failure: Failure): string =>
@@ -142,7 +142,7 @@ function* checkDeleted(call: Call, pod: Pod, timedOut: boolean): Run<Step | stri
   if (timedOut)
     return failed(deletes ? `global timeout reached: ${call.flags.text("timeout")}` : "context deadline exceeded")
   const response = yield* call.client.attempt("GET", objectPath(kind, namespace, name))
-  const found = response.ok ? (response.body as unknown as Pod) : undefined
+  const found = response.ok ? (response.body as Pod) : undefined
   if (!response.ok && !isNotFound(response.failure)) {
     yield* print(`pod/${name} ${deletes ? "deletion" : "eviction"} failed\n`)
     return failed(textOf(response.failure))

@@ -24,7 +24,7 @@ export function overridden({ flags }: Call, object: JsonObject): JsonObject {
   const schema = compiledIn(object["apiVersion"] as string, object["kind"] as string).schema
   const read = decodeObject(schema, patched(object, text, flags.text("override-type", "merge"), schema))
   if (!read.ok) throw commandError(read.error)
-  return read.value.value as unknown as JsonObject
+  return read.value.value
 }
 
 function patched(object: JsonObject, text: string, type: string, schema: string): Json {

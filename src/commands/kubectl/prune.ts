@@ -71,7 +71,7 @@ export function* prune(
       "prune.go:71",
       "Deprecated: kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.",
     )
-  const kept = (applied as unknown as readonly ApiObject[]).map(({ metadata }) => metadata)
+  const kept = (applied as readonly ApiObject[]).map(({ metadata }) => metadata)
   const uids = new Set(kept.map(({ uid }) => uid))
   const namespaces = new Set(kept.flatMap(({ namespace }) => (namespace ? [namespace] : [])))
   const labelSelector = call.flags.text("selector")
@@ -91,5 +91,5 @@ export function* pruneObject(call: Call, kind: ResourceType, object: ApiObject, 
   const { namespace = "", name } = object.metadata
   const options = { ...deleteOptionsOf(call), ...(dryRun === "server" && { dryRun: ["All"] }) }
   if (dryRun !== "client") yield* call.client.send("DELETE", objectPath(kind, namespace, name), options)
-  yield* report(call, kind, object as unknown as JsonObject, "pruned", dryRun)
+  yield* report(call, kind, object, "pruned", dryRun)
 }

@@ -95,7 +95,7 @@ export function* remove(
 }
 
 function uidOf(body: Json): string | undefined {
-  const { details, metadata } = body as unknown as { details?: { uid?: string }; metadata?: { uid?: string } }
+  const { details, metadata } = body as { details?: { uid?: string }; metadata?: { uid?: string } }
   return details?.uid ?? metadata?.uid
 }
 

@@ -7,7 +7,7 @@ import { controllerOf, type ApiObject } from "../../core/api/meta.ts"
 import { applyStrategic } from "../../core/api/patch/strategic-apply.ts"
 import { definitionOf, patchSchemaOf } from "../../core/api/schema/definition.ts"
 import { fromObject, selectorText, type SelectorObject } from "../../core/api/selectors.ts"
-import { equalJson, isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import { equalJson, isObject, type JsonObject } from "../../core/base/json.ts"
 import type { Run } from "../../machine/command-kit/effects.ts"
 import type { Call } from "./command.ts"
 import { builtIn } from "./discovery.ts"
@@ -72,7 +72,7 @@ function ofReplicaSet(replicaSet: ReplicaSet): Revision[] {
       template: spec?.template ?? {},
       annotations,
       patch: undefined,
-      object: { ...replicaSet, apiVersion: "apps/v1", kind: "ReplicaSet" } as unknown as JsonObject,
+      object: { ...replicaSet, apiVersion: "apps/v1", kind: "ReplicaSet" },
     },
   ]
 }
@@ -89,7 +89,7 @@ function ofControllerRevision(schema: string, object: ApiObject, controllerRevis
     template: restored.spec?.template ?? {},
     annotations: metadata.annotations ?? {},
     patch,
-    object: { ...controllerRevision, apiVersion: "apps/v1", kind: "ControllerRevision" } as unknown as JsonObject,
+    object: { ...controllerRevision, apiVersion: "apps/v1", kind: "ControllerRevision" },
   }
 }
 
@@ -100,7 +100,7 @@ export function withoutHash(template: PodTemplate): PodTemplate {
 }
 
 export const sameTemplate = (a: PodTemplate | undefined, b: PodTemplate | undefined): boolean =>
-  equalJson(withoutHash(a ?? {}) as unknown as Json, withoutHash(b ?? {}) as unknown as Json)
+  equalJson(withoutHash(a ?? {}), withoutHash(b ?? {}))
 
 /** Whether the kind has a revision history and supports rollback. */
 export const keepsRevisions = ({ kind, group }: { readonly kind: string; readonly group: string }): boolean =>
@@ -121,4 +121,4 @@ export const annotationsKeptOnRollback = [
   "deprecated.deployment.rollback.to",
 ]
 
-export const asDeployment = ({ object }: Subject): Deployment => object as unknown as Deployment
+export const asDeployment = ({ object }: Subject): Deployment => object

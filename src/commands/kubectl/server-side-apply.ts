@@ -89,7 +89,7 @@ const warn = (what: string, failure: Failure): Run<void> =>
   )
 
 const annotationPath = setOfPaths(["metadata", "annotations", lastAppliedAnnotation])
-const metadataOf = (object: Json): ApiObject["metadata"] => (object as unknown as ApiObject).metadata
+const metadataOf = (object: Json): ApiObject["metadata"] => (object as ApiObject).metadata
 
 const annotationOwners = (object: Json, operation: string): readonly ManagedFieldsEntry[] =>
   (metadataOf(object).managedFields ?? []).filter(
@@ -121,9 +121,9 @@ function* migrateOwners(call: Call, manifest: Manifest, first: Json, options: Wr
   for (let attempt = 1; ; attempt++) {
     const { managedFields = [], resourceVersion = "" } = metadataOf(object)
     const entries = [...clientSide].reduce((all, from) => reassigned(all, from, fieldManager), managedFields)
-    if (equalJson(entries as unknown as Json, managedFields as unknown as Json)) return undefined
+    if (equalJson(entries, managedFields)) return undefined
     const patch = [
-      { op: "replace", path: "/metadata/managedFields", value: entries as unknown as Json },
+      { op: "replace", path: "/metadata/managedFields", value: entries },
       { op: "replace", path: "/metadata/resourceVersion", value: resourceVersion },
     ]
     const path = pathOf(call, manifest, { ...options, fieldManager })

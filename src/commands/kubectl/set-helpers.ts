@@ -69,7 +69,7 @@ function* setOne(
   { change, done, errorPrefix, always = false }: SetOptions,
 ): Run<readonly Failure[]> {
   const { kind } = subject
-  const before = asTyped(kind, subject.object as unknown as JsonObject)
+  const before = asTyped(kind, subject.object)
   const after = tryChange(subject, () => change(before, subject))
   if (!after || Array.isArray(after)) return after ?? []
   const patch = differenceOf(subject, before, after as JsonObject)

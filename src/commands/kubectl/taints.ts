@@ -3,7 +3,7 @@ import { isLabelValue, isQualifiedName } from "../../core/api/names.ts"
 import { commandError } from "../../machine/command-kit/errors.ts"
 
 /** A taint, as it appears in a Node's spec. */
-export interface Taint {
+export type Taint = {
   readonly key: string
   readonly value?: string
   readonly effect: string

@@ -13,5 +13,5 @@ export function asTyped(kind: ResourceType, object: JsonObject): JsonObject {
   if (!known || known.schema === "") return object
   const read = decodeObject(known.schema, object)
   if (!read.ok) throw commandError(read.error)
-  return { kind: kind.kind, apiVersion: kind.apiVersion, ...(read.value.value as unknown as JsonObject) }
+  return { kind: kind.kind, apiVersion: kind.apiVersion, ...(read.value.value as JsonObject) }
 }

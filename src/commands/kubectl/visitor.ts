@@ -30,9 +30,9 @@ export function* eachSubject(
   const failures: Failure[] = []
   for (const target of yield* resolveTargets(call, args, failures, bareKind)) {
     const found: Attempt = target.object
-      ? { ok: true, body: target.object as unknown as JsonObject }
+      ? { ok: true, body: target.object }
       : yield* call.client.get(target.kind, target.namespace, target.name)
-    const failure = found.ok ? yield* work({ ...target, object: found.body as unknown as ApiObject }) : found.failure
+    const failure = found.ok ? yield* work({ ...target, object: found.body as ApiObject }) : found.failure
     if (failure) failures.push(failure)
   }
   if (failures.length > 0) throw new CommandError(failures)
@@ -98,7 +98,7 @@ export function* localSubjects(call: Call, args: readonly string[]): Run<readonl
     kind,
     namespace,
     name,
-    object: object as unknown as ApiObject,
+    object: object as ApiObject,
   }))
 }
 

@@ -109,7 +109,7 @@ function* relist({ client }: Call, { kind, namespace, name }: Target): Run<Curre
   const {
     items: [object],
     metadata,
-  } = now.body as unknown as List<ApiObject>
+  } = now.body as List<ApiObject>
   const version = metadata.resourceVersion ?? ""
   return object
     ? { event: { type: "MODIFIED", object }, version }

@@ -52,5 +52,5 @@ function* send({ host, port, request }: Call): NetworkRun<CallResult> {
     | "late"
   if (got === "late") return { address, type: "failed", why: "timeout" }
   if ("error" in got) return { address, type: "failed", why: got.error.code }
-  return { address, type: "done", ...(got.type === "reply" && { response: got as unknown as ProtocolReply }) }
+  return { address, type: "done", ...(got.type === "reply" && { response: got as ProtocolReply }) }
 }

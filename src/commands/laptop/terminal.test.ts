@@ -22,7 +22,7 @@ class Laptop {
 
   run(forSeconds: number): void {
     this.world.run((this.world.now + seconds(forSeconds)) as Micros)
-    this.#outputs.push(...(this.world.takeOutputs() as unknown as TerminalOutput[]))
+    this.#outputs.push(...(this.world.takeOutputs() as TerminalOutput[]))
   }
 
   input(host: HostId, body: object): void {

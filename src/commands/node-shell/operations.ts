@@ -104,7 +104,7 @@ const operations = {
   size({ machines, host }: Context): KubeletConfig["size"] {
     const kubelet = machines[host - 1]?.spec.units.find(({ name }) => name === "kubelet")
     assert(kubelet, "only a node has kubeadm")
-    return (kubelet.config as unknown as KubeletConfig).size
+    return (kubelet.config as KubeletConfig).size
   },
   listeningRuntimes: (context: Context): readonly RuntimeName[] =>
     runtimeNames.filter((name) => unitCondition(context, runtimes[name].units[0]) === "running"),

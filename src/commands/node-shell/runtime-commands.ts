@@ -169,7 +169,7 @@ export function ignoredSettingsNote(context: Context, unit: string): string {
   const { disk, machines, host } = context
   const kubelet = unit === "kubelet" && machines[host - 1]?.spec.units.find(({ name }) => name === unit)
   if (kubelet)
-    return ignoredSettings(context, kubelet.config as unknown as KubeletConfig)
+    return ignoredSettings(context, kubelet.config as KubeletConfig)
       .map((line) => `systemctl: the kubelet's ${line}\n`)
       .join("")
   const path = configPaths.get(unit)

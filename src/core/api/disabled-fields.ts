@@ -31,7 +31,7 @@ const pathsOf = derived(({ schema, podSpec }: Kind): readonly (readonly string[]
 )
 
 export function dropDisabledFields(kind: Kind, draft: ApiObject): void {
-  for (const path of pathsOf(kind)) drop(draft as unknown as Json, path, 0)
+  for (const path of pathsOf(kind)) drop(draft, path, 0)
 }
 
 function drop(value: Json | undefined, path: readonly string[], depth: number): void {

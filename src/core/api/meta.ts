@@ -1,10 +1,10 @@
-import type { Json } from "../base/json.ts"
+import type { Json, JsonObject, Plain } from "../base/json.ts"
 
 /**
  * The fields of every Kubernetes object. Concrete kinds add their own, and {@link fieldsOf} reads those of an unknown
  * kind. Shared objects are frozen, so only a mutable copy (a draft, see draft.ts) may be modified.
  */
-export interface ApiObject {
+export type ApiObject = {
   apiVersion: string
   kind: string
   metadata: ObjectMeta
@@ -14,7 +14,7 @@ export interface ApiObject {
  * Object metadata. The server sets uid, resourceVersion, creationTimestamp and generation. `name` is "" until it is
  * generated from generateName.
  */
-export interface ObjectMeta {
+export type ObjectMeta = {
   name: string
   generateName?: string
   namespace?: string
@@ -34,7 +34,7 @@ export interface ObjectMeta {
   managedFields?: ManagedFieldsEntry[]
 }
 
-export interface OwnerReference {
+export type OwnerReference = {
   apiVersion: string
   kind: string
   name: string
@@ -43,24 +43,24 @@ export interface OwnerReference {
   blockOwnerDeletion?: boolean
 }
 
-export interface ManagedFieldsEntry {
+export type ManagedFieldsEntry = {
   manager?: string
   operation?: string
   apiVersion?: string
   time?: string
   fieldsType?: string
-  fieldsV1?: object
+  fieldsV1?: JsonObject
   subresource?: string
 }
 
-export interface ListMeta {
+export type ListMeta = {
   resourceVersion?: string
   continue?: string
   remainingItemCount?: number
   selfLink?: string
 }
 
-export interface List<T> {
+export type List<T> = {
   apiVersion: string
   kind: string
   metadata: ListMeta
@@ -79,7 +79,7 @@ export interface WatchEvent<T = ApiObject> {
  * The response for an error, and for a successful delete that does not return the object. status.ts has the
  * constructors.
  */
-export interface Status {
+export type Status = {
   kind: "Status"
   apiVersion: "v1"
   metadata: ListMeta
@@ -90,7 +90,7 @@ export interface Status {
   code?: number
 }
 
-export interface StatusDetails {
+export type StatusDetails = {
   name?: string
   group?: string
   kind?: string
@@ -99,7 +99,7 @@ export interface StatusDetails {
   retryAfterSeconds?: number
 }
 
-export interface StatusCause {
+export type StatusCause = {
   reason?: string
   message?: string
   field?: string
@@ -131,17 +131,17 @@ export interface GroupResource {
   resource: string
 }
 
-export interface GroupKind {
+export type GroupKind = {
   group: string
   kind: string
 }
 
-export interface GroupVersionKind extends GroupKind {
+export type GroupVersionKind = GroupKind & {
   version: string
 }
 
 /** `T` as the server returns it, with metadata always present. The types of kubernetes-models make it optional. */
-export type Served<T> = Omit<T, "metadata" | "apiVersion" | "kind"> & ApiObject
+export type Served<T> = Plain<Omit<T, "metadata" | "apiVersion" | "kind">> & ApiObject
 
 /** "apps/v1" → group "apps", version "v1"; "v1" → the core group "". */
 export function parseApiVersion(apiVersion: string): { group: string; version: string } {
@@ -159,8 +159,7 @@ export const groupResourceText = ({ group, resource }: GroupResource): string =>
   group ? `${resource}.${group}` : resource
 
 /** The object's fields by name, for code that does not know its kind. */
-export const fieldsOf = (object: ApiObject): Record<string, Json | undefined> =>
-  object as unknown as Record<string, Json | undefined>
+export const fieldsOf = (object: ApiObject): Record<string, Json | undefined> => object
 
 /** The object's key in caches and queues: "namespace/name", or "name" without a namespace. */
 export const keyOf = ({ metadata }: ApiObject): string =>

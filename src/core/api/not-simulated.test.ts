@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest"
 import { draftOf } from "./draft.ts"
 import { builtinRegistry } from "./kinds/index.ts"
-import type { ApiObject } from "./meta.ts"
 import { podNotSimulated } from "./kinds/core/pod/not-simulated.ts"
 import { definitionAt, definitionOf, type Definition, type FieldType } from "./schema/definition.ts"
 import { notSimulatedIn } from "./not-simulated.ts"
@@ -10,7 +9,7 @@ import { notSimulatedIn } from "./not-simulated.ts"
 function marks(apiVersion: string, kind: string, fields: object): string[] {
   const found = builtinRegistry.byKind(apiVersion, kind)
   if (!found) throw new Error(`no ${kind}`)
-  const draft = draftOf({ apiVersion, kind, metadata: { name: "web" }, ...fields }) as ApiObject
+  const draft = draftOf({ apiVersion, kind, metadata: { name: "web" }, ...fields })
   found.defaults(draft)
   return notSimulatedIn(found, draft).map(({ path, why }) => `${path}: ${why}`)
 }

@@ -66,7 +66,7 @@ export function notSimulatedWarnings(
  */
 export function notSimulatedIn(kind: Kind, object: ApiObject, firstRelease = false): readonly NotSimulated[] {
   if (!isSimulated(kind, firstRelease)) return wholeKind
-  const fields = object as unknown as JsonObject
+  const fields: JsonObject = object
   const listed = firstRelease ? { ...kind.notSimulated, ...withoutCsi[kind.kind] } : kind.notSimulated
   const own = Object.entries(listed).flatMap(([path, why]) => found(fields, path, why))
   if (kind.kind === "Ingress" && !kind.defined) return [...own, ...ingressNotSimulated(object)]

@@ -1,7 +1,7 @@
 import type { GroupVersionKind } from "./meta.ts"
 
 /** The discovery information that a client needs to request a kind's objects. */
-export interface ResourceType extends GroupVersionKind {
+export type ResourceType = GroupVersionKind & {
   /** The group and version as objects carry them, such as "v1" or "apps/v1". */
   readonly apiVersion: string
   readonly plural: string

@@ -18,7 +18,7 @@ export interface Requirement {
 export type LabelSelector = readonly Requirement[]
 
 /** `metav1.LabelSelector`, as objects carry it. */
-export interface SelectorObject {
+export type SelectorObject = {
   matchLabels?: Readonly<Record<string, string>>
   matchExpressions?: readonly { key: string; operator: string; values?: readonly string[] }[]
 }

@@ -7,6 +7,13 @@ export interface JsonObject {
   readonly [key: string]: Json
 }
 
+/**
+ * `T` with every interface in it replaced by an object type with the same fields. TypeScript never considers an
+ * interface to be {@link Json}, because a later declaration could add fields to it. Declare our own JSON data with
+ * `type`, and use this for the interfaces of a library.
+ */
+export type Plain<T> = { [K in keyof T]: Plain<T[K]> }
+
 export function isObject(value: unknown): value is JsonObject {
   return typeof value === "object" && value !== null && !Array.isArray(value)
 }

@@ -319,7 +319,7 @@ describe("a process that is kept running by a manifest file, like a static Pod",
     disk: { "/manifests/part": "manifest" },
   }
   const worldOf = (units = spec.units): World =>
-    new World({ ...gossipSetup(7), hosts: [{ ...spec, units }], programs: { keeper: supervisor as Program, sleeper } })
+    new World({ ...gossipSetup(7), hosts: [{ ...spec, units }], programs: { keeper: supervisor, sleeper } })
   const inject = (world: World, type: string, process = "part"): void => {
     world.run((world.now + seconds(1)) as Micros)
     world.input(actorId(1 as HostId, 0), { type, process } as Body)
@@ -367,7 +367,7 @@ describe("a process that is kept running by a manifest file, like a static Pod",
     const world = new World({
       ...gossipSetup(7),
       hosts: [spec],
-      programs: { keeper: supervisor as Program, sleeper: drawer },
+      programs: { keeper: supervisor, sleeper: drawer },
     })
     inject(world, "process/kill", "keeper")
     world.run((world.now + seconds(5)) as Micros)

@@ -318,7 +318,7 @@ export interface FileChanged extends Body {
 export const noticeOf = (folder: string): string => `notice/${folder}`
 
 /** The kernel's output when a machine loses power, or is down when an input reaches it. */
-export interface HostLost {
+export type HostLost = {
   readonly type: "host/lost"
   readonly host: HostId
   readonly at: Micros

@@ -85,7 +85,7 @@ export class BenchCluster {
     let [cpu, text] = [0, ""]
     for (let i = 0; i < 1_000; i++) {
       cpu += this.run(0.01)
-      for (const output of this.world.takeOutputs() as unknown as readonly TerminalOutput[]) {
+      for (const output of this.world.takeOutputs() as readonly TerminalOutput[]) {
         if (output.type === "terminal/out") text += output.text
         if (output.type === "terminal/end" && output.run === run) return { cpu, text }
       }
@@ -123,14 +123,14 @@ export function web(replicas: number, image: string, probed: boolean): JsonObjec
   }
 }
 
-interface ObservedPod {
+type ObservedPod = {
   readonly metadata: { readonly deletionTimestamp?: string }
   readonly spec: { readonly containers: readonly { readonly image: string }[] }
   readonly status: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] }
 }
 
 function isReady(pod: JsonObject, image: string): boolean {
-  const { metadata, spec, status } = pod as unknown as ObservedPod
+  const { metadata, spec, status } = pod as ObservedPod
   return (
     metadata.deletionTimestamp === undefined &&
     spec.containers[0]?.image === image &&

@@ -133,7 +133,7 @@ export class ApiWorld {
     seed = 1,
     config = {},
     observer,
-    program = apiServer as Program,
+    program = apiServer,
     strict = true,
     beside: sidecars = [],
     booted = true,
@@ -165,9 +165,9 @@ export class ApiWorld {
         host("other", "10.0.0.2", ["client", {}]),
       ],
       programs: {
-        etcd: etcd as Program,
+        etcd,
         "kube-apiserver": program,
-        client: client as Program,
+        client,
         ...Object.fromEntries(sidecars.map(([each]) => [each.name, each])),
       },
       fabric: fabric(),
@@ -228,7 +228,7 @@ export class ApiWorld {
 
   /** Like {@link request}, but returns the response body as an API object. */
   object(method: HttpRequest["method"], path: string, body?: unknown, type?: string): ApiObject {
-    return this.request(method, path, body, type).body as unknown as ApiObject
+    return this.request(method, path, body, type).body as ApiObject
   }
 
   /** Creates the namespace's default ServiceAccount, because there is no controller manager to do so. */

@@ -114,8 +114,7 @@ class Session {
     const waitForExit = (timeout: Micros): boolean => {
       for (let waited = 0; waited < timeout && result.exit === undefined; waited += pollInterval) {
         this.advance(pollInterval)
-        for (const event of this.#world.takeOutputs() as unknown as TerminalOutput[])
-          if (event.run === run) receive(event)
+        for (const event of this.#world.takeOutputs() as TerminalOutput[]) if (event.run === run) receive(event)
       }
       return result.exit !== undefined
     }

@@ -110,7 +110,7 @@ export class EchoWorld {
       seed,
       epochMicros: 0,
       hosts: [host("client", 1), host("server", 2)],
-      programs: { echo: echo as Program },
+      programs: { echo },
       fabric: fabric(),
       strict: true,
     })

@@ -155,7 +155,7 @@ export class EtcdWorld {
         ),
         ...names.map((_, i) => host(`client-${i + 1}`, addressOf(members + i), "client", { member: addressOf(i) })),
       ],
-      programs: { etcd: memberProgram as Program, client: client as Program },
+      programs: { etcd: memberProgram, client },
       fabric: fabric(),
       strict: true,
     }
@@ -200,14 +200,14 @@ export class EtcdWorld {
       members.length === 0
         ? { type: "net/unrule", id: "cut" }
         : { type: "net/rule", rule: { id: "cut", from: names, to: others, effect: { type: "partition" } } }
-    this.world.input(0 as ActorId, body as Body, at)
+    this.world.input(0 as ActorId, body, at)
   }
 
   /** The state of each running member. */
   get states(): readonly MemberState[] {
     return (this.world.kernels[0]?.hosts ?? []).slice(0, this.#members).flatMap(({ actors }) => {
       const member = actors.find((actor) => actor?.program === "etcd" && actor.condition !== "ended")
-      return member ? [member.state as unknown as MemberState] : []
+      return member ? [member.state as MemberState] : []
     })
   }
 

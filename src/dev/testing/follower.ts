@@ -126,8 +126,8 @@ export class FollowerWorld {
   constructor({
     seed = 1,
     config = {},
-    server = apiServer as Program,
-    listener = follower as Program,
+    server = apiServer,
+    listener = follower,
   }: {
     readonly seed?: number
     readonly config?: Json
@@ -165,7 +165,7 @@ export class FollowerWorld {
       host("follower", "10.0.0.2", [["listener", "follows"]], seconds(2)),
       host("writer", "10.0.0.3", [["follower", "writes"]], seconds(2)),
     ]
-    const programs = { etcd: etcd as Program, "kube-apiserver": server, listener, follower: follower as Program }
+    const programs = { etcd, "kube-apiserver": server, listener, follower }
     this.world = new World({
       seed,
       epochMicros: 1_767_268_800_000_000,
@@ -226,7 +226,7 @@ export class FollowerWorld {
   object(request: RequestOptions): ApiObject {
     const n = this.send(request)
     for (let i = 0; i < 100 && !this.response(n); i++) this.run(millis(100))
-    return this.response(n)?.body as unknown as ApiObject
+    return this.response(n)?.body as ApiObject
   }
 
   /** The requests that a scripted server has received. */

@@ -119,7 +119,7 @@ export function gossipSetup(seed: number, injectsFaults = false): Setup {
     seed,
     epochMicros: 0,
     hosts,
-    programs: { gossip: gossip as Program, director: faultInjector },
+    programs: { gossip, director: faultInjector },
     fabric: fabric(),
     strict: true,
   }

@@ -63,8 +63,7 @@ export class Recorded {
         .byKind(object.apiVersion, object.kind)
       if (!kind) continue
       const namespace = object.metadata.namespace ?? ""
-      const created = this.#world.request("POST", collectionPath(kind, namespace) + bySetup, object)
-        .body as unknown as ApiObject
+      const created = this.#world.request("POST", collectionPath(kind, namespace) + bySetup, object).body as ApiObject
       if (!created.metadata?.uid) continue
       uids.set(`$uid:${object.kind}/${namespace}/${object.metadata.name}`, created.metadata.uid)
       if (object.status && kind.subresources.includes("status"))

@@ -115,7 +115,7 @@ export class Lab {
     readonly waiting: string
   }[] {
     return this.all("Pod").flatMap((pod) => {
-      const { metadata, spec, status } = pod as unknown as {
+      const { metadata, spec, status } = pod as {
         metadata: JsonObject
         spec: { nodeName?: string; containers: { image: string }[] }
         status: {

@@ -31,7 +31,7 @@ export class LaptopScript {
 
   run(forSeconds: number): void {
     this.world.run((this.world.now + seconds(forSeconds)) as Micros)
-    this.#outputs.push(...(this.world.takeOutputs() as unknown as TerminalOutput[]))
+    this.#outputs.push(...(this.world.takeOutputs() as TerminalOutput[]))
   }
 
   send(input: TerminalInput): void {

@@ -22,7 +22,7 @@ export class Laptop {
 
   run(forSeconds: number): void {
     this.world.run((this.world.now + seconds(forSeconds)) as Micros)
-    this.#outputs.push(...(this.world.takeOutputs() as unknown as TerminalOutput[]))
+    this.#outputs.push(...(this.world.takeOutputs() as TerminalOutput[]))
   }
 
   /** Sends an input to a machine, or to one of its processes. */

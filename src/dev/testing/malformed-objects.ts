@@ -36,7 +36,7 @@ function corrupt(value: Json, position: number, replacement: Json | undefined): 
     return Object.fromEntries(
       Object.entries(node).flatMap(([key, item]) => {
         // Keep the fields that identify the kind.
-        const next = key === "apiVersion" || key === "kind" ? item : visit(item as Json)
+        const next = key === "apiVersion" || key === "kind" ? item : visit(item)
         return next === undefined ? [] : [[key, next]]
       }),
     )

@@ -1,4 +1,4 @@
-import type { Json, JsonObject } from "../../core/base/json.ts"
+import type { JsonObject } from "../../core/base/json.ts"
 import { applyMerge } from "../../core/api/patch/json-merge.ts"
 import { formatEvent, formatPodChange } from "./pod-transcript.ts"
 import { sharedText } from "./tables.ts"
@@ -56,7 +56,7 @@ export function readPodRecording(name: string, until = Infinity): PodRecording |
     if (line.kind !== "Pod" && line.kind !== "Event") continue
     const key = `${line.kind}/${line.object}`
     const before = objects.get(key) ?? line.was
-    const after = line.new ?? (applyMerge((before ?? {}) as Json, line.patch ?? {}) as JsonObject)
+    const after = line.new ?? (applyMerge(before ?? {}, line.patch ?? {}) as JsonObject)
     objects.set(key, after)
     if (line.kind === "Pod") takePod(line, before, after, nodes, actions, updates)
     else takeEvent(line, after, updates)

@@ -1,7 +1,6 @@
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
 import { assert } from "../../core/base/assert.ts"
 import { ApiWorld } from "./apiserver.ts"
-import type { Program } from "../../core/sim/types.ts"
 import { scheduler } from "../../kubernetes/scheduler/scheduler.ts"
 
 export const nodePath = "/api/v1/nodes"
@@ -15,7 +14,7 @@ interface NodeOptions {
 
 /** A control plane whose scheduler has won its leader election. */
 export function openScheduler(seed = 1): ApiWorld {
-  const world = new ApiWorld({ seed, beside: [[scheduler as Program, { server: "10.0.0.10" }]] })
+  const world = new ApiWorld({ seed, beside: [[scheduler, { server: "10.0.0.10" }]] })
   world.run(3)
   world.account()
   world.object("POST", "/apis/scheduling.k8s.io/v1/priorityclasses", {

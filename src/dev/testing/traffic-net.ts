@@ -94,7 +94,7 @@ export const trafficSetup: Setup = {
     host("node-2", "10.0.16.2", [unit("machine", "machine"), unit("pod-2", "pod", "10.244.2.2")]),
     host("users", "10.0.8.30", [unit("machine", "machine"), unit("traffic", "traffic", { address: "10.0.8.30" })]),
   ],
-  programs: { pod: pod as Program, machine: machine as Program, traffic: trafficClient as Program },
+  programs: { pod, machine, traffic: trafficClient },
   fabric: fabric(),
   strict: true,
 }

@@ -17,7 +17,7 @@ const json = "application/json-patch+json"
 
 /** Formats a response as one line: the code, then an object's name and revision or an error's reason and message. */
 function line({ status, body }: HttpResponse): string {
-  const { kind, metadata, message, reason } = body as unknown as ApiObject & Status
+  const { kind, metadata, message, reason } = body as ApiObject & Status
   if (kind === "Status") return `${status} ${reason ?? ""} ${message ?? ""}`.trim()
   return `${status} ${kind as string} ${metadata.name ?? ""} rv=${metadata.resourceVersion}`
 }
@@ -78,7 +78,7 @@ describe("writes", () => {
       resource: "nodes",
       name: "node-1",
       code: 201,
-      revisions: [Number((created.body as unknown as ApiObject).metadata.resourceVersion)],
+      revisions: [Number((created.body as ApiObject).metadata.resourceVersion)],
     })
     // The response, the cache and later readers share one object.
     expect(world.request("GET", "/api/v1/nodes/node-1").body).toBe(created.body)
@@ -382,7 +382,7 @@ describe("deletions", () => {
       world.send("POST", leases, lease(`l${i}`), { at: (world.world.now + 1 + 100 * i) as never })
     world.run(1)
     world.object("POST", leases, lease("held", { finalizers: ["example.com/wait"] }))
-    const { items } = world.request("DELETE", leases).body as unknown as { items: ApiObject[] }
+    const { items } = world.request("DELETE", leases).body as { items: ApiObject[] }
     expect(items.length).toBe(301)
     expect(world.request("GET", leases).body).toMatchObject({
       items: [{ metadata: { name: "held", deletionTimestamp: expect.any(String) as string } }],
@@ -403,7 +403,7 @@ describe("deletions", () => {
 
 describe("lists", () => {
   const names = (response: HttpResponse): string[] =>
-    (response.body as unknown as { items: ApiObject[] }).items.map(({ metadata }) => metadata.name)
+    (response.body as { items: ApiObject[] }).items.map(({ metadata }) => metadata.name)
 
   it("filter by selectors, and paginate at the revision of the first page", () => {
     const world = new ApiWorld()
@@ -414,7 +414,7 @@ describe("lists", () => {
     const first = world.request("GET", `${leases}?limit=2`)
     expect(names(first)).toEqual(["a", "b"])
     expect(first.body).toMatchObject({ metadata: { remainingItemCount: 2 } })
-    const { metadata } = first.body as unknown as ApiObject & { metadata: { continue: string } }
+    const { metadata } = first.body as ApiObject & { metadata: { continue: string } }
     world.request("DELETE", `${leases}/c`)
     const rest = world.request("GET", `${leases}?limit=2&continue=${encodeURIComponent(metadata.continue)}`)
     expect(names(rest)).toEqual(["c", "d"])

@@ -115,7 +115,7 @@ function start(context: Context, config: Json): ApiServerState {
     `${identity}_${drawUid(context)}`,
   )
   const { securePort, certificate, audit, encryption } = settings
-  const process = config as unknown as ProcessConfig
+  const process = config as ProcessConfig
   if (audit || encryption) state.process = process
   if (audit) configure(context, process, () => ensureLogFile(context, process, audit))
   armEncryptionReload(state, context)

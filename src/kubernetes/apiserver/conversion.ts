@@ -48,7 +48,7 @@ function* convert(
   if (!webhook || !first) return objects
   const failed = (why: string): Status =>
     failure(500, undefined, `conversion webhook for ${first.apiVersion}, Kind=${first.kind} ${why}`)
-  const sent = others.map((object) => webhook.normalize(object)) as unknown as readonly JsonObject[]
+  const sent: readonly JsonObject[] = others.map((object) => webhook.normalize(object))
   const response = yield* callWebhook(webhook.clientConfig, timeoutSeconds, {
     kind: "ConversionReview",
     apiVersion: "apiextensions.k8s.io/v1",

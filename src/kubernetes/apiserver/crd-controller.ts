@@ -4,7 +4,6 @@ import { cleanupFinalizer } from "../../core/api/custom-resources/definition-lif
 import { kindsOf } from "../../core/api/custom-resources/kinds.ts"
 import { nextStep, withCondition } from "../../core/api/custom-resources/names.ts"
 import { collectionPath } from "../../core/api/path.ts"
-import type { Json } from "../../core/base/json.ts"
 import { plus, seconds } from "../../core/base/time.ts"
 import type { Context } from "../../core/sim/types.ts"
 import { objectsFrom } from "./cache/cache.ts"
@@ -65,7 +64,7 @@ function begin(driver: ApiDriver, state: ApiServerState, context: Context, name:
 const statusOf = (definition: Definition): LoopbackRequest => ({
   method: "PUT",
   path: `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/${definition.metadata.name}/status`,
-  body: definition as unknown as Json,
+  body: definition,
 })
 
 /**

@@ -129,7 +129,7 @@ export function decodeWithSchema(
 ): ApiObject | Status {
   const { resource, info, warnings, body } = exchange
   const { schema, defined } = resource.kind
-  if (schema === "" && !defined) return draftOf(object) as unknown as ApiObject
+  if (schema === "" && !defined) return draftOf(object) as ApiObject
   const decoded = defined ? defined.read(object as JsonObject) : decodeBySchema(schema, object)
   if (!decoded.ok) return refuseType(decoded.error)
   const { value, unknownFields } = decoded.value

@@ -220,8 +220,9 @@ describe("a CustomResourceDefinition", () => {
   it("appears in OpenAPI, at a new URL after each change", () => {
     const world = defined()
     const address = (): string =>
-      (world.request("GET", "/openapi/v3").body as unknown as { paths: Record<string, { serverRelativeURL: string }> })
-        .paths["apis/example.com/v1"]?.serverRelativeURL ?? ""
+      (world.request("GET", "/openapi/v3").body as { paths: Record<string, { serverRelativeURL: string }> }).paths[
+        "apis/example.com/v1"
+      ]?.serverRelativeURL ?? ""
     const before = address()
     expect(world.request("GET", before).body).toMatchObject({
       components: {

@@ -35,8 +35,7 @@ function traffic(world: ApiWorld, from: Micros, spread: number): number[] {
   })
 }
 
-const bodyOf = (world: ApiWorld, n: number): ApiObject =>
-  (world.response(n) as HttpResponse).body as unknown as ApiObject
+const bodyOf = (world: ApiWorld, n: number): ApiObject => (world.response(n) as HttpResponse).body as ApiObject
 
 describe("a simulation with an API server", () => {
   it("resumes identically from a checkpoint taken during requests", () => {
@@ -85,7 +84,7 @@ describe("when a component is killed during requests", () => {
           for (const [i, n] of sent.slice(0, 20).entries()) {
             const response = world.response(n)
             if (!response || response.status >= 300) continue
-            const written = response.body as unknown as ApiObject
+            const written = response.body as ApiObject
             const now = world.object("GET", `${leases}/l${i % 10}`)
             expect(now.metadata.uid).toBe(written.metadata.uid)
             expect(Number(now.metadata.resourceVersion)).toBeGreaterThanOrEqual(
@@ -109,7 +108,7 @@ describe("when a component is killed during requests", () => {
     world.run(40)
     const acknowledged = sent.slice(0, 10).filter((n) => world.response(n)?.status === 201)
     expect(acknowledged.length).toBeGreaterThan(3)
-    const { items } = world.request("GET", leases).body as unknown as { items: ApiObject[] }
+    const { items } = world.request("GET", leases).body as { items: ApiObject[] }
     const uids = items.map(({ metadata }) => metadata.uid)
     for (const n of acknowledged) expect(uids).toContain(bodyOf(world, n).metadata.uid)
   })
@@ -137,7 +136,7 @@ describe("a client that disconnects", () => {
 
 describe("when etcd is unavailable", () => {
   const statusLine = (response: HttpResponse | undefined): string =>
-    response ? `${response.status} ${(response.body as unknown as Status).message}` : "none"
+    response ? `${response.status} ${(response.body as Status).message}` : "none"
 
   it("requests fail with etcd's error, cached reads continue, and no request is left running", () => {
     const world = new ApiWorld()
@@ -222,7 +221,7 @@ describe("over time", () => {
         void (
           actor === "kube-apiserver" &&
           body.type === "packet" &&
-          (body as unknown as Packet).frame.type === "request" &&
+          (body as Packet).frame.type === "request" &&
           arrived++
         ),
     }

@@ -57,7 +57,7 @@ function refusalOf(world: ApiWorld, kind: Kind, object: JsonObject): string {
   const placed =
     kind.namespaced && isObject(metadata) ? { ...object, metadata: { ...metadata, namespace: "default" } } : object
   const { body } = world.request("POST", `${collectionPath(kind, "default")}?dryRun=All&fieldValidation=Strict`, placed)
-  const { kind: responseKind, code, message } = body as unknown as Status
+  const { kind: responseKind, code, message } = body as Status
   // A 409 AlreadyExists counts as accepted, because the server checks for an existing object only after all validation
   // has passed.
   return responseKind === "Status" && code !== 409 ? `${code} ${message}` : ""

@@ -7,7 +7,7 @@ import type { HandlerResult } from "./exchange.ts"
 import type { Origin } from "./origin.ts"
 
 /** Identifies an entry of an object's `managedFields`. */
-export interface ManualWrite {
+export type ManualWrite = {
   readonly uid: string
   readonly manager: string
   readonly subresource: string

@@ -137,7 +137,7 @@ describe("a list", () => {
 
   it("with an expired continue token gets a new token that continues at the current revision", () => {
     const world = open("a", "b", "c")
-    const first = world.request("GET", `${configMaps}?limit=1`).body as unknown as List<ApiObject>
+    const first = world.request("GET", `${configMaps}?limit=1`).body as List<ApiObject>
     const nextPage = (token = ""): ReturnType<ApiWorld["request"]> =>
       world.request("GET", `${configMaps}?continue=${encodeURIComponent(token)}`)
     world.request("DELETE", `${configMaps}/b`)
@@ -148,7 +148,7 @@ describe("a list", () => {
       status: 410,
       body: { reason: "Expired", metadata: { continue: expect.any(String) as string } },
     })
-    expect(namesIn(nextPage((late.body as unknown as Status).metadata.continue).body)).toEqual(["c"])
+    expect(namesIn(nextPage((late.body as Status).metadata.continue).body)).toEqual(["c"])
     expect(nextPage("v1:0:a").status).toBe(400)
   })
 })

@@ -69,26 +69,24 @@ export function convertBody({ kind }: Resource, format: OutputFormat, body: Json
   if (body["kind"] === "Status") return body
   const isList = Array.isArray(body["items"])
   if (format.kind === "PartialObjectMetadata")
-    return isList
-      ? listMismatch(format.kind, "a list", kind, kind.listKind)
-      : partial(format, body as unknown as ApiObject)
+    return isList ? listMismatch(format.kind, "a list", kind, kind.listKind) : partial(format, body as ApiObject)
   if (format.kind === "PartialObjectMetadataList") {
     if (!isList) return listMismatch(format.kind, "not a list", kind, kind.kind)
-    const { metadata, items } = body as unknown as List<ApiObject>
+    const { metadata, items } = body as List<ApiObject>
     return {
       kind: format.kind,
       apiVersion: apiVersionOf(format),
       metadata,
       items: items.map((item) => partial(format, item)),
-    } as unknown as Json
+    }
   }
   const printed = body["kind"] === scale.kind ? (scale as Kind) : kind
   if (!isList) {
-    const object = body as unknown as ApiObject
+    const object = body as ApiObject
     return table(printed, format, versionOf(object.metadata), [object], now, true)
   }
-  const { metadata, items } = body as unknown as List<ApiObject>
-  return table(printed, format, metadata as JsonObject, items, now, true)
+  const { metadata, items } = body as List<ApiObject>
+  return table(printed, format, metadata, items, now, true)
 }
 
 /**
@@ -108,7 +106,7 @@ export function convertEvent(
     format.kind === "Table"
       ? table(kind, format, versionOf(object.metadata), [object], now, heading)
       : partial(format, object)
-  return deepFreeze({ type: event.type, object: converted as unknown as ApiObject })
+  return deepFreeze({ type: event.type, object: converted as ApiObject })
 }
 
 const apiVersionOf = ({ version }: OutputFormat): string => `meta.k8s.io/${version}`
@@ -125,7 +123,7 @@ function partial(format: OutputFormat, object: ApiObject): JsonObject {
   const made: JsonObject = deepFreeze({
     kind: "PartialObjectMetadata",
     apiVersion: apiVersionOf(format),
-    metadata: object.metadata as unknown as Json,
+    metadata: object.metadata,
   })
   cacheHash(made)
   known.set(format.version, made)
@@ -159,12 +157,7 @@ const definitionOf = ({ name, type, format, description, priority }: Column<ApiO
 })
 
 function rowOf(kind: Kind, format: OutputFormat, object: ApiObject, now: Instant): JsonObject {
-  const included =
-    format.include === "None"
-      ? null
-      : format.include === "Object"
-        ? (object as unknown as Json)
-        : partial(format, object)
+  const included = format.include === "None" ? null : format.include === "Object" ? object : partial(format, object)
   const conditions = kind.kind === "Pod" ? completion(object) : undefined
   // A bookmark's object has only a resourceVersion, so compute its row's cells from an empty object of the kind.
   const printed = object.metadata.name === undefined ? emptyOf(kind) : object

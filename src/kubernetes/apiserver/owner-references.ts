@@ -7,7 +7,7 @@ export function dropRepeatedOwners({ info, warnings }: Exchange, { metadata }: A
   const { ownerReferences: owners = [] } = metadata
   if (owners.length < 2) return
   const isRepeated = (owner: unknown, i: number): boolean =>
-    owners.slice(0, i).some((earlier) => equalJson(earlier as unknown as Json, owner as Json))
+    owners.slice(0, i).some((earlier) => equalJson(earlier, owner as Json))
   const uids = owners.filter(isRepeated).map(({ uid }) => uid)
   if (uids.length === 0) return
   metadata.ownerReferences = owners.filter((owner, i) => !isRepeated(owner, i))

@@ -1,7 +1,6 @@
 import type { ApiObject, Status } from "../../core/api/meta.ts"
 import { isFailure } from "../../core/api/status.ts"
 import { toYaml } from "../../core/api/yaml-writer.ts"
-import type { Json } from "../../core/base/json.ts"
 import { respond } from "../../machine/net/rpc.ts"
 import type { HttpRequest, HttpResponse } from "../../machine/net/http.ts"
 import type { Context } from "../../core/sim/types.ts"
@@ -55,7 +54,7 @@ export function responseOf(response: Exclude<HandlerResult, { type: "watching" }
   if (isFailure(response)) return errorResponse(response, [])
   if (response.type === "refused") return errorResponse(response.status, response.warnings)
   const { code, body, warnings = [], headers = {} } = response
-  return Object.freeze({ status: code, headers: headersOf(warnings, headers), body: body as Json })
+  return Object.freeze({ status: code, headers: headersOf(warnings, headers), body })
 }
 
 /** Serializes the response as YAML if the client prefers that. */
@@ -76,7 +75,7 @@ function errorResponse(status: Status, warnings: readonly string[]): HttpRespons
   return Object.freeze({
     status: status.code ?? 500,
     headers: headersOf(warnings, seconds === undefined ? {} : { "retry-after": String(seconds) }),
-    body: status as unknown as Json,
+    body: status,
   })
 }
 
@@ -110,7 +109,7 @@ export function recordAudit(
 ): void {
   const { info } = origin
   if (origin.audited) {
-    const body = response?.type === "answer" ? (response.body as Json) : undefined
+    const body = response?.type === "answer" ? response.body : undefined
     auditResponse(state, context, origin, { code, status, body, streams: response?.type === "watching" })
   }
   const entry = {

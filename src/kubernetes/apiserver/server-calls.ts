@@ -77,7 +77,7 @@ export type ServerCall =
   | { readonly type: "join"; readonly head: HttpResponse }
   | { readonly type: "watch"; readonly plan: WatchPlan; readonly initial: readonly WatchEvent[] }
 
-export interface LocalWebhookRequest {
+export type LocalWebhookRequest = {
   readonly url: string
   /** PEM. If it is empty, the system's authorities are trusted. */
   readonly caBundle: string

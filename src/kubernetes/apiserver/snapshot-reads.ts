@@ -38,7 +38,7 @@ export function serveSnapshot(
   return {
     status: isFailure(body) ? (body.code ?? 500) : 200,
     headers: { "content-type": "application/json" },
-    body: body as Json,
+    body,
   }
 }
 
@@ -59,9 +59,7 @@ function read(
     info.name === "" || info.verb === "list"
       ? list(objects, info, resource)
       : (objects.at(resource, info.namespace, info.name) ?? notFound(resource.name, info.name))
-  return format && !isFailure(body)
-    ? convertBody(resource, format, body as unknown as JsonObject, now)
-    : (body as unknown as Json)
+  return format && !isFailure(body) ? convertBody(resource, format, body as JsonObject, now) : (body as unknown as Json)
 }
 
 function list(

@@ -11,7 +11,7 @@ const objects = new WeakMap<object, ApiObject>()
 
 /** The object in an etcd key-value pair. */
 export const objectOf = ({ value, modRevision }: KeyValue): ApiObject =>
-  withRevision(plaintextOf(value) as unknown as ApiObject, modRevision)
+  withRevision(plaintextOf(value) as ApiObject, modRevision)
 
 /** A stored value with `revision` as its resourceVersion. The result is cached. */
 export function withRevision(value: ApiObject, revision: number): ApiObject {
@@ -34,7 +34,7 @@ export const atRevision = (value: ApiObject, resourceVersion: string): ApiObject
  */
 export function toValue(draft: ApiObject): Json {
   const { resourceVersion: _revision, selfLink: _link, ...metadata } = draft.metadata
-  return { ...draft, metadata } as unknown as Json
+  return { ...draft, metadata }
 }
 
 export const revisionOf = (object: ApiObject): number => Number(object.metadata.resourceVersion)

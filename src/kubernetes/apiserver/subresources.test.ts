@@ -319,7 +319,7 @@ describe("a token of a ServiceAccount", () => {
     expect(header).toMatch(/^\{"alg":"RS256","kid":"[\w-]{43}"\}$/)
     const { iat, exp, sub } = claimsOf(request)
     expect([(exp as number) - (iat as number), sub]).toEqual([3600, "system:serviceaccount:default:default"])
-    expect(Date.parse(request.status?.expirationTimestamp as unknown as string) / 1000).toBe(exp)
+    expect(Date.parse(request.status?.expirationTimestamp as string) / 1000).toBe(exp)
   })
 
   it("is bound to the Pod when a kubelet requests it, and its expiry is extended to a year", () => {

@@ -51,7 +51,7 @@ export function fillForUpdate({ metadata }: ApiObject, { metadata: old }: ApiObj
   for (const field of preservedFields) {
     if (field === "uid") continue
     if (old[field] === undefined) delete metadata[field]
-    else (metadata as unknown as Record<string, unknown>)[field] = old[field]
+    else (metadata as Record<string, unknown>)[field] = old[field]
   }
 }
 

@@ -88,7 +88,7 @@ describe("a watch", () => {
     const api = world()
     const refused = (query: string): string => {
       const { status, body } = api.request("GET", `${leases}?watch=1&${query}`)
-      return `${status} ${(body as unknown as Status).message?.replace('ListOptions.meta.k8s.io "" is invalid: ', "")}`
+      return `${status} ${(body as Status).message?.replace('ListOptions.meta.k8s.io "" is invalid: ', "")}`
     }
     expect(
       [

@@ -4,7 +4,7 @@ import type { ApiObject, Status } from "../../core/api/meta.ts"
 import { conflict, invalid, isFailure } from "../../core/api/status.ts"
 import { prepareForUpdate, validateObject } from "../../core/api/strategy.ts"
 import { warningsOf } from "../../core/api/warnings/index.ts"
-import { equalJson, type Json } from "../../core/base/json.ts"
+import { equalJson } from "../../core/base/json.ts"
 import type { Operation } from "../etcd/transaction.ts"
 import type { Revision } from "../etcd/key-value.ts"
 import { admit } from "./admission/plugin.ts"
@@ -92,12 +92,7 @@ function* tryToWrite(exchange: Exchange, key: string, decide: Decide): RequestFl
 
 /** Whether a put would change nothing. Such a write is skipped, and the object keeps its resourceVersion. */
 function isUnchanged(change: Change, served: ApiObject | undefined): boolean {
-  return (
-    change.type === "put" &&
-    change.after === undefined &&
-    served !== undefined &&
-    equalJson(change.draft as unknown as Json, served as unknown as Json)
-  )
+  return change.type === "put" && change.after === undefined && served !== undefined && equalJson(change.draft, served)
 }
 
 function* commit(
@@ -109,7 +104,7 @@ function* commit(
   if (change.type === "remove") return yield* remove(exchange, key, current as ApiObject, change.last)
   const put = yield* putOperation(exchange, key, change.draft)
   if (isFailure(put)) return put
-  const value = put.value as unknown as ApiObject
+  const value = put.value as ApiObject
   if (exchange.dryRun)
     return { object: current ? withRevision(value, revisionOf(current)) : value, done: current ? "updated" : "created" }
   const response = yield* callEtcd({

@@ -54,7 +54,7 @@ const scan: Controller = {
   reconcile(_, view) {
     const reply = replyFor(key, view)
     if (reply?.status === 200) {
-      const plan = decide((reply.body as unknown as { readonly items: NodeGroup[] }).items, view)
+      const plan = decide((reply.body as { readonly items: NodeGroup[] }).items, view)
       return { ...plan, remember: { ...plan.remember, ...forgetCalls(key), [memory.due]: null } }
     }
     const nextScan = nextOnGrid(view.beganAt, scanInterval, view.now)

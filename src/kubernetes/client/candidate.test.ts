@@ -23,7 +23,7 @@ it("ignores the leader's timers until it is elected", () => {
       return component.start(context, config)
     },
   }
-  const world = new ApiWorld({ beside: [[eager as Program, { server: "10.0.0.10" }]] })
+  const world = new ApiWorld({ beside: [[eager, { server: "10.0.0.10" }]] })
   world.run(8)
   expect(calls).toEqual(["begins"])
 })

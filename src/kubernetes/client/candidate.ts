@@ -26,7 +26,7 @@ import type { Credentials } from "../../machine/config/kubeconfig.ts"
 import type { ElectionSettings } from "../../machine/config/leader-election.ts"
 
 /** Configuration shared by all components that use leader election. */
-export interface CandidateConfig {
+export type CandidateConfig = {
   readonly server: string
   readonly limited?: boolean
   /** The IP address of the component's Pod, if the Pod does not use the host's network. */
@@ -107,7 +107,7 @@ export function candidate<S extends Candidate>(
 }
 
 function newCandidate(context: Context, name: string, events: Recorder, { user }: Requester, given: Json): Candidate {
-  const config = given as unknown as CandidateConfig
+  const config = given as CandidateConfig
   const identity = `${context.hostName}_${context
     .draw("identity", 2 ** 32)
     .toString(16)

@@ -39,7 +39,7 @@ const emitter: Program<EmitterState> = {
 }
 
 const worldOf = (...lines: ScriptedResponse[]): FollowerWorld =>
-  new FollowerWorld({ server: scriptedServer({ events: lines }), listener: emitter as Program })
+  new FollowerWorld({ server: scriptedServer({ events: lines }), listener: emitter })
 
 function emit(world: FollowerWorld, message: string, more: Partial<EventDraft["involved"]> = {}): void {
   const draft: EventDraft = {
@@ -55,7 +55,7 @@ function emit(world: FollowerWorld, message: string, more: Partial<EventDraft["i
 const masked = (text: string): string => text.replace(/\.[0-9a-f]{16}/, ".*")
 const writesOf = ({ serverRequests }: FollowerWorld): string[] =>
   serverRequests.map(({ request: { method, path, body } }) => {
-    const { message, count } = body as unknown as { readonly message: string; readonly count: number }
+    const { message, count } = body as { readonly message: string; readonly count: number }
     return masked(`${method} ${path} ${message} x${count}`)
   })
 

@@ -2,7 +2,7 @@ import { seconds, type Micros } from "../../core/base/time.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
 import { Table } from "../../core/base/table.ts"
 import { formatTime, instantAt, type Instant } from "../../core/base/instant.ts"
-import type { Json, JsonObject } from "../../core/base/json.ts"
+import type { JsonObject } from "../../core/base/json.ts"
 import type { Sockets } from "../../machine/net/sockets.ts"
 import type { Body, Context } from "../../core/sim/types.ts"
 import { sendRequest, type ApiClient, type Requester, type ApiReply } from "./api-client.ts"
@@ -137,7 +137,7 @@ function create(context: Context, net: Sockets, client: ApiClient, self: Recorde
     apiVersion: "v1",
     kind: "Event",
     metadata: { name: observed.name, namespace: namespaceOf(draft) },
-    involvedObject: { ...involved } as unknown as Json,
+    involvedObject: { ...involved },
     reason,
     message,
     source: self.host === "" ? { component: self.component } : { component: self.component, host: self.host },

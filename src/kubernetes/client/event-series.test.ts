@@ -45,7 +45,7 @@ const emitter: Program<EmitterState> = {
 }
 
 const worldOf = (...lines: ScriptedResponse[]): FollowerWorld =>
-  new FollowerWorld({ server: scriptedServer({ events: lines }), listener: emitter as Program })
+  new FollowerWorld({ server: scriptedServer({ events: lines }), listener: emitter })
 const emit = (world: FollowerWorld, revision: string): void => world.sendToFollower({ type: "say", revision } as Emit)
 const writesOf = ({ serverRequests }: FollowerWorld): string[] =>
   serverRequests.map(

@@ -131,7 +131,7 @@ export function onElectionReply(
     return "none"
   }
   if (call === "get" && status === 200) {
-    observe(self, body as unknown as ApiObject, context)
+    observe(self, body as ApiObject, context)
     if (isFree(self, context.now)) takeOver(context, net, client, self)
     else pause(context, self)
     return "none"
@@ -143,7 +143,7 @@ export function onElectionReply(
     send(context, net, client, self, "get", undefined)
     return "none"
   }
-  return held(context, self, body as unknown as ApiObject)
+  return held(context, self, body as ApiObject)
 }
 
 /**
@@ -240,9 +240,7 @@ function heldLease(context: Context, self: Election, lease: ApiObject | undefine
   const now = formatMicroTime(instantAt(context.epochMicros as Instant, context.now))
   const mine = spec.holderIdentity === self.identity
   const transitions = lease === undefined ? 0 : (spec.leaseTransitions ?? 0) + (mine ? 0 : 1)
-  const metadata = lease
-    ? (lease.metadata as unknown as JsonObject)
-    : { name: self.settings.name, namespace: self.settings.namespace }
+  const metadata = lease ? lease.metadata : { name: self.settings.name, namespace: self.settings.namespace }
   const acquireTime = mine && spec.acquireTime ? spec.acquireTime : now
   return {
     apiVersion: "coordination.k8s.io/v1",

@@ -4,7 +4,7 @@ import type { Context, HostId, HostSpec } from "../../core/sim/types.ts"
 import { failure, methodNotAllowed, providerName, region, success, type CloudService } from "./api.ts"
 
 /** A virtual machine. It has the name of its host, which is also the name of its Node. */
-export interface Instance {
+export type Instance = {
   readonly name: string
   readonly providerID: string
   readonly type: string

@@ -2,7 +2,7 @@ import type { Disk } from "../../core/sim/types.ts"
 import { listRecords, readRecord } from "./records.ts"
 
 /** The configuration that the service controller requests. */
-export interface LoadBalancerSpec {
+export type LoadBalancerSpec = {
   /** "namespace/name" of its Service. */
   readonly service: string
   readonly requestedAddress?: string

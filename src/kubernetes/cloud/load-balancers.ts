@@ -23,7 +23,7 @@ export const loadBalancers: CloudService = {
   collection,
   handle(request, context) {
     const { method, name, body } = request
-    if (method === "PUT") return ensure(context, name, body as unknown as LoadBalancerSpec)
+    if (method === "PUT") return ensure(context, name, body as LoadBalancerSpec)
     if (method !== "DELETE") return methodNotAllowed(request)
     removeRecord(context.disk, collection, name)
     changed(context)

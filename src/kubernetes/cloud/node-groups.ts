@@ -8,7 +8,7 @@ import { instanceNotFound } from "./instances.ts"
  * Identical instances in one zone that the cloud launches on request, like an AWS Auto Scaling group.
  * Recordings address hosts by position, so its members are spare hosts that exist from the start. Unlike real instances, they reuse their names.
  */
-export interface NodeGroup {
+export type NodeGroup = {
   readonly name: string
   readonly region: string
   readonly zone: string

@@ -5,7 +5,7 @@ import { findInstance, instanceNotFound } from "./instances.ts"
 import { listRecords, readRecord, removeRecord, writeRecord } from "./records.ts"
 
 /** The cloud's router forwards packets for a Pod CIDR to this instance. The route has the instance's name. */
-export interface CloudRoute {
+export type CloudRoute = {
   readonly instance: string
   readonly cidr: string
   readonly address: string

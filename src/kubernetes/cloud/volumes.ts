@@ -9,7 +9,7 @@ import { failure, methodNotAllowed, success, type CloudResponse, type CloudServi
 import { findInstance, instanceNotFound } from "./instances.ts"
 import { listRecords, readRecord, removeRecord, writeRecord } from "./records.ts"
 
-export interface CloudVolume {
+export type CloudVolume = {
   readonly id: string
   readonly type: "disk" | "share"
   readonly sizeBytes: number

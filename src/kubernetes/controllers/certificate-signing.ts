@@ -62,7 +62,7 @@ export const certificateSigning: Controller = {
         {
           method: "PUT",
           path: objectPath(sources.certificateSigningRequests, "", key, "status"),
-          body: { ...request, status } as unknown as Json,
+          body: { ...request, status },
           sees: { source: "certificateSigningRequests", key },
         },
       ],

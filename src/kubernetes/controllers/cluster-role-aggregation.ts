@@ -1,7 +1,7 @@
 import { objectPath } from "../../core/api/path.ts"
 import { aggregatedRules } from "../../core/api/rbac/aggregation.ts"
 import type { Role } from "../../core/api/rbac/policy.ts"
-import { equalJson, type Json } from "../../core/base/json.ts"
+import { equalJson } from "../../core/base/json.ts"
 import { readOf, settled, sources, type Controller } from "./runtime/contract.ts"
 
 /** Keeps the rules of a ClusterRole with an `aggregationRule` equal to those of the ClusterRoles that it selects. */
@@ -25,8 +25,8 @@ export const clusterRoleAggregation: Controller = {
     const role = view.get<Role>("clusterRoles", key)
     if (!role?.aggregationRule) return settled
     const rules = aggregatedRules(role, view.list<Role>("clusterRoles"))
-    if (equalJson(rules as unknown as Json, (role.rules ?? []) as unknown as Json)) return settled
-    const body = { ...role, rules } as unknown as Json
+    if (equalJson(rules, role.rules ?? [])) return settled
+    const body = { ...role, rules }
     return {
       type: "write",
       writes: [

@@ -1,5 +1,5 @@
 /** The fields common to conditions of every kind. */
-export interface Condition {
+export type Condition = {
   readonly type: string
   readonly status: string
   readonly reason?: string

@@ -7,8 +7,7 @@ import { Workloads } from "../../dev/testing/workloads.ts"
 import { rootCaPublisher } from "./root-ca-publisher.ts"
 import { serviceAccount } from "./service-account.ts"
 
-const named = (world: Workloads, kind: string): string[] =>
-  world.all(kind).map((object) => keyOf(object as unknown as ApiObject))
+const named = (world: Workloads, kind: string): string[] => world.all(kind).map((object) => keyOf(object as ApiObject))
 
 describe("the default ServiceAccount and the root CA ConfigMap", () => {
   it("are created soon after their namespace, and recreated when deleted", () => {
@@ -85,7 +84,7 @@ describeTable("garbage-collection", (cases) => {
       })
       // Upstream's test manages two ServiceAccounts. This controller manages only `default`, as in real clusters.
       const expected = field<string[] | undefined>("ExpectCreatedServiceAccounts") ?? []
-      expect(created.map(({ body }) => (body as unknown as ApiObject).metadata.name)).toEqual(
+      expect(created.map(({ body }) => (body as ApiObject).metadata.name)).toEqual(
         expected.filter((name) => name === "default"),
       )
     },

@@ -59,7 +59,7 @@ export function provider({
       const namespace = view.get<Namespace>("namespaces", key)
       if (!namespace || (isDeleting(namespace) && !recreatesWhileTerminating)) return settled
       const object: JsonObject = { ...fixed, ...fields?.(view) }
-      const present = view.get<ApiObject>(source, `${key}/${name}`) as unknown as JsonObject | undefined
+      const present: JsonObject | undefined = view.get<ApiObject>(source, `${key}/${name}`)
       if (present && (keeps === undefined || JSON.stringify(present[keeps]) === JSON.stringify(object[keeps])))
         return settled
       const path = collectionPath(sources[source], key)

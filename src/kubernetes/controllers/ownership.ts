@@ -134,9 +134,7 @@ export function adoptersOf(
 ): string[] {
   if (!object || controllerOf(object) || object.metadata.deletionTimestamp !== undefined) return []
   const hasChanged =
-    !before ||
-    controllerOf(before) !== undefined ||
-    !equalJson(before.metadata.labels as Json | undefined, object.metadata.labels as Json | undefined)
+    !before || controllerOf(before) !== undefined || !equalJson(before.metadata.labels, object.metadata.labels)
   if (!hasChanged) return []
   return view
     .inNamespace(source, object.metadata.namespace ?? "")

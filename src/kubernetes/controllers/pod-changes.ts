@@ -26,7 +26,7 @@ export function checkedPodChanges<Owner extends ApiObject>(
   writes: readonly Write[],
 ): PodChanges<Owner> | undefined {
   const podWrites = writes.filter(({ sees }) => sees?.source === "pods")
-  const created = podWrites.filter(({ method }) => method === "POST").map(({ body }) => body as unknown as Pod)
+  const created = podWrites.filter(({ method }) => method === "POST").map(({ body }) => body as Pod)
   const deletions = podWrites.filter(({ method }) => method === "DELETE")
   if (created.length + deletions.length === 0) return undefined
 

@@ -15,7 +15,7 @@ type Templated = ApiObject & {
 
 /** The strategic merge patch that restores a workload's current template. */
 const dataOf = ({ spec }: Templated): JsonObject => ({
-  spec: { template: { ...(spec?.template as unknown as JsonObject), $patch: "replace" } },
+  spec: { template: { ...(spec?.template as JsonObject), $patch: "replace" } },
 })
 
 /** Go writes a map's keys in order, and its clients compare a revision's data byte by byte. */
@@ -35,14 +35,12 @@ export const revisionsOf = <T extends Templated>(
   revisions: readonly ControllerRevision[],
 ): readonly ControllerRevision[] => {
   const desired = dataOf(owner)
-  return revisions
-    .filter(({ data }) => equalJson(data as Json | undefined, desired))
-    .toSorted((a, b) => b.revision - a.revision)
+  return revisions.filter(({ data }) => equalJson(data, desired)).toSorted((a, b) => b.revision - a.revision)
 }
 
 export function templateIn({ data }: ControllerRevision): PodTemplate {
   const { $patch: _, ...template } = ((data as JsonObject)["spec"] as JsonObject)["template"] as JsonObject
-  return template as unknown as PodTemplate
+  return template
 }
 
 export const newest = (revisions: readonly ControllerRevision[]): number =>
@@ -70,13 +68,13 @@ export function snapshot(
     ...(annotations ? { annotations } : {}),
     ownerReferences: [{ ...controllerRefTo(of, owner) }],
   }
-  const body = {
+  const body: JsonObject = {
     apiVersion: "apps/v1",
     kind: "ControllerRevision",
     metadata,
     data: withSortedKeys(dataOf(owner)),
     revision: newest(old) + 1,
-  } as unknown as JsonObject
+  }
   return {
     method: "POST",
     path: collectionPath(sources.controllerRevisions, namespace),
@@ -89,7 +87,7 @@ export function snapshot(
 export const renumber = (revision: ControllerRevision, number: number): Write => ({
   method: "PUT",
   path: objectPath(sources.controllerRevisions, revision.metadata.namespace, revision.metadata.name),
-  body: { ...revision, revision: number } as unknown as Json,
+  body: { ...revision, revision: number },
   sees: { source: "controllerRevisions" },
 })
 

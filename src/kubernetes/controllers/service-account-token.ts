@@ -8,7 +8,6 @@ import {
   secretIssuer,
 } from "../../core/api/rules/service-account-token.ts"
 import { base64 } from "../../core/base/base64.ts"
-import type { Json } from "../../core/base/json.ts"
 import { rootCertificate } from "./root-certificate.ts"
 import { readOf, settled, sources, type Controller, type Plan, type Write } from "./runtime/contract.ts"
 
@@ -80,6 +79,6 @@ export const serviceAccountToken: Controller = {
         token: secret.data?.["token"] || base64(token),
       },
     }
-    return plan("serviceaccount-token/fill", { method: "PUT", body: filled as unknown as Json })
+    return plan("serviceaccount-token/fill", { method: "PUT", body: filled })
   },
 }

@@ -37,18 +37,15 @@ export const taintEviction: Controller = {
   watches: ["nodes", "pods"],
   wakes({ source, key, object, before }, view) {
     if (source === "nodes")
-      return equalJson(
-        noExecuteTaints(object as Node | undefined) as unknown as Json,
-        noExecuteTaints(before as Node | undefined) as unknown as Json,
-      )
+      return equalJson(noExecuteTaints(object as Node | undefined), noExecuteTaints(before as Node | undefined))
         ? []
         : view.by<Pod>("pods", "node", key).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
     const facts = (pod: Pod | undefined): Json => [
       pod?.metadata.uid ?? "",
       pod?.spec?.nodeName ?? "",
-      (pod?.spec?.tolerations ?? []) as unknown as Json,
+      pod?.spec?.tolerations ?? [],
     ]
-    return object && before && equalJson(facts(object as unknown as Pod), facts(before as unknown as Pod)) ? [] : [key]
+    return object && before && equalJson(facts(object as Pod), facts(before as Pod)) ? [] : [key]
   },
   reconcile(key, view) {
     const pod = view.get<Pod>("pods", key)

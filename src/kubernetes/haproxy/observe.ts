@@ -1,7 +1,7 @@
 import type { Host } from "../../core/sim/host.ts"
 import { clientsOf, isUp, type ProxyState } from "./state.ts"
 
-export interface HaproxyView {
+export type HaproxyView = {
   /** The ports that it listens on, and those of them that are in HTTP mode. */
   readonly ports: readonly number[]
   readonly httpPorts: readonly number[]

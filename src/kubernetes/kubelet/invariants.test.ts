@@ -40,8 +40,7 @@ function start(...initContainers: readonly JsonObject[]): Lab {
 }
 
 const kubeletOf = (lab: Lab): KubeletState => lab.process(worker, "kubelet")?.state as KubeletState
-const webOf = (lab: Lab): Pod =>
-  (lab.all("Pod") as unknown as Pod[]).find(({ metadata }) => metadata.name === "web") as Pod
+const webOf = (lab: Lab): Pod => (lab.all("Pod") as Pod[]).find(({ metadata }) => metadata.name === "web") as Pod
 
 /** Every sync of the Pod "web" takes these actions too. */
 function plantActions(actions: Partial<PodActions>): void {
@@ -92,7 +91,7 @@ test("stops when a Pod leaves a terminal phase", () => {
 
 test("stops when it admits a Pod that does not fit", () => {
   const node = { hostName: "node-1", disk: { read: () => undefined } as unknown as Disk }
-  const second = podWith([]) as unknown as Pod
+  const second = podWith([]) as Pod
   expect(() => checkAdmission(kubeletOf(start()), node, second)).toThrow("more cpu than is allocatable")
 })
 

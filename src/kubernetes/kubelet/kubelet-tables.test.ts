@@ -112,7 +112,7 @@ function fromTable(
     initToStart: numbers("InitContainersToStart"),
     toStart: numbers("ContainersToStart"),
     ephemeralToStart: numbers("EphemeralContainersToStart"),
-    toKill: kills as unknown as Kill[],
+    toKill: kills as Kill[],
     toReset: resets.map(({ containerID, kill }) => ({ id: containerID, kill }) as never),
     ...(expected["UpdatePodResources"] === true ||
     expected["UpdatePodLevelResources"] === true ||
@@ -139,7 +139,7 @@ interface PhaseCase {
 }
 
 function phaseCase(value: Record<string, never>): Pair {
-  const row = value as unknown as PhaseCase
+  const row = value as PhaseCase
   const pod = podOf(row.pod ?? (row.spec ? { spec: row.spec } : {}))
   const statuses = row.statuses ?? [
     ...(pod.status.initContainerStatuses ?? []),
@@ -260,7 +260,7 @@ const graceCase: Runner = (value) => {
 }
 
 const podGraceCase: Runner = (value) => {
-  const row = value as unknown as Record<
+  const row = value as Record<
     | "podDeletionGracePeriodSeconds"
     | "podSpecTerminationGracePeriodSeconds"
     | "gracePeriodOverride"

@@ -77,7 +77,7 @@ const requesterOf = (name: string): Requester =>
 export const kubelet: Program<KubeletState> = {
   name: "kubelet",
   start(context, machine) {
-    const config = startService(context, machine as unknown as KubeletConfig)
+    const config = startService(context, machine as KubeletConfig)
     // `startService` failed and has exited the process, so this state is never used.
     if (!config) return {} as KubeletState
     const version = formatRelease(installedPackage(context.disk, "kubelet").release)

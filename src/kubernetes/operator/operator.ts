@@ -34,7 +34,7 @@ const noCertificate = { name: "", groups: [] }
 export const operator: Program<OperatorState> = {
   name: "operator",
   start(context, given) {
-    const config = given as unknown as ProcessConfig
+    const config = given as ProcessConfig
     const path = config.argv[1] ?? ""
     const filename = path.slice(path.lastIndexOf("/") + 1)
     const name = filename.replace(/\.m?js$/, "")

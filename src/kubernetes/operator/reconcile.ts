@@ -160,7 +160,7 @@ export function onResponse(state: OperatorState, context: Context, event: ApiRep
   const isAbsent = failure?.code === 404 && (call.method === "get" || call.method === "delete")
   if (failure) return respond(state, context, reconcile, isAbsent ? { value: null } : { failure })
   const resource = state.resources.get(typeKey(call.type))
-  const seen = resource && call.method === "get" ? [readOf(body as unknown as ApiObject, resource)] : []
+  const seen = resource && call.method === "get" ? [readOf(body as ApiObject, resource)] : []
   respond(state, context, { ...reconcile, read: withReads(reconcile.read, seen) }, { value: valueOf(call, body) })
 }
 

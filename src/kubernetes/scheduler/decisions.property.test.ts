@@ -32,18 +32,17 @@ const nodeArbitrary = (i: number): fc.Arbitrary<Node> =>
       taints: fc.array(taint, { maxLength: 2 }),
       unschedulable: fc.boolean(),
     })
-    .map(
-      ({ cpu, pods, zone, taints, unschedulable }) =>
-        deepFreeze({
-          apiVersion: "v1",
-          kind: "Node",
-          metadata: {
-            name: `node-${i}`,
-            labels: { "kubernetes.io/hostname": `node-${i}`, ...(zone ? { "topology.kubernetes.io/zone": zone } : {}) },
-          },
-          spec: { taints, unschedulable: unschedulable && i % 3 === 0 },
-          status: { allocatable: { cpu: `${cpu}`, memory: "4Gi", pods: `${pods}` } },
-        }) as unknown as Node,
+    .map(({ cpu, pods, zone, taints, unschedulable }) =>
+      deepFreeze({
+        apiVersion: "v1",
+        kind: "Node",
+        metadata: {
+          name: `node-${i}`,
+          labels: { "kubernetes.io/hostname": `node-${i}`, ...(zone ? { "topology.kubernetes.io/zone": zone } : {}) },
+        },
+        spec: { taints, unschedulable: unschedulable && i % 3 === 0 },
+        status: { allocatable: { cpu: `${cpu}`, memory: "4Gi", pods: `${pods}` } },
+      }),
     )
 
 const podArbitrary = (i: number): fc.Arbitrary<Pod> =>

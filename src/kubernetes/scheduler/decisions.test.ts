@@ -15,7 +15,7 @@ const nodeOf = (name: string, cpu: string, spec: object = {}): Node =>
     metadata: { name, labels: { "kubernetes.io/hostname": name } },
     spec,
     status: { allocatable: { cpu, memory: "8Gi", pods: "110" } },
-  }) as unknown as Node
+  })
 const podOf = (name: string, cpu: string, more: object = {}): Pod =>
   deepFreeze({
     apiVersion: "v1",
@@ -27,7 +27,7 @@ const podOf = (name: string, cpu: string, more: object = {}): Pod =>
       ...more,
     },
     status: {},
-  }) as unknown as Pod
+  })
 
 function clusterOf(nodes: readonly Node[], placed: readonly Pod[] = []): Cluster {
   const cluster = emptyCluster()

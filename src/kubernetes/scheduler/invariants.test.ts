@@ -50,7 +50,7 @@ test("stops before it assumes a Pod that does not fit", () => {
 
 test("stops before it assumes a Pod on a node that a filter rejects", () => {
   const { scheduler } = start()
-  const picky = pod("picky", "10m", { nodeSelector: { disk: "ssd" } }) as unknown as Pod
+  const picky = pod("picky", "10m", { nodeSelector: { disk: "ssd" } }) as Pod
   expect(() => checkPlacement(takeSnapshot(scheduler), picky, "node-1")).toThrow("a filter rejects")
 })
 

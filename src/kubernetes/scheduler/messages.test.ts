@@ -1,6 +1,5 @@
 import { expect, test } from "vitest"
 import { deepFreeze } from "../../core/base/freeze.ts"
-import type { Node } from "../../core/api/kinds/core/node.ts"
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
 import { assume, emptyCluster, setNode, snapshotOf, type Cluster } from "./cluster.ts"
 import { decide } from "./cycle.ts"
@@ -23,7 +22,7 @@ function clusterOf(specs: readonly object[] = [{}, {}, {}]): Cluster {
         metadata: { name, labels },
         spec,
         status: { allocatable: { cpu: "4", memory: "8Gi", pods: "110", "ephemeral-storage": "40Gi" } },
-      }) as unknown as Node,
+      }),
     )
   })
   return cluster

@@ -29,7 +29,7 @@ const podOf = (raw: unknown, uid = "u"): Pod => {
     metadata: { name: "", namespace: "", uid, ...value.metadata },
     spec: { containers: [], ...value.spec },
     status: value.status ?? {},
-  } as unknown as Pod
+  }
 }
 
 const codes: Readonly<Record<number, Rejection["code"]>> = { 2: "Unschedulable", 3: "UnschedulableAndUnresolvable" }

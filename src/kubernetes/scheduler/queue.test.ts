@@ -26,14 +26,13 @@ import {
 const rules: QueueRules = { order: (waiting) => prioritySort.queueSort?.(waiting) ?? "" }
 const cause = 1 as EventId
 const at = (n: number): Micros => seconds(n)
-const pod = (name: string, priority = 0): Pod =>
-  ({
-    apiVersion: "v1",
-    kind: "Pod",
-    metadata: { name, namespace: "default", uid: name },
-    spec: { containers: [], priority },
-    status: {},
-  }) as unknown as Pod
+const pod = (name: string, priority = 0): Pod => ({
+  apiVersion: "v1",
+  kind: "Pod",
+  metadata: { name, namespace: "default", uid: name },
+  spec: { containers: [], priority },
+  status: {},
+})
 
 function queueOf(...pods: Pod[]): Queue {
   const queue = emptyQueue()

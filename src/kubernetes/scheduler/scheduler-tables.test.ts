@@ -79,7 +79,7 @@ function podFrom(value: unknown): Pod {
     metadata,
     spec: { containers: [], ...raw.spec },
     status: raw.status ?? {},
-  }) as unknown as Pod
+  })
 }
 const withUid = (pod: Pod): Pod =>
   pod.metadata.uid ? pod : deepFreeze({ ...pod, metadata: { ...pod.metadata, uid: `made-${made++}` } })
@@ -89,7 +89,7 @@ const nodeFrom = (value: unknown): Node =>
     kind: "Node",
     ...(structuredClone(value) as object),
     metadata: { name: "", ...(value as { metadata?: object }).metadata },
-  }) as unknown as Node
+  })
 
 interface Given {
   readonly pod: Pod
@@ -128,7 +128,7 @@ function objectsIn(item: Case, source: Source): readonly ApiObject[] {
         : "replicasets"
   return ((item["objects"] ?? []) as object[])
     .filter((object) => kindOf(object) === source)
-    .map((object) => ({ apiVersion: "", kind: "", metadata: { name: "" }, ...object }) as ApiObject)
+    .map((object) => ({ apiVersion: "", kind: "", metadata: { name: "" }, ...object }))
 }
 
 function pluginFor(item: Case): Plugin {
@@ -440,7 +440,7 @@ function resultOf(item: Case): unknown {
     case "PodRequestsForScore":
       return { requests: podInfo(podFrom(item["pod"])).weights }
     case "NormalizedImageName":
-      return { name: imageName(item["input"] as unknown as string) }
+      return { name: imageName(item["input"] as string) }
     case "QueueSort": {
       const order = (each: unknown): string =>
         prioritySort.queueSort?.({ priority: (each as { pod: Pod }).pod.spec.priority ?? 0, since: 0 }) ?? ""

@@ -3,7 +3,6 @@ import { expect, test } from "vitest"
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
 import type { List } from "../../core/api/meta.ts"
 import type { Micros } from "../../core/base/time.ts"
-import type { Program } from "../../core/sim/types.ts"
 import { ApiWorld } from "../../dev/testing/apiserver.ts"
 import { caseCount } from "../../dev/testing/case-count.ts"
 import type { SchedulerState } from "./scheduler-state.ts"
@@ -25,7 +24,7 @@ test("despite component crashes, each Pod is bound once, no node is overcommitte
   })
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 1000 }), fc.array(step, { minLength: 6, maxLength: 18 }), (seed, steps) => {
-      const world = new ApiWorld({ seed, beside: [[scheduler as Program, { server: "10.0.0.10" }]] })
+      const world = new ApiWorld({ seed, beside: [[scheduler, { server: "10.0.0.10" }]] })
       world.run(3)
       world.account()
       for (const name of ["node-1", "node-2"]) {

@@ -12,7 +12,7 @@ import { memoised } from "../../core/base/memo.ts"
 import { readMapping } from "./config-file.ts"
 import { fail, noSuchFile, requireFile, type Startup } from "./startup.ts"
 
-export interface Credentials {
+export type Credentials = {
   /** The URL as written, for log lines. */
   readonly url: string
   /** "ADDRESS:PORT" */

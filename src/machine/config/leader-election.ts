@@ -3,7 +3,7 @@ import { seconds, type Micros } from "../../core/base/time.ts"
 import type { Flags } from "./flags.ts"
 import { fail } from "./startup.ts"
 
-export interface ElectionSettings {
+export type ElectionSettings = {
   /** If false, the component works without a Lease. */
   readonly enabled: boolean
   readonly namespace: string

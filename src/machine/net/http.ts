@@ -1,7 +1,7 @@
 import type { Json } from "../../core/base/json.ts"
 
 /** An authenticated user. A real cluster derives this from a client certificate or token. */
-export interface User {
+export type User = {
   readonly name: string
   readonly groups: readonly string[]
   readonly uid?: string
@@ -9,7 +9,7 @@ export interface User {
 }
 
 /** A request to an API server, with a real method, path and query, and a JSON body. */
-export interface HttpRequest {
+export type HttpRequest = {
   /** Clients outside the simulation may send methods that are not listed here. */
   readonly method: "GET" | "HEAD" | "POST" | "PUT" | "PATCH" | "DELETE"
   readonly path: string
@@ -29,7 +29,7 @@ export interface HttpRequest {
 export const readFieldsHeader = "x-orrery-read-fields"
 
 /** An HTTP response. For a watch, this is only the initial response, and the events follow as stream chunks. */
-export interface HttpResponse {
+export type HttpResponse = {
   readonly status: number
   readonly headers: Readonly<Record<string, string>>
   readonly body: Json

@@ -38,7 +38,7 @@ export type Effect =
   | { readonly type: "dns"; readonly patterns: readonly string[]; readonly answer: "SERVFAIL" | "NXDOMAIN" | "random" }
 
 /** A range of addresses, with one port or all. */
-export interface ExternalPeer {
+export type ExternalPeer = {
   readonly cidr: string
   readonly port?: number
 }
@@ -47,7 +47,7 @@ export interface ExternalPeer {
  * A network fault. Each end is a list of host names, zone names or "*". With `oneWay`, the reverse direction is
  * unaffected.
  */
-export interface Rule {
+export type Rule = {
   readonly id: string
   readonly from: readonly string[]
   readonly to: readonly string[]

@@ -84,7 +84,7 @@ class Network {
     seed: 1,
     epochMicros: 0,
     hosts: [node("node-1", 1), node("node-2", 2), node("laptop", 3)],
-    programs: { pod: pod as Program },
+    programs: { pod },
     fabric: fabric(),
   })
 

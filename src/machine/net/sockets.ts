@@ -10,7 +10,7 @@ import { acceptsEstablished, routePacket } from "./routing.ts"
 import type { ClientTls, ServerTls } from "./tls.ts"
 
 /** Why a connection or call failed, with the message that a Go client would print. */
-export interface NetError {
+export type NetError = {
   readonly code: "refused" | "timeout" | "reset" | "lost" | "deadline" | "closed" | "unreachable" | "tls"
   readonly message: string
   /** The server's certificate, at the end of a connection with `handshakeOnly`. */

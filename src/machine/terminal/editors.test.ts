@@ -9,7 +9,7 @@ const laptop = new LaptopScript()
 function open(line: string): { readonly run: string; readonly editor: unknown } {
   const run = laptop.enter(line)
   laptop.world.run((laptop.world.now + seconds(3)) as typeof laptop.world.now)
-  const outputs = laptop.world.takeOutputs() as unknown as readonly TerminalOutput[]
+  const outputs = laptop.world.takeOutputs() as readonly TerminalOutput[]
   return { run, editor: outputs.find((output) => output.type === "terminal/edit")?.editor }
 }
 

@@ -6,7 +6,7 @@ import { done } from "../shell/commands/contract.ts"
 import { instant } from "../../core/base/instant.ts"
 import { unreachable } from "../../core/base/assert.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
-import type { Json, JsonObject } from "../../core/base/json.ts"
+import type { Json } from "../../core/base/json.ts"
 import { plus, seconds } from "../../core/base/time.ts"
 import type { ExecUp } from "../net/exec.ts"
 import { resolveHost } from "../net/host-names.ts"
@@ -240,7 +240,7 @@ function performLocally(
         type: "terminal/document",
         run,
         index: request.index,
-        status: request.status as unknown as JsonObject | null,
+        status: request.status,
       })
       return { now: null }
     case "file":

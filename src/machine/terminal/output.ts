@@ -1,5 +1,4 @@
 import { deepFreeze } from "../../core/base/freeze.ts"
-import type { Json } from "../../core/base/json.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { push } from "../net/rpc.ts"
 import type { TerminalOutput } from "../shell/terminal.ts"
@@ -18,7 +17,7 @@ const clearScreen = "\x1b[H\x1b[J"
 /** Sends output to where its line was entered: to the page, or to an ssh client. */
 export function emit({ state, context }: Terminal, output: TerminalOutput): void {
   const session = state.sessions.get(output.run)
-  if (!session) return context.output(output as unknown as Json)
+  if (!session) return context.output(output)
   const send = (item: SshDown): void => push(context, state.net, session.handle, deepFreeze([item]))
   if (output.type === "terminal/out")
     send({ type: "out", text: output.text, ...(output.stream === "stderr" && !session.tty ? { stderr: true } : {}) })

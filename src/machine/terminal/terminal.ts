@@ -53,7 +53,7 @@ export function terminalOn(machine: Machine): Program {
     start: initialTerminalState,
     handle: (state, body, context) => handle(terminalOf(state, context), body),
   }
-  return terminal as Program
+  return terminal
 }
 
 function handle(terminal: Terminal, body: Body): void {

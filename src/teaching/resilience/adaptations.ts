@@ -23,7 +23,7 @@ export function adapt(
   nodes: readonly ApiObject[],
   waiting: readonly Container[],
 ): Adapted {
-  const objects = manifest.map((object) => draftOf(object as unknown as ApiObject) as unknown as Draft)
+  const objects = manifest.map((object) => draftOf(object as ApiObject))
   const specs = objects.map(podSpecOf).filter((spec) => spec !== undefined)
   const placement = adaptPlacement(specs, nodes)
   const assumptions = [

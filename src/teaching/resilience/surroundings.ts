@@ -67,9 +67,7 @@ function isForeign(object: JsonObject, manifest: readonly JsonObject[]): boolean
 }
 
 const storedOf = ({ reader: { store } }: HeadlessCluster, name: string): readonly JsonObject[] =>
-  builtinRegistry.kinds
-    .filter(({ kind }) => kind === name)
-    .flatMap((kind) => (store?.objects(kind) ?? []) as unknown as readonly JsonObject[])
+  builtinRegistry.kinds.filter(({ kind }) => kind === name).flatMap((kind) => store?.objects(kind) ?? [])
 
 function missingReferences(manifest: readonly JsonObject[], cluster: HeadlessCluster): readonly Reference[] {
   const exists = ({ kind, namespace, name }: Reference): boolean =>

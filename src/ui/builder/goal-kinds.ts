@@ -266,7 +266,7 @@ function differences(path: Path, current: Json | undefined, before: Json | undef
       [...path, Array.isArray(after) ? Number(key) : key],
       childOf(current, key),
       childOf(before, key),
-      value as Json,
+      value,
     ),
   )
 }

@@ -84,7 +84,7 @@ function set(document: Document, path: Path, value: Json): void {
     const entries = Array.isArray(value) ? [...(value as readonly Json[]).entries()] : Object.entries(value)
     const oldKeys = isMap(old) ? old.items.map((pair) => String(pair.key)) : [...old.items.keys()]
     for (const gone of oldKeys.toReversed()) if (!entries.some(([each]) => each === gone)) old.delete(gone)
-    for (const [each, item] of entries) set(document, [...path, each], item as Json)
+    for (const [each, item] of entries) set(document, [...path, each], item)
     return
   }
   if (isScalar(old) && old.value === value) return

@@ -188,11 +188,11 @@ export async function startNewIncident(level: Level, family?: Family): Promise<v
 
 /** Runs a scenario in its own cluster. `runSeed` varies its random choices. */
 export const runScenario = ({ name, topology, script, seed }: Scenario, runSeed = seed, speed = 1): Promise<void> =>
-  startRun({ name, cluster: topology as unknown as JsonObject, script, seed: runSeed }, speed)
+  startRun({ name, cluster: topology, script, seed: runSeed }, speed)
 
 /** Starts a student's exam in a new cluster. */
 export const startExam = ({ name, topology, script, seed }: Scenario, student: string, attempt = 1): Promise<void> =>
-  startRun({ name, cluster: topology as unknown as JsonObject, script, seed }, 1, student, attempt)
+  startRun({ name, cluster: topology, script, seed }, 1, student, attempt)
 
 /** Runs a drill at once. False if it cannot be loaded or is invalid. */
 export const runDrill = async (drill: DrillTitle): Promise<boolean> => runIfValid(await readDrill(drill))

@@ -4,7 +4,7 @@ import { isObject } from "../../core/base/json.ts"
 import { tabStorage } from "../state/storage.ts"
 
 /** A run that the builder has started. The scenario pane offers the way back while it shows a scenario of that title. */
-export interface BuilderRun {
+export type BuilderRun = {
   readonly purpose: "record" | "try"
   readonly title: string
   readonly draftId: string
@@ -14,7 +14,7 @@ const key = "builder.run"
 const stored = tabStorage.getJson(key)
 
 export const builderRun = createStore<BuilderRun | undefined>()(() =>
-  isObject(stored) ? (stored as unknown as BuilderRun) : undefined,
+  isObject(stored) ? (stored as BuilderRun) : undefined,
 )
 builderRun.subscribe((run) => tabStorage.setItem(key, JSON.stringify(run ?? null)))
 

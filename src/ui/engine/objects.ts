@@ -1,4 +1,4 @@
-import { equalJson, type Json } from "../../core/base/json.ts"
+import { equalJson } from "../../core/base/json.ts"
 import { Table } from "../../core/base/table.ts"
 import type { Frame, PodView, ResourceView } from "../../worker/protocol/protocol.ts"
 
@@ -46,7 +46,7 @@ export function mergeChanged(tables: ObjectTables, frame: Pick<Frame, "pods" | "
  * Compares two objects by value. The casts are safe because they are plain JSON, like everything that the engine sends.
  */
 const same = (a: PodView | ResourceView | undefined, b: PodView | ResourceView): boolean =>
-  a !== undefined && equalJson(a as unknown as Json, b as unknown as Json)
+  a !== undefined && equalJson(a, b)
 
 /** A copy-on-write update: each table is cloned when it is first written to. */
 class Draft {

@@ -65,7 +65,7 @@ export class SeenCluster {
     this.#whole = new ObjectTracker(epochMicros)
     for (const sighting of sightings.values()) {
       const { key, at, columns } = sighting
-      if (sighting.isWhole) this.#track(key, sighting.object as unknown as JsonObject)
+      if (sighting.isWhole) this.#track(key, sighting.object)
       this.#addView(sighting, { at, stale: now - at >= staleAfter, columns }, epochMicros)
     }
     // Without its Node, a Pod would be described as bound to one that does not exist.
@@ -84,7 +84,7 @@ export class SeenCluster {
       const whole = isWhole ? viewPod(key, object as Pod, epochMicros, false) : undefined
       this.pods.set(key, { ...(whole && isCurrent(sighting) ? whole : podOfRow(sighting, epochMicros, whole)), seen })
     } else if (pluralOf(key) === "nodes") {
-      const whole = isWhole ? viewNode(object as unknown as JsonObject, undefined, epochMicros) : undefined
+      const whole = isWhole ? viewNode(object, undefined, epochMicros) : undefined
       const view = isCurrent(sighting) ? whole : nodeOfRow(sighting, whole)
       if (view) this.nodes.set(key, { ...view, lastHeartbeatAt: undefined, seen })
     } else if (isCurrent(sighting) && pluralOf(key) !== "services") {
@@ -99,9 +99,7 @@ export class SeenCluster {
   graph(hiddenNamespaces: readonly string[]): ObjectGraph {
     // The page's filter offers only the namespaces that have been listed, so no other can be hidden.
     const hidden = hiddenNamespaces.filter((name) => this.#sightings.has(`namespaces/${name}`))
-    const all = new ObjectIndex(
-      new Map([...this.#sightings].map(([key, { object }]) => [key, object as unknown as JsonObject])),
-    )
+    const all = new ObjectIndex(new Map([...this.#sightings].map(([key, { object }]) => [key, object])))
     const whole = new ObjectIndex(this.#whole.all)
     const visible = [...this.#sightings.values()].filter(
       ({ key, object }) => drawnKindOf(key) && !hidden.includes(object.metadata.namespace ?? ""),

@@ -45,7 +45,7 @@ const collectionOf = ({ apiVersion, kind, plural }: TimedListing): string =>
   builtinRegistry.byKind(apiVersion, kind) ? plural : `${plural}.${apiVersion.split("/")[0]}`
 
 function keyIn(collection: string, { object }: ListedItem): string {
-  const { namespace, name } = (object as unknown as ApiObject).metadata
+  const { namespace, name } = (object as ApiObject).metadata
   return [collection, namespace, name].filter(Boolean).join("/")
 }
 

@@ -2,7 +2,7 @@ export type { BrowserInput, BrowserTab, LoadError, Page, Resource, Visit } from 
 export { browserLimits, emptyTab } from "../../commands/browser/contract.ts"
 
 /** Where a Service or an Ingress can be opened. Without a host, that is any node. */
-export interface WebAddress {
+export type WebAddress = {
   readonly scheme: "http" | "https"
   readonly host?: string
   readonly port?: number

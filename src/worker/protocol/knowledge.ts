@@ -14,7 +14,7 @@ export interface KnowledgeRequest {
 }
 
 /** When a command last showed an object, and what it showed. Set only at the level "Commands". */
-export interface Seen {
+export type Seen = {
   readonly at: Micros
   /** Whether that was so long ago that the object may well have changed. */
   readonly stale: boolean

@@ -267,7 +267,7 @@ export interface OtherBranchView extends Pick<Frame, "branch" | "now" | "hosts" 
 }
 
 /** A machine's real state, which may differ from what the cluster reports. */
-export interface HostView {
+export type HostView = {
   readonly name: string
   readonly role:
     | "control-plane"
@@ -302,7 +302,7 @@ export interface HostView {
 
 export type { HaproxyView }
 
-export interface CloudVolumeView {
+export type CloudVolumeView = {
   readonly id: string
   readonly size: string
   /** `zone` and `attachedTo` are both empty for a file share. */
@@ -310,7 +310,7 @@ export interface CloudVolumeView {
   readonly attachedTo: string
 }
 
-export interface LoadBalancerView {
+export type LoadBalancerView = {
   /** The Service, as "namespace/name". */
   readonly service: string
   readonly address: string
@@ -322,7 +322,7 @@ export interface LoadBalancerView {
   readonly unhealthy: readonly string[]
 }
 
-export interface ProcessView {
+export type ProcessView = {
   readonly name: string
   readonly condition: "starting" | "running" | "hung" | "ended" | "stopped"
   /** Whether it is the leader, by its component's Lease or as an etcd member. Absent without leader election. */
@@ -348,7 +348,7 @@ export interface ProcessView {
 }
 
 /** A Node and its Lease, as the API reports them. */
-export interface NodeView {
+export type NodeView = {
   readonly name: string
   /** The host that runs its kubelet. */
   readonly host: string
@@ -369,7 +369,7 @@ export interface NodeView {
   readonly seen?: Seen
 }
 
-export interface PodView {
+export type PodView = {
   /** "pods/default/web-5d7f-x2k" */
   readonly key: string
   readonly uid: string
@@ -401,7 +401,7 @@ export interface PodView {
  * An API object other than a Pod, Node, Lease or Event. Those are reported through their own views, or as lines of the
  * event log.
  */
-export interface ResourceView {
+export type ResourceView = {
   /** "deployments/default/web": the plural, the namespace if any, and the name. */
   readonly key: string
   readonly kind: string
@@ -430,14 +430,14 @@ export interface ResourceView {
   readonly seen?: Seen
 }
 
-export interface EndpointView {
+export type EndpointView = {
   /** The Pod's key. */
   readonly pod: string
   readonly ready: boolean
   readonly terminating: boolean
 }
 
-export interface ConditionView {
+export type ConditionView = {
   readonly type: string
   readonly status: string
   readonly reason: string

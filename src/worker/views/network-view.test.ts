@@ -22,7 +22,7 @@ test("the matrix shows the ports that nodes let through, and names the policies 
   lab.line("kubectl exec api -- nc -z -w 1 198.51.100.10 443")
   lab.run(seconds(1))
   const kernel = lab.world.kernels[0]!
-  const pods = objectsOf(kernel, "Pod").map((pod) => [`pods/${keyOf(pod as unknown as ApiObject)}`, pod] as const)
+  const pods = objectsOf(kernel, "Pod").map((pod) => [`pods/${keyOf(pod as ApiObject)}`, pod] as const)
   const { rows, drops } = viewNetwork(kernel, new Map(pods), ["kube-system"])
 
   const byApi = (direction: string) => ({ direction, namespace: "default", policies: ["api"] })

@@ -146,7 +146,7 @@ export class ObjectTracker {
     key: string,
     object: JsonObject,
   ): { type: "node"; view: NodeView } | { type: "pod"; view: PodView } | { type: "resource"; view: ResourceView } {
-    const known = object as unknown as ApiObject
+    const known = object as ApiObject
     if (isCustom(key)) return { type: "resource", view: viewResource(key, known, this.#epochMicros, []) }
     if (known.kind === "Node")
       return { type: "node", view: viewNode(object, this.#leases.get(known.metadata.name), this.#epochMicros) }

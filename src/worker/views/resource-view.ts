@@ -21,7 +21,7 @@ export function viewResource(
   const known = builtinRegistry.byKind(apiVersion, kind)
   const endpoints = known?.kind === "Service" ? endpointsOf(slices) : undefined
   const revision = revisionOf(object)
-  const webAddress = known && webAddressOf(object as unknown as JsonObject)
+  const webAddress = known && webAddressOf(object)
   const nonPodAddresses = known?.kind === "Service" ? nonPodAddressesOf(slices) : []
   return {
     key,
@@ -31,20 +31,14 @@ export function viewResource(
     name: metadata.name,
     uid: metadata.uid ?? "",
     owner: controllerOf(object)?.uid ?? "",
-    look: metadata.deletionTimestamp
-      ? "terminating"
-      : !known
-        ? "none"
-        : lookOf(object as unknown as JsonObject, endpoints, nonPodAddresses),
+    look: metadata.deletionTimestamp ? "terminating" : !known ? "none" : lookOf(object, endpoints, nonPodAddresses),
     summary: known ? summaryOf(known, object) : "",
     createdAt: modelTime(metadata.creationTimestamp, epochMicros),
     deleting: metadata.deletionTimestamp !== undefined,
     // A custom resource is never flagged as not simulated. No built-in component acts on it in a real cluster either,
     // so nothing is missing.
     simulated: known?.simulated ?? true,
-    ...(known?.subresources.includes("scale")
-      ? { replicas: numberAt(object as unknown as JsonObject, "spec", "replicas") }
-      : {}),
+    ...(known?.subresources.includes("scale") ? { replicas: numberAt(object, "spec", "replicas") } : {}),
     ...(webAddress ? { webAddress } : {}),
     ...(revision > 0 ? { revision } : {}),
     ...(endpoints ? { endpoints, nonPodAddresses } : {}),
@@ -88,8 +82,7 @@ function summaryOf(kind: Kind, object: ApiObject): string {
   if (!summary) return ""
   const cells = summary.columns.map((heading) => cellOf(kind, heading, object)).filter((cell) => cell !== "<none>")
   const unit = cells.at(-1) === "1" ? (summary.unitOfOne ?? summary.unit) : summary.unit
-  const [ingress] =
-    kind.kind === "Service" ? listAt(object as unknown as JsonObject, "status", "loadBalancer", "ingress") : []
+  const [ingress] = kind.kind === "Service" ? listAt(object, "status", "loadBalancer", "ingress") : []
   const external = textAt(ingress, "ip")
   return cells.join(summary.join) + unit + (external === "" ? "" : `, external ${external}`)
 }

@@ -30,7 +30,7 @@ export const autoscalerFlags = {
 export const withFlags = (program: Program, flags: Readonly<Record<string, Check>>): Program => ({
   ...program,
   start(context, config) {
-    const process = config as unknown as ProcessConfig
+    const process = config as ProcessConfig
     for (const argument of process.argv.slice(1)) {
       const [, name = "", value = ""] = /^--([^=]+)=?(.*)$/.exec(argument) ?? []
       if (!Object.hasOwn(flags, name)) {

@@ -44,7 +44,7 @@ function instanceTypeOf({ cpu, memory }: NodeSize): string {
 
 /** `--cloud-provider=external`: the kubelet taints its Node until the cloud controller manager has initialized it. */
 function withExternalProvider(kubelet: Unit): Unit {
-  const { labels, taints = [] } = kubelet.config as unknown as KubeletConfig
+  const { labels, taints = [] } = kubelet.config as KubeletConfig
   const config = {
     ...(kubelet.config as JsonObject),
     cloudProvider: "external",

@@ -71,7 +71,7 @@ export function component<S extends State>(program: Program<S>, health?: Health<
       }
     },
   }
-  return contained as Program
+  return contained
 }
 
 const isServed = <S>(health: Health<S> | undefined, request: ProcessRequest): boolean =>

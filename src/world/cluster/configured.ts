@@ -1,5 +1,5 @@
 // Runs a component in a container with the configuration that it reads there, and writes its log.
-import { isObject, type Json } from "../../core/base/json.ts"
+import { isObject } from "../../core/base/json.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
 import type { ApiClient } from "../../kubernetes/client/api-client.ts"
 import type { Candidate } from "../../kubernetes/client/candidate.ts"
@@ -28,13 +28,13 @@ export function configured(
     ...program,
     start(context, config) {
       if (context.firstRelease || !isObject(config) || !config["argv"]) return program.start(context, config)
-      const process = config as unknown as ProcessConfig
+      const process = config as ProcessConfig
       const settings = configure(context, process, read)
       if (!settings) return {}
       const version = process.image.replace(/^.*:/, "")
       klog(context, process, "I", structured(source, title, { version }))
       const fromPod = process.address === ownAddress(context) ? {} : { source: process.address }
-      const state: Logged = program.start(context, deepFreeze({ ...config, ...settings, ...fromPod }) as Json)
+      const state: Logged = program.start(context, deepFreeze({ ...config, ...settings, ...fromPod }))
       state.container = process.container
       if (state.election?.settings.enabled)
         klog(
@@ -54,7 +54,7 @@ export function configured(
       if (election?.state !== standing) logElection(state, context, container)
     },
   }
-  return wrapped as Program
+  return wrapped
 }
 
 const lockOf = ({ election }: Logged): Record<string, string> => ({

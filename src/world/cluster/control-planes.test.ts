@@ -31,7 +31,7 @@ const endpoints = (lab: Lab): readonly string[] => {
 }
 
 const readyOf = (lab: Lab): readonly string[] =>
-  (lab.all("Node") as unknown as (ApiObject & { status: { conditions: { type: string; status: string }[] } })[]).map(
+  (lab.all("Node") as (ApiObject & { status: { conditions: { type: string; status: string }[] } })[]).map(
     ({ metadata, status }) => `${metadata.name} ${status.conditions.find(({ type }) => type === "Ready")?.status}`,
   )
 
@@ -128,7 +128,7 @@ describe("two control planes behind a load balancer", () => {
       lab.run(seconds(0.5))
       for (const name of ["a", "b", "c", "d"]) lab.line(`kubectl create namespace ${name}`)
       lab.run(seconds(span))
-      expect((lab.all("Namespace") as unknown as ApiObject[]).map(({ metadata }) => metadata.name)).toEqual(
+      expect((lab.all("Namespace") as ApiObject[]).map(({ metadata }) => metadata.name)).toEqual(
         expect.arrayContaining(["a", "b", "c", "d"]),
       )
     },
@@ -178,7 +178,7 @@ describe("two control planes behind a load balancer", () => {
     lab.run(seconds(10))
     expect([lab.responses(1), lab.responses(2)].flat().filter(({ status }) => status !== 201)).toEqual([])
     const services = (
-      lab.all("Service") as unknown as {
+      lab.all("Service") as {
         metadata: { name: string; uid: string }
         spec: { clusterIP: string; ports: { nodePort?: number }[] }
       }[]
@@ -194,7 +194,7 @@ describe("two control planes behind a load balancer", () => {
     lab.run(seconds(20))
     for (const plane of [1, 2]) lab.request("PATCH", `${deployments}/web`, { spec: { replicas: 3 + plane } }, plane)
     lab.run(seconds(30))
-    const desired = (lab.all("Deployment")[0] as unknown as { spec: { replicas: number } }).spec.replicas
+    const desired = (lab.all("Deployment")[0] as { spec: { replicas: number } }).spec.replicas
     expect(lab.pods()).toHaveLength(desired)
   })
 
@@ -232,7 +232,7 @@ describe("three control planes with stacked etcd", () => {
       .map((host) => raftRoleOf(lab.process(host, "etcd")?.state ?? {}) === "leads")
       .toSorted((a, b) => Number(a) - Number(b))
   const names = (lab: Lab): readonly string[] =>
-    (lab.all("Namespace") as unknown as ApiObject[]).map(({ metadata }) => metadata.name)
+    (lab.all("Namespace") as ApiObject[]).map(({ metadata }) => metadata.name)
 
   it("run one etcd member each, elect one leader and serve requests", () => {
     const lab = three()

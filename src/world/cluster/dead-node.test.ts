@@ -12,7 +12,7 @@ const service = {
 
 /** The nodes of the Service's ready endpoints. */
 function served(lab: Lab): readonly string[] {
-  const slices = lab.all("EndpointSlice") as unknown as readonly {
+  const slices = lab.all("EndpointSlice") as readonly {
     readonly metadata: { readonly name: string }
     readonly endpoints: readonly { readonly nodeName: string; readonly conditions: { readonly ready: boolean } }[]
   }[]

@@ -102,7 +102,7 @@ function runExamples(folder: string, examples: readonly string[]): ReadonlyMap<s
       if (kind) lab.request("POST", collectionPath(kind, `example-${i}`), placed)
     }
   lab.run(minutes(3))
-  const pods = lab.all("Pod") as unknown as readonly Pod[]
+  const pods = lab.all("Pod") as readonly Pod[]
   return new Map(
     examples.map((example, i) => [
       example,

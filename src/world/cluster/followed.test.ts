@@ -107,7 +107,7 @@ describe("the effects of a learner's action", () => {
     const lab = new Lab(seed)
     lab.request("POST", "/apis/apps/v1/namespaces/default/deployments", deployment)
     lab.run(seconds(40))
-    const [first] = lab.pods as unknown as readonly { readonly metadata: { readonly name: string } }[]
+    const [first] = lab.pods as readonly { readonly metadata: { readonly name: string } }[]
     lab.request("DELETE", `/api/v1/namespaces/default/pods/${first?.metadata.name}`)
     expect(lab.follow()).toBeLessThan(seconds(20))
     expect(lab.pods.map(isReady)).toEqual([true, true, true])

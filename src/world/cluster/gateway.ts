@@ -74,7 +74,7 @@ export function withGateway(setup: Setup): { readonly setup: Setup; readonly gat
   const slot = units.filter(({ inputPrefix }) => inputPrefix === undefined).length
   const hosts = setup.hosts.with(index, { ...laptop, units })
   return {
-    setup: { ...setup, hosts, programs: { ...setup.programs, gateway: gateway as Program } },
+    setup: { ...setup, hosts, programs: { ...setup.programs, gateway } },
     gateway: actorId((index + 1) as HostId, slot),
   }
 }
@@ -88,7 +88,7 @@ function onInput(state: GatewayState, context: Context, input: GatewayInput): vo
   if (handle) upload(context, state.net, handle, deepFreeze(input.items))
 }
 
-const emit = (context: Context, output: GatewayOutput): void => context.output(output as unknown as Json)
+const emit = (context: Context, output: GatewayOutput): void => context.output(output)
 
 function send(state: GatewayState, context: Context, id: number, request: Omit<HttpRequest, "user">): void {
   if (state.connection === "") state.connection = dial(context, state.net, state.server, port)

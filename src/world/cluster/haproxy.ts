@@ -20,7 +20,7 @@ import { pidOf } from "../../machine/containers/host/units.ts"
 import type { Context, Program } from "../../core/sim/types.ts"
 
 /** The unit's settings on a machine that has no configuration file. */
-interface FixedConfig {
+type FixedConfig = {
   readonly port: number
   readonly servers: readonly string[]
 }
@@ -58,7 +58,7 @@ export const haproxy: Program<Proxy["state"]> = {
     const state = newProxyState()
     if (hasHaproxy(context)) startService({ state, context, log })
     else {
-      const { port, servers } = config as unknown as FixedConfig
+      const { port, servers } = config as FixedConfig
       applySettings({ state, context, log }, fixedSettings(port, servers))
     }
     return state

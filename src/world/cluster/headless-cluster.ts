@@ -1,4 +1,3 @@
-import type { JsonObject } from "../../core/base/json.ts"
 import type { Problem } from "../../core/base/shape/shape.ts"
 import { nextOnGrid, seconds, type Micros } from "../../core/base/time.ts"
 import { evaluateExpression, type ExpressionResult } from "../scenarios/evaluate-expression.ts"
@@ -106,7 +105,7 @@ export class HeadlessCluster {
       engine: engineId,
       seed: this.#topology.seed,
       epochMicros,
-      topology: this.#topology as unknown as JsonObject,
+      topology: this.#topology,
       inputs: this.#world.inputs,
     }
   }
@@ -174,7 +173,7 @@ export class HeadlessCluster {
     let stderr = ""
     let exit: number | undefined
     return () => {
-      for (const event of this.#world.takeOutputs() as unknown as readonly TerminalOutput[]) {
+      for (const event of this.#world.takeOutputs() as readonly TerminalOutput[]) {
         if (event.run !== run) continue
         if (event.type === "terminal/end") exit = event.exit
         if (event.type !== "terminal/out") continue

@@ -244,7 +244,7 @@ function controlPlane(topology: Topology, index: number): HostSpec {
                       ...(topology.autoscaledNodes ? clusterAutoscaler : []),
                     ],
                     releaseOf(topology),
-                  ) as Json,
+                  ),
                 },
                 componentRestart,
               ),

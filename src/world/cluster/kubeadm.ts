@@ -48,7 +48,7 @@ export const kubeadm: Program<KubeadmState> = {
       server,
       objects,
       stored = [],
-    } = config as unknown as {
+    } = config as {
       readonly server: string
       readonly objects: readonly JsonObject[]
       /**

@@ -150,8 +150,7 @@ export function objectAt(kernel: Kernel, key: string): JsonObject | undefined {
  * The object as the API server serves it, with its resourceVersion. The reference stays the same until the object is
  * written again.
  */
-export const servedAt = (kernel: Kernel, key: string): JsonObject | undefined =>
-  servedAtKey(kernel, registry + key) as unknown as JsonObject | undefined
+export const servedAt = (kernel: Kernel, key: string): JsonObject | undefined => servedAtKey(kernel, registry + key)
 
 /** The object under a full etcd key, as the API server serves it. */
 export function servedAtKey(kernel: Kernel, key: string): ApiObject | undefined {

@@ -10,9 +10,9 @@ const collection = "/api/v1/namespaces/default/configmaps"
 const note = (name: string): JsonObject => ({ apiVersion: "v1", kind: "ConfigMap", metadata: { name }, data: { name } })
 
 const uidOf = ({ metadata }: ApiObject): string => `${metadata.name} ${metadata.uid}`
-const notesIn = (lab: Lab): readonly string[] => (lab.all("ConfigMap") as unknown as ApiObject[]).map(uidOf)
+const notesIn = (lab: Lab): readonly string[] => (lab.all("ConfigMap") as ApiObject[]).map(uidOf)
 const nodesReady = (lab: Lab): readonly boolean[] =>
-  (lab.all("Node") as unknown as { status: { conditions: { type: string; status: string }[] } }[]).map(({ status }) =>
+  (lab.all("Node") as { status: { conditions: { type: string; status: string }[] } }[]).map(({ status }) =>
     status.conditions.some(({ type, status: value }) => type === "Ready" && value === "True"),
   )
 
@@ -44,9 +44,7 @@ describe("an etcd failure under load", () => {
         const acknowledged = Array.from({ length: controlPlanes }, (_, i) => lab.responses(i + 1))
           .flat()
           .filter(({ status, body }) => status === 201 && (body as JsonObject)["kind"] === "ConfigMap")
-        expect(notesIn(lab)).toEqual(
-          expect.arrayContaining(acknowledged.map(({ body }) => uidOf(body as unknown as ApiObject))),
-        )
+        expect(notesIn(lab)).toEqual(expect.arrayContaining(acknowledged.map(({ body }) => uidOf(body as ApiObject))))
         expect(nodesReady(lab)).toEqual(Array.from({ length: controlPlanes + 2 }, () => true))
         // If the Deployment reached etcd it must converge, whether or not it was acknowledged.
         const desired = lab

@@ -83,7 +83,7 @@ export function writeScenario(saved: Saved, begunAt: Micros = headStart): Export
   const end = { when: `elapsed > duration('${formatDuration(wholeMillis(saved.now - startedAt))}')`, verdict: "Passed" }
   const cluster = Object.fromEntries(
     Object.entries(topology).filter(
-      ([key, value]) => key === "profile" || !equalJson(value as Json, defaultTopology[key as keyof Topology] as Json),
+      ([key, value]) => key === "profile" || !equalJson(value, defaultTopology[key as keyof Topology] as Json),
     ),
   )
   const spec = {
@@ -238,7 +238,7 @@ class TimelineBuilder {
     if (type === "net/rule")
       return this.#addFault(
         "Partition",
-        String((rule as unknown as Rule).from[0]),
+        String((rule as Rule).from[0]),
         at,
         text(id) || text((rule as JsonObject)["id"]),
       )

@@ -110,7 +110,7 @@ export function readScenarioFile(
 ): { readonly scenario: ScenarioFile; readonly warnings: readonly FileProblem[] } | InvalidFile {
   const document = documentOf(source, scenarioShape)
   if ("problems" in document) return document
-  const { metadata, spec } = document.value as unknown as {
+  const { metadata, spec } = document.value as {
     readonly metadata: { readonly name: string }
     readonly spec: JsonObject & { readonly minutes?: number; readonly debrief?: string }
   }

@@ -8,7 +8,7 @@ const plane = 1
 
 /** A component's mirror Pod, as stored in the API. */
 const mirrorOf = (lab: Lab, component: string): Pod | undefined =>
-  (lab.all("Pod") as unknown as Pod[]).find(({ metadata }) => metadata.name === `${component}-control-plane`)
+  (lab.all("Pod") as Pod[]).find(({ metadata }) => metadata.name === `${component}-control-plane`)
 
 const isReady = (pod: Pod | undefined): boolean =>
   pod?.status.conditions?.some(({ type, status }) => type === "Ready" && status === "True") ?? false
@@ -30,7 +30,7 @@ function settledLab(seed = 1): Lab {
 
 /** The container IDs of the Deployment's Pods. An ID changes when its container restarts. */
 const webProcesses = (lab: Lab): readonly (string | undefined)[] =>
-  (lab.all("Pod") as unknown as Pod[]).flatMap(({ metadata, status }) =>
+  (lab.all("Pod") as Pod[]).flatMap(({ metadata, status }) =>
     metadata.namespace === "default" ? [status.containerStatuses?.[0]?.containerID] : [],
   )
 
@@ -148,7 +148,7 @@ describe("a control plane of static Pods", () => {
   it("keeps etcd's data on the host's disk when etcd is killed or stopped, and when the host restarts", () => {
     const lab = settledLab()
     const uids = (): readonly unknown[] =>
-      (lab.all("Pod") as unknown as Pod[])
+      (lab.all("Pod") as Pod[])
         .filter(({ metadata }) => metadata.namespace === "default")
         .map(({ metadata }) => metadata.uid)
     const before = uids()

@@ -13,7 +13,7 @@ import { hasCloud } from "./cloud.ts"
 import { firstProfile, latestProfile } from "./profile-ids.ts"
 
 /** The description of a cluster. The page, recordings, lessons and scenarios share this schema. */
-export interface Topology {
+export type Topology = {
   /**
    * The cluster profile: a version number for the hosts, add-ons, files and flags that a cluster starts with. Profile 1
    * is that of the first Orrery release. See `profiles.ts`.
@@ -91,7 +91,7 @@ export interface Topology {
  */
 export type RuntimeDelays = Partial<Readonly<Record<"sandbox" | "pull" | "start" | "stop", string>>>
 
-export interface NodeSize {
+export type NodeSize = {
   /** `cpu`, `memory` and `ephemeralStorage` are Kubernetes quantities, such as "4" or "8Gi". */
   readonly cpu: string
   readonly memory: string

@@ -14,7 +14,7 @@ import { defaultTopology } from "./topology.ts"
 
 /** A web server that takes four seconds to start listening. */
 const slowServer: Program = {
-  ...(webServer as Program),
+  ...webServer,
   start(context, config) {
     const state = webServer.start(context, config)
     context.timer("server/start", (context.now + seconds(4)) as Micros, { type: "server/start" })
@@ -28,7 +28,7 @@ class TrafficLab {
   readonly #users: HostId
   #requestCount = 0
 
-  constructor(server: Program = webServer as Program) {
+  constructor(server: Program = webServer) {
     const { setup } = openCluster(defaultTopology, { epochMicros: 1_767_268_800_000_000, shards: 1 })
     this.#users = (setup.hosts.findIndex(({ name }) => name === "users") + 1) as HostId
     const hosts = setup.hosts.map((spec) =>
@@ -133,7 +133,7 @@ function web(container: JsonObject): JsonObject {
   Object.assign(deployment.spec, {
     strategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
   })
-  return deployment as unknown as JsonObject
+  return deployment
 }
 
 function servingLab(container: JsonObject = {}, server?: Program): TrafficLab {

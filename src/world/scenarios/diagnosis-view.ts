@@ -3,7 +3,7 @@ import type { Diagnosis } from "./diagnosis.ts"
 import type { RunState } from "./run-state.ts"
 
 /** A scenario's diagnosis, with what happened in this run. */
-export interface DiagnosisView extends Pick<Diagnosis, "choices" | "causes"> {
+export type DiagnosisView = Pick<Diagnosis, "choices" | "causes"> & {
   /** Undefined if the run ended before that step. */
   readonly beganAt: Micros | undefined
   readonly requests: { readonly answered: number; readonly failed: number }

@@ -34,13 +34,13 @@ export const wordings = ["plain", "api"] as const
 export type Wording = (typeof wordings)[number]
 
 /** A short note that points at a card. */
-export interface Callout<Text = string> {
+export type Callout<Text = string> = {
   readonly card: Text
   readonly text: Text
 }
 
 /** Every field is optional, so that a later direction can change one field of an earlier one. */
-export interface Direction<Text = string> {
+export type Direction<Text = string> = {
   readonly show?: readonly (DiagramPart | "all")[] | undefined
   readonly facts?: readonly CardFact[] | undefined
   readonly messages?: MessageLevel | undefined

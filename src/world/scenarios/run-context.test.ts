@@ -1,5 +1,4 @@
 import { expect, test } from "vitest"
-import type { ApiObject } from "../../core/api/meta.ts"
 import type { Context } from "../../core/sim/types.ts"
 import type { ClusterReader, EtcdReader } from "./conditions/cluster-reader.ts"
 import { runContextOf, holds } from "./run-context.ts"
@@ -20,10 +19,7 @@ const storeAt = (revision: number): EtcdReader => ({
   hasChangesSince: (after) => revision > after,
   hasOtherChangesSince: () => false,
   objects: () =>
-    Array.from(
-      { length: revision },
-      (_, i) => ({ apiVersion: "v1", kind: "Node", metadata: { name: `node-${i}` } }) as ApiObject,
-    ),
+    Array.from({ length: revision }, (_, i) => ({ apiVersion: "v1", kind: "Node", metadata: { name: `node-${i}` } })),
   object: () => undefined,
 })
 

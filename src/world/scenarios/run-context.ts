@@ -69,7 +69,7 @@ export function startCommand(
 
 export function sendTraffic(ctx: RunContext, body: TrafficInput): void {
   const to = trafficOf(ctx.context.machines)
-  if (to !== undefined) sendInput(ctx, { to, body: body as Body })
+  if (to !== undefined) sendInput(ctx, { to, body })
 }
 
 /** Ends the run with this outcome. */

@@ -121,7 +121,7 @@ interface Sample {
 /** Expressions that request the same task on the same machine share one sample. */
 export const sampleKey = (machine: string, task: AgentTask): string => JSON.stringify([machine, task])
 
-export interface Message {
+export type Message = {
   readonly at: Micros
   readonly text: string
 }

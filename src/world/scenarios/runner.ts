@@ -90,7 +90,7 @@ export function scenarioRunner(readerFrom: (context: Context) => ClusterReader):
       if (!ctx) return
       if (ctx.scenario.taskList && runState.phase === "playing" && isScenarioInput(body)) scheduleTick(context)
       if (isScenarioInput(body)) onInput(ctx, body)
-      else if (body.type === "line/ended") onCommandEnded(ctx, body as unknown as LineEnded)
+      else if (body.type === "line/ended") onCommandEnded(ctx, body as LineEnded)
       else if (body.type === "agent/reply") onAgentReply(ctx, body as AgentReply)
       else if (body.type === "fault/reinject") reinject(ctx, body as Reinject)
       else if (body.type === "play/turn") tick(ctx)
@@ -98,7 +98,7 @@ export function scenarioRunner(readerFrom: (context: Context) => ClusterReader):
       else if (body.type === "fork/ended") onTestEnded(ctx, body as ForkEnded)
     },
   }
-  return program as Program
+  return program
 }
 
 function begin(

@@ -56,7 +56,7 @@ export function podsOf(
     component?.namespace ?? target.namespace ?? "default",
     component?.selector ?? target.selector ?? "",
   )
-    .map((pod) => pod as unknown as JsonObject)
+    .map((pod) => pod)
     .filter((pod) => {
       const [name, node] = [textAt(pod, "metadata", "name"), textAt(pod, "spec", "nodeName")]
       return (names?.includes(component ? node : name) ?? true) && (zones?.includes(node) ?? true)

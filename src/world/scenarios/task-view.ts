@@ -4,14 +4,14 @@ import type { Task, TaskList } from "./script/tasks.ts"
 import { deadlineOf } from "./tasks.ts"
 
 /** The learner's view of a timed scenario. */
-export interface TaskListView extends Pick<TaskList, "name"> {
+export type TaskListView = Pick<TaskList, "name"> & {
   readonly tasks: readonly TaskView[]
   readonly deadline: Micros
   readonly submittedAt: Micros | undefined
   readonly passPercent: number
 }
 
-export interface TaskView extends Pick<Task, "name" | "title" | "domain" | "text" | "links"> {
+export type TaskView = Pick<Task, "name" | "title" | "domain" | "text" | "links"> & {
   readonly pointsMax: number
   /** Undefined until the task is graded. */
   readonly points: number | undefined
@@ -19,7 +19,7 @@ export interface TaskView extends Pick<Task, "name" | "title" | "domain" | "text
   readonly review: TaskReview | undefined
 }
 
-export interface TaskReview extends Pick<Task, "explanation" | "solution"> {
+export type TaskReview = Pick<Task, "explanation" | "solution"> & {
   readonly checks: readonly {
     readonly text: string
     readonly points: number

@@ -19,7 +19,7 @@ import { highestLevel, type Knowledge } from "./knowledge.ts"
 export type RevealLevel = "down" | "over" | "lifted"
 
 /** The learner's view of a scenario run. It leaves out hidden steps. */
-export interface ScenarioRunView {
+export type ScenarioRunView = {
   /** The run's sequence number among the runs in this cluster. */
   readonly number: number
   /** Whether the run belongs to a lesson. Its goals then make little sense without the lesson's text. */
@@ -71,7 +71,7 @@ export interface ScenarioRunView {
   readonly pointsMax: number
 }
 
-export interface GoalView extends Pick<Goal, "name" | "mode" | "text" | "within" | "stable" | "points"> {
+export type GoalView = Pick<Goal, "name" | "mode" | "text" | "within" | "stable" | "points"> & {
   readonly state: GoalState["state"]
   readonly openedAt: Micros | undefined
   readonly holdsSince: Micros | undefined
@@ -81,7 +81,7 @@ export interface GoalView extends Pick<Goal, "name" | "mode" | "text" | "within"
   readonly evidence: string
 }
 
-export interface StepView {
+export type StepView = {
   readonly name: string
   /** The fault's kind, or the type of any other action. */
   readonly act: Exclude<Action["type"], "fault"> | Extract<Action, { readonly type: "fault" }>["kind"]
@@ -97,7 +97,7 @@ export interface StepView {
   readonly problem: string
 }
 
-export interface HintView {
+export type HintView = {
   /** The hint's index in the script, which is sent to open it. */
   readonly hint: number
   readonly goal: string | undefined

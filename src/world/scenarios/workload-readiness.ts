@@ -17,7 +17,7 @@ export function areWorkloadsReady(store: EtcdReader): boolean {
     store
       .objects(kind)
       .filter(isUserObject)
-      .map((object) => object as unknown as JsonObject)
+      .map((object) => object)
   return userObjects(kinds.deployments).every(isAvailable) && userObjects(kinds.pods).every(isReadyOrSucceeded)
 }
 

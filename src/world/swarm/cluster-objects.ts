@@ -8,7 +8,7 @@ export class ClusterObjects {
   readonly all: readonly ApiObject[]
 
   constructor(kernel: Kernel) {
-    this.all = (etcdSnapshot(kernel)?.changes ?? []).map(({ object }) => object as unknown as ApiObject)
+    this.all = (etcdSnapshot(kernel)?.changes ?? []).map(({ object }) => object as ApiObject)
   }
 
   ofKind<T extends ApiObject>(kind: string): readonly T[] {

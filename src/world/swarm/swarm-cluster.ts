@@ -112,7 +112,7 @@ export class SwarmCluster {
   }
 
   #readTerminal(): void {
-    for (const output of this.#world.takeOutputs() as unknown as readonly TerminalOutput[]) {
+    for (const output of this.#world.takeOutputs() as readonly TerminalOutput[]) {
       const stderr = this.#running.get(output.run)
       if (stderr === undefined) continue
       if (output.type === "terminal/out" && output.stream === "stderr")

@@ -82,7 +82,7 @@ export function commandOverSpdy(tunnel: Tunnel, peer: Peer, options: StreamOptio
 function connect(tunnel: Tunnel, options: StreamOptions, withStatus: boolean, output: Output): Input {
   tunnel.onEnd = () => output.close()
   tunnel.onItem = (json) => {
-    const item = json as unknown as ExecDown
+    const item = json as ExecDown
     if (item.type === "out") {
       const channel = item.stderr && !options.tty ? "stderr" : "stdout"
       if (options[channel]) output.write(channel, options.tty ? item.text.replaceAll("\n", "\r\n") : item.text)

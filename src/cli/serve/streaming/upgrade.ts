@@ -48,8 +48,7 @@ export function serveUpgrade(
   const protocol = String(offered)
     .split(/\s*,\s*/)
     .find((each) => carrier.protocols.includes(each))
-  const refuse = (why: string): void =>
-    refuseUpgrade(socket, { status: 400, headers: {}, body: badRequest(why) as unknown as Json })
+  const refuse = (why: string): void => refuseUpgrade(socket, { status: 400, headers: {}, body: badRequest(why) })
   if (protocol === undefined) return refuse(`the stream protocols [${String(offered)}] are not simulated for this path`)
   const problem = carrier.problemWith?.(protocol)
   if (problem !== undefined) return refuse(problem)

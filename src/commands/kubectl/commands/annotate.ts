@@ -92,12 +92,7 @@ function* change(call: Call, subject: Subject, { set, removed }: Pairs): Run<Fai
   }
   const gone = removed.filter((key) => Object.hasOwn(before, key))
   if (call.flags.bool("local") || dryRunOf(call) === "client") {
-    yield* report(
-      call,
-      kind,
-      withMap(object as unknown as JsonObject, "annotations", updated(before, set, gone)),
-      "annotated",
-    )
+    yield* report(call, kind, withMap(object, "annotations", updated(before, set, gone)), "annotated")
     return undefined
   }
   const response = yield* patchSubject(

@@ -29,7 +29,7 @@ export const viewLastApplied: Command = {
       call.args,
       // eslint-disable-next-line require-yield -- the work is to remember
       function* ({ object }) {
-        const configuration = lastApplied(object as unknown as JsonObject)
+        const configuration = lastApplied(object)
         if (configuration !== undefined) configurations.push(configuration)
         return undefined
       },
@@ -121,10 +121,10 @@ export const editLastApplied: Command = {
  * its last applied configuration. The list is empty if the object has no such configuration.
  */
 function asLastApplied(subject: Subject): Subject[] {
-  const configuration = lastApplied(subject.object as unknown as JsonObject)
+  const configuration = lastApplied(subject.object)
   return configuration === undefined
     ? []
-    : [{ ...subject, object: (readDocuments(configuration).documents[0]?.value ?? {}) as unknown as ApiObject }]
+    : [{ ...subject, object: (readDocuments(configuration).documents[0]?.value ?? {}) as ApiObject }]
 }
 
 function* patchLastApplied(

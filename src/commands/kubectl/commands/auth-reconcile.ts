@@ -43,19 +43,19 @@ export const authReconcile: Command = {
 
 function* reconcile(call: Call, manifest: Manifest): Run<void> {
   const { kind, namespace, name } = manifest
-  const desired = manifest.object as unknown as RbacObject
+  const desired = manifest.object as RbacObject
   if (!listOf(desired.rules).every(hasLists))
     throw commandError(`${name}: a rule needs verbs, and each of its fields must be a list of strings`)
   const found = yield* call.client.get(kind, namespace, name)
   if (!found.ok && !isNotFound(found.failure)) throw new CommandError([found.failure])
-  const stored = found.ok ? (found.body as unknown as RbacObject) : undefined
+  const stored = found.ok ? (found.body as RbacObject) : undefined
   const hasOtherRole =
     stored?.roleRef?.kind !== desired.roleRef?.kind || stored?.roleRef?.name !== desired.roleRef?.name
   const base = stored && !hasOtherRole ? withMetadataOf(desired, stored) : undefined
   const outcome = kind.kind.endsWith("Binding")
     ? reconcileBinding(desired, base, call.flags.bool("remove-extra-subjects"))
     : reconcileRole(desired, base, call.flags.bool("remove-extra-permissions"))
-  const object = outcome.object as unknown as JsonObject
+  const object: JsonObject = outcome.object
   const isSame = found.ok && equalJson(found.body, object)
   const operation = !stored ? "create" : hasOtherRole ? "recreate" : isSame ? undefined : "update"
   const isProtected = stored?.metadata.annotations?.["rbac.authorization.kubernetes.io/autoupdate"] === "false"

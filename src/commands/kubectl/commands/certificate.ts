@@ -1,6 +1,5 @@
 import type { SigningRequest } from "../../../core/api/kinds/certificates/certificate-signing-request.ts"
 import { objectPath } from "../../../core/api/path.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
 import { filenameFlags, outputFlag, type Command } from "../command.ts"
 import { eachSubject } from "../visitor.ts"
 import { commandError } from "../../../machine/command-kit/errors.ts"
@@ -30,14 +29,10 @@ const decide = (verb: string, type: string, reason: string): Command => ({
           ...object,
           status: { ...status, conditions: isDecided ? conditions : [...conditions, condition] },
         }
-        const response = yield* call.client.attempt(
-          "PUT",
-          objectPath(kind, "", name, "approval"),
-          body as unknown as JsonObject,
-        )
+        const response = yield* call.client.attempt("PUT", objectPath(kind, "", name, "approval"), body)
         if (!response.ok) return response.failure
       }
-      yield* report(call, kind, object as unknown as JsonObject, done)
+      yield* report(call, kind, object, done)
       return undefined
     })
   },

@@ -84,7 +84,7 @@ const withDefaults = (object: object, namespace = "default"): ApiObject => {
     apiVersion: type?.apiVersion ?? "v1",
     kind,
     metadata: { name: "foo", namespace, ...metadata },
-  } as ApiObject
+  }
 }
 
 /** Runs a command as a client dry run and returns the resulting object. */

@@ -1,7 +1,7 @@
 import { fieldsOf, type ApiObject } from "../../../core/api/meta.ts"
 import { objectPath, queryText } from "../../../core/api/path.ts"
 import { listAt, textAt } from "../../../core/base/json-path.ts"
-import type { Json, JsonObject } from "../../../core/base/json.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
 import { print, type FileProblem, type Run } from "../../../machine/command-kit/effects.ts"
 import { commandError, reasonText } from "../../../machine/command-kit/errors.ts"
 import { outputFlag, type Call, type Command } from "../command.ts"
@@ -39,10 +39,7 @@ export const clusterInfoDump: Command = {
     }
     function* dump(apiVersion: string, kind: string, namespace: string, file: string): Run<readonly ApiObject[]> {
       const list = yield* call.client.list(compiledIn(apiVersion, kind), namespace)
-      yield* write(
-        `${file}.${["json", "yaml"].includes(format) ? format : "txt"}`,
-        printer(list as unknown as Json).text,
-      )
+      yield* write(`${file}.${["json", "yaml"].includes(format) ? format : "txt"}`, printer(list).text)
       return list.items
     }
     yield* dump("v1", "Node", "", "nodes")

@@ -1,5 +1,4 @@
 import { goQuote } from "../../../core/api/go-text.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
 import { printError, type Run } from "../../../machine/command-kit/effects.ts"
 import { dryRunFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { allSubjects, patchSubject, strategic, type Subject } from "../visitor.ts"
@@ -57,6 +56,6 @@ export function* setUnschedulable(call: Call, nodes: readonly Subject[], unsched
         continue
       }
     }
-    yield* report(call, node.kind, node.object as unknown as JsonObject, `${isUnchanged ? "already " : ""}${word}ed`)
+    yield* report(call, node.kind, node.object, `${isUnchanged ? "already " : ""}${word}ed`)
   }
 }

@@ -70,7 +70,7 @@ const jobSpec = ({ flags, args }: Call, name: string, restartPolicy: string): Js
   },
 })
 
-interface Template {
+type Template = {
   readonly metadata?: {
     readonly labels?: Readonly<Record<string, string>>
     readonly annotations?: Readonly<Record<string, string>>
@@ -89,7 +89,7 @@ function* fromCronJob(call: Call, name: string, from: string): Run<JsonObject> {
   const {
     metadata,
     spec: { jobTemplate },
-  } = response.body as unknown as ApiObject & { readonly spec: { readonly jobTemplate: Template } }
+  } = response.body as ApiObject & { readonly spec: { readonly jobTemplate: Template } }
   const { labels = {}, annotations = {} } = jobTemplate.metadata ?? {}
   return {
     metadata: metadataFor(call, name, {

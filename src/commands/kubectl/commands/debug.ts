@@ -1,6 +1,5 @@
 import { goQuote } from "../../../core/api/go-text.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
-import type { ApiObject } from "../../../core/api/meta.ts"
 import { collectionPath, objectPath } from "../../../core/api/path.ts"
 import { applyMerge } from "../../../core/api/patch/json-merge.ts"
 import { readToolDocuments } from "../../../core/api/yaml.ts"
@@ -64,7 +63,7 @@ export const debug: Command = {
     const { kind, group, version } = target.kind
     if (kind !== "Pod" && kind !== "Node")
       throw commandError(`"${group}/${version}, Kind=${kind}" not supported by debug`)
-    const original = attempt.body as unknown as Pod
+    const original = attempt.body as Pod
     const session = yield* kind === "Node"
       ? onNode(call, target.name)
       : flags.given("copy-to")
@@ -176,7 +175,7 @@ function* ephemeral(call: Call, { metadata, spec }: Pod): Run<Session> {
     { spec: { "$setElementOrder/ephemeralContainers": order, ephemeralContainers: [added] } },
     "application/strategic-merge-patch+json",
   )
-  return { pod: pod as unknown as Pod, container }
+  return { pod: pod as Pod, container }
 }
 
 /** By default the copy has no labels, so that no Service or controller takes it, and no probes, so that it is not restarted. */
@@ -203,7 +202,7 @@ function* inCopy(call: Call, original: Pod): Run<Session> {
   }
   const { labels = {}, annotations = {} } = original.metadata
   const kept = { ...(flags.bool("keep-labels") && { labels }), ...(flags.bool("keep-annotations") && { annotations }) }
-  const pod = yield* createPod(call, flags.text("copy-to"), copied as unknown as JsonObject, kept)
+  const pod = yield* createPod(call, flags.text("copy-to"), copied, kept)
   if (flags.bool("replace"))
     yield* call.client.send("DELETE", objectPath(compiledIn("v1", "Pod"), call.namespace, original.metadata.name))
   return { pod, container }
@@ -225,7 +224,7 @@ function* onNode(call: Call, nodeName: string): Run<Session> {
 
 function* createPod({ client, namespace }: Call, name: string, spec: JsonObject, metadata: JsonObject = {}): Run<Pod> {
   const pod: Json = { apiVersion: "v1", kind: "Pod", metadata: { name, namespace, ...metadata }, spec }
-  return (yield* client.send("POST", collectionPath(compiledIn("v1", "Pod"), namespace), pod)) as unknown as Pod
+  return (yield* client.send("POST", collectionPath(compiledIn("v1", "Pod"), namespace), pod)) as Pod
 }
 
 /** Waits for the container, prints what it has logged so far, and attaches if it still runs. */
@@ -236,7 +235,7 @@ function* attach(call: Call, { pod: created, container }: Session): Run<void> {
     )?.state ?? {}
   const target = { kind: compiledIn("v1", "Pod"), namespace: call.namespace, name: created.metadata.name }
   const hasStarted = (pod: Pod): boolean => Boolean(stateOf(pod).running ?? stateOf(pod).terminated)
-  const pod = yield* waitForPod(call, target, created as unknown as ApiObject, hasStarted, week)
+  const pod = yield* waitForPod(call, target, created, hasStarted, week)
   yield* printLog(call, target, container)
   if (stateOf(pod).running) yield* attachTo({ ...call, flags: call.flags.with("container", container) }, pod)
 }

@@ -12,7 +12,6 @@ import { CommandError, commandError, type Failure } from "../../../machine/comma
 import { readManifests } from "../manifests.ts"
 import { describeStyle, tabulate } from "../../../machine/command-kit/tabwriter.ts"
 import { kindsNamed, parseResourceArgs, selectorQuery, type Target } from "../targets.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
 import { reportObject } from "../get/listed.ts"
 
 /**
@@ -38,7 +37,7 @@ export const describe: Command = {
     for (const [i, subject] of subjects.entries()) {
       const text = yield* described(call, subject, withEvents)
       yield* print(subject.isPrefixMatch ? `${text}\n` : i === 0 ? text : `\n\n${text}`)
-      yield* reportObject(subject.kind, subject.object as unknown as JsonObject)
+      yield* reportObject(subject.kind, subject.object)
     }
     if (subjects.length === 0 && failures.length === 0)
       yield* printError(
@@ -86,7 +85,7 @@ function* byName(call: Call, targets: readonly Target[], before: readonly Failur
   for (const { kind, namespace, name } of targets) {
     const attempt = yield* call.client.get(kind, namespace, name)
     if (attempt.ok) {
-      subjects.push({ kind, object: attempt.body as unknown as ApiObject })
+      subjects.push({ kind, object: attempt.body as ApiObject })
       continue
     }
     const prefixMatches = isNotFound(attempt.failure)

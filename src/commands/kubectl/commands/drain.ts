@@ -2,7 +2,6 @@ import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { parseLabelSelector } from "../../../core/api/label-parser.ts"
 import { controllerOf } from "../../../core/api/meta.ts"
 import { goQuote } from "../../../core/api/go-text.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
 import { micros } from "../../../core/base/time.ts"
 import { printError, instantNow, print, type Run } from "../../../machine/command-kit/effects.ts"
 import { isNotFound } from "../client.ts"
@@ -41,7 +40,7 @@ export const drain: Command = {
     const undrained: { readonly name: string; readonly why: readonly string[] }[] = []
     for (const node of nodes) {
       const why = yield* drainOne(call, node)
-      if (why.length === 0) yield* report(call, node.kind, node.object as unknown as JsonObject, "drained")
+      if (why.length === 0) yield* report(call, node.kind, node.object, "drained")
       else {
         yield* printError(
           `error: unable to drain node ${goQuote(node.name)} due to error: ${aggregateErrors(why)}, continuing command...\n`,

@@ -1,7 +1,6 @@
 import { parseInstant, type Instant } from "../../../core/base/instant.ts"
 import type { Event } from "../../../core/api/kinds/core/event.ts"
 import { collectionPath, queryText } from "../../../core/api/path.ts"
-import type { Json } from "../../../core/base/json.ts"
 import { printError, instantNow, print, type Run } from "../../../machine/command-kit/effects.ts"
 import { outputFlag, type Call, type Command } from "../command.ts"
 import { eventAge } from "../describe/describer.ts"
@@ -54,8 +53,8 @@ export const events: Command = {
         printer({
           kind: "EventList",
           apiVersion: "v1",
-          metadata: list.metadata as unknown as Json,
-          items: found as unknown as readonly Json[],
+          metadata: list.metadata,
+          items: found,
         }),
       )
     else yield* print(tableOf(found, allNamespaces, !flags.bool("no-headers"), yield* instantNow()))
@@ -71,7 +70,7 @@ function* watchEvents(call: Call, isRequested: (event: Event) => boolean, printe
   const columnWidths: number[] = []
   let headers = !flags.bool("no-headers")
   yield* follow(call, path, function* (object, type) {
-    const event = object as unknown as Event
+    const event = object as Event
     if (type === "DELETED" || !isRequested(event)) return
     if (flags.text("output") === "name") yield* print(`event/${event.metadata.name}\n`)
     else if (printer) yield* printResult(printer(object))

@@ -81,13 +81,13 @@ function* fetchSchema(
   { client }: Call,
   { group, version, kind }: ResourceType,
 ): Run<{ readonly schemas: Schemas; readonly root: Schema }> {
-  const { paths } = (yield* client.send("GET", "/openapi/v3")) as unknown as {
+  const { paths } = (yield* client.send("GET", "/openapi/v3")) as {
     readonly paths: Readonly<Record<string, { readonly serverRelativeURL: string }>>
   }
   const place = paths[group === "" ? `api/${version}` : `apis/${group}/${version}`]
   if (!place)
     throw commandError(`couldn't find resource for ${goQuote(`${apiVersionOf(group, version)}, Kind=${kind}`)}`)
-  const { components } = (yield* client.send("GET", place.serverRelativeURL)) as JsonObject as unknown as {
+  const { components } = (yield* client.send("GET", place.serverRelativeURL)) as JsonObject as {
     readonly components: { readonly schemas: Schemas }
   }
   const root = Object.values(components.schemas).find((schema) =>

@@ -69,7 +69,7 @@ function* show(call: Call, { groups, single }: FetchResult): Run<void> {
     return yield* print(all.map((object) => `${shownName(kindIn(object), object.metadata.name)}\n`).join(""))
   const printer = yield* printerOf(call, { formats: formatsOfGet })
   if (single && all.length === 0) return
-  const shown = all as unknown as readonly Json[]
+  const shown: readonly Json[] = all
   yield* printResult(printer(single ? (shown[0] as Json) : listOf(shown)))
 }
 

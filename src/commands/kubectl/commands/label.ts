@@ -60,12 +60,7 @@ function* change(call: Call, subject: Subject, { set, removed }: Pairs): Run<Fai
   const done =
     changed.length + gone.length === 0 ? "not labeled" : !overwrite && changed.length === 0 ? "unlabeled" : "labeled"
   if (call.flags.bool("local") || dryRunOf(call) === "client" || Object.keys(labels).length === 0) {
-    yield* report(
-      call,
-      kind,
-      withMap(object as unknown as JsonObject, "labels", updated(before, Object.fromEntries(changed), gone)),
-      done,
-    )
+    yield* report(call, kind, withMap(object, "labels", updated(before, Object.fromEntries(changed), gone)), done)
     return undefined
   }
   const response = yield* patchSubject(call, subject, metadataPatch(call, { labels }), merge, dryRunOf(call))

@@ -3,7 +3,6 @@ import type { Outcome, Request } from "../../../machine/command-kit/effects.ts"
 import { runAgainst } from "../drive.ts"
 import { instant } from "../../../core/base/instant.ts"
 import { badRequest, notFound } from "../../../core/api/status.ts"
-import type { Json } from "../../../core/base/json.ts"
 import { Laptop } from "../../../dev/testing/laptop.ts"
 
 const pod = (name: string, containers: readonly object[], more: object = {}): string =>
@@ -253,7 +252,7 @@ function respond({ path }: Request): Outcome {
   const failed = (status: object & { readonly code?: number }): Outcome => ({
     status: status.code ?? 500,
     headers: {},
-    body: status as unknown as Json,
+    body: status,
   })
   if (path.includes("/log?container=b"))
     return { status: 200, headers: { "content-type": "text/plain" }, body: "line one\nno end" }

@@ -152,9 +152,9 @@ function* subjectOf(call: Call, { subject }: Settings): Run<Subject> {
           `error from server (NotFound): ${attempt.failure.status.message ?? ""} in namespace ${goQuote(call.namespace)}`,
         )
       : new CommandError([attempt.failure])
-  const object = attempt.body as unknown as Parameters<typeof podsOf>[2]
+  const object = attempt.body as Parameters<typeof podsOf>[2]
   return target.kind.kind === "Pod"
-    ? { type: "pods", pods: [object as unknown as Pod] }
+    ? { type: "pods", pods: [object as Pod] }
     : { type: "workload", named: target, object }
 }
 

@@ -9,7 +9,7 @@ import { definitionOf, patchSchemaOf } from "../../../core/api/schema/definition
 import { objectPath } from "../../../core/api/path.ts"
 import { readToolDocuments } from "../../../core/api/yaml.ts"
 import { formatYamlError } from "../../../core/api/yaml-errors.ts"
-import { equalJson, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { equalJson, type JsonObject } from "../../../core/base/json.ts"
 import { readFile, type Run } from "../../../machine/command-kit/effects.ts"
 import { dryRunFlag, filenameFlags, outputFlag, type Call, type Command } from "../command.ts"
 import { eachOrLocal, fieldManagerFlag, localFlag, merge, patchSubject, strategic, type Subject } from "../visitor.ts"
@@ -80,7 +80,7 @@ function* patchOne(call: Call, subject: Subject, body: JsonObject, type: string)
   if (dryRun === "client" || call.flags.bool("local")) {
     const after = patchLocally(subject, body, type)
     if (typeof after === "string") return { type: "text", message: after }
-    yield* report(call, kind, after, equalJson(after, object as unknown as Json) ? "patched (no change)" : "patched")
+    yield* report(call, kind, after, equalJson(after, object) ? "patched (no change)" : "patched")
     return undefined
   }
   const response = yield* patchSubject(call, subject, body, type, dryRun, call.flags.text("subresource"))
@@ -90,7 +90,7 @@ function* patchOne(call: Call, subject: Subject, body: JsonObject, type: string)
     kind: typeof after["kind"] === "string" ? after["kind"] : kind.kind,
     group: parseApiVersion(typeof after["apiVersion"] === "string" ? after["apiVersion"] : kind.apiVersion).group,
   }
-  yield* report(call, made, after, equalJson(after, object as unknown as Json) ? "patched (no change)" : "patched")
+  yield* report(call, made, after, equalJson(after, object) ? "patched (no change)" : "patched")
   return undefined
 }
 
@@ -108,7 +108,7 @@ function explainUnsupportedType(failure: Failure, type: string, { apiVersion, ki
 
 /** Applies a patch locally, using kubectl's compiled-in schemas. Returns an error message if that fails. */
 function patchLocally({ kind, object }: Subject, body: JsonObject, type: string): JsonObject | string {
-  const before = object as unknown as JsonObject
+  const before: JsonObject = object
   const schema = builtIn(kind)?.schema ?? ""
   try {
     if (type === merge) return applyMerge(before, body) as JsonObject

@@ -8,7 +8,7 @@ import { CommandError, usageError, commandError } from "../../../machine/command
 import { checkLoopback, listen } from "../local-ports.ts"
 import { objectNamed, resolvePod, podRunningTimeoutFlag } from "../pods/pods-of.ts"
 
-interface Service {
+type Service = {
   readonly metadata: { readonly name: string }
   readonly spec: {
     readonly clusterIP?: string
@@ -29,7 +29,7 @@ export const portForward: Command = {
     checkLoopback(call.flags.list("address"))
     const pod = yield* resolvePod(call, subject)
     const { target, attempt } = yield* objectNamed(call, subject)
-    const service = target.kind.kind === "Service" && attempt.ok ? (attempt.body as unknown as Service) : undefined
+    const service = target.kind.kind === "Service" && attempt.ok ? (attempt.body as Service) : undefined
     const pairs = specs.map((spec) => portsOf(spec, pod, service))
     if (pod.status.phase !== "Running")
       throw commandError(`unable to forward port because pod is not running. Current status=${pod.status.phase}`)

@@ -1,5 +1,5 @@
 import { goQuote } from "../../../core/api/go-text.ts"
-import { equalJson, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { equalJson, type JsonObject } from "../../../core/base/json.ts"
 import { printError, type Run } from "../../../machine/command-kit/effects.ts"
 import { dryRunFlag, filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { templateLines } from "../describe/pod-template.ts"
@@ -48,7 +48,7 @@ function* undo(call: Call, subject: Subject): Run<Failure | undefined> {
     yield* report(
       call,
       kind,
-      object as unknown as JsonObject,
+      object,
       `${prefix}${templateLines(target.template)
         .map((line) => `${line}\n`)
         .join("")}`,
@@ -60,12 +60,7 @@ function* undo(call: Call, subject: Subject): Run<Failure | undefined> {
       "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
     )
   if (isCurrentRevision(subject, target)) {
-    yield* report(
-      call,
-      kind,
-      object as unknown as JsonObject,
-      `skipped rollback (current template already matches revision ${requested})`,
-    )
+    yield* report(call, kind, object, `skipped rollback (current template already matches revision ${requested})`)
     return undefined
   }
   const { patch, type } = patchTo(subject, target)
@@ -113,7 +108,7 @@ function isCurrentRevision({ kind, object }: Subject, { template, patch }: Revis
   const { spec } = object as unknown as { spec?: { template?: Revision["template"] } }
   if (kind.kind === "Deployment") return sameTemplate(template, spec?.template)
   const current = { spec: { template: { ...spec?.template, $patch: "replace" } } }
-  return equalJson(current as unknown as Json, patch)
+  return equalJson(current, patch)
 }
 
 function patchTo(
@@ -126,7 +121,7 @@ function patchTo(
   )
   const restored = Object.entries(annotations).filter(([key]) => !annotationsKeptOnRollback.includes(key))
   const operations: readonly JsonObject[] = [
-    { op: "replace", path: "/spec/template", value: withoutHash(template) as unknown as Json },
+    { op: "replace", path: "/spec/template", value: withoutHash(template) },
     { op: "replace", path: "/metadata/annotations", value: Object.fromEntries([...kept, ...restored]) },
   ]
   return { patch: operations, type: "application/json-patch+json" }

@@ -59,7 +59,7 @@ function* attachAndWait(call: Call, target: Target, created: ApiObject): Run<voi
   }
   const policy = call.flags.text("restart", "Always")
   if (policy === "Always" || call.flags.bool("leave-stdin-open")) return
-  const { metadata, status } = yield* waitForPod(call, target, pod as unknown as ApiObject, (each) =>
+  const { metadata, status } = yield* waitForPod(call, target, pod, (each) =>
     policy === "Never" ? isFinished(each) : each.status.phase === "Succeeded",
   )
   const { exitCode = 0, reason = "", message = "" } = status.containerStatuses?.[0]?.state?.terminated ?? {}
@@ -88,14 +88,14 @@ export function* waitForPod(
   predicate: (pod: Pod) => boolean,
   timeout = seconds(60),
 ): Run<Pod> {
-  let pod = from as unknown as Pod
+  let pod = from as Pod
   // eslint-disable-next-line require-yield -- other conditions have something to say on the way
   const isMet = function* ({ type, object }: WatchEvent): Run<boolean> {
     if (type === "DELETED")
       throw new CommandError([
         { type: "text", message: `Error from server (NotFound): pods ${goQuote(target.name)} not found`, bare: true },
       ])
-    pod = object as unknown as Pod
+    pod = object as Pod
     return predicate(pod)
   }
   if (

@@ -61,7 +61,7 @@ export const run: Command = {
     const made = yield* sendGenerated(call, pod, { manager })
     // Hold back any error from creating the Service, so that the Pod is still reported before the command fails.
     const failure = call.flags.bool("expose") ? yield* exposeRun(call, name) : undefined
-    if (attaches(call)) yield* runAttached(call, made.object as unknown as ApiObject)
+    if (attaches(call)) yield* runAttached(call, made.object as ApiObject)
     else yield* reportCreated(call, made)
     if (failure) throw failure
   },

@@ -149,7 +149,7 @@ function* nameFor(key: string): Run<string> {
 function* warn({ flags }: Call, subject: Subject): Run<void> {
   const chosen = flags.text("containers", "*")
   let some = true
-  withPodSpec(subject, subject.object as unknown as JsonObject, (spec) => {
+  withPodSpec(subject, subject.object, (spec) => {
     some = containerNames(spec).some((name) => matchesWildcard(name, chosen))
     return spec
   })
@@ -212,7 +212,7 @@ function updatedVariables(
 function* list(call: Call, subject: Subject, changes: Changes): Run<void> {
   const chosen = call.flags.text("containers", "*")
   const containers: JsonObject[] = []
-  withPodSpec(subject, changed(call, subject, subject.object as unknown as JsonObject, changes), (spec) => {
+  withPodSpec(subject, changed(call, subject, subject.object, changes), (spec) => {
     for (const field of ["containers", "initContainers"])
       if (Array.isArray(spec[field])) containers.push(...(spec[field] as readonly JsonObject[]))
     return spec

@@ -79,8 +79,8 @@ function* check(call: Call, [type = "", ...names]: readonly string[], { added, r
 }
 
 function* taintOne(call: Call, { kind, ...subject }: Subject, changes: TaintChanges): Run<Failure | undefined> {
-  const before = asTyped(kind, subject.object as unknown as JsonObject)
-  const { taints: own = [] } = before["spec"] as unknown as { readonly taints?: readonly Taint[] }
+  const before = asTyped(kind, subject.object)
+  const { taints: own = [] } = before["spec"] as { readonly taints?: readonly Taint[] }
   const overwrite = call.flags.bool("overwrite")
   const existing = overwrite ? "" : existingTaints(own, changes.added)
   if (existing !== "")

@@ -146,7 +146,7 @@ function* fetchMetrics(call: Call, usage: string, kind: ResourceType, namespace:
 function* objectNamed({ client }: Call, kind: ResourceType, name: string, namespace = ""): Run<ApiObject> {
   const found = yield* client.get(kind, namespace, name)
   if (!found.ok) throw new CommandError([found.failure])
-  return found.body as unknown as ApiObject
+  return found.body as ApiObject
 }
 
 const metricsCreationDelay = minutes(2)

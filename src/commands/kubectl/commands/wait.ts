@@ -102,7 +102,7 @@ function fieldIs(text: string): (object: ApiObject) => boolean {
     (why) => why,
   )
   return (object) => {
-    const found = reader.find(object as unknown as Json)
+    const found = reader.find(object)
     const [[first, ...more] = []] = found
     if (first === undefined) return false
     if (value === undefined) return true
@@ -113,7 +113,7 @@ function fieldIs(text: string): (object: ApiObject) => boolean {
   }
 }
 
-interface Condition {
+type Condition = {
   readonly type?: Json
   readonly status?: Json
   readonly observedGeneration?: Json
@@ -164,8 +164,7 @@ function* targetsOf(
   const missing: Failure[] = []
   for (const { object, ...target } of found) {
     const response = object ? undefined : yield* call.client.get(target.kind, target.namespace, target.name)
-    if (!response || response.ok)
-      targets.push({ ...target, object: (response ? response.body : object) as unknown as ApiObject })
+    if (!response || response.ok) targets.push({ ...target, object: (response ? response.body : object) as ApiObject })
     else if (!(ignoresMissing && isNotFound(response.failure))) missing.push(response.failure)
   }
   return { targets, missing }
@@ -182,7 +181,7 @@ function* waitOne(
     const left = (end - (yield* instantNow())) as Micros
     const result = yield* waitForGoal(call, target, goal, left, once)
     if ("failure" in result) return result.failure
-    yield* report(call, target.kind, result.object as unknown as JsonObject, "condition met", "none")
+    yield* report(call, target.kind, result.object, "condition met", "none")
   }
   return undefined
 }
@@ -229,7 +228,7 @@ function* waitForState(
   const now = yield* call.client.get(target.kind, target.namespace, target.name)
   if (!now.ok) return { failure: now.failure }
   try {
-    if (yield* onEvent({ type: "MODIFIED", object: now.body as unknown as ApiObject })) return { object: last }
+    if (yield* onEvent({ type: "MODIFIED", object: now.body as ApiObject })) return { object: last }
     if (!once && left > 0 && (yield* watchUntil(call, target, last.metadata.resourceVersion ?? "", left, onEvent)))
       return { object: last }
     return { failure: timeoutFailure(target, once) }

@@ -1,7 +1,7 @@
 import type { IPersistentVolumeClaim } from "kubernetes-models/v1"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { accessModesText, storageClassOf } from "../../../core/api/kinds/core/volume-columns.ts"
-import type { ApiObject, Served } from "../../../core/api/meta.ts"
+import type { Served } from "../../../core/api/meta.ts"
 import { byText } from "../../../core/api/go-json.ts"
 import { listRelated, type Describer } from "./describer.ts"
 import { dateText, goList, headLines, listLines, metaLines, sinceText, type Lines } from "./text.ts"
@@ -13,7 +13,7 @@ export const claimDescriber: Describer = {
   group: "",
   events: true,
   *lines(object, ctx) {
-    const claim = object as ApiObject as Claim
+    const claim = object as Claim
     const { metadata, spec = {}, status = {} } = claim
     const pods = yield* listRelated<Pod>(ctx, "pods", metadata.namespace ?? "", {})
     const users = pods.filter((pod) =>

@@ -1,4 +1,3 @@
-import type { ApiObject } from "../../../core/api/meta.ts"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { byText, goJson } from "../../../core/api/go-json.ts"
 import { withNullFields } from "../../../core/api/schema/null-fields.ts"
@@ -16,7 +15,7 @@ export const genericDescriber: Describer = {
       `Name:\t${object.metadata.name}`,
       `Namespace:\t${object.metadata.namespace ?? ""}`,
       ...metaLines(object),
-      ...fieldLines(withNullFields(object as ApiObject as unknown as Json) as JsonObject, "", ""),
+      ...fieldLines(withNullFields(object) as JsonObject, "", ""),
     ]
   },
 }

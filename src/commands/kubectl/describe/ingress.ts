@@ -1,7 +1,7 @@
 import type { IIngress, IIngressClass } from "kubernetes-models/networking.k8s.io/v1"
 import type { EndpointSlice } from "../../../core/api/kinds/discovery/endpoint-slice.ts"
 import type { Service } from "../../../core/api/kinds/core/service/service.ts"
-import type { ApiObject, Served } from "../../../core/api/meta.ts"
+import type { Served } from "../../../core/api/meta.ts"
 import type { Run } from "../../../machine/command-kit/effects.ts"
 import { reasonText } from "../../../machine/command-kit/errors.ts"
 import { byText } from "../../../core/api/go-json.ts"
@@ -17,7 +17,7 @@ const ingressDescriber: Describer = {
   group: "networking.k8s.io",
   events: true,
   *lines(object, ctx) {
-    const { metadata, spec = {}, status } = object as ApiObject as Ingress
+    const { metadata, spec = {}, status } = object as Ingress
     const namespace = metadata.namespace ?? ""
     const fallback = spec.defaultBackend ? yield* backendText(ctx, namespace, spec.defaultBackend) : "<default>"
     const addresses = new Set(
@@ -69,7 +69,7 @@ function* backendText(ctx: DescribeContext, namespace: string, { service, resour
   })
   const attempt = yield* ctx.call.client.attempt("GET", `/api/v1/namespaces/${namespace}/services/${name}`)
   if (!attempt.ok) return `${where} (<error: ${reasonText(attempt.failure)}>)`
-  const ports = (attempt.body as unknown as Service).spec?.ports ?? []
+  const ports = (attempt.body as Service).spec?.ports ?? []
   const servicePort = ports.findLast((each) =>
     port?.number ? each.port === port.number : port?.name !== undefined && each.name === port.name,
   )

@@ -1,7 +1,6 @@
 import type { Lease } from "../../../core/api/kinds/coordination/lease.ts"
 import type { Node } from "../../../core/api/kinds/core/node.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
-import type { ApiObject } from "../../../core/api/meta.ts"
 import type { Instant } from "../../../core/base/instant.ts"
 import type { Run } from "../../../machine/command-kit/effects.ts"
 import { messageForError } from "../../../machine/command-kit/errors.ts"
@@ -15,7 +14,7 @@ export const nodeDescriber: Describer = {
   group: "",
   events: true,
   *lines(object, ctx) {
-    const node = object as ApiObject as Node
+    const node = object as Node
     const { metadata, spec = {}, status = {} } = node
     const running = { fieldSelector: `spec.nodeName=${metadata.name},status.phase!=Succeeded,status.phase!=Failed` }
     const pods = yield* listRelated<Pod>(ctx, "pods", "", running)
@@ -80,7 +79,7 @@ function* leaseLines({ call }: DescribeContext, name: string): Run<Lines> {
     return [
       `Lease:\tFailed to get lease: ${response.failure.type === "status" ? (response.failure.status.message ?? "") : messageForError(response.failure)}`,
     ]
-  const { spec } = response.body as unknown as Lease
+  const { spec } = response.body as Lease
   const time = (value: string | undefined): string => (value ? dateText(value) : "<unset>")
   return [
     "Lease:",

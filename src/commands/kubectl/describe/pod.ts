@@ -1,6 +1,5 @@
 import { qosClassOf } from "../../../core/api/kinds/core/pod/qos.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
-import type { ApiObject } from "../../../core/api/meta.ts"
 import type { Instant } from "../../../core/base/instant.ts"
 import { containerLines, resourceLines } from "./containers.ts"
 import type { Describer } from "./describer.ts"
@@ -14,7 +13,7 @@ export const podDescriber: Describer = {
   events: true,
   // eslint-disable-next-line require-yield -- all is in the Pod itself
   *lines(object, { now }) {
-    const pod = object as ApiObject as Pod
+    const pod = object as Pod
     return [...headLines(pod), ...schedulingLines(pod), ...metaLines(pod), ...stateLines(pod, now), ...partLines(pod)]
   },
 }

@@ -1,6 +1,6 @@
 import type { ILimitRange, IResourceQuota } from "kubernetes-models/v1"
 import type { Namespace } from "../../../core/api/kinds/core/namespace.ts"
-import type { ApiObject, Served } from "../../../core/api/meta.ts"
+import type { Served } from "../../../core/api/meta.ts"
 import { byText } from "../../../core/api/go-json.ts"
 import { plainDescriber, listRelated, type Describer } from "./describer.ts"
 import { conditionLines, headLines, metaLines, type Lines } from "./text.ts"
@@ -68,7 +68,7 @@ const namespaceDescriber: Describer = {
   group: "",
   events: false,
   *lines(object, ctx) {
-    const { metadata, status = {} } = object as ApiObject as Namespace
+    const { metadata, status = {} } = object as Namespace
     const quotas = yield* listRelated<Quota>(ctx, "resourcequotas", metadata.name, {})
     const ranges = yield* listRelated<Limits>(ctx, "limitranges", metadata.name, {})
     return [

@@ -1,5 +1,5 @@
 import type { IClusterRole, IRoleBinding } from "kubernetes-models/rbac.authorization.k8s.io/v1"
-import type { ApiObject, Served } from "../../../core/api/meta.ts"
+import type { Served } from "../../../core/api/meta.ts"
 import { byText } from "../../../core/api/go-json.ts"
 import type { Describer } from "./describer.ts"
 import { goList, metaLines, type Lines } from "./text.ts"
@@ -10,7 +10,7 @@ const roleDescriber = (kind: string): Describer => ({
   events: false,
   // eslint-disable-next-line require-yield -- all is in the object itself
   *lines(object) {
-    const { rules } = object as ApiObject as Served<IClusterRole>
+    const { rules } = object as Served<IClusterRole>
     return [
       `Name:\t${object.metadata.name}`,
       ...metaLines(object),
@@ -28,7 +28,7 @@ const bindingDescriber = (kind: string): Describer => ({
   events: false,
   // eslint-disable-next-line require-yield -- all is in the object itself
   *lines(object) {
-    const { roleRef, subjects } = object as ApiObject as Served<IRoleBinding>
+    const { roleRef, subjects } = object as Served<IRoleBinding>
     return [
       `Name:\t${object.metadata.name}`,
       ...metaLines(object),

@@ -1,7 +1,6 @@
 import type { EndpointSlice } from "../../../core/api/kinds/discovery/endpoint-slice.ts"
 import type { Endpoints } from "../../../core/api/kinds/core/endpoints.ts"
 import type { Service } from "../../../core/api/kinds/core/service/service.ts"
-import type { ApiObject } from "../../../core/api/meta.ts"
 import { listRelated, type Describer } from "./describer.ts"
 import { headLines, mapText, metaLines, type Lines } from "./text.ts"
 
@@ -10,7 +9,7 @@ export const serviceDescriber: Describer = {
   group: "",
   events: true,
   *lines(object, ctx) {
-    const service = object as ApiObject as Service
+    const service = object as Service
     const { metadata, spec = {}, status } = service
     const slices = yield* listRelated<EndpointSlice>(ctx, "endpointslices", metadata.namespace ?? "", {
       labelSelector: `kubernetes.io/service-name=${metadata.name}`,
@@ -87,7 +86,7 @@ export const endpointsDescriber: Describer = {
   events: true,
   // eslint-disable-next-line require-yield -- all is in the object itself
   *lines(object) {
-    const { subsets = [] } = object as ApiObject as Endpoints
+    const { subsets = [] } = object as Endpoints
     return [
       ...headLines(object),
       ...metaLines(object),
@@ -115,7 +114,7 @@ export const endpointSliceDescriber: Describer = {
   events: true,
   // eslint-disable-next-line require-yield -- all is in the object itself
   *lines(object) {
-    const { addressType, ports, endpoints } = object as ApiObject as EndpointSlice
+    const { addressType, ports, endpoints } = object as EndpointSlice
     const shownPorts = ports?.length
       ? [
           "Ports:",

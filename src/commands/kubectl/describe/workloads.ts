@@ -18,7 +18,7 @@ export const deploymentDescriber: Describer = {
   group: "apps",
   events: true,
   *lines(object, { call }) {
-    const deployment = object as ApiObject as Deployment
+    const deployment = object as Deployment
     const { metadata, spec, status = {} } = deployment
     const { type, rollingUpdate } = spec?.strategy ?? {}
     return [
@@ -65,7 +65,7 @@ export const replicaSetDescriber: Describer = {
   group: "apps",
   events: true,
   *lines(object, ctx) {
-    const set = object as ApiObject as ReplicaSet
+    const set = object as ReplicaSet
     const { spec, status } = set
     return [
       ...headLines(set),
@@ -85,7 +85,7 @@ export const replicationControllerDescriber: Describer = {
   group: "",
   events: true,
   *lines(object, ctx) {
-    const controller = object as ApiObject as Served<IReplicationController>
+    const controller = object as Served<IReplicationController>
     const { spec, status } = controller
     return [
       ...headLines(controller),
@@ -104,7 +104,7 @@ export const daemonSetDescriber: Describer = {
   group: "apps",
   events: true,
   *lines(object, ctx) {
-    const set = object as ApiObject as DaemonSet
+    const set = object as DaemonSet
     const { spec, status } = set
     return [
       ...headLines(set),
@@ -129,7 +129,7 @@ export const statefulSetDescriber: Describer = {
   group: "apps",
   events: true,
   *lines(object, ctx) {
-    const set = object as ApiObject as StatefulSet
+    const set = object as StatefulSet
     const { metadata, spec, status } = set
     const { partition, maxUnavailable } = spec?.updateStrategy?.rollingUpdate ?? {}
     return [

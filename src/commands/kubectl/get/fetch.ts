@@ -97,11 +97,11 @@ export function objectsIn({ kind, responses }: Group): readonly ApiObject[] {
   return responses.flatMap((response) => {
     const { items } = response as JsonObject
     return Array.isArray(items)
-      ? (items as unknown as readonly ApiObject[]).map((item) => ({
+      ? (items as readonly ApiObject[]).map((item) => ({
           ...item,
           apiVersion: kind.apiVersion,
           kind: kind.kind,
         }))
-      : [response as unknown as ApiObject]
+      : [response as ApiObject]
   })
 }

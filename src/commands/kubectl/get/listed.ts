@@ -16,7 +16,7 @@ export function* reportGroup(call: Call, group: Group, isList: boolean): Run<voi
   const items =
     format === "table"
       ? responses.flatMap((response) => rowsOf(call, tableIn(response, now)))
-      : (objectsIn(group) as unknown as readonly JsonObject[]).map((object) => itemOf(call, object))
+      : (objectsIn(group) as readonly JsonObject[]).map((object) => itemOf(call, object))
   const isFiltered = call.flags.text("selector") !== "" || call.flags.text("field-selector") !== ""
   const scope = isList && !isFiltered ? { completeIn: kind.namespaced ? call.namespace : "" } : {}
   yield* report(kind, { format, items, ...scope })
@@ -82,5 +82,5 @@ function identityOf(object: Json, withLabels: boolean): JsonObject {
     labels,
   } = metadataOf(object)
   const metadata = { name, namespace, uid, creationTimestamp, ownerReferences, ...(withLabels && labels && { labels }) }
-  return { metadata } as unknown as JsonObject
+  return { metadata }
 }

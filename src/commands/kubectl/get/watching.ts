@@ -65,7 +65,7 @@ export function* follow(
     if (events === "over") return
     for (const { type, object } of events) {
       if (type === "ERROR") throw new CommandError([{ type: "status", status: object as unknown as Status }])
-      if (type !== "BOOKMARK") yield* show(object as unknown as Json, type)
+      if (type !== "BOOKMARK") yield* show(object, type)
     }
   }
 }
@@ -108,7 +108,7 @@ function* createWatchPrinter(call: Call, kind: ResourceType): Run<(response: Jso
   if (!isTable(call)) {
     const printer = call.flags.text("output") === "name" ? undefined : yield* printerOf(call, { formats: formatsOfGet })
     return function* (response, type) {
-      const objects = objectsIn({ kind, responses: [response] }) as unknown as readonly JsonObject[]
+      const objects: readonly JsonObject[] = objectsIn({ kind, responses: [response] })
       yield* showObjects(printer, kind, objects, events ? type : undefined)
       yield* reportEvent(call, kind, objects, type)
     }

@@ -123,7 +123,7 @@ export function appendHash(resource: Resource): void {
     name: "",
     data: object["data"] ?? "",
     ...(kind === "Secret" ? { type: object["type"] ?? "" } : {}),
-    ...(isFields(object[extra]) ? { [extra]: object[extra] as Json } : {}),
+    ...(isFields(object[extra]) ? { [extra]: object[extra] } : {}),
   })
   setMetadata(resource, "name", `${name}-${hash}`)
 }

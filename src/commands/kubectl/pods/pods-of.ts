@@ -35,8 +35,8 @@ export function* resolvePod(call: Call, word: string): Run<Pod> {
   const timeout = podRunningTimeout(call, seconds(60))
   const { target, attempt } = yield* objectNamed(call, word)
   if (!attempt.ok) throw new CommandError([attempt.failure])
-  if (target.kind.kind === "Pod") return attempt.body as unknown as Pod
-  const [best] = yield* podsOf(call, target, attempt.body as unknown as ApiObject, "attach to", byActivity, timeout)
+  if (target.kind.kind === "Pod") return attempt.body as Pod
+  const [best] = yield* podsOf(call, target, attempt.body as ApiObject, "attach to", byActivity, timeout)
   return best as Pod
 }
 
@@ -72,7 +72,7 @@ export function* podsWith(
   const list = (yield* call.client.send(
     "GET",
     collectionPath(pods, namespace) + queryText({ labelSelector }),
-  )) as unknown as List<ApiObject>
+  )) as List<ApiObject>
   return { items: list.items as unknown as readonly Pod[], version: list.metadata.resourceVersion ?? "" }
 }
 
@@ -97,7 +97,7 @@ function* firstPod(
       events === "over" ? undefined : events.find(({ type }: WatchEvent) => type === "ADDED" || type === "MODIFIED")
     if (!found && events !== "over") continue
     yield { type: "unwatch" }
-    return found?.object as unknown as Pod | undefined
+    return found?.object as Pod | undefined
   }
   yield { type: "unwatch" }
   return undefined

@@ -12,7 +12,7 @@ export interface Table {
   readonly rows: readonly Row[]
 }
 
-export interface Row {
+export type Row = {
   readonly cells: readonly Json[]
   readonly object: Json
 }
@@ -39,8 +39,8 @@ export function tableIn(body: Json, now: Instant): Table {
   const { kind, columnDefinitions, rows, items } = body as JsonObject
   if (kind === "Table")
     return {
-      columns: (columnDefinitions ?? []) as unknown as Table["columns"],
-      rows: (rows ?? []) as unknown as readonly Row[],
+      columns: (columnDefinitions ?? []) as Table["columns"],
+      rows: (rows ?? []) as readonly Row[],
     }
   const objects = Array.isArray(items) ? (items as readonly Json[]) : [body]
   return {

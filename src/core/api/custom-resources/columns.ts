@@ -45,7 +45,7 @@ function columnOf(
     format,
     priority: priority as 0,
     description: description || `Custom resource definition column (in JSONPath format): ${jsonPath}`,
-    of: (object, now) => cellOf(type, firstAt(path, object as unknown as Json), now),
+    of: (object, now) => cellOf(type, firstAt(path, object), now),
   }
 }
 

@@ -20,7 +20,7 @@ export function readMetadata(
   const decoded = decodeObject("meta/v1/ObjectMeta", metadata)
   if (!decoded.ok) return decoded
   return success({
-    metadata: decoded.value.value as unknown as JsonObject,
+    metadata: decoded.value.value,
     unknownFields: decoded.value.unknownFields.map((path) => `${at}${at === "" ? "" : "."}metadata.${path}`),
   })
 }

@@ -116,7 +116,7 @@ function deprecation({ spec }: Definition, { name }: Version): string {
 function readerOf(jsonPath: string): Reader<ApiObject> {
   const path = new JsonPath(`{${jsonPath}}`, { allowMissingKeys: true })
   return (object) => {
-    const value = firstAt(path, object as unknown as Json)
+    const value = firstAt(path, object)
     return value === null ? "" : valueText(value)
   }
 }
@@ -131,8 +131,8 @@ function conversionWebhookOf({ spec }: Definition): ConversionWebhook | undefine
     normalize(object) {
       const draft = draftOf(object)
       const version = spec.versions.find((each) => apiVersionOf(each) === object.apiVersion)
-      pruneDraft(draft as unknown as JsonObject, version && schemaOf(version))
-      applyDefaults(draft as unknown as JsonObject, version && schemaOf(version))
+      pruneDraft(draft, version && schemaOf(version))
+      applyDefaults(draft, version && schemaOf(version))
       return deepFreeze(draft)
     },
   }
@@ -147,7 +147,7 @@ function viewOf(definition: Definition, version: Version): NonNullable<Kind["vie
   const schemas = new Map(spec.versions.map((each) => [`${spec.group}/${each.name}`, schemaOf(each)]))
   const into = (draft: ApiObject, { name }: Version): ApiObject => {
     draft.apiVersion = `${spec.group}/${name}`
-    pruneDraft(draft as unknown as JsonObject, schemas.get(draft.apiVersion))
+    pruneDraft(draft, schemas.get(draft.apiVersion))
     return deepFreeze(draft)
   }
   const stored = conversionWebhookOf(definition) ? version : spec.versions.find(({ storage }) => storage)
@@ -157,8 +157,8 @@ function viewOf(definition: Definition, version: Version): NonNullable<Kind["vie
     fromStored(object) {
       const draft = draftOf(object)
       const schema = schemas.get(object.apiVersion)
-      pruneDraft(draft as unknown as JsonObject, schema)
-      applyDefaults(draft as unknown as JsonObject, schema)
+      pruneDraft(draft, schema)
+      applyDefaults(draft, schema)
       return into(draft, version)
     },
   }
@@ -210,7 +210,7 @@ function readBody(body: JsonObject, schema: Schema | undefined): Result<Decoded>
   if ("field" in embedded) return refusal(fieldErrorText(embedded))
   draft["metadata"] = metadata.value.metadata
   return success({
-    value: draft as unknown as ApiObject,
+    value: draft as ApiObject,
     unknownFields: [...metadata.value.unknownFields, ...unknown, ...embedded],
   })
 }
@@ -227,7 +227,7 @@ function rulesOf(version: Version): Rules {
   const scale = version.subresources?.scale
   const usesRules = hasRules(schema)
   return {
-    defaults: (draft) => applyDefaults(draft as unknown as JsonObject, schema),
+    defaults: (draft) => applyDefaults(draft, schema),
     prepareForCreate: ({ metadata }) => void (metadata.generation = 1),
     prepareForUpdate(draft, old, { subresource }) {
       if (subresource === "status") draft.metadata = draftOf(old.metadata)
@@ -250,7 +250,7 @@ function rulesOf(version: Version): Rules {
   }
 
   function ruleResults(object: ApiObject, old: ApiObject | undefined): RuleResults {
-    return validateRules(object as unknown as Json, schema ?? {}, old as unknown as Json | undefined)
+    return validateRules(object, schema ?? {}, old)
   }
 
   function shapeErrors(object: ApiObject, old: ApiObject | undefined, subresource: string): FieldError[] {
@@ -280,7 +280,7 @@ const unchecked =
 
 /** Whether two objects are equal apart from their metadata. */
 const isSame = (draft: ApiObject, old: ApiObject): boolean =>
-  equalJson({ ...fieldsOf(draft), metadata: null } as JsonObject, { ...fieldsOf(old), metadata: null } as JsonObject)
+  equalJson({ ...fieldsOf(draft), metadata: null }, { ...fieldsOf(old), metadata: null })
 
 function statusErrors(object: ApiObject, old: ApiObject | undefined, schema: Schema): FieldError[] {
   const { status } = fieldsOf(object)
@@ -318,10 +318,10 @@ function finalizerNameWarnings(finalizer: string): readonly string[] {
 function openApiOf(commonProperties: JsonObject, schema: Schema | undefined): JsonObject {
   if (!schema) return { type: "object" }
   return {
-    ...(schema as unknown as JsonObject),
+    ...schema,
     properties: {
       ...commonProperties,
-      ...(schema.properties as unknown as JsonObject | undefined),
+      ...schema.properties,
       ...commonProperties,
     },
   }

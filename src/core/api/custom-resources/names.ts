@@ -1,4 +1,4 @@
-import { equalJson, type Json } from "../../base/json.ts"
+import { equalJson } from "../../base/json.ts"
 import { formatTime, type Instant } from "../../base/instant.ts"
 import { conditionOf, isTrue, type Condition, type Definition, type Names } from "./definition.ts"
 
@@ -42,14 +42,14 @@ const installing: ConditionUpdate = {
 function named(definition: Definition, all: readonly Definition[], now: Instant): Definition | undefined {
   const requested = definition.spec.names
   const accepted = definition.status?.acceptedNames ?? empty
-  if (equalJson(requested as unknown as Json, accepted as unknown as Json)) return undefined
+  if (equalJson(requested, accepted)) return undefined
   const { names, conflict } = accept(requested, accepted, takenIn(definition, all))
   const update: ConditionUpdate = conflict
     ? { type: "NamesAccepted", status: "False", ...conflict }
     : { type: "NamesAccepted", status: "True", reason: "NoConflicts", message: "no conflicts found" }
   const known = conditionOf(definition, "NamesAccepted")
   if (
-    equalJson(names as unknown as Json, accepted as unknown as Json) &&
+    equalJson(names, accepted) &&
     known?.status === update.status &&
     known.reason === update.reason &&
     known.message === update.message

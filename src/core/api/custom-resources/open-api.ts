@@ -11,9 +11,7 @@ export function schemasOfCustom(
   built: Readonly<Record<string, Schema>>,
 ): Readonly<Record<string, Schema>> {
   const commonOf = (name: string): JsonObject =>
-    Object.fromEntries(
-      Object.entries((built[name]?.["properties"] ?? {}) as JsonObject).filter(([field]) => common.includes(field)),
-    )
+    Object.fromEntries(Object.entries(built[name]?.["properties"] ?? {}).filter(([field]) => common.includes(field)))
   return Object.fromEntries(
     kinds.flatMap((kind) => {
       if (!kind.defined) return []

@@ -6,7 +6,7 @@ import { fieldErrorText, forbidden, invalid, required } from "../field-error.ts"
  * The schema of a custom resource: JSON Schema with Kubernetes' extensions.
  * https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema
  */
-export interface Schema {
+export type Schema = {
   readonly description?: string
   readonly type?: string
   readonly format?: string
@@ -44,7 +44,7 @@ export interface Schema {
 }
 
 /** One entry of `x-kubernetes-validations`: a CEL expression that must hold for a value. */
-export interface Rule {
+export type Rule = {
   readonly rule?: string
   readonly message?: string
   readonly messageExpression?: string
@@ -181,8 +181,7 @@ const intOrString: Json = [{ type: "integer" }, { type: "string" }]
 
 /** Validates the members of allOf, anyOf, oneOf and not. The anyOf that expresses int-or-string is exempt. */
 function choiceErrors(schema: Schema, level: Level, at: string): FieldError[] {
-  const isIntOrString = ({ anyOf }: Schema): boolean =>
-    anyOf !== undefined && equalJson(anyOf as unknown as Json, intOrString)
+  const isIntOrString = ({ anyOf }: Schema): boolean => anyOf !== undefined && equalJson(anyOf, intOrString)
   const { anyOf: _, ...others } = schema
   const choices = choicesOf(isIntOrString(schema) ? others : schema, at)
   return choices.flatMap(([choice, path]) => {

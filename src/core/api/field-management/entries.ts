@@ -1,4 +1,4 @@
-import { equalJson, type Json } from "../../base/json.ts"
+import { equalJson } from "../../base/json.ts"
 import type { ManagedFieldsEntry } from "../meta.ts"
 import { hasChildren, readFieldSet, union, type FieldSet } from "./field-set.ts"
 
@@ -91,6 +91,6 @@ export const isSameOwnership = (a: readonly Entry[], b: readonly Entry[]): boole
       (other) =>
         isSameWriter(entry, other) &&
         entry.apiVersion === other.apiVersion &&
-        equalJson(entry.fieldsV1 as Json, other.fieldsV1 as Json),
+        equalJson(entry.fieldsV1, other.fieldsV1),
     ),
   )

@@ -3,7 +3,6 @@ import { testCases } from "../../../dev/testing/known-failures.ts"
 import { describeTable } from "../../../dev/testing/tables.ts"
 import { draftOf } from "../draft.ts"
 import type { Kind } from "../kind.ts"
-import type { ApiObject } from "../meta.ts"
 import { daemonSet, deployment, node, pod, replicaSet, service } from "./index.ts"
 import { volumeDefaults } from "./core/pod/defaults.ts"
 import type { PodSpec, Volume } from "./core/pod/types.ts"
@@ -34,18 +33,17 @@ const defaulted = (kind: Kind, object: object): Record<string, Record<string, un
     kind: kind.kind,
     metadata: { name: "x" },
     ...object,
-  }) as ApiObject
+  })
   kind.defaults(draft)
   return draft as unknown as Record<string, Record<string, unknown>>
 }
 
 const checks: Readonly<Record<string, (row: Columns) => void>> = {
-  TestSetDefaultDeployment: (row) =>
-    expect(defaulted(deployment as unknown as Kind, row.original)["spec"]).toEqual(row.expected["spec"]),
+  TestSetDefaultDeployment: (row) => expect(defaulted(deployment, row.original)["spec"]).toEqual(row.expected["spec"]),
   TestSetDefaultDaemonSetSpec: (row) =>
-    expect(defaulted(daemonSet as unknown as Kind, row.original)["spec"]).toEqual(row.expected["spec"]),
+    expect(defaulted(daemonSet, row.original)["spec"]).toEqual(row.expected["spec"]),
   TestSetDefaultReplicaSetReplicas: (row) =>
-    expect(defaulted(replicaSet as unknown as Kind, row.rs)["spec"]?.["replicas"]).toBe(row.expectReplicas),
+    expect(defaulted(replicaSet, row.rs)["spec"]?.["replicas"]).toBe(row.expectReplicas),
   TestSetDefaults_Volume: (row) => {
     const volume = draftOf(row.given)
     volumeDefaults(volume)
@@ -53,20 +51,18 @@ const checks: Readonly<Record<string, (row: Columns) => void>> = {
   },
   TestSetDefaultNodeStatusAllocatable: ({ capacity, allocatable, expectedAllocatable }) => {
     const status = { ...(capacity && { capacity }), ...(allocatable && { allocatable }) }
-    expect(defaulted(node as unknown as Kind, { status })["status"]?.["allocatable"]).toEqual(expectedAllocatable)
+    expect(defaulted(node, { status })["status"]?.["allocatable"]).toEqual(expectedAllocatable)
   },
   TestSetDefaultServiceInternalTrafficPolicy: (row) =>
-    expect(defaulted(service as unknown as Kind, row.svc)["spec"]?.["internalTrafficPolicy"]).toBe(
-      row.expectedInternalTrafficPolicy,
-    ),
+    expect(defaulted(service, row.svc)["spec"]?.["internalTrafficPolicy"]).toBe(row.expectedInternalTrafficPolicy),
   TestSetDefaultServiceLoadbalancerIPMode: (row) => {
-    const { loadBalancer } = defaulted(service as unknown as Kind, row.svc)["status"] as {
+    const { loadBalancer } = defaulted(service, row.svc)["status"] as {
       loadBalancer: { ingress: { ipMode?: string }[] }
     }
     expect(loadBalancer.ingress.map(({ ipMode }) => ipMode)).toEqual(row.expectedIPMode)
   },
   TestSetDefaultServiceSessionAffinityConfig: (row) => {
-    expect(defaulted(service as unknown as Kind, row)["spec"]?.["sessionAffinityConfig"]).toEqual({
+    expect(defaulted(service, row)["spec"]?.["sessionAffinityConfig"]).toEqual({
       clientIP: { timeoutSeconds: 10_800 },
     })
   },
@@ -76,7 +72,7 @@ const checks: Readonly<Record<string, (row: Columns) => void>> = {
       ...(row.initContainers && { initContainers: row.initContainers }),
       ...(row.podResources && { resources: row.podResources }),
     }
-    expect(defaulted(pod as unknown as Kind, { spec })["spec"]).toMatchObject(row.expectedPodSpec)
+    expect(defaulted(pod, { spec })["spec"]).toMatchObject(row.expectedPodSpec)
   },
 }
 

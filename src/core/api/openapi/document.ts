@@ -1,6 +1,6 @@
 import { deepFreeze } from "../../base/freeze.ts"
 import { fingerprint } from "../../base/hash.ts"
-import type { Json, JsonObject } from "../../base/json.ts"
+import type { Json } from "../../base/json.ts"
 import type { Kind } from "../kind.ts"
 import { crdLifecycle } from "../custom-resources/definition-lifecycle.ts"
 import type { Registry } from "../registry.ts"
@@ -61,7 +61,7 @@ export function openApiV3(registry: Registry, name: string): Json | undefined {
     openapi: "3.0.0",
     info,
     paths: Object.fromEntries(kinds.flatMap(routesOf).map((route) => [route.path, pathItem(route)])),
-    components: { schemas: schemasOf(kinds) as JsonObject, securitySchemes: security },
+    components: { schemas: schemasOf(kinds), securitySchemes: security },
   }))
 }
 

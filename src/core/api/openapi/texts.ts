@@ -2,7 +2,7 @@ import type { Json } from "../../base/json.ts"
 import { readSchemas } from "./read-schemas.ts"
 
 /** An OpenAPI v3 schema. */
-export interface Schema {
+export type Schema = {
   readonly description?: string
   readonly type?: string
   readonly format?: string

@@ -3,7 +3,7 @@ import type { Container, PodSpec } from "../kinds/core/pod/types.ts"
 import { allContainers } from "../rules/pod-references.ts"
 
 /** A Pod or a Pod template. */
-export interface CheckedPod {
+export type CheckedPod = {
   readonly metadata?: { readonly annotations?: Readonly<Record<string, string>> }
   readonly spec: PodSpec
 }

@@ -11,12 +11,12 @@ export const rbacGroup = "rbac.authorization.k8s.io"
 export const mastersGroup = "system:masters"
 
 /** A Role or a ClusterRole. */
-export interface Role extends ApiObject {
+export type Role = ApiObject & {
   readonly rules?: readonly PolicyRule[] | null
   readonly aggregationRule?: { readonly clusterRoleSelectors?: readonly SelectorObject[] }
 }
 
-export interface Subject {
+export type Subject = {
   readonly kind: string
   readonly name: string
   readonly namespace?: string
@@ -24,7 +24,7 @@ export interface Subject {
 }
 
 /** A RoleBinding or a ClusterRoleBinding. */
-export interface Binding extends ApiObject {
+export type Binding = ApiObject & {
   readonly roleRef: { readonly kind: string; readonly name: string; readonly apiGroup?: string }
   readonly subjects?: readonly Subject[]
 }

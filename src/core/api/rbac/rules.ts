@@ -1,7 +1,7 @@
 // Matching and comparing RBAC rules. https://kubernetes.io/docs/reference/access-authn-authz/rbac/
 import { goQuote } from "../go-text.ts"
 
-export interface PolicyRule {
+export type PolicyRule = {
   readonly verbs: readonly string[]
   readonly apiGroups?: readonly string[]
   readonly resources?: readonly string[]

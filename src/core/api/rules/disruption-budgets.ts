@@ -14,7 +14,7 @@ export interface DisruptionBudget extends ApiObject {
   readonly status?: BudgetStatus
 }
 
-export interface BudgetStatus {
+export type BudgetStatus = {
   readonly currentHealthy: number
   readonly desiredHealthy: number
   readonly disruptionsAllowed: number
@@ -25,7 +25,7 @@ export interface BudgetStatus {
   readonly conditions?: readonly BudgetCondition[]
 }
 
-interface BudgetCondition {
+type BudgetCondition = {
   readonly type: string
   readonly status: "True" | "False"
   readonly reason: string

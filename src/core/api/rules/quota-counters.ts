@@ -2,7 +2,7 @@ import type { IPersistentVolumeClaim } from "kubernetes-models/v1"
 import { compareQuantity, parseQuantity, quantityOf, roundQuantity, type Quantity } from "../../base/quantity.ts"
 import { storageClassOf } from "../kinds/core/volume-columns.ts"
 import type { Service } from "../kinds/core/service/service.ts"
-import type { ApiObject, Served } from "../meta.ts"
+import type { Served } from "../meta.ts"
 import { selects, type Counter } from "./quota-counter.ts"
 import { podCounter } from "./quota-pods.ts"
 
@@ -38,7 +38,7 @@ const claimCounter: Counter = {
     const claim = object as Claim
     const storage = storageOf(claim)
     const own = { persistentvolumeclaims: one, ...(storage ? { "requests.storage": roundQuantity(storage, 0) } : {}) }
-    const storageClass = storageClassOf(claim as ApiObject)
+    const storageClass = storageClassOf(claim)
     const classed = storageClass
       ? Object.entries(own).map(([name, amount]) => [storageClass + ofClass + name, amount] as const)
       : []

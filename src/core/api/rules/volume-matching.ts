@@ -7,7 +7,7 @@ import type { ApiObject } from "../meta.ts"
 import { fromObject, matches, type SelectorObject } from "../selectors.ts"
 
 /** The fields of a PersistentVolumeClaim that volume matching reads. */
-export interface Claim extends ApiObject {
+export type Claim = ApiObject & {
   readonly spec?: {
     readonly accessModes?: readonly string[]
     readonly resources?: { readonly requests?: { readonly storage?: string } }
@@ -27,7 +27,7 @@ export interface Claim extends ApiObject {
 }
 
 /** The fields of a PersistentVolume that matching and mounting read. */
-export interface Volume extends ApiObject {
+export type Volume = ApiObject & {
   readonly spec?: {
     readonly accessModes?: readonly string[]
     readonly capacity?: { readonly storage?: string }

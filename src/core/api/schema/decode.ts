@@ -24,7 +24,7 @@ export interface Decoded {
 export function decodeObject(definition: string, body: Json): Result<Decoded> {
   const decoder = new Decoder()
   try {
-    const value = decoder.object(body, definitionOf(definition), root) as unknown as ApiObject
+    const value = decoder.object(body, definitionOf(definition), root) as ApiObject
     if (decoder.mismatch !== undefined) return refusal(decoder.mismatch)
     return success({ value, unknownFields: decoder.unknownFields })
   } catch (error) {

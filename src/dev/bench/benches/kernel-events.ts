@@ -42,7 +42,7 @@ function logging(): Observer {
 
 function eventsPerSecond(observer?: Observer): number {
   const world = new World(
-    { seed: 1, epochMicros: 0, hosts, programs: { beating: beating as Program }, fabric: fabric() },
+    { seed: 1, epochMicros: 0, hosts, programs: { beating }, fabric: fabric() },
     observer ? { observer } : {},
   )
   let count = 0

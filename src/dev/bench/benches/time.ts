@@ -1,5 +1,4 @@
 import { minutes, seconds, type Micros } from "../../../core/base/time.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
 import type { History } from "../../../worker/history/history.ts"
 import { openHistory, runTo } from "../../../worker/fixtures/history.ts"
 import { encodeLink } from "../../../worker/history/link.ts"
@@ -266,7 +265,7 @@ const link: Bench = {
       engine: engineId,
       seed: 1,
       epochMicros: 1_767_268_800_000_000,
-      topology: defaultTopology as unknown as JsonObject,
+      topology: defaultTopology,
     } as const
     const saved = { ...world, branches: history.saved(), branch: 1, now: history.now, hash: await history.hash() }
     const encoded = await encodeLink({

@@ -102,7 +102,7 @@ function worldWith(rate: number): World {
     seed: 1,
     epochMicros: 0,
     hosts: [...nodes, users],
-    programs: { server: server as Program, rules: rules as Program, traffic: trafficClient as Program },
+    programs: { server, rules, traffic: trafficClient },
     fabric: fabric(),
   })
   world.run(seconds(1))

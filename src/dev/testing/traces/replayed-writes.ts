@@ -167,7 +167,7 @@ type Served = Pick<Kind, "group" | "version" | "plural" | "namespaced">
 export function definedBy(replayedWrites: readonly ReplayedWrite[]): readonly Served[] {
   const specs = replayedWrites.flatMap(({ resource, method, body }) =>
     resource === "customresourcedefinitions" && method === "POST" && isObject(body)
-      ? [body["spec"] as unknown as Defined["spec"]]
+      ? [body["spec"] as Defined["spec"]]
       : [],
   )
   return specs.map(({ group, scope, names, versions }) => ({

@@ -63,7 +63,7 @@ const noCorefile: Corefile = deepFreeze({ servers: [], health: true, ready: true
 export const coreDns: Program<CoreDnsState> = {
   name: "coredns",
   start(context, given) {
-    const config = given as unknown as ProcessConfig
+    const config = given as ProcessConfig
     const own = requester({
       name: "coredns",
       user: {

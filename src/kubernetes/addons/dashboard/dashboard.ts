@@ -48,7 +48,7 @@ const apiTimeout = seconds(10)
 export const dashboard: Program<DashboardState> = {
   name: "dashboard",
   start(context, given) {
-    const config = given as unknown as ProcessConfig
+    const config = given as ProcessConfig
     const { KUBERNETES_SERVICE_HOST: host = "", KUBERNETES_SERVICE_PORT: port = "443" } = config.env
     writeOutput(context, config, `${stamps.milli} listening on :${dashboardPort}\n`)
     const client = apiClient([`${host}:${port}`], false, config.address)

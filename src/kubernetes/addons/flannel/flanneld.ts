@@ -72,7 +72,7 @@ export const isFlannelReady = ({ isReady }: FlannelState): boolean => isReady
 export const flanneld: Program<FlannelState> = {
   name: "flanneld",
   start(context, given) {
-    const config = given as unknown as ProcessConfig
+    const config = given as ProcessConfig
     const { KUBERNETES_SERVICE_HOST: host = "", KUBERNETES_SERVICE_PORT: port = "443" } = config.env
     const token = serviceAccountToken(context, config) ?? ""
     const own = requester({

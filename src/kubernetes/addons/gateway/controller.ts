@@ -89,7 +89,7 @@ const doublingsMax = 6
 export const gatewayController: Program<ControllerState> = {
   name: "gateway-controller",
   start(context, given) {
-    const config = given as unknown as ProcessConfig
+    const config = given as ProcessConfig
     const { namespace, name } = controllerPlace
     const user = {
       name: `system:serviceaccount:${namespace}:${name}`,

@@ -66,7 +66,7 @@ export function ensureDataPlane(gateway: Gateway, ports: readonly number[], snap
     const contentType = "application/merge-patch+json"
     writes.push({ method: "PATCH", path: `${paths.services}/${name}`, body: { spec }, contentType })
   }
-  const addresses = service ? addressesOf(service as unknown as JsonObject) : []
+  const addresses = service ? addressesOf(service) : []
   const unassigned = { reason: "AddressNotAssigned", message: `The ${type} Service ${key} has no address yet` }
   const unavailable = { reason: "NoResources", message: `Deployment ${key} has no available replicas` }
   const isAvailable = numberAt(deployment as JsonObject | undefined, "status", "availableReplicas") > 0

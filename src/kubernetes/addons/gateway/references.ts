@@ -2,7 +2,6 @@
 // namespace.
 import type { ApiObject } from "../../../core/api/meta.ts"
 import { certificateIn } from "../../../core/api/x509/server-certificates.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
 import type { ProxyEndpoint } from "../../../machine/containers/programs/gateway/config.ts"
 import { endpointsOf } from "../service-endpoints.ts"
 import { gatewayGroup, named, targetKey, type Problem, type Reference, type Snapshot } from "./types.ts"
@@ -64,6 +63,6 @@ export function resolveCertificate(
   const key = targetKey(gateway, reference)
   const secret = named(snapshot.secrets, key)
   if (!secret) return invalid(`Secret ${key} of type kubernetes.io/tls not found`)
-  const certificate = certificateIn(secret as unknown as JsonObject)
+  const certificate = certificateIn(secret)
   return certificate.ok ? { pem: certificate.value } : invalid(`Secret ${key} is invalid: ${certificate.error}`)
 }

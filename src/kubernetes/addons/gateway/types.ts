@@ -9,7 +9,7 @@ export const controllerName = "orrery.dev/gateway-controller"
 /** Where the add-on runs its controller. */
 export const controllerPlace = { namespace: "gateway-system", name: "gateway-controller" } as const
 
-export interface Condition {
+export type Condition = {
   readonly type: string
   readonly status: "True" | "False" | "Unknown"
   readonly reason: string
@@ -17,7 +17,7 @@ export interface Condition {
   readonly lastTransitionTime?: string
 }
 
-export interface Reference {
+export type Reference = {
   readonly group?: string
   readonly kind?: string
   readonly namespace?: string
@@ -31,7 +31,7 @@ export interface GatewayClass extends ApiObject {
   readonly status?: { readonly conditions?: readonly Condition[] }
 }
 
-export interface Listener {
+export type Listener = {
   readonly name: string
   readonly protocol: string
   readonly port: number
@@ -43,7 +43,7 @@ export interface Listener {
   }
 }
 
-export interface Gateway extends ApiObject {
+export type Gateway = ApiObject & {
   readonly spec: {
     readonly gatewayClassName: string
     readonly listeners: readonly Listener[]
@@ -63,7 +63,7 @@ export interface Gateway extends ApiObject {
   }
 }
 
-export interface RouteFilter extends Filter {
+export type RouteFilter = Filter & {
   readonly requestMirror?: {
     readonly backendRef: Reference
     readonly percent?: number
@@ -71,25 +71,25 @@ export interface RouteFilter extends Filter {
   }
 }
 
-export interface BackendRef extends Reference {
+export type BackendRef = Reference & {
   readonly weight?: number
   readonly filters?: readonly RouteFilter[]
 }
 
-export interface RouteRule {
+export type RouteRule = {
   readonly matches?: readonly Match[]
   readonly filters?: readonly RouteFilter[]
   readonly backendRefs?: readonly BackendRef[]
   readonly timeouts?: { readonly request?: string; readonly backendRequest?: string }
 }
 
-export interface ParentStatus {
+export type ParentStatus = {
   readonly parentRef: Reference
   readonly controllerName: string
   readonly conditions: readonly Condition[]
 }
 
-export interface HttpRoute extends ApiObject {
+export type HttpRoute = ApiObject & {
   readonly spec: {
     readonly parentRefs?: readonly Reference[]
     readonly hostnames?: readonly string[]

@@ -107,7 +107,7 @@ const defaultControllerClass = "k8s.io/ingress-nginx"
 export const ingressNginx: Program<IngressState> = {
   name: "ingress-nginx",
   start(context, config) {
-    const own = config as unknown as ProcessConfig
+    const own = config as ProcessConfig
     const user = requester({
       name: "ingress-nginx",
       user: {
@@ -223,7 +223,7 @@ function handshake(state: IngressState, context: Context, serverName: string): N
   const own = certificateOf(state, serverName)
   if (own?.ok) return { certificate: own.value }
   const secret = state.secrets.cache.get(state.flags["default-ssl-certificate"] ?? "")
-  const defaultValue = secret && certificateIn(secret as unknown as JsonObject)
+  const defaultValue = secret && certificateIn(secret)
   return { certificate: defaultValue?.ok ? defaultValue.value : fakeCertificate(context.epochMicros + state.startedAt) }
 }
 

@@ -1,7 +1,7 @@
 import type { ApiObject } from "../../../core/api/meta.ts"
 
 /** The fields of an Ingress that routing reads. */
-export interface Ingress extends ApiObject {
+export type Ingress = ApiObject & {
   readonly spec?: {
     readonly ingressClassName?: string
     readonly tls?: readonly { readonly hosts?: readonly string[]; readonly secretName?: string }[]
@@ -11,13 +11,13 @@ export interface Ingress extends ApiObject {
   readonly status?: { readonly loadBalancer?: { readonly ingress?: readonly { readonly ip?: string }[] } }
 }
 
-interface Path {
+type Path = {
   readonly path?: string
   readonly pathType?: string
   readonly backend: Backend
 }
 
-export interface Backend {
+export type Backend = {
   readonly service?: { readonly name: string; readonly port?: { readonly name?: string; readonly number?: number } }
 }
 

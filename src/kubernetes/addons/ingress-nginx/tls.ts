@@ -1,7 +1,6 @@
 // https://kubernetes.github.io/ingress-nginx/user-guide/tls/
 import type { ApiObject } from "../../../core/api/meta.ts"
 import { certificateIn, isValidFor, serverCertificate } from "../../../core/api/x509/server-certificates.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
 import { refusal, success, type Result } from "../../../core/base/result.ts"
 import { annotationOf, type Ingress } from "./ingress.ts"
 
@@ -35,7 +34,7 @@ export function certificateFor(
   const entries = (ingress?.spec?.tls ?? []).map(({ hosts = [], secretName }) => {
     const key = `${ingress?.metadata.namespace}/${secretName}`
     const secret = secrets(key)
-    return { hosts, secretName, key, loaded: secret && certificateIn(secret as unknown as JsonObject) }
+    return { hosts, secretName, key, loaded: secret && certificateIn(secret) }
   })
   if (!ingress) return undefined
   const entry =

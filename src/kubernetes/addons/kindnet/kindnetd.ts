@@ -21,7 +21,7 @@ import type { Context, Program } from "../../../core/sim/types.ts"
 import { writeCniConfig } from "./cni-config.ts"
 import { handlePolicyEvent, watchPolicies, type PolicyController } from "./policy-controller.ts"
 
-interface KindnetConfig {
+type KindnetConfig = {
   readonly server: string
   readonly limited?: boolean
   /** For the simulated users' machine in a cluster that may lack kindnet. It then reads Nodes with kube-proxy's account. */
@@ -71,7 +71,7 @@ type Node = ApiObject & {
 export const kindnetd: Program<KindnetState> = {
   name: "kindnetd",
   start(context, config) {
-    const { server, limited, routesOnly } = config as unknown as KindnetConfig
+    const { server, limited, routesOnly } = config as KindnetConfig
     const own = requester({
       name: "kindnetd",
       user: {

@@ -75,7 +75,7 @@ const folder = "/var/lib/kube-proxy"
 export const kubeProxy: Program<KubeProxyState> = {
   name: "kube-proxy",
   start(context, config) {
-    const process = config as unknown as ProcessConfig & Partial<ProxySettings>
+    const process = config as ProcessConfig & Partial<ProxySettings>
     const settings =
       process.server === undefined
         ? readSettings(context, process)

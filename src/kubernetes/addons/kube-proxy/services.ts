@@ -3,7 +3,7 @@ import type { ApiObject } from "../../../core/api/meta.ts"
 import type { Protocol } from "../../../machine/net/netfilter.ts"
 
 /** The fields of a Service that the rules depend on. */
-export interface Service extends ApiObject {
+export type Service = ApiObject & {
   readonly spec?: {
     readonly type?: string
     readonly clusterIP?: string

@@ -90,7 +90,7 @@ function secretToken(claims: JsonObject, token: string, looksUp: boolean): Omit<
   const [namespace, name, uid] = [claim("namespace"), claim("service-account.name"), claim("service-account.uid")]
   const secret = bound("secrets", `${namespace}/${claim("secret.name")}`, (object) => {
     if (!object || object.metadata.deletionTimestamp) return "Token has been invalidated"
-    const isSame = fromBase64(textAt(object as unknown as JsonObject, "data", "token")) === token
+    const isSame = fromBase64(textAt(object, "data", "token")) === token
     if (!isSame && !isFromEarlierRelease(token)) return "Token does not match server's copy"
     if (!object.metadata.labels?.[invalidSinceLabel]) return undefined
     return `the token in secret ${namespace}/${object.metadata.name} for service account ${namespace}/${name} has been marked invalid. Use tokens from the TokenRequest API or manually created secret-based tokens, or remove the '${invalidSinceLabel}' label from the secret to temporarily allow use of this token`

@@ -11,7 +11,7 @@ export function loadAdmissionConfiguration(
   config: Json,
 ): { readonly podSecurity?: PodSecurityConfiguration } {
   if (context.firstRelease || !isObject(config) || !config["argv"]) return {}
-  const process = config as unknown as ProcessConfig
+  const process = config as ProcessConfig
   const path = flagOf(process, "admission-control-config-file")
   if (path === undefined) return {}
   const read = readConfiguration(path, (file) => fileOf(context, process, file))

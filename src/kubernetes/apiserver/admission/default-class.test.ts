@@ -11,8 +11,7 @@ it("assigns the default class to an Ingress without one, and keeps an explicit c
       metadata: { name, annotations },
       spec: { defaultBackend: { service: { name: "web", port: { number: 80 } } }, ...spec },
     })
-    return (body as unknown as ApiObject & { readonly spec: { readonly ingressClassName?: string } }).spec
-      .ingressClassName
+    return (body as ApiObject & { readonly spec: { readonly ingressClassName?: string } }).spec.ingressClassName
   }
   expect(make("early")).toBeUndefined()
   const annotations = { "ingressclass.kubernetes.io/is-default-class": "true" }

@@ -6,7 +6,7 @@ import { defaultTolerationSeconds } from "./default-toleration-seconds.ts"
 import type { Attributes } from "./plugin.ts"
 
 function admitted(pod: ApiObject): ApiObject {
-  const object = draftOf(pod) as ApiObject
+  const object = draftOf(pod)
   defaultTolerationSeconds.mutate?.({ object } as Attributes)
   return object
 }

@@ -40,7 +40,7 @@ function refusal(world: ApiWorld, method: "POST" | "PATCH", path: string, body: 
     body,
     method === "PATCH" ? "application/strategic-merge-patch+json" : undefined,
   )
-  return status < 300 ? "" : `${status} ${(result as unknown as Status).message}`
+  return status < 300 ? "" : `${status} ${(result as Status).message}`
 }
 
 describe("a LimitRange", () => {

@@ -55,7 +55,7 @@ function podOf({ resource, object }: Attributes): CheckedPod | undefined {
     .split(".")
     .slice(0, -1)
     .reduce<Json | undefined>((value, field) => (isObject(value) ? value[field] : undefined), fieldsOf(object) as Json)
-  return isObject(template) && template["spec"] ? (template as unknown as CheckedPod) : undefined
+  return isObject(template) && template["spec"] ? (template as CheckedPod) : undefined
 }
 
 function* checkPod(attributes: Attributes): RequestFlow<Status | undefined> {

@@ -17,7 +17,7 @@ const podOf = (spec: object = {}, metadata: object = { name: "web" }): object =>
 /** Creates a Pod and returns it, or the error message. */
 function createPod(world: ApiWorld, spec: object = {}, metadata?: object): Pod | string {
   const { status, body } = world.request("POST", pods, podOf(spec, metadata))
-  return status === 201 ? (body as unknown as Pod) : `${status} ${(body as unknown as Status).message}`
+  return status === 201 ? (body as Pod) : `${status} ${(body as Status).message}`
 }
 
 describe("a Pod's ServiceAccount", () => {

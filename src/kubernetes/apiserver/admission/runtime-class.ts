@@ -4,7 +4,7 @@ import { goQuote } from "../../../core/api/go-text.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { Served, Status } from "../../../core/api/meta.ts"
 import { isFailure } from "../../../core/api/status.ts"
-import { equalJson, type Json } from "../../../core/base/json.ts"
+import { equalJson } from "../../../core/base/json.ts"
 import type { RequestFlow } from "../server-calls.ts"
 import { lookUp } from "../lookup.ts"
 import { registryRoot } from "../resources.ts"
@@ -41,7 +41,7 @@ export const runtimeClass: AdmissionPlugin = {
       spec.nodeSelector = { ...spec.nodeSelector, [key]: value }
     }
     for (const toleration of tolerations)
-      if (!spec.tolerations?.some((own) => equalJson(own as Json, toleration as Json)))
+      if (!spec.tolerations?.some((own) => equalJson(own, toleration)))
         spec.tolerations = [...(spec.tolerations ?? []), toleration]
     return undefined
   },

@@ -61,7 +61,7 @@ function* addToList(exchange: Exchange, response: HandlerResult): RequestFlow<Ha
   if (response.type !== "answer" || isFailure(options) || options.continueFrom !== "") return response
   const list = response.body as JsonObject
   const local = (yield* localServices(exchange)).filter((service) => selects(options, exchange.resource, service))
-  const items = [...listAt(list, "items"), ...(local as unknown as readonly JsonObject[])].toSorted((a, b) =>
+  const items = [...listAt(list, "items"), ...local].toSorted((a, b) =>
     textAt(a, "metadata", "name") < textAt(b, "metadata", "name") ? -1 : 1,
   )
   return ok({ ...list, items }, exchange)

@@ -4,14 +4,14 @@ import { listAt, textAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import type { ServedArgs } from "../exchange.ts"
 
-export interface Availability {
+export type Availability = {
   readonly status: string
   readonly reason: string
   readonly message: string
   readonly lastTransitionTime?: string
 }
 
-export interface ApiService extends ApiObject {
+export type ApiService = ApiObject & {
   readonly spec?: {
     readonly group?: string
     readonly version?: string

@@ -106,8 +106,7 @@ function write(
     objectRef: info.isResourceRequest ? objectRefOf(info, sent) : undefined,
     responseStatus: outcome && responseStatusOf(info, outcome),
     requestObject: rule.level === "Metadata" ? undefined : logged(sent),
-    responseObject:
-      rule.level === "RequestResponse" ? logged((outcome?.status as Json | undefined) ?? outcome?.body) : undefined,
+    responseObject: rule.level === "RequestResponse" ? logged(outcome?.status ?? outcome?.body) : undefined,
     requestReceivedTimestamp: formatMicroTime(instant(context.epochMicros + at)),
     stageTimestamp: formatMicroTime(instant(context.epochMicros + context.now)),
     annotations: outcome && annotationsOf(origin.steps),
@@ -140,7 +139,7 @@ const switchingProtocols = 101
 
 function responseStatusOf({ subresource }: RequestInfo, { code, status, body, streams }: AuditOutcome): object {
   const isUpgraded = streams && upgradedSubresources.includes(subresource)
-  const given = status ?? (isObject(body) && body["kind"] === "Status" ? (body as unknown as Status) : undefined)
+  const given = status ?? (isObject(body) && body["kind"] === "Status" ? (body as Status) : undefined)
   const { status: result, message, reason, details } = given ?? {}
   return {
     metadata: {},

@@ -170,8 +170,11 @@ function noteDefinitions(state: ApiServerState): void {
 }
 
 /** The fields of a CRD that determine which kinds it serves. */
-const servedKindsOf = (definition: Definition): Json =>
-  [definition.spec, definition.status?.acceptedNames ?? null, isTrue(definition, "Established")] as unknown as Json
+const servedKindsOf = (definition: Definition): Json => [
+  definition.spec,
+  definition.status?.acceptedNames ?? null,
+  isTrue(definition, "Established"),
+]
 
 /**
  * Handles a change to a CRD. If it was added or deleted, or its served kinds changed, ends the watches on its objects

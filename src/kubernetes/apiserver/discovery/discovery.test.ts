@@ -72,7 +72,7 @@ test("legacy discovery serves the same data one group at a time", () => {
     versions: ["v1"],
     serverAddressByClientCIDRs: [{ clientCIDR: "0.0.0.0/0", serverAddress: "10.0.0.10:6443" }],
   })
-  const groups = world.request("GET", "/apis").body as unknown as { groups: { name: string }[] }
+  const groups = world.request("GET", "/apis").body as { groups: { name: string }[] }
   expect(groups.groups.slice(0, 3).map(({ name }) => name)).toEqual(["apiregistration.k8s.io", "apps", "events.k8s.io"])
   expect(world.request("GET", "/apis/apps").body).toEqual({
     kind: "APIGroup",
@@ -81,7 +81,7 @@ test("legacy discovery serves the same data one group at a time", () => {
     versions: [{ groupVersion: "apps/v1", version: "v1" }],
     preferredVersion: { groupVersion: "apps/v1", version: "v1" },
   })
-  const core = world.request("GET", "/api/v1").body as unknown as { resources: { name: string }[] }
+  const core = world.request("GET", "/api/v1").body as { resources: { name: string }[] }
   expect(core).toMatchObject({ kind: "APIResourceList", groupVersion: "v1" })
   expect(core).not.toHaveProperty("apiVersion")
   expect(core.resources.find(({ name }) => name === "pods")).toEqual({
@@ -111,7 +111,7 @@ test("legacy discovery serves the same data one group at a time", () => {
 
 test("serves every path listed at the root, and returns 404 for others", () => {
   const world = new ApiWorld()
-  const { paths } = world.request("GET", "/").body as unknown as { paths: string[] }
+  const { paths } = world.request("GET", "/").body as { paths: string[] }
   expect(paths).toContain("/apis/apps/v1")
   for (const path of paths) expect([path, world.request("GET", path).status]).toEqual([path, 200])
   expect(world.request("GET", "/nope")).toMatchObject({

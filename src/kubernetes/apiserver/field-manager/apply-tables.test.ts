@@ -52,7 +52,7 @@ describeTable("server-side-apply", (cases) => {
     for (const { request, response } of steps) {
       const { method, path, body, contentType } = request
       const result = world.request(method, path, body, contentType)
-      expect({ code: result.status, body: comparable(withNullFields(result.body as Json)) }).toEqual({
+      expect({ code: result.status, body: comparable(withNullFields(result.body)) }).toEqual({
         code: response.code,
         body: comparable(response.body),
       })

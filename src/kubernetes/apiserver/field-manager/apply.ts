@@ -13,7 +13,7 @@ import { first } from "../../../core/api/path.ts"
 import { badRequest, failure, isFailure } from "../../../core/api/status.ts"
 import { formatTime, type Instant } from "../../../core/base/instant.ts"
 import { textAt } from "../../../core/base/json-path.ts"
-import { equalJson, isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { equalJson, isObject, type JsonObject } from "../../../core/base/json.ts"
 import { goName } from "../body.ts"
 import { decodeWithSchema } from "../decode.ts"
 import type { Exchange } from "../exchange.ts"
@@ -35,7 +35,7 @@ export function appliedDraft(exchange: Exchange, current: ApiObject | undefined,
   const configuration = configurationOf(exchange, type)
   if ("refused" in configuration) return configuration.refused
   const writer = writerOf(exchange, "Apply")
-  const live = (current ?? emptyObjectOf(exchange.resource.kind)) as Json
+  const live = current ?? emptyObjectOf(exchange.resource.kind)
   const before = entriesBefore(exchange, current, now)
   const previous = before.find((entry) => isSameWriter(entry, writer))
   const others = before.filter((entry) => entry !== previous)
@@ -109,7 +109,7 @@ function entriesBefore(exchange: Exchange, current: ApiObject | undefined, now: 
   const stored = storedEntries(exchange, current)
   if (!current || stored.length > 0) return stored
   const empty = emptyObjectOf(exchange.resource.kind)
-  const { changed } = transfer(scopeOfRequest(exchange), empty, current as unknown as Json, [])
+  const { changed } = transfer(scopeOfRequest(exchange), empty, current, [])
   const writer = { ...writerOf(exchange, "Update"), manager: "before-first-apply" }
   return changed ? [entryFor(writer, changed, formatTime(now))] : []
 }
@@ -123,7 +123,7 @@ function beyondLastApplied(
   const read = readJson(current.metadata.annotations?.[lastAppliedAnnotation] ?? "")
   const last = "value" in read ? read.value : undefined
   if (!isObject(last) || last["apiVersion"] !== current.apiVersion || whyMistyped(last, type)) return conflicts
-  const { changed, removed } = compare(last, current as unknown as Json, type)
+  const { changed, removed } = compare(last, current, type)
   const untouched = difference(fieldsIn(last, type), union(changed, removed))
   return conflicts.flatMap(({ owner, fields }) => {
     const left: FieldSet | undefined = difference(fields, untouched)

@@ -76,7 +76,7 @@ export const mergeTypeOf = derived(
 export const emptyObjectOf = derived(({ kind, apiVersion, schema }: Kind): JsonObject => {
   const bare = { apiVersion, kind, metadata: {} }
   const decoded = schema ? decodeObject(schema, bare) : undefined
-  return deepFreeze(decoded?.ok ? (decoded.value.value as unknown as JsonObject) : bare)
+  return deepFreeze(decoded?.ok ? decoded.value.value : bare)
 })
 
 const knownScopes = derived((registry: Registry) =>
@@ -108,5 +108,5 @@ function convert(value: Json, from: Kind, to: Kind): Json {
   const decoded = decodeObject(from.schema, value)
   if (!decoded.ok) return value
   const stored: ApiObject = from.view ? from.view.toStored(decoded.value.value) : decoded.value.value
-  return (to.view ? to.view.fromStored(stored) : stored) as unknown as Json
+  return to.view ? to.view.fromStored(stored) : stored
 }

@@ -58,7 +58,7 @@ export function trackUpdate(exchange: Exchange, draft: ApiObject, current: ApiOb
   // An object whose entries were cleared is not tracked again until it is applied.
   if (current && before.length === 0) return setEntries(draft, [])
   const live = current ?? emptyObjectOf(exchange.resource.kind)
-  const { changed, owners } = transfer(scopeOfRequest(exchange), live as Json, draft as unknown as Json, before)
+  const { changed, owners } = transfer(scopeOfRequest(exchange), live, draft, before)
   if (!changed) return setEntries(draft, owners)
   const writer = writerOf(exchange, "Update")
   const own = owners.find((entry) => isSameWriter(entry, writer))
@@ -73,11 +73,7 @@ function entriesToStartFrom(
   current: ApiObject | undefined,
 ): readonly Entry[] {
   const stored = storedEntries(exchange, current)
-  if (
-    !sent ||
-    exchange.info.subresource !== "" ||
-    equalJson(sent as unknown as Json, current?.metadata.managedFields as unknown as Json)
-  )
+  if (!sent || exchange.info.subresource !== "" || equalJson(sent, current?.metadata.managedFields as unknown as Json))
     return stored
   if (sent.length <= 1 && Object.keys(sent[0] ?? {}).length === 0) return []
   const entries = readEntries(sent)
@@ -89,9 +85,6 @@ export function keepTimesIfUnchanged(draft: ApiObject, current: ApiObject): void
   const [entries, before] = [draft.metadata.managedFields, current.metadata.managedFields]
   if (!entries || !before || entries === before) return
   const untimed = { ...draft, metadata: { ...draft.metadata, managedFields: before } }
-  if (
-    equalJson(untimed as unknown as Json, current as unknown as Json) &&
-    isSameOwnership(entries as Entry[], before as Entry[])
-  )
+  if (equalJson(untimed, current) && isSameOwnership(entries as Entry[], before as Entry[]))
     draft.metadata.managedFields = before
 }

@@ -54,13 +54,13 @@ export function* serveMetrics(exchange: Exchange): RequestFlow<HandlerResult | S
       )
 }
 
-interface Amounts {
+type Amounts = {
   readonly cpu?: { readonly time: string; readonly usageNanoCores: number }
   readonly memory?: { readonly workingSetBytes: number }
 }
 
 /** A kubelet's stats summary. See kubernetes/kubelet/server/summary.ts. */
-interface Summary {
+type Summary = {
   readonly node: Amounts
   readonly pods: readonly {
     readonly podRef: { readonly name: string; readonly namespace: string }
@@ -87,9 +87,7 @@ function* summariesOf(nodes: readonly Node[]): RequestFlow<ReadonlyMap<string, S
   }) as readonly (HttpResponse | Status)[]
   return new Map(
     responses.flatMap((each, i): [string, Summary][] =>
-      isFailure(each) || each.status !== 200
-        ? []
-        : [[targets[i]?.name ?? "", (each as HttpResponse).body as unknown as Summary]],
+      isFailure(each) || each.status !== 200 ? [] : [[targets[i]?.name ?? "", (each as HttpResponse).body as Summary]],
     ),
   )
 }

@@ -21,7 +21,7 @@ export function* kubeletOf({ server }: Exchange, name: string): RequestFlow<Kube
   const node = yield* readStored(objectKey(nodes, "", name))
   if (!node) return notFound(nodes.name, name)
   if (isFailure(node)) return node
-  return addressOf(node as unknown as Node)
+  return addressOf(node)
 }
 
 export function addressOf({ status }: Node): KubeletAddress | Status {

@@ -7,7 +7,6 @@ import { isHeadless } from "../../../core/api/kinds/core/service/cluster-ip-vali
 import type { Service, ServiceSpec } from "../../../core/api/kinds/core/service/service.ts"
 import type { ApiObject, Status } from "../../../core/api/meta.ts"
 import { internal, invalid, isFailure } from "../../../core/api/status.ts"
-import type { Json } from "../../../core/base/json.ts"
 import type { Revision } from "../../etcd/key-value.ts"
 import { callEtcd, cachedList, instantNow, newUid, runStep, type RequestFlow, type MaybeFlow } from "../server-calls.ts"
 import type { Exchange } from "../exchange.ts"
@@ -146,7 +145,7 @@ function* createAddress(name: string, { metadata }: Service): RequestFlow<boolea
   const response = yield* callEtcd({
     type: "txn",
     compare: [{ key, target: "mod", result: "=", operand: 0 as Revision }],
-    success: [{ type: "put", key, value: value as unknown as Json }],
+    success: [{ type: "put", key, value }],
     failure: [],
   })
   return isFailure(response) ? response : response.succeeded

@@ -2,7 +2,7 @@ import { formatMicroTime, instant } from "../../../core/base/instant.ts"
 import { draftOf } from "../../../core/api/draft.ts"
 import { fieldsOf } from "../../../core/api/meta.ts"
 import { hashString } from "../../../core/base/hash.ts"
-import type { Json, JsonObject } from "../../../core/base/json.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
 import { millis, plus, seconds, type Micros } from "../../../core/base/time.ts"
 import type { Context } from "../../../core/sim/types.ts"
 import type { ApiDriver } from "../driver.ts"
@@ -48,7 +48,7 @@ export function nextIdentityStep(driver: ApiDriver, state: ApiServerState, conte
     return submitLoopback(driver, state, context, identityTask, {
       method: "PUT",
       path: own,
-      body: lease as unknown as Json,
+      body: lease,
     })
   }
   upkeep.step = "create"

@@ -3,7 +3,6 @@ import { formatMicroTime, instant, parseInstant } from "../../../core/base/insta
 import type { IPAddress } from "../../../core/api/kinds/networking/ip-address.ts"
 import type { Service } from "../../../core/api/kinds/core/service/service.ts"
 import { keyOf, type ApiObject } from "../../../core/api/meta.ts"
-import type { Json } from "../../../core/base/json.ts"
 import { seconds } from "../../../core/base/time.ts"
 import type { Context } from "../../../core/sim/types.ts"
 import { objectsFrom } from "../cache/cache.ts"
@@ -94,7 +93,7 @@ function missingAddresses(state: ApiServerState, context: Context): readonly Loo
           `Cluster IP [IPv4]: ${ip} is not allocated; repairing`,
           context,
         ),
-        { method: "POST", path: collection, body: ipAddressFor(ip, service.metadata) as unknown as Json },
+        { method: "POST", path: collection, body: ipAddressFor(ip, service.metadata) },
       ]),
   )
 }

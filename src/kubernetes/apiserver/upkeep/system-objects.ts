@@ -160,7 +160,7 @@ const reconciled =
       method: "PUT",
       path: `${collection}/kubernetes`,
       body: {
-        ...(found as unknown as JsonObject),
+        ...found,
         ...Object.fromEntries(fields.map((field) => [field, desired[field] as Json])),
       },
     }

@@ -5,7 +5,7 @@ import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { ApiObject, ObjectMeta, Status } from "../../../core/api/meta.ts"
 import { decodeObject as decodeBySchema } from "../../../core/api/schema/decode.ts"
 import { badRequest, conflict, invalid, isFailure, notFound } from "../../../core/api/status.ts"
-import { isObject, type JsonObject } from "../../../core/base/json.ts"
+import { isObject } from "../../../core/base/json.ts"
 import { admitBothPhases } from "../admission/plugin.ts"
 import { instantNow, type RequestFlow } from "../server-calls.ts"
 import { attributesOf, ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
@@ -52,9 +52,9 @@ export function* bindByName(exchange: Exchange): RequestFlow<HandlerResult | Sta
 
 function readBinding({ body: { value }, info }: Exchange): Binding | Status {
   if (!isObject(value)) return badRequest("the request body is not a Binding")
-  const decoded = decodeBySchema("v1/Binding", { apiVersion: "v1", kind: "Binding", ...value } as JsonObject)
+  const decoded = decodeBySchema("v1/Binding", { apiVersion: "v1", kind: "Binding", ...value })
   if (!decoded.ok) return badRequest(`Binding in version "v1" cannot be handled as a Binding: ${decoded.error}`)
-  const binding = decoded.value.value as unknown as Binding
+  const binding = decoded.value.value as Binding
   if (binding.metadata?.name && binding.metadata.name !== info.name)
     return badRequest("name in URL does not match name in Binding object")
   const errors: FieldError[] = []

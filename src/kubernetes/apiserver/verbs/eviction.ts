@@ -26,7 +26,7 @@ export function* evict(exchange: Exchange): RequestFlow<HandlerResult | Status> 
   const { namespace, name } = targetOf(exchange)
   const body = decodeObject({ ...exchange, resource: { ...exchange.resource, kind: eviction } })
   if (isFailure(body)) return body
-  const { metadata, deleteOptions } = body as Eviction
+  const { metadata, deleteOptions }: Eviction = body
   if (metadata.name !== name) return badRequest("name in URL does not match name in Eviction object")
   const options = (deleteOptions ?? {}) as DeleteOptions
   const key = objectKey(exchange.resource, namespace, name)

@@ -22,9 +22,9 @@ export function* exec(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const pod = yield* readOne(exchange)
   if (isFailure(pod)) return pod
   const isForward = info.subresource === "portforward"
-  const container = isForward ? "" : containerOf(pod as unknown as Pod, first(info.query, "container") ?? "")
+  const container = isForward ? "" : containerOf(pod as Pod, first(info.query, "container") ?? "")
   if (isFailure(container)) return container
-  const { nodeName = "" } = (pod as unknown as Pod).spec
+  const { nodeName = "" } = (pod as Pod).spec
   if (nodeName === "") return badRequest(`pod ${info.name} does not have a host assigned`)
   const kubelet = yield* kubeletOf(exchange, nodeName)
   if (isFailure(kubelet)) return kubelet

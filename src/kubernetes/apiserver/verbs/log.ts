@@ -32,9 +32,9 @@ export function* log(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   if (errors.length > 0) return invalid({ group: "", kind: "PodLogOptions" }, exchange.info.name, errors)
   const pod = yield* readOne(exchange)
   if (isFailure(pod)) return pod
-  const container = containerOf(pod as unknown as Pod, options.container)
+  const container = containerOf(pod as Pod, options.container)
   if (isFailure(container)) return container
-  const { nodeName = "" } = (pod as unknown as Pod).spec
+  const { nodeName = "" } = (pod as Pod).spec
   // An unscheduled Pod has no log.
   if (nodeName === "") return { type: "answer", code: 204, body: "", headers: { "content-type": "text/plain" } }
   const kubelet = yield* kubeletOf(exchange, nodeName)

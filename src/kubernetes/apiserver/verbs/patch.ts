@@ -173,7 +173,7 @@ function patchedObject(
   const why = problem ?? patchShapeError(type, value)
   if (why !== undefined) return badRequest(type === strategicPatch ? why : `error decoding patch: ${why}`)
   try {
-    const patched = applied(type, current as unknown as Json, value as Json, resource.kind)
+    const patched = applied(type, current, value as Json, resource.kind)
     if (isObject(patched) && isObject(patched["metadata"])) return patched
     return badRequest("the patched object has no metadata")
   } catch (error) {

@@ -116,7 +116,7 @@ function* read({ resource, info }: Exchange, name: string): RequestFlow<ApiObjec
 function* podBackend(exchange: Exchange, { name, port }: Target): RequestFlow<Backend | Status> {
   const found = yield* read(exchange, name)
   if (isFailure(found)) return found
-  const { spec, status } = found as unknown as Pod
+  const { spec, status } = found as Pod
   if (!status.podIP) return badRequest("address not allowed")
   if (!/^\d*$/.test(port))
     return unavailable(`error trying to reach service: dial tcp: lookup tcp/${port}: unknown port`)

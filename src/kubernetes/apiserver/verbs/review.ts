@@ -153,5 +153,5 @@ function reviewRules(exchange: Exchange, { namespace = "" }: ReviewSpec): JsonOb
     nonResourceRules: rules.filter(({ nonResourceURLs }) => nonResourceURLs?.length),
     incomplete,
     ...(evaluationError === "" ? {} : { evaluationError }),
-  } as unknown as JsonObject
+  }
 }

@@ -6,7 +6,7 @@ import { fromMap, fromObject, selectorText, type SelectorObject } from "../../..
 import { internal, invalid, isFailure, notFound } from "../../../core/api/status.ts"
 import { validateObject } from "../../../core/api/strategy.ts"
 import type { Instant } from "../../../core/base/instant.ts"
-import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { isObject, type Json } from "../../../core/base/json.ts"
 import { admitBothPhases } from "../admission/plugin.ts"
 import { instantNow, type RequestFlow } from "../server-calls.ts"
 import { applyType } from "../body.ts"
@@ -99,7 +99,7 @@ function scaled({ scale: paths }: Kind, current: ApiObject, { metadata, spec }: 
   if (metadata.uid) draft.metadata.uid = metadata.uid
   draft.metadata.resourceVersion = metadata.resourceVersion || (current.metadata.resourceVersion as string)
   const names = (paths?.replicas ?? "").split(".")
-  let parent = draft as unknown as Record<string, Json>
+  let parent: Record<string, Json> = draft
   for (const [i, name] of names.slice(0, -1).entries()) {
     // A custom resource may not have the parent field yet.
     const inner = (parent[name] ??= {})
@@ -135,12 +135,7 @@ function scaleOf({ scale: paths }: Kind, object: ApiObject): Scale {
 }
 
 const at = (object: ApiObject, path: string): Json | undefined =>
-  path
-    .split(".")
-    .reduce<Json | undefined>(
-      (value, name) => (isObject(value) ? value[name] : undefined),
-      object as unknown as JsonObject,
-    )
+  path.split(".").reduce<Json | undefined>((value, name) => (isObject(value) ? value[name] : undefined), object)
 
 /** Formats a LabelSelector or a plain map as a selector string. A string is returned unchanged. */
 function selectorOf(selector: Json | undefined): string {

@@ -8,7 +8,7 @@ import {
 } from "../../../core/api/bootstrap-token.ts"
 import type { ApiObject } from "../../../core/api/meta.ts"
 import { objectPath } from "../../../core/api/path.ts"
-import { equalJson, type Json } from "../../../core/base/json.ts"
+import { equalJson } from "../../../core/base/json.ts"
 import { readOf, settled, sources, type Controller } from "../runtime/contract.ts"
 
 interface ConfigMap extends ApiObject {
@@ -52,7 +52,7 @@ export const bootstrapSigner: Controller = {
         {
           method: "PUT",
           path: objectPath(sources.configMaps, "kube-public", "cluster-info"),
-          body: { ...clusterInfo, data } as unknown as Json,
+          body: { ...clusterInfo, data },
           sees: { source: "configMaps", key },
         },
       ],

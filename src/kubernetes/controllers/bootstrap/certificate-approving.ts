@@ -2,7 +2,6 @@ import type { SigningRequest } from "../../../core/api/kinds/certificates/certif
 import { objectPath } from "../../../core/api/path.ts"
 import { decodeRequest, valuesIn } from "../../../core/api/x509/certificates.ts"
 import { fromBase64 } from "../../../core/base/base64.ts"
-import type { Json } from "../../../core/base/json.ts"
 import { millis, seconds, type Micros } from "../../../core/base/time.ts"
 import { readOf, settled, sources, type Controller, type Plan } from "../runtime/contract.ts"
 
@@ -133,7 +132,7 @@ function approve(request: SigningRequest, permission: Permission): Plan {
       {
         method: "PUT",
         path: objectPath(sources.certificateSigningRequests, "", name, "approval"),
-        body: { ...request, status } as unknown as Json,
+        body: { ...request, status },
         sees: { source: "certificateSigningRequests", key: name },
       },
     ],

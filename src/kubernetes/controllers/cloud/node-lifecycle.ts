@@ -88,7 +88,7 @@ function react(node: Node, { status, body }: Reply): Plan | undefined {
       because: evidence("cloud-node-lifecycle/gone", node),
     }
   }
-  const isStopped = status === 200 && (body as unknown as Instance).state === "stopped"
+  const isStopped = status === 200 && (body as Instance).state === "stopped"
   if (!isStopped || hasTaint(node, shutdownTaint.key)) return undefined
   const writes = [patchNode(node, { taints: [...taintsOf(node), shutdownTaint] })]
   return { type: "write", writes, because: evidence("cloud-node-lifecycle/stopped", node) }

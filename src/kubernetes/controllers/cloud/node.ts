@@ -25,7 +25,7 @@ export const cloudNode: Controller = {
     const node = view.get<Node>("nodes", key)
     if (!node || !hasTaint(node, uninitializedTaint.key)) return { ...settled, remember: forgetCalls(key) }
     const reply = replyFor(key, view)
-    if (reply?.status === 200) return initialize(node, reply.body as unknown as Instance)
+    if (reply?.status === 200) return initialize(node, reply.body as Instance)
     if (reply) return retryLater(key, view, backoff, [node])
     return (
       backingOff(key, view, [node]) ?? {

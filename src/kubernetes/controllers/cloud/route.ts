@@ -40,7 +40,7 @@ export const cloudRoutes: Controller = {
   wakes: ({ object, before }) => (routedCidr(object as Node) === routedCidr(before as Node) ? [] : [key]),
   reconcile(_, view) {
     const reply = replyFor(key, view)
-    if (reply?.status === 200) return compare((reply.body as unknown as { readonly items: CloudRoute[] }).items, view)
+    if (reply?.status === 200) return compare((reply.body as { readonly items: CloudRoute[] }).items, view)
     if (reply) return retryLater(key, view, backoff, [])
     return (
       backingOff(key, view, []) ?? {

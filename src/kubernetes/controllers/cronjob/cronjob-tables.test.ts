@@ -1,5 +1,5 @@
 import { parseDuration } from "../../../core/base/duration.ts"
-import { equalJson, type Json } from "../../../core/base/json.ts"
+import { equalJson } from "../../../core/base/json.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import { parseInstant, type Instant } from "../../../core/base/instant.ts"
 import type { CronJob, Job } from "../../../core/api/kinds/batch/job-types.ts"
@@ -51,19 +51,19 @@ function syncs(value: Row): boolean {
   }
   const own = { metadata: { name: "mycronjob", uid: "cron", creationTimestamp: created }, spec } as unknown as CronJob
   if (!ranBefore) return matchesRow(value, own, [], now)
-  const base = jobFor(own, at(value, "jobCreationTime") as Instant) as unknown as Job
+  const base = jobFor(own, at(value, "jobCreationTime") as Instant) as Job
   const job = {
     ...base,
     metadata: { ...base.metadata, uid: "1234" },
     status: isActive
       ? {}
       : { conditions: [{ type: "Complete", status: "True" }], completionTime: "2016-05-19T09:00:30Z" },
-  } as unknown as Job
+  } as Job
   const status = {
     lastScheduleTime: "2016-05-19T09:01:00Z",
     ...(isListed ? { active: [{ name: job.metadata.name, uid: "1234" }] } : {}),
   }
-  return matchesRow(value, { ...own, status } as unknown as CronJob, [job], now)
+  return matchesRow(value, { ...own, status }, [job], now)
 }
 
 function matchesRow(value: Row, own: CronJob, jobs: readonly Job[], now: Instant): boolean {
@@ -104,12 +104,12 @@ const checks: RowCheckers = {
     (nextSyncTime(given(value, "cj"), nowIn(value)) ?? 0) - nowIn(value) ===
     parseDuration(given(value, "expectedDuration")),
   TestByJobStartTime: (value) =>
-    equalJson(given<readonly Job[]>(value, "input").toSorted(byStart) as unknown as Json, given(value, "expected")),
+    equalJson(given<readonly Job[]>(value, "input").toSorted(byStart), given(value, "expected")),
   TestControllerV2CleanupFinishedJobs(value) {
     const jobs = given<readonly Job[]>(value, "finishedJobs").map((job) => ({
       ...job,
       status: { ...job.status, conditions: [{ type: "Complete", status: "True" }] },
-    })) as unknown as readonly Job[]
+    })) as readonly Job[]
     return equalJson(
       outdated(given(value, "cronJob"), jobs).map(({ metadata }) => metadata.name),
       given(value, "expectedDeletedJobs"),

@@ -1,4 +1,4 @@
-import { equalJson, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { equalJson } from "../../../core/base/json.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import { formatRfc1123, formatTime, type Instant } from "../../../core/base/instant.ts"
 import type { CronJob, Job } from "../../../core/api/kinds/batch/job-types.ts"
@@ -182,7 +182,7 @@ function cleanUpAndUpdateStatus({ own, jobs, seen, key, view }: SyncInput, isIdl
     ...seen.events.map(({ type, reason, message }) => newEvent(own, type, reason, message)),
   ]
   const stale = outdated(own, jobs).map((job) => removal(own, job))
-  const hasChanged = !equalJson(seen.status as unknown as Json, (own.status ?? {}) as unknown as Json)
+  const hasChanged = !equalJson(seen.status, own.status ?? {})
   const [writes, ...stages] = [stale, hasChanged ? [statusWrite(own, seen.status)] : []].filter(
     (stage) => stage.length > 0,
   )
@@ -237,7 +237,7 @@ function statusWrite(own: CronJob, status: Status): Write {
   return {
     method: "PUT",
     path: objectPath(sources.cronJobs, namespace, name, "status"),
-    body: { ...own, status } as unknown as JsonObject,
+    body: { ...own, status },
     sees: { source: "cronJobs" },
   }
 }

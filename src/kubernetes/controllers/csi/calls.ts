@@ -70,7 +70,7 @@ export function advance(key: string, call: Call, view: View): Plan {
   const reply = known?.id === id ? view.memory<Reply>(replyKey(key)) : undefined
   const wait = (until: Micros): Plan => ({ type: "wait", until, why: "storage/retry", read: because.read })
   if (reply?.status === 200)
-    return { ...call.succeeded(reply.body as unknown as CloudVolume), remember: { [replyKey(key)]: null } }
+    return { ...call.succeeded(reply.body as CloudVolume), remember: { [replyKey(key)]: null } }
   if (!reply && attempts.retryAt > view.now) return wait(attempts.retryAt)
   if (!reply && typeof request !== "string") {
     const writes = [{ ...request, anyReply: true as const, keep: replyKey(key) }]

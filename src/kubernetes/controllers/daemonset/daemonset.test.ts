@@ -38,7 +38,7 @@ class Lab {
     readonly going: boolean
   }[] {
     return this.world.all("Pod").map((pod) => {
-      const { metadata, spec } = pod as unknown as Pod
+      const { metadata, spec } = pod as Pod
       const [term] =
         spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []
       return {
@@ -140,9 +140,7 @@ describe("a DaemonSet", () => {
     const lab = new Lab(["node-1"])
     lab.world.create(path, agent({ updateStrategy: { type: "OnDelete" } }))
     for (const name of ["nginx:2", "nginx"]) lab.world.patch(`${path}/agent`, image(name))
-    const revisions = lab.world
-      .all("ControllerRevision")
-      .map((revision) => (revision as unknown as { revision: number }).revision)
+    const revisions = lab.world.all("ControllerRevision").map((revision) => (revision as { revision: number }).revision)
     expect(new Set(revisions)).toEqual(new Set([2, 3]))
   })
 

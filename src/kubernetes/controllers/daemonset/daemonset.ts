@@ -87,7 +87,7 @@ export const daemonSet: Controller = {
 }
 
 export const ignoresChange = (before: Node, node: Node): boolean => equalJson(facts(before), facts(node))
-const facts = ({ metadata, spec }: Node): Json => [metadata.labels ?? {}, (spec?.taints ?? []) as unknown as Json]
+const facts = ({ metadata, spec }: Node): Json => [metadata.labels ?? {}, spec?.taints ?? []]
 
 function keysForNode({ key, object, before }: SourceChange, view: View): readonly string[] {
   if (!object || (before && ignoresChange(before as Node, object as Node))) return []
@@ -135,7 +135,7 @@ function step(set: DaemonSet, history: History, state: DaemonSetState, pods: rea
   const stale = outdated(set, history.old, pods)
   if (stale.length > 0) return write(set, "daemonset/history", stale)
   const status = statusOf(state)
-  if (!equalJson(status as unknown as Json, (set.status ?? {}) as unknown as Json))
+  if (!equalJson(status, set.status ?? {}))
     return write(set, "daemonset/status", [statusWrite(set, status)], {
       wanted: status.desiredNumberScheduled,
       ready: status.numberReady,
@@ -220,7 +220,7 @@ function nextWait(known: Failures[string] | undefined, now: Micros): Micros {
 function creation(set: DaemonSet, node: string, hash: string): Write {
   const { namespace = "", name } = set.metadata
   const { metadata: { annotations, finalizers } = {}, spec } = set.spec?.template ?? {}
-  const body = {
+  const body: JsonObject = {
     apiVersion: "v1",
     kind: "Pod",
     metadata: {
@@ -232,7 +232,7 @@ function creation(set: DaemonSet, node: string, hash: string): Write {
       ownerReferences: [{ ...controllerRefTo(kind, set) }],
     },
     spec: { ...spec, tolerations: tolerationsOf(spec), affinity: affinityTo(node, spec?.affinity) },
-  } as unknown as JsonObject
+  }
   return {
     method: "POST",
     path: collectionPath(sources.pods, namespace),
@@ -271,7 +271,7 @@ function statusWrite(set: DaemonSet, status: NonNullable<DaemonSet["status"]>): 
   return {
     method: "PUT",
     path: objectPath(sources.daemonSets, namespace, name, "status"),
-    body: { ...set, status } as unknown as Json,
+    body: { ...set, status },
     sees: { source: "daemonSets" },
   }
 }

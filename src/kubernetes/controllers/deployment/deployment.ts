@@ -109,14 +109,14 @@ function syncMetadata({ deployment: own, newSet, old, view }: Rollout): Plan | u
   const annotations = annotationsFor(own, newestRevision(old) + 1n, newSet)
   const minReadySeconds = own.spec?.minReadySeconds ?? 0
   if (
-    !equalJson(annotations as Json, (newSet.metadata.annotations ?? {}) as Json) ||
+    !equalJson(annotations, newSet.metadata.annotations ?? {}) ||
     (newSet.spec?.minReadySeconds ?? 0) !== minReadySeconds
   ) {
     const body = { ...newSet, metadata: { ...newSet.metadata, annotations }, spec: { ...newSet.spec, minReadySeconds } }
     return write(
       own,
       "deployment/revision",
-      [{ method: "PUT", path: setPath(newSet), body: body as unknown as Json, sees: { source: "replicaSets" } }],
+      [{ method: "PUT", path: setPath(newSet), body, sees: { source: "replicaSets" } }],
       { set: newSet.metadata.name, revision: annotations[revisionAnnotation] ?? "" },
       [newSet],
     )
@@ -264,7 +264,7 @@ function finishSync(
     history = [],
   }: { readonly say?: string; readonly history?: readonly ReplicaSet[] } = {},
 ): Plan {
-  const hasChanged = !equalJson(own.status as unknown as Json, status as unknown as Json)
+  const hasChanged = !equalJson(own.status as unknown as Json, status)
   const report = statusWrite(own, status)
   const writes = [
     ...resizes.map((resize) => resizeWrite(own, resize)),
@@ -337,7 +337,7 @@ function resizeWrite(own: Deployment, { set, to }: Resize): Write {
   return {
     method: "PUT",
     path: setPath(set),
-    body: body as unknown as Json,
+    body,
     sees: { source: "replicaSets" },
     ...(to === from ? {} : { done }),
   }
@@ -355,7 +355,7 @@ function statusWrite(own: Deployment, status: Status | undefined, revision?: str
   return {
     method: "PUT",
     path: objectPath(sources.deployments, namespace, name, "status"),
-    body: { ...own, metadata, status: status ?? {} } as unknown as Json,
+    body: { ...own, metadata, status: status ?? {} },
     sees: { source: "deployments" },
   }
 }

@@ -13,7 +13,7 @@ import { availableOf, maxSurgeOf, minAvailableOf, sizeOf, total, desiredReplicas
 export function checkDeploymentWrites(key: string, view: View, writes: readonly Write[]): void {
   const written = writes
     .filter(({ method, sees }) => sees?.source === "replicaSets" && (method === "POST" || method === "PUT"))
-    .map(({ body }) => body as unknown as ReplicaSet)
+    .map(({ body }) => body as ReplicaSet)
   const deployment = view.get<Deployment>("deployments", key)
   if (written.length === 0 || !deployment) return
   const negative = written.some((set) => sizeOf(set) < 0)

@@ -34,7 +34,7 @@ export const isSameTemplate = (a: Template, b: Template): boolean => equalJson(w
 function withoutHashLabel(template: Template): Json {
   const { labels = {}, ...metadata } = template?.metadata ?? {}
   const others = Object.fromEntries(Object.entries(labels).filter(([key]) => key !== hashLabel))
-  return { ...template, metadata: { ...metadata, labels: others } } as unknown as Json
+  return { ...template, metadata: { ...metadata, labels: others } }
 }
 
 /** A ReplicaSet's name, such as "web-5d7f9c6b8d". A long Deployment name is truncated to leave room for the hash. */
@@ -97,7 +97,7 @@ export function freshSet(
   const size = newSizeOf(deployment, old, 0)
   const revision = newestRevision(old) + 1n
   const labels = { ...template?.metadata?.labels, [hashLabel]: hash }
-  const body = {
+  const body: JsonObject = {
     apiVersion: "apps/v1",
     kind: "ReplicaSet",
     metadata: {
@@ -113,7 +113,7 @@ export function freshSet(
       selector: { ...selector, matchLabels: { ...selector?.matchLabels, [hashLabel]: hash } },
       template: { ...template, metadata: { ...template?.metadata, labels } },
     },
-  } as unknown as JsonObject
+  }
   return { name, size, revision: String(revision), body }
 }
 

@@ -2,7 +2,6 @@ import { formatTime, parseInstant, type Instant } from "../../../core/base/insta
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { objectPath } from "../../../core/api/path.ts"
 import { budgetsOf, type DisruptionBudget } from "../../../core/api/rules/disruption-budgets.ts"
-import type { Json } from "../../../core/base/json.ts"
 import { minutes, type Micros } from "../../../core/base/time.ts"
 import { involving } from "../../client/event-correlation.ts"
 import { readOf, settled, sources, type Controller, type ControllerEvent, type View } from "../runtime/contract.ts"
@@ -58,7 +57,7 @@ export const disruptedPods: Controller = {
         {
           method: "PUT",
           path: objectPath(sources.pods, namespace, name, "status"),
-          body: { ...pod, status: { ...pod.status, conditions } } as unknown as Json,
+          body: { ...pod, status: { ...pod.status, conditions } },
           sees: { source: "pods" },
         },
       ],

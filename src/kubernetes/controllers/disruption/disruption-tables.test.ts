@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
-import { controllerOf, keyOf, type ApiObject } from "../../../core/api/meta.ts"
+import { controllerOf, keyOf } from "../../../core/api/meta.ts"
 import type { BudgetStatus, DisruptionBudget } from "../../../core/api/rules/disruption-budgets.ts"
 import { bodyOf, ControllerHarness } from "../../../dev/testing/controllers.ts"
 import { minutes } from "../../../core/base/time.ts"
@@ -81,7 +81,7 @@ describeTable("disruption", (cases) => {
     // Advance the clock by a year, because upstream's test cases have timestamps in November and the harness starts in
     // January.
     harness.now = minutes(365 * 24 * 60)
-    const { status } = (bodyOf(harness.reconcile(keyOf(pod as ApiObject))) ?? pod) as Pod
+    const { status } = (bodyOf(harness.reconcile(keyOf(pod))) ?? pod) as Pod
     expect(status?.conditions ?? []).toMatchObject(wantConditions)
   })
 })

@@ -172,8 +172,10 @@ function fail(budget: DisruptionBudget, why: string, { instant }: View, events: 
 }
 
 const isCurrent = ({ status }: DisruptionBudget, next: BudgetStatus): boolean => {
-  const comparable = ({ conditions, ...rest }: BudgetStatus): Json =>
-    ({ ...rest, allowed: allowedCondition({ conditions: conditions ?? [] }) ?? null }) as unknown as Json
+  const comparable = ({ conditions, ...rest }: BudgetStatus): Json => ({
+    ...rest,
+    allowed: allowedCondition({ conditions: conditions ?? [] }) ?? null,
+  })
   return status !== undefined && equalJson(comparable(status), comparable(next))
 }
 
@@ -181,7 +183,7 @@ const statusWrite = (budget: DisruptionBudget, status: BudgetStatus) =>
   ({
     method: "PUT",
     path: objectPath(sources.podDisruptionBudgets, budget.metadata.namespace, budget.metadata.name, "status"),
-    body: { ...budget, status } as unknown as Json,
+    body: { ...budget, status },
     sees: { source: "podDisruptionBudgets" },
   }) as const
 

@@ -1,5 +1,5 @@
 import { groupBy } from "../../../core/base/group.ts"
-import { equalJson, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { equalJson, type JsonObject } from "../../../core/base/json.ts"
 import type { Endpoints } from "../../../core/api/kinds/core/endpoints.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { Service } from "../../../core/api/kinds/core/service/service.ts"
@@ -100,12 +100,12 @@ function bringUpToDate(service: Service, pods: readonly Pod[], at: string | unde
     ...(isHeadless(service) ? { [headlessLabel]: "" } : {}),
     [managedLabel]: component,
   }
-  const { subsets: _old, ...rest } = (present ?? { apiVersion: "v1", kind: "Endpoints" }) as unknown as JsonObject
+  const { subsets: _old, ...rest }: JsonObject = present ?? { apiVersion: "v1", kind: "Endpoints" }
   const metadata = { ...(present?.metadata ?? { name, namespace }), labels, annotations }
   const body = {
     ...rest,
-    metadata: metadata as unknown as Json,
-    ...(subsets.length > 0 ? { subsets: (cut ?? subsets) as unknown as Json } : {}),
+    metadata,
+    ...(subsets.length > 0 ? { subsets: cut ?? subsets } : {}),
   }
   const changed = movedPods(pods, present?.subsets ?? [], subsets, view)
   const because = {
@@ -127,10 +127,7 @@ function isCurrent({ subsets = [], metadata }: Endpoints, desired: readonly Subs
   const { [headlessLabel]: _headless, [managedLabel]: manager, ...labels } = metadata.labels ?? {}
   const { [headlessLabel]: _own, ...given } = service.metadata.labels ?? {}
   if (manager !== component || !equalJson(labels, given)) return false
-  return (
-    metadata.annotations?.[overCapacity] === undefined &&
-    equalJson(subsets as unknown as Json, desired as unknown as Json)
-  )
+  return metadata.annotations?.[overCapacity] === undefined && equalJson(subsets, desired)
 }
 
 /** The Pods whose subset or readiness has changed, or all Pods if the number of subsets has changed. */

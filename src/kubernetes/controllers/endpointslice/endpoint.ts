@@ -63,7 +63,7 @@ export function equalBeyondHash(a: Endpoint, b: Endpoint): boolean {
       conditions.ready ?? null,
       conditions.serving ?? null,
       conditions.terminating ?? null,
-      targetRef ? (target as Json) : null,
+      targetRef ? target : null,
     ]
   }
   return a === b || equalJson(facts(a), facts(b))

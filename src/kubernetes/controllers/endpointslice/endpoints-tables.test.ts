@@ -137,7 +137,7 @@ function reconcilesOnePod(value: Row): boolean {
     status: { podIP: "1.2.3.4", podIPs, conditions: [{ type: "Ready", status: "True" }] },
   })
   const plan = harness.reconcile("test/foo")
-  const slices = plan.type === "write" ? plan.writes.map(({ body }) => body as unknown as EndpointSlice) : []
+  const slices = plan.type === "write" ? plan.writes.map(({ body }) => body as EndpointSlice) : []
   const perType = given<Record<string, Endpoint[]>>(value, "expectedEndpointPerSlice")
   const actual = Object.fromEntries(slices.map((slice) => [slice.addressType, slice.endpoints]))
   return same(actual, perType) && slices.every((slice) => same(slice.metadata.labels, given(value, "expectedLabels")))

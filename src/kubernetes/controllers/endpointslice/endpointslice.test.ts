@@ -57,7 +57,7 @@ class Lab {
       .all("EndpointSlice")
       .filter(({ metadata }) => (metadata as { name: string }).name !== "kubernetes")
       .map((slice) => {
-        const { endpoints, ports } = slice as unknown as EndpointSlice
+        const { endpoints, ports } = slice as EndpointSlice
         const list = (endpoints ?? []).map(
           ({ addresses, conditions }) =>
             `${addresses.join()}${conditions?.ready ? " ready" : ""}${conditions?.terminating ? " terminating" : ""}`,
@@ -67,7 +67,7 @@ class Lab {
   }
 
   get endpoints(): string {
-    const { subsets = [] } = (this.world.object("endpoints/default/web") ?? {}) as unknown as {
+    const { subsets = [] } = (this.world.object("endpoints/default/web") ?? {}) as {
       subsets?: { addresses?: { ip: string }[]; notReadyAddresses?: { ip: string }[] }[]
     }
     return subsets

@@ -183,7 +183,7 @@ export const removal = ({ metadata }: EndpointSlice): Write => ({
 function withTrigger({ metadata, ...slice }: Draft, at: string | undefined): Json {
   const { [triggerTimeAnnotation]: _old, ...kept } = metadata.annotations ?? {}
   const annotations = { ...kept, ...(at === undefined ? {} : { [triggerTimeAnnotation]: at }) }
-  return { ...slice, metadata: { ...metadata, annotations } } as unknown as Json
+  return { ...slice, metadata: { ...metadata, annotations } }
 }
 
 function refusedEvent(service: Service): ControllerEvent {

@@ -1,4 +1,4 @@
-import { equalJson, type Json } from "../../../core/base/json.ts"
+import { equalJson } from "../../../core/base/json.ts"
 import { derivedInContext } from "../../../core/base/memo.ts"
 import type { EndpointSlice } from "../../../core/api/kinds/discovery/endpoint-slice.ts"
 import type { Service } from "../../../core/api/kinds/core/service/service.ts"
@@ -41,7 +41,7 @@ const isPreferred = (distribution: string | undefined): boolean =>
  */
 function isStale(endpoint: Endpoint, distribution: string | undefined): boolean {
   const hinted = hint(endpoint, distribution)
-  return hinted !== endpoint && !equalJson((endpoint.hints ?? {}) as Json, (hinted.hints ?? {}) as Json)
+  return hinted !== endpoint && !equalJson(endpoint.hints ?? {}, hinted.hints ?? {})
 }
 
 function hint(endpoint: Endpoint, distribution: string | undefined): Endpoint {

@@ -10,7 +10,7 @@ const endpointsMax = 100
 export function checkEndpointSliceWrites(key: string, view: View, writes: readonly Write[]): void {
   for (const { method, body } of writes) {
     if (method !== "POST" && method !== "PUT") continue
-    const slice = body as unknown as EndpointSlice
+    const slice = body as EndpointSlice
     const before = method === "PUT" ? view.get<EndpointSlice>("endpointSlices", keyOf(slice)) : undefined
     const limit = Math.max(endpointsMax, before?.endpoints?.length ?? 0)
     assert((slice.endpoints?.length ?? 0) <= limit, "an EndpointSlice has too many endpoints", key)

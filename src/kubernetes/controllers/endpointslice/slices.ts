@@ -196,8 +196,8 @@ export function isSamePlaceholder(a: Draft, b: Draft): boolean {
     metadata?.namespace ?? "",
     metadata?.labels ?? {},
     addressType,
-    (endpoints ?? []) as unknown as Json,
-    (ports ?? []) as unknown as Json,
+    endpoints ?? [],
+    ports ?? [],
   ]
   return equalJson(facts(a), facts(b))
 }

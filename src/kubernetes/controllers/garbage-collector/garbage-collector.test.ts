@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest"
-import type { ApiObject } from "../../../core/api/meta.ts"
 import { textAt } from "../../../core/base/json-path.ts"
 import { ControllerHarness } from "../../../dev/testing/controllers.ts"
 import { templateOf, Workloads } from "../../../dev/testing/workloads.ts"
@@ -158,7 +157,7 @@ describe("the garbage collector", () => {
     const [key = ""] = harness.wakes({
       source: "configMaps",
       key: "default/lost",
-      object: lost as ApiObject,
+      object: lost,
       before: undefined,
     })
     expect(harness.reconcile(key)).toMatchObject({

@@ -1,4 +1,4 @@
-import { equalJson, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { equalJson, type JsonObject } from "../../../core/base/json.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import type { ApiObject, OwnerReference } from "../../../core/api/meta.ts"
 import { objectPath } from "../../../core/api/path.ts"
@@ -56,7 +56,7 @@ export const garbageCollector: Controller = {
 
 function affectedKeys({ source, key, object, before }: SourceChange<AnySource>, view: View): readonly string[] {
   const owners = (of: ApiObject | undefined): readonly OwnerReference[] => of?.metadata.ownerReferences ?? []
-  const sameOwners = equalJson(owners(object) as unknown as Json, owners(before) as unknown as Json)
+  const sameOwners = equalJson(owners(object), owners(before))
   const waiting =
     before && (!object || !sameOwners)
       ? owners(before).flatMap((owner) => ownerKey(owner, owner.name, before.metadata.namespace, view) ?? [])
@@ -180,7 +180,7 @@ function remove(item: Item, propagationPolicy: string): Write {
 
 function withoutOwners(item: Item, uids: readonly string[]): Write {
   const { uid = "", resourceVersion = "", ownerReferences = [] } = item.object.metadata
-  const left = ownerReferences.filter((owner) => !uids.includes(owner.uid)) as unknown as Json
+  const left = ownerReferences.filter((owner) => !uids.includes(owner.uid))
   return patch(
     item,
     isCustom(item.source)

@@ -26,7 +26,7 @@ import type { Settings } from "./settings.ts"
 export type Autoscaler = Served<IHorizontalPodAutoscaler>
 
 /** The status as Go serializes it: `currentMetrics` is null if the last sync evaluated no metrics. */
-export interface AutoscalerStatus {
+export type AutoscalerStatus = {
   readonly currentReplicas?: number
   readonly desiredReplicas: number
   readonly lastScaleTime?: string

@@ -124,7 +124,7 @@ function sync(input: SyncInput): Plan {
   if (!reply) return fetchPaths(input, "autoscaler/scale", [path.value])
   const response = parseResponse(reply, "the server could not find the requested resource")
   if (!response.ok) return withoutScale(input, response.error)
-  const scale = response.value as unknown as Scale
+  const scale = response.value as Scale
   const requests = needsMetrics(autoscaler, scale, settings) ? metricRequestsOf(autoscaler, scale) : []
   const open = requests.flatMap((request) => (request && !replyTo(request.path) ? [request.path] : []))
   if (open.length > 0) return fetchPaths(input, "autoscaler/metrics", [...new Set(open)])
@@ -233,7 +233,7 @@ function report(
   const { autoscaler, key, view } = input
   const next = plus(view.now, period)
   const remember = { ...clearedResponses(key, view), ...facts, [key]: next }
-  if (equalJson(status as unknown as Json, (autoscaler.status ?? {}) as unknown as Json))
+  if (equalJson(status as unknown as Json, autoscaler.status ?? {}))
     return waitForNextSync(input, next, events, remember)
   return {
     type: "write",
@@ -275,7 +275,7 @@ function rescale(
       {
         method: "PUT",
         path,
-        body: resized(scale, to) as unknown as Json,
+        body: resized(scale, to),
         done: newEvent(autoscaler, { type: "Normal", reason: "SuccessfulRescale", message: text }),
         refused: newEvent(autoscaler, {
           type: "Warning",

@@ -1,4 +1,4 @@
-import { equalJson, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { equalJson } from "../../../core/base/json.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import { formatTime, type Instant } from "../../../core/base/instant.ts"
 import type { Job } from "../../../core/api/kinds/batch/job-types.ts"
@@ -249,7 +249,7 @@ function waitForNextSync({ job: own, now }: JobState, { wait }: PodChanges, view
   }
 }
 
-const equal = (a: Status, b: Status): boolean => equalJson(a as unknown as Json, b as unknown as Json)
+const equal = (a: Status, b: Status): boolean => equalJson(a, b)
 
 /**
  * A status update without a `resourceVersion`. One sync plans several status writes at once, so the later ones cannot
@@ -261,7 +261,7 @@ function statusWrite(own: Job, status: Status): Write {
   return {
     method: "PUT",
     path: objectPath(sources.jobs, namespace, name, "status"),
-    body: { ...own, metadata, status } as unknown as JsonObject,
+    body: { ...own, metadata, status },
     sees: { source: "jobs" },
   }
 }

@@ -34,7 +34,7 @@ function filled(...contents: readonly (readonly [path: string, object: object])[
 const remove = (world: Workloads, more = ""): string =>
   Workloads.plain(world.execute(`DELETE /api/v1/namespaces/shop\nrun 6s\n${more}`))
 const conditionsOf = (world: Workloads): Readonly<Record<string, string>> => {
-  const found = world.object("namespaces/shop") as unknown as { status: { conditions: Condition[] } } | undefined
+  const found = world.object("namespaces/shop") as { status: { conditions: Condition[] } } | undefined
   return Object.fromEntries(
     (found?.status.conditions ?? [])
       .filter(({ status }) => status === "True")

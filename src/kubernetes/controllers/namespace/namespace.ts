@@ -1,5 +1,5 @@
 import { unreachable } from "../../../core/base/assert.ts"
-import type { Json, JsonObject } from "../../../core/base/json.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
 import { millis, seconds, type Micros } from "../../../core/base/time.ts"
 import type { Namespace } from "../../../core/api/kinds/core/namespace.ts"
 import { collectionPath, objectPath } from "../../../core/api/path.ts"
@@ -255,7 +255,7 @@ function report(found: Namespace, result: DeletionResult, estimate: number, prog
           {
             method: "PUT",
             path: objectPath(sources.namespaces, undefined, name, "status"),
-            body: { ...found, status } as unknown as Json,
+            body: { ...found, status },
             sees: { source: "namespaces" },
           },
         ],
@@ -308,7 +308,7 @@ function finalize(found: Namespace, progress: Progress): Plan {
     kind: "Namespace",
     metadata: found.metadata,
     spec: { ...spec, finalizers: left },
-  } as unknown as Json
+  }
   const last: Write = {
     method: "PUT",
     path: objectPath(sources.namespaces, undefined, name, "finalize"),

@@ -1,11 +1,11 @@
-import { equalJson, type Json } from "../../../core/base/json.ts"
+import { equalJson } from "../../../core/base/json.ts"
 import { derived } from "../../../core/base/memo.ts"
 import { nextOnGrid, seconds, type Micros } from "../../../core/base/time.ts"
 import { formatTime, parseInstant } from "../../../core/base/instant.ts"
 import type { ApiObject } from "../../../core/api/meta.ts"
 import { readOf, type Plan, type View } from "../runtime/contract.ts"
 
-export interface NodeCondition {
+export type NodeCondition = {
   readonly type: string
   readonly status: string
   readonly reason?: string
@@ -14,7 +14,7 @@ export interface NodeCondition {
   readonly lastTransitionTime?: string
 }
 
-export interface Taint {
+export type Taint = {
   readonly key: string
   readonly effect: string
   readonly value?: string
@@ -189,9 +189,9 @@ export function declareUnknown(node: Node, health: Health, view: View): Plan | u
       lastTransitionTime: at,
     }))
   const conditions = [...updated, ...missing]
-  if (equalJson(conditions as unknown as Json, before as unknown as Json)) return undefined
+  if (equalJson(conditions, before)) return undefined
   const { name } = node.metadata
-  const body = { ...node, status: { ...node.status, conditions } } as unknown as Json
+  const body = { ...node, status: { ...node.status, conditions } }
   const lease = leaseOf(node, view)
   const because = {
     say: "node-lifecycle/silent",

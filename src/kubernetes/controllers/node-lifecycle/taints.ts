@@ -1,4 +1,3 @@
-import type { Json } from "../../../core/base/json.ts"
 import { millis } from "../../../core/base/time.ts"
 import { formatTime } from "../../../core/base/instant.ts"
 import { readOf, type Plan, type View } from "../runtime/contract.ts"
@@ -126,7 +125,7 @@ function patchTaints(
   const ready = conditionOf(node, "Ready")
   const body = {
     metadata: { resourceVersion: resourceVersion ?? "" },
-    spec: { taints: taints.length > 0 ? (taints as unknown as Json) : null },
+    spec: { taints: taints.length > 0 ? taints : null },
   }
   return {
     type: "write",

@@ -1,4 +1,4 @@
-import type { Json, JsonObject } from "../../../core/base/json.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { ReplicaSet } from "../../../core/api/kinds/apps/replica-set.ts"
@@ -160,8 +160,8 @@ function podOf(set: ReplicaSet): JsonObject {
       ...(annotations ? { annotations } : {}),
       ...(finalizers ? { finalizers } : {}),
       ownerReferences: [{ ...controllerRefTo(ownerKindOf(set).kind, set) }],
-    } as JsonObject,
-    spec: (spec ?? {}) as Json,
+    },
+    spec: spec ?? {},
   }
 }
 
@@ -230,7 +230,7 @@ function statusWrite(set: ReplicaSet, status: Status): Write {
   return {
     method: "PUT",
     path: objectPath(sources[source], namespace, name, "status"),
-    body: { ...set, status } as unknown as Json,
+    body: { ...set, status },
     sees: { source },
   }
 }

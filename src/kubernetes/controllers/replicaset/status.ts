@@ -62,5 +62,4 @@ function conditionsOf(
   })
 }
 
-export const isCurrent = ({ status }: ReplicaSet, next: Status): boolean =>
-  equalJson(status as unknown as Json, next as unknown as Json)
+export const isCurrent = ({ status }: ReplicaSet, next: Status): boolean => equalJson(status as unknown as Json, next)

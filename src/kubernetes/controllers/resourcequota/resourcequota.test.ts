@@ -17,7 +17,7 @@ function limited(hard: object, spec: object = {}): Workloads {
 }
 
 const statusOf = (world: Workloads): object => ({
-  ...(world.object("resourcequotas/default/few") as unknown as Quota | undefined)?.status,
+  ...(world.object("resourcequotas/default/few") as Quota | undefined)?.status,
 })
 
 /** Creates an object and returns the API server's error message, or "well" on success. */

@@ -4,7 +4,6 @@ import { objectPath } from "../../../core/api/path.ts"
 import type { Counter } from "../../../core/api/rules/quota-counter.ts"
 import { counterOf } from "../../../core/api/rules/quota-counters.ts"
 import { limitedBy, sameAmounts, usedOf, type Quota } from "../../../core/api/rules/quotas.ts"
-import type { Json } from "../../../core/base/json.ts"
 import { compareQuantity, quantityOf } from "../../../core/base/quantity.ts"
 import { minutes, nextOnGrid } from "../../../core/base/time.ts"
 import { readOf, settled, sources, type Controller, type Source } from "../runtime/contract.ts"
@@ -60,7 +59,7 @@ export const resourceQuota: Controller = {
         read,
       }
     }
-    const body = { ...quota, status: { hard, used } } as unknown as Json
+    const body = { ...quota, status: { hard, used } }
     const about = {
       name,
       used: Object.entries(used)

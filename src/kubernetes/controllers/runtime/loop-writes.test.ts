@@ -97,7 +97,7 @@ interface Script {
 const worldOf = ({ watches, patches }: Script, controller = greeter): FollowerWorld =>
   new FollowerWorld({
     server: scriptedServer({ "nodes?": watches, [path]: patches, events: [{ status: 201 }] }),
-    listener: processOf(controller) as Program,
+    listener: processOf(controller),
   })
 
 const begins = (later?: NonNullable<ScriptedResponse["later"]>): ScriptedResponse => ({

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest"
 import type { ApiObject } from "../../../core/api/meta.ts"
-import type { Json } from "../../../core/base/json.ts"
 import { Table } from "../../../core/base/table.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import { apiClient, type ApiReply } from "../../client/api-client.ts"
@@ -83,7 +82,7 @@ function bench(more: Partial<Controller> = {}) {
       const event = {
         type: "answer",
         tag: { controller: "test", key: "a", write },
-        response: { status: 200, headers: {}, body: body as unknown as Json },
+        response: { status: 200, headers: {}, body },
       } as ApiReply
       onResponse(host, context, controller, event)
     },

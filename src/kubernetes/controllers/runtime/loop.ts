@@ -209,8 +209,7 @@ function afterResponse(
 ): HeldKey {
   const response = event.type === "answer" ? event.response : undefined
   const gone = response?.status === 404 && write.method === "DELETE"
-  const body =
-    response && response.status < 300 && response.status > 0 ? (response.body as unknown as ApiObject) : undefined
+  const body = response && response.status < 300 && response.status > 0 ? (response.body as ApiObject) : undefined
   const rest = response?.status === 409 ? write.restMicros : undefined
   const until =
     rest === undefined

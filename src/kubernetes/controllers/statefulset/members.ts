@@ -95,5 +95,5 @@ export function podFor(
       hostname: own,
       ...(set.spec?.serviceName ? { subdomain: set.spec.serviceName } : {}),
     },
-  } as unknown as JsonObject
+  }
 }

@@ -129,7 +129,7 @@ function matchesRecordedCall({ value, recordedAt }: Case): boolean {
     results,
   } = value as unknown as { function: string; arguments: JsonObject; results: readonly Json[] }
   if (name === "newStatefulSetPod") {
-    const owner = args["set"] as unknown as StatefulSet
+    const owner = args["set"] as StatefulSet
     return same(podFor(owner, Number(args["ordinal"]), owner.spec?.template as never), {
       apiVersion: "v1",
       kind: "Pod",
@@ -141,7 +141,7 @@ function matchesRecordedCall({ value, recordedAt }: Case): boolean {
     minReadySeconds,
     currentRevision,
     updateRevision,
-  } = args as unknown as {
+  } = args as {
     pods?: readonly Pod[]
     minReadySeconds: number
     currentRevision: ControllerRevision

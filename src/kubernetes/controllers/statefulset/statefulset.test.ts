@@ -66,9 +66,7 @@ describe("a StatefulSet", () => {
     expect(world.all("StatefulSet")[0]?.["status"]).toMatchObject({ replicas: 2, currentReplicas: 1 })
     world.reap()
     const images = (): readonly unknown[] =>
-      world
-        .all("Pod")
-        .map(({ spec }) => (spec as unknown as { containers: readonly { image: string }[] }).containers[0]?.image)
+      world.all("Pod").map(({ spec }) => (spec as { containers: readonly { image: string }[] }).containers[0]?.image)
     world.execute("run 5s")
     expect([images(), terminating(world)]).toEqual([["nginx", "nginx:2"], []])
     world.ready()
@@ -142,7 +140,7 @@ describe("a StatefulSet", () => {
     world.execute(`DELETE /api/v1/namespaces/default/pods/db-0 {"gracePeriodSeconds":0}\nrun 1s`)
     const images = world
       .all("Pod")
-      .map(({ spec }) => (spec as unknown as { containers: readonly { image: string }[] }).containers[0]?.image)
+      .map(({ spec }) => (spec as { containers: readonly { image: string }[] }).containers[0]?.image)
     expect(images).toEqual(["nginx", "nginx:2"])
   })
 })

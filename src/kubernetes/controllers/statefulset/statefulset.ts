@@ -1,4 +1,4 @@
-import { equalJson, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { equalJson, type JsonObject } from "../../../core/base/json.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { ControllerRevision } from "../../../core/api/kinds/apps/controller-revision.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
@@ -158,8 +158,7 @@ function step(state: StatefulSetState, revisions: readonly ControllerRevision[],
       }
 }
 
-const hasChanged = ({ status }: StatefulSet, next: Status): boolean =>
-  !equalJson((status ?? {}) as unknown as Json, next as unknown as Json)
+const hasChanged = ({ status }: StatefulSet, next: Status): boolean => !equalJson(status ?? {}, next)
 
 const claimsOf = (set: StatefulSet, ordinal: number, view: View): readonly Claim[] =>
   claimNames(set, ordinal).flatMap(
@@ -194,7 +193,7 @@ function claimOwnerWrites(set: StatefulSet, pod: Pod, view: View): readonly Writ
       {
         method: "PUT",
         path: objectPath(sources.persistentVolumeClaims, namespace, name),
-        body: { ...each, metadata: { ...each.metadata, ownerReferences: [...owners] } } as unknown as Json,
+        body: { ...each, metadata: { ...each.metadata, ownerReferences: [...owners] } },
         sees: { source: "persistentVolumeClaims" },
         ...(hasUnexpectedController(each, set, pod) ? { done: warning } : {}),
       },
@@ -237,7 +236,7 @@ function missingClaims(set: StatefulSet, ordinal: number, view: View): readonly 
       return {
         method: "POST",
         path: collectionPath(sources.persistentVolumeClaims, set.metadata.namespace),
-        body: each as unknown as JsonObject,
+        body: each,
         sees: { source: "persistentVolumeClaims" },
         done: newEvent(set, "Normal", "SuccessfulCreate", `${message} success`),
         refused: newEvent(set, "Warning", "FailedCreate", `${message} failed error: ${serverMessagePlaceholder}`),
@@ -287,7 +286,7 @@ function statusWrite(set: StatefulSet, status: Status): Write {
   return {
     method: "PUT",
     path: objectPath(sources.statefulSets, namespace, name, "status"),
-    body: { ...set, status } as unknown as Json,
+    body: { ...set, status },
     sees: { source: "statefulSets" },
   }
 }

@@ -16,7 +16,6 @@ import {
   type StorageClass,
   type Volume,
 } from "../../../core/api/rules/volume-matching.ts"
-import type { Json } from "../../../core/base/json.ts"
 import { nextOnGrid, seconds } from "../../../core/base/time.ts"
 import { involving } from "../../client/event-correlation.ts"
 import {
@@ -186,7 +185,7 @@ function bind(claim: Claim, volume: Volume): Plan {
   }
 }
 
-const put = (path: string, object: ApiObject): Write => ({ method: "PUT", path, body: object as unknown as Json })
+const put = (path: string, object: ApiObject): Write => ({ method: "PUT", path, body: object })
 
 /**
  * The body of an unconditional status update, without a `resourceVersion`. It includes the other metadata, so `object`

@@ -1,6 +1,5 @@
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../../../core/api/meta.ts"
-import type { Json } from "../../../core/base/json.ts"
 import { objectPath } from "../../../core/api/path.ts"
 import { readOf, settled, sources, type Controller, type Plan } from "../runtime/contract.ts"
 import { allClaimsOf, claimsOf, type Volume } from "../../../core/api/rules/volume-matching.ts"
@@ -76,7 +75,7 @@ function release(object: ApiObject, finalizer: string, path: string): Plan {
         body: {
           ...object,
           metadata: { ...object.metadata, finalizers: finalizers.filter((each) => each !== finalizer) },
-        } as unknown as Json,
+        },
       },
     ],
     because: { say: "storage/unused", about: { name }, read: [readOf(object)] },

@@ -12,8 +12,10 @@ import { shortageFor } from "../lifecycle/pod-admission.ts"
 import { putWorker, type Worker } from "../pod-workers/state.ts"
 import { isTerminalPhase } from "../status/pod-status.ts"
 
-const sizesOf = ({ spec }: Pod): Json =>
-  [spec.resources ?? {}, ...everyContainer(spec).map(({ resources }) => resources ?? {})] as unknown as Json
+const sizesOf = ({ spec }: Pod): Json => [
+  spec.resources ?? {},
+  ...everyContainer(spec).map(({ resources }) => resources ?? {}),
+]
 
 function withSizes(pod: Pod, sizeOf: (name: string) => Container["resources"]): Pod {
   const sized = (container: Container): Container => {

@@ -6,7 +6,7 @@ const serversMax = 3
 const searchMax = 32
 
 /** `clusterDNS` and `clusterDomain` of the kubelet's configuration. */
-export interface ClusterDns {
+export type ClusterDns = {
   readonly servers: readonly string[]
   readonly domain: string
 }

@@ -60,7 +60,7 @@ const runners: Readonly<
     }
   },
   TestExpandContainerCommandOnlyStatic(value) {
-    const row = value as unknown as {
+    const row = value as {
       command?: string[]
       envs?: { name: string; value?: string }[]
       expected?: string[]

@@ -7,7 +7,7 @@ import type { StarvedResource } from "./policy.ts"
 type BySignal = Readonly<Record<string, string>>
 
 /** The fields of the KubeletConfiguration that concern eviction. */
-export interface EvictionSettings {
+export type EvictionSettings = {
   readonly evictionHard?: BySignal
   readonly evictionSoft?: BySignal
   readonly evictionSoftGracePeriod?: BySignal

@@ -86,7 +86,7 @@ describe("a preStop hook", () => {
         container("log", { httpGet: { port: 81 } }, "redis:7"),
       ],
     })
-    const { uid = "" } = (transcript.script.object("pods/default/web") as unknown as Pod).metadata
+    const { uid = "" } = (transcript.script.object("pods/default/web") as Pod).metadata
     expect(transcript.execute(`DELETE ${path}/web\nrun 500ms`)).toMatchInlineSnapshot(`
       "  20.05  web: grace 30
         20.05  web/web Killing: Stopping container web
@@ -147,7 +147,7 @@ describe("a postStart hook", () => {
         14.85  web/web BackOff: Back-off restarting failed container web in pod web_default(UID)
         14.90  web: web PostStartHookError restarts=1"
     `)
-    const { metadata, status } = script.script.object("pods/default/web") as unknown as Pod
+    const { metadata, status } = script.script.object("pods/default/web") as Pod
     expect(
       status.containerStatuses?.[0]?.state?.waiting?.message?.replace(metadata.uid ?? "", "UID"),
     ).toMatchInlineSnapshot(

@@ -46,7 +46,7 @@ export function onLeaseResponse(state: KubeletState, context: Context, event: Ap
   if (denial) logError(context, call, denial)
   if (call === "update") return afterUpdate(state, context, status, body)
   if (status === 200 && call === "get") {
-    loop.lease = body as unknown as ApiObject
+    loop.lease = body as ApiObject
     return update(state, context)
   }
   if (status === 404 && call === "get") return send(state, context, "node")
@@ -54,7 +54,7 @@ export function onLeaseResponse(state: KubeletState, context: Context, event: Ap
   if (call === "node")
     return status === 200 ? create(state, context, body as JsonObject) : scheduleRenewal(state, context)
   if (status === 201) {
-    loop.lease = body as unknown as ApiObject
+    loop.lease = body as ApiObject
     return scheduleRenewal(state, context)
   }
   const wait = Math.min(waitMax, waitFirst * (1 << Math.min(loop.waits++, 10)))
@@ -80,7 +80,7 @@ function logError(context: Context, call: LeaseLoop["call"], err: string): void 
 function afterUpdate(state: KubeletState, context: Context, status: number, body: Json): void {
   const { lease: loop } = state
   if (status === 200) {
-    loop.lease = body as unknown as ApiObject
+    loop.lease = body as ApiObject
     return scheduleRenewal(state, context)
   }
   // On Conflict or NotFound, read the Lease again. On any other error, try the update up to five times, then read the

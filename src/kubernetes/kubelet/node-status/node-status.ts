@@ -13,7 +13,7 @@ import type { ServerSettings } from "../server/settings.ts"
 import type { ClusterDns } from "../environment/dns-files.ts"
 
 /** A kubelet's configuration, including the facts about its machine. */
-export interface KubeletConfig {
+export type KubeletConfig = {
   readonly server: string
   /** Whether client-side rate limits apply. */
   readonly limited?: boolean
@@ -70,7 +70,7 @@ export interface Readiness {
 
 export type Pressure = "MemoryPressure" | "DiskPressure" | "PIDPressure"
 
-export interface Condition {
+export type Condition = {
   readonly type: string
   readonly status: "True" | "False" | "Unknown"
   readonly lastHeartbeatTime: string
@@ -178,7 +178,7 @@ export function nodeStatus(
             ),
           }
         : amounts,
-    conditions: conditions(readiness, before, at) as unknown as Json,
+    conditions: conditions(readiness, before, at),
     addresses: [
       { type: "InternalIP", address },
       { type: "Hostname", address: name },
@@ -237,7 +237,7 @@ export function extendedResourcesOf(node: JsonObject | undefined): JsonObject {
 }
 
 export const conditionsOf = (node: JsonObject | undefined): readonly Condition[] =>
-  ((node?.["status"] as JsonObject | undefined)?.["conditions"] ?? []) as unknown as readonly Condition[]
+  ((node?.["status"] as JsonObject | undefined)?.["conditions"] ?? []) as readonly Condition[]
 
 /**
  * Whether a status differs from that of the stored Node, ignoring the conditions' timestamps. An unchanged status is

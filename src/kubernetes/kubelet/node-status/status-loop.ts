@@ -60,7 +60,7 @@ export function statusChanged(state: KubeletState, context: Context): void {
  */
 export function nodeChanged(state: KubeletState, context: Context): void {
   const { status } = state
-  const node = state.nodes.cache.get(context.hostName) as unknown as JsonObject | undefined
+  const node: JsonObject | undefined = state.nodes.cache.get(context.hostName)
   if (!node) return
   status.node = node
   if (status.reportedAt === undefined || status.busy) return

@@ -188,14 +188,14 @@ function onPodsSynced(state: KubeletState, context: Context): void {
 /** Handles an added, updated or deleted Pod. Status-only updates come from the kubelet itself and trigger no sync. */
 function onChange(state: KubeletState, context: Context, { key, object, before }: Change): void {
   const { pods } = state
-  const pod = (object ?? before) as unknown as Pod
+  const pod = (object ?? before) as Pod
   if (isMirror(pod)) {
-    if (object) onMirrorEvent(state, context, pod, before as unknown as Pod | undefined)
+    if (object) onMirrorEvent(state, context, pod, before as Pod | undefined)
     return syncMirror(state, context, key)
   }
   const uid = pod.metadata.uid ?? ""
   const worker = pods.workers.get(uid)
-  const earlier = before as unknown as Pod | undefined
+  const earlier = before as Pod | undefined
   // A new Pod has the same name, so the previous one was deleted.
   const replaced = earlier && earlier.metadata.uid !== uid ? pods.workers.get(earlier.metadata.uid ?? "") : undefined
   if (replaced) onPodDeleted(state, context, replaced)
@@ -213,14 +213,13 @@ function onChange(state: KubeletState, context: Context, { key, object, before }
 
 /** Whether a field that the kubelet acts on has changed. */
 function differs(a: Pod, b: Pod): boolean {
-  const view = ({ spec, metadata }: Pod): Json =>
-    ({
-      spec,
-      labels: metadata?.labels ?? {},
-      annotations: metadata?.annotations ?? {},
-      deletion: metadata?.deletionTimestamp ?? "",
-      grace: metadata?.deletionGracePeriodSeconds ?? -1,
-    }) as unknown as Json
+  const view = ({ spec, metadata }: Pod): Json => ({
+    spec,
+    labels: metadata?.labels ?? {},
+    annotations: metadata?.annotations ?? {},
+    deletion: metadata?.deletionTimestamp ?? "",
+    grace: metadata?.deletionGracePeriodSeconds ?? -1,
+  })
   return !equalJson(view(a), view(b))
 }
 

@@ -5,7 +5,7 @@ import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts
 import type { Flags } from "../../../machine/config/flags.ts"
 import { fail, requireKeyPair, type Startup } from "../../../machine/config/startup.ts"
 
-export interface ServerSettings {
+export type ServerSettings = {
   readonly anonymous: boolean
   /** Whether bearer tokens are checked with a TokenReview. Otherwise they are ignored. */
   readonly reviewsTokens: boolean

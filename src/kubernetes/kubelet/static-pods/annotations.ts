@@ -1,5 +1,5 @@
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
-import { keyOf, type ApiObject } from "../../../core/api/meta.ts"
+import { keyOf } from "../../../core/api/meta.ts"
 import type { PodsState, Worker } from "../pod-workers/state.ts"
 
 /**
@@ -18,7 +18,7 @@ export const isStatic = (pod: Pod): boolean => pod.metadata.annotations?.[source
 export const isMirror = ({ metadata }: Pod): boolean => metadata.annotations?.[mirrorAnnotation] !== undefined
 
 /** "namespace/name", the key that a static Pod and its mirror Pod share. */
-export const nameOf = (pod: Pod): string => keyOf(pod as ApiObject)
+export const nameOf = (pod: Pod): string => keyOf(pod)
 
 /** The worker of the static Pod with this key. During a replacement, it is the worker of the terminating Pod. */
 export const staticWorker = ({ workers }: PodsState, key: string): Worker | undefined =>
@@ -26,7 +26,7 @@ export const staticWorker = ({ workers }: PodsState, key: string): Worker | unde
 
 /** The mirror Pod with this key in the informer's cache. */
 export function mirrorAt({ informer }: PodsState, key: string): Pod | undefined {
-  const object = informer.cache.get(key) as unknown as Pod | undefined
+  const object = informer.cache.get(key) as Pod | undefined
   return object && isMirror(object) ? object : undefined
 }
 

@@ -73,7 +73,7 @@ function create(state: KubeletState, context: Context, pod: Pod): void {
     annotations: { ...annotations, [mirrorAnnotation]: uid ?? "" },
     ownerReferences,
   }
-  const body = { apiVersion: "v1", kind: "Pod", metadata, spec: pod.spec } as unknown as JsonObject
+  const body: JsonObject = { apiVersion: "v1", kind: "Pod", metadata, spec: pod.spec }
   send(state, context, { mirror: "create", key: nameOf(pod) }, { method: "POST", path: collectionOf(pod), body })
 }
 

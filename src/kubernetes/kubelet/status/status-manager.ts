@@ -1,7 +1,7 @@
 import { isObject, type JsonObject } from "../../../core/base/json.ts"
 import { millis, nextOnGrid, seconds, type Micros } from "../../../core/base/time.ts"
 import { deepFreeze } from "../../../core/base/freeze.ts"
-import { equalJson, type Json } from "../../../core/base/json.ts"
+import { equalJson } from "../../../core/base/json.ts"
 import { formatTime, instantAt, type Instant } from "../../../core/base/instant.ts"
 import type { Pod, PodStatus } from "../../../core/api/kinds/core/pod/types.ts"
 import { pod as podKind } from "../../../core/api/kinds/core/pod/pod.ts"
@@ -114,7 +114,7 @@ export function setRejectedStatus(
 
 function setStatus({ pods }: KubeletState, context: Context, uid: string, status: PodStatus): void {
   const previous = pods.statuses.get(uid)
-  if (previous && equalJson(previous.status as unknown as Json, status as unknown as Json)) return
+  if (previous && equalJson(previous.status, status)) return
   if (context.strict && previous) checkStatusChange(uid, previous.status, status, podIn(context.disk, uid))
   const cached: StatusRecord = { written: undefined, writtenRevision: "", ...previous, status: deepFreeze(status) }
   pods.statuses.set(uid, Object.freeze(cached))
@@ -171,7 +171,7 @@ function writeStatus(state: KubeletState, context: Context, worker: Worker): boo
   const patch = statusPatch(state, worker)
   const pod = apiPodOf(state.pods, worker)
   if (!patch || !pod) return false
-  const body = { metadata: { uid: pod.metadata.uid ?? "" }, ...patch } as JsonObject
+  const body: JsonObject = { metadata: { uid: pod.metadata.uid ?? "" }, ...patch }
   send(state, context, worker, "status", {
     method: "PATCH",
     path: `${pathOf(pod)}/status`,
@@ -192,7 +192,7 @@ function statusPatch({ pods }: KubeletState, worker: Worker): JsonObject | undef
     ...others(apiStatus),
     ...withForeignConditions(writtenStatus(cached.status, apiStatus, mayRun), apiStatus),
   }
-  if (equalJson(apiStatus as unknown as Json, merged as unknown as Json)) return undefined
+  if (equalJson(apiStatus, merged)) return undefined
   const patch = diffStrategic({ status: apiStatus }, { status: merged }, patchSchemaOf(definitionOf(podKind.schema)))
   return Object.keys(patch).length === 0 ? undefined : (patch as JsonObject)
 }
@@ -282,7 +282,7 @@ export function onWriteResponse(
 }
 
 function writtenBy(body: JsonObject): Pick<StatusRecord, "written" | "writtenRevision"> {
-  const object = body as unknown as Pod
+  const object = body as Pod
   return { written: object.status, writtenRevision: object.metadata.resourceVersion ?? "" }
 }
 

@@ -3,7 +3,7 @@ import type { Pod, Volume } from "../../../core/api/kinds/core/pod/types.ts"
 import { allContainers } from "../../../core/api/rules/pod-references.ts"
 import { claimNameOf, type Claim, type Volume as PersistentVolume } from "../../../core/api/rules/volume-matching.ts"
 import { deepFreeze } from "../../../core/base/freeze.ts"
-import { equalJson, type Json } from "../../../core/base/json.ts"
+import { equalJson } from "../../../core/base/json.ts"
 import type { Disk, Context } from "../../../core/sim/types.ts"
 import type { DownwardApiContext } from "../environment/downward-api.ts"
 import { fileSystem, normalizePath, removeBelow } from "../../../machine/containers/files/filesystem.ts"
@@ -178,7 +178,7 @@ function publish(context: Context, key: string, link: Link, fsGroup: number | un
  */
 function writeTree({ disk, epochMicros, now }: Context, key: string, files: Files): void {
   const before = disk.read(key)
-  if (isTree(before) && equalJson(before.files as unknown as Json, files as unknown as Json)) return
+  if (isTree(before) && equalJson(before.files, files)) return
   const second = formatTime(instant(epochMicros + now))
     .replace("Z", "")
     .replaceAll(/\D/g, "_")

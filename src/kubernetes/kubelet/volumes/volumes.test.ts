@@ -32,7 +32,7 @@ const nodeOf = ({ script }: PodTranscript): Host | undefined =>
   script.world.kernels[0]?.hosts.find(({ spec }) => spec.name === "node-1")
 
 function logOf(transcript: PodTranscript, name: string, container = "main", previous = false): readonly string[] {
-  const { uid = "" } = (transcript.script.object(`pods/default/${name}`) as unknown as Pod | undefined)?.metadata ?? {}
+  const { uid = "" } = (transcript.script.object(`pods/default/${name}`) as Pod | undefined)?.metadata ?? {}
   const host = nodeOf(transcript)
   return (host && containerLog(host, { uid }, container, 0, previous)) ?? []
 }

@@ -238,7 +238,7 @@ function isSchedulableAfterPodChange(
   if ((after && !involved(after)) || (before && !involved(before))) return false
   const matching = (other: Pod, { selector }: Constraint): boolean => matches(selector, other.metadata.labels)
   if (before && after) {
-    const tolerations = (each: Pod): Json => (each.spec.tolerations ?? []) as unknown as Json
+    const tolerations = (each: Pod): Json => each.spec.tolerations ?? []
     const newlyTolerant =
       after.metadata.uid === pod.metadata.uid &&
       !equalJson(tolerations(before), tolerations(after)) &&
@@ -263,8 +263,5 @@ function isSchedulableAfterNodeChange(
   const moved = constraints.some(
     ({ topologyKey }) => before.metadata.labels?.[topologyKey] !== after.metadata.labels?.[topologyKey],
   )
-  return (
-    hasKeys(after) &&
-    (moved || !equalJson((before.spec?.taints ?? []) as unknown as Json, (after.spec?.taints ?? []) as unknown as Json))
-  )
+  return hasKeys(after) && (moved || !equalJson(before.spec?.taints ?? [], after.spec?.taints ?? []))
 }

@@ -75,13 +75,13 @@ type Parameters<Types extends readonly Value[]> = { readonly [Index in keyof Typ
 export const fixed = <Types extends readonly Value[]>(
   parameters: readonly [...Parameters<Types>],
   call: (...values: NoInfer<Types>) => Value,
-): TemplateFunction => new TemplateFunction(parameters, undefined, call as unknown as TemplateFunction["call"])
+): TemplateFunction => new TemplateFunction(parameters, undefined, call as TemplateFunction["call"])
 
 export const variadic = <Types extends readonly Value[], Rest extends Value>(
   parameters: readonly [...Parameters<Types>],
   rest: Parameter<Rest>,
   call: (...values: NoInfer<[...Types, ...Rest[]]>) => Value,
-): TemplateFunction => new TemplateFunction(parameters, rest, call as unknown as TemplateFunction["call"])
+): TemplateFunction => new TemplateFunction(parameters, rest, call as TemplateFunction["call"])
 
 export const isList = (value: Value): value is readonly Value[] => Array.isArray(value)
 export const isMap = (value: Value): value is ValueMap => isFields(value)

@@ -1,5 +1,5 @@
 /** A file of a volume that a kubelet writes. */
-export interface VolumeFile {
+export type VolumeFile = {
   readonly text: string
   readonly mode: number
 }

@@ -1,12 +1,11 @@
 // The images of kubectl, and of the helpers that published add-on manifests run.
-import type { Json } from "../../../core/base/json.ts"
 import { goFlags } from "../programs/tools/options.ts"
 import { defineImage, type Description, type Starter } from "./description.ts"
 import type { Image } from "./image.ts"
 import { serves } from "./starters.ts"
 
 /** Runs one of the shell's commands in an image that has no shell. */
-const command: Starter = (process) => ({ type: "run", program: "shell", config: process as unknown as Json })
+const command: Starter = (process) => ({ type: "run", program: "shell", config: process })
 
 /** Every tag runs the kubectl of the simulated release. */
 const kubectl = { tags: /^(latest|v?1\.\d{1,2}\b.*)$/, sizeBytes: 20_000_000, entrypoint: ["kubectl"] } as const

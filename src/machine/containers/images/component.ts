@@ -21,7 +21,7 @@ export const component = (
   commands: false,
   own: (process) =>
     runs(process, name)
-      ? { type: "run", program: name, processName: name, config: { ...process, ...config(process) } as JsonObject }
+      ? { type: "run", program: name, processName: name, config: { ...process, ...config(process) } }
       : undefined,
 })
 

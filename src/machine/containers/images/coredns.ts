@@ -1,4 +1,3 @@
-import type { JsonObject } from "../../../core/base/json.ts"
 import { runs, type Image } from "./image.ts"
 
 /** The cluster's DNS. */
@@ -11,6 +10,6 @@ export const coreDns: Image = {
   commands: false,
   own: (process) =>
     runs(process, "coredns")
-      ? { type: "run", program: "coredns", processName: "coredns", config: { ...process } as unknown as JsonObject }
+      ? { type: "run", program: "coredns", processName: "coredns", config: { ...process } }
       : undefined,
 }

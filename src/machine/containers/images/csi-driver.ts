@@ -12,7 +12,7 @@ export const csiDriver: Image = {
   commands: false,
   own(process) {
     const program = ["csi-controller", "csi-node"].find((name) => runs(process, name))
-    const config = { ...process, server: flagOf(process, "master") ?? "", leaderElect: false } as JsonObject
+    const config: JsonObject = { ...process, server: flagOf(process, "master") ?? "", leaderElect: false }
     return program === undefined ? undefined : { type: "run", program, processName: program, config }
   },
 }

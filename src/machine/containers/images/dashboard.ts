@@ -1,4 +1,3 @@
-import type { JsonObject } from "../../../core/base/json.ts"
 import { defineImage } from "./description.ts"
 import type { Image } from "./image.ts"
 
@@ -10,6 +9,6 @@ export const dashboardImage: Image = defineImage({
   user: "1000",
   entrypoint: ["dashboard"],
   programs: {
-    dashboard: (process) => ({ type: "run", program: "dashboard", config: process as unknown as JsonObject }),
+    dashboard: (process) => ({ type: "run", program: "dashboard", config: process }),
   },
 })

@@ -1,5 +1,4 @@
 // The distroless Node.js images: `node` is the entrypoint, and only the debug tags have a shell.
-import type { Json } from "../../../core/base/json.ts"
 import { memoised } from "../../../core/base/memo.ts"
 import { defineImage, ownedBy } from "./description.ts"
 import type { Image } from "./image.ts"
@@ -24,9 +23,7 @@ function nodeImage(name: string, version: string): Image {
         tools: [node],
         programs: {
           node: (process) =>
-            process.argv[0] === node
-              ? { type: "run", program: "shell", config: process as unknown as Json }
-              : undefined,
+            process.argv[0] === node ? { type: "run", program: "shell", config: process } : undefined,
         },
       }),
     tagCount,

@@ -6,7 +6,7 @@ import type { Image } from "./image.ts"
 
 const startFlanneld: Starter = (process) => {
   const port = Number(goFlags(process.argv)["healthz-port"])
-  const config = { ...process, healthPorts: port > 0 ? [port] : [] } as unknown as JsonObject
+  const config: JsonObject = { ...process, healthPorts: port > 0 ? [port] : [] }
   return { type: "run", program: "flanneld", processName: "flanneld", config }
 }
 

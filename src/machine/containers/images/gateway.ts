@@ -1,5 +1,4 @@
 // Orrery's own implementation of the Gateway API.
-import type { JsonObject } from "../../../core/base/json.ts"
 import { defineImage } from "./description.ts"
 import type { Image } from "./image.ts"
 import { handledBy } from "./starters.ts"
@@ -14,7 +13,7 @@ export const gatewayImages: readonly Image[] = [
       controller: (process) => ({
         type: "run",
         program: "gateway-controller",
-        config: { ...process } as unknown as JsonObject,
+        config: { ...process },
       }),
     },
   }),

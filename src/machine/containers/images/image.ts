@@ -51,11 +51,11 @@ export function launch(
   // A script that a Dockerfile put in the PATH, such as its own docker-entrypoint.sh, comes before the image's programs.
   const script = first.includes("/") ? undefined : pathsOf(first, given.env).find(isFile)
   if (image.commands && script !== undefined)
-    return { type: "run", program: "shell", config: { ...given, argv: given.argv.with(0, script) } as unknown as Json }
+    return { type: "run", program: "shell", config: { ...given, argv: given.argv.with(0, script) } }
   const argv = first.includes("/") && isFile(first) ? given.argv : afterEntrypoint(given, image)
   const process: ProcessConfig = argv === given.argv ? given : { ...given, argv, viaEntrypoint: true }
   const [file = ""] = process.argv
-  const asShell: Launch = { type: "run", program: "shell", config: process as unknown as Json }
+  const asShell: Launch = { type: "run", program: "shell", config: process }
   if (image.commands && file.includes("/") && isFile(file)) return asShell
   return image.own(process) ?? (image.commands && hasCommand(process, file) ? asShell : { type: "missing", file })
 }

@@ -33,7 +33,7 @@ function runPod(
   new PodTranscript(script).execute(
     ["run 12s", ...before, `POST /api/v1/namespaces/default/pods ${JSON.stringify(pod)}`, `run ${seconds}s`].join("\n"),
   )
-  const { metadata, status } = script.object("pods/default/p") as unknown as Pod
+  const { metadata, status } = script.object("pods/default/p") as Pod
   const host = script.world.kernels[0]?.hosts.find(({ spec: own }) => own.name === "node-1")
   const [container] = status.containerStatuses ?? []
   const log = host && containerLog(host, { uid: metadata.uid ?? "" }, container?.name ?? "", epoch)

@@ -1,4 +1,3 @@
-import type { JsonObject } from "../../../core/base/json.ts"
 import { runs, type Image } from "./image.ts"
 
 /** The ingress-nginx controller image. Its program is in kubernetes/addons/ingress-nginx/. */
@@ -12,7 +11,7 @@ export const ingressNginx: Image = {
   own: (process) => {
     const words = process.argv.slice(runs(process, "dumb-init") ? 2 : 0)
     return runs({ ...process, argv: words }, "nginx-ingress-controller")
-      ? { type: "run", program: "ingress-nginx", config: { ...process } as unknown as JsonObject }
+      ? { type: "run", program: "ingress-nginx", config: { ...process } }
       : undefined
   },
 }

@@ -1,4 +1,3 @@
-import type { JsonObject } from "../../../core/base/json.ts"
 import { runs, type Image } from "./image.ts"
 
 /** The image of kindnet, the Pod network agent of kind (Kubernetes in Docker). */
@@ -18,7 +17,7 @@ export const kindnetd: Image = {
           config: {
             ...process,
             server: (process.env["CONTROL_PLANE_ENDPOINT"] ?? "").replace(/:\d+$/, ""),
-          } as JsonObject,
+          },
         }
       : undefined,
 }

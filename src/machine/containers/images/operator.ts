@@ -1,4 +1,3 @@
-import type { Json } from "../../../core/base/json.ts"
 import { runs, type Image } from "./image.ts"
 import { ends } from "./starters.ts"
 
@@ -20,6 +19,6 @@ export const operatorImage: Image = {
     if (!runs(process, "run-operator")) return undefined
     const [, file = "", ...rest] = process.argv
     if (!file.startsWith("/") || rest.length > 0) return ends(process, usage, file === "--help" ? 0 : 2)
-    return { type: "run", program: "operator", config: process as unknown as Json }
+    return { type: "run", program: "operator", config: process }
   },
 }

@@ -1,5 +1,4 @@
 // The ways in which an image's executable can run.
-import type { Json } from "../../../core/base/json.ts"
 import type { ProcessConfig } from "../programs/contract.ts"
 import { serverConfig, type ServerConfig } from "../programs/server-config.ts"
 import type { HandlerName } from "../programs/servers/index.ts"
@@ -9,7 +8,7 @@ import type { Launch } from "./image.ts"
 export const ends = (process: ProcessConfig, says: string, code: number, micros = 1): Launch => ({
   type: "run",
   program: "task",
-  config: { ...process, task: { says, code, micros } } as unknown as Json,
+  config: { ...process, task: { says, code, micros } },
 })
 
 /** A server with fixed pages. Without ports it only waits. */

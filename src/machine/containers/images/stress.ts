@@ -1,4 +1,3 @@
-import type { Json } from "../../../core/base/json.ts"
 import { runs, type Image, type Launch } from "./image.ts"
 import type { ProcessConfig } from "../programs/contract.ts"
 
@@ -8,7 +7,7 @@ const asCommand = (process: ProcessConfig, command: string): Launch | undefined 
     ? {
         type: "run",
         program: "shell",
-        config: { ...process, commands: true, argv: [command, ...process.argv.slice(1)] } as unknown as Json,
+        config: { ...process, commands: true, argv: [command, ...process.argv.slice(1)] },
       }
     : undefined
 

@@ -103,7 +103,7 @@ function start(process: ProcessConfig): Launch {
       1,
     )
   const behaviour = Object.fromEntries(read.map(({ field, value }) => [field, value]))
-  const { text, fallback, ...others } = behaviour as unknown as Behaviour
+  const { text, fallback, ...others } = behaviour as Behaviour
   const own = {
     ...others,
     text: text || `Hello from ${process.env["HOSTNAME"] ?? ""}`,

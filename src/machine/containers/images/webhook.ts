@@ -1,5 +1,4 @@
 import { admissionExpression } from "../../../core/api/cel/admission.ts"
-import type { Json } from "../../../core/base/json.ts"
 import type { ProcessConfig } from "../programs/contract.ts"
 import type { WebhookSettings } from "../programs/webhook-server.ts"
 import { ends } from "./starters.ts"
@@ -46,7 +45,7 @@ function start(process: ProcessConfig): Launch {
     latencyMillis: Number(env["LATENCY_MS"] ?? 0),
     hangSeconds: Number(env["HANG_AFTER"] ?? 0),
   }
-  return { type: "run", program: "webhook-server", config: { ...process, settings } as unknown as Json }
+  return { type: "run", program: "webhook-server", config: { ...process, settings } }
 }
 
 /** Orrery's own admission webhook, for lessons. `--help` lists its settings. */

@@ -34,7 +34,7 @@ import { accessVolume, withVolumeFaults } from "../files/impaired-volumes.ts"
 import { clockOffsetMillis, containerClock } from "../impairments.ts"
 
 /** The configuration of a container's process, as plain data. */
-export interface ProcessConfig {
+export type ProcessConfig = {
   /** The container's ID. The exit code is stored under it, in case the runtime is down. */
   readonly container: string
   /** The image as its Pod names it. */
@@ -95,7 +95,7 @@ export interface ExecRequest {
 }
 
 /** Whether an exec reads stdin from the caller, and whether that is a terminal. */
-export interface Session {
+export type Session = {
   readonly stdin: boolean
   readonly tty: boolean
 }

@@ -7,9 +7,9 @@ import { webhookServer } from "./webhook-server.ts"
 
 /** The programs that container processes run, by name. */
 export const containerPrograms: Readonly<Record<string, Program>> = {
-  shell: shell as Program,
-  task: task as Program,
-  "teaching-server": teachingServer as Program,
-  "webhook-server": webhookServer as Program,
-  "web-server": webServer as Program,
+  shell,
+  task,
+  "teaching-server": teachingServer,
+  "webhook-server": webhookServer,
+  "web-server": webServer,
 }

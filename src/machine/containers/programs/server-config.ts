@@ -4,7 +4,7 @@ import type { ProcessConfig } from "./contract.ts"
 import type { HandlerName } from "./servers/index.ts"
 
 /** The configuration of a simulated server. */
-export interface ServerConfig extends ProcessConfig {
+export type ServerConfig = ProcessConfig & {
   readonly server: {
     /**
      * The image-specific handler that starts the server and handles its requests. If it is set, it takes the place of
@@ -58,4 +58,4 @@ export const serverConfig = (
   process: ProcessConfig,
   server: ServerConfig["server"],
   ports: readonly number[] = process.ports,
-): Json => ({ ...process, ports, server }) as unknown as Json
+): Json => ({ ...process, ports, server })

@@ -15,7 +15,7 @@ function runPod(containers: readonly object[], seconds: number): (name: string, 
     `run 12s\nPOST /api/v1/namespaces/default/pods ${JSON.stringify({ apiVersion: "v1", kind: "Pod", metadata: { name: "p" }, spec })}\nrun ${seconds}s`,
   )
   return (container) => {
-    const { metadata, status } = script.object("pods/default/p") as unknown as Pod
+    const { metadata, status } = script.object("pods/default/p") as Pod
     const host = script.world.kernels[0]?.hosts.find(({ spec: own }) => own.name === "node-1")
     const lines = host && containerLog(host, { uid: metadata.uid ?? "" }, container, epoch)
     const ended = status.containerStatuses?.find(({ name }) => name === container)?.state?.terminated

@@ -37,9 +37,9 @@ interface ShellProcess {
 
 /** The programs that a shell can `exec`. Minimal shells do this automatically for their last command. */
 const execTargets: Readonly<Record<string, Program>> = {
-  task: task as Program,
-  "teaching-server": teachingServer as Program,
-  "web-server": webServer as Program,
+  task,
+  "teaching-server": teachingServer,
+  "web-server": webServer,
 }
 
 /**
@@ -51,7 +51,7 @@ export const shell: Program<ShellProcess> = {
   graceful: true,
   start(context, config) {
     context.timer("shell/begin", (context.now + 1) as typeof context.now, { type: "shell/begin" })
-    return { config: config as unknown as ProcessConfig, processes: noContainerProcesses(), program: "", memory: {} }
+    return { config: config as ProcessConfig, processes: noContainerProcesses(), program: "", memory: {} }
   },
   handle(state, body, context) {
     const { config, processes, program, memory } = state

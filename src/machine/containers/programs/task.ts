@@ -6,7 +6,7 @@ import { compute } from "./usage.ts"
 import { finishAt } from "../resources/cpu.ts"
 
 /** A process that works for a while, prints its result and exits. */
-export interface TaskConfig extends ProcessConfig {
+export type TaskConfig = ProcessConfig & {
   readonly task: { readonly says: string; readonly code: number; readonly micros: number }
 }
 
@@ -18,7 +18,7 @@ interface Task {
 export const task: Program<Task> = {
   name: "task",
   start(context, config) {
-    const own = config as unknown as TaskConfig
+    const own = config as TaskConfig
     context.timer("task/done", finishAt(context, own, context.now, Math.max(1, own.task.micros)), { type: "task/done" })
     return { config: own, processes: noContainerProcesses() }
   },

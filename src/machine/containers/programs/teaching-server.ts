@@ -19,7 +19,7 @@ import { finishAt, isNodeBusy } from "../resources/cpu.ts"
 import { mayBind } from "../security.ts"
 
 /** The server's settings. They are documented in images/teaching.ts. */
-export interface Behaviour {
+export type Behaviour = {
   readonly text: string
   readonly port: number
   /** If set, this path is answered at once, and any other than "/" is not found. */
@@ -42,13 +42,13 @@ export interface Behaviour {
   readonly shutdown: "graceful" | "abrupt" | "never"
 }
 
-export interface Call {
+export type Call = {
   readonly host: string
   readonly port: number
   readonly path: string
 }
 
-export interface TeachingConfig extends ProcessConfig {
+export type TeachingConfig = ProcessConfig & {
   readonly behaviour: Behaviour
 }
 

@@ -63,7 +63,7 @@ export const webServer: Program<ServerState> = {
   name: "web-server",
   graceful: true,
   start(context, config) {
-    const own = config as unknown as ServerConfig
+    const own = config as ServerConfig
     const { greeting = "", taken = "" } = own.server
     const free = own.ports.every((port) => bindPort(context, own, port))
     const denied = own.ports.find((port) => !mayBind(own.security, port))

@@ -19,7 +19,7 @@ import {
 import { goListenError } from "./servers/handler.ts"
 
 /** See the help text in images/webhook.ts. */
-export interface WebhookSettings {
+export type WebhookSettings = {
   readonly port: number
   readonly validate: string
   readonly message: string
@@ -48,7 +48,7 @@ export const webhookServer: Program<WebhookState> = {
   name: "webhook-server",
   graceful: true,
   start(context, given) {
-    const config = given as unknown as WebhookState["config"]
+    const config = given as WebhookState["config"]
     const { port } = config.settings
     const isFree = bindPort(context, config, port)
     writeOutput(context, config, isFree ? `listening on :${port}\n` : goListenError(config, port))

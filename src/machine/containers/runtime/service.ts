@@ -27,7 +27,7 @@ import { makeSandbox, stopSandboxes } from "./sandboxes.ts"
 import { newRuntime, synced, type RuntimeConfig, type RuntimeState } from "./state.ts"
 
 export function startRuntime(name: RuntimeName, socket: string, context: Context, config: Json): RuntimeState {
-  const state = newRuntime(name, config as unknown as RuntimeConfig)
+  const state = newRuntime(name, config as RuntimeConfig)
   // Exit if another process has the socket.
   if (context.bind(socket)) recover(state, context)
   else context.exit(1)

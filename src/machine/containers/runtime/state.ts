@@ -13,7 +13,7 @@ import type { Manifest } from "../registry/protocol.ts"
 import type { Caller, PulledImage } from "./cri.ts"
 import { imageIn, imageKey, podIn, podKey, type RuntimePod, type StoredImage } from "./records.ts"
 
-export interface RuntimeConfig {
+export type RuntimeConfig = {
   /** The registry's address. */
   readonly registry?: string
   /**

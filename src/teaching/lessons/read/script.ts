@@ -97,10 +97,9 @@ function frontMatterFieldOf(head: FrontMatter, path: string): string | undefined
 }
 
 /** Converts a front matter goal to the script's format. */
-const scriptGoalOf = ({ id, within, stable, ...rest }: ReturnType<typeof goalsOf>[number]): JsonObject =>
-  ({
-    name: id,
-    ...rest,
-    ...(within === undefined ? {} : { within: formatDuration(within) }),
-    ...(stable === undefined ? {} : { stable: formatDuration(stable) }),
-  }) as JsonObject
+const scriptGoalOf = ({ id, within, stable, ...rest }: ReturnType<typeof goalsOf>[number]): JsonObject => ({
+  name: id,
+  ...rest,
+  ...(within === undefined ? {} : { within: formatDuration(within) }),
+  ...(stable === undefined ? {} : { stable: formatDuration(stable) }),
+})

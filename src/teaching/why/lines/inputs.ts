@@ -26,8 +26,8 @@ const reading: readonly string[] = [
 export function lineOfInput({ to, body }: Pick<Input, "to" | "body">, nameOf: (host: HostId) => string): Message {
   const { type, line = "", process, rule, id = "", zone, node, request } = body as unknown as JsonObject
   if (type === "terminal/line") return lineOfRun(text(line))
-  if (type === "http/request") return lineOfRequest(request as unknown as HttpRequest)
-  if (type === "net/rule") return lineOfLink("link/partition", String((rule as unknown as Rule).from[0]))
+  if (type === "http/request") return lineOfRequest(request as HttpRequest)
+  if (type === "net/rule") return lineOfLink("link/partition", String((rule as Rule).from[0]))
   if (type === "net/unrule") return lineOfLink("link/heal", text(id).replace(/^partition\//, ""))
   if (type === "topology/remove-node")
     return {

@@ -84,8 +84,8 @@ export const daemonSetPods: Diagnosis = {
     if (isDeleting(subject)) return []
     const { object, key, name } = subject
     const pods = controlledBy(ctx, "pods", subject).filter(isActive)
-    const nodes = ctx.list("nodes") as unknown as readonly Node[]
-    const eligible = nodes.filter((node) => eligibilityOf(node, object as unknown as DaemonSet).shouldRun)
+    const nodes = ctx.list("nodes") as readonly Node[]
+    const eligible = nodes.filter((node) => eligibilityOf(node, object as DaemonSet).shouldRun)
     const missing = eligible.length - pods.length
     const left = nodes.filter(
       (node) => !eligible.includes(node) && !pods.some((pod) => textAt(pod, "spec", "nodeName") === node.metadata.name),
@@ -99,7 +99,7 @@ export const daemonSetPods: Diagnosis = {
           ]
         : []),
       ...unready(pods, ctx),
-      ...bounded(left, (node) => [notEligible(name, object as unknown as DaemonSet, node)]),
+      ...bounded(left, (node) => [notEligible(name, object as DaemonSet, node)]),
     ]
   },
 }

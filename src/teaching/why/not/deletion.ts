@@ -28,7 +28,7 @@ export const deletion: Diagnosis = {
   kinds: "all",
   reasons(subject, ctx) {
     if (!isDeleting(subject)) return []
-    const finalizers = subject.object["metadata"] as unknown as { readonly finalizers?: readonly string[] }
+    const finalizers = subject.object["metadata"] as { readonly finalizers?: readonly string[] }
     const held = (finalizers.finalizers ?? []).flatMap((finalizer) => heldBy(subject, finalizer, ctx))
     return [...held, ...(subject.kind.kind === "Pod" ? kubeletConfirmation(subject, ctx) : [])]
   },

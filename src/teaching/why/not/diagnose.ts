@@ -87,10 +87,7 @@ const servicesSelecting = (
   { kind, namespace }: Subject,
   ctx: DiagnosisContext,
 ): readonly Service[] =>
-  (pods.length === 0 || kind.kind === "Service"
-    ? []
-    : (ctx.list("services", namespace) as unknown as readonly Service[])
-  ).filter(
+  (pods.length === 0 || kind.kind === "Service" ? [] : (ctx.list("services", namespace) as readonly Service[])).filter(
     ({ spec }) => spec?.selector && pods.some(({ metadata }) => matches(fromMap(spec.selector ?? {}), metadata.labels)),
   )
 
@@ -117,7 +114,7 @@ const staleRulesFor = ({ object }: Subject, ctx: DiagnosisContext): readonly Rea
   ctx
     .list("nodes")
     .filter((node) => textAt(conditionOf(node, "Ready"), "status") === "True")
-    .flatMap((node) => staleRules(nameOf(node), object as unknown as Service, ctx))
+    .flatMap((node) => staleRules(nameOf(node), object as Service, ctx))
     .slice(0, 1)
 
 const podLinkFaults = ({ metadata, spec, status }: Pod, ctx: DiagnosisContext): readonly Reason[] => [

@@ -63,7 +63,7 @@ export const routeNotAccepted: Diagnosis = {
   kinds: ["HTTPRoute"],
   reasons(subject, ctx) {
     if (!isOfGatewayApi(subject)) return []
-    const { parentRefs = [], rules = [] } = (subject.object as unknown as HttpRoute).spec
+    const { parentRefs = [], rules = [] } = (subject.object as HttpRoute).spec
     const parents = parentRefs.filter(isGatewayRef)
     if (parents.length === 0) return [reason("not/route-no-parent", { name: subject.name }, subject.key)]
     const backends = rules
@@ -77,7 +77,7 @@ export const routeNotAccepted: Diagnosis = {
 }
 
 function parentProblems({ object, key, name }: Subject, parent: Reference, ctx: DiagnosisContext): readonly Reason[] {
-  const route = object as unknown as HttpRoute
+  const route = object as HttpRoute
   const gateway = targetKey(route, parent)
   if (!ctx.object(gatewayKey(gateway))) {
     const namesake = ctx.list(`gateways.${gatewayGroup}`).find((each) => nameOf(each) === parent.name)

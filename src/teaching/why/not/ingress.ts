@@ -7,7 +7,6 @@ import type { Reason } from "../contract.ts"
 import { unready } from "./controlled-pods.ts"
 import { isDeleting, reason, type Diagnosis, type DiagnosisContext, type Subject } from "./diagnosis.ts"
 import { backendsOf, isLive, isServing, podsIn, serviceAt, serviceKey, servicesOf } from "./pods.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
 
 const nginxController = "k8s.io/ingress-nginx"
 
@@ -39,12 +38,12 @@ function controllerProblems({ object, key, name }: Subject, ctx: DiagnosisContex
     (pod) => isLive(pod) && pod.spec.containers.some(({ image = "" }) => image.includes("ingress-nginx/controller")),
   )
   if (pods.some(isServing)) return []
-  const reasons = unready(pods as unknown as readonly JsonObject[], ctx)
+  const reasons = unready(pods, ctx)
   return [reason("not/ingress-controller-down", { name }, key, { reasons })]
 }
 
 function backendProblems({ object, key, name, namespace }: Subject, ctx: DiagnosisContext): readonly Reason[] {
-  return backendsOf(object as unknown as Ingress).flatMap((backend) => {
+  return backendsOf(object as Ingress).flatMap((backend) => {
     const service = serviceAt(ctx, `services/${namespace}/${backend.name}`)
     const about = { name, service: backend.name, namespace }
     if (!service) return [reason("not/ingress-no-service", about, key)]
@@ -62,7 +61,7 @@ function backendProblems({ object, key, name, namespace }: Subject, ctx: Diagnos
 }
 
 function certificateProblems({ object, key, namespace }: Subject, ctx: DiagnosisContext): readonly Reason[] {
-  return ((object as unknown as Ingress).spec?.tls ?? []).flatMap(({ hosts = [], secretName: secret }) => {
+  return ((object as Ingress).spec?.tls ?? []).flatMap(({ hosts = [], secretName: secret }) => {
     if (secret === undefined) return []
     const found = ctx.object(`secrets/${namespace}/${secret}`)
     if (!found) return [reason("not/tls", { secret, context: "missing" }, key)]

@@ -28,7 +28,7 @@ export const nodeHealth: Diagnosis = {
     const own = pods.filter(({ spec }) => spec.nodeName === name)
     const isControlPlane = apiServerMachines(ctx).includes(name)
     const isReady = textAt(conditionOf(object, "Ready"), "status") === "True"
-    const services = (isReady ? ctx.list("services") : []) as unknown as readonly Service[]
+    const services = (isReady ? ctx.list("services") : []) as readonly Service[]
     return [
       ...pressureOn(subject, ctx),
       ...blockedEvictions(own, ctx),

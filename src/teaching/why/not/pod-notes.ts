@@ -7,7 +7,6 @@ import { whyRefused } from "../request.ts"
 import { clockOf, eventsOf, reason, sinceOf, type DiagnosisContext } from "./diagnosis.ts"
 import { sourceOf, variablesOf, type Source } from "./environment.ts"
 import { podKey } from "./pods.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
 import { probeKills } from "./containers.ts"
 
 const recently = minutes(10)
@@ -52,7 +51,7 @@ function lastExit(
     restarts: status.restartCount,
   }
   const context = ended.reason !== "OOMKilled" ? "" : limit === undefined ? "node" : "limit"
-  const events = eventsOf(ctx, { object: pod as unknown as JsonObject, namespace: pod.metadata.namespace ?? "" })
+  const events = eventsOf(ctx, { object: pod, namespace: pod.metadata.namespace ?? "" })
   return [
     reason("note/restarted", { ...about, limit: limit ?? "", context }, podKey(pod), { since }),
     ...probeKills(events, container.name, podKey(pod), ctx),

@@ -18,7 +18,7 @@ export const serviceKey = ({ metadata }: Service): string => `services/${metadat
 export const serviceAt = (ctx: ClusterSnapshot, key: string): Service | undefined =>
   ctx.object(key) as Service | undefined
 export const podsIn = (ctx: ClusterSnapshot, namespace?: string): readonly Pod[] =>
-  ctx.list("pods", namespace) as unknown as readonly Pod[]
+  ctx.list("pods", namespace) as readonly Pod[]
 
 export const isLive = ({ metadata, status }: Pod): boolean =>
   !metadata.deletionTimestamp && status.phase !== "Succeeded" && status.phase !== "Failed"
@@ -49,9 +49,8 @@ export function servicesOf({ kind, key, object, namespace }: Subject, ctx: Clust
   const keys = (): readonly string[] => {
     if (kind.defined && kind.group !== gatewayGroup) return []
     if (kind.kind === "Service") return [key]
-    if (kind.kind === "Ingress")
-      return backendsOf(object as unknown as Ingress).map(({ name }) => `services/${namespace}/${name}`)
-    const rules = kind.kind === "HTTPRoute" ? (object as unknown as HttpRoute).spec?.rules : undefined
+    if (kind.kind === "Ingress") return backendsOf(object as Ingress).map(({ name }) => `services/${namespace}/${name}`)
+    const rules = kind.kind === "HTTPRoute" ? (object as HttpRoute).spec?.rules : undefined
     return (rules ?? [])
       .flatMap(({ backendRefs = [] }) => backendRefs)
       .map((backend) => `services/${backend.namespace ?? namespace}/${backend.name}`)
@@ -66,7 +65,7 @@ const intermediates: Readonly<Record<string, string>> = { Deployment: "replicase
 export function podsBehind(subject: Subject, ctx: ClusterSnapshot): readonly Pod[] {
   const { kind, object, namespace } = subject
   if (kind.defined && kind.group !== gatewayGroup) return []
-  if (kind.kind === "Pod") return [object as unknown as Pod]
+  if (kind.kind === "Pod") return [object as Pod]
   if (!kind.namespaced) return []
   const plural = intermediates[kind.kind]
   const owners = plural ? controlledBy(ctx, plural, subject) : [object]

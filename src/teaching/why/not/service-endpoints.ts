@@ -26,7 +26,7 @@ export const serviceEndpoints: Diagnosis = {
     if (isDeleting(subject) || Object.keys(selector).length === 0) return []
     const all = ctx.list("pods", namespace)
     const pods = all.filter((pod) => matches(fromMap(selector), labelsAt(pod, "metadata", "labels")))
-    const workloads = pods.length === 0 ? workloadsBehind(ctx, object as unknown as Service) : []
+    const workloads = pods.length === 0 ? workloadsBehind(ctx, object as Service) : []
     // The selector is right if it matches a Pod template, so the cause is whatever keeps those Pods from existing.
     if (workloads.length > 0)
       return [reason("not/no-pods", { name }, key, { reasons: workloads.flatMap((each) => whyNoPods(each, ctx)) })]

@@ -64,7 +64,7 @@ function failedRequests(service: Service, ctx: DiagnosisContext): readonly Reaso
 
 /** The hosts and paths that an Ingress matches. Only its author knows whether those are the intended ones. */
 export function ingressRules({ object, key, name }: Subject): readonly Reason[] {
-  const { rules = [], defaultBackend } = (object as unknown as Ingress).spec ?? {}
+  const { rules = [], defaultBackend } = (object as Ingress).spec ?? {}
   const urls = rules.flatMap(({ host = "*", http }) =>
     (http?.paths ?? []).map(({ path = "/", pathType }) => `${host}${path} (${pathType})`),
   )

@@ -16,7 +16,7 @@ import type { ClusterSnapshot } from "./snapshot.ts"
 export const servicePorts: Diagnosis = {
   kinds: ["Service"],
   reasons(subject, ctx) {
-    const service = subject.object as unknown as Service
+    const service = subject.object as Service
     if (isDeleting(subject)) return []
     const pods = selectedBy(ctx, service).filter(isServing)
     return (service.spec?.ports ?? []).flatMap((port) => {

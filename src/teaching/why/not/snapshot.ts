@@ -69,13 +69,11 @@ export function clusterSnapshot(kernel: Kernel, machines: readonly MachineState[
     list(plural, namespace = "") {
       if (isCustom(`${plural}/`)) {
         const prefix = registryRoot + storedKey(`${plural}/${namespace && `${namespace}/`}`)
-        return servedUnder(kernel, prefix) as unknown as readonly JsonObject[]
+        return servedUnder(kernel, prefix)
       }
       const kind = builtinRegistry.byName(plural)
       const resource = kind && resources.of({ apiGroup: kind.group, apiVersion: kind.version, resource: kind.plural })
-      return resource
-        ? (servedUnder(kernel, collectionKey(resource, namespace)) as unknown as readonly JsonObject[])
-        : []
+      return resource ? servedUnder(kernel, collectionKey(resource, namespace)) : []
     },
     machines,
     ...(machines.length > 0 && { runtime: runtimeFacts(kernel) }),

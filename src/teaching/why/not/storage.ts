@@ -121,11 +121,11 @@ function unfitVolumes(ctx: DiagnosisContext, claim: Claim): readonly Reason[] {
 
 /** The reasons of a Pod's claims that are not bound. */
 export const claimWaits = ({ object, namespace }: Subject, ctx: DiagnosisContext): readonly Reason[] =>
-  allClaimsOf(object as unknown as Pod).flatMap((name) => ctx.blockersOf(`persistentvolumeclaims/${namespace}/${name}`))
+  allClaimsOf(object as Pod).flatMap((name) => ctx.blockersOf(`persistentvolumeclaims/${namespace}/${name}`))
 
 /** Why the CSI volumes of a Pod that has a node are not mounted yet. */
 export function volumeWaits(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
-  const pod = subject.object as unknown as Pod
+  const pod = subject.object as Pod
   if (textAt(conditionOf(subject.object, "PodReadyToStartContainers"), "status") === "True") return []
   return allClaimsOf(pod).flatMap((claim) => {
     const volumeName = read<Claim>(ctx, `persistentvolumeclaims/${subject.namespace}/${claim}`)?.spec?.volumeName

@@ -43,5 +43,5 @@ function withOwnWorker(): Monaco {
     worker.postMessage(createData)
     return monaco.editor.createWebWorker({ worker: Promise.resolve(worker) })
   }
-  return { ...monaco, editor: { ...monaco.editor, createWebWorker } } as unknown as Monaco
+  return { ...monaco, editor: { ...monaco.editor, createWebWorker } }
 }

@@ -14,7 +14,7 @@ export class ObjectIndex {
   readonly #owned = new Map<string | undefined, ApiObject[]>()
 
   constructor(objects: ReadonlyMap<string, JsonObject>) {
-    this.all = objects as unknown as ReadonlyMap<string, ApiObject>
+    this.all = objects as ReadonlyMap<string, ApiObject>
     for (const [key, object] of this.all) {
       this.#keyOfUid.set(object.metadata.uid, key)
       if (pluralOf(key) === "pods") this.pods.push(object as Pod)

@@ -14,7 +14,7 @@ const binding = (name: string, role: string, subject: Subject): JsonObject => ({
 })
 
 export const boundRole = (name: string, subject: Subject, rules: readonly PolicyRule[]): readonly JsonObject[] => [
-  { apiVersion, kind: "ClusterRole", metadata: { name }, rules } as unknown as JsonObject,
+  { apiVersion, kind: "ClusterRole", metadata: { name }, rules },
   binding(name, name, subject),
 ]
 

@@ -1,7 +1,6 @@
 // `kubectl exec` in an etcd container. Its image has etcdctl and etcdutl, and no shell. Each run is a process of its own.
 import { baseName } from "../../../core/base/base-name.ts"
 import { deepFreeze } from "../../../core/base/freeze.ts"
-import { type Json } from "../../../core/base/json.ts"
 import { Table } from "../../../core/base/table.ts"
 import { type Micros, plus } from "../../../core/base/time.ts"
 import { withWorkingDirectory } from "../../../machine/shell/working-directory.ts"
@@ -33,7 +32,7 @@ export interface Executions {
   executions?: Table<string, ActorId>
 }
 
-interface ToolConfig {
+type ToolConfig = {
   readonly process: ProcessConfig
   readonly argv: readonly string[]
   readonly asker: ExecCaller
@@ -47,7 +46,7 @@ export function forwardExec(state: Executions, context: Context, process: Proces
     const executions = (state.executions ??= new Table())
     for (const [tag, actor] of executions.clone().entries()) if (!context.conditionOf(actor)) executions.delete(tag)
     const config: ToolConfig = { process, argv: [name, ...ask.argv.slice(1)], asker: execCallerOf(ask) }
-    executions.set(ask.tag, context.spawn(name, etcdTool.name, deepFreeze(config as unknown as Json)))
+    executions.set(ask.tag, context.spawn(name, etcdTool.name, deepFreeze(config)))
     return true
   }
   const isInterrupt = ask.type === "container/input" && ask.text.includes("\x03")
@@ -87,7 +86,7 @@ export const etcdTool: Program<ToolState> = {
   start(context, config) {
     context.timer("begin", plus(context.now, 1 as Micros), { type: "tool/begin" })
     return {
-      config: config as unknown as ToolConfig,
+      config: config as ToolConfig,
       net: noSockets(),
       flows: noFlows(),
       connection: "",

@@ -37,7 +37,7 @@ export const etcdServer: Program = { name: etcd.name, start, handle }
 
 function start(context: Context, config: Json): object {
   const { container, service } = isObject(config) ? config : {}
-  const process = container === undefined ? undefined : (config as unknown as ProcessConfig)
+  const process = container === undefined ? undefined : (config as ProcessConfig)
   if (service || (process && !context.firstRelease)) return startWithFlags(context, process)
   if (!process) return member.start(context, config)
   // The container's ports are not the ones that etcd listens on.

@@ -126,7 +126,7 @@ export const podFacts: Facts = {
       0,
     ),
     ip: textAt(pod, "status", "podIP"),
-    reason: text(statusColumn?.of(pod as unknown as Pod, instant(0)) as Json | undefined),
+    reason: text(statusColumn?.of(pod as Pod, instant(0))),
     object: pod,
   })),
 }
@@ -197,7 +197,7 @@ export const endpointsType: RecordType = {
 
 export function endpointsOf(slices: readonly ApiObject[], service: string): { readonly [field: string]: Json } {
   const own = slices.filter(({ metadata }) => metadata.labels?.["kubernetes.io/service-name"] === service)
-  const endpoints = own.flatMap((slice) => listAt(slice as unknown as JsonObject, "endpoints"))
+  const endpoints = own.flatMap((slice) => listAt(slice, "endpoints"))
   const withCondition = (name: string, otherwise: boolean): readonly JsonObject[] =>
     endpoints.filter(({ conditions }) => ((conditions as JsonObject | undefined)?.[name] ?? otherwise) === true)
   const ready = withCondition("ready", true)

@@ -58,7 +58,7 @@ const fromEtcd =
   ({ reader: { store, now, epochMicros } }, ...args) =>
     store ? read(store, epochMicros + now, ...args.map(asText)) : new NoValue(etcdDown)
 
-const json = (object: ApiObject): JsonObject => object as unknown as JsonObject
+const json = (object: ApiObject): JsonObject => object
 
 /** Converts the namespace argument of a function. "*" stands for all namespaces, and becomes undefined. */
 const scopeOf = (namespace: string): string | undefined => (namespace === "*" ? undefined : namespace)

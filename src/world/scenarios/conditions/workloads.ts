@@ -39,7 +39,7 @@ export function workloadFacts(store: EtcdReader, workload: ApiObject): WorkloadF
   const owners =
     kind === "Deployment" ? ownedBy([workload], store.objects(kinds.replicaSets, metadata.namespace)) : [workload]
   const pods = ownedBy(owners, store.objects(kinds.pods, metadata.namespace))
-    .map((pod) => podFacts.of(pod as unknown as JsonObject, 0))
+    .map((pod) => podFacts.of(pod, 0))
     .filter(({ terminating, phase }) => !terminating && phase !== "Failed" && phase !== "Succeeded")
   const status = (field: string): number => numberAt(object, "status", field)
   const replicas = kind === "DaemonSet" ? status("desiredNumberScheduled") : numberAt(object, "spec", "replicas")
@@ -147,7 +147,7 @@ export const workloadFunctions: Vocabulary<EvalContext>["functions"] = {
     gives: listOf("string"),
     run(_, pod = null, level = "") {
       if (level !== "baseline" && level !== "restricted") return new NoValue("the level is baseline or restricted")
-      const checked = withSpec(pod, "a Pod") as unknown as CheckedPod
+      const checked = withSpec(pod, "a Pod") as CheckedPod
       try {
         return violationsOf(checked, { level, minor: Infinity }).map(({ reason }) => reason)
       } catch (error) {

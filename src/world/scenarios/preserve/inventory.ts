@@ -33,7 +33,7 @@ export function inventoryOf(store: EtcdReader): Inventory {
   const customKinds = store.objects(kinds.definitions).map(({ metadata }) => metadata.name ?? "")
   return [...builtinKinds, ...customKinds].flatMap((name) => {
     const kind = kindOf(store, name)
-    return kind instanceof NoValue ? [] : (store.objects(kind) as unknown as Inventory)
+    return kind instanceof NoValue ? [] : store.objects(kind)
   })
 }
 

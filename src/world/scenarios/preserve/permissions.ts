@@ -12,7 +12,7 @@ import {
   type Subject,
 } from "../../../core/api/rbac/policy.ts"
 import { uncovered } from "../../../core/api/rbac/rules.ts"
-import { equalJson, type JsonObject } from "../../../core/base/json.ts"
+import { equalJson } from "../../../core/base/json.ts"
 import { derived } from "../../../core/base/memo.ts"
 import { hasEffect, permissionText } from "../conditions/access.ts"
 import type { Change } from "./change.ts"
@@ -21,8 +21,8 @@ import { counterpartIn, ofKind, type Inventory } from "./inventory.ts"
 export const rbacKinds: readonly string[] = ["Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding"]
 
 const policyOf = derived((inventory: Inventory): Policy => ({
-  roles: ofKind(inventory, "Role", "ClusterRole") as unknown as Role[],
-  bindings: ofKind(inventory, "RoleBinding", "ClusterRoleBinding") as unknown as Binding[],
+  roles: ofKind(inventory, "Role", "ClusterRole") as Role[],
+  bindings: ofKind(inventory, "RoleBinding", "ClusterRoleBinding") as Binding[],
 }))
 
 export const permissionChanges = (before: Inventory, after: Inventory): readonly Change[] => [
@@ -47,8 +47,7 @@ interface Permission {
 
 /** What the bindings of `more` allow, and those of `less` do not. */
 function surplus(more: Inventory, less: Inventory): readonly Permission[] {
-  const isInBoth = (object: Role | Binding): boolean =>
-    equalJson(object as unknown as JsonObject, counterpartIn(less, object as unknown as JsonObject))
+  const isInBoth = (object: Role | Binding): boolean => equalJson(object, counterpartIn(less, object))
   return policyOf(more).bindings.flatMap((binding) => {
     const role = roleOf(policyOf(more), binding)
     if (!role || (isInBoth(role) && isInBoth(binding))) return []

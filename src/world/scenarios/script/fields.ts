@@ -70,7 +70,7 @@ const object = described(
 const namespace = optional(name)
 
 /** A shell command. All commands of a scenario share one shell, unless they name another. */
-export interface ShellCommand {
+export type ShellCommand = {
   readonly line: string
   /** The command's complete standard input. */
   readonly stdin?: string

@@ -216,7 +216,7 @@ function pollPod(ctx: RunContext, testRun: TestRun, elapsed: number): Progress {
     return output === undefined ? "running" : failure(lastLineOf(output))
   }
   const object = ctx.reader.store?.object(kinds.pods, name, namespace)
-  const pod = object && podFacts.of(object as unknown as JsonObject, 0)
+  const pod = object && podFacts.of(object, 0)
   if (pod?.["phase"] !== "Running")
     return elapsed < podTimeout ? "running" : failure(textAt(pod, "reason") || "it was not created")
   testRun.holdsSince ??= ctx.context.now

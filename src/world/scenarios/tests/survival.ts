@@ -39,7 +39,7 @@ export function workingIn({ store, now, epochMicros }: ClusterReader, preserve: 
   }
   const nodes = store
     .objects(kinds.nodes)
-    .map((node) => nodeFacts.of(node as unknown as JsonObject, 0))
+    .map((node) => nodeFacts.of(node, 0))
     .flatMap((node) => (node["ready"] === "True" ? [textAt(node, "name")] : []))
     .filter((name) => hasHeartbeat(name) && isInScope(preserve, [name]))
     .map((name): Working => ({ title: `Node ${name}`, namespace: "", pods: [], restarts: 0 }))

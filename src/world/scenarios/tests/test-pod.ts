@@ -56,9 +56,9 @@ function has({ reader: { store } }: RunContext, plural: string, namespace: strin
 function healthyNode({ reader: { store, now, epochMicros } }: RunContext): string | undefined {
   const healthy = (store?.objects(kinds.nodes) ?? []).flatMap((node) => {
     const { name } = node.metadata
-    const { ready, taints } = nodeFacts.of(node as unknown as JsonObject, 0)
+    const { ready, taints } = nodeFacts.of(node, 0)
     const lease = store?.object(kinds.leases, name, "kube-node-lease")
-    const age = lease ? Number(leaseFacts.of(lease as unknown as JsonObject, epochMicros + now)["age"]) : Infinity
+    const age = lease ? Number(leaseFacts.of(lease, epochMicros + now)["age"]) : Infinity
     return ready === "True" && age < heartbeatAgeMax
       ? [{ name, isTainted: Array.isArray(taints) && taints.length > 0 }]
       : []

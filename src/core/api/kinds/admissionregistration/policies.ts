@@ -5,7 +5,7 @@ import type {
   IValidatingAdmissionPolicy,
   IVariable,
 } from "kubernetes-models/admissionregistration.k8s.io/v1"
-import { equalJson, type Json } from "../../../base/json.ts"
+import { equalJson } from "../../../base/json.ts"
 import type { Names } from "../../cel/check-expression.ts"
 import { invalid, malformed, oneOf, required, requiredFormat, type FieldError } from "../../field-error.ts"
 import type { ColumnOptions } from "../../kind.ts"
@@ -59,11 +59,7 @@ export function definitionErrors(
   old: Partial<Spec> | undefined,
 ): FieldError[] {
   const areUnchanged =
-    old &&
-    equalJson(
-      [old.matchConditions ?? [], old.paramKind ?? null] as unknown as Json,
-      [matchConditions, paramKind ?? null] as unknown as Json,
-    )
+    old && equalJson([old.matchConditions ?? [], old.paramKind ?? null], [matchConditions, paramKind ?? null])
   return [
     ...(areUnchanged ? [] : conditionErrors(matchConditions, "spec.matchConditions", paramKind ? params : {})),
     ...variables.flatMap((variable, i) => variableErrors(variable, `spec.variables[${i}]`)),

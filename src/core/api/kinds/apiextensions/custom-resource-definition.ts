@@ -1,5 +1,5 @@
 import type { ICustomResourceDefinition } from "kubernetes-models/apiextensions.k8s.io/v1"
-import { equalJson, type Json } from "../../../base/json.ts"
+import { equalJson } from "../../../base/json.ts"
 import { schemaAt, schemaErrors, unknownFormats, unsupportedCel } from "../../custom-resources/definition-schema.ts"
 import type { Schema } from "../../custom-resources/structural-schema.ts"
 import {
@@ -88,7 +88,7 @@ export const customResourceDefinition = defineKind<Definition>({
 const unknownFormatsOf = ({ spec }: Definition): string[] => [
   ...new Set(
     (spec.versions ?? []).flatMap(({ schema }) =>
-      schema?.openAPIV3Schema ? unknownFormats(schema.openAPIV3Schema as unknown as Schema) : [],
+      schema?.openAPIV3Schema ? unknownFormats(schema.openAPIV3Schema) : [],
     ),
   ),
 ]
@@ -96,7 +96,7 @@ const unknownFormatsOf = ({ spec }: Definition): string[] => [
 /** Warnings about CRD features that are not simulated. */
 function notSimulated({ spec }: Definition): string[] {
   return (spec.versions ?? [])
-    .flatMap(({ schema }) => unsupportedCel(schema?.openAPIV3Schema as unknown as Schema | undefined))
+    .flatMap(({ schema }) => unsupportedCel(schema?.openAPIV3Schema))
     .map((part) => `validation rules are skipped if they use CEL that is not simulated: ${part}`)
 }
 
@@ -138,9 +138,7 @@ function common(versions: readonly Version[]): {
 } {
   const [first] = versions
   const same = new Set<string>(
-    shared.filter((field) =>
-      versions.every((version) => equalJson(version[field] as Json | undefined, first?.[field] as Json | undefined)),
-    ),
+    shared.filter((field) => versions.every((version) => equalJson(version[field], first?.[field]))),
   )
   const pick = (version: Version | undefined, areShared: boolean): object =>
     Object.fromEntries(Object.entries(version ?? {}).filter(([field]) => same.has(field) === areShared))
@@ -158,9 +156,7 @@ function limitErrors(spec: Partial<Spec>): FieldError[] {
     ["spec.validation", shared] as const,
     ...versions.map((version, i) => [`spec.versions[${i}].schema`, version] as const),
   ].flatMap(([at, { schema }]) =>
-    schema?.openAPIV3Schema
-      ? ruleLimitErrors(schema.openAPIV3Schema as unknown as Schema, `${at}.openAPIV3Schema`)
-      : [],
+    schema?.openAPIV3Schema ? ruleLimitErrors(schema.openAPIV3Schema, `${at}.openAPIV3Schema`) : [],
   )
 }
 

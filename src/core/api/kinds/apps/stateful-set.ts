@@ -181,7 +181,7 @@ function templateErrors({ selector, template, volumeClaimTemplates = [] }: Spec)
  */
 function changeErrors(spec: Spec, old: Spec): FieldError[] {
   const fixed = (of: Spec): Json =>
-    Object.fromEntries(Object.entries(of).filter(([field]) => !mutableFields.includes(field))) as Json
+    Object.fromEntries(Object.entries(of).filter(([field]) => !mutableFields.includes(field)))
   return equalJson(fixed(spec), fixed(old))
     ? []
     : [forbidden("spec", `updates to statefulset spec for fields other than ${mutableFieldsText} are forbidden`)]

@@ -99,14 +99,14 @@ function withAnnotations({ metadata }: ApiObject, added: Readonly<Record<string,
   return {
     ...rest,
     ...(annotations.length > 0 && { annotations: Object.fromEntries(annotations) }),
-  } as unknown as JsonObject
+  }
 }
 
 const unlessEmpty = (list: readonly Json[]): Json | undefined => (list.length > 0 ? list : undefined)
 
 export function toV1(object: ApiObject): ApiObject {
-  const { metrics, behavior, ...spec } = objectAt(object as unknown as Json, "spec")
-  const { currentMetrics, conditions, ...status } = objectAt(object as unknown as Json, "status")
+  const { metrics, behavior, ...spec } = objectAt(object, "spec")
+  const { currentMetrics, conditions, ...status } = objectAt(object, "status")
   const others = listOf(metrics).filter((metric) => cpuUtilization(metric, "target") === undefined)
   return {
     kind: object.kind,
@@ -136,8 +136,8 @@ export function toV2(object: ApiObject): ApiObject {
 }
 
 function convertToV2(object: ApiObject, annotation: (name: string) => Json | undefined): ApiObject | undefined {
-  const { targetCPUUtilizationPercentage: target, ...spec } = objectAt(object as unknown as Json, "spec")
-  const { currentCPUUtilizationPercentage: current, ...status } = objectAt(object as unknown as Json, "status")
+  const { targetCPUUtilizationPercentage: target, ...spec } = objectAt(object, "spec")
+  const { currentCPUUtilizationPercentage: current, ...status } = objectAt(object, "status")
   const cpu = (side: string, value: Json | undefined): JsonObject[] =>
     value === undefined ? [] : [{ type: "Resource", resource: { name: "cpu", [`${side}AverageUtilization`]: value } }]
   const others = listOf(annotation("metrics"))

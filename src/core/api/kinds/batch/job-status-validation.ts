@@ -14,8 +14,7 @@ type Facts = ReturnType<typeof factsOf>
 export function jobStatusErrors(job: Job, old: Job): FieldError[] {
   const { spec } = job
   const [now, before] = [factsOf(job), factsOf(old)]
-  const hasChanged = (fact: keyof Facts): boolean =>
-    !equalJson(now[fact] as Json | undefined, before[fact] as Json | undefined)
+  const hasChanged = (fact: keyof Facts): boolean => !equalJson(now[fact], before[fact])
   return [
     ...(["active", "succeeded", "failed", "ready", "terminating"] as const).flatMap((field) =>
       notNegative(`status.${field}`, now[field]),

@@ -212,11 +212,11 @@ function immutablePart({ spec }: PodTemplate): Json {
     containers = [],
     initContainers = [],
     ...rest
-  } = (spec ?? {}) as unknown as Record<string, Json> & {
+  }: Record<string, Json> & {
     affinity?: JsonObject
     containers?: JsonObject[]
     initContainers?: JsonObject[]
-  }
+  } = spec ?? {}
   const { nodeAffinity: ____, ...otherAffinity } = affinity ?? {}
   const withoutResources = (list: readonly JsonObject[]): Json =>
     list.map(({ resources: _resources, ...container }) => container)

@@ -2,7 +2,7 @@ import type { ICertificateSigningRequest } from "kubernetes-models/certificates.
 import { fromBase64 } from "../../../base/base64.ts"
 import { humanDuration } from "../../../base/duration.ts"
 import { formatTime, type Instant } from "../../../base/instant.ts"
-import { equalJson, type Json } from "../../../base/json.ts"
+import { equalJson } from "../../../base/json.ts"
 import { seconds } from "../../../base/time.ts"
 import { duplicate, forbidden, invalid, notSupported, oneOf, required, type FieldError } from "../../field-error.ts"
 import { goQuote } from "../../go-text.ts"
@@ -177,9 +177,7 @@ function changeErrors({ status }: SigningRequest, { status: old }: SigningReques
       return [forbidden(at, `updates may not remove a condition of type ${goQuote(type)}`)]
     if (type === "Failed" || subresource === "approval") return []
     if (now.length > before.length) return [forbidden(at, `updates may not add a condition of type ${goQuote(type)}`)]
-    return equalJson(now as unknown as Json, before as unknown as Json)
-      ? []
-      : [forbidden(at, `updates may not modify a condition of type ${goQuote(type)}`)]
+    return equalJson(now, before) ? [] : [forbidden(at, `updates may not modify a condition of type ${goQuote(type)}`)]
   })
   if ((status?.certificate ?? "") === (old?.certificate ?? "")) return errors
   if (subresource !== "status")

@@ -1,6 +1,5 @@
 import type { IEndpoints } from "kubernetes-models/v1"
 import { equalJson } from "../../../base/json.ts"
-import type { Json } from "../../../base/json.ts"
 import { derived } from "../../../base/memo.ts"
 import type { FieldError } from "../../field-error.ts"
 import { invalid, malformed, oneOf, required } from "../../field-error.ts"
@@ -32,7 +31,7 @@ export const endpoints = defineKind<Endpoints>({
     const errors = subsets.flatMap((subset, i) => subsetErrors(subset, `subsets[${i}]`))
     // An update that leaves the subsets unchanged is accepted even if they are invalid, because an older server may
     // have allowed them.
-    return old && equalJson(subsets as unknown as Json, (old.subsets ?? []) as unknown as Json) ? [] : errors
+    return old && equalJson(subsets, old.subsets ?? []) ? [] : errors
   },
 })
 

@@ -157,7 +157,7 @@ function capacityErrors(capacity: NonNullable<Spec["capacity"]>, at: string): Fi
   const amounts = Object.entries(capacity)
   const errors = amounts.length ? [] : [required(at)]
   if (amounts.length !== 1 || capacity["storage"] === undefined)
-    errors.push(notSupported(at, amounts.length ? sorted(capacity as Json) : null, ["storage"]))
+    errors.push(notSupported(at, amounts.length ? sorted(capacity) : null, ["storage"]))
   return [
     ...errors,
     ...amounts.flatMap(([name, amount]) => [
@@ -197,8 +197,8 @@ function changeErrors(spec: Spec, old: Spec): FieldError[] {
   const mayGetSecret = old.csi && !old.csi.controllerExpandSecretRef
   const isAffinityKept =
     !old.nodeAffinity ||
-    equalJson(spec.nodeAffinity as Json, old.nodeAffinity as Json) ||
-    equalJson(spec.nodeAffinity as Json, renamed(old.nodeAffinity as Json))
+    equalJson(spec.nodeAffinity as Json, old.nodeAffinity) ||
+    equalJson(spec.nodeAffinity as Json, renamed(old.nodeAffinity))
   return [
     ...changeForbidden(
       "PersistentVolumeSource",

@@ -67,10 +67,7 @@ function sourceErrors(spec: IPersistentVolumeSpec, source: SourceName, name: str
   }
   const value = spec[source] as Source
   if (source === "iscsi") return iscsiErrors(value, name, path)
-  return [
-    ...legacyVolumeErrors({ ...spec, name } as unknown as Volume, source, at),
-    ...persistentOnlyErrors(source, value, path),
-  ]
+  return [...legacyVolumeErrors({ ...spec, name }, source, at), ...persistentOnlyErrors(source, value, path)]
 }
 
 const secrets = [

@@ -1,7 +1,6 @@
 import type { IEndpointSlice } from "kubernetes-models/discovery.k8s.io/v1"
 import { parseAddress } from "../../../base/cidr.ts"
 import { equalJson } from "../../../base/json.ts"
-import type { Json } from "../../../base/json.ts"
 import { derived } from "../../../base/memo.ts"
 import type { FieldError } from "../../field-error.ts"
 import { duplicate, invalid, malformed, oneOf, required, tooMany } from "../../field-error.ts"
@@ -40,7 +39,7 @@ export const endpointSlice = defineKind<EndpointSlice>({
   },
   validate(object, old) {
     const { addressType, ports = [], endpoints = [] } = object
-    const isUnchanged = old && equalJson(endpoints as unknown as Json, (old.endpoints ?? []) as unknown as Json)
+    const isUnchanged = old && equalJson(endpoints, old.endpoints ?? [])
     return [
       ...(addressType ? oneOf("addressType", addressType, ["FQDN", "IPv4", "IPv6"]) : [required("addressType")]),
       ...portErrors(ports),

@@ -1,5 +1,4 @@
 import { listAt, textAt } from "../../../base/json-path.ts"
-import type { JsonObject } from "../../../base/json.ts"
 import type { ApiObject } from "../../meta.ts"
 
 const prefix = "nginx.ingress.kubernetes.io/"
@@ -36,7 +35,7 @@ function pcrePaths(ingress: ApiObject): readonly Gap[] {
   const { annotations = {} } = ingress.metadata
   if (!annotations[`${prefix}rewrite-target`] && annotations[`${prefix}use-regex`] !== "true") return []
   const why = "paths are RE2 expressions here, without lookaround or backreferences, so this one matches no request"
-  return listAt(ingress as unknown as JsonObject, "spec", "rules").flatMap((rule, i) =>
+  return listAt(ingress, "spec", "rules").flatMap((rule, i) =>
     listAt(rule, "http", "paths").flatMap((each, j) =>
       needsPcre(textAt(each, "path")) ? { path: `spec.rules[${i}].http.paths[${j}].path`, why } : [],
     ),

@@ -1,4 +1,4 @@
-import type { ApiObject, Status } from "../../../../core/api/meta.ts"
+import type { Status } from "../../../../core/api/meta.ts"
 import { first } from "../../../../core/api/path.ts"
 import { instantNow, type RequestFlow } from "../../server-calls.ts"
 import { attributesOf, type Exchange } from "../../exchange.ts"
@@ -27,6 +27,6 @@ export function* admitConnect(exchange: Exchange): RequestFlow<Status | undefine
     ...(container ? { container } : {}),
     ...(query["command"] ? { command: query["command"] } : {}),
   }
-  const attributes = attributesOf(exchange, "CONNECT", options as ApiObject, undefined, yield* instantNow())
+  const attributes = attributesOf(exchange, "CONNECT", options, undefined, yield* instantNow())
   return yield* admit(dynamicPlugins, "validate", attributes)
 }

@@ -1,5 +1,4 @@
 // The one way out of the simulation: under `orrery serve`, the API server can call a webhook on the developer's machine.
-import type { Json } from "../../../../core/base/json.ts"
 import { plus, seconds } from "../../../../core/base/time.ts"
 import type { NetError } from "../../../../machine/net/sockets.ts"
 import type { WebResponse } from "../../../../machine/net/web.ts"
@@ -11,7 +10,7 @@ import type { LocalWebhookRequest } from "../../server-calls.ts"
 export const localWebhooksFact = "localWebhooks"
 
 /** An output of the API server, which waits for a {@link LocalWebhookReply}. */
-export interface LocalWebhookCall extends LocalWebhookRequest {
+export type LocalWebhookCall = LocalWebhookRequest & {
   readonly type: "webhook/call"
   readonly replyTo: ActorId
   readonly tag: string
@@ -29,6 +28,6 @@ export const isLoopback = (host: string): boolean => /^(localhost|127(\.\d{1,3})
 export function toLocalWebhook(context: Context, flow: number, id: string, request: LocalWebhookRequest): "later" {
   const tag = awaitBackend(context, flow, id, plus(seconds(request.timeoutSeconds), timeoutMargin), "no reply")
   const call: LocalWebhookCall = { ...request, type: "webhook/call", replyTo: context.self, tag }
-  context.output(call as unknown as Json)
+  context.output(call)
   return "later"
 }

@@ -14,7 +14,7 @@ export function replaceObject(attributes: Attributes, matched: Resource, patched
   if (!isObject(patched) || !isObject(patched["metadata"]))
     return { ok: false, error: "the patched object has no metadata" }
   if (patched["kind"] !== object.kind) return { ok: false, error: "the patch changes the kind of the object" }
-  let replacement = draftOf(patched) as unknown as ApiObject
+  let replacement = draftOf(patched) as ApiObject
   if (isOfResource(object, resource)) {
     const decoded = kind.defined ? kind.defined.read(patched) : decodeObject(kind.schema, patched)
     if (!decoded.ok) return decoded
@@ -25,7 +25,7 @@ export function replaceObject(attributes: Attributes, matched: Resource, patched
     const decoded = decodeObject("autoscaling/v1/Scale", patched)
     if (!decoded.ok) return decoded
   }
-  if (equalJson(replacement as unknown as Json, object as unknown as Json)) return { ok: true, value: false }
+  if (equalJson(replacement, object)) return { ok: true, value: false }
   // The field manager has recorded the client's fields already; decoding must not disturb that record.
   const { managedFields } = object.metadata
   if (managedFields) replacement.metadata.managedFields = managedFields

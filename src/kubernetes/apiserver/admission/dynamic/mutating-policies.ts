@@ -55,7 +55,7 @@ function mutate({ spec, matched, variables }: Invocation<Spec>, attributes: Attr
   if (holds !== true) return holds ? { ok: false, error: holds.error } : undefined
   let isChanged = false
   for (const { jsonPatch, applyConfiguration } of spec.mutations ?? []) {
-    const object = convert(attributes.object, attributes.resource, matched) as unknown as JsonObject
+    const object: JsonObject = convert(attributes.object, attributes.resource, matched)
     const patched = jsonPatch
       ? applyPatchExpression(jsonPatch.expression, variables.value(), object)
       : applyConfigurationExpression(

@@ -43,7 +43,7 @@ const optionKinds = { CREATE: "CreateOptions", UPDATE: "UpdateOptions", DELETE: 
 export function admissionRequest(attributes: Attributes, matched: Resource): JsonObject {
   const { operation, resource, subresource, namespace, user, object, old, dryRun } = attributes
   const name = attributes.name || object.metadata.name
-  const inVersion = (each: ApiObject): Json => convert(each, resource, matched) as unknown as Json
+  const inVersion = (each: ApiObject): Json => convert(each, resource, matched)
   const resourceOf = ({ kind: { group, version, plural } }: Resource): Json => ({ group, version, resource: plural })
   const kindOf = ({ kind: { group, version, kind } }: Resource): Json => {
     if (isOfResource(object, resource)) return { group, version, kind }
@@ -85,9 +85,7 @@ export function variablesOf(
   )
   return (variable) => {
     if (variable === "authorizer") return authorizer
-    return Object.hasOwn(values, variable)
-      ? fromJson(values[variable as keyof typeof values] as Json, "dyn")
-      : undefined
+    return Object.hasOwn(values, variable) ? fromJson(values[variable as keyof typeof values], "dyn") : undefined
   }
 }
 

@@ -48,31 +48,31 @@ export interface ProxyEndpoint {
   readonly port: number
 }
 
-export interface ValueMatch {
+export type ValueMatch = {
   readonly type?: "Exact" | "RegularExpression"
   readonly name: string
   readonly value: string
 }
 
-export interface Match {
+export type Match = {
   readonly path?: { readonly type?: "Exact" | "PathPrefix" | "RegularExpression"; readonly value?: string }
   readonly method?: string
   readonly headers?: readonly ValueMatch[]
   readonly queryParams?: readonly ValueMatch[]
 }
 
-export interface HeaderModifier {
+export type HeaderModifier = {
   readonly set?: readonly { readonly name: string; readonly value: string }[]
   readonly add?: readonly { readonly name: string; readonly value: string }[]
   readonly remove?: readonly string[]
 }
 
-export interface PathModifier {
+export type PathModifier = {
   readonly replaceFullPath?: string
   readonly replacePrefixMatch?: string
 }
 
-export interface Redirect {
+export type Redirect = {
   readonly scheme?: string
   readonly hostname?: string
   readonly path?: PathModifier
@@ -80,7 +80,7 @@ export interface Redirect {
   readonly statusCode?: number
 }
 
-export interface Filter {
+export type Filter = {
   readonly type: string
   readonly requestHeaderModifier?: HeaderModifier
   readonly responseHeaderModifier?: HeaderModifier

@@ -124,7 +124,7 @@ export const formats: ReadonlyMap<string, (value: Json) => string> = new Map<str
     (words) =>
       [words]
         .flat()
-        .map((value) => (typeof value === "string" ? singleQuoted(value) : toJson(value as Json)))
+        .map((value) => (typeof value === "string" ? singleQuoted(value) : toJson(value)))
         .join(" "),
   ],
 ])

@@ -1,4 +1,3 @@
-import type { Json } from "../../../../base/json.ts"
 import { forbidden, invalid, type FieldError } from "../../../field-error.ts"
 import type { ResourceList } from "../../../rules/resources.ts"
 import { internalForm } from "../../internal-form.ts"
@@ -115,7 +114,7 @@ const isResizedAlone = (container: Container, before: Container): boolean =>
 
 /** A comparable form of a container, in which empty and absent collections are equal. */
 const formOf = (container: Container): string =>
-  JSON.stringify(internalForm("Container", container as unknown as Json)).replaceAll(/\{\}|\[\]/g, "null")
+  JSON.stringify(internalForm("Container", container)).replaceAll(/\{\}|\[\]/g, "null")
 
 /** The resources of `now`, with the CPU and memory of `before`. */
 function withSizesOf(now: Resources, before: Resources): NonNullable<Resources> {

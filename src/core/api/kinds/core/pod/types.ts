@@ -10,19 +10,20 @@ import type {
   IProbe,
   IVolume,
 } from "kubernetes-models/v1"
+import type { Plain } from "../../../../base/json.ts"
 import type { Served } from "../../../meta.ts"
 
 /** A stored Pod, which always has both a spec and a status. */
 export type Pod = Served<Omit<IPod, "spec" | "status">> & { spec: PodSpec; status: PodStatus }
-export type PodSpec = IPodSpec
-export type PodStatus = IPodStatus
-export type PodTemplate = IPodTemplateSpec
-export type Container = IContainer
-export type EphemeralContainer = IEphemeralContainer
-export type ContainerStatus = IContainerStatus
-export type Probe = IProbe
-export type LifecycleHandler = ILifecycleHandler
-export type Volume = IVolume
+export type PodSpec = Plain<IPodSpec>
+export type PodStatus = Plain<IPodStatus>
+export type PodTemplate = Plain<IPodTemplateSpec>
+export type Container = Plain<IContainer>
+export type EphemeralContainer = Plain<IEphemeralContainer>
+export type ContainerStatus = Plain<IContainerStatus>
+export type Probe = Plain<IProbe>
+export type LifecycleHandler = Plain<ILifecycleHandler>
+export type Volume = Plain<IVolume>
 
 /** Whether the Pod's Ready condition is True. */
 export const isReady = ({ status }: Pod): boolean =>

@@ -115,7 +115,7 @@ function withoutAllowed(spec: PodSpec, old: PodSpec): Readonly<Record<string, un
 
 /** Compares specs, treating empty and absent fields as equal. */
 function isSameSpec(spec: Readonly<Record<string, unknown>>, old: PodSpec): boolean {
-  const before = old as unknown as Record<string, unknown>
+  const before = old as Record<string, unknown>
   const plain = (value: unknown): Json | undefined =>
     value === undefined ? undefined : (JSON.parse(JSON.stringify(value)) as Json)
   const empty = (value: Json | undefined): boolean =>

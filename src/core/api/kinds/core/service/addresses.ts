@@ -53,8 +53,8 @@ function keepNodePorts(spec: IServiceSpec, old: IServiceSpec): void {
 }
 
 function dropTypeDependentFields(spec: IServiceSpec, old: IServiceSpec): void {
-  const fields = spec as unknown as Record<string, Json | undefined>
-  const before = old as unknown as Record<string, Json | undefined>
+  const fields = spec as Record<string, Json | undefined>
+  const before = old as Record<string, Json | undefined>
   const drop = (...names: readonly string[]): void => {
     for (const name of names) if (equalJson(fields[name], before[name])) delete fields[name]
   }
