@@ -6,9 +6,12 @@ import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { expectAccessible } from "./support/page.ts"
 import { Terminal } from "./support/terminal.ts"
+import { latestEdition } from "../src/teaching/practice/editions.ts"
 
 const catalogue = loadCatalogue()
-const plans = Array.from({ length: 2_000 }, (_, seed) => planIncident(catalogue, { edition: 1, level: 1, seed }))
+const plans = Array.from({ length: 2_000 }, (_, seed) =>
+  planIncident(catalogue, { edition: latestEdition, level: 1, seed }),
+)
 const plan = plans.find(({ causes, application }) => causes[0]?.id === "target-port" && application.id === "teams")!
 const { incident } = generateIncident(catalogue, plan)
 const [cause] = incident.causes

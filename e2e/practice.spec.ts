@@ -4,7 +4,7 @@ import { generateTaskSet } from "../src/teaching/practice/tasks/generate.ts"
 import { expectAccessible } from "./support/page.ts"
 import { Terminal } from "./support/terminal.ts"
 
-const { tasks } = generateTaskSet(loadBank(), {
+const { tasks } = generateTaskSet(loadBank(1), {
   kind: "practice",
   ids: ["quota-create", "canary"],
   edition: 1,
@@ -33,5 +33,5 @@ test("tasks open from their link, and each one's result is recorded for daily pr
   await expect(page.getByTestId("practice")).toContainText("Tasks solved at the last attempt: 1 of 2")
   await expectAccessible(page)
   await page.getByRole("button", { name: "New CKAD exam" }).click()
-  await expect(page.getByText(/\?scenario=ckad-a\d+/)).toBeVisible()
+  await expect(page.getByText(/\?scenario=ckad-b\d+/)).toBeVisible()
 })

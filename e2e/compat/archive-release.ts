@@ -1,13 +1,13 @@
 // `npm run archive`: adds the version in package.json to archive/. It keeps the parts that exist.
-import { join } from "node:path"
 import type { JsonObject } from "../../src/core/base/json.ts"
 import { orreryVersion } from "../../src/core/base/orrery-version.ts"
 import { latestProfile } from "../../src/world/cluster/profile-ids.ts"
-import { latestEdition } from "../../src/teaching/practice/tasks/code.ts"
+import { latestEdition } from "../../src/teaching/practice/editions.ts"
+import { builtinTemplates } from "../../src/tooling/archive/editions.ts"
 import { lessonsDirectory } from "../../src/tooling/archive/lessons.ts"
 import { builtinScenarios } from "../../src/tooling/archive/scenarios.ts"
 import { isArchived, writeArchive, type ArchiveParts, type Part } from "../../src/tooling/archive/store.ts"
-import { filesIn, libraryIn } from "../../src/tooling/site-course.ts"
+import { libraryIn } from "../../src/tooling/site-course.ts"
 import { recordCorpus } from "./corpus/record.ts"
 import { coveringCodes, drawOf } from "./draws.ts"
 import { initialData } from "./profile-data.ts"
@@ -54,8 +54,8 @@ await archive("scenarios", () =>
 
 await archive("practice", () => ({
   edition: latestEdition,
-  tasks: filesIn(join(lessonsDirectory, "practice", "tasks")),
-  incidents: filesIn(join(lessonsDirectory, "practice", "incidents")),
+  tasks: builtinTemplates("tasks", latestEdition),
+  incidents: builtinTemplates("incidents", latestEdition),
 }))
 
 await archive("draws", () => Object.fromEntries(coveringCodes().map((code) => [code, drawOf(code)])))

@@ -5,7 +5,8 @@ import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
 import { loadBank } from "../../src/cli/tasks/bank.ts"
 import { levels, scenarioNameOf } from "../../src/teaching/practice/incidents/code.ts"
 import { planIncident } from "../../src/teaching/practice/incidents/plan.ts"
-import { drawnSelections, latestEdition as edition, nameOf } from "../../src/teaching/practice/tasks/code.ts"
+import { latestEdition as edition } from "../../src/teaching/practice/editions.ts"
+import { drawnSelections, nameOf } from "../../src/teaching/practice/tasks/code.ts"
 
 const seedsMax = 5_000
 

@@ -12,7 +12,7 @@ spec:
   minutes: 120
   passPercent: 66
   exam: {allow: [solutions]}
-  cluster: {profile: 3, zones: 1, nodes: 4, controlPlanes: 3}
+  cluster: {profile: 4, zones: 1, nodes: 4, controlPlanes: 3}
   params:
     batch: {pick: "lists.range(900)"}
   manifests: [cka-cluster.yaml]

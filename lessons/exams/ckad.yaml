@@ -12,7 +12,7 @@ spec:
   minutes: 120
   passPercent: 66
   exam: {allow: [solutions]}
-  cluster: {profile: 3, zones: 1, nodes: 2}
+  cluster: {profile: 4, zones: 1, nodes: 2}
   manifests: [ckad-cluster.yaml]
   timeline:
   - {name: broken, at: 0s, reveal: Never, do: {apply: ckad-broken.yaml}}

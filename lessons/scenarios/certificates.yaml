@@ -10,7 +10,7 @@ spec:
   minutes: 12
   difficulty: 3
   knowledge: Commands
-  cluster: {profile: 3, nodes: 2, provider: bare-metal}
+  cluster: {profile: 4, nodes: 2, provider: bare-metal}
   params:
     expired: {pick: "['all', 'clients']"}
   manifests: [storefront.yaml]

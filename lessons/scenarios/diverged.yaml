@@ -11,7 +11,7 @@ spec:
   minutes: 15
   difficulty: 3
   knowledge: Commands
-  cluster: {profile: 3, provider: bare-metal, controlPlanes: 3, nodes: 1}
+  cluster: {profile: 4, provider: bare-metal, controlPlanes: 3, nodes: 1}
   params:
     original: {pick: "[get('Deployment', 'web').metadata.uid]"}
   manifests: [storefront.yaml]

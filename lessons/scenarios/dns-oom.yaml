@@ -10,7 +10,7 @@ spec:
   minutes: 10
   difficulty: 3
   knowledge: Commands
-  cluster: {profile: 3, nodes: 2}
+  cluster: {profile: 4, nodes: 2}
   params:
     limit: {pick: "[96, 100, 104]"}
   manifests: [dns-oom-app.yaml]

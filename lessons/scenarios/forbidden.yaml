@@ -10,7 +10,7 @@ spec:
   minutes: 7
   difficulty: 1
   knowledge: Commands
-  cluster: {profile: 3, nodes: 2}
+  cluster: {profile: 4, nodes: 2}
   params:
     subject:
       pick: >-

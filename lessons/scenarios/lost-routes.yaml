@@ -10,7 +10,7 @@ spec:
   minutes: 12
   difficulty: 3
   knowledge: Commands
-  cluster: {profile: 3, nodes: 3}
+  cluster: {profile: 4, nodes: 3}
   params:
     first: {pick: "nodes().map(n, n.name)"}
     second: {pick: "nodes().map(n, n.name).filter(name, name != first)"}

@@ -10,7 +10,7 @@ spec:
   minutes: 6
   difficulty: 1
   knowledge: Commands
-  cluster: {profile: 3, nodes: 2}
+  cluster: {profile: 4, nodes: 2}
   params:
     key: {pick: "['username', 'password']"}
   manifests: [missing-key-app.yaml]

@@ -10,7 +10,7 @@ spec:
   minutes: 10
   difficulty: 2
   knowledge: Commands
-  cluster: {profile: 3, zones: 1, nodes: 3}
+  cluster: {profile: 4, zones: 1, nodes: 3}
   params:
     victim: {pick: "pods('app=orders').map(p, p.node)"}
     disk: {pick: "objects('pv').map(v, v.metadata.name)"}

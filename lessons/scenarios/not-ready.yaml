@@ -10,7 +10,7 @@ spec:
   minutes: 5
   difficulty: 1
   knowledge: Commands
-  cluster: {profile: 3, nodes: 3}
+  cluster: {profile: 4, nodes: 3}
   params:
     victim: {pick: "pods('app=web').map(p, p.node)"}
   manifests: [storefront.yaml]

@@ -10,7 +10,7 @@ spec:
   minutes: 12
   difficulty: 3
   knowledge: Commands
-  cluster: {profile: 3, nodes: 1, nodeSize: {memory: 2Gi}}
+  cluster: {profile: 4, nodes: 1, nodeSize: {memory: 2Gi}}
   params:
     build: {pick: "[412, 587, 733]"}
   manifests: [pile-up-app.yaml]

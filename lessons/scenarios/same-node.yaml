@@ -10,7 +10,7 @@ spec:
   minutes: 10
   difficulty: 2
   knowledge: Commands
-  cluster: {profile: 3, nodes: 3}
+  cluster: {profile: 4, nodes: 3}
   params:
     victim: {pick: "nodes().map(n, n.name)"}
   manifests: [same-node-app.yaml]

@@ -10,7 +10,7 @@ spec:
   minutes: 10
   difficulty: 2
   knowledge: Commands
-  cluster: {profile: 3, nodes: 2}
+  cluster: {profile: 4, nodes: 2}
   params:
     latency: {pick: "[900, 1200, 1500]"}
   manifests: [shutdown-app.yaml]

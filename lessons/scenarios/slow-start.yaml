@@ -10,7 +10,7 @@ spec:
   minutes: 10
   difficulty: 2
   knowledge: Commands
-  cluster: {profile: 3, nodes: 2}
+  cluster: {profile: 4, nodes: 2}
   params:
     load: {pick: "[35, 45, 55]"}
   manifests: [slow-start-app.yaml]

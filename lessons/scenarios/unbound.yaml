@@ -10,7 +10,7 @@ spec:
   minutes: 8
   difficulty: 2
   knowledge: Commands
-  cluster: {profile: 3, nodes: 2}
+  cluster: {profile: 4, nodes: 2}
   params:
     diskClass: {pick: "['local-ssd', 'local-nvme']"}
   manifests: [unbound-app.yaml]

@@ -10,7 +10,7 @@ spec:
   minutes: 12
   difficulty: 3
   knowledge: Commands
-  cluster: {profile: 3, nodes: 2}
+  cluster: {profile: 4, nodes: 2}
   params:
     timeout: {pick: "[3, 5, 8]"}
     victim: {pick: "pods('app=web').map(p, p.name)"}

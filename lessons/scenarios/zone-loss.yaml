@@ -11,7 +11,7 @@ spec:
   difficulty: 1
   knowledge: Commands
   seed: 42
-  cluster: {profile: 3, zones: 3, nodesPerZone: 1}
+  cluster: {profile: 4, zones: 3, nodesPerZone: 1}
   manifests: [shop.yaml]
   traffic: [{name: users, to: svc/web, rps: 5}]
   timeline:

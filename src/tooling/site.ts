@@ -41,7 +41,7 @@ export function site(packages: Set<string>): Plugin {
       write("embed-page.js", await embedPageScript(plugins))
       write("embed.d.ts", read("src/worker/protocol/embed.ts"))
       write("scorm.js", await classic(join(root, "src/embed/scorm.ts"), plugins))
-      for (const name of ["boot", "library", "course/archive", "scenario-archive"])
+      for (const name of ["boot", "library", "course/archive", "scenario-archive", "editions"])
         mkdirSync(join(folder, name), { recursive: true })
       for (const [path, content] of [
         ...(await builtinCourse()),
@@ -74,7 +74,7 @@ export function site(packages: Set<string>): Plugin {
           ),
       )
       middlewares.use(({ url = "" }, response, next) => {
-        if (!/^\/scenario-archive\b.*\.js$/.test(url)) return next()
+        if (!/^\/(scenario-archive|editions)\b.*\.js$/.test(url)) return next()
         void scenarioArchive().then(
           (files) => response.setHeader("content-type", "text/javascript").end(files.get(url.slice(1))),
           next,

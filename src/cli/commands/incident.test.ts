@@ -20,7 +20,8 @@ afterEach(() => {
   rmSync(folder, { recursive: true })
 })
 
-const incident = (...args: readonly string[]) => reportingErrors("incident", () => incidentCommand.run(args))
+const incident = (...args: readonly string[]) =>
+  reportingErrors("incident", () => incidentCommand.run(["--edition", "2", ...args]))
 
 test("writes a scenario that its solution passes, and names the causes only in the JSON", async () => {
   expect(await incident("--seed", "7", "--level", "1", "--out", folder)).toBe(0)

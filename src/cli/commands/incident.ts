@@ -1,12 +1,13 @@
 import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Catalogue } from "../../teaching/practice/incidents/catalogue.ts"
-import { formatCode, latestEdition, levels, type Level } from "../../teaching/practice/incidents/code.ts"
+import { formatCode, levels, type Level } from "../../teaching/practice/incidents/code.ts"
 import { generateIncident, scenarioFileName, solutionFileName } from "../../teaching/practice/incidents/generate.ts"
 import { planIncident, type IncidentPlan } from "../../teaching/practice/incidents/plan.ts"
 import { Picker } from "../../teaching/practice/picker.ts"
 import { TemplateError } from "../../teaching/practice/template.ts"
 import type { Command } from "../command.ts"
+import { editionFlag, editionHelp } from "../edition-flag.ts"
 import { CliError } from "../errors.ts"
 import { integerFlag, parseFlags, seedMax } from "../flags.ts"
 import { auditIncident } from "../incident/audit.ts"
@@ -27,7 +28,7 @@ Writes ${scenarioFileName}, ${solutionFileName} and their manifest, for "orrery 
   --level L        1, 2 or 3 (default: picked by the seed)
   --out DIR        The directory to write to
   --json           Print the symptom, the level and the causes as JSON
-  --edition E      The edition of the catalogue (default: ${latestEdition})
+  --edition E      ${editionHelp}
   --catalogue DIR  Add your own causes and applications
   --cause ID       Use this cause instead of the seed's
   --check          Write nothing; run the incident and check that it is fair
@@ -67,8 +68,8 @@ function run(args: readonly string[]): number {
   const count = integerFlag("seeds", values.seeds ?? "1", 1, 10_000)
   const firstSeed = integerFlag("seed", values.seed, 0, seedMax - count + 1)
   const level = values.level === undefined ? undefined : (integerFlag("level", values.level, 1, 3) as Level)
-  const edition = integerFlag("edition", values.edition ?? String(latestEdition), 1, latestEdition)
-  const catalogue = loadCatalogue(values.catalogue)
+  const edition = editionFlag(values.edition)
+  const catalogue = loadCatalogue(edition, values.catalogue)
   const cause = catalogue.causes.find(({ id }) => id === values.cause)
   if (values.cause !== undefined && !cause)
     throw new CliError(`--cause: must be one of ${catalogue.causes.map(({ id }) => id).join(", ")}`)

@@ -1,12 +1,13 @@
 import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Bank } from "../../teaching/practice/tasks/bank.ts"
-import { latestEdition, nameOf, practiceTasksMax, type Selection } from "../../teaching/practice/tasks/code.ts"
+import { nameOf, practiceTasksMax, type Selection } from "../../teaching/practice/tasks/code.ts"
 import { examNames, tracks } from "../../teaching/practice/tasks/curriculum.ts"
 import { DrawError } from "../../teaching/practice/tasks/draw.ts"
 import { generateTaskSet, type TaskSet } from "../../teaching/practice/tasks/generate.ts"
 import { TemplateError } from "../../teaching/practice/template.ts"
 import type { Command } from "../command.ts"
+import { editionFlag, editionHelp } from "../edition-flag.ts"
 import { CliError } from "../errors.ts"
 import { integerFlag, parseFlags, seedMax } from "../flags.ts"
 import { auditTaskSet } from "../tasks/audit.ts"
@@ -32,7 +33,7 @@ Writes ${scenarioFileName} and ${solutionFileName}, for "orrery scenario run" an
   --seed N       Picks the tasks and their values
   --out DIR      The directory to write to
   --json         Print the name and the tasks as JSON
-  --edition E    The edition of the bank (default: ${latestEdition})
+  --edition E    ${editionHelp}
   --bank DIR     Add your own tasks
   --list         Print every task with its competencies
   --check        Write nothing; take the exam, or each task alone (default: all), and check the scores
@@ -72,11 +73,11 @@ function run(args: readonly string[]): number {
   if (values.json && values.out === undefined) throw new CliError("--json needs --out")
   if (values.seeds !== undefined && !values.check) throw new CliError("--seeds needs --check")
   const drawn = drawnSelection(values, ids)
-  const bank = loadBank(values.bank)
+  const edition = editionFlag(values.edition)
+  const bank = loadBank(edition, values.bank)
   if (values.list) return list(bank)
   const count = integerFlag("seeds", values.seeds ?? "1", 1, 10_000)
   const firstSeed = integerFlag("seed", values.seed ?? "1", 0, seedMax - count + 1)
-  const edition = integerFlag("edition", values.edition ?? String(latestEdition), 1, latestEdition)
   const generate = (selection: Selection, seed: number): TaskSet =>
     generateTaskSet(bank, { ...selection, edition, seed })
   if (values.out === undefined) {

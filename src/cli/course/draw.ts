@@ -2,15 +2,10 @@ import { problemText, readScenarioFile, type ScenarioFile } from "../../world/cl
 import { drawScenario, type Draw } from "../../teaching/lessons/assignments.ts"
 import type { Assignment, LessonAssignment, Library } from "../../teaching/lessons/contract.ts"
 import { drawIncident } from "../../teaching/practice/incidents/assigned.ts"
-import type { Catalogue } from "../../teaching/practice/incidents/catalogue.ts"
 import { drawExam } from "../../teaching/practice/tasks/assigned.ts"
-import type { Bank } from "../../teaching/practice/tasks/bank.ts"
 import { studentSeed } from "../../world/scenarios/exam.ts"
 import { loadCatalogue } from "../incident/catalogue.ts"
 import { loadBank } from "../tasks/bank.ts"
-
-let catalogue: Catalogue | undefined
-let bank: Bank | undefined
 
 /** The scenario that a student gets. Throws if the assignment's pool cannot supply one. */
 export function drawAssignment(
@@ -18,8 +13,8 @@ export function drawAssignment(
   assignment: Exclude<Assignment, LessonAssignment>,
   student: string,
 ): Draw {
-  if (assignment.kind === "incident") return drawIncident((catalogue ??= loadCatalogue()), assignment, student)
-  if ("pool" in assignment) return drawExam((bank ??= loadBank()), assignment, student)
+  if (assignment.kind === "incident") return drawIncident(loadCatalogue(assignment.pool.edition), assignment, student)
+  if ("pool" in assignment) return drawExam(loadBank(assignment.pool.edition), assignment, student)
   return drawScenario(assignment, bundles[assignment.key] ?? {}, student)
 }
 

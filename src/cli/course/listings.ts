@@ -9,6 +9,7 @@ import { loadCatalogue } from "../incident/catalogue.ts"
 import { loadBank } from "../tasks/bank.ts"
 import { builtinLibrary } from "./builtin.ts"
 import { drawAssignment, scenarioOf, seedOf } from "./draw.ts"
+import { defaultEdition } from "../../teaching/practice/editions.ts"
 
 interface Group {
   readonly title: string
@@ -19,8 +20,8 @@ const withMinutes = (title: string, minutes: number): string => `${title} (${min
 
 function builtinGroups(): readonly Group[] {
   const { courses, drills } = builtinLibrary()
-  const { causes } = loadCatalogue()
-  const bank = loadBank()
+  const { causes } = loadCatalogue(defaultEdition)
+  const bank = loadBank(defaultEdition)
   const scenarios = (kind: string, isExam: boolean): Group["rows"] =>
     drills
       .filter(({ tasks }) => (tasks !== undefined) === isExam)

@@ -24,17 +24,22 @@ function cached<T>(load: (name: string) => T): (name?: string) => T {
   }
 }
 
-const catalogue = cached(() => loadCatalogue())
-const bank = cached(() => loadBank())
 const lessonArchive = cached(() => readLessonArchive())
 
 /** The incident or set of tasks with a name such as "incident-a2-48213" or "ckad-a48213". */
 export function generatedScenario(name: string): Draw | undefined {
   const incident = codeInName(name)
-  if (incident)
-    return { file: scenarioFileName, files: generateIncident(catalogue(), planIncident(catalogue(), incident)).files }
+  if (incident) {
+    const catalogue = loadCatalogue(incident.edition)
+    return { file: scenarioFileName, files: generateIncident(catalogue, planIncident(catalogue, incident)).files }
+  }
   const taskSet = parseName(name)
-  return taskSet && { file: "exam.yaml", files: { "exam.yaml": generateTaskSet(bank(), taskSet).scenario } }
+  return (
+    taskSet && {
+      file: "exam.yaml",
+      files: { "exam.yaml": generateTaskSet(loadBank(taskSet.edition), taskSet).scenario },
+    }
+  )
 }
 
 /** The built-in drill, exam or incident with this name. Throws for a plain word that is none and is no file either. */

@@ -1,10 +1,12 @@
-import { join } from "node:path"
+import { latestEdition } from "../../teaching/practice/editions.ts"
 import { readBank, type Bank } from "../../teaching/practice/tasks/bank.ts"
-import { builtinLessons, filesIn } from "../lesson-folders.ts"
+import { builtinTemplates } from "../../tooling/archive/editions.ts"
+import { filesIn } from "../lesson-folders.ts"
 
-/** The built-in bank, with the tasks in `directory` added. */
-export const loadBank = (directory?: string): Bank =>
-  readBank({
-    ...filesIn(join(builtinLessons, "practice", "tasks")),
-    ...(directory === undefined ? {} : filesIn(directory)),
-  })
+const builtin: Record<number, Bank> = {}
+
+/** An edition's bank, with the tasks in `directory` added. */
+export function loadBank(edition = latestEdition, directory?: string): Bank {
+  if (directory === undefined) return (builtin[edition] ??= readBank(builtinTemplates("tasks", edition)))
+  return readBank({ ...builtinTemplates("tasks", edition), ...filesIn(directory) })
+}

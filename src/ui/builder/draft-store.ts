@@ -5,6 +5,7 @@ import { isObject } from "../../core/base/json.ts"
 import type { DraftFiles } from "../../worker/protocol/builder.ts"
 import { randomId } from "../platform/random-id.ts"
 import { storage, tabStorage } from "../state/storage.ts"
+import { latestProfile } from "../../worker/protocol/time.ts"
 
 export const emptyDraft: DraftFiles = {
   scenario: `apiVersion: orrery.dev/v1alpha1
@@ -12,7 +13,7 @@ kind: Scenario
 metadata: {name: untitled}
 spec:
   title: Untitled
-  cluster: {profile: 3, zones: 3, nodes: 3}
+  cluster: {profile: ${latestProfile}, zones: 3, nodes: 3}
 `,
   solution: "",
   manifests: {},

@@ -15,6 +15,7 @@ import { inventoryOf, manifestOf, objectsIn, webServices } from "./inventory.ts"
 import { manifestOfObjects } from "./sandbox-objects.ts"
 import { appended, currentSpec, listOf, objectOf, slugOf, under, uniqueName } from "./spec.ts"
 import { editYaml, readYaml, type Edit } from "./yaml-edit.ts"
+import { latestProfile } from "../../worker/protocol/time.ts"
 
 /** Adds a manifest under a free name, and returns that name. The first web Service also gets user traffic. */
 export function addManifest(file: string, text: string, more: readonly Edit[] = []): string {
@@ -89,7 +90,7 @@ export async function addSandbox(): Promise<string | undefined> {
   const { topology = {} } = (await saved()) ?? {}
   const cluster = Object.entries(topology).filter(([field, value]) => !equalJson(value, usualTopology[field]))
   return addManifest("app.yaml", manifestOfObjects(objects), [
-    [["cluster"], { profile: 3, ...Object.fromEntries(cluster) }],
+    [["cluster"], { profile: latestProfile, ...Object.fromEntries(cluster) }],
   ])
 }
 

@@ -57,10 +57,13 @@ function useIncidentNames(syllabus: Syllabus, student: string): ReadonlyMap<stri
       .filter((each) => each.kind === "incident")
     if (incidents.length === 0 || student === "") return
     const find = async (): Promise<void> => {
-      const { assignedIncident, catalogue } = await import("../practice/incident-catalogue.ts")
-      setNames(
-        new Map(incidents.map((each) => [each.id, scenarioNameOf(assignedIncident(catalogue, each, student).code)])),
-      )
+      const { assignedIncident, catalogueOf } = await import("../practice/incident-catalogue.ts")
+      const found = new Map<string, string>()
+      for (const each of incidents) {
+        const { code } = assignedIncident(await catalogueOf(each.pool.edition), each, student)
+        found.set(each.id, scenarioNameOf(code))
+      }
+      setNames(found)
     }
     // Opening the incident reports why it cannot be drawn.
     find().catch(() => {})

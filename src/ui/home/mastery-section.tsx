@@ -3,7 +3,8 @@ import { useEffect, useState, type ReactNode } from "react"
 import type { LessonTitle } from "../../teaching/lessons/contract.ts"
 import { unaidedIn } from "../../teaching/lessons/unaided.ts"
 import { domainTitles, exams } from "../../messages/exams.ts"
-import { latestEdition, nameOf } from "../../teaching/practice/tasks/code.ts"
+import { latestEdition } from "../../teaching/practice/editions.ts"
+import { nameOf } from "../../teaching/practice/tasks/code.ts"
 import { whenIdle } from "../platform/idle.ts"
 import { StepButton } from "../widgets/card.tsx"
 import { useProgress } from "../course/progress.ts"
@@ -24,7 +25,7 @@ export function MasterySection({ lessons, exam: ofPath }: Props): ReactNode {
   const results = useProgress((state) => state.scenarios)
   const names = Object.keys(exams)
   const [exam, setExam] = useState(names.find((name) => name === ofPath) ?? names[0] ?? "")
-  const sources = useSources(unaidedIn(results).some(({ source }) => source === "incident"))
+  const sources = useSources(unaidedIn(results).filter(({ source }) => source === "incident").length)
   if (!sources || !lessons.some((lesson) => lesson.exam?.length)) return null
   const all = masteryOf(exam, { ...sources, lessons }, results)
   const practised = all.filter(({ isPractised }) => isPractised)
@@ -71,17 +72,18 @@ export function MasterySection({ lessons, exam: ofPath }: Props): ReactNode {
 }
 
 /** Once the page is idle, loads the task bank, and the incident catalogue if the learner has solved an incident. */
-function useSources(hasIncidents: boolean): Omit<Sources, "lessons"> | undefined {
+function useSources(incidentCount: number): Omit<Sources, "lessons"> | undefined {
   const [sources, setSources] = useState<Omit<Sources, "lessons">>()
   useEffect(() => {
     const load = async (): Promise<void> => {
       const { bank } = await import("../practice/bank.ts")
-      const incidents = hasIncidents ? await import("../practice/matching-incident.ts") : undefined
-      setSources({ tasks: bank, lessonsOfIncident: incidents?.lessonsOfIncident ?? (() => []) })
+      const incidents = incidentCount > 0 ? await import("../practice/matching-incident.ts") : undefined
+      const lessons = await incidents?.lessonsOfPastIncidents()
+      setSources({ tasks: bank, lessonsOfIncident: (name) => lessons?.get(name) ?? [] })
     }
     // Without them the figures would be too low, so the section is left out.
     whenIdle(() => void load().catch(() => {}))
-  }, [hasIncidents])
+  }, [incidentCount])
   return sources
 }
 

@@ -11,12 +11,12 @@ export async function drawAssignment(
   student: string,
 ): Promise<Draw | undefined> {
   if (assignment.kind === "incident") {
-    const { catalogue, drawIncident } = await import("./incident-catalogue.ts")
-    return drawIncident(catalogue, assignment, student)
+    const { catalogueOf, drawIncident } = await import("./incident-catalogue.ts")
+    return drawIncident(await catalogueOf(assignment.pool.edition), assignment, student)
   }
   if ("pool" in assignment) {
-    const { bank, drawExam } = await import("./bank.ts")
-    return drawExam(bank, assignment, student)
+    const { bankOf, drawExam } = await import("./bank.ts")
+    return drawExam(await bankOf(assignment.pool.edition), assignment, student)
   }
   const files = await bundleOf(assignment.key)
   return files && drawScenario(assignment, files, student)

@@ -14,10 +14,12 @@ export const isIncidentName = (name: string): boolean => name.startsWith("incide
 
 /** The scenario file of the incident with that name, and its manifest. Throws if the name has no valid code. */
 export async function incidentFiles(name: string): Promise<{ readonly file: string; readonly files: Files }> {
-  const { catalogue, generateIncident, incidentOfTheDay, planIncident, scenarioFileName } =
+  const { catalogueOf, dailyEdition, generateIncident, incidentOfTheDay, planIncident, scenarioFileName } =
     await import("./incident-catalogue.ts")
-  const code = name === todaysIncident ? incidentOfTheDay(catalogue, utcToday()) : codeInName(name)
+  const code =
+    name === todaysIncident ? incidentOfTheDay(await catalogueOf(dailyEdition), utcToday()) : codeInName(name)
   if (!code) throw new Error(translateMessage("incident>unknown", { code: name }))
+  const catalogue = await catalogueOf(code.edition)
   return { file: scenarioFileName, files: generateIncident(catalogue, planIncident(catalogue, code)).files }
 }
 
@@ -34,13 +36,13 @@ export interface PastIncident {
 
 /** The incidents that the learner has finished, the latest last. */
 export async function pastIncidents(): Promise<readonly PastIncident[]> {
-  const { catalogue, planIncident } = await import("./incident-catalogue.ts")
-  return Object.entries(progressStore.getState().scenarios)
-    .flatMap(([name, result]) => {
-      const code = codeInName(name)
-      return code ? [{ plan: planIncident(catalogue, code), result }] : []
-    })
-    .toSorted((a, b) => a.result.endedAt - b.result.endedAt)
+  const { catalogueOf, planIncident } = await import("./incident-catalogue.ts")
+  const past: PastIncident[] = []
+  for (const [name, result] of Object.entries(progressStore.getState().scenarios)) {
+    const code = codeInName(name)
+    if (code) past.push({ plan: planIncident(await catalogueOf(code.edition), code), result })
+  }
+  return past.toSorted((a, b) => a.result.endedAt - b.result.endedAt)
 }
 
 /** The name of an incident that the learner has not met. Throws if the topic has none at that level. */

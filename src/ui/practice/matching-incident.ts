@@ -1,6 +1,8 @@
 // Connects incidents with the lessons that teach their causes. Import this module on demand.
-import { codeInName, latestEdition, scenarioNameOf, type Level } from "../../teaching/practice/incidents/code.ts"
+import { latestEdition } from "../../teaching/practice/editions.ts"
+import { scenarioNameOf, type Level } from "../../teaching/practice/incidents/code.ts"
 import { catalogue, planIncident } from "./incident-catalogue.ts"
+import { pastIncidents } from "./generate-incident.ts"
 
 const attemptsMax = 2_000
 
@@ -17,8 +19,8 @@ export function incidentAbout(lessons: readonly string[]): string | undefined {
   return undefined
 }
 
-/** The ids of the lessons that teach an incident's causes. */
-export function lessonsOfIncident(name: string): readonly string[] {
-  const code = codeInName(name)
-  return code ? planIncident(catalogue, code).causes.map(({ lesson }) => lesson) : []
+/** The ids of the lessons that teach the causes of each incident that the learner has finished, by its name. */
+export async function lessonsOfPastIncidents(): Promise<ReadonlyMap<string, readonly string[]>> {
+  const past = await pastIncidents()
+  return new Map(past.map(({ plan }) => [scenarioNameOf(plan.code), plan.causes.map(({ lesson }) => lesson)]))
 }

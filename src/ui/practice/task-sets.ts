@@ -1,8 +1,8 @@
 // Exams, tests and practice sessions from the task bank. They are named like drills, so links open them in the same way.
 import { attemptName, attemptsIn } from "../../teaching/practice/tasks/attempts.ts"
+import { latestEdition } from "../../teaching/practice/editions.ts"
 import {
   drawnSelections,
-  latestEdition,
   nameOf,
   parseName,
   prefixOf,
@@ -30,9 +30,9 @@ function codeIn(name: string): TaskSetCode | undefined {
 
 /** The scenario file of the task set with that name. Throws if it names a task that does not exist. */
 export async function taskSetFile(name: string): Promise<string> {
-  const { bank, chooseSession, generateTaskSet } = await import("./bank.ts")
+  const { bank, bankOf, chooseSession, generateTaskSet } = await import("./bank.ts")
   const code = codeIn(name)
-  if (code) return generateTaskSet(bank, code).scenario
+  if (code) return generateTaskSet(await bankOf(code.edition), code).scenario
   const seed = randomSeed()
   const learner = { attempts: attemptsIn(progressStore.getState().scenarios), tracks: startedTracks() }
   const ids = chooseSession(bank, learner, Date.now(), seed).map(({ id }) => id)

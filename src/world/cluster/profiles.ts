@@ -59,7 +59,6 @@ const profile2: Profile = {
   laptopFiles: addonFiles,
 }
 
-/** Not released yet: new hosts, add-ons, files and flags go here. */
 const profile3: Profile = {
   ...profile2,
   examples,
@@ -71,7 +70,10 @@ const profile3: Profile = {
   haproxyConfig: true,
 }
 
-const profiles: readonly Profile[] = [profile1, profile2, profile3]
+/** Not released yet: new hosts, add-ons, files and flags go here. */
+const profile4: Profile = { ...profile3 }
+
+const profiles: readonly Profile[] = [profile1, profile2, profile3, profile4]
 
 /** The profile that a topology names. */
 export function profileOf({ profile }: Pick<Topology, "profile">): Profile {

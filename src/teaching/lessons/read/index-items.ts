@@ -3,9 +3,8 @@ import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts
 import { optional, record } from "../../../core/base/shape/record.ts"
 import { integerShape, oneOf, text } from "../../../core/base/shape/scalars.ts"
 import { list, quoted, type Shape, type Shaped } from "../../../core/base/shape/shape.ts"
-import { latestEdition as latestIncidentEdition } from "../../practice/incidents/code.ts"
+import { latestEdition } from "../../practice/editions.ts"
 import { families } from "../../practice/incidents/families.ts"
-import { latestEdition as latestTaskEdition } from "../../practice/tasks/code.ts"
 import { examNames, tracks } from "../../practice/tasks/curriculum.ts"
 import { examShape } from "../../../world/scenarios/exam.ts"
 
@@ -29,7 +28,7 @@ const shapes = {
     title: optional(titleShape),
     level: optional(integerShape(1, 3)),
     topic: optional(oneOf(...families)),
-    edition: optional(integerShape(1, latestIncidentEdition)),
+    edition: optional(integerShape(1, latestEdition)),
   }),
   exam: record({
     exam: idShape,
@@ -41,7 +40,7 @@ const shapes = {
     minutes: optional(integerShape(1, 180)),
     passPercent: optional(integerShape(1, 100)),
     rules: optional(rules),
-    edition: optional(integerShape(1, latestTaskEdition)),
+    edition: optional(integerShape(1, latestEdition)),
   }),
 } as const
 const kinds = Object.keys(shapes) as readonly (keyof typeof shapes)[]

@@ -7,6 +7,7 @@ import { defaultCourseSeed, lessonAssignment, scenarioAssignment } from "../assi
 import type { Assignment, Catalog, Course, DrillTitle, LessonTitle, Syllabus } from "../contract.ts"
 import type { CourseIndex } from "./course-index.ts"
 import { examTasksMax, type ExamItem, type IncidentItem, type Item } from "./index-items.ts"
+import { defaultEdition } from "../../practice/editions.ts"
 
 /** Where the items of an index come from. */
 export interface Sources {
@@ -124,7 +125,10 @@ function suggestionFor(name: string, kind: string, { builtin, ownPaths }: Source
   return meant ? `Did you mean "${meant.item}"?` : `"orrery course list" prints the built-in ids.`
 }
 
-function incidentOf({ incident: id, title, level = 1, topic, edition = 1 }: IncidentItem, seed: number): Assignment {
+function incidentOf(
+  { incident: id, title, level = 1, topic, edition = defaultEdition }: IncidentItem,
+  seed: number,
+): Assignment {
   const pool = { edition, level: level as Level, topic }
   return { kind: "incident", id, title: title ?? titleFrom(id), minutes: 5 * level, seed, pool }
 }
@@ -133,7 +137,7 @@ const defaultTaskCount = 6
 const minutesPerTask = 10
 
 function examOf(item: ExamItem, seed: number): Assignment | Refusal {
-  const { exam: id, curriculum, tracks = [], tasks = [], rules = {}, edition = 1 } = item
+  const { exam: id, curriculum, tracks = [], tasks = [], rules = {}, edition = defaultEdition } = item
   if (curriculum && (item.tracks ?? item.tasks ?? item.count))
     return { error: "curriculum decides the tasks, so it cannot be combined with tracks, tasks or count" }
   const count =

@@ -1,7 +1,8 @@
 // Finds the code of an incident that suits a learner, or a date. A code never says how it was found.
 import { Picker } from "../picker.ts"
 import type { Catalogue } from "./catalogue.ts"
-import { latestEdition, type IncidentCode, type Level } from "./code.ts"
+import { latestEdition } from "../editions.ts"
+import { type IncidentCode, type Level } from "./code.ts"
 import type { Family } from "./families.ts"
 import { outlineOf, planIncident, type IncidentPlan } from "./plan.ts"
 
@@ -26,9 +27,9 @@ export function chooseIncident(
   edition = latestEdition,
 ): IncidentPlan | undefined {
   const met = new Set(earlier.map(outlineOf))
-  const recent = new Set(earlier.slice(-causeGap).flatMap(({ causes }) => causes))
+  const recent = new Set(earlier.slice(-causeGap).flatMap(({ causes }) => causes.map(({ id }) => id)))
   const staleness = (plan: IncidentPlan): number =>
-    (met.has(outlineOf(plan)) ? 2 : 0) + (plan.causes.some((cause) => recent.has(cause)) ? 1 : 0)
+    (met.has(outlineOf(plan)) ? 2 : 0) + (plan.causes.some(({ id }) => recent.has(id)) ? 1 : 0)
   let best: IncidentPlan | undefined
   for (let attempt = 0; attempt < attemptsMax && (!best || staleness(best) > 0); attempt++) {
     const plan = planIncident(catalogue, { edition, level, seed: (start + attempt) % seedLimit })
@@ -41,7 +42,7 @@ export function chooseIncident(
 /** The level of each weekday's incident, from Sunday. */
 const levelOfWeekday: readonly Level[] = [3, 1, 1, 2, 2, 2, 3]
 /** Daily incidents keep to one edition, so that a new release does not change a day's incident. */
-const dailyEdition = 1
+export const dailyEdition = 1
 
 export interface CalendarDay {
   readonly year: number

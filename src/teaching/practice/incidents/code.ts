@@ -1,11 +1,7 @@
+import { latestEdition } from "../editions.ts"
+
 export const levels = [1, 2, 3] as const
 export type Level = (typeof levels)[number]
-
-/**
- * The newest edition of the catalogue. A cause or application that is added after a release starts a new edition, so
- * that the codes of earlier ones keep naming the same incidents.
- */
-export const latestEdition = 1
 
 const incidentSeedMax = 2 ** 31 - 1
 

@@ -18,6 +18,7 @@ import {
   solutionOf,
   timelineOf,
 } from "./timeline.ts"
+import { profileOfEdition } from "../editions.ts"
 
 export const scenarioFileName = "incident.yaml"
 export const solutionFileName = "incident.solution.yaml"
@@ -61,7 +62,7 @@ function scenarioOf(catalogue: Catalogue, incident: Incident): JsonObject {
       description: descriptionOf(incident, desired),
       minutes: 5 * plan.code.level,
       cluster: {
-        profile: 3,
+        profile: profileOfEdition(plan.code.edition),
         zones: 1,
         nodes: workerCount,
         ...(controlPlanes ? { controlPlanes } : {}),

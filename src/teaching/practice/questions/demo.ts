@@ -1,4 +1,5 @@
 import type { Demo, Question } from "./bank.ts"
+import { latestEdition, profileOfEdition } from "../editions.ts"
 
 const marker = "/tmp/.demo-ready"
 export const isDemoReady = `file('laptop', '${marker}').exists`
@@ -18,7 +19,7 @@ export function demoScenario({ id, question, right }: Question, { setup = "", ru
         shows,
         "To return to your exam, open the KCNA-style exam on the course home.",
       ].join("\n\n"),
-      cluster: { profile: 3, nodes: 2 },
+      cluster: { profile: profileOfEdition(latestEdition), nodes: 2 },
       timeline: [
         {
           name: "setup",

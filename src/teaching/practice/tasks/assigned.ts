@@ -19,6 +19,7 @@ export function drawExam(bank: Bank, assignment: Assigned, student: string): Dra
   const seed = assignedSeed(assignment, student)
   const tasks = fillTasks(drawFromPool(bank, pool, seed), seed)
   const { scenario } = writeTaskSet(tasks, {
+    edition: pool.edition,
     name: id,
     title,
     notes: [],

@@ -1,10 +1,5 @@
 import { examNames, tracks, type ExamName, type Track } from "./curriculum.ts"
-
-/**
- * The newest edition of the bank. A task that is added after a release starts a new edition, so that the names of
- * earlier exams keep meaning the same tasks.
- */
-export const latestEdition = 1
+import { latestEdition } from "../editions.ts"
 
 const seedMax = 2 ** 31 - 1
 

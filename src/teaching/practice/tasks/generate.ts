@@ -10,6 +10,7 @@ import { defaultPassPercent, examMinutes, trackTitles } from "./curriculum.ts"
 import { apportion, drawTasks } from "./draw.ts"
 import { fillTasks, sharedNodeCount, type FilledTask } from "./fill.ts"
 import { inContext, isSetUp, setupOf, solutionOf } from "./setup.ts"
+import { profileOfEdition } from "../editions.ts"
 
 export interface TaskSet {
   readonly code: TaskSetCode
@@ -28,6 +29,7 @@ export function generateTaskSet(bank: Bank, code: TaskSetCode): TaskSet {
   const tasks = fillTasks(drawTasks(bank, code), code.seed)
   const estimate = tasks.reduce((sum, { task }) => sum + task.minutes, 0)
   const heading: Heading = {
+    edition: code.edition,
     name: nameOf(code).replace(/_.*/, ""),
     title: `${titleOf(code)} (${formatSeed(code).toUpperCase()})`,
     notes: [
@@ -45,6 +47,7 @@ export function generateTaskSet(bank: Bank, code: TaskSetCode): TaskSet {
 
 /** All that a set's scenario has besides its tasks. */
 interface Heading {
+  readonly edition: number
   readonly name: string
   readonly title: string
   /** Paragraphs that follow the instructions. */
@@ -75,7 +78,7 @@ function scenarioOf(tasks: readonly FilledTask[], heading: Heading): JsonObject 
       minutes,
       passPercent,
       exam: rules,
-      cluster: clusterOf(tasks),
+      cluster: clusterOf(tasks, heading.edition),
       ...(taskSet === undefined ? {} : { taskSet }),
       timeline: setupOf(tasks),
       openWhen: isSetUp,
@@ -94,9 +97,9 @@ const instructions =
 const disclaimer =
   "The tasks are Orrery's own. The exam is not affiliated with or endorsed by the CNCF or the Linux Foundation, and its score does not predict yours."
 
-function clusterOf(tasks: readonly FilledTask[]): JsonObject {
+function clusterOf(tasks: readonly FilledTask[], edition: number): JsonObject {
   return {
-    profile: 3,
+    profile: profileOfEdition(edition),
     zones: 1,
     ...Object.fromEntries(tasks.flatMap(({ fields }) => Object.entries(fields.cluster ?? {}))),
     nodes: sharedNodeCount + tasks.flatMap(({ nodes }) => nodes).length,
