@@ -13,7 +13,7 @@ import type { KnowledgeFilter } from "../knowledge/filter.ts"
 export type Refusal = Pick<Refused, "why" | "next">
 
 /** The session state that decides whether a request is accepted. */
-interface SessionState {
+interface Circumstances {
   readonly exam: Exam | undefined
   readonly knowledge: Pick<KnowledgeFilter, "allows">
   readonly isStopped: boolean
@@ -31,7 +31,7 @@ const requestsAfterStop: readonly string[] = ["frame", "record", "save", "share"
 /** Returns why a request must be refused, or undefined if it is accepted. */
 export function whyNot(
   request: WorldRequest,
-  { exam, knowledge, isStopped, isOpening, textSize, moments, history }: SessionState,
+  { exam, knowledge, isStopped, isOpening, textSize, moments, history }: Circumstances,
 ): Refusal | undefined {
   const { branch, branches, isFull, isInPast } = history
   const { type } = request

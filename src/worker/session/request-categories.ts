@@ -4,6 +4,8 @@ import type { WorkerRequest } from "../protocol/protocol.ts"
 /** A request that needs an open simulated cluster (a world). */
 export type WorldRequest = Exclude<WorkerRequest, { readonly type: "boot" | "open" } | LessonRequest>
 
+export type RequestOf<Type extends WorldRequest["type"]> = Extract<WorldRequest, { readonly type: Type }>
+
 /**
  * Requests that only read. Two requests to move in time (seeks) still count as consecutive, and can be merged, if only
  * these come between them.

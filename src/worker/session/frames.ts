@@ -1,0 +1,81 @@
+import { laptopOf } from "../../world/cluster/hosts.ts"
+import type { Frame } from "../protocol/protocol.ts"
+import { BrowserFeed } from "../views/browser-feed.ts"
+import { DiagramFeed } from "../views/diagram-feed.ts"
+import { FileFeed } from "../views/file-feed.ts"
+import { redactFrame } from "./exam-mode.ts"
+import type { RequestOf } from "./request-categories.ts"
+import type { SessionState } from "./session-state.ts"
+
+/** Produces frames, the updates that the page draws. Each holds what has changed since the one before. */
+export class Frames {
+  readonly #state: SessionState
+  readonly #diagram: DiagramFeed
+  readonly #browser = new BrowserFeed()
+  readonly #files = new FileFeed()
+
+  constructor(state: SessionState) {
+    this.#state = state
+    this.#diagram = new DiagramFeed(state.history, state.observed.view.objects, state.soon)
+  }
+
+  close(): void {
+    this.#diagram.close()
+  }
+
+  async send({ watch, diagram }: RequestOf<"frame">): Promise<void> {
+    const { env, topology, history, observed, timing, knowledge, outbox } = this.#state
+    if (knowledge.update(observed.scenarioRuns.view, history.isInPast)) {
+      observed.resendAll()
+      this.#diagram.resendAll(knowledge.level === "Everything")
+    }
+    const allowed = knowledge.diagramRequest(diagram)
+    const views =
+      allowed && !this.#state.isStopped && (await this.#diagram.take(allowed, env.wallMillis(), timing.isRunning))
+    const {
+      hosts,
+      gone,
+      hops,
+      logs,
+      traffic,
+      outputs: worldOutputs,
+    } = await history.takeUpdates(observed.view.logsOf(watch))
+    outbox.add(worldOutputs)
+    const outputs = outbox.take()
+    if (outputs.length > 0) env.respond({ type: "output", outputs })
+    const changed = observed.view.takeChanged(watch)
+    const { now, end, eventsHandled, branch } = history
+    const objects = [...observed.view.takeObjects(watch), ...logs.map(({ key, lines }) => ({ key, object: { lines } }))]
+    const allGone = [...changed.gone, ...observed.view.goneHosts(hosts, gone)]
+    const timeline = observed.timeline(env.wallMillis())
+    const laptop = history.local.kernel.hosts[laptopOf(topology) - 1]
+    const scenarioRun = observed.takeScenarioRun()
+    const reached = timing.isAwaitingCondition ? undefined : observed.scenarioRuns.reached()
+    const frame: Frame = {
+      type: "frame",
+      now,
+      ...timing.playback,
+      eventsHandled,
+      branch: branch.id,
+      end,
+      timeline,
+      hosts,
+      ...changed,
+      gone: allGone,
+      objects,
+      files: this.#files.take(laptop?.disk.view.entries() ?? []),
+      hops,
+      ...views,
+      traffic,
+      scenarioRun,
+      requests: this.#state.requestsStatus,
+      ...observed.eventFeed.take(),
+    }
+    const known = knowledge.filter(frame, history.local.kernel, diagram)
+    const showsPods = knowledge.level === "Everything" && this.#state.exam?.allowed.includes("diagram") !== false
+    const browser = this.#browser.take(history.local.kernel, showsPods)
+    env.respond({ ...(this.#state.exam ? redactFrame(this.#state.exam, known) : known), ...browser })
+    // Send the result of an `until` request after the frame, because the code that receives it reads the page's clock.
+    if (reached) env.respond(reached)
+  }
+}

@@ -1,0 +1,94 @@
+import { because } from "../../core/base/reason.ts"
+import { terminalAt } from "../../world/cluster/hosts.ts"
+import { resourcesIn } from "../../world/cluster/served.ts"
+import { replayBranch } from "../history/branch-replay.ts"
+import { explainFromApi } from "../knowledge/explain-from-api.ts"
+import type { RequestsQuery } from "../protocol/request-path.ts"
+import { checkText } from "./check-manifest.ts"
+import { coach, isAssessed } from "./coaching.ts"
+import { completeAt } from "./completion.ts"
+import { peekAt } from "./read-only-command.ts"
+import type { RequestOf } from "./request-categories.ts"
+import type { SessionState } from "./session-state.ts"
+
+type Query = RequestOf<
+  "evaluate" | "complete" | "check" | "coach" | "peek" | "compare" | "requests" | "replay" | "why" | "survey"
+>
+
+/** Answers questions about a session's world without changing it. */
+export class Queries {
+  readonly #state: SessionState
+  #queue: Promise<unknown> = Promise.resolve()
+
+  constructor(state: SessionState) {
+    this.#state = state
+  }
+
+  answer(request: Query): void | Promise<void> {
+    const { env, topology, history, observed, timing, knowledge, exam, soon } = this.#state
+    const { kernel } = history.local
+    const { id } = request
+    const isExam = exam !== undefined
+    switch (request.type) {
+      case "evaluate":
+        return env.respond(observed.scenarioRuns.evaluate(request))
+      case "complete": {
+        const terminal = terminalAt(request.host, kernel.hosts, topology)
+        return env.respond({ type: "completed", id, ...completeAt(kernel, terminal, request) })
+      }
+      case "check": {
+        const options = { hasHints: !isAssessed(isExam, observed.scenarioRuns.view), images: topology.images ?? [] }
+        const checked = checkText(request.text, request.files, resourcesIn(kernel).registry, options)
+        return env.respond({ type: "checked", id, ...checked })
+      }
+      case "coach": {
+        const advice = coach(request, { observed, isExam, knowledge: knowledge.level, isPaused: !timing.isRunning })
+        return env.respond({ type: "coached", id, advice })
+      }
+      case "peek":
+        return env.respond({ type: "peeked", id, ...peekAt(kernel, request.line) })
+      case "compare":
+        return observed.compare(request.branch).then((compared) => env.respond({ type: "compared", id, ...compared }))
+      case "requests":
+        return this.#listRequests(request)
+      case "replay":
+        return this.#inBackground(async () =>
+          env.respond({ type: "replayed", id, ...(await replayBranch(history, request.branch, request.until, soon)) }),
+        )
+      case "why":
+        return this.#inBackground(() => this.#explain(request))
+      case "survey":
+        return this.#inBackground(async () => env.respond(await observed.impactAnalyzer.handle(request)))
+      default:
+        return request satisfies never
+    }
+  }
+
+  /** Runs slow queries one at a time. They work on temporary copies of the world, so the world itself keeps running. */
+  #inBackground(query: () => Promise<void>): void {
+    this.#queue = this.#queue.then(() => (this.#state.isStopped ? undefined : query())).catch(this.#state.fail)
+  }
+
+  async #explain({ id, question }: RequestOf<"why">): Promise<void> {
+    const { env, history, observed, knowledge } = this.#state
+    const explanation =
+      knowledge.level === "Everything"
+        ? await observed.causalQuery.explain(question)
+        : explainFromApi(question, history.local.kernel)
+    env.respond({ type: "explained", id, explanation })
+  }
+
+  /** Answers at once, unless the query asks for a replay. */
+  #listRequests(query: RequestsQuery): void {
+    const state = this.#state
+    const { requestLog } = state.observed
+    const isAvailable = (): boolean => state.requestsStatus.type === "available"
+    const answer = (): void =>
+      isAvailable() ? state.env.respond(requestLog.list(query)) : state.refuse({ why: because("paths/off") }, query)
+    if (!query.search || !isAvailable()) return answer()
+    this.#inBackground(async () => {
+      await requestLog.search(query)
+      if (!state.isStopped) answer()
+    })
+  }
+}

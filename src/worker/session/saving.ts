@@ -1,0 +1,105 @@
+import type { JsonObject } from "../../core/base/json.ts"
+import { because } from "../../core/base/reason.ts"
+import type { Saved } from "../../core/sim/recording.ts"
+import { engineId } from "../../world/cluster/engine-id.ts"
+import { outcomesOf } from "../../world/cluster/outcomes.ts"
+import { readMoments } from "../../world/cluster/recording/moments.ts"
+import { writeSaved } from "../../world/cluster/recording/write.ts"
+import { writeResult } from "../grading/result.ts"
+import { encodeLink } from "../history/link.ts"
+import { withoutNotes } from "../protocol/lecture.ts"
+import type { RequestOf } from "./request-categories.ts"
+import type { RunLoop } from "./run-loop.ts"
+import { eventsPerPoll, type SessionState } from "./session-state.ts"
+import { SnapshotWriter } from "./snapshot-writer.ts"
+
+/** Writes a session as a saved cluster, a recording, a link or an exam's result. */
+export class Saving {
+  readonly #state: SessionState
+  readonly #loop: RunLoop
+  readonly #snapshots: SnapshotWriter
+
+  constructor(state: SessionState, loop: RunLoop) {
+    const { env, observed, topology, epochMicros } = state
+    const isStored = state.isOpening && state.history.now > 0
+    this.#state = state
+    this.#loop = loop
+    this.#snapshots = new SnapshotWriter(env, observed, { topology, epochMicros }, isStored)
+  }
+
+  async record(): Promise<void> {
+    const hash = await this.#hash()
+    this.#state.env.respond({
+      type: "recorded",
+      recording: this.#state.recording(),
+      now: this.#state.history.now,
+      hash,
+    })
+  }
+
+  async save({ id, snapshotKey }: RequestOf<"save">): Promise<void> {
+    const { env, history, timing } = this.#state
+    // Include the hash only if all events of the current microsecond have been handled. Some may be left after a single
+    // step. Running them would advance the world, which saving must not do.
+    const { now, nextAt } = history
+    env.respond({
+      type: "saved",
+      id,
+      saved: writeSaved(this.#saved(nextAt > now ? await history.hash() : undefined)),
+    })
+    if (snapshotKey !== undefined && !this.#state.isStopped && !timing.isSkipping) this.#snapshots.offer(snapshotKey)
+  }
+
+  async result(id: number): Promise<void> {
+    const { env, observed } = this.#state
+    const saved = this.#saved(await this.#hash())
+    const result =
+      this.#state.exam && writeResult(saved, this.#state.exam.start, observed.scenarioRuns.view?.points ?? 0)
+    env.respond({ type: "result", id, result })
+  }
+
+  async share(request: RequestOf<"share">): Promise<void> {
+    const saved = this.#saved(await this.#hash())
+    const link = await encodeLink({ saved: request.withoutNotes ? withoutNotes(saved) : saved, view: request.view })
+    this.#state.env.respond({ type: "shared", ...(link.ok ? { link: link.value } : { refused: link.error }) })
+  }
+
+  setMoments(request: RequestOf<"moments">): void {
+    const moments = readMoments(request.moments, this.#state.history.branches)
+    if (moments.ok) this.#state.moments = moments.value
+    else this.#state.refuse({ why: because("problem", { problem: moments.error }) }, request)
+  }
+
+  #saved(hash: string | undefined): Saved {
+    const { topology, history } = this.#state
+    // While a saved world is still being replayed, return its original data.
+    if (this.#state.opening) return this.#state.opening.saved
+    const { branch, now, local, receivedInputs } = history
+    this.#loop.keepExamTime()
+    return {
+      version: 2,
+      engine: engineId,
+      seed: topology.seed,
+      epochMicros: this.#state.epochMicros,
+      topology: topology as unknown as JsonObject,
+      branches: history.saved(),
+      branch: branch.id,
+      now,
+      ...(hash === undefined ? {} : { hash, outcomes: outcomesOf(local.kernel, receivedInputs) }),
+      ...(this.#state.examClock && { sitting: this.#state.examClock.sitting }),
+      ...(this.#state.moments.length > 0 && { moments: this.#state.moments }),
+    }
+  }
+
+  /**
+   * The hash of the history. It is defined only once all events of the current microsecond are handled. A step or
+   * a slice may stop between those events, or leave one worker behind the other, so this first handles the remaining
+   * ones.
+   */
+  async #hash(): Promise<string> {
+    const { history } = this.#state
+    const { now } = history
+    if (!this.#state.isStopped) while (await history.advance(now, eventsPerPoll));
+    return history.hash()
+  }
+}

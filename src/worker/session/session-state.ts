@@ -1,0 +1,121 @@
+import type { JsonObject } from "../../core/base/json.ts"
+import type { Moment, Recording } from "../../core/sim/recording.ts"
+import { engineId } from "../../world/cluster/engine-id.ts"
+import type { Topology } from "../../world/cluster/topology.ts"
+import type { History } from "../history/history.ts"
+import type { LinkContents } from "../history/link.ts"
+import { KnowledgeFilter } from "../knowledge/filter.ts"
+import type { WorkerRequest } from "../protocol/protocol.ts"
+import type { RequestsStatus } from "../protocol/request-path.ts"
+import type { WorkerEnvironment } from "./environment.ts"
+import { ExamClock } from "./exam-clock.ts"
+import { findExam, type Exam } from "./exam-mode.ts"
+import type { ObservedHistory } from "./observed-history.ts"
+import type { WorldOptions } from "./open-world.ts"
+import { refusalResponses, whyNot, type Refusal } from "./refusals.ts"
+import type { WorldRequest } from "./request-categories.ts"
+import { sizeOfInput } from "./terminal-input.ts"
+import { Outbox } from "./terminal-output.ts"
+import { Timing } from "./timing.ts"
+
+/** How many events run between checks of the wall clock. */
+export const eventsPerPoll = 200
+
+/** What the parts of a session share: its simulated cluster (a world), and what the user may do with it. */
+export class SessionState {
+  readonly env: WorkerEnvironment
+  readonly topology: Topology
+  readonly epochMicros: number
+  readonly history: History
+  readonly observed: ObservedHistory
+  readonly timing: Timing
+  readonly knowledge = new KnowledgeFilter()
+  readonly outbox = new Outbox()
+  /** Set while a saved world is being replayed to the time it was saved. */
+  opening: LinkContents | undefined
+  /** The total characters of the commands and texts recorded so far. */
+  textSize: number
+  exam: Exam | undefined
+  examClock: ExamClock | undefined
+  moments: readonly Moment[]
+  /** Whether the world has stopped, because an assertion failed or another world replaced it. */
+  isStopped = false
+
+  constructor(
+    env: WorkerEnvironment,
+    topology: Topology,
+    options: WorldOptions,
+    observed: ObservedHistory,
+    from: LinkContents | undefined,
+  ) {
+    const inputs = options.branches.flatMap((branch) => branch.inputs)
+    this.env = env
+    this.topology = topology
+    this.epochMicros = options.epochMicros
+    this.history = observed.history
+    this.observed = observed
+    this.timing = new Timing(env.wallMillis, this.history.now, options.start)
+    this.opening = from
+    this.textSize = inputs.reduce((sum, input) => sum + sizeOfInput(input), 0)
+    this.exam = findExam(inputs)
+    if (this.exam && from?.saved.sitting) this.examClock = new ExamClock(from.saved.sitting, this.exam.canPause)
+    this.moments = from?.saved.moments ?? []
+  }
+
+  get isOpening(): boolean {
+    return this.opening !== undefined
+  }
+
+  /** The path of a request would give away a fault that the learner is meant to find. */
+  get requestsStatus(): RequestsStatus {
+    const isHidden = this.exam !== undefined || this.knowledge.level !== "Everything"
+    return isHidden ? { type: "hidden" } : this.observed.requestLog.status
+  }
+
+  whyNot(request: WorldRequest): Refusal | undefined {
+    return whyNot(request, this)
+  }
+
+  refuse(refusal: Refusal, request: WorkerRequest): void {
+    for (const response of refusalResponses(refusal, request)) this.env.respond(response)
+  }
+
+  /**
+   * Collects terminal output from the part of the world that runs in this worker (the local shard), which includes the
+   * control plane and the laptop. Other workers' shards are read once per frame.
+   */
+  drain(): void {
+    this.outbox.add(this.history.local.kernel.takeOutputs())
+  }
+
+  recording(): JsonObject {
+    const { inputs } = this.history.branch
+    const recording: Recording = {
+      version: 1,
+      engine: engineId,
+      seed: this.topology.seed,
+      epochMicros: this.epochMicros,
+      topology: this.topology as unknown as JsonObject,
+      inputs,
+    }
+    return recording as unknown as JsonObject
+  }
+
+  /** Yields to the page's messages. */
+  readonly soon = (): Promise<void> => new Promise((resolve) => this.env.soon(resolve))
+
+  /** Stops the world after a failed assertion, and reports how to reproduce it. */
+  readonly fail = (error: unknown): undefined => {
+    this.isStopped = true
+    const { now, eventsHandled } = this.history
+    this.timing.halt(now)
+    this.env.respond({
+      type: "failed",
+      message: String(error),
+      seed: this.topology.seed,
+      eventsHandled,
+      recording: this.recording(),
+      now,
+    })
+  }
+}
