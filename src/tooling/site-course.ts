@@ -1,11 +1,19 @@
 // Turns a directory of lessons and drills into files of a site. The installed CLI uses this module too.
 import { readdirSync, readFileSync, statSync } from "node:fs"
 import { join } from "node:path"
-import { bundlePath, catalogPath, contentOf, isContentFile, isIgnored } from "../teaching/lessons/content.ts"
-import type { Files, Library } from "../teaching/lessons/contract.ts"
+import {
+  archivedLessonPath,
+  bundlePath,
+  catalogPath,
+  contentOf,
+  isContentFile,
+  isIgnored,
+} from "../teaching/lessons/content.ts"
+import type { Files, LessonTitle, Library } from "../teaching/lessons/contract.ts"
 import { readLibrary } from "../teaching/lessons/read/library.ts"
 import { studentCopy } from "../world/scenarios/student-copy.ts"
 import { withFiles, type SiteFiles } from "./site-files.ts"
+import { isBuiltinKey } from "../teaching/lessons/assignments.ts"
 
 /** The relative paths of the texts and images below a directory. */
 export function contentPathsIn(directory: string): readonly string[] {
@@ -40,9 +48,31 @@ export function courseFiles({ courses, paths, drills, syllabus, bundles }: Libra
   ])
 }
 
-/** Replaces a site's course. */
-export const withCourse = (site: SiteFiles, library: Library): SiteFiles =>
-  withFiles(new Map([...site].filter(([path]) => !path.startsWith("course/"))), courseFiles(library))
+/** Like {@link courseFiles}, with one more file for each lesson that has released versions. */
+export function courseFilesWithArchive(
+  library: Library,
+  releasesOf: (lesson: LessonTitle) => Buffer | undefined,
+): SiteFiles {
+  const archive = new Map<string, Buffer>()
+  const withReleases = (lesson: LessonTitle): LessonTitle => {
+    const script = releasesOf(lesson)
+    if (!script) return lesson
+    archive.set(archivedLessonPath(lesson.id), script)
+    return { ...lesson, isArchived: true }
+  }
+  const courses = library.courses.map((course) => ({ ...course, lessons: course.lessons.map(withReleases) }))
+  return new Map([...courseFiles({ ...library, courses }), ...archive])
+}
+
+/** Replaces a site's course. The built-in lessons that the new one uses keep their released versions. */
+export function withCourse(site: SiteFiles, library: Library): SiteFiles {
+  const isBuiltin = (folder: string): boolean =>
+    isBuiltinKey(folder) || site.get(bundlePath(folder))?.equals(dataScript(library.bundles[folder] ?? {})) === true
+  const course = courseFilesWithArchive(library, ({ id, folder }) =>
+    isBuiltin(folder) ? site.get(archivedLessonPath(id)) : undefined,
+  )
+  return withFiles(new Map([...site].filter(([path]) => !path.startsWith("course/"))), course)
+}
 
 /** Data as a classic script, the only kind of file that a sandboxed frame can read from a server without CORS. */
 export const dataScript = (data: object): Buffer =>

@@ -4,9 +4,8 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { load } from "js-yaml"
 import type { Files } from "../../teaching/lessons/contract.ts"
-import { archivedLessonPath } from "../../teaching/lessons/content.ts"
 import type { ReleasedFiles } from "../../teaching/lessons/versions.ts"
-import { courseFiles, dataScript, libraryIn } from "../site-course.ts"
+import { courseFilesWithArchive, dataScript, libraryIn } from "../site-course.ts"
 import type { SiteFiles } from "../site-files.ts"
 import { archiveDirectory, readArchive } from "./store.ts"
 
@@ -38,18 +37,11 @@ const corrected = (files: Files, { wrong, right }: Erratum): Files => ({
   "lesson.md": (files["lesson.md"] ?? "").replaceAll(wrong, () => right),
 })
 
-/** The built-in course as files of a site, with one more file for each lesson that has released versions. */
+/** The built-in course as files of a site. */
 export function builtinCourseFiles(): SiteFiles {
   const archive = readLessonArchive()
-  const library = libraryIn(lessonsDirectory)
-  const courses = library.courses.map((course) => ({
-    ...course,
-    lessons: course.lessons.map((lesson) =>
-      archive.has(lesson.id) ? { ...lesson, isArchived: true as const } : lesson,
-    ),
-  }))
-  return new Map([
-    ...courseFiles({ ...library, courses }),
-    ...[...archive].map(([id, versions]) => [archivedLessonPath(id), dataScript(versions)] as const),
-  ])
+  return courseFilesWithArchive(libraryIn(lessonsDirectory), ({ id }) => {
+    const versions = archive.get(id)
+    return versions && dataScript(versions)
+  })
 }

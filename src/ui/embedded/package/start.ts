@@ -10,7 +10,7 @@ import type { Saved } from "../../../worker/protocol/time.ts"
 import { openLesson } from "../../controls/lesson-runner.ts"
 import { readAssigned, runScenario, watchRun } from "../../controls/scenario.ts"
 import { library, loadLibrary } from "../../course/library.ts"
-import { loadLesson } from "../../course/load-lesson.ts"
+import { loadLesson, versionInProgress } from "../../course/load-lesson.ts"
 import { progressStore, setLessonRecord } from "../../course/progress.ts"
 import { titleIn } from "../../course/scenario-store.ts"
 import { setStudent } from "../../course/student.ts"
@@ -19,6 +19,7 @@ import { inHistory, world } from "../../engine/world.ts"
 import { scheduleSaves } from "../../saved-clusters/schedule-saves.ts"
 import { savedClusters } from "../../saved-clusters/state.ts"
 import { decodeAttempt, encodeAttempt, type Attempt } from "./attempt.ts"
+import { lessonStore } from "../../state/lesson-store.ts"
 
 let hasStarted = false
 
@@ -48,19 +49,28 @@ function narrowed({ courses, drills }: Catalog, assignment: Assignment): Catalog
 }
 
 async function startLesson(host: PackageHost, { key }: LessonAssignment, isFirst: boolean): Promise<boolean> {
-  const lesson = isFirst ? (await loadLesson(key))?.lesson : undefined
-  const { record, saved } = lesson ? decodeAttempt(host.suspended(), lesson.script) : {}
+  const latest = isFirst ? (await loadLesson(key))?.lesson : undefined
+  const record = latest && decodeAttempt(host.suspended(), latest.script).record
+  if (record) setLessonRecord(latest.id, record)
+  // The state leaves out its script, which is that of the version on which the student began.
+  const lesson = latest && (await versionInProgress(latest))
   if (lesson) {
-    if (record) setLessonRecord(lesson.id, record)
+    const { saved } = decodeAttempt(host.suspended(), lesson.script)
+    // A restart moves on to the latest version.
+    const lessonNow = (): Lesson => lessonStore.getState().lesson ?? lesson
     if (record && saved) openRecording(saved, record.cluster)
     const recordNow = (): LessonRecord | undefined => progressStore.getState().journeys[lesson.id]
-    const suspendSoon = suspendOnChanges(host, lesson.script, () => {
-      const now = recordNow()
-      return now?.cluster === savedClusters.getState().id && now.walk.open > 0 ? { record: now } : undefined
-    })
+    const suspendSoon = suspendOnChanges(
+      host,
+      () => lessonNow().script,
+      () => {
+        const now = recordNow()
+        return now?.cluster === savedClusters.getState().id && now.walk.open > 0 ? { record: now } : undefined
+      },
+    )
     progressStore.subscribe(() => {
       const now = recordNow()
-      if (now) host.report(lessonStanding(lesson, now))
+      if (now) host.report(lessonStanding(lessonNow(), now))
       suspendSoon()
     })
   }
@@ -87,7 +97,11 @@ async function startScenario(
     return run?.title === titleIn(scenario) && run.status !== "setting" ? run : undefined
   }
   if (isFirst) {
-    const suspendSoon = suspendOnChanges(host, scenario.script, () => runNow() && {})
+    const suspendSoon = suspendOnChanges(
+      host,
+      () => scenario.script,
+      () => runNow() && {},
+    )
     world.subscribe((state, before) => {
       const run = runNow()
       if (!run || run === before.scenarioRun || inHistory(state) || isReplaying()) return
@@ -124,18 +138,18 @@ function openRecording(saved: Saved, id: string): void {
  * Gives the LMS the attempt whenever the cluster has changed. `current` is undefined while the open cluster is not
  * that of an attempt. Returns a function that asks for it after other changes.
  */
-function suspendOnChanges(host: PackageHost, script: JsonObject, current: () => Attempt | undefined): () => void {
+function suspendOnChanges(host: PackageHost, script: () => JsonObject, current: () => Attempt | undefined): () => void {
   const suspend = async (): Promise<void> => {
     if (isReplaying() || world.getState().failed) return
     const { id } = savedClusters.getState()
     const saved = await save()
     const attempt = current()
     if (saved && attempt && id === savedClusters.getState().id)
-      host.suspend(encodeAttempt({ ...attempt, saved }, script))
+      host.suspend(encodeAttempt({ ...attempt, saved }, script()))
   }
   // A recording that stops the engine would do so at every launch.
   world.subscribe(({ failed, booted }, before) => {
-    if (failed && !before.failed && booted && isReplaying()) host.suspend(encodeAttempt({ ...current() }, script))
+    if (failed && !before.failed && booted && isReplaying()) host.suspend(encodeAttempt({ ...current() }, script()))
   })
   return scheduleSaves(() => void suspend())
 }
