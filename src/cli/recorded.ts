@@ -6,6 +6,7 @@ import { parseSaved } from "../world/cluster/recording/read.ts"
 import type { Micros } from "../core/base/time.ts"
 import type { Outcomes, Recording, Saved } from "../core/sim/recording.ts"
 import { readFileAt } from "./kubectl/files.ts"
+import { retime } from "../world/cluster/recording/retime.ts"
 
 /** One history from a recording: the branch that was displayed, up to the time at which it was saved. */
 export interface Recorded {
@@ -29,10 +30,18 @@ export async function readRecorded(source: string): Promise<Result<Recorded>> {
   if (typeof text !== "string") return refusal(text.problem)
   if (isLink(source) || /^\s*(https?:\S*)?#?orrery\d+\./.test(text)) {
     const linked = await decodeLink(text)
-    return linked.ok ? success(recordedOf(linked.value.saved)) : linked
+    return linked.ok ? retimed(linked.value.saved) : linked
   }
   const saved = parseSaved(text)
-  return saved.ok ? success(recordedOf(saved.value)) : saved
+  return saved.ok ? retimed(saved.value) : saved
+}
+
+function retimed(saved: Saved): Result<Recorded> {
+  try {
+    return success(recordedOf(retime(saved)))
+  } catch (error) {
+    return refusal(`can't be run: ${error instanceof Error ? error.message : String(error)}`)
+  }
 }
 
 function recordedOf(saved: Saved): Recorded {

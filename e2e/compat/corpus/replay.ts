@@ -7,6 +7,7 @@ import { parseSaved } from "../../../src/world/cluster/recording/read.ts"
 import type { RunnerState } from "../../../src/world/scenarios/run-state.ts"
 import { viewScenarioRun } from "../../../src/world/scenarios/view.ts"
 import { IdentifierLog, type Identifiers } from "./identifiers.ts"
+import { retime } from "../../../src/world/cluster/recording/retime.ts"
 
 /** What the current engine makes of a recording. */
 export interface Replayed {
@@ -23,7 +24,7 @@ const stride = seconds(5)
 export function replayFile(text: string): Replayed {
   const read = parseSaved(text)
   if (!read.ok) throw new Error(read.error)
-  const saved = read.value
+  const saved = retime(read.value)
   const inputs = inputsOf(saved, saved.branch)
   const world = replay({ ...saved, inputs }, 0 as Micros)
   if ("error" in world) throw new Error(world.error)

@@ -1,4 +1,5 @@
 import type { JsonObject } from "../../core/base/json.ts"
+import type { Body } from "../../core/sim/types.ts"
 
 /**
  * User actions at a terminal, on the learner's machine (the laptop) or a node's console. They are recorded as
@@ -31,6 +32,9 @@ export type TerminalInput =
    * replay work offline.
    */
   | { readonly type: "terminal/downloaded"; readonly run: string; readonly text: string | null }
+
+/** Whether a recorded input is for a terminal. */
+export const isTerminalInput = (body: Body): body is TerminalInput => body.type.startsWith("terminal/") && "run" in body
 
 /** The editor that a command opens. */
 export type EditorChoice = {

@@ -52,7 +52,7 @@ export function goalsIn(step: Step): readonly string[] {
   return step.type === "check" ? [step.goal] : []
 }
 
-const isRequirement = (step: Step | undefined): boolean => step?.type === "check" && step.title !== undefined
+export const isRequirement = (step: Step | undefined): boolean => step?.type === "check" && step.title !== undefined
 
 /**
  * The indices of the steps that open and finish together with the one at `index`: its checklist if it is a requirement,

@@ -11,6 +11,8 @@ import {
 import { savedClusters } from "../saved-clusters/state.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { storage } from "../state/storage.ts"
+import { micros } from "../../core/base/time.ts"
+import { delayedTime } from "../../worker/protocol/time.ts"
 
 export type { LessonRecord } from "../../teaching/lessons/progress.ts"
 
@@ -81,6 +83,16 @@ export const setLessonRecord = (lesson: string, change: Partial<LessonRecord>): 
   progressStore.setState(({ journeys }) => ({
     journeys: { ...journeys, [lesson]: { ...(journeys[lesson] ?? notStarted), ...change } },
   }))
+
+// "Restart this step" rewinds to a lesson's checkpoint, so that must move when the times of its cluster do.
+savedClusters.subscribe(({ id, delays }, before) => {
+  if (!delays || delays === before.delays) return
+  for (const [lesson, { cluster, checkpoint }] of Object.entries(progressStore.getState().journeys)) {
+    if (cluster !== id || !checkpoint) continue
+    const at = delayedTime(micros(checkpoint.at), delays[checkpoint.branch])
+    setLessonRecord(lesson, { checkpoint: { ...checkpoint, at } })
+  }
+})
 
 export const notStarted: LessonRecord = {
   cluster: "",

@@ -256,7 +256,7 @@ function booted(until: Micros | undefined): void {
 }
 
 function opened(response: Opened): void {
-  savedClusters.setState({ until: undefined })
+  savedClusters.setState({ until: undefined, delays: response.delays })
   applySharedView(response.view)
   const isOtherEngine = response.engine !== world.getState().booted?.engine
   // Show a notice if the replay had different outcomes, or if a link or file came from another engine version. The

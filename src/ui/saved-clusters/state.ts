@@ -2,6 +2,7 @@ import { createStore } from "zustand/vanilla"
 import { useStore } from "zustand"
 import type { Micros } from "../../core/base/time.ts"
 import type { SavedCluster } from "./cluster-store.ts"
+import type { Delays } from "../../worker/protocol/time.ts"
 
 /**
  * A one-time notice about saving, opening or sharing. `say` names its text under `share>notice` in the message
@@ -15,6 +16,7 @@ export interface Notice {
     | "linked"
     | `another_${"same" | "differs" | "unknown"}`
     | "sameOutcomes"
+    | "sameOutcomesLater"
     | "full"
     | "progressUnsaved"
     | "editorUnsaved"
@@ -43,6 +45,8 @@ interface SavedClustersState {
   readonly isEvictable: boolean
   /** While a saved cluster is being replayed, the simulated time that the replay must reach. */
   readonly until: Micros | undefined
+  /** How the times of the cluster that was last opened have moved, if they have. */
+  readonly delays?: Delays | undefined
   /** Whether a lesson, drill or exam is waiting for its cluster to boot. */
   readonly isAwaitingStart: boolean
   /** Whether the cluster of a link is about to replace the open one. */

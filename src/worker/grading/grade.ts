@@ -8,7 +8,7 @@ import { allowsPausing, studentSeed } from "../../world/scenarios/exam.ts"
 import type { ScenarioRunView } from "../../world/scenarios/view.ts"
 import type { Input, Saved, Sitting } from "../../core/sim/recording.ts"
 import type { Grade, GradedRun, ScenarioArchive, SelfReported, Submission } from "../protocol/grading.ts"
-import { replayToEnd, type Replayed } from "./replay.ts"
+import { replayRun, type Replayed } from "./replay.ts"
 import { hashOfEitherCopy, isStart, readSubmission, scenarioHash, type Start, type Submitted } from "./result.ts"
 import { screenInputs } from "./screen.ts"
 import { versionToGrade } from "./versions.ts"
@@ -46,7 +46,7 @@ export function gradeRun(
   const body: Start = warnings.length === 0 ? start.body : { type: "play/start", script: scenario.script, seed }
   const { inputs, violations } = screenInputs(scenario, saved, { ...start, body })
 
-  const replayed = replayToEnd(scenario.topology, inputs, saved.now)
+  const replayed = replayRun({ ...saved, topology: scenario.topology, inputs })
   const { final } = replayed
   if (final.status === "broken") throw new Error(`the scenario failed to run with seed ${seed}: ${final.why}`)
   if (warnings.length === 0 && inputs.length === recorded.length) warnings.push(...checkOutcome(submitted, replayed))
@@ -62,7 +62,7 @@ export function gradeRun(
     seed,
     verdict: final.status === "passed" ? "passed" : "failed",
     seconds: secondsAt(final, final.endedAt ?? saved.now),
-    ...score(final, inputs),
+    ...score(final, replayed.inputs),
     forbidden,
     warnings,
     ...(release === undefined ? {} : { scenarioRelease: release }),

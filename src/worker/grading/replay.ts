@@ -5,8 +5,14 @@ import { epochMicros } from "../../world/cluster/epoch.ts"
 import type { Topology } from "../../world/cluster/topology.ts"
 import type { RunnerState } from "../../world/scenarios/run-state.ts"
 import { viewScenarioRun, type ScenarioRunView } from "../../world/scenarios/view.ts"
-import type { Input } from "../../core/sim/recording.ts"
+import type { Input, Saved } from "../../core/sim/recording.ts"
 import { World } from "../../core/sim/world.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
+import { compareOutcomes } from "../../world/cluster/outcomes.ts"
+import { inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
+import { retime } from "../../world/cluster/recording/retime.ts"
+import { savedAt } from "../../world/cluster/recording/saved-at.ts"
 
 /** How long a scenario may go on after the recording has ended. */
 const overtime = minutes(60)
@@ -16,11 +22,19 @@ const verificationMax = minutes(60)
 export const replayMax = minutes(12 * 60)
 const stride = seconds(2)
 
+/** The part of a student's recording that grading accepts, with the instructor's topology. */
+export interface TrustedRun extends Pick<Saved, "engine" | "now" | "outcomes"> {
+  readonly topology: Topology
+  readonly inputs: readonly Input[]
+}
+
 /** The outcome of a replay. */
 export interface Replayed {
+  /** The inputs, with the times at which they ran. */
+  readonly inputs: readonly Input[]
   readonly final: ScenarioRunView
   /** The state at the moment the recording was saved, if the replay went that far. */
-  readonly whenSaved: { readonly points: number; readonly hash: string } | undefined
+  readonly whenSaved: { readonly points: number; readonly hash: string; readonly hasSameOutcomes: boolean } | undefined
 }
 
 interface Replay {
@@ -41,8 +55,34 @@ export function openReplay(topology: Topology, inputs: readonly Input[]): Replay
   return { world, runner, view }
 }
 
+/** The run of another engine with its waits repeated. Undefined if no time moves. */
+export function retimeRun(run: TrustedRun): TrustedRun | undefined {
+  const { engine, topology, inputs, now, outcomes } = run
+  if (Math.max(now, inputs.at(-1)?.at ?? 0) > replayMax) return undefined
+  const recording = {
+    version: 2,
+    engine,
+    seed: topology.seed,
+    epochMicros,
+    topology: topology as unknown as JsonObject,
+    inputs,
+  } as const
+  const saved = { ...savedAt(recording, now), ...(outcomes && { outcomes }) }
+  const retimed = retime(saved)
+  return retimed === saved ? undefined : { ...run, inputs: inputsOf(retimed, retimed.branch), now: retimed.now }
+}
+
+/** Replays a run to its scenario's end. It keeps the recorded times unless those no longer give the recorded outcomes. */
+export function replayRun(run: TrustedRun): Replayed {
+  const asRecorded = replayToEnd(run)
+  const retimed = asRecorded.whenSaved?.hasSameOutcomes ? undefined : retimeRun(run)
+  const withWaits = retimed && replayToEnd(retimed)
+  // Waiting can push the last actions past a deadline that they had met.
+  return withWaits && withWaits.final.points >= asRecorded.final.points ? withWaits : asRecorded
+}
+
 /** Replays inputs, then lets the scenario run to its end: handing in early must neither gain nor lose points. */
-export function replayToEnd(topology: Topology, inputs: readonly Input[], savedAt: Micros): Replayed {
+function replayToEnd({ topology, inputs, now, outcomes }: TrustedRun): Replayed {
   const { world, runner, view } = openReplay(topology, inputs)
   const runUntilOver = (limit: number): void => {
     while (world.now < limit && runner()?.runState?.endedAt === undefined) {
@@ -52,12 +92,14 @@ export function replayToEnd(topology: Topology, inputs: readonly Input[], savedA
     }
   }
 
-  runUntilOver(savedAt)
-  const isVerified = savedAt - world.now <= verificationMax
-  if (isVerified) world.run(savedAt)
-  const whenSaved = isVerified ? { points: view()?.points ?? 0, hash: world.hash() } : undefined
-  runUntilOver(Math.max(savedAt, inputs.at(-1)?.at ?? 0, view()?.taskList?.deadline ?? 0) + overtime)
+  runUntilOver(now)
+  const isVerified = now - world.now <= verificationMax
+  if (isVerified) world.run(now)
+  const hasSameOutcomes =
+    outcomes !== undefined && compareOutcomes(outcomes, world.kernels[0] as Kernel, inputs).length === 0
+  const whenSaved = isVerified ? { points: view()?.points ?? 0, hash: world.hash(), hasSameOutcomes } : undefined
+  runUntilOver(Math.max(now, inputs.at(-1)?.at ?? 0, view()?.taskList?.deadline ?? 0) + overtime)
   const final = view()
   assert(final, "the inputs start a scenario")
-  return { final, whenSaved }
+  return { inputs, final, whenSaved }
 }

@@ -11,7 +11,7 @@ import { readTopology, type Topology } from "../../world/cluster/topology.ts"
 import { plainText } from "../../teaching/lessons/choices.ts"
 import type { Block, Files, Lesson, Prediction, Step } from "../../teaching/lessons/contract.ts"
 import { flattenInlines } from "../../teaching/lessons/expressions.ts"
-import { goalsIn, verdictIn, verdictOf, type LessonState } from "../../teaching/lessons/lesson-state.ts"
+import { goalsIn, isRequirement, verdictIn, verdictOf, type LessonState } from "../../teaching/lessons/lesson-state.ts"
 import { readLesson } from "../../teaching/lessons/read/lesson.ts"
 import { realign } from "../../teaching/lessons/realign.ts"
 import { taskIdOf } from "../../teaching/lessons/unaided.ts"
@@ -21,7 +21,7 @@ import { isScenarioInput } from "../../world/scenarios/inputs.ts"
 import type { HostEntry } from "../../core/sim/kernel-api.ts"
 import type { Input, Saved, SavedBranch } from "../../core/sim/recording.ts"
 import { fingerprintsOf } from "./fingerprints.ts"
-import { openReplay, replayMax } from "./replay.ts"
+import { openReplay, replayMax, retimeRun, type TrustedRun } from "./replay.ts"
 import { isStart, type Start } from "./result.ts"
 
 /** A cluster is saved at intervals, so a goal may have passed after the end of its recording. */
@@ -46,9 +46,11 @@ export function verifyLesson(work: LessonWork): VerifiedWork {
   const tasks = lesson.steps.flatMap((step, index) => {
     const id = hasTasks ? taskIdOf(step) : step.type === "predict" ? step.id : undefined
     const isClaimed = record.doneAt !== undefined || walk.past[index] === "done"
-    return id === undefined ? [] : [{ id, step, isClaimed, isReached: isClaimed || index < walk.open }]
+    // Progress records nothing of a checklist until all of its requirements are met.
+    const mayCount = isClaimed || (isRequirement(step) && index < walk.open && walk.past[index] === undefined)
+    return id === undefined ? [] : [{ id, step, isClaimed, mayCount, isReached: isClaimed || index < walk.open }]
   })
-  const unproven = new Set(tasks.flatMap(({ step, isClaimed }) => (isClaimed ? goalsIn(step) : [])))
+  const unproven = new Set(tasks.flatMap(({ step, mayCount }) => (mayCount ? goalsIn(step) : [])))
   for (const { saved } of recordings)
     for (const branch of saved.branches.toSorted(
       (a, b) => Number(b.id === saved.branch) - Number(a.id === saved.branch),
@@ -58,7 +60,7 @@ export function verifyLesson(work: LessonWork): VerifiedWork {
     hasTasks
       ? !goalsIn(step).some((goal) => unproven.has(goal))
       : recordings.some(({ saved }) => firstAnswer(saved, id) !== undefined)
-  const passed = tasks.filter((task) => task.isClaimed && isProven(task))
+  const passed = tasks.filter((task) => task.mayCount && isProven(task))
   const refuted = tasks.filter((task) => task.isClaimed && !isProven(task)).map(({ id }) => id)
 
   const saves = recordings.map(({ saved }) => saved)
@@ -110,7 +112,7 @@ function lessonIn(files: Files): Lesson {
   return lesson
 }
 
-/** Replays a branch until the `claimed` goals have passed, or well past its last action. */
+/** Those of the `claimed` goals that pass on a branch, at its recorded times or with its waits repeated. */
 function passedGoals(
   lesson: Lesson,
   saved: Saved,
@@ -120,10 +122,26 @@ function passedGoals(
   const topology = readTopology({ ...lesson.cluster, seed: saved.seed })
   if ("error" in topology) throw new Error(topology.error)
   const inputs = trustedInputs(lesson, topology, inputsOf(writeSaved(saved), branch.id))
+  const run: TrustedRun = {
+    ...(branch.id === saved.branch ? saved : { engine: saved.engine, now: branch.end }),
+    topology,
+    inputs,
+  }
+  const passed = passedInReplay(run, branch.end, claimed)
+  const retimed = passed.length < claimed.size ? retimeRun(run) : undefined
+  return retimed ? [...passed, ...passedInReplay(retimed, branch.end, claimed)] : passed
+}
+
+/** Replays until the `claimed` goals have passed, or well past the last action. */
+function passedInReplay(
+  { topology, inputs }: TrustedRun,
+  end: Micros,
+  claimed: ReadonlySet<string>,
+): readonly string[] {
   const { world, view } = openReplay(topology, inputs)
   const passed = (): readonly string[] =>
     view()?.goals.flatMap(({ name, state }) => (state === "passed" && claimed.has(name) ? [name] : [])) ?? []
-  const limit = Math.min(branch.end + overtime, (inputs.at(-1)?.at ?? 0) + idleMax, replayMax)
+  const limit = Math.min(end + overtime, (inputs.at(-1)?.at ?? 0) + idleMax, replayMax)
   while (world.now < limit && passed().length < claimed.size) {
     world.run(Math.min(limit, plus(world.now, stride)) as Micros)
     world.takeOutputs()

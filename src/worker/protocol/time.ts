@@ -4,8 +4,10 @@ import type { OutcomeDifference } from "../../world/cluster/outcomes.ts"
 import type { Saved as Session } from "../../core/sim/recording.ts"
 import type { Explanation } from "../../teaching/why/contract.ts"
 import type { TrafficSeries } from "./traffic.ts"
+import type { Delays } from "../../world/cluster/recording/delays.ts"
 
 export { epochMicros, headStart } from "../../world/cluster/epoch.ts"
+export { delayedTime, type Delays } from "../../world/cluster/recording/delays.ts"
 export { firstProfile, latestProfile } from "../../world/cluster/profile-ids.ts"
 export type { SavedBranch } from "../../core/sim/recording.ts"
 
@@ -75,6 +77,8 @@ export interface Opened {
   readonly same: boolean | undefined
   /** What turned out differently. Absent if the history is identical or no outcomes were saved. */
   readonly differences?: readonly OutcomeDifference[]
+  /** Set if recorded times were moved, because commands take longer than they took with that engine. */
+  readonly delays?: Delays
   /** The sender's view settings from a link. Untrusted, like the rest of it. */
   readonly view: JsonObject
 }

@@ -9,6 +9,7 @@ import { newWorldOptions, savedWorldOptions } from "./open-world.ts"
 import { Session } from "./session.ts"
 import { readSource } from "../history/saved-source.ts"
 import type { WorkerEnvironment } from "./environment.ts"
+import { prepareOpening } from "./opening.ts"
 
 const isLessonRequest = (request: WorkerRequest): request is LessonRequest => /^(lesson|scenario)\//.test(request.type)
 
@@ -82,11 +83,12 @@ export class Dispatcher {
     try {
       const read = await readSource(from)
       if (read.ok) {
-        const { saved } = read.value
+        const opening = await prepareOpening(read.value, this.#env)
+        const { saved } = opening
         // Links, files and the work of another engine are checked by replaying them.
         const isOwn = from.type === "saved" && saved.engine === engineId
         const options = { ...savedWorldOptions(saved), snapshot: isOwn ? snapshot : undefined }
-        return this.#replace(await Session.open(this.#env, options, read.value), before)
+        return this.#replace(await Session.open(this.#env, options, opening), before)
       }
       this.#env.respond({ type: "refused", why: because("problem", { problem: read.error }), unopened: true })
     } catch (error) {

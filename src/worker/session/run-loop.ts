@@ -1,8 +1,8 @@
 import { compareOutcomes } from "../../world/cluster/outcomes.ts"
 import { skipFoundNothing } from "../history/event-feed.ts"
-import type { LinkContents } from "../history/link.ts"
 import type { RequestOf } from "./request-categories.ts"
 import { eventsPerPoll, type SessionState } from "./session-state.ts"
+import type { Opening } from "./opening.ts"
 
 /** How long the worker runs the simulation before it handles the page's messages. */
 const sliceMillis = 8
@@ -136,7 +136,7 @@ export class RunLoop {
   }
 
   /** Reports that the replay has reached the saved time, and whether its history matches. */
-  async #opened({ saved: { engine, hash, outcomes }, view }: LinkContents): Promise<void> {
+  async #opened({ saved: { engine, hash, outcomes }, view, delays }: Opening): Promise<void> {
     const { env, history } = this.#state
     this.#state.opening = undefined
     const { local, receivedInputs } = history
@@ -146,6 +146,7 @@ export class RunLoop {
       engine,
       same,
       ...(outcomes && !same ? { differences: compareOutcomes(outcomes, local.kernel, receivedInputs) } : {}),
+      ...(delays && { delays }),
       view,
     })
   }

@@ -3,7 +3,6 @@ import type { Moment, Recording } from "../../core/sim/recording.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
 import type { Topology } from "../../world/cluster/topology.ts"
 import type { History } from "../history/history.ts"
-import type { LinkContents } from "../history/link.ts"
 import { KnowledgeFilter } from "../knowledge/filter.ts"
 import type { WorkerRequest } from "../protocol/protocol.ts"
 import type { RequestsStatus } from "../protocol/request-path.ts"
@@ -17,6 +16,7 @@ import type { WorldRequest } from "./request-categories.ts"
 import { sizeOfInput } from "./terminal-input.ts"
 import { Outbox } from "./terminal-output.ts"
 import { Timing } from "./timing.ts"
+import type { Opening } from "./opening.ts"
 
 /** How many events run between checks of the wall clock. */
 export const eventsPerPoll = 200
@@ -32,7 +32,7 @@ export class SessionState {
   readonly knowledge = new KnowledgeFilter()
   readonly outbox = new Outbox()
   /** Set while a saved world is being replayed to the time it was saved. */
-  opening: LinkContents | undefined
+  opening: Opening | undefined
   /** The total characters of the commands and texts recorded so far. */
   textSize: number
   exam: Exam | undefined
@@ -46,7 +46,7 @@ export class SessionState {
     topology: Topology,
     options: WorldOptions,
     observed: ObservedHistory,
-    from: LinkContents | undefined,
+    from: Opening | undefined,
   ) {
     const inputs = options.branches.flatMap((branch) => branch.inputs)
     this.env = env

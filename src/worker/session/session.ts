@@ -2,7 +2,6 @@ import { equalJson, type Json } from "../../core/base/json.ts"
 import { because } from "../../core/base/reason.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
 import { defaultTopology } from "../../world/cluster/topology.ts"
-import type { LinkContents } from "../history/link.ts"
 import { kindFacts } from "../views/kind-facts.ts"
 import type { WorkerEnvironment } from "./environment.ts"
 import { Frames } from "./frames.ts"
@@ -16,6 +15,7 @@ import { RunLoop } from "./run-loop.ts"
 import { Saving } from "./saving.ts"
 import { Seeks } from "./seeks.ts"
 import { SessionState } from "./session-state.ts"
+import type { Opening } from "./opening.ts"
 
 /** The page's session with one simulated cluster (a world). It passes each request to the part that handles it. */
 export class Session {
@@ -42,7 +42,7 @@ export class Session {
   }
 
   /** Opens a world, or responds with a refusal. `from` is the saved session to restore, if any. */
-  static async open(env: WorkerEnvironment, options: WorldOptions, from?: LinkContents): Promise<Session | undefined> {
+  static async open(env: WorkerEnvironment, options: WorldOptions, from?: Opening): Promise<Session | undefined> {
     const world = await openWorld(options, env)
     if ("error" in world) {
       env.respond({ type: "refused", why: because("problem", { problem: world.error }), unopened: true })

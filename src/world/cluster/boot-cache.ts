@@ -2,6 +2,7 @@ import type { Micros } from "../../core/base/time.ts"
 import type { Setup } from "../../core/sim/kernel-api.ts"
 import { World, type WorldCheckpoint } from "../../core/sim/world.ts"
 import type { Topology } from "./topology.ts"
+import { runSlices } from "../../core/base/slices.ts"
 
 /** The checkpoint of a small cluster takes a few megabytes. */
 const checkpointsMax = 12
@@ -15,8 +16,7 @@ const checkpoints = new Map<string, WorldCheckpoint>()
  * that. `setup` must be that of `topology`, apart from its options and additional hosts.
  */
 export function bootedWorld(topology: Topology, setup: Setup, until: Micros): World {
-  const slices = bootInSlices(topology, setup, until, Infinity)
-  for (let slice = slices.next(); ; slice = slices.next()) if (slice.done) return slice.value
+  return runSlices(bootInSlices(topology, setup, until, Infinity))
 }
 
 /** Like {@link bootedWorld}, but yields after about `eventsMax` events. */

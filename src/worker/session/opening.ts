@@ -1,0 +1,20 @@
+import { withDelays, type Delays } from "../../world/cluster/recording/delays.ts"
+import { findDelays } from "../../world/cluster/recording/retime.ts"
+import { readTopology } from "../../world/cluster/topology.ts"
+import type { LinkContents } from "../history/link.ts"
+import type { WorkerEnvironment } from "./environment.ts"
+
+/** Saved work that is ready to be replayed. `delays` says how its times were moved. */
+export interface Opening extends LinkContents {
+  readonly delays?: Delays | undefined
+}
+
+/** Retimes the work of another engine, unless its cluster is too large for one worker. */
+export async function prepareOpening({ saved, view }: LinkContents, env: WorkerEnvironment): Promise<Opening> {
+  const topology = readTopology(saved.topology)
+  if ("error" in topology || env.workers(topology) > 1) return { saved, view }
+  const search = findDelays(saved)
+  let slice = search.next()
+  for (; !slice.done; slice = search.next()) await new Promise<void>(env.soon)
+  return { saved: withDelays(saved, slice.value), view, delays: slice.value }
+}

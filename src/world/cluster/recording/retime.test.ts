@@ -1,0 +1,139 @@
+import { assert, expect, test } from "vitest"
+import { seconds } from "../../../core/base/time.ts"
+import type { Saved } from "../../../core/sim/recording.ts"
+import { engineId } from "../engine-id.ts"
+import { epochMicros } from "../epoch.ts"
+import { readSaved } from "./read.ts"
+import { retime } from "./retime.ts"
+import { writeSaved } from "./write.ts"
+
+// In these recordings, `sleep` stands for a command that took under a second when it was recorded.
+type Action = [atSeconds: number, body: object]
+
+const line = (text: string, shell?: string) => ({ type: "terminal/line", line: text, ...(shell && { shell }) })
+
+const inputsFrom = (first: number, actions: Action[]) =>
+  actions.map(([at, body], i) => ({
+    at: seconds(at),
+    number: first + i,
+    to: "laptop/terminal",
+    body: { run: `run-${first + i}`, ...body },
+  }))
+
+const branch = (actions: Action[], end: number) => ({
+  id: 1,
+  name: "main",
+  forkedAt: 0,
+  shared: 0,
+  inputs: inputsFrom(1, actions),
+  end: seconds(end),
+})
+
+/** The commands with these numbers had succeeded when the recording was saved. */
+const succeeded = (...numbers: number[]) => ({
+  outcomes: { actions: Object.fromEntries(numbers.map((number) => [number, "exit code 0"])), state: {} },
+})
+
+function recording(actions: Action[], now: number, fields: object = {}): Saved {
+  const topology = { profile: 1, nodes: 1, without: ["scheduler", "controllers", "kubelets", "addons"] }
+  const head = { version: 2, engine: "another", seed: 1, epochMicros, topology }
+  const read = readSaved({ ...head, branches: [branch(actions, now)], branch: 1, now: seconds(now), ...fields })
+  assert(read.ok, JSON.stringify(read))
+  return read.value
+}
+
+const rounded = (at: number) => Math.round(at / 1e6)
+
+/** The new times of each branch's inputs, and then of the saved moment. */
+function timesOf(saved: Saved): number[] {
+  const retimed = retime(saved)
+  expect(readSaved(writeSaved(retimed))).toMatchObject({ ok: true })
+  return [...retimed.branches.flatMap(({ inputs }) => inputs.map(({ at }) => at)), retimed.now].map(rounded)
+}
+
+const slow: Action = [1, line("sleep 5; touch done", "a")]
+const next: Action = [2, line("cat done", "a")]
+
+test("a command waits for its predecessor, and all that follows keeps its distance", () => {
+  expect(timesOf(recording([slow, next, [10, line("true", "b")]], 20, succeeded(1, 2, 3)))).toEqual([1, 6, 14, 24])
+})
+
+test("it also waits in a recording without outcomes", () => {
+  expect(timesOf(recording([slow, next], 3))).toEqual([1, 6, 7])
+})
+
+test("of two simultaneous commands, only the second moves", () => {
+  expect(timesOf(recording([slow, [1, next[1]]], 2, succeeded(1, 2)))).toEqual([1, 6, 7])
+})
+
+test("the saved moment waits for a command that had ended", () => {
+  expect(timesOf(recording([slow], 2, succeeded(1)))).toEqual([1, 6])
+})
+
+test("a saved moment in the past moves the inputs after it", () => {
+  const branches = [branch([slow, [10, line("true", "a")]], 20)]
+  expect(timesOf(recording([], 2, { branches, ...succeeded(1) }))).toEqual([1, 14, 6])
+})
+
+test("a command in another shell waits if its outcome depends on it", () => {
+  expect(timesOf(recording([slow, [2, line("cat done", "b")]], 10, succeeded(1, 2)))).toEqual([1, 6, 14])
+})
+
+test("an edit waits for its editor to open", () => {
+  const edit: Action = [2, { type: "terminal/edited", run: "run-1", text: "note" }]
+  expect(timesOf(recording([[1, line("sleep 5; vi note", "a")], edit], 3, succeeded(1)))).toEqual([1, 6, 7])
+})
+
+test.each<[string, Action[], object]>([
+  ["this engine made the recording", [slow, next], { engine: engineId, ...succeeded(1, 2) }],
+  ["the predecessor ends in time", [slow, [7, next[1]]], succeeded(1, 2)],
+  ["an independent command ran in another shell", [slow, [2, line("true", "b")]], succeeded(1, 2)],
+  [
+    "a reload left the predecessor running",
+    [
+      [1, line("sleep 50", "a")],
+      [2, line("true", "a")],
+    ],
+    succeeded(2),
+  ],
+  ["the predecessor was interrupted later", [slow, next, [3, { type: "terminal/interrupt", run: "run-1" }]], {}],
+  [
+    "the predecessor now hangs",
+    [
+      [1, line("sleep 1000", "a")],
+      [2, line("true", "a")],
+    ],
+    succeeded(1, 2),
+  ],
+  ["waiting would change an outcome", [slow, [2, line("test ! -e done", "a")]], succeeded(1, 2)],
+])("nothing moves if %s", (_, actions, fields) => {
+  const saved = recording(actions, 10, fields)
+  expect(retime(saved)).toBe(saved)
+})
+
+test("a branch inherits the delays before its fork, and a lecture's moments move with their branch", () => {
+  const child = (id: number, forkedAt: number, shared: number, actions: Action[]) => ({
+    ...branch([], 20),
+    id,
+    parent: 1,
+    forkedAt: seconds(forkedAt),
+    shared,
+    inputs: inputsFrom(shared + 1, actions),
+  })
+  const branches = [
+    branch([slow, next], 20),
+    child(2, 3, 2, [
+      [4, line("sleep 3", "a")],
+      [5, line("true", "a")],
+    ]),
+    // This one rewinds into the first command.
+    child(3, 1, 1, [[2, line("true", "a")]]),
+  ]
+  const moments = [1, 2, 3].map((id) => ({ name: "Later", branch: id, at: seconds(10), view: {} }))
+  const saved = recording([], 20, { branches, moments, ...succeeded(1, 2) })
+  expect(timesOf(saved)).toEqual([1, 6, 8, 11, 2, 24])
+  const retimed = retime(saved)
+  expect(retimed.branches.flatMap(({ forkedAt, end }) => [forkedAt, end].map(rounded))).toEqual([0, 24, 7, 26, 1, 20])
+  expect(retimed.moments?.map(({ at }) => rounded(at))).toEqual([14, 16, 10])
+  expect(retime(retimed)).toBe(retimed)
+})
