@@ -37,7 +37,6 @@ metadata:
   name: backend
   namespace: managed
 spec:
-  clusterIP: 10.96.0.80
   selector:
     app: backend
   ports:

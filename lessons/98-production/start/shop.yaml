@@ -15,7 +15,7 @@ spec:
       - name: web
         image: orrery.dev/shop/web:1.0
         env:
-        - {name: API_URL, value: "http://10.96.0.80"}
+        - {name: API_URL, value: "http://backend.managed"}
         - {name: STARTUP_SECONDS, value: "4"}
 ---
 apiVersion: v1

@@ -35,6 +35,7 @@ import { handleQueryEvent, noQueries, probeForLoops, type Queries, type Resolver
 import { countQuery, newQueryMemory, type QueryMemory } from "./query-memory.ts"
 import { serviceOf, type Zone } from "./records.ts"
 import { reloadedZone } from "./zone-file.ts"
+import { formatDuration } from "../../../core/base/duration.ts"
 
 interface CoreDnsState {
   readonly config: ProcessConfig
@@ -52,6 +53,7 @@ interface CoreDnsState {
   zonesCheckedAt: Micros
   readonly queries: Queries
   readonly memory: QueryMemory
+  isShuttingDown?: true
 }
 
 const noCorefile: Corefile = deepFreeze({ servers: [], health: true, ready: true, notSimulated: [], warnings: [] })
@@ -62,6 +64,7 @@ const noCorefile: Corefile = deepFreeze({ servers: [], health: true, ready: true
  */
 export const coreDns: Program<CoreDnsState> = {
   name: "coredns",
+  graceful: true,
   start(context, given) {
     const config = given as ProcessConfig
     const own = requester({
@@ -107,6 +110,8 @@ export const coreDns: Program<CoreDnsState> = {
   },
   handle(state, body, context) {
     if (body.type === "coredns/exit") return context.exit(1)
+    if (body.type === "coredns/stop") return context.exit(0)
+    if (body.type === "signal/term") return shutDown(state, context)
     reloadIfDue(state, context)
     reloadZonesIfDue(state, context)
     if (isDatagram(body) && isDnsQuery(body.payload)) countQuery(state.memory, context)
@@ -118,11 +123,23 @@ export const coreDns: Program<CoreDnsState> = {
   },
 }
 
+/** The lame duck period covers the time in which kube-proxy still sends queries to a deleted Pod. */
+function shutDown(state: CoreDnsState, context: Context): void {
+  if (state.isShuttingDown) return
+  state.isShuttingDown = true
+  writeOutput(context, state.config, "[INFO] SIGTERM: Shutting down servers then terminating\n")
+  const period = state.corefile.lameduckMicros
+  if (period === undefined || period <= 0) return context.exit(0)
+  writeOutput(context, state.config, `[INFO] plugin/health: Going into lameduck mode for ${formatDuration(period)}\n`)
+  context.timer("stop", (context.now + period) as Micros, { type: "coredns/stop" })
+}
+
 const isSynced = ({ services, slices, namespaces }: CoreDnsState): boolean =>
   [services, slices, namespaces].every(({ synced }) => synced)
 
 /** The state that the `ready` and `health` plugins report. */
-export const knowsNames = (state: CoreDnsState): boolean => state.corefile.ready && isSynced(state)
+export const knowsNames = (state: CoreDnsState): boolean =>
+  state.corefile.ready && isSynced(state) && !state.isShuttingDown
 export const isHealthy = ({ corefile }: CoreDnsState): boolean => corefile.health
 
 /** The value of the flag `-conf`. */

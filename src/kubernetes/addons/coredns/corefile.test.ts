@@ -38,7 +38,7 @@ test("plugins and options without effect are listed", () => {
   expect(
     read(block("autopath @kubernetes", "health {", "lameduck 5s", "}", "forward . 1.1.1.1 {", "max_fails 3", "}")),
   ).toMatchObject({
-    value: { notSimulated: ["autopath", "forward max_fails", "health lameduck"] },
+    value: { notSimulated: ["autopath", "forward max_fails"], lameduckMicros: 5_000_000 },
   })
 })
 

@@ -2,7 +2,7 @@
 import { parseAddress } from "../../../core/base/cidr.ts"
 import { parseDuration } from "../../../core/base/duration.ts"
 import { refusal, success, type Result } from "../../../core/base/result.ts"
-import { seconds } from "../../../core/base/time.ts"
+import { seconds, type Micros } from "../../../core/base/time.ts"
 import { parseResolvConf } from "../../../machine/net/resolver.ts"
 import { expandImports, type ConfigFiles } from "./imports.ts"
 import { readRewrite, type Rewrite } from "./rewrite.ts"
@@ -18,6 +18,8 @@ export interface Corefile {
   /** Absent without the `prometheus` plugin. */
   readonly metricsPort?: number
   readonly health: boolean
+  /** How long CoreDNS goes on answering after SIGTERM. Absent without the `lameduck` option of `health`. */
+  readonly lameduckMicros?: Micros
   readonly ready: boolean
   readonly notSimulated: readonly string[]
   /** Lines for the log. */
@@ -118,6 +120,8 @@ function read(text: string, files: ConfigFiles): Corefile {
   const has = (plugin: string): Directive | undefined => all.find(({ name }) => name === plugin)
   const missing = servers.flatMap((server) => server.files ?? []).filter(({ records }) => !records)
   const [reload, prometheus] = [has("reload"), has("prometheus")]
+  const lameduck = has("health")?.options.findLast(({ name }) => name === "lameduck")
+  const lameduckMicros = parseDuration(lameduck?.args[0] ?? "")
   return {
     servers,
     health: has("health") !== undefined,
@@ -130,6 +134,7 @@ function read(text: string, files: ConfigFiles): Corefile {
       ),
     ],
     ...(prometheus && { metricsPort: Number(/:(\d+)$/.exec(prometheus.args[0] ?? "")?.[1] ?? defaultMetricsPort) }),
+    ...(lameduckMicros !== undefined && { lameduckMicros }),
     ...(reload && { reloadMicros: parseDuration(reload.args[0] ?? "") ?? seconds(30) }),
   }
 }
@@ -306,10 +311,9 @@ function checkProbeAddress({ name, args }: Directive, { note }: Reading): void {
   if (args.some((address) => !/:(8080|8181)$/.test(address))) note(`${name} on another address`)
 }
 
-/** `lameduck` would make every drain of a CoreDNS Pod longer, and recorded commands would then run too early. */
 function healthPlugin(directive: Directive, reading: Reading): void {
   checkProbeAddress(directive, reading)
-  const lameduck = optionsOf(directive, reading, "", "lameduck")("lameduck")
+  const lameduck = optionsOf(directive, reading, "lameduck", "")("lameduck")
   if (lameduck && lameduck.args.length !== 1) throw argumentError(lameduck)
   const [duration = "0s"] = lameduck?.args ?? []
   if (parseDuration(duration) === undefined)
