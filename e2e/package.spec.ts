@@ -44,6 +44,21 @@ test("the installed tarball is under 40 MB, runs with npx and builds a site", ()
     expect(readFileSync(join(project, "dist", path)).equals(readFileSync(join("e2e/output/site", path)))).toBe(true)
 })
 
+test("a program and a result of 0.2.0 work with the installed package", () => {
+  for (const file of ["library/program.mjs", "results/practice.json"])
+    cpSync(join("e2e/compat/0472ffac", file), join(project, file))
+  expect(shell(project, "node library/program.mjs")).toBe("ok\n")
+  const sheet = orrery(
+    project,
+    "scenario",
+    "grade",
+    "practice-a7_pod-pending_rollback",
+    "results/practice.json",
+    "--json",
+  )
+  expect(JSON.parse(sheet).results).toMatchObject([{ status: "ok", points: 5 }])
+})
+
 test("the installed library runs in Node.js, which then exits", () => {
   writeFileSync(join(project, "example.mjs"), libraryExample())
   expect(shell(project, "node example.mjs")).toMatch(libraryOutput)

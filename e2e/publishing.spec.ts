@@ -1,19 +1,15 @@
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs"
-import type { Server } from "node:http"
+import { mkdirSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { expect, test, type FrameLocator, type Page } from "@playwright/test"
 import { inflateSync, strFromU8, zipSync } from "fflate"
 import { fingerprint } from "../src/core/base/hash.ts"
 import { readCourse } from "../src/cli/site/course.ts"
-import { listen } from "../src/cli/site/listen.ts"
 import { previewSite } from "../src/cli/site/preview.ts"
-import { scormPackage } from "../src/cli/site/scorm.ts"
-import { createSiteServer } from "../src/cli/site/server.ts"
-import type { Library } from "../src/teaching/lessons/contract.ts"
-import { readSite, type SiteFiles } from "../src/tooling/site-files.ts"
+import { readSite } from "../src/tooling/site-files.ts"
 import { skipSlowMotion } from "./support/engine-driver.ts"
 import { expectAccessible } from "./support/page.ts"
 import { Terminal } from "./support/terminal.ts"
+import { closeServers, openPackage, serve } from "./support/hosting.ts"
 
 test.beforeEach(({ page }) => skipSlowMotion(page))
 
@@ -75,7 +71,6 @@ spec:
 `,
 }
 
-const servers: Server[] = []
 let directory = ""
 
 test.beforeEach(() => {
@@ -86,17 +81,7 @@ test.beforeEach(() => {
   }
 })
 
-test.afterEach(() => {
-  for (const server of servers.splice(0)) server.close().closeAllConnections()
-})
-
-async function serve(files: () => SiteFiles, { cors = false } = {}): Promise<string> {
-  const server = createSiteServer(files)
-  if (cors) server.prependListener("request", (_, response) => response.setHeader("access-control-allow-origin", "*"))
-  servers.push(server)
-  const [url = ""] = await listen(server, { host: "127.0.0.1", port: 0, strictPort: true })
-  return url
-}
+test.afterEach(closeServers)
 
 async function run(page: Page, line: string): Promise<void> {
   await (await new Terminal(page).open()).submit(line)
@@ -182,25 +167,6 @@ test("a preview shows a saved change @long", async ({ page }) => {
   writeFileSync(join(directory, "notes/lesson.md"), course["notes/lesson.md"].replace("a second", "another"))
   await expect(page.getByTestId("lesson-text")).toContainText("Create another ConfigMap.")
 })
-
-/** Serves a package in an LMS that keeps its data across reloads, and opens the first item. */
-async function openPackage(page: Page, library: Library, names: string): Promise<FrameLocator> {
-  const files = new Map(await scormPackage(readSite("e2e/output/site"), library, names))
-  const launchPage = await page.evaluate(
-    (xml) => new DOMParser().parseFromString(xml, "text/xml").querySelector("resource")?.getAttribute("href"),
-    String(files.get("imsmanifest.xml")),
-  )
-  const lms = `<script src="lms.js"></script><script>
-      var API = new Scorm12API({})
-      const { suspend_data = "", core = { lesson_status: "not attempted", score: {} } } = JSON.parse(sessionStorage.cmi ?? "{}")
-      const { lesson_status, score } = core
-      API.loadFromJSON({ cmi: { suspend_data, core: { lesson_status, score, student_name: "Student 1" } } })
-      API.on("LMSCommit", () => (sessionStorage.cmi = JSON.stringify(API.cmi)))
-    </script><iframe src="${launchPage}" width="800" height="500"></iframe>`
-  files.set("lms.html", Buffer.from(lms)).set("lms.js", readFileSync("node_modules/scorm-again/dist/scorm12.js"))
-  await page.goto(`${await serve(() => files)}lms.html`)
-  return page.frameLocator("iframe").frameLocator("iframe")
-}
 
 const stored = (page: Page): Promise<unknown> => page.evaluate("[API.cmi.core.lesson_status, API.cmi.core.score.raw]")
 const suspendData = (page: Page): Promise<string> => page.evaluate("API.cmi.suspend_data")

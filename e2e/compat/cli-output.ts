@@ -23,3 +23,9 @@ export function fieldsOf(value: unknown, path = ""): readonly string[] {
     ...Object.entries(value).flatMap(([key, field]) => fieldsOf(field, `${path}.${key}`)),
   ]
 }
+
+/** The cells of a CSV file's first row, by column. */
+export function firstRowOf(csv: string): Record<string, string | undefined> {
+  const [header = [], cells = []] = csv.split(/\r?\n/).map((line) => line.split(","))
+  return Object.fromEntries(header.map((column, index) => [column, cells[index]]))
+}

@@ -5,7 +5,7 @@ import { fixture } from "./fixtures.ts"
 
 /** Opens saved work through the worker's protocol, as the page does. */
 export async function open(from: Source): Promise<FakePage> {
-  const page = new FakePage()
+  const page = new FakePage(1)
   page.send({ type: "open", from })
   while (!(page.last("opened") ?? page.last("refused") ?? page.last("failed"))) await page.advance()
   expect(page.last("refused") ?? page.last("failed")).toBeUndefined()
@@ -21,4 +21,17 @@ export async function evaluate(page: FakePage, expression: string): Promise<unkn
   await page.advance()
   const result = page.last("evaluated")?.values[0]
   return result && "value" in result ? result.value : result
+}
+
+/** Opens saved work and checks that every recorded outcome is the same. */
+export async function openUnchanged(source: Source): Promise<FakePage> {
+  const page = await open(source)
+  expect(page.last("opened")?.differences ?? []).toEqual([])
+  return page
+}
+
+export async function expectValues(page: FakePage, expected: Readonly<Record<string, unknown>>): Promise<void> {
+  const values: Record<string, unknown> = {}
+  for (const expression of Object.keys(expected)) values[expression] = await evaluate(page, expression)
+  expect(values).toEqual(expected)
 }

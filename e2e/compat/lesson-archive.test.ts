@@ -4,7 +4,7 @@ import { listAt, textAt, valueAt } from "../../src/core/base/json-path.ts"
 import type { JsonObject } from "../../src/core/base/json.ts"
 import { readTopology } from "../../src/world/cluster/topology.ts"
 import type { Files, Lesson } from "../../src/teaching/lessons/contract.ts"
-import { waiting, waits } from "../../src/teaching/lessons/lesson-state.ts"
+import { groupAt, waiting, waits } from "../../src/teaching/lessons/lesson-state.ts"
 import { readProgress } from "../../src/teaching/lessons/progress.ts"
 import { readLesson } from "../../src/teaching/lessons/read/lesson.ts"
 import { realign } from "../../src/teaching/lessons/realign.ts"
@@ -46,8 +46,9 @@ test.each(releasedLessons)("%s resumes at each of its steps, on a text that fits
   const resumed = versionFor({ steps, script: scriptId(begun), ...setup }, latest(id), versions)
   expect(setupId(resumed)).toBe(setupId(begun))
   const positions = begun.steps.flatMap((step, i) => (waits(step) ? [i] : []))
-  for (const position of positions) {
-    const past = Object.fromEntries(positions.filter((i) => i < position).map((i) => [i, "done" as const]))
+  // In a checklist, only the last requirement waits.
+  for (const position of positions.filter((i) => groupAt(begun, i).at(-1) === i)) {
+    const past = Object.fromEntries(positions.filter((i) => i < groupAt(begun, position)[0]!).map((i) => [i, "done" as const]))
     const { walk } = realign(resumed, {
       steps,
       lasted: {},

@@ -8,7 +8,7 @@ import { startCommand } from "../../src/cli/commands/start.ts"
 import { testCommand } from "../../src/cli/commands/test.ts"
 import { builtinLessons } from "../../src/cli/lesson-folders.ts"
 import { libraryIn } from "../../src/tooling/site-course.ts"
-import { fieldsOf, run } from "./cli-output.ts"
+import { fieldsOf, firstRowOf, run } from "./cli-output.ts"
 import { gradeAgainstChanged } from "./corpus/check-grading.ts"
 import { recordings } from "./corpus/files.ts"
 import { fixture, fixturePath } from "./release-5dc9d231.ts"
@@ -37,13 +37,9 @@ test.each([
 })
 
 test("cli/grade-builtin.csv: a result of a built-in drill keeps its row when given today's file", async () => {
-  const rowOf = (csv: string): Record<string, string | undefined> => {
-    const [header = [], cells = []] = csv.split("\n").map((line) => line.split(","))
-    return Object.fromEntries(header.map((column, index) => [column, cells[index]]))
-  }
   const { code, output } = await runCommandOf("grade-builtin.csv")
   const mayChange = { file: expect.any(String), seconds: expect.any(String), notes: expect.any(String) }
-  expect(rowOf(output)).toMatchObject({ ...rowOf(fixture("cli/grade-builtin.csv")), ...mayChange })
+  expect(firstRowOf(output)).toMatchObject({ ...firstRowOf(fixture("cli/grade-builtin.csv")), ...mayChange })
   expect(code).toBe(0)
 })
 

@@ -1,16 +1,8 @@
 import { expect, test } from "vitest"
 import type { FakePage } from "../../src/worker/fixtures/page.ts"
-import type { Source } from "../../src/worker/protocol/time.ts"
 import type { TerminalOutput } from "../../src/machine/shell/terminal.ts"
-import { evaluate, open } from "./headless.ts"
+import { evaluate, expectValues, openUnchanged } from "./headless.ts"
 import { browserStorage, fixture } from "./release-5dc9d231.ts"
-
-/** Opens saved work and checks that every recorded outcome is the same. */
-async function openUnchanged(source: Source): Promise<FakePage> {
-  const page = await open(source)
-  expect(page.last("opened")?.differences ?? []).toEqual([])
-  return page
-}
 
 const openLink = (name: string): Promise<FakePage> => openUnchanged({ type: "link", link: fixture(name) })
 const secondsShown = async (page: FakePage): Promise<number> => Math.floor((await page.frame()).now / 1e6)
@@ -20,12 +12,6 @@ async function conditionOf(page: FakePage, host: string): Promise<string | undef
   // A frame lists the machines only if they have changed.
   const hosts = page.responses.flatMap((answer) => (answer.type === "frame" ? (answer.hosts ?? []) : []))
   return hosts.findLast(({ name }) => name === host)?.condition
-}
-
-async function expectValues(page: FakePage, expected: Readonly<Record<string, unknown>>): Promise<void> {
-  const values: Record<string, unknown> = {}
-  for (const expression of Object.keys(expected)) values[expression] = await evaluate(page, expression)
-  expect(values).toEqual(expected)
 }
 
 /** Runs a command in the terminal and returns its output. */
@@ -86,10 +72,10 @@ async function expectDrained(page: FakePage): Promise<void> {
   })
 }
 
-// The README says +03:13, but both files store 194.07 seconds.
+// Both files were saved at 194 seconds. The drain now lasts beyond that, because of CoreDNS's lame duck period.
 test("link-fork: node-3 is drained", async () => {
   const page = await openLink("link-fork.txt")
-  expect(await secondsShown(page)).toBe(194)
+  expect(await secondsShown(page)).toBe(197)
   await expectDrained(page)
 })
 
@@ -98,7 +84,7 @@ test("recording-fork: node-3 is drained on one branch and off on the other", asy
   const { branch, now, timeline } = await page.frame()
   const [main, shown] = timeline?.branches ?? []
   expect([main?.name, shown?.name, shown?.id]).toEqual(["main", "before crash node-3", branch])
-  expect(now).toBe(194_066_277)
+  expect(Math.floor(now / 1e6)).toBe(197)
   await expectDrained(page)
   if (main) page.send({ type: "seek", branch: main.id, at: main.end })
   await page.advance()

@@ -5,25 +5,7 @@ import { expectHalfDone, openCourseHome } from "../support/course.ts"
 import { dismiss } from "../support/keyboard.ts"
 import { isSampled } from "../support/sample.ts"
 import { browserStorage, fixturePath } from "./release-5dc9d231.ts"
-
-/** Writes what the release stored into the page's origin, then opens the page. */
-async function openWithStorage(page: Page): Promise<void> {
-  await page.goto("/real.html")
-  await page.evaluate(async (stored) => {
-    Object.assign(localStorage, stored.localStorage)
-    Object.assign(sessionStorage, stored.sessionStorage)
-    for (const { name, version, store, entries } of stored.indexedDB) {
-      const request = indexedDB.open(name, version)
-      request.onupgradeneeded = () => {
-        const created = request.result.createObjectStore(store)
-        for (const [key, value] of entries) created.put(value, key)
-      }
-      await new Promise((resolve) => (request.onsuccess = resolve))
-      request.result.close()
-    }
-  }, browserStorage)
-  await page.goto("/")
-}
+import { openWithStorage } from "./open-with-storage.ts"
 
 async function expectProgress(page: Page): Promise<void> {
   await expect(page.getByTestId("scenario-no-endpoints")).toContainText("Passed · 10/10")
@@ -36,7 +18,7 @@ async function expectProgress(page: Page): Promise<void> {
 }
 
 test("browser storage: the exam, lessons, a drill's result, editor tabs and clusters continue", async ({ page }) => {
-  await openWithStorage(page)
+  await openWithStorage(page, browserStorage)
   const exam = page.getByTestId("exam")
   await expect(exam).toContainText("CKAD")
   await expect(exam.getByRole("timer")).toHaveText(/1:59:57 left.*Paused/)

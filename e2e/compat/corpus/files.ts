@@ -28,3 +28,5 @@ export function recordingNamed(name: string): ArchiveParts["corpus"][string] {
 }
 
 export const corrections: readonly Correction[] = listed
+
+export const ofKind = (kind: string): string[] => recordings.filter((name) => name.includes(`/${kind}/`))
