@@ -48,7 +48,9 @@ test.each(releasedLessons)("%s resumes at each of its steps, on a text that fits
   const positions = begun.steps.flatMap((step, i) => (waits(step) ? [i] : []))
   // In a checklist, only the last requirement waits.
   for (const position of positions.filter((i) => groupAt(begun, i).at(-1) === i)) {
-    const past = Object.fromEntries(positions.filter((i) => i < groupAt(begun, position)[0]!).map((i) => [i, "done" as const]))
+    const past = Object.fromEntries(
+      positions.filter((i) => i < groupAt(begun, position)[0]!).map((i) => [i, "done" as const]),
+    )
     const { walk } = realign(resumed, {
       steps,
       lasted: {},

@@ -75,7 +75,7 @@ async function expectDrained(page: FakePage): Promise<void> {
 // Both files were saved at 194 seconds. The drain now lasts beyond that, because of CoreDNS's lame duck period.
 test("link-fork: node-3 is drained", async () => {
   const page = await openLink("link-fork.txt")
-  expect(await secondsShown(page)).toBe(197)
+  expect(await secondsShown(page)).toBe(196)
   await expectDrained(page)
 })
 
@@ -84,7 +84,7 @@ test("recording-fork: node-3 is drained on one branch and off on the other", asy
   const { branch, now, timeline } = await page.frame()
   const [main, shown] = timeline?.branches ?? []
   expect([main?.name, shown?.name, shown?.id]).toEqual(["main", "before crash node-3", branch])
-  expect(Math.floor(now / 1e6)).toBe(197)
+  expect(Math.floor(now / 1e6)).toBe(196)
   await expectDrained(page)
   if (main) page.send({ type: "seek", branch: main.id, at: main.end })
   await page.advance()

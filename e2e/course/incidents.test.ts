@@ -1,7 +1,8 @@
 import { expect, test } from "vitest"
 import { auditIncident } from "../../src/cli/incident/audit.ts"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
-import { formatCode, latestEdition } from "../../src/teaching/practice/incidents/code.ts"
+import { latestEdition } from "../../src/teaching/practice/editions.ts"
+import { formatCode } from "../../src/teaching/practice/incidents/code.ts"
 import { generateIncident } from "../../src/teaching/practice/incidents/generate.ts"
 import { planIncident } from "../../src/teaching/practice/incidents/plan.ts"
 

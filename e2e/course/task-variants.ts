@@ -1,5 +1,5 @@
 import type { BankTask } from "../../src/teaching/practice/tasks/bank.ts"
-import { latestEdition } from "../../src/teaching/practice/tasks/code.ts"
+import { latestEdition } from "../../src/teaching/practice/editions.ts"
 import { generateTaskSet, type TaskSet } from "../../src/teaching/practice/tasks/generate.ts"
 
 /** The task alone, as often as it takes for every choice of every variable to occur. The names are the same in each. */

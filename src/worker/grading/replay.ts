@@ -7,7 +7,6 @@ import type { RunnerState } from "../../world/scenarios/run-state.ts"
 import { viewScenarioRun, type ScenarioRunView } from "../../world/scenarios/view.ts"
 import type { Input, Saved } from "../../core/sim/recording.ts"
 import { World } from "../../core/sim/world.ts"
-import type { JsonObject } from "../../core/base/json.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import { compareOutcomes } from "../../world/cluster/outcomes.ts"
 import { inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
@@ -64,7 +63,7 @@ export function retimeRun(run: TrustedRun): TrustedRun | undefined {
     engine,
     seed: topology.seed,
     epochMicros,
-    topology: topology as unknown as JsonObject,
+    topology,
     inputs,
   } as const
   const saved = { ...savedAt(recording, now), ...(outcomes && { outcomes }) }

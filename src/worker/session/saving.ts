@@ -1,4 +1,3 @@
-import type { JsonObject } from "../../core/base/json.ts"
 import { because } from "../../core/base/reason.ts"
 import type { Saved } from "../../core/sim/recording.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
@@ -81,7 +80,7 @@ export class Saving {
       engine: engineId,
       seed: topology.seed,
       epochMicros: this.#state.epochMicros,
-      topology: topology as unknown as JsonObject,
+      topology,
       branches: history.saved(),
       branch: branch.id,
       now,

@@ -95,7 +95,7 @@ export class SessionState {
       engine: engineId,
       seed: this.topology.seed,
       epochMicros: this.epochMicros,
-      topology: this.topology as unknown as JsonObject,
+      topology: this.topology,
       inputs,
     }
     return recording as unknown as JsonObject

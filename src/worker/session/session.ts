@@ -1,4 +1,4 @@
-import { equalJson, type Json } from "../../core/base/json.ts"
+import { equalJson } from "../../core/base/json.ts"
 import { because } from "../../core/base/reason.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
 import { defaultTopology } from "../../world/cluster/topology.ts"
@@ -58,7 +58,7 @@ export class Session {
       ...(from ? { until: from.saved.now } : {}),
       ...(world.snapshot ? { restoredAt: world.history.now } : {}),
       ...(from?.saved.moments && { moments: from.saved.moments }),
-      ...(equalJson(world.topology as unknown as Json, defaultTopology as unknown as Json) && { isDefault: true }),
+      ...(equalJson(world.topology, defaultTopology) && { isDefault: true }),
       kinds: kindFacts(),
     })
     const session = new Session(new SessionState(env, world.topology, options, observed, from))
