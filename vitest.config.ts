@@ -8,6 +8,9 @@ const all = ["src/**/*.test.ts", "e2e/**/*.test.ts"]
 const long = ["src/**/*.long.test.ts", "e2e/**/*.long.test.ts"]
 /** One play of everything in the course, for `npm run test:content`. */
 const content = ["e2e/**/*.content.test.ts"]
+/** These files have long lists, which e2e/support/shard.ts divides so that no worker is left with one at the end. */
+const sharded = ["e2e/course/{lessons,drills,task-bank,incidents}.content.test.ts"]
+const shardCount = 4
 /** Tests that run in `npm test`, and with more cases in `npm run test:long`. */
 const scaled = ["src/**/*.property.test.ts", "src/cli/serve/load.test.ts"]
 /** These tests mock modules or change their state, so each file needs its own copies. */
@@ -20,7 +23,16 @@ const isolated = ["src/ui/**/*.test.ts", "e2e/compat/engine-changes.test.ts"]
 const shared = { isolate: false, experimental: { viteModuleRunner: false, nodeLoader: false } }
 
 function projectsOf(mode: string): TestUserConfig[] {
-  if (mode === "content") return [{ name: "content", include: content, ...shared }]
+  if (mode === "content")
+    return [
+      { name: "content", include: content, exclude: sharded, ...shared },
+      ...Array.from({ length: shardCount }, (_, index) => ({
+        name: `shard ${index + 1}`,
+        include: sharded,
+        provide: { shard: { index, count: shardCount } },
+        ...shared,
+      })),
+    ]
   if (mode === "long")
     return [
       {

@@ -10,12 +10,13 @@ import {
   type ScenarioFile,
 } from "../../src/world/cluster/scenario-file.ts"
 import { boot, type HeadlessCluster } from "../../src/world/cluster/headless-cluster.ts"
-import { sampleOf } from "../support/sample.ts"
 
 const folder = join(builtinLessons, "scenarios")
 const files = readdirSync(folder).filter((file) => file.endsWith(".yaml"))
 const read = (file: string): string => readFileSync(join(folder, file), "utf8")
-const drills = files.filter((file) => /^kind: Scenario$/m.test(read(file))).map((file) => file.replace(".yaml", ""))
+export const drills: readonly string[] = files
+  .filter((file) => /^kind: Scenario$/m.test(read(file)))
+  .map((file) => file.replace(".yaml", ""))
 
 /** Longer than any drill's deadline. */
 const wholeRun = minutes(30)
@@ -52,16 +53,37 @@ function expectedMessage(file: string): string {
 
 const feedback = ({ scenarioRun }: HeadlessCluster): string => scenarioRun?.goals.map(({ why }) => why).join("\n") ?? ""
 
-/** Declares the tests of the sampled drills. Failing attempts are cut short unless `toDeadline` is set. */
-export function testDrills({ seeds, toDeadline }: { readonly seeds: number; readonly toDeadline: boolean }): void {
+function expectPass(cluster: HeadlessCluster): void {
+  cluster.runUntil(() => cluster.hasEnded, minutes(10), seconds(2))
+  expect(cluster.warnings).toEqual([])
+  const unmet = cluster.scenarioRun?.goals.filter(({ state }) => state !== "passed") ?? []
+  const reasons = unmet.map(({ name, state, why, evidence }) => `goal ${name} is ${state}: ${why} ${evidence}`)
+  expect(cluster.scenarioRun?.status, reasons.join("\n")).toBe("passed")
+}
+
+/** Expects that the model solution passes, and that doing nothing for as long does not. */
+export function expectDrillSolved(name: string): void {
+  const scenario = load(`${name}.yaml`)
+  const untouched = setUp(scenario, 1)
+  const solved = attempt(untouched, scenario, `${name}.solution.yaml`)
+  expectPass(solved)
+  untouched.run((solved.now - untouched.now) as Micros)
+  expect(untouched.scenarioRun?.status, "doing nothing").not.toBe("passed")
+}
+
+/** Declares tests of all solutions and mistakes of these drills. Failing attempts are cut short unless `toDeadline` is set. */
+export function testDrills(
+  names: readonly string[],
+  { seeds, toDeadline }: { readonly seeds: number; readonly toDeadline: boolean },
+): void {
   function expectNoPass(cluster: HeadlessCluster, shortRun: Micros): void {
     cluster.runUntil(() => cluster.hasEnded, toDeadline ? wholeRun : shortRun, seconds(2))
     expect(cluster.scenarioRun?.steps.filter(({ problem }) => problem !== "")).toEqual([])
     expect(toDeadline ? ["failed"] : ["failed", "playing"]).toContain(cluster.scenarioRun?.status)
   }
 
-  const runs = sampleOf(drills, 6).flatMap((name) => Array.from({ length: seeds }, (_, i) => [name, i + 1] as const))
-  describe.each(runs)("%s, seed %i", (name, seed) => {
+  const runs = names.flatMap((name) => Array.from({ length: seeds }, (_, i) => [name, i + 1] as const))
+  describe.each(runs)("drill %s, seed %i", (name, seed) => {
     const mistakes = files.filter((file) => file.startsWith(`${name}.wrong-`))
     let scenario: ScenarioFile
     let start: HeadlessCluster
@@ -83,10 +105,7 @@ export function testDrills({ seeds, toDeadline }: { readonly seeds: number; read
     })
 
     test.each([`${name}.solution.yaml`, `${name}.solution-2.yaml`])("%s passes without warnings", (file) => {
-      const cluster = attempt(start, scenario, file)
-      cluster.runUntil(() => cluster.hasEnded, minutes(10), seconds(2))
-      expect(cluster.warnings).toEqual([])
-      expect(cluster.scenarioRun?.status, feedback(cluster)).toBe("passed")
+      expectPass(attempt(start, scenario, file))
     })
 
     test.each(mistakes)("%s gets its message and does not pass", (file) => {

@@ -1,3 +1,3 @@
-import { testDrills } from "./check-drills.ts"
+import { drills, testDrills } from "./check-drills.ts"
 
-testDrills({ seeds: 5, toDeadline: true })
+testDrills(drills, { seeds: 5, toDeadline: true })

@@ -1,3 +1,4 @@
-import { testLessons } from "./check-lessons.ts"
+import { test } from "vitest"
+import { expectLessonPasses, lessons } from "./check-lessons.ts"
 
-testLessons(5)
+test.each(lessons)("%s passes its check", (name) => expectLessonPasses(name, { seeds: 5 }))

@@ -2,11 +2,9 @@ import { describe, expect, test } from "vitest"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { builtinLessons } from "../../src/cli/lesson-folders.ts"
-import { auditTaskSet } from "../../src/cli/tasks/audit.ts"
 import { loadBank } from "../../src/cli/tasks/bank.ts"
 import { readScenarioFile } from "../../src/world/cluster/scenario-file.ts"
 import { exams } from "../../src/messages/exams.ts"
-import { Picker } from "../../src/teaching/practice/picker.ts"
 import { latestEdition as edition } from "../../src/teaching/practice/editions.ts"
 import { drawnSelections, nameOf, parseName } from "../../src/teaching/practice/tasks/code.ts"
 import { domainsOf, examNames, tracks, trackTitles } from "../../src/teaching/practice/tasks/curriculum.ts"
@@ -53,14 +51,6 @@ describe("the task bank", () => {
       expect(new Set(answers).size, task.id).toBeGreaterThan(1)
     }
   }, 60_000)
-
-  test.each(new Picker(1, "sample").shuffled(bank).slice(0, 3))(
-    "$id scores only right answers",
-    ({ id }) => {
-      expect(auditTaskSet(alone(id, 1))).toEqual([])
-    },
-    60_000,
-  )
 })
 
 describe.each(examNames)("a generated %s exam", (exam) => {

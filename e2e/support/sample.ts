@@ -2,7 +2,7 @@
 
 export const isLongRun = Boolean(process.env["ORRERY_TEST_LONG"])
 
-const seed = Math.abs(Number(process.env["ORRERY_TEST_SEED"] ?? 1))
+export const seed: number = Math.abs(Number(process.env["ORRERY_TEST_SEED"] ?? 1))
 
 /**
  * All cases in a long run, and otherwise one. Consecutive seeds take consecutive cases.

@@ -136,7 +136,8 @@ function hiddenCauseProblems(cluster: HeadlessCluster, { causes: [first, second]
   return missingEvidence(cluster, { ...second, evidence: second.evidence.slice(-1) })
 }
 
-function repairProblems(cluster: HeadlessCluster, incident: Incident): readonly string[] {
+/** Runs the model repair in an opened incident, and returns why it does not pass. */
+export function repairProblems(cluster: HeadlessCluster, incident: Incident): readonly string[] {
   const { problem } = cluster.command(scriptOf(["set -e", ...repairOf(incident)]))
   if (problem !== "") return [`the repair failed: ${problem}`]
   if (passesAfter(cluster, "true", repairTime)) return []

@@ -21,18 +21,19 @@ export function auditTaskSet(set: TaskSet): Problems {
   if (!(start instanceof HeadlessCluster)) return start
 
   const order = new Picker(code.seed, "tasks/order").shuffled(tasks)
-  const solved = start.fork()
   const only = tasks.length === 1 ? tasks[0] : undefined
   return [
-    ...labelled("doing nothing", checksWith(true, submit(start.fork()))),
-    ...labelled("solution", [
-      ...order.flatMap((task) => enter(solved, task, task.fields.solution)),
-      ...checksWith(false, submit(solved)),
-    ]),
+    ...solutionProblems(start, order),
     ...(only
       ? auditAnswers(start, only)
       : labelled("half of the solutions", auditSome(start, order.slice(tasks.length / 2)))),
   ]
+}
+
+/** The first part of {@link auditTaskSet}: doing nothing scores 0, and the solutions score full points. */
+export function auditSolutions(set: TaskSet): Problems {
+  const start = setUp(set)
+  return start instanceof HeadlessCluster ? solutionProblems(start, set.tasks) : start
 }
 
 /**
@@ -70,6 +71,17 @@ function setUp({ code, scenario }: TaskSet): HeadlessCluster | Problems {
 }
 
 const labelled = (label: string, problems: Problems): Problems => problems.map((each) => `${label}: ${each}`)
+
+function solutionProblems(start: HeadlessCluster, tasks: readonly FilledTask[]): Problems {
+  const solved = start.fork()
+  return [
+    ...labelled("doing nothing", checksWith(true, submit(start.fork()))),
+    ...labelled("solution", [
+      ...tasks.flatMap((task) => enter(solved, task, task.fields.solution)),
+      ...checksWith(false, submit(solved)),
+    ]),
+  ]
+}
 
 /** The tasks that are left unsolved must not take points from the others, nor get any. */
 function auditSome(start: HeadlessCluster, tasks: readonly FilledTask[]): Problems {

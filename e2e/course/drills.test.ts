@@ -1,3 +1,0 @@
-import { testDrills } from "./check-drills.ts"
-
-testDrills({ seeds: 1, toDeadline: false })

@@ -1,0 +1,24 @@
+import { expect, test } from "vitest"
+import { openIncident, repairProblems } from "../../src/cli/incident/audit.ts"
+import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
+import { latestEdition as edition } from "../../src/teaching/practice/editions.ts"
+import type { Level } from "../../src/teaching/practice/incidents/code.ts"
+import { generateIncident } from "../../src/teaching/practice/incidents/generate.ts"
+import { planIncident } from "../../src/teaching/practice/incidents/plan.ts"
+import { seed } from "../support/sample.ts"
+import { shardOf } from "../support/shard.ts"
+
+const catalogue = loadCatalogue()
+
+for (const cause of shardOf(catalogue.causes))
+  test(`cause ${cause.id}`, () => {
+    const plan = planIncident(catalogue, { edition, level: cause.level as Level, seed }, cause)
+    const { files, incident } = generateIncident(catalogue, plan)
+    const cluster = openIncident(files)
+    if (typeof cluster === "string") expect.fail(cluster)
+    expect(cluster.scenarioRun?.goals[0], "the goal before the repair").toMatchObject({
+      state: "open",
+      holdsSince: undefined,
+    })
+    expect(repairProblems(cluster, incident)).toEqual([])
+  })

@@ -1,3 +1,0 @@
-import { testLessons } from "./check-lessons.ts"
-
-testLessons(1)
