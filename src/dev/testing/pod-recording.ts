@@ -1,7 +1,7 @@
 import type { JsonObject } from "../../core/base/json.ts"
 import { applyMerge } from "../../core/api/patch/json-merge.ts"
 import { formatEvent, formatPodChange } from "./pod-transcript.ts"
-import { sharedText } from "./tables.ts"
+import { traceText } from "./traces/files.ts"
 
 /**
  * A Pod's creation, deletion or spec change by a client, from a recording of a real cluster. `t` is its time in
@@ -35,10 +35,9 @@ interface Line {
   readonly patch?: JsonObject
 }
 
-/** Reads a recording of a real kubelet's Pods; undefined if the recordings are not on this machine. */
-export function readPodRecording(name: string, until = Infinity): PodRecording | undefined {
-  const text = sharedText(`traces/${name}.jsonl`)
-  if (text === undefined) return undefined
+/** Reads a recording of a real kubelet's Pods. */
+export function readPodRecording(name: string, until = Infinity): PodRecording {
+  const text = traceText(`${name}.jsonl`)
   const objects = new Map<string, JsonObject>()
   const nodes = new Map<string, string>()
   const lines = text

@@ -31,7 +31,7 @@ export interface Report {
   readonly neededReasons: readonly string[]
 }
 
-/** Runs a scenario and compares it with its recording, which must be on this machine. */
+/** Runs a scenario and compares it with its recording. */
 export function compareWithRecording(scenario: TraceScenario): Report {
   const read = readRecording(scenario.name, scenario.setup?.standIns)
   const recorded = { ...read, marks: marksOf(scenario, read) }

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest"
-import { sharedText } from "../../dev/testing/tables.ts"
 import { compareWithRecording, nodeBack, nodeKilled, pods, workloads, type Report } from "../../dev/testing/traces.ts"
 
 const scenarios = [nodeKilled, nodeBack, ...workloads, ...pods]
@@ -13,11 +12,6 @@ function reportOf(scenario: (typeof scenarios)[number]): Report {
 
 describe("agreement with a real control plane", () => {
   for (const scenario of scenarios) {
-    const recording = `traces/${scenario.name}.jsonl`
-    if (sharedText(recording) === undefined) {
-      test.skip(`needs ${recording}: set ORRERY_SHARED to the folder that holds traces/`, () => {})
-      continue
-    }
     test(`in the recording ${scenario.name}`, () => {
       const { rows, agreeing, excused, unexcused, uncounted, stale } = reportOf(scenario)
       const agreeingOfAll = (agreeing * rows) / (rows + uncounted.length)
@@ -35,8 +29,7 @@ describe("agreement with a real control plane", () => {
 
   // Each `absent` entry gives a reason for leaving something out of the comparison. Scenarios share these reasons, so a
   // reason is obsolete only if no recording needs it.
-  const hasRecordings = scenarios.every(({ name }) => sharedText(`traces/${name}.jsonl`) !== undefined)
-  test.skipIf(!hasRecordings)("every reason for leaving rows or fields out is still needed", () => {
+  test("every reason for leaving rows or fields out is still needed", () => {
     const reasons = new Set(scenarios.flatMap(({ absent }) => absent.map(({ why }) => why)))
     const needed = new Set(scenarios.flatMap((scenario) => reportOf(scenario).neededReasons))
     expect([...reasons].filter((why) => !needed.has(why))).toEqual([])

@@ -1,7 +1,6 @@
 import { applyMerge } from "../../../core/api/patch/json-merge.ts"
-import { assert } from "../../../core/base/assert.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
-import { sharedText } from "../tables.ts"
+import { traceText } from "./files.ts"
 import { replayedWriteOf, type ReplayedWrite } from "./replayed-writes.ts"
 import { Names } from "./names.ts"
 import { rowsOf, type Mark, type Trace, type ObservedWrite } from "./row.ts"
@@ -49,11 +48,10 @@ export interface Recorded extends Trace {
  * replacements.
  */
 export function readRecording(name: string, standIns: Readonly<Record<string, string>> = {}): Recorded {
-  const replaced = (file: string | undefined): string | undefined =>
-    Object.entries(standIns).reduce((content, [image, other]) => content?.replaceAll(image, other), file)
-  const text = replaced(sharedText(`traces/${name}.jsonl`))
-  const audit = replaced(sharedText(`traces/${name}.writes.json`))
-  assert(text !== undefined && audit !== undefined, `the recording ${name} is not on this machine`)
+  const replaced = (file: string): string =>
+    Object.entries(standIns).reduce((content, [image, other]) => content.replaceAll(image, other), file)
+  const text = replaced(traceText(`${name}.jsonl`))
+  const audit = replaced(traceText(`${name}.writes.json`))
   const lines = text
     .trim()
     .split("\n")

@@ -85,12 +85,8 @@ const compared = ({ statuses, events }: PodUpdates, namespace = "default"): PodU
 
 describe("Pod statuses and events match recordings of a real kubelet, in order", () => {
   for (const recordingCase of recordings)
-    test(recordingCase.name, (context) => {
+    test(recordingCase.name, () => {
       const recording = readPodRecording(recordingCase.name, recordingCase.until)
-      if (!recording)
-        return context.skip(
-          `needs traces/${recordingCase.name}.jsonl: set ORRERY_SHARED to the folder that holds traces/`,
-        )
       const last = Math.max(...recording.actions.map(({ t }) => t))
       const transcript = replay(recordingCase, recording.actions, Math.max(last + 3_000, recordingCase.until ?? 0))
       for (const [name, recorded] of recording.updates) {
