@@ -19,7 +19,7 @@ beforeEach(() => {
   errors.mockClear()
 })
 
-const crash = { at: seconds(3), number: 1, to: actorId(2 as HostId, 0), body: { type: "host/crash" } }
+const crash = { at: seconds(3), number: 1, to: actorId(2 as HostId, 0), body: { type: "host/crash" } } as const
 const recording: Recording = {
   version: 1,
   engine: engineId,

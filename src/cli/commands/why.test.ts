@@ -18,7 +18,7 @@ beforeEach(() => {
   errors.mockClear()
 })
 
-const crash = { at: seconds(30), number: 1, to: actorId(2 as HostId, 0), body: { type: "host/crash" } }
+const crash = { at: seconds(30), number: 1, to: actorId(2 as HostId, 0), body: { type: "host/crash" } } as const
 const recording: Recording = {
   version: 1,
   engine: engineId,

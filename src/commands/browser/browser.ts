@@ -4,7 +4,7 @@ import { deepFreeze } from "../../core/base/freeze.ts"
 import { plus, seconds } from "../../core/base/time.ts"
 import { hostOf, normalizeUrl } from "../../core/base/url.ts"
 import { noteFlow } from "../../machine/net/conntrack.ts"
-import { retryOpen, type RetryOpen } from "../../machine/net/exchange.ts"
+import { retryOpen } from "../../machine/net/exchange.ts"
 import { drop, noFlows, resume, start, type FlowDriver, type Flows } from "../../core/sim/flows.ts"
 import type { Context, Program } from "../../core/sim/types.ts"
 import type { Effect } from "../../machine/terminal/effects.ts"
@@ -14,6 +14,12 @@ import { browserLimits, emptyTab, type BrowserInput, type BrowserTab, type Resou
 import type { Cookie } from "./cookies.ts"
 import { isBrowserInput } from "./inputs.ts"
 import { load, type Load, type Loaded } from "./load.ts"
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    browser: { readonly type: "browser/refresh" }
+  }
+}
 
 export interface BrowserState {
   /** The address ranges that the laptop reaches through its tunnel. */
@@ -35,10 +41,10 @@ const historyMax = 50
 const refreshInterval = seconds(1)
 const none: readonly never[] = Object.freeze([])
 
-export const browser: Program<BrowserState> = {
+export const browser: Program<BrowserState, Pick<BrowserState, "tunnelled">> = {
   name: "browser",
   start: (_, config) => ({
-    tunnelled: deepFreeze((config as Pick<BrowserState, "tunnelled">).tunnelled),
+    tunnelled: deepFreeze(config.tunnelled),
     flows: noFlows(),
     tab: emptyTab,
     history: none,
@@ -55,8 +61,7 @@ export const browser: Program<BrowserState> = {
       return onInput(state, context, body)
     }
     if (body.type === "browser/refresh") return refresh(state, context)
-    if (body.type === "exchange/again" && (body as RetryOpen).ask.tag === String(state.requests))
-      return void retryOpen(context, body as RetryOpen)
+    if (body.type === "exchange/again" && body.ask.tag === String(state.requests)) return void retryOpen(context, body)
     const received = resultOf(body)
     if (received?.passed !== undefined)
       noteFlow(context, received.passed, body.type === "exchange/failed" ? "refused" : "over")

@@ -10,6 +10,12 @@ export type BrowserInput =
   /** "proceed" accepts the certificate that was just rejected. "clear" forgets those, the cookies and the cache. */
   | { readonly type: `browser/${"reload" | "back" | "forward" | "proceed" | "clear"}` }
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    browserInputs: BrowserInput
+  }
+}
+
 /** Why a request has no response. */
 export type LoadError =
   | "unresolved"

@@ -1,7 +1,7 @@
 import { because, type Reason } from "../../core/base/reason.ts"
 import { plus, type Micros } from "../../core/base/time.ts"
 import { normalizeUrl, urlOfTyped } from "../../core/base/url.ts"
-import { actorId, type Body, type Context, type HostSpec } from "../../core/sim/types.ts"
+import { actorId, type Context, type HostSpec } from "../../core/sim/types.ts"
 import { browserLimits, type BrowserInput } from "./contract.ts"
 
 export type BrowserReason = Reason<"browser/none" | "browser/url" | "browser/long">
@@ -17,7 +17,8 @@ export const browserInputFields: Readonly<Record<BrowserInput["type"], readonly 
   "browser/clear": [],
 }
 
-export const isBrowserInput = (body: Body): body is BrowserInput => Object.hasOwn(browserInputFields, body.type)
+export const isBrowserInput = (body: { readonly type: string }): body is BrowserInput =>
+  Object.hasOwn(browserInputFields, body.type)
 
 export const hasBrowser = ({ units }: Pick<HostSpec, "units">): boolean =>
   units.some(({ program }) => program === "browser")

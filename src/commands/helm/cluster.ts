@@ -59,7 +59,7 @@ const defaultVersion: Version = { numbers: [1, 36, 0], prerelease: "" }
 
 export function* openCluster(flags: Flags): Run<Cluster> {
   const client = new Client(yield* connectionOf(flags))
-  const response = yield* client.attempt("GET", "/version")
+  const response = yield* client.raw("GET", "/version")
   if (!response.ok) {
     const { failure } = response
     const reason =
@@ -71,7 +71,7 @@ export function* openCluster(flags: Flags): Run<Cluster> {
 }
 
 /** The body of a response, or undefined if the object does not exist. */
-export function unlessMissing(attempt: Attempt): Json | undefined {
+export function unlessMissing<Content>(attempt: Attempt<Content>): Content | undefined {
   if (attempt.ok) return attempt.body
   if (isNotFound(attempt.failure)) return undefined
   throw new CommandError([attempt.failure])
@@ -105,5 +105,5 @@ export function* lookUp({ client, discovery }: Cluster, [apiVersion, kind, names
   const type = yield* discovery.find((types) => types.byKind(apiVersion, kind))
   if (!type) throw commandError(`unable to get apiresource from unstructured: ${apiVersion}, Kind=${kind}`)
   const path = name === "" ? collectionPath(type, namespace) : objectPath(type, namespace, name)
-  return unlessMissing(yield* client.attempt("GET", path)) ?? {}
+  return unlessMissing(yield* client.raw("GET", path)) ?? {}
 }

@@ -92,7 +92,7 @@ export const isSameObject = (a: Target, b: Target): boolean =>
 
 export function* liveObject({ client }: Cluster, target: Target): Run<JsonObject | undefined> {
   if (target.name === "") throw commandError("resource name may not be empty")
-  return unlessMissing(yield* client.attempt("GET", pathOf(target))) as JsonObject | undefined
+  return unlessMissing(yield* client.attempt("GET", pathOf(target)))
 }
 
 /** Refuses objects that exist already and are not marked as the release's. */
@@ -173,7 +173,7 @@ export const isKept = (object: JsonObject): boolean =>
 export function* deleteObject({ client }: Cluster, target: Target, propagationPolicy = "Background"): Run<void> {
   if (target.name === "") return
   unlessMissing(
-    yield* client.attempt("DELETE", pathOf(target), { apiVersion: "v1", kind: "DeleteOptions", propagationPolicy }),
+    yield* client.raw("DELETE", pathOf(target), { apiVersion: "v1", kind: "DeleteOptions", propagationPolicy }),
   )
 }
 

@@ -111,7 +111,7 @@ export function* updateRecord({ client }: Cluster, release: Release): Run<void> 
 }
 
 export function* deleteRecord({ client }: Cluster, release: Release): Run<void> {
-  unlessMissing(yield* client.attempt("DELETE", objectPath(secrets(), release.namespace, secretName(release))))
+  unlessMissing(yield* client.raw("DELETE", objectPath(secrets(), release.namespace, secretName(release))))
 }
 
 /** Makes room for one more revision, but keeps the last one that is deployed. A limit of 0 keeps all. */

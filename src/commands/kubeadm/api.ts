@@ -2,7 +2,7 @@ import { builtinRegistry } from "../../core/api/kinds/index.ts"
 import { collectionPath, objectPath } from "../../core/api/path.ts"
 import { assert } from "../../core/base/assert.ts"
 import { listAt, nameOf, textAt } from "../../core/base/json-path.ts"
-import type { JsonObject } from "../../core/base/json.ts"
+import type { Json, JsonObject } from "../../core/base/json.ts"
 import { millis, minutes, seconds, type Micros } from "../../core/base/time.ts"
 import { kubeconfigPath } from "../../machine/config/kubeadm/kubeconfigs.ts"
 import { Client, isNotFound, type Attempt } from "../kubectl/client.ts"
@@ -79,10 +79,10 @@ export class Api {
     if (!isTaken(created)) bodyOf(created)
   }
 
-  *#request(method: Request["method"], path: string, body?: JsonObject, contentType?: string): Step<Attempt> {
+  *#request(method: Request["method"], path: string, body?: JsonObject, contentType?: string): Step<Attempt<Json>> {
     const deadline = (yield* now()) + this.#timeout
     for (;;) {
-      const result = yield* this.#client.attempt(method, path, body, contentType)
+      const result = yield* this.#client.raw(method, path, body, contentType)
       if (result.ok) return result
       if (!isTransient(result.failure) || (yield* now()) + retryInterval > deadline)
         return { ok: false, failure: inGoWords(result.failure, method, path) }
@@ -94,7 +94,7 @@ export class Api {
 const isTransient = (failure: Failure): boolean =>
   failure.type === "unreachable" || (failure.type === "status" && (failure.status.code ?? 0) >= 500)
 
-const isTaken = (result: Attempt): boolean =>
+const isTaken = (result: Attempt<Json>): boolean =>
   !result.ok && result.failure.type === "status" && result.failure.status.reason === "AlreadyExists"
 
 /** kubeadm prints a network error as Go's HTTP client reports it, without kubectl's advice. */
@@ -104,7 +104,7 @@ function inGoWords(failure: Failure, method: string, path: string): Failure {
   return { type: "text", message: `${verb} "${failure.server}${path}": ${failure.error.message}` }
 }
 
-function bodyOf(result: Attempt): JsonObject {
+function bodyOf(result: Attempt<Json>): JsonObject {
   if (!result.ok) throw new CommandError([result.failure])
   return result.body as JsonObject
 }

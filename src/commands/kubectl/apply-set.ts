@@ -1,7 +1,6 @@
 // `kubectl apply --prune --applyset`: a parent object records which kinds belong to the set, and a label marks its
 // members. https://kubernetes.io/docs/tasks/manage-kubernetes-objects/declarative-config/
 import { goQuote } from "../../core/api/go-text.ts"
-import type { ApiObject } from "../../core/api/meta.ts"
 import { objectPath, queryText } from "../../core/api/path.ts"
 import type { ResourceType } from "../../core/api/resource-type.ts"
 import { digest } from "../../core/api/x509/certificates.ts"
@@ -89,7 +88,7 @@ function* storedScope(call: Call, { parent, name, id }: ApplySet): Run<Scope | u
   const found = yield* call.client.attempt("GET", objectPath(parent, call.namespace, name))
   if (!found.ok && isNotFound(found.failure)) return undefined
   if (!found.ok) throw new CommandError([found.failure])
-  const { labels = {}, annotations = {} } = (found.body as ApiObject).metadata
+  const { labels = {}, annotations = {} } = found.body.metadata
   const subject = `ApplySet parent object "${parent.plural}./${name}"`
   const [tool] = annotations[toolingAnnotation]?.split("/") ?? []
   if (tool === undefined)

@@ -14,7 +14,9 @@ import type { Connection } from "./kubeconfig.ts"
 import type { RequestLog } from "./request-log.ts"
 
 export type Query = Parameters<typeof queryText>[0]
-export type Attempt = { readonly ok: true; readonly body: Json } | { readonly ok: false; readonly failure: Failure }
+export type Attempt<Content = ApiObject> =
+  | { readonly ok: true; readonly body: Content }
+  | { readonly ok: false; readonly failure: Failure }
 
 /** Options for getting one object. */
 export interface GetOptions {
@@ -51,13 +53,18 @@ export class Client {
     return this.#connection.withinMicros
   }
 
-  /** Sends a request. Errors are returned, not thrown. */
-  *attempt(method: Request["method"], path: string, body?: Json, contentType?: string): Run<Attempt> {
+  /** Sends a request that reads or writes one object, and returns that object. Errors are returned, not thrown. */
+  *attempt(method: "GET" | "POST" | "PUT" | "PATCH", path: string, body?: Json, contentType?: string): Run<Attempt> {
+    return (yield* this.raw(method, path, body, contentType)) as Attempt
+  }
+
+  /** Like {@link attempt}, for a request whose response may be something else, such as a log, a list or a Status. */
+  *raw(method: Request["method"], path: string, body?: Json, contentType?: string): Run<Attempt<Json>> {
     const outcome = yield* this.#perform("http", this.#request(method, path, { body, contentType }))
     const location = "error" in outcome || outcome.status !== 301 ? undefined : outcome.headers["location"]
     // Follow a redirect within the server, because the proxy subresources redirect to the same path with a trailing
     // slash.
-    if (method === "GET" && location?.startsWith("/") && location !== path) return yield* this.attempt(method, location)
+    if (method === "GET" && location?.startsWith("/") && location !== path) return yield* this.raw(method, location)
     return yield* this.#toAttempt(outcome)
   }
 
@@ -81,12 +88,12 @@ export class Client {
   }
 
   /** Sends a GET with the given Accept header. Errors are returned, not thrown. */
-  *fetch(path: string, accept: string): Run<Attempt> {
+  *fetch(path: string, accept: string): Run<Attempt<Json>> {
     return yield* this.#toAttempt(yield* this.#perform("http", this.#request("GET", path, { accept })))
   }
 
   /** Opens a stream and returns its initial response. A command can have only one stream open. */
-  *watch(path: string, accept = "application/json"): Run<Attempt> {
+  *watch(path: string, accept = "application/json"): Run<Attempt<Json>> {
     return yield* this.#toAttempt(yield* this.#perform("watch", this.#request("GET", path, { accept })))
   }
 
@@ -94,7 +101,7 @@ export class Client {
    * Opens a bidirectional stream, as for `kubectl exec`. The command then sends input by yielding an "upload" request
    * to the terminal.
    */
-  *upgrade(path: string): Run<Attempt> {
+  *upgrade(path: string): Run<Attempt<Json>> {
     const request = this.#request("POST", path, {})
     return yield* this.#toAttempt(
       yield* this.#perform("watch", { ...request, headers: { ...request.headers, upgrade: streamProtocol } }),
@@ -125,7 +132,7 @@ export class Client {
     }
   }
 
-  *#toAttempt(outcome: Outcome): Run<Attempt> {
+  *#toAttempt(outcome: Outcome): Run<Attempt<Json>> {
     if ("error" in outcome)
       return {
         ok: false,
@@ -138,7 +145,7 @@ export class Client {
 
   /** Sends a request and throws a CommandError if it fails. */
   *send(method: Request["method"], path: string, body?: Json, contentType?: string): Run<Json> {
-    const attempt = yield* this.attempt(method, path, body, contentType)
+    const attempt = yield* this.raw(method, path, body, contentType)
     if (!attempt.ok) throw new CommandError([attempt.failure])
     return attempt.body
   }
@@ -147,12 +154,14 @@ export class Client {
    * Gets an object, in the format that `accept` asks for. If it is not found because its namespace does not exist,
    * returns the namespace's NotFound error instead.
    */
+  get(kind: ResourceType, namespace: string, name: string): Run<Attempt>
+  get(kind: ResourceType, namespace: string, name: string, options: GetOptions): Run<Attempt<Json>>
   *get(
     kind: ResourceType,
     namespace: string,
     name: string,
     { accept = "application/json", query = {}, subresource = "" }: GetOptions = {},
-  ): Run<Attempt> {
+  ): Run<Attempt<Json>> {
     const nameError = validateName(name)
     if (nameError) return { ok: false, failure: nameError }
     const attempt = yield* this.fetch(objectPath(kind, namespace, name, subresource) + queryText(query), accept)

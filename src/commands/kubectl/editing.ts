@@ -211,7 +211,7 @@ function* sendRound(
         message: "At least one of apiVersion, kind and name was changed",
       })
     const response = yield* options.send(subject, object, patch, contentType)
-    if (response.ok) yield* report(call, subject.kind, response.body as JsonObject, "edited")
+    if (response.ok) yield* report(call, subject.kind, response.body, "edited")
     else {
       const { failure } = response
       const reason = failure.type === "status" ? failure.status.reason : undefined

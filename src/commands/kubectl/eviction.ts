@@ -83,7 +83,7 @@ function* evict(call: Call, pod: Pod, timedOut: boolean, timeout: Micros): Run<S
     metadata: { name, namespace },
     deleteOptions: deleteOptions(call),
   }
-  const response = yield* call.client.attempt("POST", objectPath(kind, namespace, name, "eviction"), eviction)
+  const response = yield* call.client.raw("POST", objectPath(kind, namespace, name, "eviction"), eviction)
   if (response.ok) return dry ? undefined : { pod, next: "look", after: 0 }
   if (isNotFound(response.failure)) return undefined
   const why = textOf(response.failure)
@@ -122,7 +122,7 @@ function* deleteAll(call: Call, pods: readonly Pod[]): Run<string | undefined> {
   for (const {
     metadata: { name, namespace = "" },
   } of pods) {
-    const response = yield* call.client.attempt("DELETE", objectPath(kind, namespace, name), {
+    const response = yield* call.client.raw("DELETE", objectPath(kind, namespace, name), {
       kind: "DeleteOptions",
       apiVersion: "v1",
       ...deleteOptions(call),

@@ -94,7 +94,7 @@ export function* sendGenerated(
   const response = yield* call.client.attempt("POST", collectionPath(kind, call.namespace) + query, body)
   if (!response.ok)
     throw new CommandError([errorPrefix === "" ? response.failure : wrapFailure(response.failure, errorPrefix)])
-  return { object: response.body as JsonObject, order: "by name" }
+  return { object: response.body, order: "by name" }
 }
 
 /** Reports that an object was created, or prints it in the `-o` format. */

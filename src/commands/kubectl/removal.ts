@@ -80,7 +80,7 @@ export function* remove(
       ...(settings.dryRun === "server" ? { dryRun: ["All"] } : {}),
     }
     const query = settings.dryRun === "server" ? queryText({ dryRun: "All" }) : ""
-    const response = yield* call.client.attempt("DELETE", objectPath(kind, namespace, name) + query, {
+    const response = yield* call.client.raw("DELETE", objectPath(kind, namespace, name) + query, {
       kind: "DeleteOptions",
       apiVersion: "v1",
       ...options,

@@ -48,7 +48,7 @@ export const replicaSetsOf = (call: Call, deployment: ApiObject): Run<readonly R
 
 function* owned<T extends ApiObject>(call: Call, plural: string, owner: ApiObject): Run<readonly T[]> {
   const kind = (yield* call.discovery.types()).byName(plural)
-  const { spec } = owner as unknown as { spec?: { selector?: SelectorObject } }
+  const { spec }: ApiObject & { spec?: { selector?: SelectorObject } } = owner
   const selector = fromObject(spec?.selector ?? {})
   if (!kind || !selector.ok) return []
   const { items } = yield* call.client.list(kind, owner.metadata.namespace ?? "", {

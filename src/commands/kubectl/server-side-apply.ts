@@ -1,7 +1,7 @@
 import { difference, leaf, readFieldSet, setOfPaths, union } from "../../core/api/field-management/field-set.ts"
 import type { ApiObject, ManagedFieldsEntry } from "../../core/api/meta.ts"
 import { objectPath, queryText } from "../../core/api/path.ts"
-import { equalJson, type Json, type JsonObject } from "../../core/base/json.ts"
+import { equalJson, type JsonObject } from "../../core/base/json.ts"
 import { printError, type Run } from "../../machine/command-kit/effects.ts"
 import { isConflict, validateName, type Attempt } from "./client.ts"
 import type { Call } from "./command.ts"
@@ -89,16 +89,15 @@ const warn = (what: string, failure: Failure): Run<void> =>
   )
 
 const annotationPath = setOfPaths(["metadata", "annotations", lastAppliedAnnotation])
-const metadataOf = (object: Json): ApiObject["metadata"] => (object as ApiObject).metadata
 
-const annotationOwners = (object: Json, operation: string): readonly ManagedFieldsEntry[] =>
-  (metadataOf(object).managedFields ?? []).filter(
+const annotationOwners = (object: ApiObject, operation: string): readonly ManagedFieldsEntry[] =>
+  (object.metadata.managedFields ?? []).filter(
     (entry) => entry.operation === operation && !difference(annotationPath, readFieldSet(entry.fieldsV1)),
   )
 
 /** Gives the annotation of client-side apply a manager of its own, so that the migration does not remove it. */
-function* keepLastApplied(call: Call, manifest: Manifest, object: Json, options: WriteOptions): Run<Attempt> {
-  const { name, namespace, annotations } = metadataOf(object)
+function* keepLastApplied(call: Call, manifest: Manifest, object: ApiObject, options: WriteOptions): Run<Attempt> {
+  const { name, namespace, annotations } = object.metadata
   const text = annotations?.[lastAppliedAnnotation]
   if (applyManagerOf(call) !== defaultManager || text === undefined || annotationOwners(object, "Apply").length > 0)
     return { ok: true, body: object }
@@ -114,12 +113,17 @@ function* keepLastApplied(call: Call, manifest: Manifest, object: Json, options:
 const migrationAttemptsMax = 5
 
 /** Moves the fields of the managers that wrote the annotation to the applier. Undefined if there are none. */
-function* migrateOwners(call: Call, manifest: Manifest, first: Json, options: WriteOptions): Run<Attempt | undefined> {
+function* migrateOwners(
+  call: Call,
+  manifest: Manifest,
+  first: ApiObject,
+  options: WriteOptions,
+): Run<Attempt | undefined> {
   const clientSide = new Set(annotationOwners(first, "Update").map(({ manager }) => manager))
   const fieldManager = applyManagerOf(call)
   let object = first
   for (let attempt = 1; ; attempt++) {
-    const { managedFields = [], resourceVersion = "" } = metadataOf(object)
+    const { managedFields = [], resourceVersion = "" } = object.metadata
     const entries = [...clientSide].reduce((all, from) => reassigned(all, from, fieldManager), managedFields)
     if (equalJson(entries, managedFields)) return undefined
     const patch = [

@@ -80,7 +80,7 @@ function* setOne(
   }
   const response = yield* patchSubject(call, subject, patch, strategic, dryRunOf(call))
   if (!response.ok) return [errorPrefix === undefined ? response.failure : wrapFailure(response.failure, errorPrefix)]
-  yield* report(call, kind, response.body as JsonObject, done)
+  yield* report(call, kind, response.body, done)
   return []
 }
 

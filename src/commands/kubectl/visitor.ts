@@ -32,7 +32,7 @@ export function* eachSubject(
     const found: Attempt = target.object
       ? { ok: true, body: target.object }
       : yield* call.client.get(target.kind, target.namespace, target.name)
-    const failure = found.ok ? yield* work({ ...target, object: found.body as ApiObject }) : found.failure
+    const failure = found.ok ? yield* work({ ...target, object: found.body }) : found.failure
     if (failure) failures.push(failure)
   }
   if (failures.length > 0) throw new CommandError(failures)

@@ -59,7 +59,7 @@ export function* watchUntil(call: Call, target: Target, from: string, within: Mi
   }
 }
 
-const isStatus = (attempt: Attempt, code: number): boolean =>
+const isStatus = (attempt: Attempt<unknown>, code: number): boolean =>
   !attempt.ok && attempt.failure.type === "status" && attempt.failure.status.code === code
 
 const watchPath = ({ kind, namespace, name }: Target, version: string): string =>
@@ -101,7 +101,7 @@ interface ListFailure {
 }
 
 function* relist({ client }: Call, { kind, namespace, name }: Target): Run<CurrentState | ListFailure> {
-  const now = yield* client.attempt(
+  const now = yield* client.raw(
     "GET",
     collectionPath(kind, namespace) + queryText({ fieldSelector: `metadata.name=${name}` }),
   )

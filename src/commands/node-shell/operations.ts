@@ -40,6 +40,12 @@ import { hasHaproxy } from "./haproxy.ts"
 import { sendToInit } from "./systemd/daemons.ts"
 import { maskOf } from "../../core/sim/unit-masks.ts"
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    nodeShell: { readonly type: "node-shell/synced" }
+  }
+}
+
 export interface NodeFacts {
   readonly name: string
   readonly address: string

@@ -1,25 +1,25 @@
 import { isObject, type Json, type JsonObject } from "./json.ts"
 
 /** The text at a path of an object, or "". */
-export function textAt(object: JsonObject | undefined, ...path: readonly string[]): string {
+export function textAt(object: Json | undefined, ...path: readonly string[]): string {
   return text(valueAt(object, path))
 }
 
 /** The number at a path of an object, or 0. */
-export function numberAt(object: JsonObject | undefined, ...path: readonly string[]): number {
+export function numberAt(object: Json | undefined, ...path: readonly string[]): number {
   const value = valueAt(object, path)
   return typeof value === "number" ? value : 0
 }
 
 /** The objects in the list at a path, or an empty list. */
-export function listAt(object: JsonObject | undefined, ...path: readonly string[]): readonly JsonObject[] {
+export function listAt(object: Json | undefined, ...path: readonly string[]): readonly JsonObject[] {
   const value = valueAt(object, path)
   return Array.isArray(value) ? value.filter(isObject) : []
 }
 
 export const nameOf = (object: JsonObject | undefined): string => textAt(object, "metadata", "name")
 
-export const valueAt = (object: JsonObject | undefined, path: readonly string[]): Json | undefined =>
+export const valueAt = (object: Json | undefined, path: readonly string[]): Json | undefined =>
   path.reduce<Json | undefined>((value, key) => (isObject(value) ? value[key] : undefined), object)
 
 export const text = (value: Json | undefined): string => (typeof value === "string" ? value : "")

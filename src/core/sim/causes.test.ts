@@ -2,7 +2,7 @@ import { expect, it } from "vitest"
 import { seconds, type Micros } from "../base/time.ts"
 import { clientHost, EchoWorld, serverHost } from "../../dev/testing/echo.ts"
 import { Causes } from "./causes.ts"
-import { actorId, eventId, hostOf, nothing, outside, slotOf, type Body, type Event, type HostId } from "./types.ts"
+import { actorId, eventId, hostOf, nothing, outside, slotOf, type Event, type HostId } from "./types.ts"
 
 const send = (causes: Causes, from: number, seq: number, cause: number): void =>
   causes.sent(
@@ -13,7 +13,7 @@ const send = (causes: Causes, from: number, seq: number, cause: number): void =>
       to: actorId(2 as HostId, 3),
       incarnation: 0,
       timer: seq % 2 === 0 ? "t" : "",
-      body: { type: "b" } as Body,
+      body: { type: "signal/term" },
       cause,
       followed: false,
     } as Event,
@@ -28,7 +28,7 @@ it("finds an event and its evidence by sender and sequence number", () => {
   send(causes, 1, 4, nothing)
   causes.explained(eventId(1 as HostId, 4), { say: "why", read: [] }, 4)
   causes.explained(eventId(1 as HostId, 4), { say: "later", read: [] }, 5)
-  const common = { host: 1, process: "p", toHost: 2, toSlot: 3, what: "b" }
+  const common = { host: 1, process: "p", toHost: 2, toSlot: 3, what: "signal/term" }
   expect(causes.trace(eventId(1 as HostId, 5), 60 as Micros)).toEqual({
     steps: [
       {

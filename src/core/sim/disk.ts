@@ -20,7 +20,7 @@ export interface DiskState {
 }
 
 /** Adds `micros` to every sync of a host's disk, until the same `id` is sent with 0. Reboots do not end it. */
-export interface DiskDelay extends Body {
+export interface DiskDelay {
   readonly type: "disk/delay"
   readonly id: string
   readonly micros: number
@@ -35,10 +35,16 @@ export function setDelay(disk: DiskState, delay: DiskDelay): void {
 }
 
 /** Arrives when a sync is done; the kernel makes the writes durable, then delivers `done`. */
-export interface DiskSynced extends Body {
+export interface DiskSynced {
   readonly type: "disk/synced"
   readonly sync: number
   readonly done: Body
+}
+
+declare module "./types.ts" {
+  interface Messages {
+    disk: DiskDelay | DiskSynced
+  }
 }
 
 /** Creates a disk with these files, already synced. */

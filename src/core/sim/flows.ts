@@ -2,7 +2,7 @@ import { assert } from "../base/assert.ts"
 import { deepFreeze } from "../base/freeze.ts"
 import { Table } from "../base/table.ts"
 import type { Micros } from "../base/time.ts"
-import type { Body, Context } from "./types.ts"
+import type { Context } from "./types.ts"
 
 /**
  * The requests that every flow (see {@link Flow}) can make: to sleep, draw a random number or read the clock. Each
@@ -34,9 +34,15 @@ export interface Flows {
   readonly running: Table<number, FlowRecord>
 }
 
-export interface FlowTimer extends Body {
+export interface FlowTimer {
   readonly type: "flow/wake"
   readonly flow: number
+}
+
+declare module "./types.ts" {
+  interface Messages {
+    flows: FlowTimer
+  }
 }
 
 /**

@@ -12,6 +12,12 @@ export type ForkExit = { readonly type: "fork/exit"; readonly result: Json }
 /** The result of a copy, or why it has none. */
 export type ForkEnded = { readonly type: "fork/ended" } & ({ readonly result: Json } | { readonly error: string })
 
+declare module "./types.ts" {
+  interface Messages {
+    fork: ForkEnded
+  }
+}
+
 export const forkTimeMax = minutes(15)
 const forkEventsMax = 2_000_000
 /** A copy runs at most this far past its exit. */

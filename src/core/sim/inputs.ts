@@ -42,6 +42,12 @@ export type InitBody =
   | { readonly type: "init/boot"; readonly life: number }
   | { readonly type: "init/start" | "init/force"; readonly process: string; readonly life: number }
 
+declare module "./types.ts" {
+  interface Messages {
+    kernelInputs: HostInput | ReseedInput | InitBody
+  }
+}
+
 const hostInputTypes: readonly string[] = [
   "host/crash",
   "host/hang",
@@ -60,7 +66,7 @@ const processInputTypes: readonly string[] = [
   "process/mend",
 ]
 
-export const isHostInput = (body: Body): body is HostInput =>
+export const isHostInput = (body: { readonly type: string }): body is HostInput =>
   hostInputTypes.includes(body.type) || processInputTypes.includes(body.type)
-export const isMachineInput = (body: Body): boolean => hostInputTypes.includes(body.type)
+export const isMachineInput = (body: { readonly type: string }): boolean => hostInputTypes.includes(body.type)
 export const isInitBody = (body: Body): body is InitBody => body.type.startsWith("init/")

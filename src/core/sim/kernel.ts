@@ -7,7 +7,7 @@ import { never, type Micros } from "../base/time.ts"
 import { Fork, forkTimer } from "./fork.ts"
 import { fold } from "./hash-chains.ts"
 import { ActorContext } from "./context.ts"
-import { makeDurable, type DiskSynced } from "./disk.ts"
+import { makeDurable } from "./disk.ts"
 import {
   copyActor,
   copyHost,
@@ -496,7 +496,7 @@ export class Kernel implements KernelApi {
       return this.observer?.dropped?.(event, "host down")
     }
     // A sync completes even if the process that requested it is gone or frozen.
-    if (event.body.type === "disk/synced") makeDurable(host.disk, (event.body as DiskSynced).sync)
+    if (event.body.type === "disk/synced") makeDurable(host.disk, event.body.sync)
     if (host.condition === "hung") return hold(host, event)
     const target = slot === 0 ? this.#boundTo(host, event.body) : slot
     const actor = target === undefined ? undefined : this.ownActor(host, target)
@@ -535,7 +535,7 @@ export class Kernel implements KernelApi {
     if (event.timer !== "") actor.timers.delete(event.timer)
     const program = this.setup.programs[actor.program]
     assert(program, "there is no such program", actor.program)
-    const body = event.body.type === "disk/synced" ? (event.body as DiskSynced).done : event.body
+    const body = event.body.type === "disk/synced" ? event.body.done : event.body
     const before = this.#context.enter(host, actor)
     this.#context.now = this.#now
     program.handle(actor.state, body, this.#context)

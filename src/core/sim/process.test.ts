@@ -12,12 +12,29 @@ import {
   processWatch,
   type Body,
   type Event,
-  type FileChanged,
   type HostId,
   type HostSpec,
   type Program,
 } from "./types.ts"
 import { World } from "./world.ts"
+
+declare module "./types.ts" {
+  interface Messages {
+    processTest: {
+      readonly type:
+        | "turn"
+        | "sent before"
+        | "armed before"
+        | "synced"
+        | "armed after"
+        | "sent after"
+        | "again"
+        | "postpone"
+        | "meanwhile"
+        | "later"
+    }
+  }
+}
 
 const host = 3 as HostId
 const handledBy = (world: World): Event[] => {
@@ -172,7 +189,7 @@ describe("a frozen machine", () => {
       kernel.observer = { sent: ({ at, timer }) => void (arrival = timer === "" ? at : arrival) }
     net.send(serverHost, { type: "push", n: 2 })
     net.world.run((net.world.now + 1) as Micros)
-    net.world.input(actorId(clientHost, 0), { type: `${what}/resume`, process: "client" } as Body, arrival)
+    net.world.input(actorId(clientHost, 0), { type: `${what}/resume`, process: "client" }, arrival)
     net.world.run(seconds(3))
     expect(
       net.received(clientHost, "chunk").flatMap(([, delivery]) => (delivery.type === "chunk" ? delivery.items : [])),
@@ -254,9 +271,9 @@ it("a resumed process skips a held timer that an earlier held event replaced", (
     received.push([body.type, context.now / 1_000_000])
     if (body.type === "postpone") context.timer("turn", (context.now + 5_000_000) as Micros, { type: "turn" })
   })
-  world.input(itsHost, { type: "process/hang", process: "lone" } as Body, 500_000 as Micros)
+  world.input(itsHost, { type: "process/hang", process: "lone" }, 500_000 as Micros)
   world.input(lone, { type: "postpone" }, 600_000 as Micros)
-  world.input(itsHost, { type: "process/resume", process: "lone" } as Body, seconds(2))
+  world.input(itsHost, { type: "process/resume", process: "lone" }, seconds(2))
   world.run(seconds(10))
   expect(received).toEqual([
     ["postpone", 2],
@@ -307,7 +324,7 @@ describe("a process that is kept running by a manifest file, like a static Pod",
     handle(state, body) {
       state.notifications = Object.freeze([
         ...state.notifications,
-        body.type === "file/changed" ? (body as FileChanged).file : body.type,
+        body.type === "file/changed" ? body.file : body.type,
       ])
     },
   }

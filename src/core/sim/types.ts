@@ -26,10 +26,29 @@ export const hostOf = (actor: ActorId): HostId => Math.floor(actor / slotsPerHos
 export const slotOf = (actor: ActorId): number => actor % slotsPerHost
 export const eventId = (from: HostId, seq: number): EventId => (from * eventsPerHost + seq) as EventId
 
-/** An event's payload: plain, frozen data with a type. */
-export interface Body {
-  readonly type: string
+/**
+ * Every message and timer that an actor can receive. A file adds its own beside their types, under a key of its choice:
+ *
+ *     declare module "../core/sim/types.ts" {
+ *       interface Messages {
+ *         prober: ProbeTimer | { readonly type: "probe/reset" }
+ *       }
+ *     }
+ *
+ * There is one list for all programs, because any of them can receive a signal, a packet or a library's timer.
+ */
+export interface Messages {
+  kernel: TermSignal | HangupSignal | ProcessEnded | ProcessStateChanged | Impaired | FileChanged | PowerChanged
 }
+
+/** An event's payload: plain, frozen data. Compare its `type` to narrow it. */
+export type Body = Messages[keyof Messages]
+
+/** Narrows a message to a family of types, such as "csi/". */
+export const hasPrefix = <Prefix extends string>(
+  body: Body,
+  prefix: Prefix,
+): body is Extract<Body, { readonly type: `${Prefix}${string}` }> => body.type.startsWith(prefix)
 
 /**
  * A message or timer. Events are processed in the total order (at, from, seq), whichever worker runs them. `timer` is
@@ -228,22 +247,29 @@ export interface Context {
 
 export type DiskReader = Pick<Disk, "read" | "entries">
 
-/** A program that a process can run. Handlers are synchronous; a program changes its own state record in place. */
-export interface Program<S extends State = State> {
+/**
+ * A program that a process can run. Handlers are synchronous; a program changes its own state record in place.
+ * `Config` is what its {@link Unit} or its parent passes to it. They name the program, so the compiler cannot check that.
+ */
+export interface Program<S extends State = State, Config extends Json = Json> {
   readonly name: string
   /** Whether stopping it sends {@link TermSignal} and allows a grace period, instead of killing it immediately. */
   readonly graceful?: boolean
   /** Returns the initial state of a new incarnation. It may send messages and set timers. */
-  start(context: Context, config: Json): S
+  start(context: Context, config: Config): S
   handle(state: S, body: Body, context: Context): void
 }
 
-export interface TermSignal extends Body {
+export interface TermSignal {
   readonly type: "signal/term"
 }
 
+interface HangupSignal {
+  readonly type: "signal/hup"
+}
+
 /** Sent to a parent process when its child exits. */
-export interface ProcessEnded extends Body {
+export interface ProcessEnded {
   readonly type: "process/ended"
   readonly actor: ActorId
   readonly name: string
@@ -254,7 +280,7 @@ export interface ProcessEnded extends Body {
  * Sent to the process that has bound {@link processWatch} when a process freezes or resumes, or an init unit exits or
  * starts.
  */
-export interface ProcessStateChanged extends Body {
+export interface ProcessStateChanged {
   readonly type: "process/halted" | "process/continued" | "unit/ended" | "unit/began"
   readonly actor: ActorId
   readonly name: string
@@ -264,7 +290,7 @@ export interface ProcessStateChanged extends Body {
  * Simulates the loss or return of a process's dependency. A server responds with errors while `failing`. Other programs
  * ignore it.
  */
-export interface Impaired extends Body {
+export interface Impaired {
   readonly type: "process/impaired"
   readonly failing: boolean
 }
@@ -309,7 +335,7 @@ export interface FileManagedProcess {
  * Sent when a file is changed from outside, as inotify would report it. The receiver is the process that has bound the
  * name that {@link noticeOf} gives for the file's directory.
  */
-export interface FileChanged extends Body {
+export interface FileChanged {
   readonly type: "file/changed"
   readonly file: string
 }
@@ -331,7 +357,7 @@ export const processWatch = noticeOf("/proc")
 export interface MachineImage {
   readonly disk: Readonly<Record<string, unknown>>
   /** An input that the machine sends to itself after its first boot, as cloud-init would. */
-  readonly firstBoot?: Body
+  readonly firstBoot?: Extract<Body, { readonly type: "terminal/line" }>
 }
 
 export interface HostSpec {
@@ -360,7 +386,7 @@ export interface HostSpec {
   readonly spare?: true
 }
 
-export interface PowerChanged extends Body {
+export interface PowerChanged {
   readonly type: "hypervisor/power"
   readonly host: HostId
   readonly on: boolean

@@ -41,7 +41,7 @@ const end = seconds(30)
 const setupOf = (seed: number): Setup => gossipSetup(seed, true)
 
 function inputOf({ host, word }: Fault): { to: ActorId; body: Body } {
-  if (word === "net/unrule") return { to: 0 as ActorId, body: { type: word, id: "cut" } as Body }
+  if (word === "net/unrule") return { to: 0 as ActorId, body: { type: word, id: "cut" } }
   if (word === "net/rule")
     return {
       to: 0 as ActorId,
@@ -54,7 +54,7 @@ function inputOf({ host, word }: Fault): { to: ActorId; body: Body } {
           oneWay: host % 2 === 0,
           effect: { type: host % 3 === 0 ? "loss" : "partition", percent: 30 },
         },
-      } as Body,
+      },
     }
   return { to: actorId(host as HostId, 0), body: { type: word, process: "gossip" } as Body }
 }

@@ -11,7 +11,7 @@ import type { HttpRequest, HttpResponse } from "../../machine/net/http.ts"
 import { call, cancel, receive, stream, type Handle } from "../../machine/net/rpc.ts"
 import { dial, noSockets, type Sockets } from "../../machine/net/sockets.ts"
 import type { Observer, Setup } from "../../core/sim/kernel-api.ts"
-import { actorId, type Body, type Context, type HostId, type HostSpec, type Program } from "../../core/sim/types.ts"
+import { actorId, type Context, type HostId, type HostSpec, type Program } from "../../core/sim/types.ts"
 import { World, type WorldCheckpoint } from "../../core/sim/world.ts"
 import { etcd } from "../../kubernetes/etcd/etcd.ts"
 
@@ -31,11 +31,15 @@ export interface Received {
   readonly value: unknown
 }
 
-type ClientCommand = Body &
-  (
-    | { readonly type: "request"; readonly n: number; readonly request: HttpRequest; readonly watch: boolean }
-    | { readonly type: "cancel"; readonly n: number }
-  )
+type ClientCommand =
+  | { readonly type: "request"; readonly n: number; readonly request: HttpRequest; readonly watch: boolean }
+  | { readonly type: "cancel"; readonly n: number }
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    testApiClient: ClientCommand
+  }
+}
 
 const client: Program<ScriptedState> = {
   name: "client",
@@ -241,7 +245,7 @@ export class ApiWorld {
   }
 
   cancel(n: number): void {
-    this.world.input(actorId(clientHost, 1), { type: "cancel", n } as Body)
+    this.world.input(actorId(clientHost, 1), { type: "cancel", n })
   }
 
   fault(
@@ -256,7 +260,7 @@ export class ApiWorld {
       | "host/restart",
     at?: Micros,
   ): void {
-    this.world.input(actorId(serverHost, 0), { type, process } as Body, at)
+    this.world.input(actorId(serverHost, 0), { type, process }, at)
   }
 
   get received(): readonly Received[] {

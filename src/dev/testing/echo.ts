@@ -39,12 +39,18 @@ export interface EchoState {
   connection: string
 }
 
-type ClientCommand = Body & {
+type ClientCommand = {
   readonly type: "dial" | "call" | "stream" | "say" | "push" | "upload" | "cancel"
   readonly n?: number
   readonly timeout?: Micros
   readonly address?: string
   readonly handle?: Handle
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    testEcho: ClientCommand
+  }
 }
 
 const record = (
@@ -118,7 +124,7 @@ export class EchoWorld {
   }
 
   send(host: HostId, command: Omit<ClientCommand, "type"> & { type: ClientCommand["type"] }): void {
-    this.world.input(actorId(host, 1), command as Body)
+    this.world.input(actorId(host, 1), command)
   }
 
   fault(type: string, host: HostId): void {
@@ -126,11 +132,11 @@ export class EchoWorld {
   }
 
   rule(rule: Omit<Rule, "id">): void {
-    this.world.input(0 as ActorId, { type: "net/rule", rule: { id: "test", ...rule } } as Body)
+    this.world.input(0 as ActorId, { type: "net/rule", rule: { id: "test", ...rule } })
   }
 
   heal(): void {
-    this.world.input(0 as ActorId, { type: "net/unrule", id: "test" } as Body)
+    this.world.input(0 as ActorId, { type: "net/unrule", id: "test" })
   }
 
   /** The deliveries of one type that the client or server has received so far. */

@@ -47,11 +47,15 @@ export interface Received {
   readonly value: unknown
 }
 
-type ClientCommand = Body &
-  (
-    | { readonly type: "ask"; readonly n: number; readonly request: EtcdRequest; readonly timeout?: Micros }
-    | { readonly type: "cancel"; readonly n: number }
-  )
+type ClientCommand =
+  | { readonly type: "etcd-client/ask"; readonly n: number; readonly request: EtcdRequest; readonly timeout?: Micros }
+  | { readonly type: "etcd-client/cancel"; readonly n: number }
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    testEtcdClient: ClientCommand
+  }
+}
 
 const client: Program<ClientState> = {
   name: "client",
@@ -63,16 +67,15 @@ const client: Program<ClientState> = {
   }),
   handle(state, body, context) {
     for (const delivery of receive(context, state.net, body) ?? []) onDelivery(state, context, delivery)
-    const command = body as ClientCommand
-    if (command.type === "ask") {
-      const { request, n, timeout = seconds(10) } = command
+    if (body.type === "etcd-client/ask") {
+      const { request, n, timeout = seconds(10) } = body
       const send =
         request.type === "watch"
           ? watch(context, state.net, state.etcd, request, n, timeout)
           : sendEtcdRequest(context, state.net, state.etcd, request, n, timeout)
       state.handles.set(n, send)
-    } else if (command.type === "cancel") {
-      const handle = state.handles.get(command.n)
+    } else if (body.type === "etcd-client/cancel") {
+      const handle = state.handles.get(body.n)
       if (handle) cancel(context, state.net, handle)
     }
   },
@@ -171,7 +174,7 @@ export class EtcdWorld {
   /** Makes a member's client send a request. Returns the number under which its responses are recorded. */
   send(request: EtcdRequest, at?: Micros, member = 1): number {
     const n = ++this.#requestCount
-    this.world.input(actorId((this.#members + member) as HostId, 1), { type: "ask", n, request } as Body, at)
+    this.world.input(actorId((this.#members + member) as HostId, 1), { type: "etcd-client/ask", n, request }, at)
     return n
   }
 
@@ -181,7 +184,7 @@ export class EtcdWorld {
   }
 
   cancel(n: number): void {
-    this.world.input(actorId((this.#members + 1) as HostId, 1), { type: "cancel", n } as Body)
+    this.world.input(actorId((this.#members + 1) as HostId, 1), { type: "etcd-client/cancel", n })
   }
 
   fault(
@@ -189,14 +192,14 @@ export class EtcdWorld {
     at?: Micros,
     member = 1,
   ): void {
-    this.world.input(actorId(member as HostId, 0), { type, process: "etcd" } as Body, at)
+    this.world.input(actorId(member as HostId, 0), { type, process: "etcd" }, at)
   }
 
   /** Partitions these members from the other members, but not from their clients. An empty list ends the partition. */
   cut(members: readonly number[], at?: Micros): void {
     const names = members.map((member) => this.#setup.hosts[member - 1]?.name ?? "")
     const others = this.#setup.hosts.slice(0, this.#members).flatMap(({ name }) => (names.includes(name) ? [] : [name]))
-    const body =
+    const body: Body =
       members.length === 0
         ? { type: "net/unrule", id: "cut" }
         : { type: "net/rule", rule: { id: "cut", from: names, to: others, effect: { type: "partition" } } }

@@ -45,11 +45,17 @@ export interface RecordedResponse {
   readonly body: Json
 }
 
-type RequestCommand = Body & {
+type RequestCommand = {
   readonly type: "ask"
   readonly n: number
   readonly ask: RequestOptions
   readonly asker: Requester
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    testFollower: RequestCommand
+  }
 }
 
 export const admin: Requester = requester({
@@ -80,15 +86,7 @@ const follower: Program<FollowerState> = {
       onInformerInput(context, net, client, self, what).forEach((change) =>
         state.changes.set(state.changes.size, deepFreeze(change)),
       )
-    if (body.type === "ask")
-      return sendRequest(
-        context,
-        net,
-        client,
-        (body as RequestCommand).asker,
-        (body as RequestCommand).ask,
-        (body as RequestCommand).n,
-      )
+    if (body.type === "ask") return sendRequest(context, net, client, body.asker, body.ask, body.n)
     const received = receiveReplies(context, net, client, body)
     if (!received) return isForInformer(self, body) ? updateInformer(body) : undefined
     for (const event of received.replies) {
@@ -180,7 +178,7 @@ export class FollowerWorld {
   /** Makes the writer send a request now. Returns its number. */
   send(request: RequestOptions, requester: Requester = admin): number {
     const n = ++this.#requestCount
-    this.world.input(actorId(writerHost, 1), deepFreeze({ type: "ask", n, ask: request, asker: requester }) as Body)
+    this.world.input(actorId(writerHost, 1), deepFreeze({ type: "ask", n, ask: request, asker: requester }))
     return n
   }
 
@@ -193,21 +191,18 @@ export class FollowerWorld {
     type: "process/kill" | "process/hang" | "process/resume" | "process/stop" | "process/start",
     process: "etcd" | "kube-apiserver",
   ): void {
-    this.world.input(actorId(1 as HostId, 0), { type, process } as Body)
+    this.world.input(actorId(1 as HostId, 0), { type, process })
   }
 
   partition(oneWay: boolean): void {
-    this.world.input(
-      0 as ActorId,
-      {
-        type: "net/rule",
-        rule: { id: "cut", from: ["control-plane"], to: ["follower"], oneWay, effect: { type: "partition" } },
-      } as Body,
-    )
+    this.world.input(0 as ActorId, {
+      type: "net/rule",
+      rule: { id: "cut", from: ["control-plane"], to: ["follower"], oneWay, effect: { type: "partition" } },
+    })
   }
 
   heal(): void {
-    this.world.input(0 as ActorId, { type: "net/unrule", id: "cut" } as Body)
+    this.world.input(0 as ActorId, { type: "net/unrule", id: "cut" })
   }
 
   get state(): FollowerState {

@@ -16,6 +16,12 @@ import {
 } from "../../core/sim/types.ts"
 import type { Split } from "../../core/sim/world.ts"
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    testGossip: { readonly type: "tick" | "saved" }
+  }
+}
+
 /**
  * The state of the program in a small simulation that tests the event loop (the kernel) and the network. Every host
  * makes calls, watches, writes to its disk and draws random numbers.
@@ -85,12 +91,7 @@ const faultInjector: Program = {
       type: "net/rule",
       rule: { id: "directed", from: [`host-${host}`], to: ["*"], effect: { type: "partition" } },
     } as Body
-    const faults = [
-      cut,
-      { type: "net/unrule", id: "directed" } as Body,
-      { type: "host/crash" },
-      { type: "host/restart" },
-    ]
+    const faults = [cut, { type: "net/unrule", id: "directed" }, { type: "host/crash" }, { type: "host/restart" }]
     const fault = faults[context.draw("deed", faults.length)] as Body
     context.send(fault.type.startsWith("net/") ? (0 as ActorId) : actorId(host, 0), 0, at, fault)
     context.backgroundTimer("deed", (context.now + seconds(1) + context.draw("pause", 3_000_000)) as Micros, tick)

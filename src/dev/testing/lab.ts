@@ -48,7 +48,7 @@ export class Lab {
   request(method: "GET" | "POST" | "PATCH" | "DELETE", path: string, body?: Json, plane = 1): void {
     this.world.input(
       actorId((this.#firstClient + plane - 1) as HostId, 1),
-      requestOf(++this.#requestCount, method, path, body) as Body,
+      requestOf(++this.#requestCount, method, path, body),
     )
   }
 
@@ -60,22 +60,19 @@ export class Lab {
   /** Runs a command on the laptop. */
   line(line: string): void {
     const laptop = this.world.kernels[0]?.hosts.find(({ spec }) => spec.name === "laptop")
-    this.world.input(
-      laptop?.actors[1]?.id as ActorId,
-      { type: "terminal/line", run: `${++this.#requestCount}`, line } as Body,
-    )
+    this.world.input(laptop?.actors[1]?.id as ActorId, { type: "terminal/line", run: `${++this.#requestCount}`, line })
   }
 
   /** Cuts a machine off from all others. */
   cut(host: string): void {
-    this.world.input(
-      0 as ActorId,
-      { type: "net/rule", rule: { id: "cut", from: [host], to: ["*"], effect: { type: "partition" } } } as Body,
-    )
+    this.world.input(0 as ActorId, {
+      type: "net/rule",
+      rule: { id: "cut", from: [host], to: ["*"], effect: { type: "partition" } },
+    })
   }
 
   heal(): void {
-    this.world.input(0 as ActorId, { type: "net/unrule", id: "cut" } as Body)
+    this.world.input(0 as ActorId, { type: "net/unrule", id: "cut" })
   }
 
   /** etcd's current revision. */

@@ -26,9 +26,9 @@ export class Laptop {
   }
 
   /** Sends an input to a machine, or to one of its processes. */
-  machine(name: string, body: object): void {
+  machine(name: string, body: Body): void {
     const index = this.world.kernels[0]?.hosts.findIndex(({ spec }) => spec.name === name) ?? -1
-    this.world.input(actorId((index + 1) as HostId, 0), body as Body)
+    this.world.input(actorId((index + 1) as HostId, 0), body)
   }
 
   /** Enters a command and returns its run ID. */
@@ -39,9 +39,9 @@ export class Laptop {
   }
 
   /** Sends an input to the console of `host`, or to the laptop's terminal if `host` is undefined. */
-  send(body: object, host?: string): void {
+  send(body: Body, host?: string): void {
     const members = (this.world.kernels[0]?.hosts ?? []).map(({ spec, removed }) => ({ spec, removed }))
-    this.world.input(terminalAt(host, members, this.#topology) ?? actorId(laptopOf(this.#topology), 1), body as Body)
+    this.world.input(terminalAt(host, members, this.#topology) ?? actorId(laptopOf(this.#topology), 1), body)
   }
 
   output(run: string): string {

@@ -5,7 +5,7 @@ import type { Micros } from "../../core/base/time.ts"
 import type { HttpRequest } from "../../machine/net/http.ts"
 import { end, listen, push, receive, respond, type Handle } from "../../machine/net/rpc.ts"
 import { noSockets, type Sockets } from "../../machine/net/sockets.ts"
-import type { Body, Program } from "../../core/sim/types.ts"
+import type { Program } from "../../core/sim/types.ts"
 
 /**
  * A scripted server's response to one request. A stream sends its chunks immediately, and then ends if `ends` is set.
@@ -27,10 +27,16 @@ export interface ReceivedRequest {
   readonly request: HttpRequest
 }
 
-interface LaterTimer extends Body {
+interface LaterTimer {
   readonly type: "scripted/later"
   readonly handle: Handle
   readonly items: readonly Json[]
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    testScriptedServer: LaterTimer
+  }
 }
 
 interface ScriptedState {
@@ -50,8 +56,7 @@ export function scriptedServer(scripts: Readonly<Record<string, readonly Scripte
       return { net: noSockets(), serverRequests: new Table() }
     },
     handle(state, body, context) {
-      if (body.type === "scripted/later")
-        return push(context, state.net, (body as LaterTimer).handle, (body as LaterTimer).items)
+      if (body.type === "scripted/later") return push(context, state.net, body.handle, body.items)
       for (const delivery of receive(context, state.net, body) ?? []) {
         if (delivery.type !== "request") continue
         const request = delivery.payload as HttpRequest

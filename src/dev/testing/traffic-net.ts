@@ -6,13 +6,20 @@ import { fabric } from "../../machine/net/fabric.ts"
 import { addInterface, setRoutes, setTables } from "../../machine/net/host-network.ts"
 import type { Chains, Rule } from "../../machine/net/netfilter.ts"
 import type { Setup } from "../../core/sim/kernel-api.ts"
-import type { Body, Context, HostSpec, Program, Unit } from "../../core/sim/types.ts"
+import type { Context, HostSpec, Program, Unit } from "../../core/sim/types.ts"
 import { trafficClient } from "../../world/traffic/client.ts"
 import type { FlowSpec, TrafficInput } from "../../world/traffic/flows.ts"
 
 /** An input that runs a callback in the context of the receiving process. */
-export interface CallbackInput extends Body {
+export interface CallbackInput {
+  readonly type: "do"
   readonly do: (context: Context) => void
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    testTraffic: CallbackInput | { readonly type: "status"; readonly status: number }
+  }
 }
 
 /** The state of a test Pod that answers on port 80 with a configurable status, and runs callback inputs. */
@@ -21,17 +28,16 @@ export interface PodState {
   status: number
 }
 
-const pod: Program<PodState> = {
+const pod: Program<PodState, string> = {
   name: "pod",
-  start(context, config) {
-    const address = config as string
+  start(context, address) {
     addInterface(context, address, { name: "veth", pod: context.name })
     context.bind(`tcp/${address}:80`)
     return { heard: 0, status: 200 }
   },
   handle(state, body, context) {
-    if (body.type === "do") (body as CallbackInput).do(context)
-    else if (body.type === "status") state.status = (body as unknown as { status: number }).status
+    if (body.type === "do") body.do(context)
+    else if (body.type === "status") state.status = body.status
     else if (isExchange(body)) {
       state.heard++
       if (state.status > 0)
@@ -39,7 +45,7 @@ const pod: Program<PodState> = {
           type: "container/outcome",
           tag: body.tag,
           result: { type: "http", status: state.status, body: "" },
-        } as Body)
+        })
     }
   },
 }
@@ -55,7 +61,7 @@ const machine: Program<{ heard: number }> = {
     return { heard: 0 }
   },
   handle(state, body, context) {
-    if (body.type === "do") (body as CallbackInput).do(context)
+    if (body.type === "do") body.do(context)
     else if (isDatagram(body) && body.passage) {
       state.heard++
       const { id, name } = body.payload as { id: number; name: string }

@@ -1,6 +1,7 @@
 import { assert } from "../../core/base/assert.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"
+import type { HostInput } from "../../core/sim/inputs.ts"
 import { openCluster } from "../../world/cluster/cluster.ts"
 import { laptopOf } from "../../world/cluster/hosts.ts"
 import { objectsOf } from "../../world/cluster/observe.ts"
@@ -69,8 +70,9 @@ export class WhyScript {
         rule: { id: `partition/${first}`, from: [first], to: ["*"], effect: { type: "partition" } },
       })
     else if (word === "heal") this.#input(0 as ActorId, { type: "net/unrule", id: `partition/${first}` })
-    else if (rest[1] === "on") this.#input(this.#machine(third), { type: `process/${word}`, process: first })
-    else this.#input(this.#machine(first), { type: `host/${word}` })
+    else if (rest[1] === "on")
+      this.#input(this.#machine(third), { type: `process/${word}`, process: first } as HostInput)
+    else this.#input(this.#machine(first), { type: `host/${word}` } as HostInput)
     return []
   }
 
@@ -83,8 +85,8 @@ export class WhyScript {
     })
   }
 
-  #input(to: ActorId, body: JsonObject): void {
-    this.past.world.input(to, body as unknown as Body)
+  #input(to: ActorId, body: Body): void {
+    this.past.world.input(to, body)
   }
 
   #machine(name: string): ActorId {

@@ -70,6 +70,12 @@ type TimerBody =
         | "apiserver/encryption"
     }
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    apiServer: TimerBody
+  }
+}
+
 /**
  * Creates the API server program for the given kinds and admission plugins. The program's config is a partial
  * `ApiServerConfig`. It connects to the etcd members in `config.etcd`, or by default to the one on its own host.

@@ -130,9 +130,7 @@ export function onDefinitionResponse(
   const [done, ...requests] = work.requests
   // A 409 or 404 needs no retry, because the concurrent change arrives as a watch event.
   if (code >= 300 && code !== 409 && code !== 404)
-    return context.timer(timerOf(name), plus(context.now, retry), { type: "apiserver/definition", name } as {
-      type: string
-    })
+    return context.timer(timerOf(name), plus(context.now, retry), { type: "apiserver/definition", name })
   if (requests.length > 0) return begin(driver, state, context, name, { ...work, requests })
   begin(driver, state, context, name, { ...work, requests: [] })
   if (done?.method === "DELETE") awaitObjectsDeleted(driver, state, context, name, true)
@@ -161,9 +159,6 @@ function awaitObjectsDeleted(
   const definition = definitionsIn(state).find(({ metadata }) => metadata.name === name)
   if (!definition) return
   const isLeft = objectsOf(state, definition).some(({ metadata }) => !isFresh || (metadata.finalizers?.length ?? 0) > 0)
-  if (isLeft)
-    context.timer(timerOf(name), plus(context.now, checkInterval), { type: "apiserver/definition", name } as {
-      type: string
-    })
+  if (isLeft) context.timer(timerOf(name), plus(context.now, checkInterval), { type: "apiserver/definition", name })
   else finish(driver, state, context, definition, state.upkeep.definitions[name]?.fingerprint ?? "")
 }

@@ -303,9 +303,7 @@ const isFresh = ({ feed }: ApiServerState, revision: number): boolean => feed.fi
 
 function waitUntil(state: ApiServerState, context: Context, flow: number, revision: number): "later" {
   state.waiting.set(flow, revision)
-  context.timer(`until/${flow}`, plus(context.now, freshnessTimeout), { type: "apiserver/until", flow } as {
-    type: string
-  })
+  context.timer(`until/${flow}`, plus(context.now, freshnessTimeout), { type: "apiserver/until", flow })
   return "later"
 }
 

@@ -2,7 +2,6 @@ import { describe, expect, it } from "vitest"
 import fc from "fast-check"
 import type { ApiObject, Status } from "../../core/api/meta.ts"
 import type { HttpResponse } from "../../machine/net/http.ts"
-import type { Packet } from "../../machine/net/sockets.ts"
 import type { Observer } from "../../core/sim/kernel-api.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"
 import { ApiWorld, eventsIn, receivedIn } from "../../dev/testing/apiserver.ts"
@@ -218,12 +217,7 @@ describe("over time", () => {
     let arrived = 0
     const observer: Observer = {
       handled: ({ body }, actor) =>
-        void (
-          actor === "kube-apiserver" &&
-          body.type === "packet" &&
-          (body as Packet).frame.type === "request" &&
-          arrived++
-        ),
+        void (actor === "kube-apiserver" && body.type === "packet" && body.frame.type === "request" && arrived++),
     }
     const world = new ApiWorld({ observer, config: { auditMax: 10_000 } })
     traffic(world, world.world.now, 800)

@@ -130,9 +130,15 @@ export type ApiReply =
   | { readonly type: "ended"; readonly tag: unknown }
   | { readonly type: "failed"; readonly tag: unknown; readonly error: NetError }
 
-interface ClientTimer extends Body {
+interface ClientTimer {
   readonly type: "client/send"
   readonly waiting: number
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    apiClient: ClientTimer
+  }
 }
 
 const apiServerPort = 6443
@@ -270,7 +276,7 @@ export function receiveReplies(
   body: Body,
 ): { readonly replies: readonly ApiReply[]; readonly others: readonly Delivery[] } | undefined {
   if (body.type === "client/send") {
-    sendWaiting(context, net, client, (body as ClientTimer).waiting)
+    sendWaiting(context, net, client, body.waiting)
     return { replies: [], others: [] }
   }
   const deliveries = receive(context, net, body)

@@ -4,6 +4,12 @@ import { candidate, type Candidate } from "./candidate.ts"
 import { ApiWorld } from "../../dev/testing/apiserver.ts"
 import type { Program } from "../../core/sim/types.ts"
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    candidateTest: { readonly type: "early" }
+  }
+}
+
 it("ignores the leader's timers until it is elected", () => {
   const calls: string[] = []
   const own = requester({

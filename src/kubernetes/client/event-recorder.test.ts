@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { minutes, seconds } from "../../core/base/time.ts"
 import { noSockets, type Sockets } from "../../machine/net/sockets.ts"
-import type { Body, Program } from "../../core/sim/types.ts"
+import type { Program } from "../../core/sim/types.ts"
 import { admin, FollowerWorld } from "../../dev/testing/follower.ts"
 import { scriptedServer, type ScriptedResponse } from "../../dev/testing/scripted-server.ts"
 import { apiClient, receiveReplies, type ApiClient } from "./api-client.ts"
@@ -22,7 +22,7 @@ interface EmitterState {
   readonly events: Recorder
 }
 
-interface Emit extends Body {
+interface Emit {
   readonly type: "say"
   readonly draft: EventDraft
 }

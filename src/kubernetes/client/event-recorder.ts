@@ -34,8 +34,14 @@ interface RecorderTag {
   readonly recorder: string
 }
 
-interface RecorderTimer extends Body, RecorderTag {
+interface RecorderTimer extends RecorderTag {
   readonly type: "recorder/again"
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    eventRecorder: RecorderTimer
+  }
 }
 
 const waitingMax = 1_000

@@ -73,9 +73,15 @@ interface InformerTag {
   readonly attempt: number
 }
 
-interface InformerTimer extends Body {
+export interface InformerTimer {
   readonly type: "informer/retry"
   readonly informer: string
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    informer: InformerTimer
+  }
 }
 
 /** The backoff of client-go's reflector: 800 ms after a failure, doubling up to 30 s, with jitter. */
@@ -139,7 +145,7 @@ export function stopInformer(context: Context, net: Sockets, client: ApiClient, 
 /** Whether a reply or timer belongs to this informer. */
 export function isForInformer(self: Informer, input: ApiReply | Body): boolean {
   if ("tag" in input) return (input.tag as Partial<InformerTag> | undefined)?.informer === self.name
-  return input.type === "informer/retry" && (input as InformerTimer).informer === self.name
+  return input.type === "informer/retry" && input.informer === self.name
 }
 
 /** Handles a reply or timer for this informer. Returns the changes to its cache, in order. */

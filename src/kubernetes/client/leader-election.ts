@@ -7,6 +7,12 @@ import { nothing, type Body, type Context, type EventId, type Read } from "../..
 import { sendRequest, type ApiClient, type Requester, type ApiReply } from "./api-client.ts"
 import { defaultElection, jitterFactor, type ElectionSettings } from "../../machine/config/leader-election.ts"
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    leaderElection: { readonly type: "election/deadline" | "election/turn" }
+  }
+}
+
 /**
  * One candidate in a leader election, following client-go. By default, the Lease lasts 15 s and is renewed every 2 s. A
  * leader steps down if a renewal keeps failing for 10 s. A candidate trusts only its own clock: it takes the Lease

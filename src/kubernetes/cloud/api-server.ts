@@ -3,7 +3,7 @@ import { plus, type Micros } from "../../core/base/time.ts"
 import type { HttpRequest, HttpResponse } from "../../machine/net/http.ts"
 import { listen, receive, respond, type Handle } from "../../machine/net/rpc.ts"
 import { noSockets, type Sockets } from "../../machine/net/sockets.ts"
-import type { Body, Context, Program } from "../../core/sim/types.ts"
+import type { Context, Program } from "../../core/sim/types.ts"
 import { cloudApiPort, failure, type CloudResponse } from "./api.ts"
 import { cloudServices } from "./services.ts"
 
@@ -12,11 +12,17 @@ interface CloudApiState {
 }
 
 /** A response that waits for the disk, and then for its operation. */
-interface Pending extends Body {
+interface Pending {
   readonly type: "cloud/respond"
   readonly handle: Handle
   readonly response: HttpResponse
   readonly notBefore: Micros
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    cloudApi: Pending
+  }
 }
 
 /** The cloud provider's API. While it is down nothing can be read or changed, but existing resources keep working. */
@@ -27,7 +33,7 @@ export const cloudApi: Program<CloudApiState> = {
     return { net: noSockets() }
   },
   handle(state, body, context) {
-    if (body.type === "cloud/respond") return respondWhenDue(state, context, body as Pending)
+    if (body.type === "cloud/respond") return respondWhenDue(state, context, body)
     for (const delivery of receive(context, state.net, body) ?? [])
       if (delivery.type === "request") serve(state, context, delivery.handle, delivery.payload as HttpRequest)
   },

@@ -38,9 +38,9 @@ export interface CloudService {
   readonly handle: (request: CloudRequest, context: Context) => CloudResponse
 }
 
-export const success = (body: object, takes?: Micros): CloudResponse => ({
+export const success = (body: Json, takes?: Micros): CloudResponse => ({
   status: 200,
-  body: body as Json,
+  body,
   ...(takes === undefined ? {} : { takes }),
 })
 

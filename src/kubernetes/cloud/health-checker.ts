@@ -1,13 +1,19 @@
 import { Table } from "../../core/base/table.ts"
 import { plus, seconds } from "../../core/base/time.ts"
-import { exchange } from "../../machine/net/exchange.ts"
+import { exchange, type ExchangeRequest } from "../../machine/net/exchange.ts"
 import { ownAddress } from "../../machine/net/host-network.ts"
 import { isWebResponse } from "../../machine/net/web.ts"
-import type { Body, Context, Program } from "../../core/sim/types.ts"
+import type { Context, Program } from "../../core/sim/types.ts"
 import { installForwarding } from "./forwarding.ts"
 import { checkOf, healthyCollection, listLoadBalancers, targetsNotice } from "./load-balancer.ts"
 import { listRecords, readRecord, removeRecord, writeRecord } from "./records.ts"
 import { installRoutes } from "./routes.ts"
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    healthChecker: { readonly type: "cloud/check" }
+  }
+}
 
 interface Check {
   /** Whether the last request is still unanswered. */
@@ -18,11 +24,6 @@ interface Check {
 interface HealthCheckerState {
   /** By "ADDRESS:PORT". */
   readonly checks: Table<string, Check>
-}
-
-interface CheckResult extends Body {
-  readonly tag: string
-  readonly result?: object
 }
 
 /** Also the timeout of a check. */
@@ -45,7 +46,8 @@ export const healthChecker: Program<HealthCheckerState> = {
     if (body.type === "cloud/targets-changed") return syncChecks(state, context)
     if (body.type === "cloud/check") return checkAll(state, context)
     if (body.type !== "container/outcome" && body.type !== "exchange/failed") return
-    const { tag, result } = body as CheckResult
+    const { tag } = body
+    const result = body.type === "container/outcome" ? body.result : undefined
     if (state.checks.get(tag)?.waiting)
       conclude(state, context, tag, result !== undefined && isWebResponse(result) && result.status === 200)
   },
@@ -78,7 +80,13 @@ function checkAll(state: HealthCheckerState, context: Context): void {
 function send({ checks }: HealthCheckerState, context: Context, check: string): void {
   const [address = "", port] = check.split(":")
   const client = ownAddress(context)
-  const request = { type: "container/get", tag: check, path: "/healthz", agent: "health-checker", client }
+  const request: ExchangeRequest = {
+    type: "container/get",
+    tag: check,
+    path: "/healthz",
+    agent: "health-checker",
+    client,
+  }
   checks.set(check, Object.freeze({ waiting: true, failures: checks.get(check)?.failures ?? 0 }))
   exchange(context, client, { protocol: "tcp", address, port: Number(port) }, request)
 }

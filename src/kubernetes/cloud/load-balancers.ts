@@ -1,5 +1,5 @@
 import { seconds } from "../../core/base/time.ts"
-import { notifyLocally } from "../../machine/net/local.ts"
+import { notifyLocally, type LocalNotification } from "../../machine/net/local.ts"
 import type { Context } from "../../core/sim/types.ts"
 import { failure, methodNotAllowed, success, type CloudResponse, type CloudService } from "./api.ts"
 import { installForwarding } from "./forwarding.ts"
@@ -14,6 +14,12 @@ import {
   type LoadBalancerSpec,
 } from "./load-balancer.ts"
 import { removeRecord, writeRecord } from "./records.ts"
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    loadBalancers: LocalNotification & { readonly type: "cloud/targets-changed" }
+  }
+}
 
 /** Real clouds take from half a minute to several minutes. */
 const createMicros = seconds(10)

@@ -1,8 +1,14 @@
 import { text } from "../../core/base/json-path.ts"
 import { millis, plus, seconds } from "../../core/base/time.ts"
-import type { ActorId, Body, Context } from "../../core/sim/types.ts"
+import type { ActorId, Context } from "../../core/sim/types.ts"
 import { failure, methodNotAllowed, region, success, type CloudResponse, type CloudService } from "./api.ts"
 import { instanceNotFound } from "./instances.ts"
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    nodeGroups: { readonly type: "topology/launch-node"; readonly node: string }
+  }
+}
 
 /**
  * Identical instances in one zone that the cloud launches on request, like an AWS Auto Scaling group.
@@ -44,7 +50,7 @@ const fabric = 0 as ActorId
 
 /** Every shard changes its hosts at the same instant, before the response. */
 function change(context: Context, type: "topology/launch-node" | "topology/remove-node", node: string): CloudResponse {
-  context.send(fabric, 0, plus(context.now, millis(1)), { type, node } as Body)
+  context.send(fabric, 0, plus(context.now, millis(1)), { type, node })
   return success({}, seconds(1))
 }
 

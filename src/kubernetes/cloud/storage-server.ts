@@ -1,8 +1,20 @@
 import { prefixEnd, Table } from "../../core/base/table.ts"
 import type { Micros } from "../../core/base/time.ts"
-import { sendReply, sendToHost, storageLatency, type StorageRequest } from "../../machine/net/storage-network.ts"
-import { hostOf, type Context, type Program } from "../../core/sim/types.ts"
+import {
+  isStorageReply,
+  sendReply,
+  sendToHost,
+  storageLatency,
+  type StorageRequest,
+} from "../../machine/net/storage-network.ts"
+import { hasPrefix, hostOf, type Context, type Program } from "../../core/sim/types.ts"
 import { contentsPrefix, readVolume, writeVolume, type CloudVolume } from "./volumes.ts"
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    storageServer: { readonly type: "cloud/synced" }
+  }
+}
 
 interface StorageState {
   /** When a change of an entry was last sent to a session, by "VOLUME/SESSION/KEY". */
@@ -20,20 +32,19 @@ export const storageServer: Program<StorageState> = {
   name: "cloud-storage",
   start: () => ({ sentAt: new Table(), lastSentAt: 0 as Micros }),
   handle(state, body, context) {
-    if (!body.type.startsWith("storage/")) return
-    const request = body as StorageRequest
-    const volume = readVolume(context.disk, request.volume)
-    if (request.type === "storage/write" || request.type === "storage/close") {
+    if (!hasPrefix(body, "storage/") || isStorageReply(body)) return
+    const volume = readVolume(context.disk, body.volume)
+    if (body.type === "storage/write" || body.type === "storage/close") {
       // A node that has lost the volume can no longer change it.
-      if (!volume?.sessions.some(({ session }) => session === request.session)) return
-      if (request.type === "storage/write") write(state, context, volume, request)
+      if (!volume?.sessions.some(({ session }) => session === body.session)) return
+      if (body.type === "storage/write") write(state, context, volume, body)
       else {
-        const sessions = volume.sessions.filter(({ session }) => session !== request.session)
+        const sessions = volume.sessions.filter(({ session }) => session !== body.session)
         writeVolume(context.disk, { ...volume, sessions })
       }
-    } else if (!volume) refuse(context, request, `the volume ${request.volume} does not exist`)
-    else if (request.type === "storage/open") open(context, volume, request)
-    else sendReply(context, request.from, { type: "storage/sized", tag: request.tag, sizeBytes: volume.sizeBytes })
+    } else if (!volume) refuse(context, body, `the volume ${body.volume} does not exist`)
+    else if (body.type === "storage/open") open(context, volume, body)
+    else sendReply(context, body.from, { type: "storage/sized", tag: body.tag, sizeBytes: volume.sizeBytes })
     context.disk.sync({ type: "cloud/synced" })
   },
 }

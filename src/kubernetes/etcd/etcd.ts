@@ -48,6 +48,12 @@ type MemberBody =
   | { readonly type: "etcd/campaign" | "etcd/beat" | "etcd/request" | "etcd/leases" | "etcd/purge" | "etcd/removed" }
   | { readonly type: "etcd/fill" | "etcd/lose-disk" }
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    etcd: MemberBody
+  }
+}
+
 /** A request that is queued while there is no leader. */
 type QueuedRequest = EtcdRequest | IndexRequest | ForwardRequest
 

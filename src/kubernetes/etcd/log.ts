@@ -1,6 +1,6 @@
 import { plus, seconds } from "../../core/base/time.ts"
 import type { Handle } from "../../machine/net/rpc.ts"
-import { nothing, type Body, type Context } from "../../core/sim/types.ts"
+import { nothing, type Context } from "../../core/sim/types.ts"
 import { apply } from "./apply.ts"
 import { isAlone } from "./raft/raft.ts"
 import type { LogPosition } from "./raft/messages.ts"
@@ -10,7 +10,7 @@ import type { Entry } from "./data-files.ts"
 import { removeEntries, trim, writeDb, writeWal } from "./wal.ts"
 
 /** Sent when an fsync completes. Everything written before it started is now durable. */
-export interface LogSynced extends Body {
+export interface LogSynced {
   readonly type: "etcd/synced"
   readonly written: number
   /** The fsync's sequence number. */

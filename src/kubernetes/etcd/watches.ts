@@ -1,6 +1,6 @@
 import { type Micros, minutes, plus, seconds } from "../../core/base/time.ts"
 import { end, type Handle, push, respond } from "../../machine/net/rpc.ts"
-import type { Body, Context, EventId } from "../../core/sim/types.ts"
+import type { Context, EventId } from "../../core/sim/types.ts"
 import { changesFrom } from "./history.ts"
 import type { Change, Revision } from "./key-value.ts"
 import { headerOf, type MemberState, type Watch } from "./member.ts"
@@ -8,7 +8,7 @@ import type { EtcdFailure, Watching, WatchMessage, WatchRequest } from "./protoc
 import { addWatcher, removeWatcher, watchersOf } from "./watch-index.ts"
 
 /** The timer for a watch's periodic progress notification. */
-export interface ProgressTimer extends Body {
+export interface ProgressTimer {
   readonly type: "etcd/progress"
   readonly watch: number
 }

@@ -19,6 +19,12 @@ export type CheckTimer =
   | { readonly type: "balancer/check"; readonly server: string }
   | { readonly type: "balancer/check-connect"; readonly connection: string }
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    haproxyChecks: CheckTimer
+  }
+}
+
 const anonymous = deepFreeze({ name: "system:anonymous", groups: ["system:unauthenticated"] })
 
 /** Forgets all earlier checks, and spreads the first ones over one interval. */

@@ -1,29 +1,20 @@
 // HAProxy in TCP mode: it listens, checks its servers and relays connections. `world/cluster/haproxy.ts` runs it as a service.
 import { deepFreeze } from "../../core/base/freeze.ts"
 import { Table } from "../../core/base/table.ts"
+import type { LocalNotification } from "../../machine/net/local.ts"
 import { receive, type Delivery } from "../../machine/net/rpc.ts"
 import { isPacket, noSockets } from "../../machine/net/sockets.ts"
-import type { Body } from "../../core/sim/types.ts"
-import {
-  onCheckBroken,
-  onCheckPacket,
-  onCheckReply,
-  onCheckTimer,
-  restartChecks,
-  type CheckTag,
-  type CheckTimer,
-} from "./checks.ts"
-import {
-  onClientData,
-  onConnectTimeout,
-  onRelayBroken,
-  onRequest,
-  onServerReply,
-  type ConnectTimer,
-  type RelayTag,
-} from "./relay.ts"
+import { hasPrefix, type Body } from "../../core/sim/types.ts"
+import { onCheckBroken, onCheckPacket, onCheckReply, onCheckTimer, restartChecks, type CheckTag } from "./checks.ts"
+import { onClientData, onConnectTimeout, onRelayBroken, onRequest, onServerReply, type RelayTag } from "./relay.ts"
 import type { Listener, Settings } from "./settings.ts"
 import type { Proxy, ProxyState } from "./state.ts"
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    haproxy: LocalNotification & { readonly type: typeof reloadBinding }
+  }
+}
 
 export type { Proxy, ProxyLog } from "./state.ts"
 
@@ -64,8 +55,8 @@ export function applySettings(proxy: Proxy, settings: Settings): Listener | unde
 }
 
 export function onProxyEvent(proxy: Proxy, body: Body): void {
-  if (body.type === "balancer/connect") return onConnectTimeout(proxy, body as ConnectTimer)
-  if (body.type.startsWith("balancer/")) return onCheckTimer(proxy, body as CheckTimer)
+  if (body.type === "balancer/connect") return onConnectTimeout(proxy, body)
+  if (hasPrefix(body, "balancer/")) return onCheckTimer(proxy, body)
   for (const delivery of receive(proxy.context, proxy.state.net, body) ?? []) onDelivery(proxy, delivery)
   if (isPacket(body) && body.frame.type === "accept") onCheckPacket(proxy, body.connection)
 }

@@ -26,6 +26,12 @@ export interface ConnectTimer {
   readonly client: string
 }
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    haproxyRelay: ConnectTimer
+  }
+}
+
 /** So long that it has no effect: clients and servers have their own timeouts for a response. */
 const headTimeout = minutes(60)
 

@@ -15,14 +15,7 @@ import { cniFolder } from "../../machine/config/cni.ts"
 import { installedPackage } from "../../machine/config/packages.ts"
 import { isProcessRequest } from "../../machine/containers/programs/contract.ts"
 import { noSockets } from "../../machine/net/sockets.ts"
-import {
-  noticeOf,
-  processWatch,
-  type Body,
-  type Context,
-  type FileChanged,
-  type Program,
-} from "../../core/sim/types.ts"
+import { noticeOf, processWatch, type Body, type Context, type Program } from "../../core/sim/types.ts"
 import { log } from "./journal.ts"
 import { recordNodeEvent, type KubeletState } from "./kubelet-state.ts"
 import { renewLease, onLeaseResponse, newLeaseLoop } from "./node-status/lease-loop.ts"
@@ -58,6 +51,14 @@ import { onRotationResponse, rotationTag, pollRotation, scheduleRotation } from 
 import { onEvictionBody, startEvictionManager } from "./eviction/eviction-manager.ts"
 import { exitWithoutRuntime, startService } from "./service.ts"
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    kubelet: {
+      readonly type: "kubelet/begin" | "kubelet/rotate" | "kubelet/rotated" | "kubelet/lease" | "kubelet/status"
+    }
+  }
+}
+
 /** The time from process start to the first request, spent reading the configuration. */
 const startupMicros = millis(100)
 
@@ -74,10 +75,10 @@ const requesterOf = (name: string): Requester =>
  * The node agent. It registers the Node, renews its Lease every 10 s, reports its status on change and every five
  * minutes, and runs the Pods bound to its node.
  */
-export const kubelet: Program<KubeletState> = {
+export const kubelet: Program<KubeletState, KubeletConfig> = {
   name: "kubelet",
   start(context, machine) {
-    const config = startService(context, machine as KubeletConfig)
+    const config = startService(context, machine)
     // `startService` failed and has exited the process, so this state is never used.
     if (!config) return {} as KubeletState
     const version = formatRelease(installedPackage(context.disk, "kubelet").release)
@@ -151,8 +152,7 @@ function onTimer(state: KubeletState, context: Context, body: Body): void {
       return onRecorderTimer(context, state.net, state.client, state.events)
     default:
       if (isProcessRequest(body)) return onPlainRequest(state, context, body)
-      if (body.type === "file/changed" && (body as FileChanged).file.startsWith(cniFolder))
-        return statusChanged(state, context)
+      if (body.type === "file/changed" && body.file.startsWith(cniFolder)) return statusChanged(state, context)
       if (isVersion(body))
         return body.type === "cri/answer" ? begin(state, context) : exitWithoutRuntime(context, state.config)
       if (onVolumesBody(state, context, body)) return

@@ -9,19 +9,17 @@ import { fileOf, type ProcessConfig } from "../../machine/containers/programs/co
 import { noSockets } from "../../machine/net/sockets.ts"
 import type { Context, Program } from "../../core/sim/types.ts"
 import { clockOf, crash, errorText, limitText, log, logConsole } from "./log.ts"
-import {
-  callDiscoveryTag,
-  callTag,
-  onResponse,
-  reconcileNext,
-  rejectCall,
-  scheduleWork,
-  type InvalidCall,
-} from "./reconcile.ts"
+import { callDiscoveryTag, callTag, onResponse, reconcileNext, rejectCall, scheduleWork } from "./reconcile.ts"
 import { runScript } from "./sandbox/run.ts"
 import type { OperatorState } from "./state.ts"
 import { parseWatchSpec } from "./watch-spec.ts"
 import { discover, onDiscovery, onInformerEvent, unsynced, watchDiscoveryTag } from "./watches.ts"
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    operator: { readonly type: "operator/start" | "operator/sync-timeout" | "operator/discover" }
+  }
+}
 
 const accountDirectory = "/var/run/secrets/kubernetes.io/serviceaccount"
 const startupTime = millis(50)
@@ -31,10 +29,9 @@ const rateLimit = { qps: 20, burst: 30 }
 /** The token alone identifies the process. */
 const noCertificate = { name: "", groups: [] }
 
-export const operator: Program<OperatorState> = {
+export const operator: Program<OperatorState, ProcessConfig> = {
   name: "operator",
-  start(context, given) {
-    const config = given as ProcessConfig
+  start(context, config) {
     const path = config.argv[1] ?? ""
     const filename = path.slice(path.lastIndexOf("/") + 1)
     const name = filename.replace(/\.m?js$/, "")
@@ -65,14 +62,15 @@ export const operator: Program<OperatorState> = {
       const kinds = unsynced(state).map(({ kind }) => kind)
       return crash(state, context, `timed out waiting for cache to be synced for ${kinds.join(", ")}`)
     }
-    if (body.type === "operator/invalid-call") rejectCall(state, context, body as InvalidCall)
+    if (body.type === "operator/invalid-call") rejectCall(state, context, body)
     if (body.type === "operator/work") {
       addDue(state.queue, context.now)
       reconcileNext(state, context)
     }
-    for (const event of receiveReplies(context, state.net, state.client, body)?.replies ?? [body]) {
-      if (!("tag" in event)) onInformerEvent(state, context, event)
-      else if (event.tag === watchDiscoveryTag) onDiscovery(state, context, event)
+    const received = receiveReplies(context, state.net, state.client, body)
+    if (body.type === "informer/retry") onInformerEvent(state, context, body)
+    for (const event of received?.replies ?? []) {
+      if (event.tag === watchDiscoveryTag) onDiscovery(state, context, event)
       else if (event.tag === callTag || event.tag === callDiscoveryTag) onResponse(state, context, event)
       else onInformerEvent(state, context, event)
     }

@@ -7,7 +7,7 @@ import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
 import { millis, plus, type Micros } from "../../core/base/time.ts"
 import { sendRequest, type ApiReply } from "../client/api-client.ts"
 import { addWithin, backOff, done, forget, nextDue, take } from "../client/workqueue.ts"
-import { nothing, type Body, type Context, type Read } from "../../core/sim/types.ts"
+import { nothing, type Context, type Read } from "../../core/sim/types.ts"
 import { namespaceOf, parseCall, requestOf, type Call, type Caller } from "./calls.ts"
 import { clockOf, crash, errorText, failureOf, framesOf, limitText, log, logConsole, type Failure } from "./log.ts"
 import { discoveryPath, noMatches, resourceIn, typeKey, type Resource } from "./resources.ts"
@@ -24,7 +24,13 @@ const maxRequeueSeconds = 365 * 86_400
 /** Every response runs the code again. Rejecting calls at once would let one event use the step limit 100 times. */
 const invalidCallDelay = millis(50)
 
-export type InvalidCall = Body & { readonly type: "operator/invalid-call"; readonly message: string }
+export type InvalidCall = { readonly type: "operator/invalid-call"; readonly message: string }
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    operatorReconcile: InvalidCall | { readonly type: "operator/work" }
+  }
+}
 
 const callerOf = ({ name, namespace }: OperatorState, context: Context): Caller => ({
   name,

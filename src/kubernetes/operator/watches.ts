@@ -10,9 +10,10 @@ import {
   informer,
   type Change,
   type Informer,
+  type InformerTimer,
 } from "../client/informer.ts"
 import { add } from "../client/workqueue.ts"
-import type { Body, Context } from "../../core/sim/types.ts"
+import type { Context } from "../../core/sim/types.ts"
 import { failureOf, log } from "./log.ts"
 import { readOf } from "./reconcile.ts"
 import { discoveryPath, noMatches, resourceIn, typeKey, type TypeMeta } from "./resources.ts"
@@ -65,7 +66,7 @@ export function onDiscovery(state: OperatorState, context: Context, event: ApiRe
 }
 
 /** Hands a response or a timer to the informer that it is for. */
-export function onInformerEvent(state: OperatorState, context: Context, event: ApiReply | Body): void {
+export function onInformerEvent(state: OperatorState, context: Context, event: ApiReply | InformerTimer): void {
   const source = Object.values(state.informers).find((each) => isForInformer(each, event))
   if (!source) return
   const failure = "tag" in event ? failureOf(event) : undefined

@@ -49,6 +49,12 @@ type SchedulerTimer =
 const cycleTimer: SchedulerTimer = Object.freeze({ type: "scheduler/turn" })
 const flush: SchedulerTimer = Object.freeze({ type: "scheduler/flush" })
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    scheduler: SchedulerTimer
+  }
+}
+
 export const isSchedulerTimer = (body: Body): body is SchedulerTimer =>
   ["scheduler/turn", "scheduler/flush", "scheduler/prepared"].includes(body.type)
 
@@ -162,7 +168,7 @@ function bind(state: SchedulerState, context: Context, pod: Pod, node: string): 
   context.timer(`prepared/${uid}`, plus(context.now, preparedPeriod), {
     type: "scheduler/prepared",
     uid,
-  } satisfies SchedulerTimer as Body)
+  } satisfies SchedulerTimer)
 }
 
 function sendBinding(
@@ -199,7 +205,7 @@ function onPrepared(state: SchedulerState, context: Context, uid: string): void 
       return context.timer(`prepared/${uid}`, plus(context.now, preparedPeriod), {
         type: "scheduler/prepared",
         uid,
-      } satisfies SchedulerTimer as Body)
+      } satisfies SchedulerTimer)
     if (isReady) {
       preparing.delete(uid)
       return sendBinding(state, context, pod, waiting)

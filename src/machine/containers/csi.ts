@@ -1,7 +1,6 @@
 // The Node service of the Container Storage Interface: local calls from the kubelet to a driver's node plugin.
 import type { NodeDriver } from "../../core/api/rules/csi.ts"
 import type { LocalRequest, LocalNotification } from "../net/local.ts"
-import type { Body } from "../../core/sim/types.ts"
 
 /** Plugins register by creating a socket here. The entry is what the kubelet would get from NodeGetInfo. */
 export const pluginRegistry = "/var/lib/kubelet/plugins_registry"
@@ -22,8 +21,14 @@ export interface CsiCall extends LocalRequest {
   readonly stagingPath: string
 }
 
-export interface CsiAnswer extends Body {
+export interface CsiAnswer {
   readonly type: "csi/answer"
   readonly tag: string
   readonly error?: string
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    csi: CsiCall | CsiAnswer | RegistryChanged
+  }
 }

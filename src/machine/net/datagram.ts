@@ -10,7 +10,7 @@ import { injectedAnswer } from "./dns-faults.ts"
 import { isDnsQuery } from "./resolver.ts"
 
 /** A datagram. It may be silently lost, duplicated or reordered. */
-export interface Datagram extends Body {
+export interface Datagram {
   readonly type: "datagram"
   readonly source: ActorId
   readonly port: number
@@ -25,12 +25,18 @@ export interface Datagram extends Body {
  * An ICMP error for a datagram that a netfilter rule rejected, or that was sent to a port with no listener. Like a
  * datagram, it may be lost.
  */
-export interface DatagramRefused extends Body {
+export interface DatagramRefused {
   readonly type: "datagram/refused"
   readonly port: number
   readonly payload: Json
   /** True if a netfilter rule rejected the datagram, and false if it reached a host with no listener on the port. */
   readonly rejected: boolean
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    datagram: Datagram | DatagramRefused
+  }
 }
 
 const dnsPort = 53
@@ -114,12 +120,10 @@ export function forwardDatagram(stack: Context, datagram: Datagram): void {
   if (!passage) return
   const decision = decideForwarding(stack, passage)
   if (decision.type === "admitted")
-    return stack.send(
-      stack.self,
-      0,
-      (stack.now + 1) as Context["now"],
-      { ...datagram, passage: decision.passage } satisfies Datagram as Body,
-    )
+    return stack.send(stack.self, 0, (stack.now + 1) as Context["now"], {
+      ...datagram,
+      passage: decision.passage,
+    } satisfies Datagram)
   if (decision.type === "refused" || decision.type === "rejected")
     return sendBack(stack, source, passage, refused(port, payload, decision.type === "rejected"), 0, [
       passage.to.address,

@@ -1,3 +1,4 @@
+import type { Json } from "../../core/base/json.ts"
 import { millis, seconds, type Micros } from "../../core/base/time.ts"
 import type { ActorId, Body, Context } from "../../core/sim/types.ts"
 import { newFlow, type Endpoint } from "./host-network.ts"
@@ -8,21 +9,36 @@ import type { PolicyDrop } from "./policy-rules.ts"
 import type { NetError } from "./sockets.ts"
 import { routePacket } from "./routing.ts"
 import type { RoutingResult } from "./routing-result.ts"
+import type { TlsHello, WebRequest } from "./web.ts"
 
 /**
  * An exchange is a short TCP connection with one request and one response. The handshake and the request are modelled
  * as one message that takes three one-way trips, and the response as another that takes one. The request reaches the
  * port's listener like a {@link LocalRequest}, and the listener replies with {@link respondToExchange}.
  */
-export interface Exchange extends LocalRequest {
-  readonly passage: PacketHeader
+export type Exchange = ExchangeRequest & LocalRequest & { readonly passage: PacketHeader }
+
+/** A request in a protocol other than HTTP. Each one models a whole connection. */
+export interface ProtocolRequest {
+  readonly type: "container/request"
+  readonly protocol: "redis" | "mysql" | "postgres" | "dns" | "text"
+  readonly message: Json
 }
+
+/** What a client can send to a TCP port. */
+export type PortPayload = TlsHello | WebRequest | ProtocolRequest
+
+/** What a server answers, such as an HTTP response. */
+export type PortResult = Extract<Body, { readonly type: "container/outcome" }>["result"]
+
+/** What a client sends in an exchange. The response has the same tag. */
+export type ExchangeRequest = PortPayload & { readonly tag: string }
 
 /**
  * Sent to the client when an exchange is refused, reset or unreachable. A dropped exchange is never reported as failed,
  * so the client needs its own timeout.
  */
-export interface ExchangeFailed extends Body {
+export interface ExchangeFailed {
   readonly type: "exchange/failed"
   readonly tag: string
   readonly error: NetError
@@ -42,9 +58,9 @@ export interface RequestPath extends Pick<PacketHeader, "to" | "client" | "flow"
 export type OpenConnection = RequestPath & Required<Pick<RequestPath, "server">>
 
 /** Tells the client to retransmit a dropped SYN. Pass it to {@link retryOpen}. */
-export interface RetryOpen extends Body {
+export interface RetryOpen {
   readonly type: "exchange/again"
-  readonly ask: Body & { readonly tag: string }
+  readonly ask: ExchangeRequest
   readonly source: string
   readonly to: Endpoint
   readonly flow: number
@@ -60,6 +76,12 @@ export interface RetryOpen extends Body {
    * NetworkPolicies. The retry reuses the route, because connection tracking keeps the destination that NAT chose.
    */
   readonly way?: RoutingResult
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    exchange: ExchangeFailed | RetryOpen
+  }
 }
 
 export const isExchange = (body: Body): body is Exchange => "passage" in body && "binding" in body
@@ -80,7 +102,7 @@ export function exchange(
   context: Context,
   source: string,
   to: Endpoint,
-  request: Body & { readonly tag: string },
+  request: ExchangeRequest,
   traced = false,
 ): RoutingResult {
   const flow = newFlow(context)
@@ -96,7 +118,7 @@ export function exchange(
 export function exchangeOnConnection(
   context: Context,
   { to, client, flow, via, server }: OpenConnection,
-  request: Body & { readonly tag: string },
+  request: ExchangeRequest,
   traced = false,
 ): void {
   const steps: Pick<PacketHeader, "steps"> = traced
@@ -179,7 +201,7 @@ function retransmit(
 function exchangeOf(
   context: Context,
   { to, source, chains }: Extract<RoutingResult, { type: "to" }>,
-  request: Body & { readonly tag: string },
+  request: ExchangeRequest,
   flow: number,
   traced: boolean,
   opening: Pick<PacketHeader, "opening">,
@@ -253,12 +275,10 @@ export function forwardExchange(stack: Context, incoming: Exchange): void {
   if (passage.established) return resetExchange(stack, incoming)
   const decision = decideForwarding(stack, passage)
   if (decision.type === "admitted")
-    return stack.send(
-      stack.self,
-      0,
-      (stack.now + 1) as Micros,
-      { ...incoming, passage: decision.passage } satisfies Exchange as Body,
-    )
+    return stack.send(stack.self, 0, (stack.now + 1) as Micros, {
+      ...incoming,
+      passage: decision.passage,
+    } satisfies Exchange)
   if (decision.type === "refused" || decision.type === "rejected") return refuseExchange(stack, incoming)
   if (decision.type === "unreachable")
     return fail(stack, from, passage.incarnation, tag, noRoute(passage.to), unreachableMicros, passage)

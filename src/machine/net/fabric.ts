@@ -1,6 +1,6 @@
 import { deepFreeze } from "../../core/base/freeze.ts"
 import type { Table } from "../../core/base/table.ts"
-import type { Body, Context, Event, Fabric, HostId, PowerChanged, State } from "../../core/sim/types.ts"
+import type { Body, Context, Event, Fabric, HostId, State } from "../../core/sim/types.ts"
 import { isDatagram, forwardDatagram } from "./datagram.ts"
 import { isExchange, forwardExchange, resetExchange } from "./exchange.ts"
 import type { HostNetwork } from "./host-network.ts"
@@ -29,6 +29,12 @@ export type FabricInput =
   | { readonly type: "net/rule"; readonly rule: Rule }
   | { readonly type: "net/unrule"; readonly id: string }
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    fabric: FabricInput
+  }
+}
+
 /**
  * Creates the simulated network between hosts (the fabric). It reads `address` and `zone` from the `facts` in each
  * host's spec, and derives the latency between two hosts from their zones.
@@ -46,13 +52,12 @@ export function fabric(latencies: Latencies = defaultLatencies): Fabric {
 
 function applyInput(state: State, body: Body): boolean {
   const own = state as FabricState
-  const input = body as FabricInput | PowerChanged
-  if (input.type === "net/rule")
-    own.rules = deepFreeze([...own.rules.filter(({ id }) => id !== input.rule.id), input.rule])
-  else if (input.type === "net/unrule") own.rules = deepFreeze(own.rules.filter(({ id }) => id !== input.id))
-  else if (input.type === "hypervisor/power") {
-    const others = (own.poweredOff ?? []).filter((host) => host !== input.host)
-    own.poweredOff = Object.freeze(input.on ? others : [...others, input.host])
+  if (body.type === "net/rule")
+    own.rules = deepFreeze([...own.rules.filter(({ id }) => id !== body.rule.id), body.rule])
+  else if (body.type === "net/unrule") own.rules = deepFreeze(own.rules.filter(({ id }) => id !== body.id))
+  else if (body.type === "hypervisor/power") {
+    const others = (own.poweredOff ?? []).filter((host) => host !== body.host)
+    own.poweredOff = Object.freeze(body.on ? others : [...others, body.host])
   } else return false
   return true
 }

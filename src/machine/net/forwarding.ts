@@ -71,5 +71,5 @@ export function forwardFrame(stack: Context, forwarded: ForwardedPacket): void {
   const state = states[packet.frame.type] ?? entry.state
   tracked.set(flow, { ...entry, state, passedAt: at, since: state === entry.state ? entry.since : stack.now })
   if (next === undefined) stack.send(to, incarnation, at, packet)
-  else stack.send(stackOf(next), 0, at, { ...forwarded, via } satisfies ForwardedPacket as Body)
+  else stack.send(stackOf(next), 0, at, { ...forwarded, via } satisfies ForwardedPacket)
 }

@@ -24,7 +24,17 @@ export function changeRoutes(context: Context, routes: readonly Route[]): void {
   notify(context, "routes/changed", routesNotice)
 }
 
-function notify(context: Context, type: string, binding: string): void {
-  const notification: LocalNotification = { type, binding }
+interface NetworkChanged extends LocalNotification {
+  readonly type: "tables/changed" | "routes/changed"
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    networkChanges: NetworkChanged
+  }
+}
+
+function notify(context: Context, type: NetworkChanged["type"], binding: string): void {
+  const notification: NetworkChanged = { type, binding }
   notifyLocally(context, notification)
 }

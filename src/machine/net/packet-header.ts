@@ -50,13 +50,19 @@ export interface Hop {
 }
 
 /** A reply travelling back through intermediate hosts. */
-export interface Relay extends Body {
+export interface Relay {
   readonly type: "relay"
   readonly for: ActorId
   readonly incarnation: number
   readonly flow: number
   readonly via: readonly HostId[]
   readonly body: Body
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    relay: Relay
+  }
 }
 
 export const isRelay = (body: Body): body is Relay => body.type === "relay"

@@ -4,7 +4,7 @@ import { seconds, type Micros } from "../../core/base/time.ts"
 import { actorId, type Body, type Context, type HostId, type HostSpec, type Program } from "../../core/sim/types.ts"
 import { World } from "../../core/sim/world.ts"
 import { replyToDatagram, isDatagram, isDatagramRefused, sendDatagram } from "./datagram.ts"
-import { respondToExchange, exchange, isExchange, retryOpen, type ExchangeFailed, type RetryOpen } from "./exchange.ts"
+import { respondToExchange, exchange, isExchange, retryOpen } from "./exchange.ts"
 import { fabric } from "./fabric.ts"
 import {
   addInterface,
@@ -20,8 +20,15 @@ import type { Chains, Rule } from "./netfilter.ts"
 import type { Route, Rule as Fault } from "./places.ts"
 
 /** Makes a test process run a callback. */
-interface RunCallback extends Body {
+interface RunCallback {
+  readonly type: "do"
   readonly do: (context: Context) => void
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    podNetworkTest: RunCallback
+  }
 }
 
 interface Peer {
@@ -32,20 +39,23 @@ const record = (state: Peer, context: Context, what: string): void =>
   void (state.got = Object.freeze([...state.got, Object.freeze([context.now, what] as const)]))
 
 /** Serves TCP port 80 and UDP port 53 on its Pod's address, and responds with its name. */
-const pod: Program<Peer> = {
+const pod: Program<Peer, string> = {
   name: "pod",
-  start(context, config) {
-    const address = config as string
+  start(context, address) {
     addInterface(context, address, { name: `veth-${context.name}`, pod: context.name })
     context.bind(`tcp/${address}:80`)
     context.bind(`udp/${address}:53`)
     return { got: [] }
   },
   handle(state, body, context) {
-    if (body.type === "do") (body as RunCallback).do(context)
+    if (body.type === "do") body.do(context)
     else if (isExchange(body)) {
       record(state, context, `asked by ${body.passage.client}`)
-      respondToExchange(context, body, { type: "answer", tag: body.tag, by: context.name } as Body)
+      respondToExchange(context, body, {
+        type: "container/outcome",
+        tag: body.tag,
+        result: { type: "said", text: context.name },
+      })
     } else if (isDatagram(body) && body.passage) replyToDatagram(context, body, context.name)
     else record(state, context, summaryOf(context, body))
   },
@@ -53,14 +63,13 @@ const pod: Program<Peer> = {
 
 function summaryOf(context: Context, body: Body): string {
   if (body.type === "exchange/again") {
-    retryOpen(context, body as RetryOpen)
+    retryOpen(context, body)
     return "again"
   }
-  if (body.type === "exchange/failed") return (body as ExchangeFailed).error.message
+  if (body.type === "exchange/failed") return body.error.message
   if (isDatagramRefused(body)) return "port unreachable"
-  return isDatagram(body)
-    ? `name: ${JSON.stringify(body.payload)}`
-    : `answer of ${(body as unknown as { by: string }).by}`
+  if (isDatagram(body)) return `name: ${JSON.stringify(body.payload)}`
+  return body.type === "container/outcome" && body.result.type === "said" ? `answer of ${body.result.text}` : body.type
 }
 
 const node = (name: string, index: number): HostSpec => ({
@@ -95,7 +104,7 @@ class Network {
   }
 
   on(index: number, action: (context: Context) => void): this {
-    this.world.input(actorId(index as HostId, 1), { type: "do", do: action } as Body)
+    this.world.input(actorId(index as HostId, 1), { type: "do", do: action })
     this.world.run((this.world.now + seconds(10)) as Micros)
     return this
   }
@@ -103,9 +112,7 @@ class Network {
   request(index: number, address: string, port = 80, source = `10.244.${index}.2`): readonly string[] {
     const before = this.received(index).length
     this.on(index, (context) =>
-      exchange(context, source, { protocol: "tcp", address, port }, { type: "ask", tag: "t" } as Body & {
-        tag: string
-      }),
+      exchange(context, source, { protocol: "tcp", address, port }, { type: "container/connect", tag: "t" }),
     )
     return this.received(index).slice(before)
   }
@@ -116,7 +123,7 @@ class Network {
   }
 
   fault(rule: Omit<Fault, "id">): this {
-    this.world.input(0 as never, { type: "net/rule", rule: { id: "f", ...rule } } as Body)
+    this.world.input(0 as never, { type: "net/rule", rule: { id: "f", ...rule } })
     return this
   }
 }
@@ -226,13 +233,18 @@ describe("packets between Pods", () => {
     net.on(
       1,
       (context) =>
-        void exchange(context, "10.244.1.2", { protocol: "tcp", address: "10.0.16.2", port: 81 }, {
-          type: "ask",
-          tag: "p",
-        } as Body & { tag: string }),
+        void exchange(
+          context,
+          "10.244.1.2",
+          { protocol: "tcp", address: "10.0.16.2", port: 81 },
+          {
+            type: "container/connect",
+            tag: "p",
+          },
+        ),
     )
     expect(net.received(1)).toEqual(["again", "again", "again"])
-    net.world.input(0 as never, { type: "net/unrule", id: "f" } as Body)
+    net.world.input(0 as never, { type: "net/unrule", id: "f" })
     net.world.run((net.world.now + seconds(10)) as Micros)
     expect(net.received(1).at(-1)).toBe("dial tcp 10.0.16.2:81: connect: connection refused")
   })
@@ -277,7 +289,7 @@ describe("netfilter rules", () => {
 
   it("are lost when the machine restarts", () => {
     const net = new Network().on(1, (context) => setTables(context, chainsFor(["10.244.2.2"])))
-    net.world.input(actorId(1 as HostId, 0), { type: "host/restart" } as Body)
+    net.world.input(actorId(1 as HostId, 0), { type: "host/restart" })
     net.world.run((net.world.now + seconds(10)) as Micros)
     net.on(1, (context) => expect(networkOf(context).tables.nat).toEqual({}))
   })

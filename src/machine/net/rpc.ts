@@ -1,5 +1,5 @@
 import type { Micros } from "../../core/base/time.ts"
-import type { ActorId, Body, Context } from "../../core/sim/types.ts"
+import { hasPrefix, type ActorId, type Body, type Context } from "../../core/sim/types.ts"
 import { noteFlow } from "./conntrack.ts"
 import { sourcePortOf } from "./host-network.ts"
 import {
@@ -46,7 +46,7 @@ export type Delivery =
 /** The deliveries that the client of a call or stream receives. */
 export type Reply = Extract<Delivery, { readonly tag: unknown }>
 
-interface NetTimer extends Body {
+interface NetTimer {
   readonly type:
     | "net/dial"
     | "net/rejected"
@@ -58,6 +58,12 @@ interface NetTimer extends Body {
   readonly connection: string
   readonly stream?: number
   readonly sentAt?: Micros
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    rpc: NetTimer
+  }
 }
 
 /** Listens on a TCP port of this host. Returns false if another process has bound it. */
@@ -160,7 +166,7 @@ export function hangUp(
  */
 export function receive(context: Context, net: Sockets, body: Body): readonly Delivery[] | undefined {
   if (isPacket(body)) return onPacket(context, net, body)
-  return body.type.startsWith("net/") ? onTimer(context, net, body as NetTimer) : undefined
+  return hasPrefix(body, "net/") && "connection" in body ? onTimer(context, net, body) : undefined
 }
 
 /** A server's key for a request. Stream numbers are unique only per client. */

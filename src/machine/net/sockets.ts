@@ -36,7 +36,7 @@ export type Frame =
   | { readonly type: "close"; readonly error: NetError }
 
 /** A frame in flight. */
-export interface Packet extends Body {
+export interface Packet {
   readonly type: "packet"
   readonly connection: string
   readonly source: ActorId
@@ -96,7 +96,7 @@ export interface Blocked {
 }
 
 /** A frame being forwarded through intermediate hosts. */
-export interface ForwardedPacket extends Body {
+export interface ForwardedPacket {
   readonly type: "passing"
   readonly packet: Packet
   readonly for: ActorId
@@ -104,6 +104,12 @@ export interface ForwardedPacket extends Body {
   readonly flow: number
   /** The intermediate hosts that remain after the one that receives this message. */
   readonly via: readonly HostId[]
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    sockets: Packet | ForwardedPacket
+  }
 }
 
 /** An outstanding call, on the client's side. */
@@ -224,13 +230,13 @@ export function dial(
     blocked: [],
     retries: 0,
   })
-  context.timer(`dial/${id}`, (context.now + dialTimeout) as Micros, { type: "net/dial", connection: id } as Body)
+  context.timer(`dial/${id}`, (context.now + dialTimeout) as Micros, { type: "net/dial", connection: id })
   if (route.type === "to") sendSyn(context, net, id)
   else if (route.type !== "lost")
     context.timer(
       `dial/${id}`,
       (context.now + (route.type === "rejected" ? rejectedMicros : unreachableMicros)) as Micros,
-      { type: `net/${route.type}`, connection: id } as Body,
+      { type: `net/${route.type}`, connection: id },
     )
   return id
 }
@@ -252,11 +258,10 @@ function sendSyn(context: Context, net: Sockets, id: string): void {
     },
   })
   put(net, { ...connection, retries: connection.retries + 1 })
-  context.timer(
-    `retry/${id}`,
-    (context.now + synFirst * (1 << Math.min(connection.retries, 6))) as Micros,
-    { type: "net/retry", connection: id } as Body,
-  )
+  context.timer(`retry/${id}`, (context.now + synFirst * (1 << Math.min(connection.retries, 6))) as Micros, {
+    type: "net/retry",
+    connection: id,
+  })
 }
 
 export function put(net: Sockets, connection: Connection): void {
@@ -294,11 +299,10 @@ function holdBack(context: Context, net: Sockets, connection: Connection, frame:
     retries: full ? retriesMax : connection.retries,
   })
   if (full)
-    context.timer(
-      `retry/${connection.id}`,
-      (context.now + 1) as Micros,
-      { type: "net/retry", connection: connection.id } as Body,
-    )
+    context.timer(`retry/${connection.id}`, (context.now + 1) as Micros, {
+      type: "net/retry",
+      connection: connection.id,
+    })
 }
 
 /** Retransmits the blocked frames that the network now allows. Gives up after TCP's retry limit. */
@@ -338,7 +342,7 @@ function postBlocked(context: Context, connection: Connection, { frame, causes }
 
 function armRetry(context: Context, id: string, retries: number): void {
   const wait = Math.min(retryMax, retryFirst * (1 << Math.min(retries, 20)))
-  context.timer(`retry/${id}`, (context.now + wait) as Micros, { type: "net/retry", connection: id } as Body)
+  context.timer(`retry/${id}`, (context.now + wait) as Micros, { type: "net/retry", connection: id })
 }
 
 /**
@@ -381,7 +385,7 @@ function post(context: Context, connection: Connection, frame: Frame): Micros | 
       incarnation: peerIncarnation,
       flow: forwardedFlow,
       via: via.slice(1),
-    } satisfies ForwardedPacket as Body)
+    } satisfies ForwardedPacket)
   return at
 }
 

@@ -46,6 +46,15 @@ export type VolumeNotice =
     }
   | { readonly type: "volume-io/revoked"; readonly volume: string; readonly session: number }
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    storageNetwork: StorageRequest | StorageReply | VolumeNotice
+  }
+}
+
+export const isStorageReply = (body: Body): body is StorageReply =>
+  body.type === "storage/opened" || body.type === "storage/sized" || body.type === "storage/refused"
+
 function send(context: Context, to: ActorId, body: Body): void {
   context.send(to, 0, plus(context.now, storageLatency), body)
 }

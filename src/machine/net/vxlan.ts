@@ -17,9 +17,15 @@ export interface InnerPacket {
   readonly body: Body
 }
 
-export interface VxlanPacket extends Body, InnerPacket {
+export interface VxlanPacket extends InnerPacket {
   readonly type: "vxlan"
   readonly outer: OuterHeader
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    vxlan: VxlanPacket
+  }
 }
 
 export const isVxlanPacket = (body: Body): body is VxlanPacket => body.type === "vxlan"

@@ -7,7 +7,7 @@ export interface WebRequest {
   /** The client's address, where the network does not supply it. */
   readonly client: string
   /** The Host header, without a port. */
-  readonly host?: string
+  readonly host?: string | undefined
   /** GET if absent. */
   readonly method?: string
   /** The other headers, by lower-case name. */

@@ -65,9 +65,15 @@ export interface Host {
 }
 
 /** "shell/wake" resumes a process, and "shell/timeout" ends it at its time limit. */
-export interface ProcessTimer extends Body {
+export interface ProcessTimer {
   readonly type: "shell/wake" | "shell/timeout"
   readonly process: number
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    processes: ProcessTimer
+  }
 }
 
 export const isProcessTimer = (body: Body): body is ProcessTimer =>

@@ -99,3 +99,9 @@ export interface LineEnded {
   readonly exit: number
   readonly errors: string
 }
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    terminal: TerminalInput | LineEnded
+  }
+}

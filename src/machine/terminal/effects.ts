@@ -3,11 +3,10 @@ import type { Instant } from "../../core/base/instant.ts"
 import type { Status, WatchEvent } from "../../core/api/meta.ts"
 import type { Json } from "../../core/base/json.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"
-import type { Exchange } from "../net/exchange.ts"
+import type { Exchange, PortPayload, PortResult } from "../net/exchange.ts"
 import type { HttpRequest, HttpResponse } from "../net/http.ts"
 import type { NetError } from "../net/sockets.ts"
 import type { Flow } from "../../core/sim/flows.ts"
-import type { Body } from "../../core/sim/types.ts"
 import type { Listing } from "./listings.ts"
 
 /**
@@ -73,7 +72,7 @@ export type Effect =
    */
   | { readonly type: "listen"; readonly port: number }
   /** Responds to a connection, or closes it if `result` is null. */
-  | { readonly type: "reply"; readonly connection: Connection; readonly result: Body | null }
+  | { readonly type: "reply"; readonly connection: Connection; readonly result: PortResult | null }
   | FileEffect
   /** Whether a file may be executed. The result is null if the driver does not know. */
   | { readonly type: "executable"; readonly path: string }
@@ -101,7 +100,7 @@ export type Effect =
 export interface Connection {
   readonly type: "connection"
   readonly port: number
-  readonly request: Body
+  readonly request: PortPayload
   readonly client: Pick<Exchange, "from" | "tag" | "passage">
 }
 

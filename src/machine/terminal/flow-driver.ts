@@ -16,7 +16,7 @@ import { call, cancel, hangUp, stream, upload, type Delivery } from "../net/rpc.
 import { dial } from "../net/sockets.ts"
 import { isStdinPath, newShell, withDescriptors } from "../shell/index.ts"
 import { resume, start, type FlowDriver } from "../../core/sim/flows.ts"
-import type { Body, Context } from "../../core/sim/types.ts"
+import type { Context } from "../../core/sim/types.ts"
 import { isUrl, type Effect, type FileProblem, type Request, type WatchBatch } from "./effects.ts"
 import { forgetCall, idle, isSameEndpoint, updateCall, payloadOf, serverOf, tlsOf } from "./calls.ts"
 import { performFileEffect } from "./files.ts"
@@ -30,7 +30,13 @@ import { listenOn, reply } from "./ports.ts"
 import { sendRpc } from "./rpc.ts"
 import { withListing } from "./listings.ts"
 
-export type CallTimer = Body & { readonly type: "terminal/patience" | "terminal/again"; readonly flow: number }
+export type CallTimer = { readonly type: "terminal/patience" | "terminal/again"; readonly flow: number }
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    terminalCalls: CallTimer
+  }
+}
 
 const requestTimeout = seconds(64)
 /** client-go retries a response with Retry-After at most ten times. */

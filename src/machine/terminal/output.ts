@@ -12,6 +12,12 @@ export interface SessionLineEnded {
   readonly code: number
 }
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    sshSession: SessionLineEnded
+  }
+}
+
 const clearScreen = "\x1b[H\x1b[J"
 
 /** Sends output to where its line was entered: to the page, or to an ssh client. */

@@ -1,5 +1,5 @@
 // Loopback ports on which a command such as `kubectl port-forward` listens.
-import { respondToExchange, refuseExchange, type Exchange } from "../net/exchange.ts"
+import { respondToExchange, refuseExchange, type Exchange, type PortResult } from "../net/exchange.ts"
 import { networkOf } from "../net/host-network.ts"
 import type { Body, Context } from "../../core/sim/types.ts"
 import type { Connection } from "./effects.ts"
@@ -35,9 +35,9 @@ export function accept(
 }
 
 /** Without a result the connection is closed. */
-export function reply({ context }: Terminal, { client }: Connection, result: Body | null): void {
+export function reply({ context }: Terminal, { client }: Connection, result: PortResult | null): void {
   const { tag } = client
-  const body = result
+  const body: Body = result
     ? { type: "container/outcome", tag, result }
     : { type: "exchange/failed", tag, error: { code: "closed", message: "EOF" } }
   respondToExchange(context, client, body)

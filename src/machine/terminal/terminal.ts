@@ -2,8 +2,7 @@ import { isExchange } from "../net/exchange.ts"
 import { listen, receive } from "../net/rpc.ts"
 import { compile, expandAliases, isIncomplete, newShell } from "../shell/index.ts"
 import type { TerminalInput } from "../shell/terminal.ts"
-import type { FlowTimer } from "../../core/sim/flows.ts"
-import type { Body, Context, Program } from "../../core/sim/types.ts"
+import { hasPrefix, type Body, type Context, type Program } from "../../core/sim/types.ts"
 import {
   resumeFlow,
   disconnect,
@@ -23,7 +22,7 @@ import type { Machine, Terminal } from "./machine.ts"
 import type { CallState, Run, TerminalState } from "./types.ts"
 import { receiveNetworkResult } from "./network/driver.ts"
 import { sshPort } from "./network/ssh.ts"
-import { emit, type SessionLineEnded } from "./output.ts"
+import { emit } from "./output.ts"
 import { accept } from "./ports.ts"
 import { interruptResident, onResidentEvent } from "./resident-host.ts"
 import { serveSsh, sessionLineEnded } from "./sshd.ts"
@@ -60,7 +59,7 @@ function handle(terminal: Terminal, body: Body): void {
   // The first ssh client starts this terminal and makes it listen on the ssh port, as with socket activation.
   if (body.type === "terminal/sshd") return void listen(terminal.context, sshPort)
   if (body.type === "ssh/line ended") {
-    const { session, code } = body as SessionLineEnded
+    const { session, code } = body
     return sessionLineEnded(terminal, session, code, (input) => onInput(terminal, input))
   }
   if (isProcessTimer(body)) return onProcessTimer(terminal.host, body)
@@ -69,8 +68,8 @@ function handle(terminal: Terminal, body: Body): void {
     const accepted = accept(terminal, body)
     return accepted && deliverItems(terminal, accepted.flow, [accepted.connection])
   }
-  if (body.type.startsWith("terminal/")) return onInput(terminal, body as TerminalInput | CallTimer)
-  if (body.type === "flow/wake") return resumeFlow(terminal, (body as FlowTimer).flow, null)
+  if (hasPrefix(body, "terminal/")) return onInput(terminal, body)
+  if (body.type === "flow/wake") return resumeFlow(terminal, body.flow, null)
   const received = receiveNetworkResult(terminal, body)
   if (received) return resumeFlow(terminal, received.flow, received.result)
   const deliveries = receive(terminal.context, terminal.state.net, body) ?? []

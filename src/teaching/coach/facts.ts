@@ -10,7 +10,6 @@ import { servedUnder } from "../../world/cluster/observe.ts"
 import { resourcesIn } from "../../world/cluster/served.ts"
 import { laptop } from "../../commands/laptop/laptop.ts"
 import { absolute, normalizePath } from "../../machine/shell/index.ts"
-import type { TerminalInput } from "../../machine/shell/terminal.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import type { Input } from "../../core/sim/recording.ts"
 import { programNames } from "../../machine/terminal/commands/index.ts"
@@ -111,8 +110,7 @@ const commandsMax = 200
 export const enteredIn = (inputs: readonly Input[]): readonly Entered[] =>
   inputs
     .flatMap(({ at, body }) => {
-      const input = body as TerminalInput
-      if (input.type === "terminal/type") return [{ at, line: input.text.trimEnd(), stdin: undefined }]
-      return input.type === "terminal/line" ? [{ at, line: input.line, stdin: input.stdin }] : []
+      if (body.type === "terminal/type") return [{ at, line: body.text.trimEnd(), stdin: undefined }]
+      return body.type === "terminal/line" ? [{ at, line: body.line, stdin: body.stdin }] : []
     })
     .slice(-commandsMax)

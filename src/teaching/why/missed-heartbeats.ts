@@ -1,6 +1,5 @@
 import { parseInstant } from "../../core/base/instant.ts"
 import type { Micros } from "../../core/base/time.ts"
-import type { Rule } from "../../machine/net/places.ts"
 import type { Input } from "../../core/sim/recording.ts"
 import { hostOf, type Evidence, type HostId } from "../../core/sim/types.ts"
 import { textAt } from "../../core/base/json-path.ts"
@@ -97,20 +96,21 @@ const restoring: Readonly<Record<string, readonly string[]>> = {
 }
 
 function stops(input: Input, host: string, process: string, nameOf: (host: HostId) => string): boolean {
-  const { type, rule } = input.body as { readonly type: string; readonly rule?: Rule }
-  if (type === "net/rule")
-    return rule?.effect.type === "partition" && (rule.from.includes(host) || rule.to.includes(host))
-  return stopping.includes(type) && touches(input, host, process, nameOf)
+  const { body } = input
+  if (body.type === "net/rule")
+    return body.rule.effect.type === "partition" && (body.rule.from.includes(host) || body.rule.to.includes(host))
+  return stopping.includes(body.type) && touches(input, host, process, nameOf)
 }
 
 function restores(input: Input, host: string, process: string, nameOf: (host: HostId) => string): boolean {
-  const { type, id } = input.body as { readonly type: string; readonly id?: string }
-  if (type === "net/unrule") return id?.endsWith(host) === true
-  return type in restoring && touches(input, host, process, nameOf)
+  const { body } = input
+  if (body.type === "net/unrule") return body.id.endsWith(host)
+  return body.type in restoring && touches(input, host, process, nameOf)
 }
 
 /** Whether an input targets that machine, or that process on it. */
 function touches({ to, body }: Input, host: string, process: string, nameOf: (host: HostId) => string): boolean {
-  const { type, process: named } = body as { readonly type: string; readonly process?: string }
-  return nameOf(hostOf(to)) === host && (type.startsWith("host/") || named === process)
+  return (
+    nameOf(hostOf(to)) === host && (body.type.startsWith("host/") || ("process" in body && body.process === process))
+  )
 }

@@ -81,7 +81,7 @@ it("refuses to create a link that is too long for browsers and chats", async () 
       run: "1",
       line: "kubectl get pods",
       stdin: Array.from({ length: 9_000 }, (_, i) => Math.imul(i * number, 0x9e3779b1).toString(36)).join(" "),
-    } as object as { type: string },
+    },
   })
   expect(await encode({ ...saved, branches: [{ ...first, inputs: [line(1), line(2)] }], branch: 1 })).toMatch(
     /^the link would have \d+ characters, more than the 16000/,

@@ -2,7 +2,7 @@ import { expect, it } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { openCluster } from "../../world/cluster/cluster.ts"
 import { defaultTopology } from "../../world/cluster/topology.ts"
-import { actorId, outside, type Body } from "../../core/sim/types.ts"
+import { actorId, outside } from "../../core/sim/types.ts"
 import { World } from "../../core/sim/world.ts"
 import { Laptop } from "../../dev/testing/laptop.ts"
 import { viewHosts } from "./host-view.ts"
@@ -57,7 +57,7 @@ it("distinguishes a kubelet that has not started from one that has exited", () =
   world.run(seconds(5))
   expect(kubelet()).toBe("running")
   const machine = kernel?.hosts.find(({ spec }) => spec.name === "node-1")
-  world.run(world.input(actorId(machine?.id ?? outside, 0), { type: "process/kill", process: "kubelet" } as Body).at)
+  world.run(world.input(actorId(machine?.id ?? outside, 0), { type: "process/kill", process: "kubelet" }).at)
   expect(kubelet()).toBe("ended")
 })
 

@@ -1,10 +1,11 @@
 import { requestInfo } from "../../core/api/path.ts"
 import { isObject, type Json } from "../../core/base/json.ts"
 import type { Micros } from "../../core/base/time.ts"
+import type { Outcome } from "../../machine/containers/programs/contract.ts"
 import { isDatagram, type Datagram } from "../../machine/net/datagram.ts"
 import { isPacket, type Frame as NetFrame, type Packet } from "../../machine/net/sockets.ts"
 import type { HttpRequest } from "../../machine/net/http.ts"
-import { isExchange, type Exchange, type RequestPath } from "../../machine/net/exchange.ts"
+import { isExchange, type Exchange, type ExchangeFailed, type RequestPath } from "../../machine/net/exchange.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import { hostOf, slotOf, type ActorId, type Body, type Event } from "../../core/sim/types.ts"
 import type { Hop } from "../protocol/protocol.ts"
@@ -28,13 +29,15 @@ export const isMessage = (event: Event): event is Event & { readonly body: Packe
   event.from !== 0 && (isPacket(event.body) || isDatagram(event.body))
 
 /** A response to a request over the network, or its failure. */
-interface ExchangeResponse extends Body {
-  readonly passed: RequestPath
-  readonly result?: { readonly status?: number }
-  readonly error?: { readonly code: string }
-}
+type ExchangeResponse = (Outcome | ExchangeFailed) & { readonly passed: RequestPath }
 
 const isResponse = (body: Body): body is ExchangeResponse => "passed" in body
+
+function exchangeLabel(body: Exchange | ExchangeResponse): string {
+  if (body.type === "exchange/failed") return body.error.code
+  if (body.type === "container/outcome") return body.result.type === "http" ? String(body.result.status) : ""
+  return `GET ${body.type === "container/get" ? body.path : ""}`
+}
 
 /**
  * Collects the messages that a simulation kernel's processes send each other, for the diagram. A message beyond the
@@ -122,8 +125,7 @@ export class MessageTap {
     if (failure ? this.#failures >= failuresMax : this.#exchanges >= exchangesMax) return
     if (failure) this.#failures++
     else this.#exchanges++
-    const { path } = body as { readonly path?: string }
-    const label = isExchange(body) ? `GET ${path ?? ""}` : (body.error?.code ?? String(body.result?.status ?? ""))
+    const label = exchangeLabel(body)
     this.#hops.push({
       ...rest,
       from: this.#hostName(from),

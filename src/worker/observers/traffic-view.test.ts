@@ -52,7 +52,7 @@ it("reports the absence of traffic once, then only changes, in bounded batches",
   const net = new Net()
   expect(net.takeTraffic()).toEqual({ ids: [], flows: [] })
   expect(net.takeTraffic()).toBeUndefined()
-  net.input(3, 2, start() as Body)
+  net.input(3, 2, start())
   net.run(2)
   const first = net.takeTraffic()
   expect(first).toMatchObject({ ids: ["f"], flows: [{ id: "f", target: "10.96.0.7:80", reset: true, failed: 0 }] })
@@ -70,7 +70,7 @@ it("reports the absence of traffic once, then only changes, in bounded batches",
 
 it("reports a past that needs several batches without a gap", () => {
   const net = new Net()
-  net.input(3, 2, start() as Body)
+  net.input(3, 2, start())
   net.run(500)
   const spans = net.all()
   expect(spans.slice(1).map(({ at }) => at)).toEqual(spans.slice(0, -1).map(({ at, span }) => at + span))
@@ -78,7 +78,7 @@ it("reports a past that needs several batches without a gap", () => {
 
 it("resends everything after a restore from a checkpoint, and reports the path of failed requests", () => {
   const net = new Net()
-  net.input(3, 2, start() as Body)
+  net.input(3, 2, start())
   net.run(5)
   net.all()
   net.shard.checkpoint(1)
@@ -96,7 +96,7 @@ it("resends everything after a restore from a checkpoint, and reports the path o
 
 it("shows a limited sample of in-flight requests, plus the failures", () => {
   const net = new Net()
-  net.input(3, 2, start({ rate: 2_000 }) as Body)
+  net.input(3, 2, start({ rate: 2_000 }))
   net.run(1)
   const hops = net.shard.takeUpdates([]).hops
   expect(hops.length).toBe(120)
@@ -106,7 +106,7 @@ it("shows a limited sample of in-flight requests, plus the failures", () => {
     label: "GET /",
   })
   expect(hops.find(({ kind }) => kind === "answer")).toMatchObject({ to: "users", label: "200" })
-  net.input(2, 0, { type: "process/kill", process: "pod-2" } as Body)
+  net.input(2, 0, { type: "process/kill", process: "pod-2" })
   net.run(0.2)
   expect(net.shard.takeUpdates([]).hops.filter(({ kind }) => kind === "failure")[0]).toMatchObject({
     from: "node-2",
@@ -117,7 +117,7 @@ it("shows a limited sample of in-flight requests, plus the failures", () => {
 
 it("aggregates traffic into one point per second", () => {
   const net = new Net()
-  net.input(3, 2, start({ rate: 20 }) as Body)
+  net.input(3, 2, start({ rate: 20 }))
   net.run(10)
   const [series] = net.shard.trafficSeries()
   expect(series).toMatchObject({ id: "f", failed: 0 })
@@ -127,7 +127,7 @@ it("aggregates traffic into one point per second", () => {
 it("traffic can be started if the cluster has a machine for simulated users and the flow's ID is free, and is otherwise refused with a reason", () => {
   const hosts = trafficSetup.hosts.map((spec) => ({ spec, removed: false }))
   expect(inputOf(start(), hosts)).toEqual({ to: actorId(3 as HostId, 2), body: start() })
-  expect(inputOf(start(), hosts, [{ body: start() as Body }])).toEqual({
+  expect(inputOf(start(), hosts, [{ body: start() }])).toEqual({
     refused: { say: "flow/taken", about: { id: "f" } },
   })
   expect(inputOf(start(), [])).toMatchObject({ refused: { say: "users/none" } })

@@ -3,7 +3,6 @@ import { unreachable } from "../../core/base/assert.ts"
 import { because, type Reason } from "../../core/base/reason.ts"
 import { lineMax } from "../../world/cluster/recording/limits.ts"
 import type { TerminalInput } from "../../machine/shell/terminal.ts"
-import type { Input } from "../../core/sim/recording.ts"
 import type { TerminalRequest } from "../protocol/protocol.ts"
 
 /** Converts a terminal request to an input, or returns why it is refused. */
@@ -48,7 +47,7 @@ export function inputOfRequest(
 const tooLong = { refused: because("text/long", { max: yamlCharactersMax }) }
 
 /** The characters of text in an input, which count towards the recording's limit. */
-export function sizeOfInput({ body }: Pick<Input, "body">): number {
+export function sizeOfInput({ body }: { readonly body: { readonly type: string } }): number {
   if (body.type === "play/start") return JSON.stringify(body).length
   const { line, stdin, text } = body as Partial<Record<"line" | "stdin" | "text", unknown>>
   return [line, stdin, text].reduce<number>((sum, each) => sum + (typeof each === "string" ? each.length : 0), 0)

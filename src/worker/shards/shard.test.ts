@@ -24,7 +24,7 @@ it("reports a host when only its volumes have changed, and no host while nothing
     metadata: { name: "data", annotations: { "volume.kubernetes.io/selected-node": "node-1" } },
     spec: { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } },
   }
-  const line = { type: "terminal/line", run: "a", line: "kubectl apply -f -", stdin: JSON.stringify(claim) }
+  const line = { type: "terminal/line", run: "a", line: "kubectl apply -f -", stdin: JSON.stringify(claim) } as const
   world.input(actorId(laptopOf(topology), 1), line)
   world.run(seconds(120))
   expect(shard.takeUpdates([]).hosts).toMatchObject([{ name: "cloud", volumes: [{ size: "1Gi" }] }])

@@ -150,7 +150,7 @@ describe("the cluster autoscaler", () => {
     const [whole, sharded] = [1, 2].map((shards) => {
       const { setup, split } = openCluster(topology, { epochMicros, shards })
       const world = new World(setup, split ? { split } : {})
-      world.input(actorId(laptopOf(topology), 1), { type: "terminal/line", run: "1", line: grow } as Body, seconds(20))
+      world.input(actorId(laptopOf(topology), 1), { type: "terminal/line", run: "1", line: grow }, seconds(20))
       world.input(actorId(2 as HostId, 0), { type: "host/crash" }, seconds(25))
       world.run(seconds(90))
       return { hash: world.hash(), nodes: objectsOf(world.kernels[0] as Kernel, "Node").length }

@@ -1,11 +1,6 @@
 // Calls between the kubelet and its container runtime, as the Sequence view shows them.
 import { runtimeNames, runtimes } from "../../machine/config/runtimes.ts"
-import {
-  criSockets,
-  isRuntimeCall,
-  type RuntimeResponse,
-  type RuntimeCall,
-} from "../../machine/containers/runtime/cri.ts"
+import { criSockets, isRuntimeCall, type RuntimeCall } from "../../machine/containers/runtime/cri.ts"
 import { dockerApi } from "../../machine/containers/runtime/docker.ts"
 import type { Body } from "../../core/sim/types.ts"
 
@@ -30,7 +25,7 @@ const lifecycleCalls: Partial<Record<RuntimeCall["type"], string>> = {
 
 export function criMessageOf(body: Body): CriMessage | undefined {
   if (body.type === "cri/answer")
-    return { type: "response", label: (body as RuntimeResponse).result.ok ? "OK" : "error", isLifecycle: false }
+    return { type: "response", label: body.result.ok ? "OK" : "error", isLifecycle: false }
   if (!isRuntimeCall(body)) return undefined
   const isLifecycle = body.type in lifecycleCalls
   if (body.binding === dockerApi)

@@ -66,7 +66,7 @@ it("detaches at once from a node that is out of service, and a container that st
   expect(laptop.exec("kubectl exec second -- cat /data/log")).toBe("first\nsecond\n[0]")
   const write = "crictl exec $(crictl ps -q --name main) sh -c 'echo late >> /data/log'"
   expect(laptop.exec(write, 5, undefined, "node-1")).toContain("Input/output error")
-  laptop.world.input(actorId(outside, 0), { type: "net/unrule", id: rule.id } as Body)
+  laptop.world.input(actorId(outside, 0), { type: "net/unrule", id: rule.id })
   laptop.run(90)
   expect(laptop.exec("kubectl get node node-1 -o jsonpath={.status.volumesInUse}")).toBe("[0]")
 })

@@ -1,7 +1,6 @@
 import { hostsOf } from "../../world/cluster/hosts.ts"
 import { inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
 import { readTopology } from "../../world/cluster/topology.ts"
-import type { TerminalInput } from "../../machine/shell/terminal.ts"
 import type { Saved } from "../../core/sim/recording.ts"
 import { hostOf } from "../../core/sim/types.ts"
 import type { TypedCommand } from "../protocol/lesson.ts"
@@ -11,8 +10,7 @@ export function typedCommands(saved: Saved): readonly TypedCommand[] {
   const topology = readTopology(saved.topology)
   const hosts = "error" in topology ? [] : hostsOf(topology)
   return inputsOf(saved, saved.branch).flatMap(({ at, to, body }) => {
-    const input = body as TerminalInput
-    if (input.type !== "terminal/line" || input.line.trim() === "") return []
-    return [{ at, host: hosts[hostOf(to) - 1]?.name ?? "", line: input.line.trim() }]
+    if (body.type !== "terminal/line" || body.line.trim() === "") return []
+    return [{ at, host: hosts[hostOf(to) - 1]?.name ?? "", line: body.line.trim() }]
   })
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"
-import type { ActorId, Body, EventId } from "../../core/sim/types.ts"
+import type { ActorId, EventId } from "../../core/sim/types.ts"
 import { EventRecorder } from "../../dev/testing/causes.ts"
 import { Lab } from "../../dev/testing/lab.ts"
 
@@ -147,16 +147,13 @@ describe("the cause of an event", () => {
 
   it("is the original message, not the retransmission that delivered it", () => {
     const { lab, witness: recorder } = cluster()
-    lab.world.input(
-      0 as ActorId,
-      {
-        type: "net/rule",
-        rule: { id: "cut", from: ["node-1"], to: ["control-plane"], effect: { type: "partition" } },
-      } as Body,
-    )
+    lab.world.input(0 as ActorId, {
+      type: "net/rule",
+      rule: { id: "cut", from: ["node-1"], to: ["control-plane"], effect: { type: "partition" } },
+    })
     lab.run(seconds(11))
     const { now } = lab.world
-    lab.world.input(0 as ActorId, { type: "net/unrule", id: "cut" } as Body)
+    lab.world.input(0 as ActorId, { type: "net/unrule", id: "cut" })
     lab.run(seconds(12))
     expect(recorder.chain(recorder.find(/: PUT .*\/kube-node-lease\/leases\/node-1/, now))[1]).toBe(
       "kubelet: timer kubelet",

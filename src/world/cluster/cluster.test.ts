@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest"
 import { millis, minutes, seconds, type Micros } from "../../core/base/time.ts"
 import type { HttpRequest } from "../../machine/net/http.ts"
 import { isPacket } from "../../machine/net/sockets.ts"
-import { actorId, type ActorId, type Body, type Event, type HostId } from "../../core/sim/types.ts"
+import { actorId, type ActorId, type Event, type HostId } from "../../core/sim/types.ts"
 import { World } from "../../core/sim/world.ts"
 import { openCluster } from "./cluster.ts"
 import { objectsOf } from "./observe.ts"
@@ -63,18 +63,15 @@ describe("a cluster", () => {
   it("needs 600 ms for a request to the API server over a link of 300 ms", () => {
     const world = worldOf()
     world.run(minutes(1))
-    world.input(
-      0 as ActorId,
-      {
-        type: "net/rule",
-        rule: {
-          id: "far",
-          from: ["node-1"],
-          to: ["*"],
-          effect: { type: "latency", extraMicros: millis(300), jitterMicros: 0 },
-        },
-      } as Body,
-    )
+    world.input(0 as ActorId, {
+      type: "net/rule",
+      rule: {
+        id: "far",
+        from: ["node-1"],
+        to: ["*"],
+        effect: { type: "latency", extraMicros: millis(300), jitterMicros: millis(0) },
+      },
+    })
     const node = 2 as HostId
     const packets = handled(world, minutes(2)).filter(
       ({ body, to }) =>
@@ -98,7 +95,7 @@ describe("a cluster", () => {
     const world = worldOf()
     world.run(minutes(1))
     for (const part of ["kube-apiserver", "etcd", "kube-controller-manager"]) {
-      world.input(actorId(1 as HostId, 0), { type: "process/kill", process: part } as Body)
+      world.input(actorId(1 as HostId, 0), { type: "process/kill", process: part })
       world.run((world.now + minutes(2)) as Micros)
       expect(readyNodes(world)).toEqual(["control-plane", "node-1", "node-2", "node-3"])
     }

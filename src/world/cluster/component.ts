@@ -8,7 +8,7 @@ import {
   type AnswersChanged,
   type ProcessRequest,
 } from "../../machine/containers/programs/contract.ts"
-import { processWatch, type Context, type Impaired, type Program, type State } from "../../core/sim/types.ts"
+import { processWatch, type Context, type Program, type State } from "../../core/sim/types.ts"
 import { textAt } from "../../core/base/json-path.ts"
 import { commandFailed } from "../../machine/config/klog.ts"
 import { klog } from "../../machine/containers/programs/startup.ts"
@@ -59,7 +59,7 @@ export function component<S extends State>(program: Program<S>, health?: Health<
     handle(state, body, context) {
       if (isProcessRequest(body) && !isServed(health, body)) respond(health, state, context, body)
       else if (body.type === "process/impaired") {
-        state.impaired = (body as Impaired).failing
+        state.impaired = body.failing
         notifyHealthChange(context)
       }
       // A program without a graceful shutdown exits immediately with code 0.

@@ -3,7 +3,7 @@ import type { JsonObject } from "../../core/base/json.ts"
 import { minutes, never, seconds, type Micros } from "../../core/base/time.ts"
 import { isPacket } from "../../machine/net/sockets.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
-import { actorId, hostOf, slotOf, type Body, type Event, type HostId } from "../../core/sim/types.ts"
+import { actorId, hostOf, slotOf, type Event, type HostId } from "../../core/sim/types.ts"
 import { World } from "../../core/sim/world.ts"
 import { requestOf, scriptedClient } from "../../dev/testing/apiserver.ts"
 import { openCluster } from "./cluster.ts"
@@ -44,7 +44,7 @@ class Lab {
   }
 
   request(method: "POST" | "DELETE", path: string, body?: JsonObject): void {
-    this.world.input(actorId(this.client, 1), requestOf(++this.#requestCount, method, path, body) as Body)
+    this.world.input(actorId(this.client, 1), requestOf(++this.#requestCount, method, path, body))
   }
 
   run(span: Micros): void {
@@ -130,7 +130,7 @@ describe("the effects of a learner's action", () => {
 
   it("end when a restarted machine is back: its heartbeats do not count as effects", () => {
     const lab = new Lab(1)
-    lab.world.input(actorId(3 as HostId, 0), { type: "host/restart" } as Body)
+    lab.world.input(actorId(3 as HostId, 0), { type: "host/restart" })
     expect(lab.follow()).toBeLessThan(seconds(60))
     expect(lab.hops.some((hop) => hop.startsWith("kubelet "))).toBe(true)
     lab.hops.length = 0

@@ -15,6 +15,12 @@ export type GatewayInput =
   /** The client no longer needs the response, or the rest of it. */
   | { readonly type: "http/cancel"; readonly id: number }
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    gateway: GatewayInput
+  }
+}
+
 /** An output of the gateway to the outside of the simulation. */
 export type GatewayOutput =
   /** The response. With `more` it is the head of a stream, which continues until "http/end" or "http/failed". */
@@ -43,11 +49,11 @@ const headTimeout = seconds(64)
 const anonymous: User = deepFreeze({ name: "system:anonymous", groups: ["system:unauthenticated"] })
 
 /** Runs on the laptop and forwards requests from outside the simulation to the API server, and the responses back. */
-const gateway: Program<GatewayState> = {
+const gateway: Program<GatewayState, { readonly server: string }> = {
   name: "gateway",
   start: (_, config) => ({
     net: noSockets(),
-    server: (config as { readonly server: string }).server,
+    server: config.server,
     connection: "",
     open: new Table(),
   }),

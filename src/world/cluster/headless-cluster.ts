@@ -168,7 +168,7 @@ export class HeadlessCluster {
       line,
       ...(stdin === undefined ? {} : { stdin }),
       ...(shell === undefined ? {} : { shell }),
-    } as Body)
+    })
     let output = ""
     let stderr = ""
     let exit: number | undefined

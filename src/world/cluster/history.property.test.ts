@@ -81,7 +81,7 @@ function inputOf({ host: requested, type, at }: PlanStep, world: World): [ActorI
   const name = `node-${Math.max(1, host - 1)}`
   const rule = (effect: object): Body =>
     ({ type: "net/rule", rule: { id: "fault", from: [name], to: ["*"], oneWay: at % 2 === 0, effect } }) as Body
-  if (type === "net/unrule") return [0 as ActorId, { type, id: "fault" } as Body]
+  if (type === "net/unrule") return [0 as ActorId, { type, id: "fault" }]
   if (type === "net/rule") return [0 as ActorId, rule({ type: "partition" })]
   if (type === "net/loss") return [0 as ActorId, rule({ type: "loss", percent: 30 })]
   if (type === "net/slow") return [0 as ActorId, rule({ type: "latency", extraMicros: 300_000, jitterMicros: 50_000 })]
@@ -203,7 +203,7 @@ describe("the history of a cluster", () => {
       }
       onTestFinished(() => void Object.defineProperty(Table.prototype, "set", set))
       world.run(seconds(30))
-      world.input(scenarioRunnerOf(voting), { type: "play/start", script: outage, seed: 5 } as Body)
+      world.input(scenarioRunnerOf(voting), { type: "play/start", script: outage, seed: 5 })
       // After a checkpoint each actor's state is copied, which fails if it holds anything but plain data.
       while (world.now < end && world.step()) world.kernels[0]?.checkpoint()
       expect(hashes.size).toBeGreaterThan(10_000)
@@ -218,9 +218,9 @@ describe("the history of a cluster", () => {
       const runner = scenarioRunnerOf(topology)
       const begin = (world: World): World => {
         world.run(seconds(30))
-        world.input(runner, { type: "play/start", script: outage, seed: 5 } as Body)
+        world.input(runner, { type: "play/start", script: outage, seed: 5 })
         world.run(seconds(60))
-        world.input(runner, { type: "play/mark", name: "before" } as Body)
+        world.input(runner, { type: "play/mark", name: "before" })
         return world
       }
       for (const seed of [7]) {

@@ -135,6 +135,6 @@ done
 exit 1
 `
   const line = `bash ${userDataPath} > ${firstBootLog} 2>&1`
-  const firstBoot = { type: "terminal/line", run: "cloud-init", line }
+  const firstBoot = { type: "terminal/line", run: "cloud-init", line } as const
   return { disk: { ...disk, [userDataPath]: userData }, firstBoot }
 }

@@ -16,6 +16,12 @@ import {
 import { noSockets, type Sockets } from "../../machine/net/sockets.ts"
 import type { Context, Program } from "../../core/sim/types.ts"
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    kubeadm: { readonly type: "kubeadm/next" }
+  }
+}
+
 interface KubeadmState {
   readonly net: Sockets
   readonly client: ApiClient

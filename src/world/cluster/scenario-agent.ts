@@ -24,7 +24,6 @@ import {
   type AgentReply,
   type AgentRequest,
   type AgentResult,
-  type CertificateChange,
   type ContainerRef,
   type ProbeTask,
   type ReadTask,
@@ -52,8 +51,8 @@ export const scenarioAgent: Program<AgentState> = {
   name: "scenario-agent",
   start: () => ({ probes: new Table(), nextProbe: 1 }),
   handle(state, body, context) {
-    if (body.type === "agent/request") return runTask(state, context, body as AgentRequest)
-    if (body.type === "agent/certificates") return changeCertificates(context, body as CertificateChange)
+    if (body.type === "agent/request") return runTask(state, context, body)
+    if (body.type === "agent/certificates") return changeCertificates(context, body)
     const number = requesterOf(body) ?? 0
     const probe = state.probes.get(number)
     if (probe)
@@ -91,7 +90,7 @@ function runTask(state: AgentState, context: Context, call: AgentRequest): void 
   }
 }
 
-function sendToEtcd(context: Context, type: string): void {
+function sendToEtcd(context: Context, type: "etcd/fill" | "etcd/lose-disk"): void {
   const member = context.processes.find(({ name, condition }) => name === "etcd" && condition !== "ended")
   if (member) context.send(member.id, 0, plus(context.now, millis(1)), { type })
 }

@@ -4,7 +4,7 @@ import { formatDuration, parseDuration } from "../../core/base/duration.ts"
 import { equalJson, isObject, type Json, type JsonObject } from "../../core/base/json.ts"
 import { listAt, text } from "../../core/base/json-path.ts"
 import type { Micros } from "../../core/base/time.ts"
-import type { Rule } from "../../machine/net/places.ts"
+import { isHostInput } from "../../core/sim/inputs.ts"
 import type { FaultKind } from "../scenarios/faults/index.ts"
 import { faults } from "../scenarios/faults/index.ts"
 import { manualStepPrefix } from "../scenarios/fault-injection.ts"
@@ -225,36 +225,31 @@ class TimelineBuilder {
 
   add({ at, to, body }: Input): void {
     const host = this.#hosts[hostOf(to) - 1]
-    const { type, fault, cue: step, process, rule, id } = body as unknown as JsonObject
+    const { type } = body
+    const process = isHostInput(body) && "process" in body ? body.process : ""
     const name = host?.name ?? ""
     const onLaptop = host?.facts["role"] === "laptop"
     if (type === "play/fault") {
       const byHand = `${manualStepPrefix}${++this.#runnerStepCount}`
-      return this.#begin(byHand, at, fault as JsonObject, byHand)
+      return this.#begin(byHand, at, body.fault, byHand)
     }
-    if (type === "play/recover") return this.#end(text(step), at)
-    if (type === "terminal/line") return this.#enter(at, body as Line, onLaptop ? undefined : name)
-    if (text(type).startsWith("terminal/")) return this.#onCommandInput(at, body as Exclude<TerminalInput, Line>)
-    if (type === "net/rule")
-      return this.#addFault(
-        "Partition",
-        String((rule as Rule).from[0]),
-        at,
-        text(id) || text((rule as JsonObject)["id"]),
-      )
+    if (type === "play/recover") return this.#end(body.cue, at)
+    if (type === "terminal/line") return this.#enter(at, body, onLaptop ? undefined : name)
+    if (type.startsWith("terminal/")) return this.#onCommandInput(at, body as Exclude<TerminalInput, Line>)
+    if (type === "net/rule") return this.#addFault("Partition", String(body.rule.from[0]), at, body.rule.id)
     if (isTrafficInput(body))
       return this.#add({
         name: `users-${this.timeline.length + 1}`,
         at: this.#since(at),
         do: { traffic: trafficActionOf(body) },
       })
-    if (type === "net/unrule") return this.#end(text(id), at)
-    const faultKind = kindOf(text(type), text(process))
-    if (faultKind) return this.#addFault(faultKind, name, at, `${name}/${text(process)}`)
-    if (recoveryInputs.includes(text(type))) return this.#end(`${name}/${text(process)}`, at)
+    if (type === "net/unrule") return this.#end(body.id, at)
+    const faultKind = kindOf(type, process)
+    if (faultKind) return this.#addFault(faultKind, name, at, `${name}/${process}`)
+    if (recoveryInputs.includes(type)) return this.#end(`${name}/${process}`, at)
     // Any other input is listed as omitted, except browser input and a learner's input to the scenario runner
     // ("play/…"), which are ignored.
-    if (!/^(play|browser)\//.test(text(type))) this.#omit(at, `${text(type)} ${text(process)} ${name}`)
+    if (!/^(play|browser)\//.test(type)) this.#omit(at, `${type} ${process} ${name}`)
   }
 
   #addFault(kind: FaultKind, name: string, at: Micros, key: string): void {

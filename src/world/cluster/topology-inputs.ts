@@ -16,6 +16,12 @@ export type TopologyInput =
   | { readonly type: "topology/remove-node"; readonly node: string }
   | { readonly type: "topology/remove-zone"; readonly zone: string }
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    topology: TopologyInput
+  }
+}
+
 /** The names of all possible zones. */
 const zoneNames: readonly string[] = Array.from({ length: zonesMax }, (_, i) => zoneName(i))
 
@@ -59,7 +65,7 @@ export function nextZone(
  * other body. A rejected input changes nothing.
  */
 export function changeOf(topology: Topology, members: readonly HostEntry[], body: Body): HostChange | undefined {
-  if (body.type === "topology/launch-node") return launchOf(members, (body as Body & { readonly node: string }).node)
+  if (body.type === "topology/launch-node") return launchOf(members, body.node)
   if (!isTopologyInput(body)) return undefined
   if (refusalOf(members, body)) return { joins: [], leaves: [] }
   if (body.type !== "topology/add-node") return { joins: [], leaves: removedHostsOf(members, body) }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { minutes, seconds } from "../../core/base/time.ts"
-import type { ActorId, Body } from "../../core/sim/types.ts"
+import type { ActorId } from "../../core/sim/types.ts"
 import { deployments, Lab, nginx } from "../../dev/testing/lab.ts"
 import type { TopologyInput } from "./topology-inputs.ts"
 import { readTopology, type Topology } from "./topology.ts"
@@ -31,7 +31,7 @@ class TopologyLab extends Lab {
   }
 
   change(input: TopologyInput): void {
-    this.world.input(0 as ActorId, input as Body)
+    this.world.input(0 as ActorId, input)
   }
 
   /** Each worker Node's name and Ready status, such as "node-1 True". */

@@ -13,7 +13,7 @@ import { objectsOf } from "./observe.ts"
 import { defaultTopology } from "./topology.ts"
 
 /** A web server that takes four seconds to start listening. */
-const slowServer: Program = {
+const slowServer: typeof webServer = {
   ...webServer,
   start(context, config) {
     const state = webServer.start(context, config)
@@ -52,7 +52,7 @@ class TrafficLab {
   }
 
   request(method: "POST" | "PATCH", path: string, body: JsonObject): void {
-    this.world.input(this.#process("client"), requestOf(++this.#requestCount, method, path, body) as Body)
+    this.world.input(this.#process("client"), requestOf(++this.#requestCount, method, path, body))
   }
 
   /** Starts `rate` requests per second, to the Service by name or to a node from outside. */
@@ -75,7 +75,7 @@ class TrafficLab {
   }
 
   stop(): void {
-    this.world.input(this.#process("traffic"), { type: "traffic/stop", id: "web" } as Body)
+    this.world.input(this.#process("traffic"), { type: "traffic/stop", id: "web" })
   }
 
   /** Sends a fault input to a machine or one of its processes. */

@@ -70,3 +70,9 @@ export interface CertificateChange {
   readonly names: readonly (typeof certificateNames)[number][]
   readonly expired: boolean
 }
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    scenarioAgent: AgentRequest | AgentReply | CertificateChange | { readonly type: "agent/synced" }
+  }
+}

@@ -43,6 +43,12 @@ export interface Reinject {
   readonly hosts: readonly HostId[]
 }
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    faultInjection: RecoverTimer | Reinject
+  }
+}
+
 /** Begins a fault: resolves its target and injects it. */
 export function beginFault(ctx: RunContext, name: string, action: FaultAction): void {
   const { runState, context } = ctx
@@ -195,7 +201,7 @@ export function recover(ctx: RunContext, name: string, endedByUser = false): voi
  */
 function resumeSameAddon(a: FaultInput, b: FaultInput): boolean {
   if (a.to !== b.to || a.body.type !== "process/resume" || b.body.type !== a.body.type) return false
-  const [one = "", other = ""] = [a, b].map(({ body }) => ("process" in body ? String(body.process) : ""))
+  const [one, other] = [a.body.process, b.body.process]
   return one.endsWith(`/${other}`) || other.endsWith(`/${one}`)
 }
 

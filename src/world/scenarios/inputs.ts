@@ -1,5 +1,4 @@
 import type { JsonObject } from "../../core/base/json.ts"
-import type { Body } from "../../core/sim/types.ts"
 
 /**
  * An external input to the scenario runner. Recordings store only these inputs, and a replay reproduces their effects.
@@ -41,5 +40,11 @@ export type ScenarioInput =
   /** Ends the run and its active faults. */
   | { readonly type: "play/end" }
 
-export const isScenarioInput = (body: Body): body is ScenarioInput =>
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    scenarioInputs: ScenarioInput
+  }
+}
+
+export const isScenarioInput = (body: { readonly type: string }): body is ScenarioInput =>
   body.type.startsWith("play/") && body.type !== "play/turn"

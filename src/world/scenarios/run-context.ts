@@ -1,6 +1,6 @@
 import { plus, type Micros } from "../../core/base/time.ts"
 import type { TerminalInput } from "../../machine/shell/terminal.ts"
-import { actorId, type Body, type Context, type HostId } from "../../core/sim/types.ts"
+import { actorId, type Context, type HostId } from "../../core/sim/types.ts"
 import type { TrafficInput } from "../traffic/flows.ts"
 import { trafficOf } from "../traffic/find-client.ts"
 import { sample } from "./agent-client.ts"
@@ -64,7 +64,7 @@ export function startCommand(
     ...(stdin === undefined ? {} : { stdin }),
     ...(shell === undefined ? {} : { shell: lineName(ctx.runState, shell) }),
   }
-  sendInput(ctx, { to: host === undefined ? actorId(ctx.context.host, 1) : actorId(host, 0), body: input as Body })
+  sendInput(ctx, { to: host === undefined ? actorId(ctx.context.host, 1) : actorId(host, 0), body: input })
 }
 
 export function sendTraffic(ctx: RunContext, body: TrafficInput): void {

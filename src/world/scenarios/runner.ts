@@ -42,7 +42,13 @@ import { gradeTasks, gradingTime } from "./tasks.ts"
 import { receiveResult, withFinalTest, withTest } from "./tests/request-test.ts"
 import { beginTest, onTestCommandEnded, scenarioUnderTest, tickTest } from "./tests/run-test.ts"
 import type { BeginTest } from "./tests/test-state.ts"
-import { manualStepPrefix, syncPodFaults, recover, reinject, type Reinject } from "./fault-injection.ts"
+import { manualStepPrefix, syncPodFaults, recover, reinject } from "./fault-injection.ts"
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    scenarioRunner: { readonly type: "play/turn" }
+  }
+}
 
 /** The interval between evaluations of goals and conditions. */
 const period = 100_000 as Micros
@@ -83,19 +89,18 @@ export function scenarioRunner(readerFrom: (context: Context) => ClusterReader):
     name: "director",
     start: initialRunnerState,
     handle(state, body, context) {
-      if (body.type === "play/start")
-        begin(state, context, body as Extract<ScenarioInput, { readonly type: "play/start" }>, runContextFor)
+      if (body.type === "play/start") begin(state, context, body, runContextFor)
       const { runState } = state
       const ctx = runState && runContextFor(context, runState)
       if (!ctx) return
       if (ctx.scenario.taskList && runState.phase === "playing" && isScenarioInput(body)) scheduleTick(context)
       if (isScenarioInput(body)) onInput(ctx, body)
-      else if (body.type === "line/ended") onCommandEnded(ctx, body as LineEnded)
-      else if (body.type === "agent/reply") onAgentReply(ctx, body as AgentReply)
-      else if (body.type === "fault/reinject") reinject(ctx, body as Reinject)
+      else if (body.type === "line/ended") onCommandEnded(ctx, body)
+      else if (body.type === "agent/reply") onAgentReply(ctx, body)
+      else if (body.type === "fault/reinject") reinject(ctx, body)
       else if (body.type === "play/turn") tick(ctx)
-      else if (body.type === "test/begin") onCopied(ctx, body as BeginTest)
-      else if (body.type === "fork/ended") onTestEnded(ctx, body as ForkEnded)
+      else if (body.type === "test/begin") onCopied(ctx, body)
+      else if (body.type === "fork/ended") onTestEnded(ctx, body)
     },
   }
   return program

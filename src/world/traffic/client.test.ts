@@ -18,7 +18,7 @@ class Net {
   }
 
   on(index: number, action: (context: Context) => void): void {
-    this.input(index, 1, { type: "do", do: action } as Body)
+    this.input(index, 1, { type: "do", do: action })
   }
 
   input(index: number, slot: number, body: Body): void {
@@ -26,7 +26,7 @@ class Net {
   }
 
   traffic(input: TrafficInput): void {
-    this.input(3, 2, input as Body)
+    this.input(3, 2, input)
   }
 
   run(span: number): void {
@@ -125,9 +125,9 @@ describe("a traffic flow (a steady stream of requests)", () => {
   it("counts 5xx responses as errors, and other responses by status class", () => {
     const net = new Net(["10.244.1.2"])
     net.traffic(start())
-    net.input(1, 2, { type: "status", status: 404 } as Body)
+    net.input(1, 2, { type: "status", status: 404 })
     net.run(5)
-    net.input(1, 2, { type: "status", status: 503 } as Body)
+    net.input(1, 2, { type: "status", status: 503 })
     net.run(5)
     expect(net.errors()).toEqual({ "5xx": net.sums.errors })
     expect(net.sums.errors).toBeGreaterThan(40)
@@ -195,7 +195,7 @@ describe("a flow with keep-alive", () => {
     net.traffic(start({ keepAlive: true }))
     net.run(5)
     net.on(3, (context) => connect(context, 3, ["10.244.2.2"]))
-    net.input(1, 0, { type: "process/kill", process: "pod-1" } as Body)
+    net.input(1, 0, { type: "process/kill", process: "pod-1" })
     net.run(5)
     expect(net.sums).toMatchObject({ errors: 0 })
     expect((net.state(2, 2) as PodState).heard).toBeGreaterThan(40)

@@ -7,6 +7,7 @@ import {
   exchange,
   exchangeOnConnection,
   retryOpen,
+  type ExchangeRequest,
   type OpenConnection,
   type ExchangeFailed,
   type RetryOpen,
@@ -44,6 +45,12 @@ import type { FlowState, InFlightRequest, TrafficState } from "./types.ts"
 import { cacheResponse, lookUp, failQuery, type DnsEntry } from "./dns-cache.ts"
 import { keepTrace, type Trace } from "./traces.ts"
 
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    trafficClient: { readonly type: "traffic/pace" | "traffic/late" }
+  }
+}
+
 /**
  * The limit on requests in flight per flow (a steady stream of requests to one target). Further requests are not sent.
  */
@@ -70,9 +77,9 @@ function handleEvent(state: TrafficState, body: Body, context: Context): void {
   if (isTrafficInput(body)) onInput(state, context, body)
   else if (body.type === "traffic/pace") pace(state, context)
   else if (body.type === "traffic/late") onTimeout(state, context)
-  else if (body.type === "exchange/again") onRetryOpen(state, context, body as RetryOpen)
-  else if (body.type === "exchange/failed") onExchangeFailed(state, context, body as ExchangeFailed)
-  else if (body.type === "container/outcome") onResponse(state, context, body as ServerResponse)
+  else if (body.type === "exchange/again") onRetryOpen(state, context, body)
+  else if (body.type === "exchange/failed") onExchangeFailed(state, context, body)
+  else if (body.type === "container/outcome") onResponse(state, context, body)
   else if (isDatagram(body)) {
     noteFlow(context, body.flow, "over")
     onResolved(state, context, cacheResponse(state.names, context, body.payload))
@@ -80,7 +87,7 @@ function handleEvent(state: TrafficState, body: Body, context: Context): void {
 }
 
 /** The fields of a server's response that the client uses. */
-interface ServerResponse extends Body {
+interface ServerResponse {
   readonly tag: string
   readonly result: { readonly type: string; readonly status?: number }
   readonly passed?: RequestPath
@@ -266,10 +273,13 @@ const stepsOf = ({ host, now }: Context, route: RoutingResult, to: RequestPath["
 const endpointOf = (route: RoutingResult): string => (route.type === "to" ? hostPortOf(route.to) : "")
 const hostPortOf = ({ address, port }: RequestPath["to"]): string => `${address}:${port}`
 
-const requestOf = ({ address }: TrafficState, { spec }: FlowState, number: number): Body & { readonly tag: string } =>
-  ({ type: "container/get", tag: `${spec.id}/${number}`, path: spec.path, agent, client: address }) as Body & {
-    readonly tag: string
-  }
+const requestOf = ({ address }: TrafficState, { spec }: FlowState, number: number): ExchangeRequest => ({
+  type: "container/get",
+  tag: `${spec.id}/${number}`,
+  path: spec.path,
+  agent,
+  client: address,
+})
 
 /** Resolves the flow's target. Returns "asked" while a DNS lookup is pending. */
 function addressOf(

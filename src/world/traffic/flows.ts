@@ -2,7 +2,6 @@ import { parseAddress } from "../../core/base/cidr.ts"
 import { because, type Reason } from "../../core/base/reason.ts"
 import { addressPool } from "../../kubernetes/cloud/load-balancer.ts"
 import { clusterDns } from "../../machine/net/resolver.ts"
-import type { Body } from "../../core/sim/types.ts"
 
 /**
  * A traffic flow: requests sent at a steady rate regardless of their outcomes. This is an open load model, as in
@@ -34,7 +33,13 @@ export type TrafficInput =
   | { readonly type: "traffic/stop"; readonly id: string }
   | { readonly type: "traffic/rate"; readonly id: string; readonly rate: number }
 
-export const isTrafficInput = (body: Body): body is TrafficInput =>
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    trafficInputs: TrafficInput
+  }
+}
+
+export const isTrafficInput = (body: { readonly type: string }): body is TrafficInput =>
   body.type === "traffic/start" || body.type === "traffic/stop" || body.type === "traffic/rate"
 
 export const flowsMax = 20

@@ -5,7 +5,6 @@ import { EventLog } from "../../../worker/history/event-log.ts"
 import { recordWrites } from "../../../worker/history/write-listener.ts"
 import { LocalShard } from "../../../worker/shards/shard.ts"
 import { ClusterObserver } from "../../../worker/views/cluster-view.ts"
-import type { GatewayInput } from "../../../world/cluster/gateway.ts"
 import type { Topology } from "../../../world/cluster/topology.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import { eventId, outside, type ActorId, type Body } from "../../../core/sim/types.ts"
@@ -62,11 +61,12 @@ export class ObservedCluster implements Observer {
   }
 
   requested(input: Input): void {
-    const { request } = input.body as Extract<GatewayInput, { type: "http/request" }>
-    const { method, path, headers } = request
+    const { body } = input
+    if (body.type !== "http/request") return
+    const { method, path, headers } = body.request
     if (method === "GET" || routineWrite.test(path)) return
     const summary = { method, path, headers: { "user-agent": headers["user-agent"] ?? "" } }
-    this.#logCommand({ ...input, body: { type: "http/request", request: summary } as Body })
+    this.#logCommand({ ...input, body: { ...body, request: summary } })
   }
 
   /** Brings the objects, the event log and the causes up to date. */

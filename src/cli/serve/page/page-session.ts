@@ -17,7 +17,7 @@ import { Outbox } from "../../../worker/session/terminal-output.ts"
 import { engineId } from "../../../world/cluster/engine-id.ts"
 import { laptopOf, terminalAt } from "../../../world/cluster/hosts.ts"
 import { resourcesIn } from "../../../world/cluster/served.ts"
-import { hostOf, slotOf, type ActorId, type Body } from "../../../core/sim/types.ts"
+import { hostOf, slotOf, type ActorId } from "../../../core/sim/types.ts"
 import type { TerminalState } from "../../../machine/terminal/types.ts"
 import type { ObservedCluster } from "./observed-cluster.ts"
 
@@ -49,7 +49,7 @@ export class PageSession {
   close(): void {
     const { cluster, topology } = this.#observed
     const interrupt = (terminal: ActorId, run: string): void =>
-      void cluster.input(terminal, { type: "terminal/interrupt", run } as Body)
+      void cluster.input(terminal, { type: "terminal/interrupt", run })
     this.#observed.onOutputs = undefined
     for (const [run, { terminal }] of this.#outbox.running) interrupt(terminal, run)
     const laptop = terminalAt(undefined, cluster.kernel.hosts, topology)

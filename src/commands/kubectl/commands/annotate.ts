@@ -103,7 +103,7 @@ function* change(call: Call, subject: Subject, { set, removed }: Pairs): Run<Fai
     dryRunOf(call),
   )
   if (!response.ok) return response.failure
-  yield* report(call, kind, response.body as JsonObject, "annotated")
+  yield* report(call, kind, response.body, "annotated")
   return undefined
 }
 

@@ -69,23 +69,23 @@ export const setLastApplied: Command = {
                 manifest.source,
               ),
         ])
-      const before = lastApplied(live.body as JsonObject)
+      const before = lastApplied(live.body)
       if (before === undefined && !call.flags.bool("create-annotation"))
         throw commandError(
           `no last-applied-configuration annotation found on resource: ${manifest.name}, to create the annotation, run the command with --create-annotation`,
         )
       const configuration = goJson(manifest.object)
       if (before?.trim() === configuration) yield* print(`set-last-applied ${manifest.name}: no changes required.\n`)
-      else changed.push({ target: manifest, object: live.body as JsonObject, note: configuration })
+      else changed.push({ target: manifest, object: live.body, note: configuration })
     }
     for (const { target, object, note: configuration } of changed) {
       const dryRun = dryRunOf(call)
-      const response: Attempt =
+      const response: Attempt<JsonObject> =
         dryRun === "client"
           ? { ok: true, body: object }
           : yield* patchLastApplied(call, target, configuration, dryRun === "server" ? { dryRun: "All" } : {})
       if (!response.ok) throw new CommandError([response.failure])
-      yield* report(call, target.kind, response.body as JsonObject, "configured")
+      yield* report(call, target.kind, response.body, "configured")
     }
   },
 }

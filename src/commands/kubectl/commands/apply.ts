@@ -119,7 +119,7 @@ type Result =
 
 function* onClient(call: Call, manifest: Manifest, settings: Settings): Run<Result> {
   const current = yield* call.client.get(manifest.kind, manifest.namespace, manifest.name)
-  if (current.ok) return yield* change(call, manifest, current.body as JsonObject, settings)
+  if (current.ok) return yield* change(call, manifest, current.body, settings)
   if (isNotFound(current.failure)) return yield* create(call, manifest, settings)
   const what = `retrieving current configuration of:\n${describeTarget(manifest)}\nfrom server for:`
   return { ok: false, failure: withSource(current.failure, what, manifest.source) }
@@ -130,7 +130,7 @@ function* onServer(call: Call, manifest: Manifest, { dryRun, validation }: Setti
   const applied = yield* applyServerSide(call, manifest, options)
   if (!applied.ok) return applied
   if (isDeleting(applied.body)) yield* printError(deletionWarning(manifest.name))
-  return { ok: true, object: applied.body as JsonObject, done: "serverside-applied" }
+  return { ok: true, object: applied.body, done: "serverside-applied" }
 }
 
 const queryOf = ({ dryRun, validation, manager }: Settings): string =>
@@ -141,7 +141,7 @@ function* create(call: Call, { kind, namespace, object, source }: Manifest, sett
   if (settings.dryRun === "client") return { ok: true, object: body, done: "created" }
   const made = yield* call.client.create(collectionPath(kind, namespace) + queryOf(settings), body)
   return made.ok
-    ? { ok: true, object: made.body as JsonObject, done: "created" }
+    ? { ok: true, object: made.body, done: "created" }
     : { ok: false, failure: withSource(made.failure, "creating", source) }
 }
 
@@ -170,7 +170,7 @@ function* change(call: Call, manifest: Manifest, first: JsonObject, settings: Se
     )
     if (sent.ok) {
       if (isDeleting(sent.body)) yield* printError(deletionWarning(name))
-      return { ok: true, object: sent.body as JsonObject, done: "configured" }
+      return { ok: true, object: sent.body, done: "configured" }
     }
     const givesUp = !isConflict(sent.failure) || retry === retriesMax
     if (givesUp && call.flags.bool("force") && (isConflict(sent.failure) || isInvalid(sent.failure))) {
@@ -183,7 +183,7 @@ function* change(call: Call, manifest: Manifest, first: JsonObject, settings: Se
     if (retry > 0) yield { type: "sleep", micros: seconds(1) }
     const again = yield* call.client.get(kind, namespace, name)
     if (!again.ok) return { ok: false, failure: again.failure }
-    current = again.body as JsonObject
+    current = again.body
   }
 }
 
@@ -200,7 +200,7 @@ function* deleteAndCreate(
   modified: JsonObject,
 ): Run<Result> {
   const { uid, resourceVersion: _version, ...metadata } = (current["metadata"] ?? {}) as Readonly<Record<string, Json>>
-  const removed = yield* call.client.attempt("DELETE", objectPath(kind, namespace, name), {
+  const removed = yield* call.client.raw("DELETE", objectPath(kind, namespace, name), {
     kind: "DeleteOptions",
     apiVersion: "v1",
     ...deleteOptionsOf(call),
@@ -211,7 +211,7 @@ function* deleteAndCreate(
     return { ok: false, failure: { type: "text", message: "context deadline exceeded" } }
   const make = (object: JsonObject): Run<Attempt> => call.client.create(collectionPath(kind, namespace), object)
   const made = yield* make(withoutNulls(modified) as JsonObject)
-  if (made.ok) return { ok: true, object: made.body as JsonObject, done: "configured" }
+  if (made.ok) return { ok: true, object: made.body, done: "configured" }
   const restored = yield* make({ ...current, metadata })
   if (restored.ok) return made
   const message = `an error occurred force-replacing the existing object with the newly provided one:\n\n${reasonText(made.failure)}.\n\nAdditionally, an error occurred attempting to restore the original object:\n\n${reasonText(restored.failure)}`

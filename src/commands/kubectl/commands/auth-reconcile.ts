@@ -48,7 +48,7 @@ function* reconcile(call: Call, manifest: Manifest): Run<void> {
     throw commandError(`${name}: a rule needs verbs, and each of its fields must be a list of strings`)
   const found = yield* call.client.get(kind, namespace, name)
   if (!found.ok && !isNotFound(found.failure)) throw new CommandError([found.failure])
-  const stored = found.ok ? (found.body as RbacObject) : undefined
+  const stored: RbacObject | undefined = found.ok ? found.body : undefined
   const hasOtherRole =
     stored?.roleRef?.kind !== desired.roleRef?.kind || stored?.roleRef?.name !== desired.roleRef?.name
   const base = stored && !hasOtherRole ? withMetadataOf(desired, stored) : undefined

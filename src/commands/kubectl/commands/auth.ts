@@ -39,7 +39,7 @@ export const authCanI: Command = {
       status: { allowed: false },
     })
     if (!response.ok) throw new CommandError([response.failure])
-    const { status } = response.body as JsonObject
+    const { status }: JsonObject = response.body
     const allowed = isObject(status) && status["allowed"] === true
     const why = isObject(status)
       ? ["reason", "evaluationError"]

@@ -66,7 +66,7 @@ function* logsOf({ client }: Call, pod: ApiObject): Run<string> {
     listAt(fieldsOf(pod) as JsonObject, "spec", list),
   )) {
     const container = textAt(each, "name")
-    const log = yield* client.attempt(
+    const log = yield* client.raw(
       "GET",
       objectPath(compiledIn("v1", "Pod"), namespace, name, "log") + queryText({ container }),
     )

@@ -1,4 +1,5 @@
 import { goQuote } from "../../../core/api/go-text.ts"
+import type { ApiObject } from "../../../core/api/meta.ts"
 import { printError, type Run } from "../../../machine/command-kit/effects.ts"
 import { dryRunFlag, selectorFlag, type Call, type Command } from "../command.ts"
 import { allSubjects, patchSubject, strategic, type Subject } from "../visitor.ts"
@@ -37,7 +38,7 @@ export function* nodesOf(call: Call, usage: string): Run<readonly Subject[]> {
 export function* setUnschedulable(call: Call, nodes: readonly Subject[], unschedulable: boolean): Run<void> {
   const word = `${unschedulable ? "" : "un"}cordon`
   for (const node of nodes) {
-    const { spec } = node.object as unknown as { spec?: { unschedulable?: boolean } }
+    const { spec }: ApiObject & { spec?: { unschedulable?: boolean } } = node.object
     const isUnchanged = (spec?.unschedulable ?? false) === unschedulable
     if (!isUnchanged && dryRunOf(call) !== "client") {
       const response = yield* patchSubject(

@@ -81,7 +81,7 @@ function* createOne(
   })
   const response = yield* call.client.create(collectionPath(kind, namespace) + query, body)
   if (!response.ok) return withSource(response.failure, "creating", source)
-  const created = response.body as JsonObject
+  const created: JsonObject = response.body
   // Creating a Binding returns a Status, and kubectl prints the kind of the response.
   yield* report(call, created["kind"] === "Status" ? { group: "", kind: "Status" } : kind, created, "created")
   return undefined

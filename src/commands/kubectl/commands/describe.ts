@@ -85,7 +85,7 @@ function* byName(call: Call, targets: readonly Target[], before: readonly Failur
   for (const { kind, namespace, name } of targets) {
     const attempt = yield* call.client.get(kind, namespace, name)
     if (attempt.ok) {
-      subjects.push({ kind, object: attempt.body as ApiObject })
+      subjects.push({ kind, object: attempt.body })
       continue
     }
     const prefixMatches = isNotFound(attempt.failure)

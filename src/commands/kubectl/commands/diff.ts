@@ -73,9 +73,9 @@ function* compare(call: Call, manifest: Manifest): Run<Compared> {
   const merged = isServerSide(call)
     ? yield* applyAsDryRun(call, manifest)
     : found.ok
-      ? yield* merge(call, manifest, found.body as JsonObject)
+      ? yield* merge(call, manifest, found.body)
       : yield* create(call, manifest)
-  const live = found.ok ? shown(call, found.body as JsonObject) : null
+  const live = found.ok ? shown(call, found.body) : null
   const compared = {
     name: `${kind.group === "" ? "" : `${kind.group}.`}${kind.version}.${kind.kind}.${namespace}.${name}`,
     live,
@@ -94,13 +94,13 @@ const queryOf = (call: Call): string => queryText({ dryRun: "All", fieldManager:
 function* applyAsDryRun(call: Call, manifest: Manifest): Run<JsonObject> {
   const applied = yield* sendApply(call, manifest, { dryRun: "All" })
   if (!applied.ok) throw new CommandError([applied.failure])
-  return applied.body as JsonObject
+  return applied.body
 }
 
 function* create(call: Call, { kind, namespace, object }: Manifest): Run<JsonObject> {
   const made = yield* call.client.create(collectionPath(kind, namespace) + queryOf(call), object)
   if (!made.ok) throw new CommandError([made.failure])
-  return made.body as JsonObject
+  return made.body
 }
 
 /** The maximum number of attempts when the patch conflicts with a concurrent write. */
@@ -130,10 +130,10 @@ function* merge(call: Call, manifest: Manifest, live: JsonObject): Run<JsonObjec
       { ...patch, metadata },
       patchType(kind),
     )
-    if (sent.ok) return sent.body as JsonObject
+    if (sent.ok) return sent.body
     if (!isConflict(sent.failure) || attempt === attemptsMax) throw failed(sent.failure)
     const again = yield* call.client.attempt("GET", objectPath(kind, namespace, name))
     if (!again.ok) throw new CommandError([again.failure])
-    current = again.body as JsonObject
+    current = again.body
   }
 }

@@ -110,7 +110,7 @@ function* podsForDeletion(call: Call, node: string): Run<PodDeleteList> {
   const wrong = new Map<string, string[]>()
   const note = (notes: Map<string, string[]>, why: string, { metadata }: Pod): unknown =>
     notes.set(why, [...(notes.get(why) ?? []), `${metadata.namespace ?? ""}/${metadata.name}`])
-  for (const pod of items as unknown as readonly Pod[]) {
+  for (const pod of items as Pod[]) {
     const decision = yield* filterPod(call, pod, now)
     if (decision.type === "error") note(wrong, decision.why, pod)
     else if (decision.warning !== undefined) note(warned, decision.warning, pod)

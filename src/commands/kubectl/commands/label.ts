@@ -65,6 +65,6 @@ function* change(call: Call, subject: Subject, { set, removed }: Pairs): Run<Fai
   }
   const response = yield* patchSubject(call, subject, metadataPatch(call, { labels }), merge, dryRunOf(call))
   if (!response.ok) return response.failure
-  yield* report(call, kind, response.body as JsonObject, done)
+  yield* report(call, kind, response.body, done)
   return undefined
 }

@@ -152,7 +152,7 @@ function* subjectOf(call: Call, { subject }: Settings): Run<Subject> {
           `error from server (NotFound): ${attempt.failure.status.message ?? ""} in namespace ${goQuote(call.namespace)}`,
         )
       : new CommandError([attempt.failure])
-  const object = attempt.body as Parameters<typeof podsOf>[2]
+  const object = attempt.body
   return target.kind.kind === "Pod"
     ? { type: "pods", pods: [object as Pod] }
     : { type: "workload", named: target, object }
@@ -201,7 +201,7 @@ const pathOf = ({ query }: Settings, { pod, container }: Source): string =>
   objectPath(kind, pod.metadata.namespace ?? "", pod.metadata.name, "log") + queryText({ container, ...query })
 
 function* read(call: Call, settings: Settings, source: Source): Run<void> {
-  const attempt = yield* call.client.attempt("GET", pathOf(settings, source))
+  const attempt = yield* call.client.raw("GET", pathOf(settings, source))
   if (attempt.ok) return yield* print(prefixed(call, source, textOf(attempt.body)))
   if (!call.flags.bool("ignore-errors")) throw new CommandError([attempt.failure])
   yield* print(`error: ${failureText(attempt.failure)}\n`)

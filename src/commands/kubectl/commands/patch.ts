@@ -85,7 +85,7 @@ function* patchOne(call: Call, subject: Subject, body: JsonObject, type: string)
   }
   const response = yield* patchSubject(call, subject, body, type, dryRun, call.flags.text("subresource"))
   if (!response.ok) return explainUnsupportedType(response.failure, type, kind)
-  const after = response.body as JsonObject
+  const after: JsonObject = response.body
   const made = {
     kind: typeof after["kind"] === "string" ? after["kind"] : kind.kind,
     group: parseApiVersion(typeof after["apiVersion"] === "string" ? after["apiVersion"] : kind.apiVersion).group,

@@ -1,4 +1,5 @@
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
+import type { ApiObject } from "../../../core/api/meta.ts"
 import { objectPath } from "../../../core/api/path.ts"
 import type { Forward, Forwarded } from "../../../machine/net/port-forward.ts"
 import { printError, nextOf, print, week, type Connection, type Run } from "../../../machine/command-kit/effects.ts"
@@ -8,7 +9,7 @@ import { CommandError, usageError, commandError } from "../../../machine/command
 import { checkLoopback, listen } from "../local-ports.ts"
 import { objectNamed, resolvePod, podRunningTimeoutFlag } from "../pods/pods-of.ts"
 
-type Service = {
+type Service = ApiObject & {
   readonly metadata: { readonly name: string }
   readonly spec: {
     readonly clusterIP?: string

@@ -100,12 +100,12 @@ function* put(
   if (force) {
     const made = yield* call.client.create(collectionPath(kind, namespace) + query, body)
     if (!made.ok) return made.failure
-    yield* report(call, kind, made.body as JsonObject, "replaced")
+    yield* report(call, kind, made.body, "replaced")
     return undefined
   }
   const live = versionOf(body) === "" ? yield* call.client.get(kind, namespace, name) : undefined
   if (live && !live.ok) return withSource(live.failure, "replacing", source)
-  const version = live ? versionOf(live.body as JsonObject) : versionOf(body)
+  const version = live ? versionOf(live.body) : versionOf(body)
   const metadata = { ...(body["metadata"] as JsonObject), resourceVersion: version }
   const response = yield* call.client.attempt(
     "PUT",
@@ -113,7 +113,7 @@ function* put(
     { ...body, metadata },
   )
   if (!response.ok) return withSource(response.failure, "replacing", source)
-  yield* report(call, kind, response.body as JsonObject, "replaced")
+  yield* report(call, kind, response.body, "replaced")
   return undefined
 }
 

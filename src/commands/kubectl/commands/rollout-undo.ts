@@ -1,4 +1,5 @@
 import { goQuote } from "../../../core/api/go-text.ts"
+import type { ApiObject } from "../../../core/api/meta.ts"
 import { equalJson, type JsonObject } from "../../../core/base/json.ts"
 import { printError, type Run } from "../../../machine/command-kit/effects.ts"
 import { dryRunFlag, filenameFlags, outputFlag, selectorFlag, type Call, type Command } from "../command.ts"
@@ -69,7 +70,7 @@ function* undo(call: Call, subject: Subject): Run<Failure | undefined> {
     return response.failure.type === "status"
       ? textFailure(`failed restoring revision ${requested}: ${response.failure.status.message ?? ""}`)
       : response.failure
-  yield* report(call, kind, response.body as JsonObject, "rolled back")
+  yield* report(call, kind, response.body, "rolled back")
   return undefined
 }
 
@@ -105,7 +106,7 @@ function findRevision(revisions: readonly Revision[], requested: number, { kind,
 }
 
 function isCurrentRevision({ kind, object }: Subject, { template, patch }: Revision): boolean {
-  const { spec } = object as unknown as { spec?: { template?: Revision["template"] } }
+  const { spec }: ApiObject & { spec?: { template?: Revision["template"] } } = object
   if (kind.kind === "Deployment") return sameTemplate(template, spec?.template)
   const current = { spec: { template: { ...spec?.template, $patch: "replace" } } }
   return equalJson(current, patch)

@@ -1,4 +1,4 @@
-import { groupResourceText } from "../../../core/api/meta.ts"
+import { groupResourceText, type ApiObject } from "../../../core/api/meta.ts"
 import { goQuote } from "../../../core/api/go-text.ts"
 import { formatTime } from "../../../core/base/instant.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
@@ -63,7 +63,7 @@ function commandOf(word: string, work: (call: Call, subject: Subject) => Run<Fai
 const isDeployment = ({ kind }: Subject): boolean => kind.kind === "Deployment" && kind.group === "apps"
 
 function isPaused({ kind, object }: Subject): boolean {
-  const { spec } = object as unknown as { spec?: { paused?: boolean } }
+  const { spec }: ApiObject & { spec?: { paused?: boolean } } = object
   return kind.kind === "Deployment" && spec?.paused === true
 }
 
@@ -80,6 +80,6 @@ const failed = (subject: Subject, why: string): Failure => ({
 function* change(call: Call, subject: Subject, patch: JsonObject, done: string): Run<Failure | undefined> {
   const response = yield* patchSubject(call, subject, patch, strategic, "none")
   if (!response.ok) return response.failure
-  yield* report(call, subject.kind, response.body as JsonObject, done, "none")
+  yield* report(call, subject.kind, response.body, done, "none")
   return undefined
 }

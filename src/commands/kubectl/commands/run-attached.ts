@@ -74,7 +74,7 @@ function* attachAndWait(call: Call, target: Target, created: ApiObject): Run<voi
 
 /** Prints what the container has logged so far, which attaching would miss. */
 export function* printLog(call: Call, { kind, namespace, name }: Target, container?: string): Run<void> {
-  const attempt = yield* call.client.attempt("GET", objectPath(kind, namespace, name, "log") + queryText({ container }))
+  const attempt = yield* call.client.raw("GET", objectPath(kind, namespace, name, "log") + queryText({ container }))
   if (attempt.ok && typeof attempt.body === "string") yield* print(attempt.body)
 }
 

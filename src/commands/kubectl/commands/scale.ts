@@ -68,10 +68,9 @@ function* untilScaled(call: Call, { kind, namespace, name }: Subject, replicas: 
     const response = yield* call.client.attempt("GET", objectPath(kind, namespace, name, "scale"))
     if (
       response.ok &&
-      [
-        numberAt(response.body as JsonObject, "spec", "replicas"),
-        numberAt(response.body as JsonObject, "status", "replicas"),
-      ].every((count) => count === replicas)
+      [numberAt(response.body, "spec", "replicas"), numberAt(response.body, "status", "replicas")].every(
+        (count) => count === replicas,
+      )
     )
       return true
     const left = end - (yield* instantNow())
@@ -84,7 +83,7 @@ function* replaceScale(call: Call, { kind, namespace, name }: Subject, replicas:
   const path = objectPath(kind, namespace, name, "scale")
   const known = yield* call.client.attempt("GET", path)
   if (!known.ok) return known
-  const scale = known.body as JsonObject
+  const scale: JsonObject = known.body
   const expected = call.flags.int("current-replicas", -1)
   const actual = numberAt(scale, "spec", "replicas")
   if (expected >= 0 && expected !== actual) return refused(`Expected replicas to be ${expected}, was ${actual}`)

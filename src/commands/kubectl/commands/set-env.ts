@@ -1,4 +1,5 @@
 import { goQuote } from "../../../core/api/go-text.ts"
+import type { ApiObject } from "../../../core/api/meta.ts"
 import { isEnvironmentName } from "../../../core/api/names.ts"
 import { textAt } from "../../../core/base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
@@ -131,7 +132,7 @@ function* imported(call: Call): Run<readonly JsonObject[]> {
             ? "configMapKeyRef"
             : undefined
     if (!source) throw commandError("unsupported resource specified in --from")
-    const { data = {} } = object as unknown as { readonly data?: Readonly<Record<string, Json>> }
+    const { data = {} }: ApiObject & { readonly data?: Readonly<Record<string, Json>> } = object
     const keys = call.flags.list("keys")
     for (const key of Object.keys(data).toSorted(byText))
       if (keys.length === 0 || keys.includes(key))

@@ -104,6 +104,6 @@ function* taintOne(call: Call, { kind, ...subject }: Subject, changes: TaintChan
   const response = yield* patchSubject(call, { kind, ...subject }, patch, strategic, dryRunOf(call))
   if (!response.ok) return response.failure
   // Like the real kubectl, this prints no dry-run suffix.
-  yield* report(call, kind, response.body as JsonObject, done, "none")
+  yield* report(call, kind, response.body, done, "none")
   return undefined
 }

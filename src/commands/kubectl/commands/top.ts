@@ -146,7 +146,7 @@ function* fetchMetrics(call: Call, usage: string, kind: ResourceType, namespace:
 function* objectNamed({ client }: Call, kind: ResourceType, name: string, namespace = ""): Run<ApiObject> {
   const found = yield* client.get(kind, namespace, name)
   if (!found.ok) throw new CommandError([found.failure])
-  return found.body as ApiObject
+  return found.body
 }
 
 const metricsCreationDelay = minutes(2)

@@ -29,7 +29,7 @@ export const version: Command = {
     const output = call.flags.text("output")
     if (call.args.length > 0) throw commandError(`extra arguments: [${call.args.join(" ")}]`)
     if (!["", "json", "yaml"].includes(output)) throw commandError("--output must be 'yaml' or 'json'")
-    const response = call.flags.bool("client") ? undefined : yield* call.client.attempt("GET", "/version")
+    const response = call.flags.bool("client") ? undefined : yield* call.client.raw("GET", "/version")
     const serverVersion = response?.ok ? (response.body as JsonObject) : undefined
     const all = { clientVersion, kustomizeVersion, ...(serverVersion ? { serverVersion } : {}) }
     if (output === "json") yield* print(`${JSON.stringify(all, null, 2)}\n`)

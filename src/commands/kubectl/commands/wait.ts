@@ -228,7 +228,7 @@ function* waitForState(
   const now = yield* call.client.get(target.kind, target.namespace, target.name)
   if (!now.ok) return { failure: now.failure }
   try {
-    if (yield* onEvent({ type: "MODIFIED", object: now.body as ApiObject })) return { object: last }
+    if (yield* onEvent({ type: "MODIFIED", object: now.body })) return { object: last }
     if (!once && left > 0 && (yield* watchUntil(call, target, last.metadata.resourceVersion ?? "", left, onEvent)))
       return { object: last }
     return { failure: timeoutFailure(target, once) }

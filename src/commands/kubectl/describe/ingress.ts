@@ -69,7 +69,8 @@ function* backendText(ctx: DescribeContext, namespace: string, { service, resour
   })
   const attempt = yield* ctx.call.client.attempt("GET", `/api/v1/namespaces/${namespace}/services/${name}`)
   if (!attempt.ok) return `${where} (<error: ${reasonText(attempt.failure)}>)`
-  const ports = (attempt.body as Service).spec?.ports ?? []
+  const { spec }: Service = attempt.body
+  const ports = spec?.ports ?? []
   const servicePort = ports.findLast((each) =>
     port?.number ? each.port === port.number : port?.name !== undefined && each.name === port.name,
   )

@@ -79,7 +79,7 @@ function* leaseLines({ call }: DescribeContext, name: string): Run<Lines> {
     return [
       `Lease:\tFailed to get lease: ${response.failure.type === "status" ? (response.failure.status.message ?? "") : messageForError(response.failure)}`,
     ]
-  const { spec } = response.body as Lease
+  const { spec }: Lease = response.body
   const time = (value: string | undefined): string => (value ? dateText(value) : "<unset>")
   return [
     "Lease:",

@@ -25,7 +25,7 @@ export function* standInNotes(
 /** Empty if the user may not list Pods. */
 function* neighboursOf({ call, kind }: DescribeContext, { metadata }: Pod): Run<readonly Pod[]> {
   try {
-    return (yield* call.client.list(kind, metadata.namespace ?? "", {})).items as unknown as readonly Pod[]
+    return (yield* call.client.list(kind, metadata.namespace ?? "", {})).items as Pod[]
   } catch (error) {
     if (error instanceof CommandError) return []
     throw error

@@ -36,7 +36,7 @@ export function* resolvePod(call: Call, word: string): Run<Pod> {
   const { target, attempt } = yield* objectNamed(call, word)
   if (!attempt.ok) throw new CommandError([attempt.failure])
   if (target.kind.kind === "Pod") return attempt.body as Pod
-  const [best] = yield* podsOf(call, target, attempt.body as ApiObject, "attach to", byActivity, timeout)
+  const [best] = yield* podsOf(call, target, attempt.body, "attach to", byActivity, timeout)
   return best as Pod
 }
 
@@ -73,7 +73,7 @@ export function* podsWith(
     "GET",
     collectionPath(pods, namespace) + queryText({ labelSelector }),
   )) as List<ApiObject>
-  return { items: list.items as unknown as readonly Pod[], version: list.metadata.resourceVersion ?? "" }
+  return { items: list.items as Pod[], version: list.metadata.resourceVersion ?? "" }
 }
 
 function* firstPod(

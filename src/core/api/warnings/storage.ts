@@ -1,6 +1,6 @@
 import type { ICSIDriver, ICSIStorageCapacity, IStorageClass } from "kubernetes-models/storage.k8s.io/v1"
 import type { IPersistentVolume } from "kubernetes-models/v1"
-import { equalJson, type Json } from "../../base/json.ts"
+import { equalJson, type Plain } from "../../base/json.ts"
 import { keyWarnings, labelWarnings, termWarnings } from "./node-labels.ts"
 import { retiredInPersistentVolumes, sourceWarnings } from "./volumes.ts"
 
@@ -35,8 +35,8 @@ export const capacityWarnings = ({ nodeTopology }: ICSIStorageCapacity): string[
   ),
 ]
 
-export function driverWarnings({ spec }: ICSIDriver, old: ICSIDriver | undefined): string[] {
-  const isUnchanged = equalJson(spec.tokenRequests as unknown as Json, old?.spec.tokenRequests as unknown as Json)
+export function driverWarnings({ spec }: Plain<ICSIDriver>, old: Plain<ICSIDriver> | undefined): string[] {
+  const isUnchanged = equalJson(spec.tokenRequests, old?.spec.tokenRequests)
   if (isUnchanged || !spec.tokenRequests?.length || spec.serviceAccountTokenInSecrets !== undefined) return []
   return [
     "spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, set to true to prevent possible logging of tokens in volume attributes",

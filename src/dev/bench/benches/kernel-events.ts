@@ -2,16 +2,22 @@ import { seconds, type Micros } from "../../../core/base/time.ts"
 import { fabric } from "../../../machine/net/fabric.ts"
 import { Causes } from "../../../core/sim/causes.ts"
 import type { Observer } from "../../../core/sim/kernel-api.ts"
-import type { HostSpec, Program } from "../../../core/sim/types.ts"
+import type { Body, HostSpec, Program } from "../../../core/sim/types.ts"
 import { World } from "../../../core/sim/world.ts"
 import type { Bench } from "../bench.ts"
 import { timed } from "../clusters.ts"
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    benchBeat: { readonly type: "beat" }
+  }
+}
 
 interface Beating {
   beats: number
 }
 
-const tick = { type: "beat" }
+const tick: Body = { type: "beat" }
 
 const beating: Program<Beating> = {
   name: "beating",

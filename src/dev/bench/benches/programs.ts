@@ -40,7 +40,7 @@ async function runHour(options: string): Promise<{ history: History; millis: num
   const laptop = laptopOf(defaultTopology)
   await runTo(history, seconds(30))
   const before = allBytes()
-  history.input(actorId(laptop, 1), { type: "terminal/line", run: "1", line } as Body)
+  history.input(actorId(laptop, 1), { type: "terminal/line", run: "1", line })
   await runTo(history, begin)
   const traffic = { id: "f", target: "web", rate, path: "/", timeoutMillis: 2_000, from: "inside", keepAlive: false }
   history.input(trafficOf(history.local.kernel.hosts) as ActorId, { type: "traffic/start", ...traffic } as Body)

@@ -5,7 +5,7 @@ import { encodeLink } from "../../../worker/history/link.ts"
 import { engineId } from "../../../world/cluster/cluster.ts"
 import { laptopOf } from "../../../world/cluster/hosts.ts"
 import { defaultTopology, type Topology } from "../../../world/cluster/topology.ts"
-import { actorId, type Body, type HostId } from "../../../core/sim/types.ts"
+import { actorId, type HostId } from "../../../core/sim/types.ts"
 import type { WorldCheckpoint } from "../../../core/sim/world.ts"
 import type { Bench, Measurement } from "../bench.ts"
 import { bootedWorld, bytesInUse, cpuOf, median, timed } from "../clusters.ts"
@@ -89,10 +89,10 @@ async function sessionOf(topology: Topology, replicas: number, until: Micros, lo
       run: String(at),
       line: "kubectl apply -f -",
       stdin: web(count),
-    } as Body)
+    })
   }
   await runTo(history, minutes(20))
-  history.input(actorId(3 as HostId, 0), { type: "host/crash" } as Body)
+  history.input(actorId(3 as HostId, 0), { type: "host/crash" })
   await runTo(history, until)
   return history
 }
@@ -214,32 +214,34 @@ const longRun: Bench = {
 }
 
 /** A typical learner's actions over ten minutes: manifests, commands and faults. */
-const actions: readonly (readonly [line: string, stdin?: string] | { readonly host: number; readonly type: string })[] =
+const actions: readonly (
+  | readonly [line: string, stdin?: string]
+  | { readonly host: number; readonly type: "host/crash" | "host/restart" | "host/hang" | "host/resume" }
+)[] = [
+  ["kubectl apply -f -", web(3)],
+  ["kubectl get pods"],
+  ["kubectl get pods -o wide"],
+  ["kubectl delete pod web-6b4f8c9d7-x2kqp"],
+  ["kubectl scale deployment web --replicas=5"],
+  { host: 3, type: "host/crash" },
+  ["kubectl describe node node-2"],
+  ["kubectl get events"],
+  { host: 3, type: "host/restart" },
+  ["kubectl apply -f -", web(5).replace("1.27", "1.28")],
+  ["kubectl rollout status deployment web"],
+  ["kubectl apply -f -", web(5).replace("nginx:1.27", "ngnix:1.27")],
+  ["kubectl get pods"],
+  ["kubectl rollout undo deployment web"],
   [
-    ["kubectl apply -f -", web(3)],
-    ["kubectl get pods"],
-    ["kubectl get pods -o wide"],
-    ["kubectl delete pod web-6b4f8c9d7-x2kqp"],
-    ["kubectl scale deployment web --replicas=5"],
-    { host: 3, type: "host/crash" },
-    ["kubectl describe node node-2"],
-    ["kubectl get events"],
-    { host: 3, type: "host/restart" },
-    ["kubectl apply -f -", web(5).replace("1.27", "1.28")],
-    ["kubectl rollout status deployment web"],
-    ["kubectl apply -f -", web(5).replace("nginx:1.27", "ngnix:1.27")],
-    ["kubectl get pods"],
-    ["kubectl rollout undo deployment web"],
-    [
-      "kubectl apply -f -",
-      "apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {selector: {app: web}, ports: [{port: 80}]}\n",
-    ],
-    { host: 2, type: "host/hang" },
-    ["kubectl get nodes"],
-    { host: 2, type: "host/resume" },
-    ["kubectl scale deployment web --replicas=2"],
-    ["kubectl delete deployment web"],
-  ]
+    "kubectl apply -f -",
+    "apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {selector: {app: web}, ports: [{port: 80}]}\n",
+  ],
+  { host: 2, type: "host/hang" },
+  ["kubectl get nodes"],
+  { host: 2, type: "host/resume" },
+  ["kubectl scale deployment web --replicas=2"],
+  ["kubectl delete deployment web"],
+]
 
 const link: Bench = {
   id: "link",
@@ -257,7 +259,7 @@ const link: Bench = {
           run: String(i),
           line: action[0],
           ...(action[1] === undefined ? {} : { stdin: action[1] }),
-        } as Body)
+        })
     }
     await runTo(history, minutes(10.2))
     const world = {

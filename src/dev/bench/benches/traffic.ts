@@ -3,7 +3,7 @@ import { respondToExchange, isExchange } from "../../../machine/net/exchange.ts"
 import { fabric } from "../../../machine/net/fabric.ts"
 import { addInterface, setRoutes, setTables } from "../../../machine/net/host-network.ts"
 import type { Chains, Rule } from "../../../machine/net/netfilter.ts"
-import { actorId, type Body, type HostId, type HostSpec, type Program, type Unit } from "../../../core/sim/types.ts"
+import { actorId, type HostId, type HostSpec, type Program, type Unit } from "../../../core/sim/types.ts"
 import { World } from "../../../core/sim/world.ts"
 import { bucketsOf } from "../../../world/traffic/buckets.ts"
 import { trafficClient } from "../../../world/traffic/client.ts"
@@ -15,10 +15,9 @@ const pods = 10
 const addressOf = (index: number): string => `10.244.${index}.2`
 
 /** A program that stands in for a Pod and responds to every request immediately. Its config is the Pod's IP address. */
-const server: Program<Record<string, never>> = {
+const server: Program<Record<string, never>, string> = {
   name: "server",
-  start(context, config) {
-    const address = config as string
+  start(context, address) {
     setRoutes(context, [{ to: address.replace(/2$/, "0/24"), device: "cni0" }])
     addInterface(context, address, { name: "veth", pod: context.name })
     context.bind(`tcp/${address}:80`)
@@ -30,7 +29,7 @@ const server: Program<Record<string, never>> = {
         type: "container/outcome",
         tag: body.tag,
         result: { type: "http", status: 200, body: "" },
-      } as Body)
+      })
   },
 }
 
@@ -115,7 +114,7 @@ function worldWith(rate: number): World {
     timeoutMillis: 2_000,
     from: "inside",
     keepAlive: false,
-  } as Body)
+  })
   return world
 }
 

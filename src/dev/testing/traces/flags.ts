@@ -1,15 +1,16 @@
 import type { Body, Context, Program } from "../../../core/sim/types.ts"
 
 /** An input that creates (`there`) or removes a flag file, which is a file whose existence an exec probe checks. */
-export interface Flag extends Body {
+export interface Flag {
   readonly type: "recorder/flag"
   readonly path: string
   readonly there: boolean
 }
 
-interface Exec extends Body {
-  readonly type: "container/exec"
-  readonly argv: readonly string[]
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    testFlags: Flag
+  }
 }
 
 const keyOf = (path: string): string => `recorder/${path}`
@@ -41,7 +42,7 @@ const intercepted = (program: Program, intercept: (body: Body, context: Context)
 
 function storeFlag(body: Body, { disk }: Context): Body | undefined {
   if (body.type !== "recorder/flag") return body
-  const { path, there } = body as Flag
+  const { path, there } = body
   if (there) disk.write(keyOf(path), "")
   else disk.remove(keyOf(path))
   return undefined
@@ -49,7 +50,8 @@ function storeFlag(body: Body, { disk }: Context): Body | undefined {
 
 /** Makes `cat` succeed if the flag file exists. */
 function readFlag(body: Body, { disk }: Context): Body | undefined {
-  const { argv } = body as Exec
-  const exists = body.type === "container/exec" && argv[0] === "cat" && disk.read(keyOf(argv[1] ?? "")) !== undefined
-  return exists ? ({ ...body, argv: ["true"] } as Body) : body
+  if (body.type !== "container/exec") return body
+  const { argv } = body
+  const exists = argv[0] === "cat" && disk.read(keyOf(argv[1] ?? "")) !== undefined
+  return exists ? { ...body, argv: ["true"] } : body
 }

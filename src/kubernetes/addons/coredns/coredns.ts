@@ -37,6 +37,12 @@ import { serviceOf, type Zone } from "./records.ts"
 import { reloadedZone } from "./zone-file.ts"
 import { formatDuration } from "../../../core/base/duration.ts"
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    coreDns: { readonly type: "coredns/exit" | "coredns/stop" }
+  }
+}
+
 interface CoreDnsState {
   readonly config: ProcessConfig
   readonly net: Sockets
@@ -62,11 +68,10 @@ const noCorefile: Corefile = deepFreeze({ servers: [], health: true, ready: true
  * CoreDNS watches Services, EndpointSlices and Namespaces, and answers from its caches even while the API server is
  * down. It reaches the API through the Service `kubernetes`, so it needs its node's kube-proxy rules first.
  */
-export const coreDns: Program<CoreDnsState> = {
+export const coreDns: Program<CoreDnsState, ProcessConfig> = {
   name: "coredns",
   graceful: true,
-  start(context, given) {
-    const config = given as ProcessConfig
+  start(context, config) {
     const own = requester({
       name: "coredns",
       user: {

@@ -22,6 +22,7 @@ import {
   exchange,
   retryOpen,
   type ExchangeFailed,
+  type ExchangeRequest,
   type RequestPath,
   type RetryOpen,
 } from "../../../machine/net/exchange.ts"
@@ -86,9 +87,15 @@ export interface Resolver {
 /** The end of a TCP connection to an upstream server. Its tag is the query's ID. */
 type TcpResult = (Outcome & { readonly passed?: RequestPath }) | ExchangeFailed
 
-interface UpstreamTimeout extends Body {
+interface UpstreamTimeout {
   readonly type: "coredns/timeout"
   readonly id: number
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    coreDnsQueries: UpstreamTimeout
+  }
 }
 
 const upstreamTimeout = seconds(2)
@@ -106,13 +113,12 @@ export const noQueries = (): Queries => ({
 
 /** Handles a question, an upstream's reply or its timeout. False for any other event. */
 export function handleQueryEvent(resolver: Resolver, body: Body): boolean {
-  if (body.type === "coredns/timeout") retry(resolver, (body as UpstreamTimeout).id, "i/o timeout")
+  if (body.type === "coredns/timeout") retry(resolver, body.id, "i/o timeout")
   else if (isDatagramRefused(body) && isDnsQuery(body.payload))
     retry(resolver, body.payload.id, "read: connection refused")
-  else if (body.type === "container/request") onConnection(resolver, body as IncomingProtocol)
-  else if (body.type === "exchange/again") reconnect(resolver, body as RetryOpen)
-  else if (body.type === "container/outcome" || body.type === "exchange/failed")
-    onTcpResult(resolver, body as TcpResult)
+  else if (body.type === "container/request") onConnection(resolver, body)
+  else if (body.type === "exchange/again") reconnect(resolver, body)
+  else if (body.type === "container/outcome" || body.type === "exchange/failed") onTcpResult(resolver, body)
   else if (!isDatagram(body)) return false
   else if (isDnsQuery(body.payload)) onQuestion(resolver, body, body.payload)
   else if (isDnsResponse(body.payload)) {
@@ -222,7 +228,12 @@ function send(resolver: Resolver, forwarded: Forwarded): void {
   const question: DnsQuery = { id: timeout.id, name, type: query.question.type, hops }
   const target = isLoopback(address) ? config.address : address
   if (forwarded.overTcp) {
-    const request = { type: "container/request", protocol: "dns", message: question, tag: String(question.id) }
+    const request: ExchangeRequest = {
+      type: "container/request",
+      protocol: "dns",
+      message: question,
+      tag: String(question.id),
+    }
     exchange(context, config.address, { protocol: "tcp", address: target, port }, deepFreeze(request))
   } else sendDatagram(context, target, port, Object.freeze(question), config.address)
   context.backgroundTimer(`upstream/${timeout.id}`, plus(context.now, upstreamTimeout), timeout)

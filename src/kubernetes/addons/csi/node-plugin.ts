@@ -18,8 +18,8 @@ import {
   unmountRemote,
 } from "../../../machine/containers/files/remote-volumes.ts"
 import { notifyLocally } from "../../../machine/net/local.ts"
-import { sendToHost, storageHostOf, type StorageReply } from "../../../machine/net/storage-network.ts"
-import { processWatch, type Context, type Program } from "../../../core/sim/types.ts"
+import { isStorageReply, sendToHost, storageHostOf, type StorageReply } from "../../../machine/net/storage-network.ts"
+import { hasPrefix, processWatch, type Context, type Program } from "../../../core/sim/types.ts"
 
 const drivers = [diskDriver, fileDriver]
 /** How long mounting or resizing a file system takes. */
@@ -38,8 +38,8 @@ export const csiNodePlugin: Program = {
     if (body.type === "signal/term") {
       setRegistered(context, false)
       context.exit(0)
-    } else if (body.type.startsWith("csi/")) onCall(context, body as CsiCall)
-    else if (body.type.startsWith("storage/")) onReply(context, body as StorageReply)
+    } else if (hasPrefix(body, "csi/Node")) onCall(context, body)
+    else if (isStorageReply(body)) onReply(context, body)
   },
 }
 

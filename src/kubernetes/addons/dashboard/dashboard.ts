@@ -45,17 +45,16 @@ export const dashboardPort = 9_090
 const apiTimeout = seconds(10)
 
 /** A web interface that is an ordinary API client. It has no session store and no cache: each page asks the API server with the user's token. */
-export const dashboard: Program<DashboardState> = {
+export const dashboard: Program<DashboardState, ProcessConfig> = {
   name: "dashboard",
-  start(context, given) {
-    const config = given as ProcessConfig
+  start(context, config) {
     const { KUBERNETES_SERVICE_HOST: host = "", KUBERNETES_SERVICE_PORT: port = "443" } = config.env
     writeOutput(context, config, `${stamps.milli} listening on :${dashboardPort}\n`)
     const client = apiClient([`${host}:${port}`], false, config.address)
     return { config, net: noSockets(), client, pending: new Table(), next: 1 }
   },
   handle(state, body, context) {
-    if (body.type === "container/get") return onRequest(state, context, body as IncomingHttp)
+    if (body.type === "container/get") return onRequest(state, context, body)
     for (const reply of receiveReplies(context, state.net, state.client, body)?.replies ?? [])
       onReply(state, context, reply)
   },

@@ -40,6 +40,12 @@ import { containsCidr, parseNetworkConfig, type NetworkConfig } from "./configur
 import { withFlannelRules } from "./iptables.ts"
 import { addPeer, annotationsOf, gatewayOf, leaseOf, macOf, podCidrOf, removePeer, type Lease } from "./leases.ts"
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    flannel: { readonly type: "flannel/start" }
+  }
+}
+
 interface FlannelState {
   readonly config: ProcessConfig
   readonly net: Sockets
@@ -69,10 +75,9 @@ export const isFlannelReady = ({ isReady }: FlannelState): boolean => isReady
  * Flannel's agent. It sets up the node's VXLAN device and keeps a route to each other node's Pods. The kernel moves the
  * packets, so they keep flowing when it exits. It does not read NetworkPolicies.
  */
-export const flanneld: Program<FlannelState> = {
+export const flanneld: Program<FlannelState, ProcessConfig> = {
   name: "flanneld",
-  start(context, given) {
-    const config = given as ProcessConfig
+  start(context, config) {
     const { KUBERNETES_SERVICE_HOST: host = "", KUBERNETES_SERVICE_PORT: port = "443" } = config.env
     const token = serviceAccountToken(context, config) ?? ""
     const own = requester({
@@ -144,9 +149,7 @@ function watchNodes(state: FlannelState, context: Context, nodeName: string): vo
 
 function errorIn(reply: ApiReply): string | undefined {
   if (reply.type === "failed") return reply.error.message
-  return reply.type === "answer" && reply.response.status >= 300
-    ? textAt(reply.response.body as JsonObject, "message")
-    : undefined
+  return reply.type === "answer" && reply.response.status >= 300 ? textAt(reply.response.body, "message") : undefined
 }
 
 function onReply(state: FlannelState, context: Context, reply: ApiReply): void {
@@ -159,7 +162,7 @@ function onReply(state: FlannelState, context: Context, reply: ApiReply): void {
       `Failed to create SubnetManager: error retrieving pod spec for '${namespace}/${pod}': ${error}`,
     )
   else if (reply.tag === "pod" && reply.type === "answer")
-    watchNodes(state, context, textAt(reply.response.body as JsonObject, "spec", "nodeName"))
+    watchNodes(state, context, textAt(reply.response.body, "spec", "nodeName"))
   else if (reply.tag === "lease" && error !== undefined)
     failToAcquire(state, context, `failed to patch node "${state.nodeName}". Error: ${error}`)
   else if (reply.tag === "lease") setUpNode(state, context)

@@ -63,9 +63,15 @@ interface ControllerState {
   failed: boolean
 }
 
-interface PollExpired extends Body {
+interface PollExpired {
   readonly type: "gateway/poll-expired"
   readonly poll: number
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    gatewayController: PollExpired | { readonly type: typeof syncTimer }
+  }
 }
 
 const watched: readonly (Watched & { readonly plural: keyof Snapshot })[] = [
@@ -86,10 +92,9 @@ const syncDelay = millis(50)
 /** The wait after a failed write doubles from a second to about a minute. */
 const doublingsMax = 6
 
-export const gatewayController: Program<ControllerState> = {
+export const gatewayController: Program<ControllerState, ProcessConfig> = {
   name: "gateway-controller",
-  start(context, given) {
-    const config = given as ProcessConfig
+  start(context, config) {
     const { namespace, name } = controllerPlace
     const user = {
       name: `system:serviceaccount:${namespace}:${name}`,
@@ -118,8 +123,8 @@ export const gatewayController: Program<ControllerState> = {
   },
   handle(state, body, context) {
     if (body.type === syncTimer) return sync(state, context)
-    if (body.type === "container/get") return onPoll(state, context, body as IncomingHttp)
-    if (body.type === "gateway/poll-expired") return release(state, context, (body as PollExpired).poll)
+    if (body.type === "container/get") return onPoll(state, context, body)
+    if (body.type === "gateway/poll-expired") return release(state, context, body.poll)
     const events = receiveReplies(context, state.net, state.client, body)?.replies ?? []
     for (const each of events) if (typeof each.tag === "string") onWritten(state, context, each, each.tag)
     for (const each of [...events, body]) onWatch(state, context, each)

@@ -25,10 +25,10 @@ import {
   objectsOf,
   type Informer,
 } from "../../client/informer.ts"
-import { exchange, retryOpen, type ExchangeFailed, type RetryOpen } from "../../../machine/net/exchange.ts"
+import { exchange, retryOpen } from "../../../machine/net/exchange.ts"
 import { tapOf } from "../../../machine/net/packet-tap.ts"
 import { noSockets, type Sockets } from "../../../machine/net/sockets.ts"
-import type { Body, Context, Impaired, Program } from "../../../core/sim/types.ts"
+import type { Context, Program } from "../../../core/sim/types.ts"
 import {
   exitWith,
   respondToRequest,
@@ -104,10 +104,9 @@ const defaultControllerClass = "k8s.io/ingress-nginx"
  *
  * https://kubernetes.github.io/ingress-nginx/how-it-works/
  */
-export const ingressNginx: Program<IngressState> = {
+export const ingressNginx: Program<IngressState, ProcessConfig> = {
   name: "ingress-nginx",
   start(context, config) {
-    const own = config as ProcessConfig
     const user = requester({
       name: "ingress-nginx",
       user: {
@@ -117,14 +116,14 @@ export const ingressNginx: Program<IngressState> = {
       qps: 5,
       burst: 10,
     })
-    const { KUBERNETES_SERVICE_HOST: host = "", KUBERNETES_SERVICE_PORT: port = "443" } = own.env
+    const { KUBERNETES_SERVICE_HOST: host = "", KUBERNETES_SERVICE_PORT: port = "443" } = config.env
     const watched = (group: string, plural: string, namespaced = true): Informer =>
       informer(plural, { group, version: "v1", plural, namespaced }, user)
     const state: IngressState = {
-      config: own,
-      flags: Object.freeze(goFlags(own.argv)),
+      config,
+      flags: Object.freeze(goFlags(config.argv)),
       net: noSockets(),
-      client: apiClient([`${host}:${port}`], true, own.address),
+      client: apiClient([`${host}:${port}`], true, config.address),
       requester: user,
       startedAt: context.now,
       next: 1,
@@ -137,14 +136,18 @@ export const ingressNginx: Program<IngressState> = {
       secrets: watched("", "secrets"),
     }
     const ports = [httpPort, healthPort, httpsPort, ...webhookPortOf(state)]
-    const free = ports.every((each) => context.bind(portBinding(own.address, each)))
+    const free = ports.every((each) => context.bind(portBinding(config.address, each)))
     writeOutput(
       context,
-      own,
-      free ? "NGINX Ingress controller\n" : `listen tcp ${own.address}:${httpPort}: bind: address already in use\n`,
+      config,
+      free ? "NGINX Ingress controller\n" : `listen tcp ${config.address}:${httpPort}: bind: address already in use\n`,
     )
     if (state.flags["configmap"])
-      writeOutput(context, own, `Orrery: the settings in the ConfigMap ${state.flags["configmap"]} are not simulated\n`)
+      writeOutput(
+        context,
+        config,
+        `Orrery: the settings in the ConfigMap ${state.flags["configmap"]} are not simulated\n`,
+      )
     if (!free) context.timer("exit", plus(context.now, 1 as Micros), { type: "ingress/exit" })
     else for (const each of informersOf(state)) startInformer(context, state.net, state.client, each)
     return state
@@ -152,13 +155,12 @@ export const ingressNginx: Program<IngressState> = {
   handle(state, body, context) {
     if (body.type === "ingress/exit") return context.exit(1)
     if (body.type === "ingress/stopped") return exitWith(context, state.config, 0)
-    if (body.type === "process/impaired") return void (state.failing = (body as Impaired).failing)
+    if (body.type === "process/impaired") return void (state.failing = body.failing)
     if (body.type === "ingress/status") return updateStatuses(state, context)
-    if (body.type === "ingress/late") return tryNextEndpoint(state, context, (body as ConnectTimeout).number)
-    if (body.type === "container/outcome")
-      return onResponse(state, context, (body as Outcome).tag, (body as Outcome).result)
-    if (body.type === "exchange/failed") return tryNextEndpoint(state, context, Number((body as ExchangeFailed).tag))
-    if (body.type === "exchange/again") return void retryOpen(context, body as RetryOpen)
+    if (body.type === "ingress/late") return tryNextEndpoint(state, context, body.number)
+    if (body.type === "container/outcome") return onResponse(state, context, body.tag, body.result)
+    if (body.type === "exchange/failed") return tryNextEndpoint(state, context, Number(body.tag))
+    if (body.type === "exchange/again") return void retryOpen(context, body)
     if (isProcessRequest(body)) return onRequest(state, context, body)
     const events = receiveReplies(context, state.net, state.client, body)?.replies ?? []
     for (const own of informersOf(state))
@@ -174,9 +176,15 @@ export const ingressNginx: Program<IngressState> = {
   },
 }
 
-interface ConnectTimeout extends Body {
+interface ConnectTimeout {
   readonly type: "ingress/late"
   readonly number: number
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    ingressNginx: ConnectTimeout | { readonly type: "ingress/exit" | "ingress/status" | "ingress/stopped" }
+  }
 }
 
 /** The port in `--validating-webhook=:8443`, if there is one. */
@@ -328,7 +336,7 @@ function send(state: IngressState, context: Context, number: number): void {
       client: request.client,
       host: request.host,
       ...forwarded(request),
-    } as Body & { readonly tag: string },
+    },
     request.passage?.steps !== undefined,
   )
   const timeout: ConnectTimeout = { type: "ingress/late", number }

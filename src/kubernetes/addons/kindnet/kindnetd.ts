@@ -21,6 +21,12 @@ import type { Context, Program } from "../../../core/sim/types.ts"
 import { writeCniConfig } from "./cni-config.ts"
 import { handlePolicyEvent, watchPolicies, type PolicyController } from "./policy-controller.ts"
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    kindnet: { readonly type: "kindnet/look" }
+  }
+}
+
 type KindnetConfig = {
   readonly server: string
   readonly limited?: boolean
@@ -68,10 +74,9 @@ type Node = ApiObject & {
  * via that node. It wakes when a Node is added, removed or assigned a CIDR, and when the routing table changes. Its
  * routes remain after it exits. It also enforces NetworkPolicies.
  */
-export const kindnetd: Program<KindnetState> = {
+export const kindnetd: Program<KindnetState, KindnetConfig> = {
   name: "kindnetd",
-  start(context, config) {
-    const { server, limited, routesOnly } = config as KindnetConfig
+  start(context, { server, limited, routesOnly }) {
     const own = requester({
       name: "kindnetd",
       user: {

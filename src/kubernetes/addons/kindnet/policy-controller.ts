@@ -16,6 +16,12 @@ import type { Sockets } from "../../../machine/net/sockets.ts"
 import type { Body, Context } from "../../../core/sim/types.ts"
 import { podAddress, resolvePolicies, type NetworkPolicy } from "./resolve-policies.ts"
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    policyController: { readonly type: typeof syncTimer }
+  }
+}
+
 /** The part of kindnetd that keeps its node's policy filter up to date. */
 export interface PolicyController {
   readonly policies: Informer

@@ -28,6 +28,12 @@ import { metricsBinding, syncHealthChecks, type HealthChecks } from "./health-ch
 import { canary, mergeTables } from "./installed-rules.ts"
 import type { Credentials } from "../../../machine/config/kubeconfig.ts"
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    kubeProxy: { readonly type: "kube-proxy/exit" | "proxy/sync" | "proxy/look" | "proxy/full" }
+  }
+}
+
 interface KubeProxyState {
   readonly net: Sockets
   readonly client: ApiClient
@@ -72,10 +78,9 @@ const folder = "/var/lib/kube-proxy"
  * kube-proxy in iptables mode. It syncs its host's rules when Services or EndpointSlices change, at most once a second.
  * The rules remain after it exits.
  */
-export const kubeProxy: Program<KubeProxyState> = {
+export const kubeProxy: Program<KubeProxyState, ProcessConfig & Partial<ProxySettings>> = {
   name: "kube-proxy",
-  start(context, config) {
-    const process = config as ProcessConfig & Partial<ProxySettings>
+  start(context, process) {
     const settings =
       process.server === undefined
         ? readSettings(context, process)

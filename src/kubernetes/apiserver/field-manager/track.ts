@@ -14,7 +14,7 @@ import { fittedTo } from "../../../core/api/field-management/value-fields.ts"
 import type { ApiObject, ManagedFieldsEntry } from "../../../core/api/meta.ts"
 import { first } from "../../../core/api/path.ts"
 import { formatTime, type Instant } from "../../../core/base/instant.ts"
-import { equalJson, type Json } from "../../../core/base/json.ts"
+import { equalJson } from "../../../core/base/json.ts"
 import { memoised } from "../../../core/base/memo.ts"
 import type { Exchange } from "../exchange.ts"
 import { emptyObjectOf, scopeOf } from "./scope.ts"
@@ -73,8 +73,7 @@ function entriesToStartFrom(
   current: ApiObject | undefined,
 ): readonly Entry[] {
   const stored = storedEntries(exchange, current)
-  if (!sent || exchange.info.subresource !== "" || equalJson(sent, current?.metadata.managedFields as unknown as Json))
-    return stored
+  if (!sent || exchange.info.subresource !== "" || equalJson(sent, current?.metadata.managedFields)) return stored
   if (sent.length <= 1 && Object.keys(sent[0] ?? {}).length === 0) return []
   const entries = readEntries(sent)
   return entries?.length ? entries : stored

@@ -42,7 +42,7 @@ export function* serveMetrics(exchange: Exchange): RequestFlow<HandlerResult | S
   )
   if (name !== "" && selected.length === 0) return notFound(measured.name, name)
   const items = isPods
-    ? yield* podsMeasured(exchange, selected as unknown as readonly Pod[])
+    ? yield* podsMeasured(exchange, selected as Pod[])
     : yield* nodesMeasured(exchange, selected as readonly Node[])
   if (name === "")
     return ok({ kind: resource.kind.listKind, apiVersion: resource.kind.apiVersion, metadata: {}, items }, exchange)

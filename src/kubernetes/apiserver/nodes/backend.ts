@@ -1,10 +1,11 @@
 // HTTP requests that the API server sends to Pods, over the Pod network like any other client on its host.
 import { plus, seconds, type Micros } from "../../../core/base/time.ts"
 import { noteFlow } from "../../../machine/net/conntrack.ts"
-import { exchange, retryOpen, type ExchangeFailed, type RetryOpen } from "../../../machine/net/exchange.ts"
+import { exchange, retryOpen, type ExchangeFailed } from "../../../machine/net/exchange.ts"
 import { ownAddress } from "../../../machine/net/host-network.ts"
 import { resume, type FlowDriver } from "../../../core/sim/flows.ts"
 import type { Body, Context } from "../../../core/sim/types.ts"
+import type { NetError } from "../../../machine/net/sockets.ts"
 import type { ServerCall } from "../server-calls.ts"
 import type { ApiServerState } from "../state.ts"
 
@@ -31,6 +32,8 @@ export function awaitBackend(context: Context, flow: number, id: string, timeout
   return tag
 }
 
+type BackendReply = Pick<ExchangeFailed, "tag" | "passed"> & { readonly error?: NetError; readonly result?: unknown }
+
 /** Handles a message about such a request. Returns false for other messages. */
 export function onBackend(
   driver: FlowDriver<ServerCall, ApiServerState>,
@@ -38,11 +41,13 @@ export function onBackend(
   context: Context,
   body: Body,
 ): boolean {
-  const { tag = "", error, passed, result } = body as Partial<ExchangeFailed> & { readonly result?: unknown }
-  if (body.type === "exchange/again" && (body as RetryOpen).ask.tag.startsWith(tagPrefix)) {
-    retryOpen(context, body as RetryOpen)
+  if (body.type === "exchange/again" && body.ask.tag.startsWith(tagPrefix)) {
+    retryOpen(context, body)
     return true
   }
+  if (body.type !== "container/outcome" && body.type !== "exchange/failed" && body.type !== "webhook/reply")
+    return false
+  const { tag, error, passed, result }: BackendReply = body
   if (!tag.startsWith(tagPrefix)) return false
   const isTimer = error?.code === "timeout" && body.type !== "webhook/reply"
   const isLate = !isTimer && context.armed(tag) === undefined

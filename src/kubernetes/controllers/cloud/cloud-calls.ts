@@ -9,13 +9,13 @@ export const replyKey = (key: string): string => `${key}|reply`
 const retryKey = (key: string): string => `${key}|retry`
 
 /** A request to the cloud API. The next reconcile of the key finds its outcome with {@link replyFor}. */
-export const callCloud = (key: string, method: Write["method"], path: string, body?: object): Write => ({
+export const callCloud = (key: string, method: Write["method"], path: string, body?: Json): Write => ({
   method,
   path,
   server: cloudApiServer,
   anyReply: true,
   keep: replyKey(key),
-  ...(body ? { body: body as Json } : {}),
+  ...(body ? { body } : {}),
 })
 
 export const replyFor = (key: string, view: View): Reply | undefined => view.memory<Reply>(replyKey(key))

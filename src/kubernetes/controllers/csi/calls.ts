@@ -32,11 +32,11 @@ export const rpcError = (status: number, description: string): string =>
 
 export const sizeText = (bytes: number): string => formatQuantity(quantityOf(bytes, "BinarySI"))
 
-export const volumeRequest = (method: "POST" | "DELETE", path: string, body: object = {}): Write => ({
+export const volumeRequest = (method: "POST" | "DELETE", path: string, body: Json = {}): Write => ({
   method,
   server: cloudApiServer,
   path: cloudPath("volumes", path),
-  body: body as Json,
+  body,
 })
 
 /** One CSI call and the handling of its result. */

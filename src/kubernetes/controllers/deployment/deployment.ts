@@ -1,4 +1,4 @@
-import { equalJson, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { equalJson, type JsonObject } from "../../../core/base/json.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { Deployment } from "../../../core/api/kinds/apps/deployment.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
@@ -264,7 +264,7 @@ function finishSync(
     history = [],
   }: { readonly say?: string; readonly history?: readonly ReplicaSet[] } = {},
 ): Plan {
-  const hasChanged = !equalJson(own.status as unknown as Json, status)
+  const hasChanged = !equalJson(own.status, status)
   const report = statusWrite(own, status)
   const writes = [
     ...resizes.map((resize) => resizeWrite(own, resize)),

@@ -4,7 +4,7 @@ import type { Scale } from "../../../core/api/kinds/subresources.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { parseLabelSelector } from "../../../core/api/label-parser.ts"
 import type { Served } from "../../../core/api/meta.ts"
-import type { Json } from "../../../core/base/json.ts"
+import type { Json, Plain } from "../../../core/base/json.ts"
 import { approximate, parseQuantity } from "../../../core/base/quantity.ts"
 import { refusal, success, type Result } from "../../../core/base/result.ts"
 import type { EventDraft } from "../../client/event-correlation.ts"
@@ -30,7 +30,7 @@ export type AutoscalerStatus = {
   readonly currentReplicas?: number
   readonly desiredReplicas: number
   readonly lastScaleTime?: string
-  readonly currentMetrics: readonly IMetricStatus[] | null
+  readonly currentMetrics: readonly Plain<IMetricStatus>[] | null
   readonly conditions?: readonly Condition[]
 }
 

@@ -233,8 +233,7 @@ function report(
   const { autoscaler, key, view } = input
   const next = plus(view.now, period)
   const remember = { ...clearedResponses(key, view), ...facts, [key]: next }
-  if (equalJson(status as unknown as Json, autoscaler.status ?? {}))
-    return waitForNextSync(input, next, events, remember)
+  if (equalJson(status, autoscaler.status ?? {})) return waitForNextSync(input, next, events, remember)
   return {
     type: "write",
     writes: [statusWrite(autoscaler, status)],
@@ -300,7 +299,7 @@ function rescale(
 const statusWrite = (autoscaler: Autoscaler, status: AutoscalerStatus): Write => ({
   method: "PUT",
   path: objectPath(sources.horizontalPodAutoscalers, autoscaler.metadata.namespace, autoscaler.metadata.name, "status"),
-  body: { ...autoscaler, status } as unknown as Json,
+  body: { ...autoscaler, status },
   sees: { source: "horizontalPodAutoscalers" },
   refused: newEvent(autoscaler, { type: "Warning", reason: "FailedUpdateStatus", message: serverMessagePlaceholder }),
 })

@@ -1,4 +1,4 @@
-import { equalJson, type Json } from "../../../core/base/json.ts"
+import { equalJson } from "../../../core/base/json.ts"
 import { formatTime, type Instant } from "../../../core/base/instant.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { ReplicaSet } from "../../../core/api/kinds/apps/replica-set.ts"
@@ -62,4 +62,4 @@ function conditionsOf(
   })
 }
 
-export const isCurrent = ({ status }: ReplicaSet, next: Status): boolean => equalJson(status as unknown as Json, next)
+export const isCurrent = ({ status }: ReplicaSet, next: Status): boolean => equalJson(status, next)

@@ -99,9 +99,15 @@ interface LoopTag {
   readonly write: Write
 }
 
-interface LoopTimer extends Body {
+interface LoopTimer {
   readonly type: "controller/due"
   readonly controller: string
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    controlLoop: LoopTimer
+  }
 }
 
 /** The process state that the shared controller loop needs. */
@@ -278,7 +284,7 @@ function errorMessageOf({ server }: Write, event: ApiReply): string {
 }
 
 const nameOf = (event: ApiReply): string =>
-  event.type === "answer" ? ((event.response.body as unknown as ApiObject | undefined)?.metadata?.name ?? "") : ""
+  event.type === "answer" ? ((event.response.body as ApiObject | undefined)?.metadata?.name ?? "") : ""
 
 const filled = ({ component, draft }: ControllerEvent, slot: string, text: string): ControllerEvent => ({
   component,

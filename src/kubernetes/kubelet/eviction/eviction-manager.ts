@@ -8,7 +8,6 @@ import {
   storeNodeResources,
   type NodeResources,
 } from "../../../machine/containers/resources/cgroups.ts"
-import type { UsageReport } from "../../../machine/containers/resources/monitor.ts"
 import type { Body, Context } from "../../../core/sim/types.ts"
 import { recordEvent, type KubeletState } from "../kubelet-state.ts"
 import { isCritical } from "../lifecycle/pod-admission.ts"
@@ -31,6 +30,12 @@ import { derived } from "../../../core/base/memo.ts"
 import { pidCapacity } from "../../../machine/containers/resources/pids.ts"
 import { isMet, isPastGracePeriod, parseThresholds, resourceOf, valueOf, type Threshold } from "./thresholds.ts"
 import { watchMemory } from "../../../machine/containers/resources/accounting.ts"
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    evictionManager: { readonly type: typeof syncTimer }
+  }
+}
 
 const monitoringPeriod = seconds(10)
 const defaultTransitionPeriod = minutes(5)
@@ -86,7 +91,7 @@ export function startEvictionManager(state: KubeletState, context: Context): voi
 export function onEvictionBody(state: KubeletState, context: Context, body: Body): boolean {
   if (body.type === syncTimer) synchronize(state, context)
   else if (body.type === "usage/changed") {
-    const victim = (body as UsageReport).oomVictim
+    const victim = body.oomVictim
     if (victim !== undefined)
       warnOfNode(state, context, "SystemOOM", `System OOM encountered, victim process: ${victim}`)
     syncAfter(state, context, context.now)

@@ -15,6 +15,12 @@ import {
   type RuntimeCall,
 } from "../../../machine/containers/runtime/cri.ts"
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    runtimeClient: { readonly type: "kubelet/no runtime" | "runtime/late" | "runtime/back" }
+  }
+}
+
 /**
  * The kubelet checks the container runtime's health every `healthCheckPeriod`. The runtime counts as down once no check
  * has succeeded for `runtimeDownTimeout`. Upstream: updateRuntimeUp, maxWaitForContainerRuntime.

@@ -1,6 +1,5 @@
 import { runtimes } from "../../../machine/config/runtimes.ts"
 import { refusal } from "../../../core/base/result.ts"
-import type { LocalRefused } from "../../../machine/net/local.ts"
 import type { Body, Context, ProcessStateChanged } from "../../../core/sim/types.ts"
 import type { KubeletState } from "../kubelet-state.ts"
 import { wakeProbes } from "../prober/prober.ts"
@@ -15,7 +14,6 @@ import {
   stopRefused,
   type CallResult,
 } from "./runtime-client.ts"
-import type { RuntimeResponse } from "../../../machine/containers/runtime/cri.ts"
 import { kubeletRuntime, podsIn } from "../../../machine/containers/runtime/records.ts"
 import { closeOrphanedLogStreams } from "../server/container-logs.ts"
 import { scheduleStatusCheck } from "../node-status/status-loop.ts"
@@ -29,10 +27,10 @@ import { resumeSync, resumeBlockedWorkers, finishExitWait, removePodFromNode } f
 export function onRuntimeBody(state: KubeletState, context: Context, body: Body): boolean {
   switch (body.type) {
     case "cri/answer":
-      resumeFlows(state, context, [completeRuntimeCall(state, body as RuntimeResponse)])
+      resumeFlows(state, context, [completeRuntimeCall(state, body)])
       return true
     case "local/refused": {
-      const { tag } = body as LocalRefused
+      const { tag } = body
       const stopping = stopRefused(tag)
       if (stopping !== undefined) finishExitWait(state, context, stopping, false)
       else if (isRuntimeTag(tag))
@@ -43,7 +41,7 @@ export function onRuntimeBody(state: KubeletState, context: Context, body: Body)
     case "process/continued":
     case "unit/ended":
     case "unit/began":
-      onProcessStateChange(state, context, body as ProcessStateChanged)
+      onProcessStateChange(state, context, body)
       return true
     case "runtime/late":
       resumeFlows(state, context, timeOutCalls(state))

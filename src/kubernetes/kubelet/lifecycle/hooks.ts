@@ -1,7 +1,7 @@
 import type { Container, LifecycleHandler, Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { never, seconds, type Micros } from "../../../core/base/time.ts"
-import { requestLocally, type LocalRequest } from "../../../machine/net/local.ts"
-import type { Body, Context } from "../../../core/sim/types.ts"
+import { requestLocally } from "../../../machine/net/local.ts"
+import type { Context } from "../../../core/sim/types.ts"
 import type { KubeletState } from "../kubelet-state.ts"
 import type { FailedHook, HookWait } from "../pod-workers/state.ts"
 import { customHeaders, portOf, requestPathOf, urlOf } from "../prober/target.ts"
@@ -19,10 +19,16 @@ export interface Hook {
   readonly handler: LifecycleHandler
 }
 
-interface HookTimer extends Body {
+interface HookTimer {
   readonly type: "hook/slept"
   readonly flow: number
   readonly id: string
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    lifecycleHooks: HookTimer | { readonly type: "pod/hooks over"; readonly flow: number }
+  }
 }
 
 const tagPrefix = "hook/"
@@ -100,7 +106,7 @@ function startHook(
       binding: portBinding(httpGet?.host || address, portOf(httpGet?.port, container) ?? 0),
       from: context.self,
       tag,
-    } as LocalRequest)
+    })
 }
 
 /** The start of the hook's failure message. The details are appended when it fails. */
@@ -141,8 +147,8 @@ export function onHookOutcome(state: KubeletState, context: Context, { tag, resu
 }
 
 /** Handles the end of a sleep hook. */
-export const onSleepHookDone = (state: KubeletState, context: Context, body: Body): HooksDone | undefined =>
-  finishHook(state, context, (body as HookTimer).flow, (body as HookTimer).id, undefined)
+export const onSleepHookDone = (state: KubeletState, context: Context, body: HookTimer): HooksDone | undefined =>
+  finishHook(state, context, body.flow, body.id, undefined)
 
 /** Ends the hooks of a container that has exited. This counts as a failure only for a postStart hook. */
 export function hooksEndedWith(state: KubeletState, context: Context, id: string): readonly HooksDone[] {

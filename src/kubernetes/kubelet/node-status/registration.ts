@@ -3,7 +3,7 @@ import { isObject, type JsonObject } from "../../../core/base/json.ts"
 import { millis, seconds, type Micros } from "../../../core/base/time.ts"
 import { instantAt, type Instant } from "../../../core/base/instant.ts"
 import { sendRequest, type ApiReply } from "../../client/api-client.ts"
-import type { Body, Context } from "../../../core/sim/types.ts"
+import type { Context } from "../../../core/sim/types.ts"
 import { log } from "../journal.ts"
 import { okBody, recordNoPressureEvents, type KubeletState, type Registration } from "../kubelet-state.ts"
 import { csiNodeOf, initialNode } from "./node-status.ts"
@@ -16,10 +16,16 @@ interface RegistrationTag {
   readonly registration: "node" | "known node" | "csinode" | "new csinode"
 }
 
-interface RegistrationTimer extends Body {
+interface RegistrationTimer {
   readonly type: "kubelet/register"
   readonly step: "node" | "csinode"
   readonly node?: JsonObject
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    nodeRegistration: RegistrationTimer
+  }
 }
 
 /** The first registration attempt comes after `waitFirst`. The wait doubles after each failure, up to `waitMax`. */
@@ -40,8 +46,7 @@ export function beginRegistration(state: KubeletState, context: Context): void {
   scheduleAttempt(state, context)
 }
 
-export function attemptRegistration(state: KubeletState, context: Context, body: Body): void {
-  const { step, node } = body as RegistrationTimer
+export function attemptRegistration(state: KubeletState, context: Context, { step, node }: RegistrationTimer): void {
   if (step === "csinode" && node)
     return send(state, context, "new csinode", "POST", "/apis/storage.k8s.io/v1/csinodes", csiNodeOf(node))
   recordNoPressureEvents(state, context)

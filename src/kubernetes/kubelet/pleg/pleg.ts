@@ -21,15 +21,21 @@ import { stopAwaitingMount } from "../volumes/retry-mounts.ts"
 import { removeVolumes } from "../volumes/pod-volumes.ts"
 import { forgetTokens, tokensDue } from "../volumes/tokens.ts"
 
-interface SyncTimer extends Body {
+interface SyncTimer {
   readonly type: "pod/turn"
   readonly uid: string
 }
 
 /** Timer to re-sync a static Pod and its mirror Pod. */
-export interface StaticTimer extends Body {
+export interface StaticTimer {
   readonly type: "static/settle"
   readonly key: string
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    pleg: SyncTimer | StaticTimer
+  }
 }
 
 /**

@@ -95,7 +95,7 @@ it("Pod history is the same when replayed or forked from any checkpoint, under r
           ...list.map(({ at, host, word }): TimedInput => ({
             at,
             host,
-            body: { type: word, process: "kubelet" } as Body,
+            body: { type: word, process: "kubelet" },
           })),
         ].toSorted((a, b) => a.at - b.at)
         const straight = new World(setupOf(seed))

@@ -5,8 +5,6 @@ import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { Requester, ApiReply } from "../../client/api-client.ts"
 import { involving } from "../../client/event-correlation.ts"
 import { isForInformer, startInformer, onInformerInput, informer, type Change } from "../../client/informer.ts"
-import type { LocalRefused } from "../../../machine/net/local.ts"
-import type { FlowTimer } from "../../../core/sim/flows.ts"
 import { nothing, type Body, type Context } from "../../../core/sim/types.ts"
 import {
   onHookOutcome,
@@ -29,7 +27,7 @@ import {
   wakeProbes,
   type ProbeUpdate,
 } from "../prober/prober.ts"
-import type { AnswersChanged, LogGrown, Outcome } from "../../../machine/containers/programs/contract.ts"
+import type { Outcome } from "../../../machine/containers/programs/contract.ts"
 import {
   whyRefused,
   whyRefusedUnderPressure,
@@ -104,31 +102,31 @@ export function onPodsBody(state: KubeletState, context: Context, body: Body): b
 function dispatchByType(state: KubeletState, context: Context, body: Body): boolean {
   switch (body.type) {
     case "flow/wake":
-      resumeSync(state, context, (body as FlowTimer).flow, null)
+      resumeSync(state, context, body.flow, null)
       return true
     case "cri/ended":
-      onContainerExited(state, context, body as ContainerEnded)
+      onContainerExited(state, context, body)
       return true
     case "log/grown":
-      logGrown(state, context, (body as LogGrown).container)
+      logGrown(state, context, body.container)
       return true
     case "answers/changed":
-      wakeProbes(state, context, (body as AnswersChanged).actor, false)
+      wakeProbes(state, context, body.actor, false)
       return true
     case "container/outcome":
-      onOutcome(state, context, body as Outcome)
+      onOutcome(state, context, body)
       return true
     case "local/refused":
-      onOutcome(state, context, { ...(body as LocalRefused), type: "container/outcome", result: { type: "refused" } })
+      onOutcome(state, context, { ...body, type: "container/outcome", result: { type: "refused" } })
       return true
     case "pod/grace over":
-      finishExitWait(state, context, (body as FlowTimer).flow, false)
+      finishExitWait(state, context, body.flow, false)
       return true
     case "hook/slept":
       resumeAfterHooks(state, context, onSleepHookDone(state, context, body))
       return true
     case "pod/hooks over":
-      resumeAfterHooks(state, context, onHooksTimeout(state, context, (body as FlowTimer).flow))
+      resumeAfterHooks(state, context, onHooksTimeout(state, context, body.flow))
       return true
     case "pods/write":
       writeNextStatus(state, context)

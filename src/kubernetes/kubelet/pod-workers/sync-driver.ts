@@ -35,6 +35,12 @@ import { actuateResize, completeResize } from "../allocation/actuation.ts"
 import { imageVolumesOf } from "../volumes/image-volumes.ts"
 import { checkContainerStart } from "../invariants.ts"
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    podSync: { readonly type: "pod/grace over"; readonly flow: number }
+  }
+}
+
 type RequestResult = { readonly now: unknown } | "later"
 
 /**

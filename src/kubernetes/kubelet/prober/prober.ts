@@ -1,7 +1,7 @@
 import { formatDuration } from "../../../core/base/duration.ts"
 import { millis, nextOnGrid, seconds, type Micros } from "../../../core/base/time.ts"
 import { isSidecar, type Container, type Probe } from "../../../core/api/kinds/core/pod/types.ts"
-import { requestLocally, type LocalRequest } from "../../../machine/net/local.ts"
+import { requestLocally } from "../../../machine/net/local.ts"
 import type { Body, Context } from "../../../core/sim/types.ts"
 import type { ProbeView } from "../status/container-statuses.ts"
 import type { KubeletState } from "../kubelet-state.ts"
@@ -18,9 +18,15 @@ import { latest, podIn, processIn } from "../../../machine/containers/runtime/re
  * Timer for a periodic probe ("probe/turn"), a probe triggered by a Pod sync ("probe/prompted"), or a probe's timeout
  * ("probe/late").
  */
-interface ProbeTimer extends Body {
+interface ProbeTimer {
   readonly type: "probe/turn" | "probe/prompted" | "probe/late"
   readonly key: string
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    prober: ProbeTimer
+  }
 }
 
 /**
@@ -252,14 +258,14 @@ function send(
   requestLocally(
     context,
     target.type === "get"
-      ? ({
+      ? {
           type: "container/get",
           path: target.path,
           agent: "kube-probe/1.36",
           client: state.config.address,
           ...target.headers,
           ...local,
-        } as LocalRequest)
+        }
       : { type: `container/${target.type}`, ...local },
   )
   if (!neverTimesOut(target)) armTimeout(context, key, probe)

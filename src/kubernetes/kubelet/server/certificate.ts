@@ -13,6 +13,12 @@ import { okBody, type KubeletState } from "../kubelet-state.ts"
 import { certificateCall, logFailure } from "../tls-bootstrap.ts"
 import { kubeletPort } from "./state.ts"
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    servingCertificate: { readonly type: `kubelet/${typeof servingTag}` }
+  }
+}
+
 export const servingTag = "serving-certificate"
 
 const selfSigned = { certificate: "/var/lib/kubelet/pki/kubelet.crt", key: "/var/lib/kubelet/pki/kubelet.key" }

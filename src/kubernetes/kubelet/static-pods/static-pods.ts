@@ -19,7 +19,7 @@ import type { KubeletState } from "../kubelet-state.ts"
 import { syncMirror } from "./mirror-pods.ts"
 import { putWorker, type Worker } from "../pod-workers/state.ts"
 import { hashAnnotation, nameOf, seenAnnotation, sourceAnnotation, staticWorker } from "./annotations.ts"
-import { terminatePod, forgetPod, scheduleSync, type StaticTimer } from "../pleg/pleg.ts"
+import { terminatePod, forgetPod, scheduleSync } from "../pleg/pleg.ts"
 import { noteError } from "../../../machine/containers/programs/startup.ts"
 
 /** kubeadm's staticPodPath. The kubelet runs each file in it as a Pod, with or without an API server. */
@@ -48,7 +48,7 @@ export function openManifests(state: KubeletState, context: Context): void {
 /** Handles an event about static Pods. Returns false for any other event. */
 export function onStaticBody(state: KubeletState, context: Context, body: Body): boolean {
   if (body.type === "file/changed") readManifests(state, context)
-  else if (body.type === "static/settle") syncStaticPod(state, context, (body as StaticTimer).key)
+  else if (body.type === "static/settle") syncStaticPod(state, context, body.key)
   else return false
   return true
 }

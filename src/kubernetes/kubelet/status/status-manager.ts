@@ -26,6 +26,12 @@ import { podIn } from "../../../machine/containers/runtime/records.ts"
 import { apiPodOf } from "../static-pods/annotations.ts"
 import { checkStatusChange } from "../invariants.ts"
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    statusManager: { readonly type: "pods/write" | "pods/reconcile" }
+  }
+}
+
 interface WriteTag {
   readonly podWrite: "status" | "delete"
   readonly uid: string

@@ -6,6 +6,7 @@ import type { Volume } from "../../../core/api/rules/volume-matching.ts"
 import type { Json } from "../../../core/base/json.ts"
 import { prefixEnd } from "../../../core/base/table.ts"
 import { plus, seconds } from "../../../core/base/time.ts"
+import type { LocalRefused } from "../../../machine/net/local.ts"
 import { sendRequest, type ApiReply } from "../../client/api-client.ts"
 import { involving } from "../../client/event-correlation.ts"
 import {
@@ -25,16 +26,21 @@ import { objectOf } from "./objects.ts"
 import { directoryOf, linkAt } from "./pod-volumes.ts"
 import { retryMounts } from "./retry-mounts.ts"
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    volumeReconciler: { readonly type: "volumes/reconcile" }
+  }
+}
+
 const retryPeriod = seconds(10)
 
 type Tag = { readonly volumes: "drivers" } | { readonly volumes: "resized"; readonly uid: string }
 
 /** False if the event is not for the volume manager. */
 export function onVolumesBody(state: KubeletState, context: Context, body: Body): boolean {
-  const { tag } = body as Partial<CsiAnswer>
   if (body.type === "volumes/reconcile" || body.type === "csi/registry changed") reconcile(state, context)
-  else if (body.type === "csi/answer" || (body.type === "local/refused" && tag?.startsWith(callTagPrefix)))
-    onAnswer(state, context, body as CsiAnswer)
+  else if (body.type === "csi/answer" || (body.type === "local/refused" && body.tag.startsWith(callTagPrefix)))
+    onAnswer(state, context, body)
   else return false
   return true
 }
@@ -93,7 +99,7 @@ function reportDrivers(state: KubeletState, context: Context): void {
 const mergePatch = (path: string, body: object) =>
   ({ method: "PATCH", path, body: body as Json, contentType: "application/merge-patch+json" }) as const
 
-function onAnswer(state: KubeletState, context: Context, answer: CsiAnswer): void {
+function onAnswer(state: KubeletState, context: Context, answer: CsiAnswer | LocalRefused): void {
   const { calls, errors } = state.volumes
   const path = answer.tag.slice(callTagPrefix.length)
   const call = calls.get(path)

@@ -14,7 +14,7 @@ import {
 } from "../../../core/api/rules/csi.ts"
 import type { Claim, Volume } from "../../../core/api/rules/volume-matching.ts"
 import { minutes, plus } from "../../../core/base/time.ts"
-import { registrationOf, socketOf, type CsiCall } from "../../../machine/containers/csi.ts"
+import { registrationOf, socketOf, type CsiAnswer, type CsiCall } from "../../../machine/containers/csi.ts"
 import { isLive, remoteMountAt, remoteMounts, stagingRoot } from "../../../machine/containers/files/remote-volumes.ts"
 import { requestLocally } from "../../../machine/net/local.ts"
 import type { Context } from "../../../core/sim/types.ts"
@@ -101,7 +101,11 @@ export function callPlugin({ volumes }: KubeletState, context: Context, type: Cs
   const stagingPath = stagingPathOf(csi)
   const tag = callTagPrefix + stagingPath
   const call: CsiCall = { type, binding: socketOf(driver), from: context.self, tag, driver, volumeHandle, stagingPath }
-  const late = { type: "csi/answer", tag, error: "rpc error: code = DeadlineExceeded desc = context deadline exceeded" }
+  const late: CsiAnswer = {
+    type: "csi/answer",
+    tag,
+    error: "rpc error: code = DeadlineExceeded desc = context deadline exceeded",
+  }
   volumes.calls.set(stagingPath, Object.freeze(call))
   context.backgroundTimer(tag, plus(context.now, callTimeout), late)
   requestLocally(context, call)

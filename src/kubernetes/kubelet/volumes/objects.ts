@@ -101,7 +101,7 @@ export const areObjectsSynced = (state: KubeletState, pod: Pod): boolean =>
  */
 export function waitForObjects(state: KubeletState, context: Context, flow: number, pod: Pod): boolean {
   if (areObjectsSynced(state, pod)) return true
-  context.timer(`objects/${flow}`, (context.now + syncTimeout) as Micros, { type: "flow/wake", flow } as Body)
+  context.timer(`objects/${flow}`, (context.now + syncTimeout) as Micros, { type: "flow/wake", flow })
   const { waiting } = state.pods.objects
   for (const other of waiting.keys()) if (!isWaiting(context, other)) waiting.delete(other)
   waiting.set(flow, context.cause)

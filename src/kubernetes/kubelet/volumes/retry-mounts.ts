@@ -1,12 +1,12 @@
 import { plus, type Micros } from "../../../core/base/time.ts"
-import type { Body, Context } from "../../../core/sim/types.ts"
+import type { Context } from "../../../core/sim/types.ts"
 import type { KubeletState } from "../kubelet-state.ts"
 
 const timerOf = (flow: number): string => `mount/${flow}`
 
 /** Suspends a Pod's sync until an attach or a mount may have finished, or until the timeout. */
 export function awaitMount(context: Context, flow: number, micros: Micros): void {
-  context.timer(timerOf(flow), plus(context.now, micros), { type: "flow/wake", flow } as Body)
+  context.timer(timerOf(flow), plus(context.now, micros), { type: "flow/wake", flow })
 }
 
 export const stopAwaitingMount = (context: Context, flow: number): void => context.cancel(timerOf(flow))

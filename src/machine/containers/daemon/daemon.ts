@@ -7,7 +7,7 @@ import { isExchange, refuseExchange } from "../../net/exchange.ts"
 import type { ExecUp } from "../../net/exec.ts"
 import { setRoute } from "../../net/host-network.ts"
 import { end, listen, push, receive, respond, type Delivery, type Handle } from "../../net/rpc.ts"
-import type { Body, Context, ProcessEnded, Program } from "../../../core/sim/types.ts"
+import type { Context, ProcessEnded, Program } from "../../../core/sim/types.ts"
 import { attachedKey } from "../files/disk-layout.ts"
 import { attachedTo, type ExecRequest, type InputRequest, type Outcome } from "../programs/contract.ts"
 import { onProcessExited, recover, stopContainers } from "../runtime/containers.ts"
@@ -18,7 +18,7 @@ import { changesOf } from "./changes.ts"
 import { bridgeCidr, create, remove, start } from "./lifecycle.ts"
 import { daemonPort, daemonProgram, type DaemonRequest, type StreamItem } from "./protocol.ts"
 import { containerIn, isRunning, type LocalContainer } from "./records.ts"
-import { noteRestart, overrideRestarts, scheduleRestart, type RestartDue } from "./restart-policy.ts"
+import { noteRestart, overrideRestarts, scheduleRestart } from "./restart-policy.ts"
 
 interface DaemonState extends RuntimeState {
   /** The clients that wait for a container, by their connection. That is also the tag of messages to its process. */
@@ -31,9 +31,15 @@ interface Client {
   readonly handle: Handle
 }
 
-interface GraceOver extends Body {
+interface GraceOver {
   readonly type: "daemon/kill"
   readonly id: string
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    dockerDaemon: GraceOver
+  }
 }
 
 const killedExitCode = 137
@@ -51,10 +57,10 @@ export const dockerDaemon: Program<DaemonState> = {
   },
   handle(state, body, context) {
     if (body.type === "runtime/synced") synced(state, context)
-    else if (body.type === "process/ended") onExit(state, context, body as ProcessEnded)
-    else if (body.type === "container/outcome") onOutcome(state, context, body as Outcome)
-    else if (body.type === "daemon/kill") signal(context, (body as GraceOver).id, "KILL")
-    else if (body.type === "daemon/restart") restart(state, context, (body as RestartDue).id)
+    else if (body.type === "process/ended") onExit(state, context, body)
+    else if (body.type === "container/outcome") onOutcome(state, context, body)
+    else if (body.type === "daemon/kill") signal(context, body.id, "KILL")
+    else if (body.type === "daemon/restart") restart(state, context, body.id)
     else if (isExchange(body)) refuseExchange(context, body)
     else for (const delivery of receive(context, state.net, body) ?? []) onDelivery(state, context, delivery)
   },

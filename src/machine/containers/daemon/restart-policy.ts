@@ -1,11 +1,17 @@
 // `docker run --restart`. Upstream: Docker's restart manager.
 import { millis, minutes, seconds, type Micros } from "../../../core/base/time.ts"
-import type { Body, Context } from "../../../core/sim/types.ts"
+import type { Context } from "../../../core/sim/types.ts"
 import { containerKey, type ContainerRecord, type LocalContainer, type Restarts } from "./records.ts"
 
-export interface RestartDue extends Body {
+export interface RestartDue {
   readonly type: "daemon/restart"
   readonly id: string
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    restartPolicy: RestartDue
+  }
 }
 
 const firstDelay = millis(100)

@@ -1,5 +1,4 @@
-import type { VolumeNotice } from "../../net/storage-network.ts"
-import type { Program } from "../../../core/sim/types.ts"
+import { hasPrefix, type Program } from "../../../core/sim/types.ts"
 import { applyEntry, isLive, recordMount, remoteMounts } from "./remote-volumes.ts"
 
 /**
@@ -9,13 +8,12 @@ export const volumeIo: Program = {
   name: "volume-io",
   start: () => ({}),
   handle(_state, body, context) {
+    if (!hasPrefix(body, "volume-io/")) return
     const { disk } = context
-    const notice = body as VolumeNotice
     for (const [directory, mount] of remoteMounts(disk)) {
-      if (mount.volume !== notice.volume || mount.session !== notice.session || !isLive(context, mount)) continue
-      if (notice.type === "volume-io/changed") applyEntry(disk, directory, notice.key, notice.value)
-      else if (notice.type === "volume-io/resized")
-        recordMount(disk, directory, { ...mount, sizeBytes: notice.sizeBytes })
+      if (mount.volume !== body.volume || mount.session !== body.session || !isLive(context, mount)) continue
+      if (body.type === "volume-io/changed") applyEntry(disk, directory, body.key, body.value)
+      else if (body.type === "volume-io/resized") recordMount(disk, directory, { ...mount, sizeBytes: body.sizeBytes })
       else recordMount(disk, directory, { ...mount, revoked: true })
     }
   },

@@ -1,4 +1,3 @@
-import type { Json } from "../../../core/base/json.ts"
 import { ends } from "./starters.ts"
 import { runs, type Image, type Launch } from "./image.ts"
 import type { ProcessConfig } from "../programs/contract.ts"
@@ -109,7 +108,7 @@ function start(process: ProcessConfig): Launch {
     text: text || `Hello from ${process.env["HOSTNAME"] ?? ""}`,
     ...(process.env["FALLBACK"] === undefined ? {} : { fallback }),
   }
-  return { type: "run", program: "teaching-server", config: { ...process, behaviour: own } as unknown as Json }
+  return { type: "run", program: "teaching-server", config: { ...process, behaviour: own } }
 }
 
 /**

@@ -1,15 +1,9 @@
 // One request that a program sends over the network, with a structured result.
 import { isObject, type Json } from "../../../core/base/json.ts"
+import type { ProtocolRequest } from "../../net/exchange.ts"
 import type { DnsResponse } from "../../net/resolver.ts"
 import type { NetError } from "../../net/sockets.ts"
 import type { WebRequest, WebResponse } from "../../net/web.ts"
-
-/** A request in a protocol other than HTTP. Each one models a whole connection. */
-export interface ProtocolRequest {
-  readonly type: "container/request"
-  readonly protocol: "redis" | "mysql" | "postgres" | "dns" | "text"
-  readonly message: Json
-}
 
 export interface ProtocolReply {
   readonly type: "reply"

@@ -2,7 +2,7 @@
 import { deepFreeze } from "../../../core/base/freeze.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import { Table } from "../../../core/base/table.ts"
-import { retryOpen, type RetryOpen } from "../../net/exchange.ts"
+import { retryOpen } from "../../net/exchange.ts"
 import { call, hangUp, receive, stream, upload } from "../../net/rpc.ts"
 import { dial, noSockets } from "../../net/sockets.ts"
 import { ownAddress } from "../../net/host-network.ts"
@@ -11,7 +11,7 @@ import { completeCommand, writeCommandOutput } from "../../processes/lifecycle.t
 import { done } from "../../shell/commands/contract.ts"
 import { isStdinPath, withDescriptors } from "../../shell/index.ts"
 import { busyboxPing } from "../../terminal/network/ping.ts"
-import { drop, noFlows, resume, start, type FlowDriver, type FlowTimer } from "../../../core/sim/flows.ts"
+import { drop, noFlows, resume, start, type FlowDriver } from "../../../core/sim/flows.ts"
 import type { Body, Context } from "../../../core/sim/types.ts"
 import { isUrl, type Effect, type Request } from "../../terminal/effects.ts"
 import { payloadOf, serverOf } from "../../terminal/calls.ts"
@@ -28,7 +28,7 @@ import { performFileEffect } from "../../terminal/files.ts"
 import { certgen } from "./api-clients/certgen.ts"
 import { kubectlInPod } from "./api-clients/kubectl.ts"
 import { forwardInput, nodeSession, nodeSessionName } from "./api-clients/node-session.ts"
-import { closeStream, onReply, performOnStream, type StreamTimeout } from "./api-clients/streams.ts"
+import { closeStream, onReply, performOnStream } from "./api-clients/streams.ts"
 import type { ProcessConfig } from "./contract.ts"
 import type { Clients, ContainerHost } from "./process-table.ts"
 import { testIssuerDiscovery } from "./api-clients/issuer-discovery.ts"
@@ -221,8 +221,8 @@ function send(
 export function handleClientEvent(host: ContainerHost, clients: Clients, body: Body): boolean {
   const { context } = host
   const answer = (flow: number, result: unknown): void => resume(driver, { host, clients }, context, flow, result)
-  if (body.type === "flow/wake" && clients.calls.has((body as FlowTimer).flow)) {
-    answer((body as FlowTimer).flow, null)
+  if (body.type === "flow/wake" && clients.calls.has(body.flow)) {
+    answer(body.flow, null)
     return true
   }
   const deliver = (flow: number, reply: Parameters<typeof onReply>[3]): void => {
@@ -233,15 +233,15 @@ export function handleClientEvent(host: ContainerHost, clients: Clients, body: B
     answer(flow, result)
   }
   if (body.type === "client/timeout") {
-    deliver((body as StreamTimeout).flow, "timeout")
+    deliver(body.flow, "timeout")
     return true
   }
-  if (clients.net.connections.has((body as { readonly connection?: string }).connection ?? "")) {
+  if ("connection" in body && clients.net.connections.has(body.connection)) {
     for (const delivery of receive(context, clients.net, body) ?? [])
       if ("tag" in delivery) deliver(delivery.tag as number, delivery)
     return true
   }
-  const again = body.type === "exchange/again" ? (body as RetryOpen) : undefined
+  const again = body.type === "exchange/again" ? body : undefined
   const received = again ? { id: Number(again.ask.tag), result: null } : resultOf(body)
   if (!received || !(received.id < 0)) return false
   if ("passed" in received && received.passed !== undefined)

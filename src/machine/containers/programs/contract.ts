@@ -3,10 +3,10 @@ import { timedOutCode } from "../../shell/commands/launchers.ts"
 import { readThroughLinks, withLinks } from "../../shell/links.ts"
 import { instantAt, type Instant } from "../../../core/base/instant.ts"
 import type { Micros } from "../../../core/base/time.ts"
-import { refuseExchange, respondToExchange } from "../../net/exchange.ts"
+import { refuseExchange, respondToExchange, type PortPayload, type RequestPath } from "../../net/exchange.ts"
 import { notifyLocally, type LocalNotification } from "../../net/local.ts"
 import type { PacketHeader } from "../../net/packet-header.ts"
-import type { TlsHello, TlsReply, WebRequest, WebResponse } from "../../net/web.ts"
+import type { TlsReply, WebResponse } from "../../net/web.ts"
 import { processWatch, type ActorId, type Body, type Context } from "../../../core/sim/types.ts"
 import { fileSystem, normalizePath, readFile, type FileSystem, type View } from "../files/filesystem.ts"
 import { locationOf, type Mount } from "../files/mounts.ts"
@@ -18,7 +18,7 @@ import { hasRemote, writingThrough } from "../files/remote-volumes.ts"
 import { mountTableFiles } from "../files/mount-table.ts"
 import { sysctlFiles } from "../sysctls.ts"
 import { processStatusFiles } from "../files/kernel-files.ts"
-import type { ProtocolReply, ProtocolRequest } from "./calls.ts"
+import type { ProtocolReply } from "./calls.ts"
 import { mountsOf } from "../files/own-mounts.ts"
 import { processFiles } from "../host/proc-files.ts"
 import { withProcessRoots, type RootOf } from "../host/process-roots.ts"
@@ -75,7 +75,7 @@ export type ProcessConfig = {
  * the network. The response is an {@link Outcome}. A request from the kubelet and its response take one simulation
  * event each.
  */
-export type ProcessRequest = Body & {
+export type ProcessRequest = {
   readonly from: ActorId
   readonly tag: string
   readonly passage?: PacketHeader
@@ -123,12 +123,7 @@ export type InputRequest =
  * A request to the process that listens on an address and port; see machine/net/local.ts. "container/health" is a gRPC health
  * check.
  */
-export type PortRequest = { readonly binding: string } & (
-  | TlsHello
-  | { readonly type: "container/health" }
-  | WebRequest
-  | ProtocolRequest
-)
+export type PortRequest = { readonly binding: string } & (PortPayload | { readonly type: "container/health" })
 
 /** Refuses the connection, as if nothing listened on its port. */
 export function refuseRequest(context: Context, request: ProcessRequest): void {
@@ -158,10 +153,12 @@ export const bindPort = (
  * "unimplemented" answer a gRPC health check. `steady` means that the result stays the same until the process sends
  * {@link AnswersChanged}, so a poller can skip requests while the process is alive and not frozen.
  */
-export interface Outcome extends Body {
+export interface Outcome {
   readonly type: "container/outcome"
   readonly tag: string
   readonly steady?: boolean
+  /** Set if the request came over the network. */
+  readonly passed?: RequestPath
   readonly result:
     | { readonly type: "refused" | "late" | "serving" | "not serving" | "unimplemented" }
     | { readonly type: "said"; readonly text: string; readonly stderr?: true }
@@ -337,6 +334,12 @@ export const attachedTo = ({ disk }: Context, container: string): readonly Attac
 export interface LogGrown extends LocalNotification {
   readonly type: "log/grown"
   readonly container: string
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    containerProcess: ProcessRequest | Outcome | AnswersChanged | LogGrown
+  }
 }
 
 /** Writes process output to the container's log and its attached clients, and notifies log followers. */

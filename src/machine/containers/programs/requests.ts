@@ -3,7 +3,7 @@ import { deepFreeze } from "../../../core/base/freeze.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import { noteFlow } from "../../net/conntrack.ts"
 import { isDatagram, isDatagramRefused, sendDatagram } from "../../net/datagram.ts"
-import { exchange, retryOpen, type ExchangeFailed, type RetryOpen } from "../../net/exchange.ts"
+import { exchange, retryOpen, type PortPayload } from "../../net/exchange.ts"
 import {
   attempts,
   candidatesOf,
@@ -18,7 +18,7 @@ import {
 import type { Body, Context } from "../../../core/sim/types.ts"
 import type { FileSystem } from "../files/filesystem.ts"
 import { isLoopbackName, isTextPayload, type Call } from "./calls.ts"
-import { filesOf, type Outcome, type ProcessConfig } from "./contract.ts"
+import { filesOf, type ProcessConfig } from "./contract.ts"
 import {
   formatOutcome,
   type RequestProgress,
@@ -43,15 +43,21 @@ export type RequestSource = Pick<ProcessConfig, "container" | "address" | "env" 
 /** Linux gives up on a connection attempt after about two minutes. */
 const connectMicros = seconds(130)
 
-interface RequestTimer extends Body {
+interface RequestTimer {
   readonly type: "request/dns" | "request/late"
   readonly process: number
   readonly question: number
 }
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    containerRequests: RequestTimer
+  }
+}
+
 /** The process whose network request this event belongs to, if any. */
 export function requesterOf(body: Body): number | undefined {
-  if (body.type === "request/dns" || body.type === "request/late") return (body as RequestTimer).process
+  if (body.type === "request/dns" || body.type === "request/late") return body.process
   if (
     (isDatagram(body) || isDatagramRefused(body)) &&
     typeof (body.payload as { readonly id?: unknown } | null)?.id === "number"
@@ -59,9 +65,9 @@ export function requesterOf(body: Body): number | undefined {
     return Math.floor((body.payload as { readonly id: number }).id / queriesPerProcess)
   const tag =
     body.type === "exchange/again"
-      ? (body as RetryOpen).ask.tag
+      ? body.ask.tag
       : body.type === "exchange/failed" || body.type === "container/outcome"
-        ? (body as ExchangeFailed).tag
+        ? body.tag
         : ""
   return tag.startsWith("request/") ? Number(tag.slice("request/".length)) : undefined
 }
@@ -104,11 +110,11 @@ function addressOf({ address, env }: RequestSource, files: FileSystem, host: str
 }
 
 const armTimeout = (context: Context, process: number, question: number, micros: number): void =>
-  context.timer(
-    `request/${process}`,
-    (context.now + Math.max(1, micros)) as Micros,
-    { type: "request/late", process, question } as Body,
-  )
+  context.timer(`request/${process}`, (context.now + Math.max(1, micros)) as Micros, {
+    type: "request/late",
+    process,
+    question,
+  })
 
 /** The name servers to query, in turn. */
 function serversOf({ spec }: Request, files: FileSystem): readonly string[] {
@@ -131,11 +137,11 @@ function queryDns(context: Context, config: RequestSource, process: number, requ
   const record = request.spec.type === "resolve" ? request.spec.record : undefined
   const question: DnsQuery = { id: queried.question, name, type: record ?? (name.endsWith(".arpa") ? "PTR" : "A") }
   sendDatagram(context, serverOf(queried, filesOf(context, config)), 53, Object.freeze(question), config.address)
-  context.timer(
-    `dns/${process}`,
-    (context.now + seconds(timeoutSeconds)) as Micros,
-    { type: "request/dns", process, question: queried.question } as Body,
-  )
+  context.timer(`dns/${process}`, (context.now + seconds(timeoutSeconds)) as Micros, {
+    type: "request/dns",
+    process,
+    question: queried.question,
+  })
   return queried
 }
 
@@ -148,18 +154,15 @@ export function onRequestEvent(
   body: Body,
 ): Request | CommandOutput {
   if (body.type === "exchange/again") {
-    const again = body as RetryOpen
     // Skip the retry if the dropped connection attempt predates this request. It then belongs to an earlier command of
     // the same script, which has given up.
-    if (!again.dropped || again.dropped.at >= request.startedAt) retryOpen(context, again)
+    if (!body.dropped || body.dropped.at >= request.startedAt) retryOpen(context, body)
     return request
   }
   if (body.type === "request/late")
     return ended(context, request, { type: "late", resolving: request.candidates.length > 0 })
   if (body.type === "request/dns")
-    return (body as RequestTimer).question === request.question
-      ? onDnsTimeout(context, config, process, request)
-      : request
+    return body.question === request.question ? onDnsTimeout(context, config, process, request) : request
   if ((isDatagram(body) || isDatagramRefused(body)) && isTextPayload(body.payload)) {
     cancelRequestTimers(context, process)
     if (!isDatagram(body)) return ended(context, request, { type: "failed", why: "refused" })
@@ -175,12 +178,12 @@ export function onRequestEvent(
     return isDnsResponse(body.payload) && body.payload.id === request.question
       ? onDnsResponse(context, config, process, request, body.payload)
       : request
+  if (body.type !== "container/outcome" && body.type !== "exchange/failed") return request
   cancelRequestTimers(context, process)
-  const { passed } = body as Partial<ExchangeFailed>
+  const { passed } = body
   if (passed) noteFlow(context, passed.flow, body.type === "exchange/failed" ? "refused" : "over")
-  if (body.type === "exchange/failed")
-    return ended(context, request, { type: "failed", why: (body as ExchangeFailed).error.code })
-  return ended(context, request, { type: "got", result: (body as Outcome).result })
+  if (body.type === "exchange/failed") return ended(context, request, { type: "failed", why: body.error.code })
+  return ended(context, request, { type: "got", result: body.result })
 }
 
 /** Cancels a request's timers. */
@@ -268,7 +271,7 @@ function connect(context: Context, config: RequestSource, process: number, reque
   if (spec.limitMicros === undefined) armTimeout(context, process, request.question, connectMicros)
   const header = spec.hostHeader === undefined ? {} : { host: spec.hostHeader }
   const client = sourceOf(config, request)
-  const words =
+  const words: PortPayload & { readonly client: string } =
     spec.path === ""
       ? { type: "container/connect", client }
       : { type: "container/get", path: spec.path, agent: agents[spec.client], client, ...header }

@@ -20,6 +20,12 @@ import { webServer } from "./web-server.ts"
 import { updateCgroup } from "../resources/accounting.ts"
 import { restingUsage } from "../resources/resting.ts"
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    containerShell: { readonly type: "shell/begin" | "shell/deadline" | "shell/deadline-kill" }
+  }
+}
+
 interface ShellProcess {
   readonly config: ProcessConfig
   processes: ContainerProcesses
@@ -46,12 +52,12 @@ const execTargets: Readonly<Record<string, Program>> = {
  * Runs a container's command or script. As PID 1 it ignores SIGTERM unless it has a trap, so it is killed when its
  * grace period ends.
  */
-export const shell: Program<ShellProcess> = {
+export const shell: Program<ShellProcess, ProcessConfig> = {
   name: "shell",
   graceful: true,
   start(context, config) {
     context.timer("shell/begin", (context.now + 1) as typeof context.now, { type: "shell/begin" })
-    return { config: config as ProcessConfig, processes: noContainerProcesses(), program: "", memory: {} }
+    return { config, processes: noContainerProcesses(), program: "", memory: {} }
   },
   handle(state, body, context) {
     const { config, processes, program, memory } = state

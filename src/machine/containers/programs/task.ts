@@ -5,6 +5,12 @@ import { noContainerProcesses, type ContainerProcesses } from "./process-table.t
 import { compute } from "./usage.ts"
 import { finishAt } from "../resources/cpu.ts"
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    task: { readonly type: "task/done" }
+  }
+}
+
 /** A process that works for a while, prints its result and exits. */
 export type TaskConfig = ProcessConfig & {
   readonly task: { readonly says: string; readonly code: number; readonly micros: number }
@@ -15,12 +21,13 @@ interface Task {
   readonly processes: ContainerProcesses
 }
 
-export const task: Program<Task> = {
+export const task: Program<Task, TaskConfig> = {
   name: "task",
   start(context, config) {
-    const own = config as TaskConfig
-    context.timer("task/done", finishAt(context, own, context.now, Math.max(1, own.task.micros)), { type: "task/done" })
-    return { config: own, processes: noContainerProcesses() }
+    context.timer("task/done", finishAt(context, config, context.now, Math.max(1, config.task.micros)), {
+      type: "task/done",
+    })
+    return { config, processes: noContainerProcesses() }
   },
   handle({ config, processes }, body, context) {
     if (body.type === "task/done") {

@@ -1,7 +1,7 @@
 import { Table } from "../../../core/base/table.ts"
 import { millis, seconds, type Micros } from "../../../core/base/time.ts"
 import { refuseExchange } from "../../net/exchange.ts"
-import type { Body, Context, Impaired, Program } from "../../../core/sim/types.ts"
+import { hasPrefix, type Context, type Program } from "../../../core/sim/types.ts"
 import {
   respondToRequest,
   exitWith,
@@ -38,7 +38,7 @@ export type Behaviour = {
   readonly calls: readonly Call[]
   readonly callMillisMax: number
   readonly errorText: string
-  readonly fallback: string | undefined
+  readonly fallback?: string
   readonly shutdown: "graceful" | "abrupt" | "never"
 }
 
@@ -85,27 +85,32 @@ const defaultCpuMicros = 500
 /** The memory used per request in flight. */
 const requestBytes = 1_048_576
 
-interface ServerTimer extends Body {
+interface ServerTimer {
   readonly type: "teaching/listen" | "teaching/crash" | "teaching/hang" | "teaching/worked"
   readonly work: number
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    teachingServer: ServerTimer
+  }
 }
 
 /**
  * A demo server that can be configured to be slow, limited in capacity, failing, slow to start, or dependent on
  * upstreams.
  */
-export const teachingServer: Program<TeachingServer> = {
+export const teachingServer: Program<TeachingServer, TeachingConfig> = {
   name: "teaching-server",
   graceful: true,
   start(context, config) {
-    const own = config as unknown as TeachingConfig
-    const { startSeconds, crashSeconds, hangSeconds } = own.behaviour
+    const { startSeconds, crashSeconds, hangSeconds } = config.behaviour
     schedule(context, "listen", seconds(startSeconds))
     if (crashSeconds > 0) schedule(context, "crash", seconds(crashSeconds))
     if (hangSeconds > 0) schedule(context, "hang", seconds(hangSeconds))
-    if (startSeconds > 0) writeOutput(context, own, `starting, which takes ${startSeconds} s (START_SECONDS)\n`)
+    if (startSeconds > 0) writeOutput(context, config, `starting, which takes ${startSeconds} s (START_SECONDS)\n`)
     return {
-      config: own,
+      config,
       processes: noContainerProcesses(),
       unanswered: new Table(),
       work: new Table(),
@@ -118,9 +123,9 @@ export const teachingServer: Program<TeachingServer> = {
     }
   },
   handle(state, body, context) {
-    if (body.type.startsWith("teaching/")) return onTimer(state, context, body as ServerTimer)
+    if (hasPrefix(body, "teaching/")) return onTimer(state, context, body)
     if (body.type === "signal/term") return onTerm(state, context)
-    if (body.type === "process/impaired") return void (state.failing = (body as Impaired).failing)
+    if (body.type === "process/impaired") return void (state.failing = body.failing)
     const call = state.calls.get(requesterOf(body) ?? 0)
     if (call)
       return onUpstreamProgress(

@@ -1,6 +1,6 @@
 import type { Micros } from "../../../core/base/time.ts"
 import { sourcePortOf } from "../../net/host-network.ts"
-import type { Body, Context, Impaired, Program } from "../../../core/sim/types.ts"
+import type { Context, Program } from "../../../core/sim/types.ts"
 import { stamps } from "../logs.ts"
 import {
   asWorker,
@@ -43,10 +43,16 @@ interface ServerState {
 }
 
 /** Fires when the CPU work and I/O for a response are done. */
-interface WorkDone extends Body {
+interface WorkDone {
   readonly type: "server/worked"
   readonly ask: ProcessRequest
   readonly result: Outcome["result"]
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    webServer: WorkDone | { readonly type: "server/start" | "server/taken" }
+  }
 }
 
 /**
@@ -59,26 +65,25 @@ const defaultCpuMicros = 500
  * A generic simulated server, configured by its image. It serves its ports until it is terminated. With no ports it
  * only waits.
  */
-export const webServer: Program<ServerState> = {
+export const webServer: Program<ServerState, ServerConfig> = {
   name: "web-server",
   graceful: true,
   start(context, config) {
-    const own = config as ServerConfig
-    const { greeting = "", taken = "" } = own.server
-    const free = own.ports.every((port) => bindPort(context, own, port))
-    const denied = own.ports.find((port) => !mayBind(own.security, port))
+    const { greeting = "", taken = "" } = config.server
+    const free = config.ports.every((port) => bindPort(context, config, port))
+    const denied = config.ports.find((port) => !mayBind(config.security, port))
     writeOutput(
       context,
-      own,
+      config,
       free ? greeting : denied === undefined ? taken : `cannot bind port ${denied}: Permission denied\n`,
     )
-    if (free && own.server.isLoopbackOnly)
-      for (const port of own.ports) context.bind(loopbackMark(portBinding(own.address, port)))
-    if (own.server.anyPort) context.bind(portBinding(own.address, "*"))
-    if (own.server.handler) context.timer("server/start", (context.now + 1) as Micros, { type: "server/start" })
+    if (free && config.server.isLoopbackOnly)
+      for (const port of config.ports) context.bind(loopbackMark(portBinding(config.address, port)))
+    if (config.server.anyPort) context.bind(portBinding(config.address, "*"))
+    if (config.server.handler) context.timer("server/start", (context.now + 1) as Micros, { type: "server/start" })
     if (!free) context.timer("server/taken", (context.now + 1) as Context["now"], { type: "server/taken" })
     return {
-      config: own,
+      config,
       processes: noContainerProcesses(),
       startedAt: context.now,
       answers: 0,
@@ -97,8 +102,8 @@ export const webServer: Program<ServerState> = {
       exitWith(context, config, config.server.termCode)
     } else if (body.type === "server/worked") {
       compute(context, config, config.server.workMicros ?? defaultCpuMicros)
-      respondToRequest(context, (body as WorkDone).ask, (body as WorkDone).result)
-    } else if (body.type === "process/impaired") state.failing = (body as Impaired).failing
+      respondToRequest(context, body.ask, body.result)
+    } else if (body.type === "process/impaired") state.failing = body.failing
     else if (!onProcessEvent(processes, context, config, body) && isProcessRequest(body))
       onRequest(state, context, body)
   },

@@ -6,7 +6,7 @@ import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts
 import { millis, plus, seconds, type Micros } from "../../../core/base/time.ts"
 import { fromJson } from "../../../core/cel/json.ts"
 import type { WebRequest, WebResponse } from "../../net/web.ts"
-import type { Body, Context, Impaired, Program } from "../../../core/sim/types.ts"
+import type { Context, Program } from "../../../core/sim/types.ts"
 import {
   respondToRequest,
   exitWith,
@@ -37,18 +37,23 @@ interface WebhookState {
   failing: boolean
 }
 
-interface Reviewed extends Body {
+interface Reviewed {
   readonly type: "webhook/reviewed"
   readonly ask: ProcessRequest
   readonly response: WebResponse
 }
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    webhookServer: Reviewed | { readonly type: "webhook/exit" }
+  }
+}
+
 /** Answers AdmissionReviews, and logs each decision. */
-export const webhookServer: Program<WebhookState> = {
+export const webhookServer: Program<WebhookState, WebhookState["config"]> = {
   name: "webhook-server",
   graceful: true,
-  start(context, given) {
-    const config = given as WebhookState["config"]
+  start(context, config) {
     const { port } = config.settings
     const isFree = bindPort(context, config, port)
     writeOutput(context, config, isFree ? `listening on :${port}\n` : goListenError(config, port))
@@ -58,9 +63,8 @@ export const webhookServer: Program<WebhookState> = {
   handle(state, body, context) {
     if (body.type === "webhook/exit") exitWith(context, state.config, 1)
     else if (body.type === "signal/term") exitWith(context, state.config, 0)
-    else if (body.type === "process/impaired") state.failing = (body as Impaired).failing
-    else if (body.type === "webhook/reviewed")
-      respondToRequest(context, (body as Reviewed).ask, (body as Reviewed).response)
+    else if (body.type === "process/impaired") state.failing = body.failing
+    else if (body.type === "webhook/reviewed") respondToRequest(context, body.ask, body.response)
     else if (isProcessRequest(body)) answer(state, context, body)
   },
 }

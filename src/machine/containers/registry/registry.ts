@@ -3,7 +3,7 @@ import { Table } from "../../../core/base/table.ts"
 import { millis, type Micros } from "../../../core/base/time.ts"
 import { listen, receive, respond, type Handle } from "../../net/rpc.ts"
 import { noSockets, type Sockets } from "../../net/sockets.ts"
-import type { Body, Context, Program } from "../../../core/sim/types.ts"
+import type { Context, Program } from "../../../core/sim/types.ts"
 import { isLoopbackHost } from "../images/absent.ts"
 import type { DeclaredImage } from "../images/declared.ts"
 import { parseReference } from "../../../core/api/images/reference.ts"
@@ -31,14 +31,20 @@ interface RegistryState {
 }
 
 /** Deletes the named images from the registry, or restores them. */
-interface Withhold extends Body {
+interface Withhold {
   readonly type: "registry/withhold" | "registry/restore"
   readonly images: readonly string[]
 }
 
-interface Sent extends Body {
+interface Sent {
   readonly type: "registry/sent"
   readonly transfer: number
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    registry: Withhold | Sent | { readonly type: "registry/synced" }
+  }
 }
 
 /** 100 MB/s per node, plus 100 ms for the many small requests that make up a pull. */
@@ -49,16 +55,15 @@ const overhead = millis(100)
  * One process that simulates every registry. It serves the images that were pushed, those in the catalogue
  * (`images/catalogue.ts`), and generic placeholder images (stand-ins) for unknown third-party repositories.
  */
-export const registry: Program<RegistryState> = {
+export const registry: Program<RegistryState, { readonly declared?: readonly DeclaredImage[] }> = {
   name: "registry",
-  start(context, config) {
-    const { declared = Object.freeze([]) } = config as { readonly declared?: readonly DeclaredImage[] }
+  start(context, { declared = Object.freeze([]) }) {
     listen(context, registryPort)
     return { net: noSockets(), sending: new Table(), next: 1, declared, withheld: Object.freeze([]) }
   },
   handle(state, body, context) {
-    if (body.type === "registry/sent") return sent(state, context, body as Sent)
-    if (body.type === "registry/withhold" || body.type === "registry/restore") return withhold(state, body as Withhold)
+    if (body.type === "registry/sent") return sent(state, context, body)
+    if (body.type === "registry/withhold" || body.type === "registry/restore") return withhold(state, body)
     for (const delivery of receive(context, state.net, body) ?? [])
       if (delivery.type === "request") onRequest(state, context, delivery.handle, delivery.payload as RegistryRequest)
   },

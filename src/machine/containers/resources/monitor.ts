@@ -1,5 +1,5 @@
 import { notifyLocally, type LocalNotification } from "../../net/local.ts"
-import { processWatch, type Body, type Context, type Program } from "../../../core/sim/types.ts"
+import { processWatch, type Context, type Program } from "../../../core/sim/types.ts"
 import { processIn } from "../runtime/records.ts"
 import { countMemory, setLoad } from "./accounting.ts"
 import { cgroupsOf, nodeResourcesOf, storeCgroup, storeNodeResources, type Cgroup, type Load } from "./cgroups.ts"
@@ -9,7 +9,7 @@ import { isShortOfPids } from "./pids.ts"
 import { setImpairment, type Impairment } from "../impairments.ts"
 
 /** A fault adds a load to the container named "POD/CONTAINER" or, without `load`, removes it. */
-export interface LoadFault extends Body {
+export interface LoadFault {
   readonly type: "resources/load"
   readonly process: string
   readonly name: string
@@ -17,7 +17,7 @@ export interface LoadFault extends Body {
 }
 
 /** A fault impairs the container named "POD/CONTAINER" or, without `impairment`, stops doing so. */
-export interface ImpairmentFault extends Body {
+export interface ImpairmentFault {
   readonly type: "resources/impair"
   readonly process: string
   readonly name: string
@@ -25,7 +25,7 @@ export interface ImpairmentFault extends Body {
 }
 
 /** A fault fills the node's disk up to a percentage. With 0 it frees what it took. */
-export interface FillFault extends Body {
+export interface FillFault {
   readonly type: "resources/fill"
   readonly name: string
   readonly percent: number
@@ -35,6 +35,12 @@ export interface FillFault extends Body {
 export interface UsageReport extends LocalNotification {
   readonly type: "usage/changed"
   readonly oomVictim?: string
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    resourceMonitor: LoadFault | ImpairmentFault | FillFault | UsageReport | { readonly type: "resources/check" }
+  }
 }
 
 const killedCode = 137
@@ -47,9 +53,9 @@ export const resourceMonitor: Program = {
   name: "resource-monitor",
   start: () => ({}),
   handle(_state, body, context) {
-    if (body.type === "resources/load") injectLoad(context, body as LoadFault)
-    else if (body.type === "resources/impair") impair(context, body as ImpairmentFault)
-    else if (body.type === "resources/fill") fillDisk(context, body as FillFault)
+    if (body.type === "resources/load") injectLoad(context, body)
+    else if (body.type === "resources/impair") impair(context, body)
+    else if (body.type === "resources/fill") fillDisk(context, body)
     else enforceMemory(context)
   },
 }

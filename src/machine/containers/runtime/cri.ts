@@ -128,7 +128,7 @@ export type RuntimeCall = LocalRequest & RuntimeRequest
 export type Caller = Pick<LocalRequest, "from" | "tag">
 
 /** The result of a call, or its gRPC error. */
-export interface RuntimeResponse extends Body {
+export interface RuntimeResponse {
   readonly type: "cri/answer"
   readonly tag: string
   readonly result: Result<unknown>
@@ -158,6 +158,12 @@ export interface ContainerEnded extends LocalNotification {
   readonly uid: string
   readonly id: string
   readonly exitCode: number
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    cri: RuntimeCall | (LocalNotification & RuntimeRequest) | RuntimeResponse | ContainerEnded
+  }
 }
 
 export const isRuntimeCall = (body: Body): body is RuntimeCall =>

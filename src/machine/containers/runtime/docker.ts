@@ -2,11 +2,11 @@
 import { refusal } from "../../../core/base/result.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import { dockerSocket, runtimes } from "../../config/runtimes.ts"
-import { requestLocally, type LocalRefused } from "../../net/local.ts"
+import { requestLocally } from "../../net/local.ts"
 import type { ActorId, Context, Program } from "../../../core/sim/types.ts"
 import { unitCondition } from "./connection.ts"
 import { onProcessExited } from "./containers.ts"
-import { respondToCall, criSockets, isRuntimeCall, type RuntimeResponse } from "./cri.ts"
+import { respondToCall, criSockets, isRuntimeCall } from "./cri.ts"
 import { podsIn } from "./records.ts"
 import { stopSandboxes } from "./sandboxes.ts"
 import { handleRuntimeEvent, startRuntime } from "./service.ts"
@@ -64,7 +64,7 @@ export const criDockerd: Program = {
       const caller = isRelayed ? { from: context.self, tag: `${body.from} ${body.tag}` } : {}
       requestLocally(context, { ...body, ...caller, binding: dockerApi })
     } else if (body.type === "cri/answer" || body.type === "local/refused") {
-      const { tag } = body as RuntimeResponse | LocalRefused
+      const { tag } = body
       const space = tag.indexOf(" ")
       const reply = { ...body, tag: tag.slice(space + 1) }
       context.send(Number(tag.slice(0, space)) as ActorId, 0, (context.now + 1) as Micros, reply)

@@ -2,7 +2,7 @@ import { refusal, success, type Result } from "../../../core/base/result.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import { call, hangUp, type Delivery } from "../../net/rpc.ts"
 import { dial } from "../../net/sockets.ts"
-import type { Body, Context } from "../../../core/sim/types.ts"
+import type { Context } from "../../../core/sim/types.ts"
 import { baseDownloadBytes } from "../images/content.ts"
 import { registryPort, type Manifest, type RegistryResponse, type RegistryRequest } from "../registry/protocol.ts"
 import { respondToCall, type PulledImage, type RuntimeCall } from "./cri.ts"
@@ -14,8 +14,14 @@ interface PullTag {
   readonly pull: number
 }
 
-interface PullTimer extends Body {
+interface PullTimer {
   readonly type: "pull/done"
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    imagePuller: PullTimer
+  }
 }
 
 const requestTimeout = seconds(300)

@@ -6,7 +6,7 @@ import type { RuntimeName } from "../../config/runtimes.ts"
 import { refusal, success } from "../../../core/base/result.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import { receive } from "../../net/rpc.ts"
-import type { Body, Context, ProcessEnded } from "../../../core/sim/types.ts"
+import type { Body, Context } from "../../../core/sim/types.ts"
 import type { ProcessRequest } from "../programs/contract.ts"
 import {
   createContainer,
@@ -42,7 +42,7 @@ export function handleRuntimeEvent(state: RuntimeState, body: Body, context: Con
   if (isRuntimeCall(body)) return serve(state, context, body)
   switch (body.type) {
     case "process/ended":
-      return onProcessExited(state, context, (body as ProcessEnded).actor, (body as ProcessEnded).exitCode)
+      return onProcessExited(state, context, body.actor, body.exitCode)
     case "runtime/synced":
       return synced(state, context)
     case "pull/done":

@@ -13,6 +13,12 @@ import type { Manifest } from "../registry/protocol.ts"
 import type { Caller, PulledImage } from "./cri.ts"
 import { imageIn, imageKey, podIn, podKey, type RuntimePod, type StoredImage } from "./records.ts"
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    runtimeState: { readonly type: "runtime/synced" }
+  }
+}
+
 export type RuntimeConfig = {
   /** The registry's address. */
   readonly registry?: string

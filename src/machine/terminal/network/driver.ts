@@ -1,22 +1,28 @@
 import { minutes, type Micros } from "../../../core/base/time.ts"
 import { noteFlow } from "../../net/conntrack.ts"
 import { isDatagram, isDatagramRefused, sendDatagram, sendEcho } from "../../net/datagram.ts"
-import { exchange, retryOpen, type ExchangeFailed, type RetryOpen, type RequestPath } from "../../net/exchange.ts"
+import { exchange, retryOpen, type ExchangeRequest } from "../../net/exchange.ts"
 import { ownAddress } from "../../net/host-network.ts"
 import { requestLocally } from "../../net/local.ts"
 import { sendTo } from "../../net/packet-header.ts"
 import { hostAt } from "../../net/places.ts"
 import { isDnsResponse, type DnsQuery } from "../../net/resolver.ts"
-import type { Body, Context } from "../../../core/sim/types.ts"
+import type { ActorId, Body, Context } from "../../../core/sim/types.ts"
 import { updateCall } from "../calls.ts"
 import type { Terminal } from "../machine.ts"
 import type { NetworkEffect } from "./effects.ts"
 
 type Sent = Exclude<NetworkEffect, { readonly type: "activate ssh" | "rpc" | "operation" | "input" }>
 
-interface Late extends Body {
+interface Late {
   readonly type: "network/late"
   readonly id: number
+}
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    terminalNetwork: Late | { readonly type: "terminal/sshd"; readonly by: ActorId }
+  }
 }
 
 /** The upper bound for any timeout. */
@@ -61,7 +67,7 @@ export function sendNetworkRequest(
     const client = podAddress === undefined ? {} : { client: isLoopback ? "127.0.0.1" : podAddress }
     const loopback = podAddress === undefined || podAddress === ownAddress(context) ? "127.0.0.1" : podAddress
     const address = isLoopback ? loopback : request.address
-    const words: Body & { readonly tag: string } = { ...request.words, ...client, tag: String(id) }
+    const words: ExchangeRequest = { ...request.words, ...client, tag: String(id) }
     exchange(context, podAddress ?? ownAddress(context), { protocol: "tcp", address, port: request.port }, words)
   } else if (request.type === "local")
     requestLocally(context, { ...request.words, binding: request.binding, from: context.self, tag: String(id) })
@@ -78,7 +84,7 @@ export function sendNetworkRequest(
  */
 export function activateSsh(context: Context, address: string): void {
   const host = hostAt(context, address)
-  const activation = { type: "terminal/sshd", by: context.self }
+  const activation: Body = { type: "terminal/sshd", by: context.self }
   if (host !== undefined) sendTo(context, host, activation, 1, 0)
 }
 
@@ -90,7 +96,7 @@ export function receiveNetworkResult(
   { state, context }: Terminal,
   body: Body,
 ): { readonly flow: number; readonly result: unknown } | undefined {
-  if (body.type === "exchange/again") retryOpen(context, body as RetryOpen)
+  if (body.type === "exchange/again") retryOpen(context, body)
   const received = resultOf(body)
   if (!received) return undefined
   if (received.passed !== undefined)
@@ -106,13 +112,14 @@ export function receiveNetworkResult(
 export function resultOf(
   body: Body,
 ): { readonly id: number; readonly result: unknown; readonly passed?: number } | undefined {
-  if (body.type === "network/late") return { id: (body as Late).id, result: "late" }
+  if (body.type === "network/late") return { id: body.id, result: "late" }
   const idOf = (payload: unknown): number => Number((payload as { readonly id?: unknown } | null)?.id ?? 0)
   if (isDatagram(body))
     return isDnsResponse(body.payload) ? { id: idOf(body.payload), result: body.payload, passed: body.flow } : undefined
   if (isDatagramRefused(body)) return { id: idOf(body.payload), result: body.rejected ? "rejected" : "refused" }
-  const { tag, passed, error } = body as Partial<ExchangeFailed> & { readonly passed?: RequestPath }
-  if (!["exchange/failed", "container/outcome", "cri/answer"].includes(body.type)) return undefined
-  const result = error ? { error } : (body as unknown as { readonly result: unknown }).result
+  if (body.type === "cri/answer") return { id: Number(body.tag), result: body.result }
+  if (body.type !== "exchange/failed" && body.type !== "container/outcome") return undefined
+  const { tag, passed } = body
+  const result = body.type === "exchange/failed" ? { error: body.error } : body.result
   return { id: Number(tag), result, ...(passed ? { passed: passed.flow } : {}) }
 }

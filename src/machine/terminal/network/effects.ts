@@ -1,5 +1,6 @@
 import { parseAddress } from "../../../core/base/cidr.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
+import type { LocalPayload } from "../../net/local.ts"
 import {
   attempts,
   candidatesOf,
@@ -55,7 +56,7 @@ export type NetworkEffect =
   | {
       readonly type: "local"
       readonly binding: string
-      readonly words: { readonly type: string }
+      readonly words: LocalPayload
       readonly withinMicros: Micros
     }
   /** Requests a machine-specific operation through `Machine.perform`, such as starting a systemd unit. */

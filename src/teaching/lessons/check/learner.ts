@@ -3,6 +3,7 @@ import { formatDuration } from "../../../core/base/duration.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import type { Problem } from "../../../core/base/shape/shape.ts"
 import { minutes, seconds, type Micros } from "../../../core/base/time.ts"
+import type { HostInput } from "../../../core/sim/inputs.ts"
 import type { CommandOptions, HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
 import { manualStepPrefix } from "../../../world/scenarios/fault-injection.ts"
 import type { GoalView, StepView } from "../../../world/scenarios/view.ts"
@@ -146,7 +147,9 @@ export class Learner {
         const { host, process } = action
         return this.#stage.sendToHost(
           host,
-          process === "" ? { type: `host/${action.action}` } : { type: `process/${action.action}`, process },
+          (process === ""
+            ? { type: `host/${action.action}` }
+            : { type: `process/${action.action}`, process }) as HostInput,
         )
       }
       case "fault":

@@ -70,7 +70,7 @@ export function podsBehind(subject: Subject, ctx: ClusterSnapshot): readonly Pod
   const plural = intermediates[kind.kind]
   const owners = plural ? controlledBy(ctx, plural, subject) : [object]
   const owned = owners.flatMap((owner) => controlledBy(ctx, "pods", { object: owner, namespace }))
-  return [...(owned as unknown as readonly Pod[]), ...servicesOf(subject, ctx).flatMap((each) => selectedBy(ctx, each))]
+  return [...(owned as Pod[]), ...servicesOf(subject, ctx).flatMap((each) => selectedBy(ctx, each))]
 }
 
 /** The Deployments and StatefulSets whose Pod template a Service selects. */

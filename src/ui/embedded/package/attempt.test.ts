@@ -3,7 +3,6 @@ import { fingerprint } from "../../../core/base/hash.ts"
 import { micros } from "../../../core/base/time.ts"
 import type { LessonRecord } from "../../../teaching/lessons/progress.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
-import type { Body } from "../../../core/sim/types.ts"
 import { decodeAttempt, encodeAttempt } from "./attempt.ts"
 
 const script = { description: Array.from({ length: 1_000 }, (_, i) => fingerprint(`${i}`, 1)).join() }
@@ -14,7 +13,7 @@ const record: LessonRecord = {
   hints: { made: 1 },
   walk: { open: 3, past: { 0: "done" }, guesses: {}, values: { 1: { name: "Größe ✓" } } },
 }
-const start = { at: micros(1), number: 1, to: "laptop/runner", body: { type: "play/start", script } as Body }
+const start = { at: micros(1), number: 1, to: "laptop/runner", body: { type: "play/start", script } } as const
 const branch = { id: 0, name: "main", forkedAt: micros(0), shared: 0, inputs: [start], end: micros(9) }
 const saved: Saved = {
   version: 2,

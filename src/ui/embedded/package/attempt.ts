@@ -22,7 +22,7 @@ function replaceScript(saved: Saved, from: Json, to: Json): Saved {
     ...branch,
     inputs: branch.inputs.map((input) => {
       const { script = null } = input.body as { readonly script?: Json }
-      return equalJson(script, from) ? { ...input, body: { ...input.body, script: to } } : input
+      return equalJson(script, from) ? { ...input, body: { ...input.body, script: to } as typeof input.body } : input
     }),
   }))
   return { ...saved, branches }

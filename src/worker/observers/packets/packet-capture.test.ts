@@ -184,7 +184,7 @@ describe("the path of a request", () => {
       path: "/",
       timeoutMillis: 1_000,
       keepAlive: true,
-    }
+    } as const
     laptop.world.input(users?.id as ActorId, { type: "traffic/start", ...flow })
     laptop.run(2)
     const paths = capture.requests.filter(({ origin }) => origin === "user").map(({ path }) => path)
@@ -216,7 +216,7 @@ describe("the path of a request", () => {
 
   it("of a goal's probe is not offered as the learner's", () => {
     const { laptop, capture } = webCluster()
-    const task = { type: "probe", host: "node-1", port: 30_080, path: "/goal", hostHeader: "" }
+    const task = { type: "probe", host: "node-1", port: 30_080, path: "/goal", hostHeader: "" } as const
     laptop.machine("laptop", { type: "agent/request", id: "goal", by: actorId(1 as HostId, 99), task })
     laptop.run(2)
     expect(capture.requests.find(({ summary }) => summary.title.endsWith("/goal"))?.origin).toBe("program")

@@ -1,6 +1,6 @@
 import { millis, never, seconds, type Micros } from "../../../core/base/time.ts"
 import type { LocalRequest } from "../../../machine/net/local.ts"
-import { isRelay, type PacketHeader } from "../../../machine/net/packet-header.ts"
+import { isRelay } from "../../../machine/net/packet-header.ts"
 import type {
   Decapsulation,
   Departure,
@@ -18,6 +18,7 @@ import {
   eventId,
   slotOf,
   type ActorId,
+  type Body,
   type Context,
   type Event,
   type EventId,
@@ -178,15 +179,15 @@ export class PacketCapture implements PacketTap {
   }
 
   /** The connection of a packet that a host delivers again after checking its rules. */
-  #admitted(body: object): ConnectionTrace | undefined {
-    const { passage } = body as { readonly passage?: PacketHeader }
-    const trace = passage?.admitted && this.#byFlow.get(passage.flow)
+  #admitted(body: Body): ConnectionTrace | undefined {
+    const header = "passage" in body ? body.passage : undefined
+    const trace = header?.admitted && this.#byFlow.get(header.flow)
     return trace?.state === "travelling" ? trace : undefined
   }
 
   #probeAnswered({ at, to, body }: Event, host: Host): ConnectionTrace | undefined {
     if (body.type !== "container/outcome" && body.type !== "local/refused") return undefined
-    const { tag } = body as unknown as { readonly tag: string }
+    const { tag } = body
     const trace = this.#probes.get(tag)
     if (trace?.client !== to) return undefined
     this.#probes.delete(tag)

@@ -16,12 +16,18 @@ import { etcdctl } from "../../../commands/etcdctl/etcdctl.ts"
 import { etcdutl } from "../../../commands/etcdctl/etcdutl.ts"
 import { type Delivery, hangUp, receive } from "../../../machine/net/rpc.ts"
 import { noSockets, type Sockets } from "../../../machine/net/sockets.ts"
-import { type FlowDriver, type Flows, type FlowTimer, noFlows, resume, start } from "../../../core/sim/flows.ts"
+import { type FlowDriver, type Flows, noFlows, resume, start } from "../../../core/sim/flows.ts"
 import type { ActorId, Context, Program } from "../../../core/sim/types.ts"
 import type { Effect } from "../../../machine/terminal/effects.ts"
 import { performFileEffect } from "../../../machine/terminal/files.ts"
 import type { NetworkEffect } from "../../../machine/terminal/network/effects.ts"
 import { sendRpc } from "../../../machine/terminal/rpc.ts"
+
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    etcdTool: { readonly type: "tool/begin" | "tool/exit" }
+  }
+}
 
 const tools = { etcdctl: etcdctl.run, etcdutl: etcdutl.run }
 const stepsMax = 10_000
@@ -81,12 +87,12 @@ const driver: FlowDriver<Effect | NetworkEffect, ToolState> = {
 }
 
 /** One run of etcdctl or etcdutl, with the container's files and variables. */
-export const etcdTool: Program<ToolState> = {
+export const etcdTool: Program<ToolState, ToolConfig> = {
   name: "etcd-tool",
   start(context, config) {
     context.timer("begin", plus(context.now, 1 as Micros), { type: "tool/begin" })
     return {
-      config: config as ToolConfig,
+      config,
       net: noSockets(),
       flows: noFlows(),
       connection: "",
@@ -99,7 +105,7 @@ export const etcdTool: Program<ToolState> = {
     const [name = "", ...argv] = state.config.argv
     if (body.type === "tool/begin") start(driver, state, context, name, { argv })
     else if (body.type === "tool/exit") context.exit(0)
-    else if (body.type === "flow/wake") resume(driver, state, context, (body as FlowTimer).flow, null)
+    else if (body.type === "flow/wake") resume(driver, state, context, body.flow, null)
     else for (const delivery of receive(context, state.net, body) ?? []) onEvent(state, context, delivery)
   },
 }

@@ -121,7 +121,7 @@ function readBody(outer: FieldReader, tracker: InputTracker, to: ActorId): Body 
   if (isHostInput({ type })) {
     const host = tracker.hostAt(to)
     requireTarget(host !== undefined)
-    if (isMachineInput({ type }) || !host) return { type }
+    if (isMachineInput({ type }) || !host) return { type } as Body
     return { type, process: fields.oneOf("process", processesFor(host, type)) } as Body
   }
   if (isScenarioInput({ type })) {

@@ -1,6 +1,6 @@
 import { record } from "../../../core/base/shape/record.ts"
 import { seconds } from "../../../core/base/time.ts"
-import { actorId, type ActorId, type Body } from "../../../core/sim/types.ts"
+import { actorId, type ActorId } from "../../../core/sim/types.ts"
 import type { Rule } from "../../../machine/net/places.ts"
 import type { HostInput } from "../../../core/sim/inputs.ts"
 import type { FaultInput, Machine, Process, FaultScope } from "./fault.ts"
@@ -33,15 +33,15 @@ export function addRule(
 ): readonly FaultInput[] {
   const names = machines.map(({ spec }) => spec.name)
   const ends = direction === "sent" ? { from: names, to: others } : { from: others, to: names }
-  return [{ to: fabric, body: { type: "net/rule", rule: { id, ...ends, ...rest } } as Body }]
+  return [{ to: fabric, body: { type: "net/rule", rule: { id, ...ends, ...rest } } }]
 }
 
 /** Adds or replaces a rule on the packets between two sets of Pod IPs. */
 export const podRule = (between: Omit<Rule, "pods">): FaultInput => ({
   to: fabric,
-  body: { type: "net/rule", rule: { ...between, pods: true } } as Body,
+  body: { type: "net/rule", rule: { ...between, pods: true } },
 })
 
 export const removeRule = ({ id }: Pick<FaultScope, "id">): readonly FaultInput[] => [
-  { to: fabric, body: { type: "net/unrule", id } as Body },
+  { to: fabric, body: { type: "net/unrule", id } },
 ]

@@ -1,4 +1,4 @@
-import { actorId, type Body } from "../../../core/sim/types.ts"
+import { actorId } from "../../../core/sim/types.ts"
 import { noSettings } from "./actions.ts"
 import type { FaultInput, MachineFault, FaultScope } from "./fault.ts"
 
@@ -23,4 +23,4 @@ const withhold = (
   { machines, names }: FaultScope,
   type: "registry/withhold" | "registry/restore",
 ): readonly FaultInput[] =>
-  machines.flatMap(({ id }) => names.map((name) => ({ to: actorId(id, 1), body: { type, images: [name] } as Body })))
+  machines.flatMap(({ id }) => names.map((name) => ({ to: actorId(id, 1), body: { type, images: [name] } })))

@@ -1,4 +1,4 @@
-import type { ActorId, Body } from "../../../core/sim/types.ts"
+import type { ActorId } from "../../../core/sim/types.ts"
 import { noSettings } from "./actions.ts"
 import type { MachineFault } from "./fault.ts"
 
@@ -12,6 +12,6 @@ export const spotReclaim: MachineFault = {
   needsCloud: true,
   settings: noSettings,
   begin: ({ machines }) =>
-    machines.map(({ spec }) => ({ to: fabric, body: { type: "topology/remove-node", node: spec.name } as Body })),
+    machines.map(({ spec }) => ({ to: fabric, body: { type: "topology/remove-node", node: spec.name } })),
   end: () => [],
 }

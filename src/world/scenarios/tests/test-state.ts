@@ -6,6 +6,12 @@ export interface BeginTest {
   readonly goal: string
 }
 
+declare module "../../../core/sim/types.ts" {
+  interface Messages {
+    scenarioTests: BeginTest
+  }
+}
+
 /** What the copy reports. `feedback` is for the learner, and `evidence` names the failed step for the author. */
 export type TestResult = {
   readonly passed: boolean

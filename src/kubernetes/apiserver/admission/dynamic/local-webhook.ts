@@ -20,6 +20,12 @@ export type LocalWebhookOutcome = { readonly result: WebResponse } | { readonly 
 
 export type LocalWebhookReply = LocalWebhookOutcome & { readonly type: "webhook/reply"; readonly tag: string }
 
+declare module "../../../../core/sim/types.ts" {
+  interface Messages {
+    localWebhook: LocalWebhookReply
+  }
+}
+
 /** The caller enforces the webhook's timeout by the wall clock, which the simulation may be a little ahead of. */
 const timeoutMargin = seconds(5)
 

@@ -2,13 +2,19 @@
 import { deepFreeze } from "../../../../core/base/freeze.ts"
 import type { Micros } from "../../../../core/base/time.ts"
 import { cancel, upload, type Reply } from "../../../net/rpc.ts"
-import type { Body, Context } from "../../../../core/sim/types.ts"
+import type { Context } from "../../../../core/sim/types.ts"
 import type { Effect, WatchBatch } from "../../../terminal/effects.ts"
 import type { Clients, ClientStream } from "../process-table.ts"
 
-export interface StreamTimeout extends Body {
+export interface StreamTimeout {
   readonly type: "client/timeout"
   readonly flow: number
+}
+
+declare module "../../../../core/sim/types.ts" {
+  interface Messages {
+    clientStreams: StreamTimeout
+  }
 }
 
 const timerOf = (flow: number): string => `client-stream/${flow}`

@@ -1,5 +1,6 @@
+import type { ProtocolRequest } from "../../../net/exchange.ts"
 import type { ShellState } from "../../../shell/index.ts"
-import type { ProtocolRequest, TextDatagram } from "../calls.ts"
+import type { TextDatagram } from "../calls.ts"
 import type { CommandResult as Common, CommandContext as CommonSurroundings } from "../../../shell/commands/contract.ts"
 import type { ProgramArgs } from "../../../terminal/machine.ts"
 import type { StartResident } from "../../../terminal/resident.ts"

@@ -8,7 +8,7 @@ import { defaultTopology } from "../../../../world/cluster/topology.ts"
 import { quoted } from "../../../shell/index.ts"
 import { readSnapshot } from "../../../../core/sim/snapshot/read.ts"
 import { writeSnapshot } from "../../../../core/sim/snapshot/write.ts"
-import { actorId, type Body } from "../../../../core/sim/types.ts"
+import { actorId } from "../../../../core/sim/types.ts"
 import { World, type WorldCheckpoint } from "../../../../core/sim/world.ts"
 
 /** Its responses depend on its heap, its files, the clock and random numbers. Its memory grows. */
@@ -43,7 +43,7 @@ test("a program goes on in the same way from a checkpoint, from a snapshot and w
   for (const [index, line] of lines.entries())
     world.input(
       actorId(laptopOf(defaultTopology), 1),
-      { type: "terminal/line", run: String(index), line } as Body,
+      { type: "terminal/line", run: String(index), line },
       seconds(30 + 60 * index),
     )
   const checkpoints = [89, 90.1, 97.3, 104.6].map((at) => {

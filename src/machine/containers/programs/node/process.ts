@@ -9,7 +9,7 @@ import { heapLimitMebibytes, stepLimit, type Stop } from "../../../javascript/no
 import { reasons } from "../../../net/web.ts"
 import { accountsOf, rootUser } from "../../../shell/permissions.ts"
 import { signalNumber } from "../../../shell/index.ts"
-import type { Body, Context } from "../../../../core/sim/types.ts"
+import type { Context } from "../../../../core/sim/types.ts"
 import type { Resident } from "../../../terminal/resident.ts"
 import { setLoad } from "../../resources/accounting.ts"
 import { nodeResourcesOf } from "../../resources/cgroups.ts"
@@ -38,10 +38,16 @@ import { change, noNodes, type Host, type NodeProcess, type Nodes, type Running 
 import { takeIoWait } from "../../files/impaired-volumes.ts"
 import { clockOffsetMillis } from "../../impairments.ts"
 
-interface NodeTimer extends Body {
+interface NodeTimer {
   /** The end of a turn, or a timer of the program. */
   readonly type: "node/turned" | "node/wake"
   readonly process: number
+}
+
+declare module "../../../../core/sim/types.ts" {
+  interface Messages {
+    nodeProcess: NodeTimer
+  }
 }
 
 /** The memory of an empty program, and the CPU time that it takes to start. */
@@ -79,8 +85,8 @@ export const node: Resident<Nodes, Host> = {
 
   handle(nodes, context, body, hostOf) {
     const runningOf = (number: number): Running => ({ nodes, host: hostOf(number), number })
-    if (body.type === "node/turned") endTurn(runningOf((body as NodeTimer).process))
-    else if (body.type === "node/wake") deliver(runningOf((body as NodeTimer).process), { type: "wake" })
+    if (body.type === "node/turned") endTurn(runningOf(body.process))
+    else if (body.type === "node/wake") deliver(runningOf(body.process), { type: "wake" })
     else if (isProcessRequest(body) && "binding" in body) {
       const listener = nodes.ports.get(portOf(body))
       const process = nodes.processes.get(listener?.process ?? 0)

@@ -1,10 +1,11 @@
 // The interface that a server program implements. Its host process (../web-server.ts) runs execs, counts CPU and
 // applies faults.
+import type { ProtocolRequest } from "../../../net/exchange.ts"
 import type { ProxyDecision } from "../../../net/packet-tap.ts"
 import type { Micros } from "../../../../core/base/time.ts"
 import type { TlsReply, WebRequest, WebResponse } from "../../../net/web.ts"
 import type { FileSystem } from "../../files/filesystem.ts"
-import type { Call, CallResult, ProtocolRequest } from "../calls.ts"
+import type { Call, CallResult } from "../calls.ts"
 import type { Outcome, PortRequest, ProcessRequest, ProcessConfig } from "../contract.ts"
 import { bindError, cannotLeaveRoot, type WorkerAccount } from "../../security.ts"
 

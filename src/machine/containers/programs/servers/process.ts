@@ -50,9 +50,15 @@ interface Host {
   readonly handling: HandlerState
 }
 
-interface HandlerTimer extends Body {
+interface HandlerTimer {
   readonly type: "server/timer"
   readonly tag: unknown
+}
+
+declare module "../../../../core/sim/types.ts" {
+  interface Messages {
+    serverProcess: HandlerTimer
+  }
 }
 
 const killedBySigterm = 143
@@ -87,7 +93,7 @@ export class ServerProcess implements Server<unknown, unknown> {
     } else if (body.type.startsWith("signal/") && !handling.started) this.exit(killedBySigterm)
     else if (body.type === "signal/term") handler.terminate(this)
     else if (body.type === "signal/hup") handler.reload?.(this)
-    else if (body.type === "server/timer") handler.timer?.(this, (body as HandlerTimer).tag)
+    else if (body.type === "server/timer") handler.timer?.(this, body.tag)
     else if (isDatagram(body) && body.passage) this.#onDatagram(body)
     else {
       const number = requesterOf(body) ?? 0
