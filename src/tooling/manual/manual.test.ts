@@ -13,7 +13,7 @@ const filesMatching = (...patterns: string[]): string[] =>
   globSync(patterns, { cwd: repository }).map((path) => path.replaceAll("\\", "/"))
 
 /** The Markdown that is read only on a Git host. */
-const readmes = filesMatching("README.md", "{lessons,archive}/README.md", "e2e/{cases,compat}/**/README.md").map(
+const readmes = filesMatching("README.md", "{lessons,archive,src/*}/README.md", "e2e/{cases,compat}/**/README.md").map(
   (path) => renderPage(path, readText(path)),
 )
 
