@@ -2,7 +2,7 @@ import { Agent as PlainAgent, request as plainRequest, type ClientRequest, type 
 import { Agent, request as secureRequest } from "node:https"
 import { gunzipSync } from "node:zlib"
 import type { Json } from "../../core/base/json.ts"
-import type { Endpoint, Outcome, Request, WatchBatch } from "../../machine/command-kit/effects.ts"
+import type { Endpoint, Outcome, Request, StreamBatch } from "../../machine/command-kit/effects.ts"
 import type { HttpResponse } from "../../machine/net/http.ts"
 import { problemOf } from "./problems.ts"
 import { hostOf, proxyVariableFor, type Variables } from "./proxy.ts"
@@ -52,7 +52,7 @@ export class Transport {
     }
   }
 
-  next(withinMillis: number): Promise<WatchBatch> {
+  next(withinMillis: number): Promise<StreamBatch> {
     return this.#stream?.next(withinMillis) ?? Promise.resolve("over")
   }
 
@@ -180,7 +180,7 @@ class Stream {
     response.on("end", end).on("error", end).on("close", end)
   }
 
-  async next(withinMillis: number): Promise<WatchBatch> {
+  async next(withinMillis: number): Promise<StreamBatch> {
     if (this.#items.length === 0 && !this.#ended) {
       // setTimeout allows at most 24 days. A caller that waits longer calls again.
       await new Promise<void>((resolve) => {
@@ -191,7 +191,7 @@ class Stream {
         }
       })
     }
-    if (this.#items.length > 0) return this.#items.splice(0) as unknown as WatchBatch
+    if (this.#items.length > 0) return this.#items.splice(0)
     return this.#ended ? "over" : []
   }
 

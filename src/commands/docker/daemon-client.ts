@@ -34,7 +34,7 @@ const printOutput = ({ text, stderr }: Output): NetworkRun<void> => (stderr ? pr
 export function* awaitExit(onOutput: (output: Output) => NetworkRun<void> = printOutput): NetworkRun<Exit> {
   let built: Pick<Exit, "changes"> = {}
   for (;;) {
-    const items = (yield* nextOf(week)) as unknown as readonly StreamItem[] | "over"
+    const items = (yield* nextOf(week)) as readonly StreamItem[] | "over"
     if (items === "over") throw new Failure("error waiting for container: unexpected EOF", { code: 125 })
     for (const item of items) {
       if (item.type === "out") yield* onOutput(item)

@@ -203,7 +203,7 @@ function* watch(call: Call): NetworkRun<number> {
     }
     startRevision ||= (head.header.revision + 1) as Revision
     for (let printed = yield* nextOf(week); printed !== "over"; printed = yield* nextOf(week))
-      for (const { header, events } of printed as unknown as readonly WatchMessage[]) {
+      for (const { header, events } of printed as readonly WatchMessage[]) {
         startRevision = (header.revision + 1) as Revision
         const changes = events
           .map(({ type, kv, previous }) => ({

@@ -1,7 +1,7 @@
 import { collectionPath, queryText } from "../../core/api/path.ts"
 import type { ApiObject, List, WatchEvent } from "../../core/api/meta.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"
-import { instantNow, nextOf, week, type Run, type WatchBatch } from "../../machine/command-kit/effects.ts"
+import { instantNow, nextOf, week, type Run, type StreamBatch } from "../../machine/command-kit/effects.ts"
 import type { Attempt } from "./client.ts"
 import type { Call } from "./command.ts"
 import { CommandError, type Failure } from "../../machine/command-kit/errors.ts"
@@ -23,7 +23,7 @@ export function* endOfStream({ client }: Call): Run<number> {
 }
 
 /** The next events of the open stream, or "over" if the stream has ended or the deadline `end` has passed. */
-export function* nextBefore(end: number): Run<WatchBatch> {
+export function* nextBefore(end: number): Run<StreamBatch> {
   const left = end - (yield* instantNow())
   const events = left > 0 ? yield* nextOf(left as Micros) : "over"
   return events.length === 0 ? "over" : events
@@ -79,7 +79,7 @@ function* readWatch(end: number, from: string, until: Until): Run<boolean | Watc
   for (let version = from; ;) {
     const left = end - (yield* instantNow())
     if (left <= 0) return false
-    const events = yield* nextOf(left as Micros)
+    const events = (yield* nextOf(left as Micros)) as StreamBatch<WatchEvent>
     if (events === "over") return { version }
     for (const event of events) {
       if (event.type === "ERROR") return { version: undefined }

@@ -26,7 +26,7 @@ export const crictlStreams: Readonly<Record<string, CallProgram>> = {
       }
       if (verb === "logs") {
         for (let chunk = yield* nextOf(week); chunk !== "over"; chunk = yield* nextOf(week))
-          yield* print((chunk as unknown as readonly string[]).join(""))
+          yield* print((chunk as readonly string[]).join(""))
         return 0
       }
       if (input !== undefined) yield { type: "upload", text: null, tty: input === "-it" }

@@ -64,7 +64,7 @@ const client: Program<ScriptedState> = {
   },
 }
 
-export const scriptedClient = client as Program
+export const scriptedClient: Program = client
 
 /** The input that makes the scripted client send a request. */
 export function requestOf(

@@ -21,5 +21,5 @@ export type {
   Outcome,
   Request,
   Run,
-  WatchBatch,
+  StreamBatch,
 } from "../terminal/effects.ts"

@@ -1,6 +1,6 @@
 import type { EditorChoice } from "../shell/terminal.ts"
 import type { Instant } from "../../core/base/instant.ts"
-import type { Status, WatchEvent } from "../../core/api/meta.ts"
+import type { Status } from "../../core/api/meta.ts"
 import type { Json } from "../../core/base/json.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"
 import type { Exchange, PortPayload, PortResult } from "../net/exchange.ts"
@@ -32,8 +32,8 @@ export type Request = Omit<HttpRequest, "user"> & { readonly endpoint: Endpoint;
 /** A response, or a network error. */
 export type Outcome = HttpResponse | { readonly error: NetError }
 
-/** The watch events since the last read, or "over" if the watch has ended or broken. */
-export type WatchBatch = readonly WatchEvent[] | "over"
+/** A stream's items since the last read, such as watch events or log lines, or "over" if it has ended or broken. */
+export type StreamBatch<Item = unknown> = readonly Item[] | "over"
 
 /**
  * The effects that a terminal command can yield. A command is a generator (see `core/sim/flows.ts`), and a driver performs
@@ -156,6 +156,6 @@ export function* readFolder(path: string): Run<readonly string[] | FileProblem> 
 /** The timeout for a wait that should have no practical limit. */
 export const week = seconds(7 * 86_400)
 
-export function* nextOf(withinMicros: Micros): Run<WatchBatch> {
-  return (yield { type: "next", withinMicros }) as WatchBatch
+export function* nextOf(withinMicros: Micros): Run<StreamBatch> {
+  return (yield { type: "next", withinMicros }) as StreamBatch
 }

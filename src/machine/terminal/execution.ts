@@ -7,7 +7,7 @@ import { printError, nextOf, print, week, type Run } from "./effects.ts"
  */
 export function* streamExecOutput(captured?: string[]): Run<Exclude<ExecDown, { readonly type: "out" }> | "over"> {
   for (;;) {
-    const items = (yield* nextOf(week)) as unknown as readonly ExecDown[] | "over"
+    const items = (yield* nextOf(week)) as readonly ExecDown[] | "over"
     if (items === "over") return items
     for (const item of items) {
       if (item.type !== "out") return item

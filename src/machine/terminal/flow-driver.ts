@@ -17,7 +17,7 @@ import { dial } from "../net/sockets.ts"
 import { isStdinPath, newShell, withDescriptors } from "../shell/index.ts"
 import { resume, start, type FlowDriver } from "../../core/sim/flows.ts"
 import type { Context } from "../../core/sim/types.ts"
-import { isUrl, type Effect, type FileProblem, type Request, type WatchBatch } from "./effects.ts"
+import { isUrl, type Effect, type FileProblem, type Request, type StreamBatch } from "./effects.ts"
 import { forgetCall, idle, isSameEndpoint, updateCall, payloadOf, serverOf, tlsOf } from "./calls.ts"
 import { performFileEffect } from "./files.ts"
 import type { Machine, ProgramArgs, Terminal } from "./machine.ts"
@@ -371,7 +371,7 @@ export function sendAgain(terminal: Terminal, flow: number): void {
     send(terminal, flow, callState.request, callState.watch ? "stream" : "call", callState.attempts + 1)
 }
 
-function waitForItems(terminal: Terminal, flow: number, within: number): { readonly now: WatchBatch } | "later" {
+function waitForItems(terminal: Terminal, flow: number, within: number): { readonly now: StreamBatch } | "later" {
   if (terminal.state.calls.get(flow)?.watchOver !== false) return { now: "over" }
   updateCall(terminal.state, flow, { listening: true })
   const delay: CallTimer = { type: "terminal/patience", flow }
@@ -384,7 +384,7 @@ function waitForItems(terminal: Terminal, flow: number, within: number): { reado
 }
 
 /** Resumes a command that is waiting for its watch with these items. */
-export function resumeWithItems(terminal: Terminal, flow: number, items: WatchBatch): void {
+export function resumeWithItems(terminal: Terminal, flow: number, items: StreamBatch): void {
   terminal.context.cancel(`patience/${flow}`)
   updateCall(terminal.state, flow, { listening: false })
   resumeFlow(terminal, flow, items)
@@ -393,7 +393,7 @@ export function resumeWithItems(terminal: Terminal, flow: number, items: WatchBa
 /** Delivers stream items to a command, or buffers them until it requests them. */
 export function deliverItems(terminal: Terminal, flow: number, items: readonly unknown[]): void {
   const callState = terminal.state.calls.get(flow)
-  if (callState?.listening) resumeWithItems(terminal, flow, items as WatchBatch)
+  if (callState?.listening) resumeWithItems(terminal, flow, items)
   else if (callState)
     updateCall(terminal.state, flow, { unreadItems: deepFreeze([...callState.unreadItems, ...items]) })
 }

@@ -29,8 +29,6 @@ export const named = ({ type, name }: Ref): string => `${type.kind} \`${name}\``
 
 export const namespaceOf = ({ metadata }: ApiObject): string => metadata.namespace ?? ""
 
-export const asJson = (object: ApiObject | undefined): JsonObject | undefined => object as JsonObject | undefined
-
 export const objectsIn = (cluster: ClusterFacts, type: ResourceType, namespace: string): readonly ApiObject[] =>
   cluster.objects(type).filter((object) => !type.namespaced || namespaceOf(object) === namespace)
 
@@ -148,6 +146,6 @@ const ownedBy =
     (metadata.ownerReferences ?? []).some(({ uid }) => owners.some((owner) => owner.metadata.uid === uid))
 
 export const containerStatusesOf = (pod: ApiObject): readonly JsonObject[] =>
-  ["initContainerStatuses", "containerStatuses"].flatMap((list) => listAt(asJson(pod), "status", list))
+  ["initContainerStatuses", "containerStatuses"].flatMap((list) => listAt(pod, "status", list))
 
 export const podKey = (pod: ApiObject): string => `pods/${namespaceOf(pod)}/${pod.metadata.name}`

@@ -250,7 +250,7 @@ function* printStream(call: Call, source: Source): Run<void> {
   let open = ""
   const end = yield* endOfStream(call)
   for (;;) {
-    const chunks = (yield* nextBefore(end)) as unknown as readonly string[] | "over"
+    const chunks = (yield* nextBefore(end)) as readonly string[] | "over"
     if (chunks === "over") break
     const text = open + chunks.join("")
     const whole = text.lastIndexOf("\n") + 1

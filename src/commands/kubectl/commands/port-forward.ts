@@ -77,7 +77,7 @@ function* relay(remotePorts: ReadonlyMap<number, number>): Run<never> {
     return commandError("lost connection to pod")
   }
   for (;;) {
-    const items = (yield* nextOf(week)) as unknown as readonly (Connection | Forwarded)[] | "over"
+    const items = (yield* nextOf(week)) as readonly (Connection | Forwarded)[] | "over"
     if (items === "over") throw yield* lost()
     for (const item of items) {
       if (item.type === "connection") {

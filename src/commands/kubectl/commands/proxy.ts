@@ -24,7 +24,7 @@ export const proxy: Command = {
     if (port === undefined) throw commandError(`listen tcp 127.0.0.1:${requested}: bind: address already in use`)
     yield* print(`Starting to serve on 127.0.0.1:${port}\n`)
     for (;;)
-      for (const connection of (yield* nextOf(week)) as unknown as readonly Connection[]) {
+      for (const connection of (yield* nextOf(week)) as readonly Connection[]) {
         const { request } = connection
         yield {
           type: "reply",

@@ -1,8 +1,8 @@
-import type { Status } from "../../../core/api/meta.ts"
+import type { Status, WatchEvent } from "../../../core/api/meta.ts"
 import { collectionPath, queryText } from "../../../core/api/path.ts"
 import type { ResourceType } from "../../../core/api/resource-type.ts"
 import type { Json, JsonObject } from "../../../core/base/json.ts"
-import { instantNow, print, type Run } from "../../../machine/command-kit/effects.ts"
+import { instantNow, print, type Run, type StreamBatch } from "../../../machine/command-kit/effects.ts"
 import type { Call } from "../command.ts"
 import { CommandError, commandError } from "../../../machine/command-kit/errors.ts"
 import { shownName } from "../output.ts"
@@ -61,7 +61,7 @@ export function* follow(
   if (!head.ok) throw new CommandError([head.failure])
   const end = yield* endOfStream(call)
   for (;;) {
-    const events = yield* nextBefore(end)
+    const events = (yield* nextBefore(end)) as StreamBatch<WatchEvent>
     if (events === "over") return
     for (const { type, object } of events) {
       if (type === "ERROR") throw new CommandError([{ type: "status", status: object as unknown as Status }])

@@ -4,7 +4,7 @@ import { collectionPath, queryText } from "../../../core/api/path.ts"
 import { fromMap, fromObject, selectorText, type LabelSelector } from "../../../core/api/selectors.ts"
 import { success } from "../../../core/base/result.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
-import { instantNow, nextOf, type Run } from "../../../machine/command-kit/effects.ts"
+import { instantNow, nextOf, type Run, type StreamBatch } from "../../../machine/command-kit/effects.ts"
 import type { Attempt } from "../client.ts"
 import type { Call } from "../command.ts"
 import { CommandError, commandError } from "../../../machine/command-kit/errors.ts"
@@ -92,7 +92,7 @@ function* firstPod(
     return undefined
   }
   for (let left = timeout; left > 0; left = (until - (yield* instantNow())) as Micros) {
-    const events = yield* nextOf(left)
+    const events = (yield* nextOf(left)) as StreamBatch<WatchEvent>
     const found =
       events === "over" ? undefined : events.find(({ type }: WatchEvent) => type === "ADDED" || type === "MODIFIED")
     if (!found && events !== "over") continue

@@ -54,7 +54,7 @@ function* run({ argv, interactive }: ProgramArgs): NetworkRun<number> {
   }
   yield { type: "upload", text: options.has("n") ? "" : null, tty }
   for (;;) {
-    const items = (yield* nextOf(week)) as unknown as readonly SshDown[] | "over"
+    const items = (yield* nextOf(week)) as readonly SshDown[] | "over"
     if (items === "over") return yield* fail(`Connection to ${host} closed by remote host.`)
     for (const item of items) {
       if (item.type === "failed") return yield* fail(item.message)

@@ -1,17 +1,16 @@
 import type { JsonObject } from "../../../core/base/json.ts"
 import { listAt, textAt } from "../../../core/base/json-path.ts"
 import { givenIn } from "../lesson.ts"
-import { asJson, changesOf, named, namesOf, objectsNamed, type Change } from "../objects.ts"
+import { changesOf, named, namesOf, objectsNamed, type Change } from "../objects.ts"
 import { advice, type Rule } from "../situation.ts"
 import { nearest } from "../../../core/base/spelling.ts"
 
 /** The Services that an Ingress or a Gateway API route sends requests to. */
 function backendsOf({ type, object, namespace }: Change): readonly { name: string; namespace: string }[] {
-  const json = asJson(object)
-  const rules = listAt(json, "spec", "rules")
+  const rules = listAt(object, "spec", "rules")
   if (type.kind === "Ingress")
     return [
-      textAt(json, "spec", "defaultBackend", "service", "name"),
+      textAt(object, "spec", "defaultBackend", "service", "name"),
       ...rules
         .flatMap((rule) => listAt(rule, "http", "paths"))
         .map((path) => textAt(path, "backend", "service", "name")),

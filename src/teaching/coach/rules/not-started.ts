@@ -1,5 +1,5 @@
 import { textAt } from "../../../core/base/json-path.ts"
-import { asJson, containerStatusesOf, namespaceOfCall, objectsNamed, podKey } from "../objects.ts"
+import { containerStatusesOf, namespaceOfCall, objectsNamed, podKey } from "../objects.ts"
 import { advice, type Rule } from "../situation.ts"
 
 const errors = /container not found|is waiting to start|does not have a host assigned|pod is not running|completed pod/
@@ -15,7 +15,7 @@ export const notStarted: Rule = (situation) => {
   )
   if (!pod) return undefined
   const reasons = containerStatusesOf(pod).map((status) => textAt(status, "state", "waiting", "reason"))
-  const phase = textAt(asJson(pod), "status", "phase")
+  const phase = textAt(pod, "status", "phase")
   const isOnItsWay =
     reasons.length > 0 && reasons.every((reason) => /^(ContainerCreating|PodInitializing|)$/.test(reason))
   return isOnItsWay && /Pending|Running/.test(phase)

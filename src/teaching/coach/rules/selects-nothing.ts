@@ -1,6 +1,6 @@
 import { fromMap, matches, type Labels } from "../../../core/api/selectors.ts"
 import { valueAt } from "../../../core/base/json-path.ts"
-import { asJson, changesOf, keyOf, named, objectsNamed } from "../objects.ts"
+import { changesOf, keyOf, named, objectsNamed } from "../objects.ts"
 import { advice, type Rule } from "../situation.ts"
 import { nearest } from "../../../core/base/spelling.ts"
 
@@ -11,7 +11,7 @@ const pairsOf = (labels: Labels | undefined): readonly string[] =>
 export const selectsNothing: Rule = (situation) => {
   for (const change of changesOf(situation)) {
     const path = { Service: ["selector"], NetworkPolicy: ["podSelector", "matchLabels"] }[change.type.kind]
-    const selector = path && (valueAt(asJson(change.object), ["spec", ...path]) as Labels | undefined)
+    const selector = path && (valueAt(change.object, ["spec", ...path]) as Labels | undefined)
     const pods = objectsNamed(situation, "pods", change.namespace)
     if (!selector || pods.length === 0 || pods.some(({ metadata }) => matches(fromMap(selector), metadata.labels)))
       continue

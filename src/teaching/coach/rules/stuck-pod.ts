@@ -1,5 +1,5 @@
 import { listAt, numberAt, textAt } from "../../../core/base/json-path.ts"
-import { asJson, containerStatusesOf, podKey, podsChangedBy } from "../objects.ts"
+import { containerStatusesOf, podKey, podsChangedBy } from "../objects.ts"
 import { advice, type Rule } from "../situation.ts"
 
 /** A Pod of the object that the command changed cannot be scheduled, cannot start, or keeps exiting. */
@@ -9,7 +9,7 @@ export const stuckPod: Rule = (situation) => {
   if (!pod) return undefined
   const say = (text: string): ReturnType<Rule> =>
     advice(`Pod \`${pod.metadata.name}\` ${text}`, { type: "why", key: podKey(pod) })
-  const conditions = listAt(asJson(pod), "status", "conditions")
+  const conditions = listAt(pod, "status", "conditions")
   if (conditions.some((condition) => textAt(condition, "reason") === "Unschedulable"))
     return say("is Pending, because the scheduler has found no node for it.")
   for (const status of containerStatusesOf(pod)) {

@@ -1,7 +1,7 @@
 import { listAt, textAt } from "../../../core/base/json-path.ts"
 import { wordPattern } from "../command-line.ts"
 import { givenIn } from "../lesson.ts"
-import { asJson, changesOf, manifestsOf } from "../objects.ts"
+import { changesOf, manifestsOf } from "../objects.ts"
 import { advice, type Rule } from "../situation.ts"
 
 const podSpecs = [["spec"], ["spec", "template", "spec"], ["spec", "jobTemplate", "spec", "template", "spec"]]
@@ -13,7 +13,7 @@ export const wholeCpus: Rule = (situation) => {
   const written = [line, ...manifestsOf(situation).map(({ text }) => text)].join("\n")
   const isOwn = (cpu: string): boolean => wordPattern(cpu).test(written) || calls.some(({ verb }) => verb === "edit")
   const amount = changesOf(situation)
-    .flatMap(({ object }) => podSpecs.flatMap((path) => listAt(asJson(object), ...path, "containers")))
+    .flatMap(({ object }) => podSpecs.flatMap((path) => listAt(object, ...path, "containers")))
     .flatMap((container) => ["requests", "limits"].map((bound) => textAt(container, "resources", bound, "cpu")))
     .find((cpu) => /^\d{3}$/.test(cpu) && isOwn(cpu) && !lesson?.text.includes(`${cpu} CPUs`))
   return amount === undefined

@@ -1,5 +1,5 @@
 import { listAt, textAt } from "../../../core/base/json-path.ts"
-import { asJson, find, named, namespaceOfCall, refTo } from "../objects.ts"
+import { find, named, namespaceOfCall, refTo } from "../objects.ts"
 import { advice, insert, listed, type Rule } from "../situation.ts"
 
 /** `kubectl set image` names a container that the workload does not have. */
@@ -10,7 +10,7 @@ export const wrongContainer: Rule = (situation) => {
   const ref = typed && refTo(registry, type, name, namespaceOfCall(situation, calls[0]))
   if (!ref) return undefined
   const spec = ref.type.kind === "Pod" ? ["spec"] : ["spec", "template", "spec"]
-  const names = listAt(asJson(find(cluster, ref)), ...spec, "containers").map((each) => textAt(each, "name"))
+  const names = listAt(find(cluster, ref), ...spec, "containers").map((each) => textAt(each, "name"))
   if (names.length === 0) return undefined
   return advice(
     `The name before \`=\` is the container's. ${named(ref)} has ${listed(names)}.`,

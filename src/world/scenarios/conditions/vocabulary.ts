@@ -4,7 +4,7 @@ import { tolerationSeconds } from "../../../kubernetes/apiserver/admission/defau
 import { asText, type Vocabulary, type VocabularyFunction } from "../../../core/cel/compile.ts"
 import { NoValue } from "../../../core/cel/values.ts"
 import { listOf, type RecordType, type Type } from "../../../core/cel/types.ts"
-import type { Json, JsonObject } from "../../../core/base/json.ts"
+import type { Json } from "../../../core/base/json.ts"
 import { memoised } from "../../../core/base/memo.ts"
 import { parseQuantity } from "../../../core/base/quantity.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
@@ -57,8 +57,6 @@ const fromEtcd =
   ): VocabularyFunction<EvalContext>["run"] =>
   ({ reader: { store, now, epochMicros } }, ...args) =>
     store ? read(store, epochMicros + now, ...args.map(asText)) : new NoValue(etcdDown)
-
-const json = (object: ApiObject): JsonObject => object
 
 /** Converts the namespace argument of a function. "*" stands for all namespaces, and becomes undefined. */
 const scopeOf = (namespace: string): string | undefined => (namespace === "*" ? undefined : namespace)
@@ -128,7 +126,7 @@ const functions: Vocabulary<EvalContext>["functions"] = {
     optional: 2,
     gives: listOf(podFacts.type),
     run: (evalContext, selector = "", namespace = "default") =>
-      select(evalContext, "pods", asText(selector), asText(namespace)).map((pod) => podFacts.of(json(pod), 0)),
+      select(evalContext, "pods", asText(selector), asText(namespace)).map((pod) => podFacts.of(pod, 0)),
   },
   nodes: {
     takes: [],
@@ -137,7 +135,7 @@ const functions: Vocabulary<EvalContext>["functions"] = {
       store
         .objects(kinds.nodes)
         .filter(isWorker)
-        .map((node) => nodeFacts.of(json(node), now)),
+        .map((node) => nodeFacts.of(node, now)),
     ),
   },
   node: {
@@ -145,7 +143,7 @@ const functions: Vocabulary<EvalContext>["functions"] = {
     gives: nodeFacts.type,
     run: fromEtcd((store, now, name = "") => {
       const node = store.object(kinds.nodes, name, "")
-      return node ? nodeFacts.of(json(node), now) : new NoValue(`there is no node ${name}`)
+      return node ? nodeFacts.of(node, now) : new NoValue(`there is no node ${name}`)
     }),
   },
   get: {
@@ -189,7 +187,7 @@ const functions: Vocabulary<EvalContext>["functions"] = {
     gives: leaseFacts.type,
     run: fromEtcd((store, now, node = "") => {
       const lease = store.object(kinds.leases, node, "kube-node-lease")
-      return lease ? leaseFacts.of(json(lease), now) : new NoValue(`there is no Lease for node ${node}`)
+      return lease ? leaseFacts.of(lease, now) : new NoValue(`there is no Lease for node ${node}`)
     }),
   },
   etcd: {
@@ -209,7 +207,7 @@ const functions: Vocabulary<EvalContext>["functions"] = {
     run: fromEtcd((store, now, reason = "") =>
       store
         .objects(kinds.events)
-        .map((event) => eventFacts.of(json(event), now))
+        .map((event) => eventFacts.of(event, now))
         .filter((event) => event["reason"] === reason),
     ),
   },

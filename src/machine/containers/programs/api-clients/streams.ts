@@ -3,7 +3,7 @@ import { deepFreeze } from "../../../../core/base/freeze.ts"
 import type { Micros } from "../../../../core/base/time.ts"
 import { cancel, upload, type Reply } from "../../../net/rpc.ts"
 import type { Context } from "../../../../core/sim/types.ts"
-import type { Effect, WatchBatch } from "../../../terminal/effects.ts"
+import type { Effect, StreamBatch } from "../../../terminal/effects.ts"
 import type { Clients, ClientStream } from "../process-table.ts"
 
 export interface StreamTimeout {
@@ -37,7 +37,7 @@ export function performOnStream(
   context: Context,
   flow: number,
   effect: Extract<Effect, { readonly type: "next" | "unwatch" | "upload" }>,
-): { readonly now: WatchBatch | null } | "later" {
+): { readonly now: StreamBatch | null } | "later" {
   const { stream } = clients.calls.get(flow) ?? {}
   if (effect.type === "unwatch") closeStream(clients, context, flow)
   else if (effect.type === "upload" && stream)
@@ -51,7 +51,7 @@ export function performOnStream(
   if (!stream || (stream.state === "over" && stream.unread.length === 0)) return { now: "over" }
   if (stream.unread.length > 0) {
     setStream(clients, flow, { ...stream, unread: [] })
-    return { now: stream.unread as WatchBatch }
+    return { now: stream.unread }
   }
   setStream(clients, flow, { ...stream, state: "awaited" })
   const timeout: StreamTimeout = { type: "client/timeout", flow }
