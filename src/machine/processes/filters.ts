@@ -60,7 +60,9 @@ export function resumeFilter(host: Host, id: number, activity: Extract<Activity,
   if (text === undefined) return update(table, id, { activity })
   const all = activity.held + (text ?? "")
   if (all.length > inputMax) return completeCommand(host, id, failed(command.argv[0] ?? "", tooMuchInput))
-  const cut = text === null || reader.bytewise ? all.length : all.lastIndexOf("\n") + 1
+  // The held text has no line break. Searching it again on every read of an endless line would take quadratic time.
+  const linesEnd = text?.includes("\n") ? all.lastIndexOf("\n") + 1 : 0
+  const cut = text === null || reader.bytewise ? all.length : linesEnd
   const hasCopied = !reader.copies || copy(host, id, { ...reader.copies, append: true }, all, activity.failed)
   const next = feed(reader.filter, activity.state, all.slice(0, cut))
   writeCommandOutput(host, id, { fd: 1, text: next.output })
