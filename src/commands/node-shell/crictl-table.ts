@@ -9,7 +9,7 @@ export function table(rows: readonly (readonly string[])[], minWidth = 20): stri
     .join("")
 }
 
-const [minute, hour, day] = [60, 3_600, 86_400]
+const [minute, hour] = [60, 3_600]
 
 /** Formats an age as Docker does. */
 export function formatAgo(micros: number): string {
@@ -20,7 +20,7 @@ export function formatAgo(micros: number): string {
   if (seconds < 2 * minute) return "About a minute ago"
   if (seconds < hour) return `${Math.floor(seconds / minute)} minutes ago`
   if (hours === 1) return "About an hour ago"
-  return hours < 48 ? `${hours} hours ago` : `${Math.floor(seconds / day)} days ago`
+  return hours < 48 ? `${hours} hours ago` : `${Math.floor(hours / 24)} days ago`
 }
 
 /** Formats a size in decimal units, with three significant digits. */
