@@ -78,7 +78,8 @@ function heredocAfter(lines: readonly string[], index: number): readonly string[
   return lines.slice(index + 1, end + 1)
 }
 
-class Session {
+/** A fresh cluster, with one shell on each machine. */
+export class Session {
   readonly #topology: Topology
   readonly #setup: ReturnType<typeof openCluster>["setup"]
   readonly #world: World
@@ -95,7 +96,7 @@ class Session {
   }
 
   /** Runs a command to its end. Returns stdout and stderr together, followed by `[exit N]`. */
-  execute({ machine, text, typed, edits }: Command): string {
+  execute({ machine, text, typed, edits }: Omit<Command, "checks">): string {
     const members = this.#setup.hosts.map((spec) => ({ spec, removed: false }))
     const terminal = terminalAt(machine, members, this.#topology)
     if (terminal === undefined) throw new Error(`no machine named ${machine} has a console`)

@@ -1,0 +1,3 @@
+import { testTranscripts } from "../../dev/testing/terminal-transcripts.ts"
+
+testTranscripts(import.meta.dirname)
