@@ -26,6 +26,8 @@ export class ControllerHarness {
   readonly #controller: Controller
   readonly #clusterCidr: string
   now = seconds(10)
+  /** What the controller reads from its flags. */
+  settings = {}
 
   constructor(controller: Controller, clusterCidr = "10.244.0.0/16") {
     this.#controller = controller
@@ -37,7 +39,7 @@ export class ControllerHarness {
       now: this.now,
       instant: instantAt(1_767_268_800_000_000 as Instant, this.now),
       beganAt: 0 as Micros,
-      config: { server: "", clusterCidr: this.#clusterCidr },
+      config: { server: "", clusterCidr: this.#clusterCidr, ...this.settings },
       get: <T extends ApiObject>(source: AnySource, key: string) => this.objects[source]?.get(key) as T | undefined,
       list: <T extends ApiObject>(source: Source) =>
         this.objects[source].values() as readonly ApiObject[] as readonly T[],
@@ -91,3 +93,7 @@ export class ControllerHarness {
 
 /** The body of a plan's only write; undefined if it writes nothing. */
 export const bodyOf = (plan: Plan): unknown => (plan.type === "write" ? plan.writes[0]?.body : undefined)
+
+/** A plan's writes as "METHOD PATH". */
+export const requestsOf = (plan: Plan): readonly string[] =>
+  plan.type === "write" ? plan.writes.map(({ method, path }) => `${method} ${path}`) : []

@@ -43,7 +43,7 @@ interface Settings {
  * Adds nodes for unschedulable Pods, and removes nodes that have been unneeded for long enough.
  * It has one key. A change schedules the next scan on the 10-second grid, so an idle cluster has no scans.
  */
-const scan: Controller = {
+export const scan: Controller = {
   name,
   account: name,
   qps: 5,
