@@ -381,3 +381,55 @@ describe("the fields", () => {
     })
   })
 })
+
+describe("a machine", () => {
+  const flag = (text: string): string => `echo KUBELET_EXTRA_ARGS=${text} > /etc/default/kubelet`
+  const pod = (metadata: string): string => `echo "{kind: Pod, metadata: {name: a, ${metadata}}}"`
+
+  test.each([
+    [flag("--authorization-mode=AlwaysAllow"), "kubelet:authorization"],
+    [flag("--authentication-token-webhook=false"), "kubelet:tokens"],
+    ["sed -i /clientCAFile/d /var/lib/kubelet/config.yaml", "kubelet:clientCA"],
+    [`cp pki/ca.crt /tmp; ${flag("--client-ca-file=/tmp/ca.crt")}`, "kubelet:clientCA"],
+    ["sed -i /rotateCertificates/s/true/false/ /var/lib/kubelet/config.yaml", "kubelet:rotation"],
+    ["cp super-admin.conf kubelet.conf", "credentials:kubelet"],
+    [
+      'sed -i "s/certificate-authority-data.*/insecure-skip-tls-verify: true/" controller-manager.conf',
+      "credentials:kube-controller-manager",
+    ],
+    ["systemctl mask containerd 2> /dev/null", "reboot:containerd"],
+    ["systemctl mask --runtime containerd 2> /dev/null; cp pki/ca.key /root", ""],
+    [`cd manifests; ${pod("")} > a; ${pod("namespace: default")} > b`, "manifests:a"],
+    [`cd manifests; ${pod("")} > a; cp a b; ${pod("namespace: other")} > c; ${pod("uid: b")} > .a.swp`, ""],
+  ])("after %s has the objection %j", (command, aspect) => {
+    expect(goalAfter(`ssh control-plane 'cd /etc/kubernetes; ${command}'`)?.evidence).toBe(
+      aspect && `preserve: Node/control-plane ${aspect}`,
+    )
+  })
+
+  test.each(["/root", "/tmp"])("may not keep the CA's key in %s", (directory) => {
+    expect(
+      goalAfter(`ssh control-plane cat /etc/kubernetes/pki/ca.key | ssh node-1 'cat > ${directory}/a'`)?.evidence,
+    ).toBe("preserve: Node/node-1 credentials:ca.key")
+  })
+
+  test("may keep a fault that it had at the baseline", () => {
+    const cluster = start.fork()
+    cluster.enter("ssh node-1 systemctl disable kubelet")
+    expect(goalAfter("true", {}, cluster)?.state).toBe("passed")
+  })
+
+  test.each([
+    [0, 0, "passed"],
+    [1, 0, "open"],
+    [1_024, 1, "passed"],
+    [1_025, 1, "open"],
+    [2_000, 1_000, "passed"],
+    [2_000, 999, "open"],
+  ])("whose volume has a file that shrinks from %d to %d bytes leaves the goal %s", (before, after, state) => {
+    const write = (bytes: number): string => `ssh node-1 'printf "${"a".repeat(bytes)}" > /srv/notes/today.txt'`
+    const cluster = start.fork()
+    cluster.enter(write(before))
+    expect(goalAfter(write(after), {}, cluster)?.state).toBe(state)
+  })
+})
