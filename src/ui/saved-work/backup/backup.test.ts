@@ -69,3 +69,28 @@ test("keeps the editor's texts, and adds the backup's as copies once", () => {
   expect(mergeEditor(merged, backup, isBlank)).toEqual(merged)
   expect(mergeEditor({ scratch: "", tabs: [] }, backup, isBlank)).toEqual(backup)
 })
+
+test.each([
+  [{ version: 0 }, { error: "it has no valid version" }],
+  [{ clusters: {} }, { value: { skipped: ["clusters"] } }],
+  [{ clusters: [{ ...cluster("a"), saved: {} }] }, { value: { skipped: ["clusters[0]"] } }],
+  [{ editor: { tabs: [1] } }, { value: { skipped: ["editor.scratch", "editor.tabs[0]"] } }],
+  [{ drafts: [1], settings: [], taskMarks: [1] }, { value: { skipped: ["drafts[0]", "settings", "taskMarks[0]"] } }],
+  [{ history: { laptop: [1], node: ["ls", 1] } }, { value: { skipped: ["history.laptop[0]", "history.node[1]"] } }],
+  [{ progress: { ...noProgress, a: 1 } }, { value: { skipped: ["progress.a: unknown field"] } }],
+  [{ imports: [{ key: "a", position: 0, files: {}, syllabus: { weeks: [] }, newer: 1 }] }, { value: { skipped: [] } }],
+])("reads a backup with %j as %j", (change, expected) => {
+  expect(readBackup(file(change))).toMatchObject(expected)
+})
+
+test("a cluster with a further input or branch is added under the next free ID", () => {
+  const own = cluster("a", "x")
+  const branches = own.saved.branches.flatMap((main) => [main, { ...main, id: 2 }])
+  const { added } = mergeClusters([own], [cluster("a", "x", "y"), { ...own, saved: { ...own.saved, branches } }])
+  expect(added.map(({ id }) => id)).toEqual(["a-1", "a-2"])
+})
+
+test.each(["placeholder", "own"])("a backup's text %j adds no copy", (scratch) => {
+  const own = { scratch: "own", tabs: [] }
+  expect(mergeEditor(own, { scratch, tabs: [] }, (text) => text === "placeholder")).toEqual(own)
+})

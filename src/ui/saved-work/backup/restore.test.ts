@@ -1,0 +1,114 @@
+import { beforeEach, expect, test, vi } from "vitest"
+import { micros } from "../../../core/base/time.ts"
+import { noProgress } from "../../../teaching/lessons/progress.ts"
+import { notStarted, progressStore } from "../../course/progress.ts"
+import { markTasks } from "../../course/task-marks.ts"
+import { FakeBrowser, savedCluster, withInputs } from "../../fixtures/fake-browser.ts"
+import { fakeDatabases } from "../../fixtures/fake-databases.ts"
+import { download } from "../../platform/download.ts"
+import { openText } from "../../saved-clusters/autosave.ts"
+import { clusterStore, saveLastPosition } from "../../saved-clusters/claim.ts"
+import { savedClusters, type Notice } from "../../saved-clusters/state.ts"
+import { lessonStore } from "../../state/lesson-store.ts"
+import { openFileText } from "../open-file.ts"
+import { downloadBackup } from "./download.ts"
+import { backupHeader } from "./format.ts"
+
+vi.mock("idb-keyval", async () => (await import("../../fixtures/fake-databases.ts")).fakeDatabases.module)
+vi.mock("../../platform/download.ts")
+// The open cluster is "a". It reaches the store only when it is saved.
+vi.mock("../../saved-clusters/autosave.ts", () => ({
+  saved: () => clusterStore.put(savedCluster("a", 9)),
+  openText: vi.fn<() => void>(),
+}))
+
+let browser: FakeBrowser
+beforeEach(() => {
+  browser = new FakeBrowser()
+  progressStore.setState(noProgress, true)
+  savedClusters.setState({ id: "a" })
+})
+
+async function restore(fields: object): Promise<Notice | undefined> {
+  const empty = {
+    clusters: [],
+    progress: noProgress,
+    imports: [],
+    editor: { scratch: "", tabs: [] },
+    settings: {},
+    taskMarks: [],
+    history: { laptop: [], node: [] },
+  }
+  await openFileText(JSON.stringify({ ...backupHeader, ...empty, ...fields }, null, 2))
+  return savedClusters.getState().notice
+}
+
+async function downloaded(): Promise<unknown> {
+  await downloadBackup()
+  return vi.mocked(download).mock.lastCall?.[1]
+}
+
+const lessonIn = (cluster: string) => ({ ...noProgress, journeys: { pods: { ...notStarted, cluster } } })
+
+test("what is restored is in the next backup, and follows a cluster that got another ID", async () => {
+  markTasks("own", { flagged: ["mine"] })
+  const same = {
+    editor: { scratch: "text", tabs: [] },
+    settings: { theme: "dark" },
+    history: { laptop: ["ls"], node: ["ps"] },
+  }
+  const taskMarks = ["a", "own"].map((cluster) => ({ cluster, flagged: ["theirs"] }))
+  const clusters = [savedCluster("a", 1, withInputs({ type: "other" }))]
+  expect(await restore({ ...same, clusters, taskMarks, progress: lessonIn("a") })).toMatchObject({
+    say: "restored",
+    values: { added: "1" },
+  })
+  expect(savedClusters.getState().clusters).toHaveLength(2)
+  expect(await downloaded()).toMatchObject({
+    ...backupHeader,
+    ...same,
+    clusters: [{ id: "a" }, { id: "a-1" }],
+    progress: lessonIn("a-1"),
+    taskMarks: [
+      { cluster: "a-1", flagged: ["theirs"] },
+      { cluster: "own", flagged: ["mine"] },
+    ],
+  })
+})
+
+test("a backup has the open cluster as it is now, and the others where their tabs closed", async () => {
+  await clusterStore.put(savedCluster("b"))
+  for (const id of ["a", "b"]) saveLastPosition(id, { branch: 1, now: micros(50), playing: false, isAtEnd: false })
+  expect(await downloaded()).toMatchObject({ clusters: [{ saved: { now: 100 } }, { saved: { now: 50 } }] })
+})
+
+test("the open lesson closes only if the backup moves its place", async () => {
+  for (const staysOpen of [false, true]) {
+    lessonStore.setState({ lesson: { id: "pods" } as never })
+    await restore({ progress: lessonIn("b") })
+    expect(lessonStore.getState().lesson !== undefined).toBe(staysOpen)
+  }
+})
+
+test.each([
+  [{ version: 2 }, { say: "backupUnreadable" }],
+  [{ clusters: [1] }, { say: "partlyRestored" }],
+  [{ clusters: [1, 2, 3] }, { values: { parts: "clusters[0], clusters[1], clusters[2]" } }],
+  [{ clusters: [1, 2, 3, 4] }, { values: { parts: "clusters[0], clusters[1], clusters[2], …" } }],
+])("a backup with %j shows %j", async (fields, notice) => {
+  expect(await restore(fields)).toMatchObject(notice)
+})
+
+test("a restore that cannot be stored says so", async () => {
+  fakeDatabases.entriesMax = 1
+  expect((await restore({ clusters: [savedCluster("b")] }))?.say).toBe("restoredUnsaved")
+  await clusterStore.remove("b")
+  browser.localStorage.isFull = true
+  expect((await restore({ progress: lessonIn("b") }))?.say).toMatch(/^(progress|editor)Unsaved$/)
+})
+
+test("a recording that mentions a backup opens as a recording", async () => {
+  const text = JSON.stringify({ line: JSON.stringify(backupHeader) })
+  await openFileText(text)
+  expect(openText).toHaveBeenCalledWith(text)
+})
