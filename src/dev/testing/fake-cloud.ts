@@ -21,7 +21,7 @@ export class FakeCloud {
   ]
   readonly files = new Table<string, unknown>()
   readonly timers = new Map<string, number>()
-  readonly #sent: (Body & { readonly host: number })[] = []
+  readonly #sent: object[] = []
   #stack = {}
   now = 0
 

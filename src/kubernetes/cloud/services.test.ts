@@ -152,7 +152,7 @@ describe("load balancers", () => {
     const state = check([200])
     const setTargets = (...instances: readonly string[]): void => {
       ensure("web", { instances })
-      healthChecker.handle(state, { type: "cloud/targets-changed" }, cloud.context)
+      healthChecker.handle(state, { type: "cloud/targets-changed", binding: "" }, cloud.context)
     }
     setTargets("a1")
     setTargets("a1", "a2")

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { JsonObject } from "../../core/base/json.ts"
+import type { Body } from "../../core/sim/types.ts"
 import type { LessonRecord } from "../../teaching/lessons/progress.ts"
 import { courseFiles, takeLesson, type Work } from "../fixtures/class.ts"
 import type { LessonWork, Verification } from "../protocol/class-sheet.ts"
@@ -25,7 +25,7 @@ const verified = (work: Work, fields: Partial<LessonWork> = {}): Verification =>
   })
 
 /** The work with one more input to the scenario runner, right after the prediction's answer. */
-const withInput = (work: Work, body: JsonObject & { readonly type: string }): Work => ({
+const withInput = (work: Work, body: Body): Work => ({
   ...work,
   clusters: work.clusters.map(({ id, saved }) => {
     const branches = saved.branches.map((branch) => ({

@@ -100,10 +100,11 @@ test("text that a spreadsheet would change gets an apostrophe", () => {
 
 test("a pool keeps the order of its requests, and replaces a thread that has died", async () => {
   const [close, onProgress] = [vi.fn<() => void>(), vi.fn<() => void>()]
-  const slow = Promise.withResolvers<string>()
+  let finishSlow = (): void => undefined
+  const slow = new Promise<void>((resolve) => (finishSlow = resolve))
   const grade = (request: string): Promise<string> => {
-    if (request === "last") slow.resolve("slow")
-    return request === "fatal" ? Promise.reject(new Error("died")) : slow.promise.then(() => request)
+    if (request === "last") finishSlow()
+    return request === "fatal" ? Promise.reject(new Error("died")) : slow.then(() => request)
   }
   const start = vi.fn<() => { grade: typeof grade; close: typeof close }>(() => ({ grade, close }))
   expect(await runInPool(["slow", "fatal", "last"], { size: 2, start, onProgress }, () => "failed")).toEqual([
