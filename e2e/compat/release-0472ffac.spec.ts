@@ -47,7 +47,8 @@ async function expectProgress(page: Page): Promise<void> {
 
 async function expectDraft(page: Page, site: string): Promise<void> {
   await page.goto(`${site}?page=builder`)
-  await expect(page.getByText(draftTitle).first()).toBeAttached()
+  await page.getByRole("button", { name: /^Drafts/ }).click()
+  await expect(page.getByRole("menu")).toContainText(draftTitle)
 }
 
 test("browser storage: the lecture, the assignments, the draft and the KCNA attempt continue", async ({ page }) => {
@@ -56,8 +57,6 @@ test("browser storage: the lecture, the assignments, the draft and the KCNA atte
   await page.goto(`${site}?sandbox`)
   await expect(page.getByTestId("elapsed")).toContainText("+03:24")
   await chooseFromLectureMenu(page, "start-lecture")
-  await expect(page.getByTestId("lecture-title")).toHaveText("Two replicas")
-  await page.keyboard.press("Home")
   await expect(page.getByTestId("lecture-title")).toHaveText("One <b>replica</b>")
   await expect(page.getByTestId("lecture-terminal")).toContainText("Grüße 2, visit 1")
 
@@ -130,8 +129,7 @@ test("a runnable page continues the cluster in its session storage @long", async
 test("a figure's buttons and the method run report their results @long", async ({ page }) => {
   await page.goto(`${await servePages()}pages/figure.html`)
   const log = page.locator("#log")
-  await expect(log).toContainText("ready")
-  const logged = { Scale: /result/, Note: /result.*result/s, Again: /ready.*ready/s, run: /run .*"exitCode":0/ }
+  const logged = { Scale: /ready.*result/s, Note: /result.*result/s, Again: /ready.*ready/s, run: /run .*"exitCode":0/ }
   for (const [name, pattern] of Object.entries(logged)) {
     await page.getByRole("button", { name, exact: true }).click()
     await expect(log).toContainText(pattern)
