@@ -78,9 +78,13 @@ describe("decision messages", () => {
     ).toEqual([])
   })
 
-  it("have all their placeholders filled under random faults", () => {
+  it("have all their placeholders filled under random faults, from which the cluster recovers", () => {
     const evidence: Evidence[] = []
-    for (const seed of [1, 2, 3]) swarm(seed, { explained: (_, each) => void evidence.push(each) })
+    // A swarm takes seconds, so these also count as the first seeds of swarm.property.test.ts.
+    for (const seed of [1, 2, 3]) {
+      const { problems } = swarm(seed, { explained: (_, each) => void evidence.push(each) })
+      expect(problems, `to reproduce: npm run orrery -- swarm --from ${seed} --seeds 1`).toEqual([])
+    }
     expect(new Set(evidence.map(({ say }) => say)).size).toBeGreaterThan(25)
     expect(messageProblems(evidence)).toEqual([])
   }, 120_000)

@@ -7,7 +7,7 @@ import { Serving, until } from "./fixtures/serving.ts"
 
 const clients = 20
 const watches = 200
-const requests = caseCount(1_000)
+const requests = caseCount(1_000, 120)
 
 let serving: Serving
 afterEach(() => serving.stop())

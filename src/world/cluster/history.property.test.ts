@@ -146,8 +146,8 @@ describe("the history of a cluster", () => {
         { at: 61_000_000, host: 6, type: "host/restart" },
         { at: 90_000_001, host: 1, type: "topology/remove-zone" },
       ]
-      for (const shards of [2, 5])
-        expect(runPlan(worldOf(3, shards, 0), list).hash()).toBe(runPlan(worldOf(3, 1, 0), list).hash())
+      const hash = runPlan(worldOf(3, 1, 0), list).hash()
+      for (const shards of [2, 5]) expect(runPlan(worldOf(3, shards, 0), list).hash()).toBe(hash)
     },
     timeoutMillis,
   )
@@ -262,8 +262,8 @@ describe("the history of a cluster", () => {
         { at: 70_000_000, host: 3, type: "host/restart" },
         { at: 90_000_000, host: 3, type: "topology/remove-node" },
       ]
-      for (const shards of [1, 2, 5])
-        expect(runPlan(worldOf(5, shards), list, end, step).hash()).toBe(runPlan(worldOf(5), list).hash())
+      const hash = runPlan(worldOf(5), list).hash()
+      for (const shards of [1, 2, 5]) expect(runPlan(worldOf(5, shards), list, end, step).hash()).toBe(hash)
     },
     timeoutMillis,
   )
