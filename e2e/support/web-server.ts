@@ -1,11 +1,7 @@
-// Serves the browser tests' build with the product's own server. It rebuilds only when a source file has changed.
-import { existsSync } from "node:fs"
+// Serves the browser tests' build with the product's own server.
 import { createSiteServer } from "../../src/cli/site/server.ts"
-import { buildSite } from "../../src/tooling/build-site.ts"
 import { readSite } from "../../src/tooling/site-files.ts"
+import { buildTestSite } from "./test-site.ts"
 
-const directory = "e2e/output/site"
-const reuse = Boolean(process.env["ORRERY_TEST_REUSE_BUILD"]) && existsSync(directory)
-if (!reuse) await buildSite(directory, "e2e/site.config.ts")
-const site = readSite(directory)
+const site = readSite(await buildTestSite())
 createSiteServer(() => site).listen(Number(process.env["ORRERY_TEST_PORT"]), "127.0.0.1")

@@ -115,7 +115,6 @@ const program = realKubectl()
 
 describe("the real kubectl 1.36 and orrery kubectl against one server", () => {
   if (program === undefined) {
-    console.warn("SKIPPED: there is no kubectl 1.36 on this machine, so none was compared with orrery kubectl")
     test.skip("needs kubectl 1.36: set ORRERY_KUBECTL or put it on the PATH", () => {})
     return
   }

@@ -6,12 +6,9 @@ import { join } from "node:path"
 import { afterAll, beforeAll, describe, expect, it } from "vitest"
 import { Serving } from "./fixtures/serving.ts"
 
-// Uses the kubectl that was built for Orrery's reference cluster (a real Kubernetes to compare against) if it is in the
-// cache, and otherwise the one on the PATH.
+// Uses the kubectl of e2e/reference if that is built, and otherwise the one on the PATH.
 const reference = join(process.env["XDG_CACHE_HOME"] ?? join(homedir(), ".cache"), "orrery-reference/bin/kubectl")
 const program = [reference, "kubectl"].find((path) => spawnSync(path, ["version", "--client"]).status === 0)
-if (program === undefined)
-  console.warn("SKIPPED: there is no kubectl on this machine, so none was tried against `orrery serve`")
 
 const manifest = JSON.stringify({
   apiVersion: "apps/v1",
@@ -24,7 +21,7 @@ const manifest = JSON.stringify({
   },
 })
 
-describe.skipIf(program === undefined)("a real kubectl", () => {
+describe.skipIf(program === undefined)("orrery serve (needs a real kubectl)", () => {
   let serving: Serving
   const home = mkdtempSync(join(tmpdir(), "real-kubectl-"))
   beforeAll(async () => {

@@ -277,7 +277,7 @@ test.each([
 })
 
 describe.skipIf(!isInstalled("helm", /Version:"v4\./))(
-  "compared with the real helm (needs version 4 on PATH)",
+  "compared with the real helm (needs helm 4 on PATH)",
   { timeout: 30_000 },
   () => {
     const compare = (files: Files, ...argv: readonly string[]): void =>

@@ -53,7 +53,7 @@ function replay(): { readonly wrong: string[]; readonly compared: number } {
 
 describe("the recorded commands of kubectl 1.36", () => {
   if (!transcripts)
-    test.skip("need transcripts/kubectl-1.36.json: set ORRERY_SHARED to the folder that holds transcripts/", () => {})
+    test.skip("needs transcripts/kubectl-1.36.json: set ORRERY_SHARED to the folder that holds transcripts/", () => {})
   else
     test("produce identical output, except for those listed with a reason in transcripts-failing.txt", () => {
       const { wrong, compared } = replay()

@@ -233,7 +233,7 @@ describe("responses of a 1.36 server to creates and updates", () => {
     })
   }
   const hasTables = [...tables.values()].every(Boolean)
-  test.skipIf(!hasTables)("every id in rest-failing.txt names a case in the tables", () => {
+  test.skipIf(!hasTables)("every id in rest-failing.txt names a case (needs tables/)", () => {
     const ids = new Set([...tables.values()].flatMap((cases = []) => cases.map(({ id }) => id)))
     expect(failing.filter((id) => !ids.has(id))).toEqual([])
   })

@@ -67,7 +67,7 @@ const folder = sharedFolder("manifests")
 
 describe("published manifests", () => {
   if (!folder) {
-    test.skip("need manifests/: set ORRERY_SHARED to the folder that holds them", () => {})
+    test.skip("needs manifests/: set ORRERY_SHARED to the folder that holds them", () => {})
     return
   }
   test("are accepted or rejected with a real server's messages, except for a list of known failures that may only shrink", () => {

@@ -572,19 +572,22 @@ const listFile = new URL("kubelet-failing.txt", import.meta.url)
 
 describe("upstream's kubelet test tables", () => {
   const cases = tables.flatMap((name) => readTable(name) ?? [])
-  test.skipIf(cases.length === 0)("pass for all rows except the known failures, whose list may only shrink", () => {
-    inferHashes(cases.filter(({ test: name }) => name?.startsWith("TestComputePodActions")))
-    const failing = cases
-      .filter((item) => {
-        const run = runners[item.test ?? ""]
-        if (!run) return true
-        const { actual, expected } = run(item.value as never, item)
-        return !isDeepStrictEqual(
-          JSON.parse(JSON.stringify(actual ?? null)),
-          JSON.parse(JSON.stringify(expected ?? null)),
-        )
-      })
-      .map(({ id }) => id)
-    expectKnownFailures(listFile, failing)
-  })
+  test.skipIf(cases.length === 0)(
+    "pass for all rows except the known failures, whose list may only shrink (needs tables/)",
+    () => {
+      inferHashes(cases.filter(({ test: name }) => name?.startsWith("TestComputePodActions")))
+      const failing = cases
+        .filter((item) => {
+          const run = runners[item.test ?? ""]
+          if (!run) return true
+          const { actual, expected } = run(item.value as never, item)
+          return !isDeepStrictEqual(
+            JSON.parse(JSON.stringify(actual ?? null)),
+            JSON.parse(JSON.stringify(expected ?? null)),
+          )
+        })
+        .map(({ id }) => id)
+      expectKnownFailures(listFile, failing)
+    },
+  )
 })

@@ -56,7 +56,7 @@ const thresholdOf = ({ Signal, Value, GracePeriod, MinReclaim }: GoThreshold): T
   ...(MinReclaim ? { minimumReclaim: amountOf(MinReclaim) } : {}),
 })
 
-describe.skipIf(rows.length === 0)("upstream's tests of eviction and pressure", () => {
+describe.skipIf(rows.length === 0)("upstream's tests of eviction and pressure (needs tables/)", () => {
   forEachRow<{
     pod: Pod
     memoryCapacity: number

@@ -11,8 +11,6 @@ const hasBash = succeeds(
   "((BASH_VERSINFO[0] >= 5)) && ls --version && find --version && diff --version && tar --version | grep GNU",
 )
 const hasJq = hasBash && succeeds("jq --version | grep -E '^jq-1\\.[7-9]'")
-if (!hasBash) console.warn("SKIPPED: the shell was not compared with bash, which needs bash 5 and the GNU tools")
-else if (!hasJq) console.warn("SKIPPED: jq was not compared with the real one, which needs jq 1.7 or later")
 
 const setUp = String.raw`mkdir -p d/e; printf 'apple 3\npear 10\nplum 2\n' > a.txt; printf 'apple 3\nfig 1\n' > b.txt; echo 'kind: Pod' > d/e/c.yaml`
 const scripts = readFileSync(new URL("differential.txt", import.meta.url), "utf8")
@@ -46,10 +44,10 @@ function differences(all: readonly string[]): readonly string[] {
   return runCase(steps.join("\n"))
 }
 
-test.skipIf(!hasBash)("the shell and its commands agree with bash and the GNU tools", () => {
+test.skipIf(!hasBash)("the shell and its commands agree with the real ones (needs bash 5 and the GNU tools)", () => {
   expect(differences(scripts.filter((script) => !usesJq(script)))).toEqual([])
 })
 
-test.skipIf(!hasJq)("jq agrees with the real one", () => {
+test.skipIf(!hasJq)("jq agrees with the real one (needs jq 1.7 or later)", () => {
   expect(differences(scripts.filter(usesJq))).toEqual([])
 })

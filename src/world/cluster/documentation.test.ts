@@ -115,7 +115,7 @@ const folder = sharedFolder("manifests/documentation")
 
 describe("the examples of Kubernetes' documentation", () => {
   if (!folder) {
-    test.skip("need manifests/documentation/: set ORRERY_SHARED to the folder that contains manifests/", () => {})
+    test.skip("needs manifests/documentation/: set ORRERY_SHARED to the folder that contains manifests/", () => {})
     return
   }
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" })

@@ -260,7 +260,7 @@ expect ^error: unable to find one of 'kustomization.yaml'.* in directory '/home/
 })
 
 describe.skipIf(!isInstalled("kustomize", /\bv?5\.\d/))(
-  "compared with the real kustomize (needs version 5 on PATH)",
+  "compared with the real kustomize (needs kustomize 5 on PATH)",
   () => {
     test.each(builds)("%s", (_, text) => {
       const files = overlay(text)
@@ -273,7 +273,8 @@ describe.skipIf(!isInstalled("kustomize", /\bv?5\.\d/))(
 
     for (const project of ["metrics-server", "online-boutique", "podinfo"]) {
       const folder = sharedFolder(`manifests/apps/${project}`)
-      test.skipIf(!folder)(`the kustomizations of ${project} (needs ORRERY_SHARED)`, { timeout: 120_000 }, () => {
+      const title = `the kustomizations of ${project}${folder ? "" : " (needs manifests/)"}`
+      test.skipIf(!folder)(title, { timeout: 120_000 }, () => {
         const files = readTree(folder ?? "")
         const outcome = ({ stdout, exit }: ToolResult): unknown => [exit, stdout]
         const directories = Object.keys(files)

@@ -24,7 +24,7 @@ function realResult(name: string, source: string): string {
 }
 
 test.skipIf(process.platform !== "linux").each(programs)(
-  "%s has the output and exit code of Node.js",
+  "%s has the output and exit code of Node.js (needs Linux)",
   (name, source) => {
     const script = `cd /tmp; cat > ${name}; node ${name} -a b 2> /dev/null; echo exit $?`
     expect(laptop.exec(`kubectl exec -i node -- sh -c '${script}'`, 5, source)).toBe(`${realResult(name, source)}[0]`)
