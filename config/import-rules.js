@@ -64,6 +64,18 @@ const directions = [
     to: { path: [folders(layers["src/kubernetes"].slice(1), "src/kubernetes"), "^src/machine/containers/"] },
   },
   {
+    name: "commands-run-in-terminals",
+    comment: "Scenarios and simulated users enter command lines, and do not call a tool's code",
+    from: { path: folders(["scenarios", "traffic"], "src/world"), pathNot: test },
+    to: { path: folders(layers["src/commands"].slice(1), "src/commands") },
+  },
+  {
+    name: "serve-below-commands",
+    comment: "The server does not depend on the command line that starts it",
+    from: { path: "^src/cli/serve/", pathNot: test },
+    to: { path: "^src/cli/", pathNot: "^src/cli/serve/" },
+  },
+  {
     name: "state-is-private",
     comment: "Actors share nothing: an actor's state.ts or x-state.ts is imported only by its own module",
     from: { path: "^src/([^/]+/[^/]+)", pathNot: test },

@@ -109,7 +109,7 @@ function scenarioOf({ assignment, file, files }: Candidate): ScenarioFile {
 /** A student who has solved a drill may go back and try other things, so any of its branches can count. */
 function gradeBestBranch({ scenario, archive }: Match, submitted: Submitted): Graded {
   let best = gradeRun(scenario, archive, submitted)
-  const { hash: _hash, ...saved } = submitted.saved
+  const { hash: _hash, outcomes: _outcomes, ...saved } = submitted.saved
   for (const { id, end } of saved.branches) {
     if (best.verdict === "passed" || id === saved.branch || !inputsOf(saved, id).some(isStart)) continue
     const other = gradeRun(scenario, archive, { saved: { ...saved, branch: id, now: end } })

@@ -71,7 +71,7 @@ export class Saving {
 
   #saved(hash: string | undefined): Saved {
     const { topology, history } = this.#state
-    // While a saved world is still being replayed, return its original data.
+    // While a saved world is still being replayed, return what is being replayed.
     if (this.#state.opening) return this.#state.opening.saved
     const { branch, now, local, receivedInputs } = history
     this.#loop.keepExamTime()

@@ -54,6 +54,7 @@ async function startLesson(host: PackageHost, { key }: LessonAssignment, isFirst
   if (record) setLessonRecord(latest.id, record)
   // The state leaves out its script, which is that of the version on which the student began.
   const lesson = latest && (await versionInProgress(latest))
+  if (latest && !lesson) return false
   if (lesson) {
     const { saved } = decodeAttempt(host.suspended(), lesson.script)
     // A restart moves on to the latest version.

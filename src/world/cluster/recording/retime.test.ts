@@ -62,6 +62,14 @@ test("it also waits in a recording without outcomes", () => {
   expect(timesOf(recording([slow, next], 3))).toEqual([1, 6, 7])
 })
 
+test("without outcomes, Submit waits for the last command", () => {
+  const inputs = [
+    ...inputsFrom(1, [slow]),
+    { at: seconds(2), number: 2, to: "laptop/director", body: { type: "play/submit" } },
+  ]
+  expect(timesOf(recording([], 3, { branches: [{ ...branch([], 3), inputs }] }))).toEqual([1, 6, 7])
+})
+
 test("of two simultaneous commands, only the second moves", () => {
   expect(timesOf(recording([slow, [1, next[1]]], 2, succeeded(1, 2)))).toEqual([1, 6, 7])
 })
@@ -86,6 +94,7 @@ test("an edit waits for its editor to open", () => {
 
 test.each<[string, Action[], object]>([
   ["this engine made the recording", [slow, next], { engine: engineId, ...succeeded(1, 2) }],
+  ["the next command came after a reload", [slow, [2, { ...line("true", "a"), run: "reloaded-1" }]], succeeded(1, 2)],
   ["the predecessor ends in time", [slow, [7, next[1]]], succeeded(1, 2)],
   ["an independent command ran in another shell", [slow, [2, line("true", "b")]], succeeded(1, 2)],
   [
@@ -128,12 +137,16 @@ test("a branch inherits the delays before its fork, and a lecture's moments move
     ]),
     // This one rewinds into the first command.
     child(3, 1, 1, [[2, line("true", "a")]]),
+    // This one undoes the second command.
+    child(4, 1.999_999, 1, [[3, line("true", "a")]]),
   ]
   const moments = [1, 2, 3].map((id) => ({ name: "Later", branch: id, at: seconds(10), view: {} }))
   const saved = recording([], 20, { branches, moments, ...succeeded(1, 2) })
-  expect(timesOf(saved)).toEqual([1, 6, 8, 11, 2, 24])
+  expect(timesOf(saved)).toEqual([1, 6, 8, 11, 2, 6, 24])
   const retimed = retime(saved)
-  expect(retimed.branches.flatMap(({ forkedAt, end }) => [forkedAt, end].map(rounded))).toEqual([0, 24, 7, 26, 1, 20])
+  expect(retimed.branches.flatMap(({ forkedAt, end }) => [forkedAt, end].map(rounded))).toEqual([
+    0, 24, 7, 26, 1, 20, 2, 23,
+  ])
   expect(retimed.moments?.map(({ at }) => rounded(at))).toEqual([14, 16, 10])
   expect(retime(retimed)).toBe(retimed)
 })

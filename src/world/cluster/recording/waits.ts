@@ -10,6 +10,8 @@ export type Waited = "yes" | "maybe" | "no"
 /** What the user had waited for on one branch of a recording. */
 export class Waits {
   readonly #branch: SavedBranch
+  /** The input of the parent branch that directly followed the fork, as it does after an undo. */
+  readonly #undone: Input | undefined
   /** Whether each command had ended at the saved moment, for those that the outcomes cover. */
   readonly #hadEnded = new Map<Input, boolean>()
   /** The last input that the outcomes cover. */
@@ -21,7 +23,9 @@ export class Waits {
     const { outcomes } = saved
     const inputs = inputsOf(saved, branch.id)
     const covered = inputsOf(saved, saved.branch).filter((input, i) => input.at <= saved.now && input === inputs[i])
+    const nextOfParent = inputsOf(saved, branch.parent ?? 0)[branch.shared]
     this.#branch = branch
+    this.#undone = nextOfParent && nextOfParent.at <= branch.forkedAt + 1 ? nextOfParent : undefined
     this.#lastCovered = covered.at(-1)?.number ?? 0
     if (outcomes) for (const input of covered) this.#hadEnded.set(input, input.number in outcomes.actions)
     for (const { body, number } of inputs) if (isTerminalInput(body)) this.#lastInputTo.set(body.run, number)
@@ -31,7 +35,8 @@ export class Waits {
     return this.#hadEnded.get(input) ? "yes" : "no"
   }
 
-  before({ to, number, body }: Input, command: RunningCommand): Waited {
+  before(input: Input, command: RunningCommand): Waited {
+    const { number, body } = input
     const typed = isTerminalInput(body) ? body : undefined
     const isAnswer = typed?.type === "terminal/edited" || typed?.type === "terminal/downloaded"
     if (isAnswer && typed.run === command.run) return command.isAsking ? "no" : "yes"
@@ -40,10 +45,23 @@ export class Waits {
     const getsLaterInput = (this.#lastInputTo.get(command.run) ?? 0) >= number
     if (getsLaterInput || (hadEnded === false && number <= this.#lastCovered)) return "no"
 
-    const shell = typed?.type === "terminal/line" && to === command.input.to ? typed.shell : undefined
-    // A shell takes one line at a time, but a rewind returns to the prompt while the parent branch's command runs on.
-    const isPredecessor = shell !== undefined && shell === command.shell && this.#branch.inputs.includes(command.input)
-    if (isPredecessor) return "yes"
+    const isBeforeFork = !this.#branch.inputs.includes(command.input)
+    // A rewind returns to the prompt while the command runs on, so ask whether the parent branch had got past it.
+    const wasRewoundInto = isBeforeFork && !(this.#undone && followsInShell(this.#undone, command))
+    if (followsInShell(input, command) && !wasRewoundInto) return "yes"
+    // Without outcomes, as in the state of a SCORM package, a guess cannot be checked. Students submit at the prompt.
+    if (hadEnded === undefined && body.type === "play/submit") return "yes"
     return hadEnded ? "maybe" : "no"
   }
 }
+
+/** The ID of a command is that of the page load that entered it, and a counter. */
+const pageLoadOf = (run: string): string => run.replace(/\d+$/, "")
+
+/** A shell takes one line at a time, unless a reload has returned it to the prompt. */
+const followsInShell = ({ to, body }: Input, { input, run, shell }: RunningCommand): boolean =>
+  body.type === "terminal/line" &&
+  to === input.to &&
+  shell !== undefined &&
+  body.shell === shell &&
+  pageLoadOf(body.run) === pageLoadOf(run)
