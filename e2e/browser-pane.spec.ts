@@ -15,7 +15,7 @@ async function goTo(page: Page, address: string): Promise<void> {
   await expect(page.getByText("The request waits while the simulation is paused.")).toBeVisible()
 }
 
-test("shows the shop, takes an order, follows a rollout, and rewinds", async ({ page, cluster }) => {
+test("shows the shop, takes an order, follows a rollout, and rewinds @content", async ({ page, cluster }) => {
   const shop = shownPage(page)
   await cluster.run("kubectl apply -f shop.yaml", 40)
   await goTo(page, "node-1:30080")

@@ -128,7 +128,7 @@ test("a sandboxed embed, which cannot open links, shows their URL @long", async 
   server.close()
 })
 
-test("the embedding guide's example page reveals its next section when the exercise is passed", async ({
+test("the embedding guide's example page reveals its next section when the exercise is passed @content", async ({
   page,
   baseURL,
 }) => {

@@ -9,7 +9,7 @@ test.use({ storageState: { cookies: [], origins: [] } })
 
 const shop = (page: Page) => page.frameLocator("iframe:visible").last().locator("body")
 
-test("a first-time visitor sees the shop, leaves the lesson, returns, deletes a Pod, and resumes after a reload", async ({
+test("a first-time visitor sees the shop, leaves the lesson, returns, deletes a Pod, and resumes after a reload @content", async ({
   page,
 }) => {
   await skipSlowMotion(page)

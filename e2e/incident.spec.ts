@@ -16,7 +16,9 @@ const plan = plans.find(({ causes, application }) => causes[0]?.id === "target-p
 const { incident } = generateIncident(catalogue, plan)
 const [cause] = incident.causes
 
-test("an incident opens from its link, hides its cause, passes when repaired, and is debriefed", async ({ page }) => {
+test("an incident opens from its link, hides its cause, passes when repaired, and is debriefed @content", async ({
+  page,
+}) => {
   test.slow()
   const cluster = await EngineDriver.open(page, `/?scenario=${scenarioNameOf(plan.code)}`)
   const pane = page.getByTestId("scenario-pane")

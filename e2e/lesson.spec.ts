@@ -11,7 +11,7 @@ import {
 import { viewports } from "./support/sample.ts"
 import { Terminal } from "./support/terminal.ts"
 
-test("a lesson by keyboard: open it, predict, run, read the measured explanation, and resume it by URL", async ({
+test("a lesson by keyboard: open it, predict, run, read the measured explanation, and resume it by URL @content", async ({
   page,
 }) => {
   await EngineDriver.open(page)

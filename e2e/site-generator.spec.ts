@@ -10,7 +10,7 @@ import { manifest } from "./support/host-page.ts"
 
 test.beforeEach(({ page }) => skipSlowMotion(page))
 
-test("the Hugo recipe gives a generated page a Run button and a cluster that follows its dark mode (needs Hugo)", async ({
+test("the Hugo recipe gives a generated page a Run button and a cluster that follows its dark mode (needs Hugo) @content", async ({
   page,
   baseURL,
 }, info) => {

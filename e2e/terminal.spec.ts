@@ -14,7 +14,7 @@ import { Terminal } from "./support/terminal.ts"
 
 const deployment = "kubernetes-bootcamp"
 
-test("the Kubernetes Basics tutorial: deploy, explore, expose, scale, update and roll back", async ({
+test("the Kubernetes Basics tutorial: deploy, explore, expose, scale, update and roll back @content", async ({
   cluster,
   terminal,
 }) => {

@@ -61,7 +61,7 @@ test("released browser storage resumes, keeps its originals, and moves to anothe
   await other.close()
 })
 
-test("a released progress file, which holds no cluster, resumes in a new one", async ({ page }) => {
+test("a released progress file, which holds no cluster, resumes in a new one @content", async ({ page }) => {
   await importAndResume(page, fixturePath("orrery-progress.json"))
   await expect(page.getByTestId("keep-notice")).toContainText("continue in a new one")
 })
@@ -92,7 +92,7 @@ test("the page requests persistent storage and reports a full quota", async ({ p
 })
 
 if (isSampled(0, 2))
-  test("a page written for the released embed API gets all its events", async ({ page }) => {
+  test("a page written for the released embed API gets all its events @content", async ({ page }) => {
     await page.context().route("**/released/**", (route) =>
       route.fulfill({
         path: fixturePath(

@@ -17,7 +17,9 @@ async function expectProgress(page: Page): Promise<void> {
   await expect(page.getByTestId("keep-notice")).toHaveCount(0)
 }
 
-test("browser storage: the exam, lessons, a drill's result, editor tabs and clusters continue", async ({ page }) => {
+test("browser storage: the exam, lessons, a drill's result, editor tabs and clusters continue @content", async ({
+  page,
+}) => {
   await openWithStorage(page, browserStorage)
   const exam = page.getByTestId("exam")
   await expect(exam).toContainText("CKAD")
@@ -58,14 +60,16 @@ test("browser storage: the exam, lessons, a drill's result, editor tabs and clus
   await expect(page.getByTestId("standing")).toHaveAttribute("data-state", "open")
 })
 
-test("a progress file resumes its lesson in its own cluster", async ({ page }) => {
+test("a progress file resumes its lesson in its own cluster @content", async ({ page }) => {
   await page.goto("/?lesson=none")
   await page.getByTestId("progress-file").setInputFiles(fixturePath("orrery-progress.json"))
   await expect(page.getByTestId("shelf")).toContainText("Progress imported")
   await expectProgress(page)
 })
 
-test("the grading window grades a result of a built-in drill, and only then loads the archive", async ({ page }) => {
+test("the grading window grades a result of a built-in drill, and only then loads the archive @content", async ({
+  page,
+}) => {
   const requests: string[] = []
   page.on("request", (request) => requests.push(request.url()))
   await page.goto("/?grade")
@@ -85,7 +89,7 @@ test("the grading window grades a result of a built-in drill, and only then load
 })
 
 if (isSampled(1, 2))
-  test("a page written for the embed API gets its events, buttons and views", async ({ page, context }) => {
+  test("a page written for the embed API gets its events, buttons and views @content", async ({ page, context }) => {
     await context.route("**/released/**", (route) => {
       const name = route
         .request()

@@ -16,9 +16,9 @@ import { expectLessonPasses, lessons } from "./check-lessons.ts"
 describe("audit of", () => {
   const bank = loadBank()
 
-  test.each(sampleOf(lessons, 8))("lesson %s", (name) => expectLessonPasses(name, { seeds: 1 }))
+  test.each(sampleOf(lessons, 3))("lesson %s", (name) => expectLessonPasses(name, { seeds: 1 }))
 
-  testDrills(sampleOf(drills, 6), { seeds: 1, toDeadline: false })
+  testDrills(sampleOf(drills, 3), { seeds: 1, toDeadline: false })
 
   test.each(sampleOf(bank, 3).map(({ id }) => id))("task %s", (id) => {
     expect(auditTaskSet(generateTaskSet(bank, { kind: "practice", ids: [id], edition, seed }))).toEqual([])

@@ -6,10 +6,11 @@ import { generate } from "./generate/generate.ts"
 
 const checks = [
   { title: "formatting", command: "oxfmt", options: ["--check"] },
-  { title: "types", command: "tsc", options: ["-b", "--pretty"] },
-  { title: "lint", command: "oxlint", options: [] },
   { title: "import directions", command: "depcruise", options: ["src", "e2e", "--config", "config/import-rules.js"] },
   { title: "dead code", command: "knip", options: ["--config", "config/knip.jsonc", "--treat-config-hints-as-errors"] },
+  // These use every core, so they come last, when `npm test` has built the site.
+  { title: "types", command: "tsc", options: ["-b", "--pretty"] },
+  { title: "lint", command: "oxlint", options: [] },
 ]
 
 /** Runs every check, even after a failure, and counts the results. */

@@ -1,4 +1,4 @@
-// `npm test`: runs the checks, the unit tests and the browser tests, and with `--content` also `npm run test:content`.
+// `npm test`: runs the checks, the unit tests and the browser tests, and with `--content` also the content tests.
 // It ends with what was skipped, and the line `N passed, M failed, K skipped`.
 import { spawn } from "node:child_process"
 import { once } from "node:events"
@@ -24,9 +24,9 @@ const build = spawn(process.execPath, ["e2e/support/test-site.ts"], { stdio: "in
 const built = once(build, "exit")
 const results: Results[] = [{ ...check(), skipped: [] }, runVitest("test")]
 await built
-results.push(runPlaywright())
+results.push(runPlaywright("test"))
 console.log(`\nThe checks, unit tests and browser tests took ${(process.uptime() / 60).toFixed(1)} minutes.`)
-if (options.content) results.push(runVitest("content"))
+if (options.content) results.push(runVitest("content"), runPlaywright("content"))
 
 const total = (outcome: "passed" | "failed"): number => results.reduce((sum, each) => sum + each[outcome], 0)
 const skipped = results.flatMap((each) => each.skipped)

@@ -11,8 +11,10 @@ export interface Results {
   readonly skipped: readonly string[]
 }
 
-/** `mode` selects the tests, as vitest.config.ts defines. */
-export function runVitest(mode: "test" | "content"): Results {
+/** The tests of `npm test`, or the content tests. */
+type Mode = "test" | "content"
+
+export function runVitest(mode: Mode): Results {
   const path = `e2e/output/vitest-${mode}.json`
   const options = ["run", `--mode=${mode}`, "--reporter=default", "--reporter=json", `--outputFile.json=${path}`]
   return runSuite("vitest", options, path, (report: JsonTestResults) => ({
@@ -25,11 +27,14 @@ export function runVitest(mode: "test" | "content"): Results {
   }))
 }
 
-export function runPlaywright(): Results {
+export function runPlaywright(mode: Mode): Results {
+  // Playwright empties its output folder, so the second run needs its own.
+  const selection =
+    mode === "content" ? ["--grep=@content", "--output=e2e/output/browser-content"] : ["--grep-invert=@content"]
   return runSuite(
     "playwright",
-    ["test", "--reporter=list,json"],
-    "e2e/output/playwright.json",
+    ["test", "--reporter=list,json", ...selection],
+    `e2e/output/playwright-${mode}.json`,
     ({ stats, suites }: JSONReport) => ({
       passed: stats.expected,
       failed: stats.unexpected + stats.flaky,
