@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
-import type { JsonObject } from "../../core/base/json.ts"
 import { inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
 import type { ScenarioFile } from "../../world/cluster/scenario-file.ts"
 import type { ExamResult, Grade } from "../protocol/grading.ts"
@@ -46,7 +45,7 @@ type Step = WorkerRequest | number
 
 /** Takes the quiz to its end through the page's protocol, and returns the points shown and the grader's row. */
 async function takeAndGrade(steps: readonly Step[]): Promise<{ shown: number | undefined; row: Grade }> {
-  const page = await new FakePage(1).boot(quiz.topology.seed, quiz.topology as unknown as JsonObject)
+  const page = await new FakePage(1).boot(quiz.topology.seed, quiz.topology)
   for (const step of [...steps, 22]) {
     if (typeof step === "number") {
       page.send({ type: "pace", playing: true, speed: 100 })

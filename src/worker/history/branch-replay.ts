@@ -74,7 +74,7 @@ class OutputLog {
   #total = 0
 
   constructor(inputs: readonly Input[]) {
-    for (const { body } of inputs) if (body.type === "terminal/line") this.#printed.set((body as TerminalInput).run, 0)
+    for (const { body } of inputs) if (body.type === "terminal/line") this.#printed.set(body.run, 0)
   }
 
   add(outputs: readonly Json[], at: Micros): void {

@@ -5,7 +5,6 @@ import { engineId, replay } from "../../world/cluster/cluster.ts"
 import { laptopOf } from "../../world/cluster/hosts.ts"
 import { defaultTopology, type Topology } from "../../world/cluster/topology.ts"
 import type { Input } from "../../core/sim/recording.ts"
-import type { JsonObject } from "../../core/base/json.ts"
 import { actorId, type ActorId, type Body, type HostId } from "../../core/sim/types.ts"
 import type { TerminalInput } from "../../machine/shell/terminal.ts"
 import type { History } from "./history.ts"
@@ -72,7 +71,7 @@ function inputOf({ type, by }: LearnerAction, run: number): [ActorId, Body] {
       {
         type: "net/rule",
         rule: { id: "cut", from: [`node-${1 + (by % 3)}`], to: ["*"], effect: { type: "partition" } },
-      } as Body,
+      },
     ]
   return [actorId((2 + (by % 3)) as HostId, 0), { type: faults[by % faults.length], process: "kubelet" } as Body]
 }
@@ -84,7 +83,7 @@ const freshReplayHash = (inputs: readonly Input[], until: Micros): string => {
       engine: engineId,
       seed: topology.seed,
       epochMicros,
-      topology: topology as unknown as JsonObject,
+      topology,
       inputs,
     },
     until,
@@ -165,7 +164,7 @@ class ModelSession {
     const { now, branch, end } = history
     const hash = await history.hash()
     const scratch = await history.scratch(branch.id, Math.round((end * by) / 999) as Micros, () => Promise.resolve())
-    scratch.input(actorId(2 as HostId, 0), { type: "host/crash" } as Body)
+    scratch.input(actorId(2 as HostId, 0), { type: "host/crash" })
     while (await scratch.advance((scratch.now + seconds(5)) as Micros, 1_000));
     scratch.close()
     expect([history.now, history.branch, await history.hash()]).toEqual([now, branch, hash])

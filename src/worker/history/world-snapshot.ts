@@ -1,5 +1,5 @@
 import { fingerprint } from "../../core/base/hash.ts"
-import { equalJson, type Json } from "../../core/base/json.ts"
+import { equalJson } from "../../core/base/json.ts"
 import { never, type Micros } from "../../core/base/time.ts"
 import { snapshotFormat } from "../../world/cluster/snapshot-format.ts"
 import type { Topology } from "../../world/cluster/topology.ts"
@@ -35,7 +35,7 @@ export function isOnTheWay(snapshot: WorldSnapshot, { topology, epochMicros, inp
     kernel.now <= until &&
     kernel.now < (inputs[inputCount]?.at ?? never) &&
     snapshot.epochMicros === epochMicros &&
-    equalJson(snapshot.topology as unknown as Json, topology as unknown as Json) &&
+    equalJson(snapshot.topology, topology) &&
     snapshot.inputsHash === hashInputs(inputs.slice(0, inputCount))
   )
 }

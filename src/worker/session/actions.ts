@@ -76,14 +76,14 @@ function ofMachine(action: MachineAction, hosts: readonly HostEntry[]): InputRes
   if ("process" in action) {
     if (!processesFor(host.spec, action.type).includes(action.process))
       return { refused: because("process/none", { host: action.host, process: action.process }) }
-    return toHost(index, { type: action.type, process: action.process } as Body)
+    return toHost(index, { type: action.type, process: action.process })
   }
   if (action.type === "link/partition")
     return toFabric({
       type: "net/rule",
       rule: { id: `partition/${action.host}`, from: [action.host], to: ["*"], effect: { type: "partition" } },
-    } as Body)
-  if (action.type === "link/heal") return toFabric({ type: "net/unrule", id: `partition/${action.host}` } as Body)
+    })
+  if (action.type === "link/heal") return toFabric({ type: "net/unrule", id: `partition/${action.host}` })
   return toHost(index, { type: action.type })
 }
 

@@ -1,5 +1,4 @@
 import { assert } from "../../core/base/assert.ts"
-import type { JsonObject } from "../../core/base/json.ts"
 import { epochMicros, headStart } from "../../world/cluster/epoch.ts"
 import type { Topology } from "../../world/cluster/topology.ts"
 import type { SnapshotBytes } from "../protocol/snapshot.ts"
@@ -11,7 +10,7 @@ const eventsPerPoll = 200
 
 /** Runs a new cluster's first minute as a session would, and returns its snapshot. */
 export async function bootSnapshot(topology: Topology): Promise<SnapshotBytes> {
-  const options = newWorldOptions(topology.seed, topology as unknown as JsonObject)
+  const options = newWorldOptions(topology.seed, topology)
   const world = await openWorld(options, { workers: () => 1, openRemoteShards: () => [] })
   assert(!("error" in world), "a topology that was read is valid")
   const observed = new ObservedHistory(world.history, () => Promise.resolve())

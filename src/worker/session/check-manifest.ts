@@ -155,7 +155,7 @@ function quantityPath(value: Json | undefined, path = ""): string | undefined {
   if (typeof value !== "object" || value === null) return undefined
   const pathOf = (key: string): string => (Array.isArray(value) ? `${path}[${key}]` : path ? `${path}.${key}` : key)
   return Object.entries(value)
-    .map(([key, each]) => quantityPath(each as Json, pathOf(key)))
+    .map(([key, each]) => quantityPath(each, pathOf(key)))
     .find((found) => found !== undefined)
 }
 
@@ -174,7 +174,7 @@ function notes(kind: Kind, object: ApiObject, options: CheckOptions): readonly C
   const unsimulated = notSimulatedIn(kind, object).map(({ path, why }) => info(path, `not simulated: ${why}`))
   if (kind.podSpec === "") return unsimulated
   const images = ["initContainers", "containers"].flatMap((list) =>
-    listAt(object as unknown as JsonObject, ...kind.podSpec.split("."), list).flatMap((container, i) =>
+    listAt(object, ...kind.podSpec.split("."), list).flatMap((container, i) =>
       imageNotes(`${kind.podSpec}.${list}[${i}].image`, textAt(container, "image"), options),
     ),
   )

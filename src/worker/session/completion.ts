@@ -130,7 +130,7 @@ function surroundingsIn(
         : []
     },
     containers(pod, namespace) {
-      const object = objectAt(kernel, `pods/${namespace}/${pod}`) as unknown as Pod | undefined
+      const object = objectAt(kernel, `pods/${namespace}/${pod}`) as Pod | undefined
       return [...(object?.spec.containers ?? []), ...(object?.spec.initContainers ?? [])].map(({ name }) => name)
     },
   }

@@ -1,5 +1,4 @@
 import { expect, onTestFinished, test, vi } from "vitest"
-import type { JsonObject } from "../../core/base/json.ts"
 import { seconds } from "../../core/base/time.ts"
 import { examText, scenarioOf } from "../fixtures/exam.ts"
 import { FakePage } from "../fixtures/page.ts"
@@ -8,7 +7,7 @@ import type { WorkerRequest } from "../protocol/protocol.ts"
 
 async function startExam(text: string): Promise<FakePage> {
   const { topology, script, seed } = scenarioOf(text)
-  const page = await new FakePage(1).boot(topology.seed, topology as unknown as JsonObject)
+  const page = await new FakePage(1).boot(topology.seed, topology)
   page.send({
     type: "play",
     input: { type: "play/start", script, seed, student: "a" },

@@ -141,7 +141,7 @@ function* change(actions: readonly Action[], micros: Micros): Measurement<void> 
 
 async function readerOf(world: ShardedWorld, lines: CommandResults): Promise<MeasurementReader> {
   const { kernel } = localOf(world)
-  lines.add(kernel.takeOutputs() as unknown as readonly TerminalOutput[])
+  lines.add(kernel.takeOutputs() as readonly TerminalOutput[])
   const trafficSeries = await world.trafficSeries()
   return {
     ...clusterSnapshot(kernel, []),

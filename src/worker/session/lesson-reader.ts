@@ -1,4 +1,3 @@
-import type { JsonObject } from "../../core/base/json.ts"
 import { readSaved } from "../../world/cluster/recording/read.ts"
 import { readScenarioFile } from "../../world/cluster/scenario-file.ts"
 import { startedScenarioIn, writeScenario, writeSolution } from "../../world/cluster/scenario-export.ts"
@@ -41,7 +40,7 @@ export function handleLessonRequest(request: LessonRequest): LessonResponse {
       ...writeScenario(saved.value, request.from),
       setup: started && {
         name: "",
-        cluster: started.topology as unknown as JsonObject,
+        cluster: started.topology,
         script: started.script,
         seed: started.seed,
       },

@@ -67,12 +67,12 @@ export class Outbox {
   add(outputs: readonly Json[]): void {
     for (const output of outputs) {
       const { type, run } = (output ?? {}) as { readonly type?: string; readonly run?: string }
-      if (type === "host/lost") this.#lose(output as unknown as HostLost)
+      if (type === "host/lost") this.#lose(output as HostLost)
       if (!type?.startsWith("terminal/") || run === undefined) continue
       if (!this.#open.has(run) && !(type === "terminal/out" && this.#withJobs.has(run))) continue
       if ("jobs" in (output as object)) this.#withJobs.add(run)
       if (type === "terminal/end") this.#open.delete(run)
-      this.#push(output as unknown as TerminalOutput)
+      this.#push(output as TerminalOutput)
     }
     if (this.#size > waitingMax) this.#cut()
   }

@@ -1,5 +1,5 @@
 import { listAt, numberAt, textAt } from "../../core/base/json-path.ts"
-import type { Json, JsonObject } from "../../core/base/json.ts"
+import type { Json } from "../../core/base/json.ts"
 import type { Table } from "../../core/base/table.ts"
 import type { RunnerState } from "../scenarios/run-state.ts"
 import type { TerminalOutput } from "../../machine/shell/terminal.ts"
@@ -15,7 +15,7 @@ const stateMax = 100
 
 /** Notes how each command ends. The exit code alone would hide the failure in `kubectl delete pod x; sleep 1`. */
 export function noteOutcome(notes: Table<string, string>, value: Json): void {
-  const output = value as unknown as TerminalOutput | null
+  const output = value as TerminalOutput | null
   if (output?.type === "terminal/out" && output.stream === "stderr" && /^error\b/im.test(output.text))
     notes.set(`errors/${output.run}`, " with errors")
   if (output?.type === "terminal/end")
@@ -37,7 +37,7 @@ function commandsIn(
 /** The resulting state: goals, and the readiness of the user's workloads and of Nodes. */
 function stateOf(kernel: Kernel): ReadonlyMap<string, string> {
   const state = new Map<string, string>()
-  const objects = (plural: string) => servedUnder(kernel, `/registry/${plural}/`) as unknown as readonly JsonObject[]
+  const objects = (plural: string) => servedUnder(kernel, `/registry/${plural}/`)
   const runner = kernel.inspect("director")[0] as RunnerState | undefined
   for (const [name, goal] of runner?.runState?.goals.entries() ?? [])
     state.set(`Goal ${name}`, goal.state === "passed" || goal.state === "failed" ? goal.state : "undecided")

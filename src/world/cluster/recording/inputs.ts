@@ -148,9 +148,9 @@ function readBody(outer: FieldReader, tracker: InputTracker, to: ActorId): Body 
         line: fields.text("line", lineMax),
         ...optional(fields, "stdin", yamlCharactersMax),
         ...optional(fields, "shell", runMax),
-      } as Body
+      }
     case "terminal/type":
-      return { type, run: fields.text("run", runMax), text: fields.text("text", yamlCharactersMax) } as Body
+      return { type, run: fields.text("run", runMax), text: fields.text("text", yamlCharactersMax) }
     case "terminal/edited":
     case "terminal/downloaded":
       return {
@@ -158,19 +158,19 @@ function readBody(outer: FieldReader, tracker: InputTracker, to: ActorId): Body 
         run: fields.text("run", runMax),
         text: fields.get("text") === null ? null : fields.text("text", yamlCharactersMax),
         ...(type === "terminal/edited" && fields.get("staysOpen") === true && { staysOpen: true }),
-      } as Body
+      }
     case "terminal/interrupt":
     case "terminal/eof":
-      return { type, run: fields.text("run", runMax) } as Body
+      return { type, run: fields.text("run", runMax) }
     case "net/rule":
       return {
         type,
         rule: readRule(
           new FieldReader(fields.pathOf("rule"), fields.get("rule"), ["id", "from", "to", "oneWay", "effect"]),
         ),
-      } as Body
+      }
     case "net/unrule":
-      return { type, id: fields.text("id", 300) } as Body
+      return { type, id: fields.text("id", 300) }
     case "traffic/start":
     case "traffic/stop":
     case "traffic/rate":

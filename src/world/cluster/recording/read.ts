@@ -130,7 +130,7 @@ function readWorld(fields: FieldReader): { readonly head: Head; readonly machine
     engine: fields.text("engine", 100),
     seed,
     epochMicros: fields.integer("epochMicros", 0, epochMax),
-    topology: topology as unknown as JsonObject,
+    topology,
   }
   return { head, machines: () => new InputTracker(topology, hostsOf(topology)) }
 }

@@ -68,5 +68,5 @@ it.each([
   [[{ type: "traffic/stop", id: "web" }], "input.body.type: action rejected: flow/none web"],
   [Array.from({ length: 3 }, (_, i) => ({ ...start, id: `f${i}`, rate: 8_000 })), "flow/total 20000 24000"],
 ] as const)("rejects %j and names the field", (bodies, problem) => {
-  expect(validate(...(bodies as unknown as readonly Json[]))).toContain(problem)
+  expect(validate(...bodies)).toContain(problem)
 })
