@@ -1,6 +1,10 @@
 import { expect, test } from "vitest"
 import type { Body } from "../../core/sim/types.ts"
+import type { Lesson } from "../../teaching/lessons/contract.ts"
 import type { LessonRecord } from "../../teaching/lessons/progress.ts"
+import { readLesson } from "../../teaching/lessons/read/lesson.ts"
+import { stepIds } from "../../teaching/lessons/step-ids.ts"
+import { setupId } from "../../teaching/lessons/versions.ts"
 import { courseFiles, takeLesson, type Work } from "../fixtures/class.ts"
 import type { LessonWork, Verification } from "../protocol/class-sheet.ts"
 import { verify } from "./verify.ts"
@@ -131,4 +135,20 @@ test("an invalid lesson is an error", () => {
   expect(verified(complete, { files: {} })).toEqual({
     error: expect.stringContaining('"spaces" could not be graded: the lesson is invalid'),
   })
+})
+
+test("a lesson that was begun in an earlier release is graded as that release had it", () => {
+  const files = { "lesson.md": text }
+  const begun = readLesson(files) as Lesson
+  const record = { ...recordOf(complete), steps: stepIds(begun), setup: setupId(begun) }
+  const latest = { "lesson.md": text.replace("nodes: 1", "nodes: 2").replace("'two'", "'three'") }
+  expect(verified(complete, { record, files: latest, released: [{ release: "0.1.0", files }] })).toMatchObject({
+    points: 2,
+    notes: ["graded against this lesson as Orrery 0.1.0 had it"],
+  })
+})
+
+test("a goal counts if it passes within minutes of the last save", () => {
+  const files = { "lesson.md": text.replace("id: second,", "id: second, stable: 5m,") }
+  expect(verified(complete, { files })).toMatchObject({ points: 2 })
 })

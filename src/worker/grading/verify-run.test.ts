@@ -250,3 +250,33 @@ describe("an exam", () => {
     expect(verified(recorded(borrowed), [candidate(exam())])).toMatchObject({ isEdited: true })
   })
 })
+
+test("a task of a timed exam passes only with all of its checks", () => {
+  const check = (name: string): string => `{text: a, points: 1, expect: "exists('Namespace', '${name}')"}`
+  const task = (name: string, ...checks: readonly string[]): string =>
+    `{name: ${name}, title: A, text: a, checks: [${checks.map(check).join()}]}`
+  const timed = drill.replace(
+    /goals:[^]*/,
+    `minutes: 1\n  tasks: [${task("a", "one")}, ${task("a-b", "one", "two")}]\n`,
+  )
+  expect(verified(recorded(start(timed, "Ann Lee"), create("one")), [candidate(timed)])).toMatchObject({
+    points: 2,
+    steps: [
+      { id: "a", passed: true },
+      { id: "a-b", passed: false },
+    ],
+  })
+})
+
+test("a command on a machine that the instructor's cluster lacks is flagged", () => {
+  const saved = recorded(start(drill), (cluster) => void cluster.command("true", { host: "node-1" }))
+  expect(verified(saved, [candidate(drill.replace("nodes: 1", "nodes: 0"))])).toMatchObject({
+    notes: [expect.stringContaining("which the scenario's cluster does not have")],
+  })
+})
+
+test("a recording that goes on for days is replayed only to the end of its scenario", () => {
+  const end = seconds(3 * 86_400)
+  const branches = solved.branches.map((branch) => ({ ...branch, end }))
+  expect(verified({ ...solved, now: end, branches })).toMatchObject({ points: 5, flags: [] })
+})

@@ -55,6 +55,8 @@ test("what is restored is in the next backup, and follows a cluster that got ano
   const same = {
     editor: { scratch: "text", tabs: [] },
     settings: { theme: "dark" },
+    drafts: [{ scenario: "kind: Scenario", solution: "", manifests: {} }],
+    imports: [{ key: "syllabus", position: 1, files: {}, syllabus: { weeks: [] } }],
     history: { laptop: ["ls"], node: ["ps"] },
   }
   const taskMarks = ["a", "own"].map((cluster) => ({ cluster, flagged: ["theirs"] }))

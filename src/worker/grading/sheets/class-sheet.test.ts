@@ -200,3 +200,21 @@ test.each([
 ])("the account leezoe with the name %j is shown as %s", (student, label) => {
   expect(labelOf({ student, account: { platform: "Canvas", name: "leezoe", id: "1" } })).toBe(label)
 })
+
+test.each([
+  [{ diagnosis: { incident: "A1-5" } }, "", "other incidents"],
+  [{}, "incident-a1-5", "other incidents"],
+  [{ taskSet: "practice-a5_one" }, "", "other exams"],
+  [{ taskSet: "unknown" }, "", "quiz"],
+])("a run of %j named %j may belong to %s", async (script, scenario, assignment) => {
+  const saved = { sitting: { scenario }, branches: [{ inputs: [{ body: { type: "play/start", script } }] }] }
+  const requests: VerifyRequest[] = []
+  await gradeClass(
+    course,
+    [file("Ann", [{ saved }])],
+    poolOf((request) => work({ points: requests.push(request) })),
+  )
+  expect(requests).toMatchObject([
+    { candidates: [{ assignment: "quiz" }, ...(assignment === "quiz" ? [] : [{ assignment, isUnassigned: true }])] },
+  ])
+})

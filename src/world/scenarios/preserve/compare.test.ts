@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { aspectsOf, harmOf, objectOf } from "../../../dev/testing/preserve.ts"
 import { handworkIn } from "./handwork.ts"
-import { isManaged } from "./inventory.ts"
+import { inventoryOf, isManaged } from "./inventory.ts"
 
 const terminating = "metadata: {deletionTimestamp: '2026-01-01T00:00:00Z'}"
 const defaultClass = "metadata: {annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}"
@@ -208,4 +208,17 @@ test.each([
   ),
 ])("an object with %s is not compared", (fields) => {
   expect(isManaged(objectOf("Secret", fields))).toBe(true)
+})
+
+test("custom resources and every kind that a learner configures are compared", () => {
+  const objects = ({ kind }: { readonly kind: string }) => [{ kind, metadata: { name: "leases" }, spec: {} }]
+  // Each kind has one object. The definition names Leases, which stand for a custom kind.
+  const compared = inventoryOf({ objects } as never).map(({ kind }) => kind)
+  const expected = `Namespace Node Deployment StatefulSet DaemonSet ReplicaSet CronJob Job Pod Service ConfigMap Secret
+    ServiceAccount PersistentVolumeClaim PersistentVolume StorageClass PriorityClass NetworkPolicy ResourceQuota LimitRange
+    PodDisruptionBudget HorizontalPodAutoscaler Ingress IngressClass ValidatingWebhookConfiguration
+    MutatingWebhookConfiguration ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding MutatingAdmissionPolicy
+    MutatingAdmissionPolicyBinding RuntimeClass CSIDriver CustomResourceDefinition Role ClusterRole RoleBinding
+    ClusterRoleBinding Endpoints EndpointSlice Lease`
+  expect(new Set(compared)).toEqual(new Set(expected.split(/\s+/)))
 })

@@ -433,3 +433,8 @@ describe("a machine", () => {
     expect(goalAfter(write(after), {}, cluster)?.state).toBe(state)
   })
 })
+
+test("a volume that may be deleted may lose its files", () => {
+  const command = "kubectl delete pv notes && ssh node-1 rm /srv/notes/today.txt"
+  expect(goalAfter(command, { allow: ["PersistentVolume/notes deleted"] })?.state).toBe("passed")
+})
