@@ -160,7 +160,7 @@ describe("a save", () => {
 
   test.each(["memory", "evictable"])("shows the notice %j once in a browser, and never over another", async (say) => {
     fakeDatabases.isBlocked = say === "memory"
-    browser.persist.mockRejectedValue(new Error("missing"))
+    vi.spyOn(navigator.storage, "persist").mockRejectedValue(new Error("missing"))
     const notices = []
     for (const notice of [{ say: "linked", values: {} } as const, undefined, undefined]) {
       const page = await loadPage()
@@ -173,13 +173,14 @@ describe("a save", () => {
   })
 
   test("asks for persistent storage once, when there is work to lose", async () => {
+    const persist = vi.spyOn(navigator.storage, "persist")
     const page = await loadPage()
     await page.saveNow(withInputs({ type: "play/start" }, { type: "browser/open" }))
     await page.saveNow(withInputs({ type: "play/start", script: { lesson: firstLesson } }, { type: "terminal/line" }))
-    expect(browser.persist).not.toHaveBeenCalled()
+    expect(persist).not.toHaveBeenCalled()
     for (const type of ["play/answer", "terminal/line"]) {
       await page.saveNow(withInputs({ type: "play/start" }, { type }))
-      expect(browser.persist).toHaveBeenCalledOnce()
+      expect(persist).toHaveBeenCalledOnce()
     }
     expect(page.state().isEvictable).toBe(false)
   })

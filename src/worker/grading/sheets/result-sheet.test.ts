@@ -115,3 +115,10 @@ test("a pool keeps the order of its requests, and replaces a thread that has die
   expect([start.mock.calls.length, close.mock.calls.length]).toEqual([3, 3])
   expect(onProgress).toHaveBeenLastCalledWith(3, 3)
 })
+
+test("a result file reaches the grader as it is, and a damaged hand-in file as an error", async () => {
+  const grade = vi.fn<(submission: Submission) => Grade>(() => row({}))
+  const result = { file: "a", text: '{"kind": "ExamResult"}' }
+  await gradedBy(grade, [result, { file: "b", text: '{"kind": "OrreryHandIn"' }])
+  expect(grade.mock.calls).toEqual([[result], [{ file: "b", error: "the file is damaged or incomplete" }]])
+})
