@@ -75,7 +75,7 @@ export function* isExternal(authority: AuthorityName): Step<boolean> {
   return !(yield* exists(keyPath(authority)))
 }
 
-/** Issues the certificate again for a year, with the same key, subject and names. */
+/** Issues the certificate again for a year, with the same subject and names. Unlike kubeadm, it keeps the key. */
 export function* renew({ path, authority }: Renewable): Step<"renewed" | "missing" | "external"> {
   const current = yield* certificateIn(path)
   if (!current) return "missing"
