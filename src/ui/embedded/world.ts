@@ -2,7 +2,7 @@ import type { Micros } from "../../core/base/time.ts"
 import type { CommandResult } from "../../worker/protocol/embed.ts"
 import { translateMessage } from "../../messages/format.ts"
 import type { WorkerResponse, EngineHandle } from "../../worker/protocol/protocol.ts"
-import { headStart, type Saved } from "../../worker/protocol/time.ts"
+import { headStart, type Saved, type Source } from "../../worker/protocol/time.ts"
 import { openPage } from "../controls/open-page.ts"
 import { setDirection } from "../diagram/direction.ts"
 import { showView } from "../state/diagram-view.ts"
@@ -35,20 +35,24 @@ export function openFromOptions(engine: EngineHandle, options: EmbedOptions, ses
   let isNew = true
   /** The latest save, in memory only. An embed stores nothing, but resumes from this if its engine hangs. */
   let lastSave: Saved | undefined
+  const replay = (source: Source): void => {
+    savedClusters.setState({ isOpeningLink: true })
+    openSource(source)
+  }
   const begin = (): void => {
     dropQueued()
     readerFiles.clear()
     showView(options.view)
     setDirection("embed", options.diagram)
     if (lesson !== undefined || scenario !== undefined) void openContent(options)
-    else if (link !== undefined) openSource({ type: "link", link })
-    else if (recording !== undefined) openSource({ type: "file", text: recording })
+    else if (link !== undefined) replay({ type: "link", link })
+    else if (recording !== undefined) replay({ type: "file", text: recording })
     else openEmpty(options)
   }
   engine.listen((response: WorkerResponse) => {
     if (response.type === "booted") {
       isStarting = true
-      savedClusters.setState({ until: response.until })
+      savedClusters.setState({ until: response.until, isOpeningLink: false })
       // Only a new world gets the manifest. One that is restored from a session or resumed after a failure already has
       // it.
       isNew = !restoring && (response.until === undefined || (link ?? recording) !== undefined)
@@ -57,11 +61,11 @@ export function openFromOptions(engine: EngineHandle, options: EmbedOptions, ses
       if (manifest !== undefined && isNew) pace(false, 1)
     }
     if (response.type === "replaced") {
-      // The engine hung and was replaced. If it was replaying a recording (`until` is set), open an empty cluster,
+      // The engine hung and was replaced. If it was replaying a recording, open an empty cluster,
       // because the same replay might hang again.
-      const { until } = savedClusters.getState()
-      savedClusters.setState({ until: undefined })
-      if (until !== undefined) return openEmpty(options)
+      const { until, isOpeningLink } = savedClusters.getState()
+      savedClusters.setState({ until: undefined, isOpeningLink: false })
+      if (until !== undefined || isOpeningLink) return openEmpty(options)
       return lastSave ? restartFromSave(lastSave) : begin()
     }
     if (response.type === "failed") emitHostEvent({ type: "failed", message: response.message })
@@ -72,7 +76,10 @@ export function openFromOptions(engine: EngineHandle, options: EmbedOptions, ses
     }
     if (response.type === "refused" && response.unopened) {
       restoring = undefined
-      savedClusters.setState({ notice: { say: "unreadable", values: { message: whyRefused(response.why) } } })
+      savedClusters.setState({
+        isOpeningLink: false,
+        notice: { say: "unreadable", values: { message: whyRefused(response.why) } },
+      })
       continueWithoutContent(options, whyRefused(response.why))
     }
   })

@@ -66,7 +66,8 @@ export function OpeningProgress() {
   const now = useWorld((state) => state.now)
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
   // The recording of another engine is retimed first, so its length is not known at once.
-  const isOpening = useSavedClusters((state) => state.openingId !== undefined) || until !== undefined
+  const isOpening =
+    useSavedClusters((state) => state.isOpeningLink || state.openingId !== undefined) || until !== undefined
   const late = useDelayedFlag(isOpening, delayMillis)
   if (!isOpening || !late) return null
   return (

@@ -1,7 +1,7 @@
 import type { Json } from "../../core/base/json.ts"
 import type { Micros } from "../../core/base/time.ts"
 import type { Replayed, TerminalRecord } from "../protocol/lecture.ts"
-import type { TerminalInput, TerminalOutput } from "../../machine/shell/terminal.ts"
+import type { TerminalOutput } from "../../machine/shell/terminal.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import type { Input } from "../../core/sim/recording.ts"
 import { hostOf } from "../../core/sim/types.ts"
@@ -56,8 +56,7 @@ export async function replayBranch(
   }
 }
 
-function echoOf({ at, to, body }: Input, kernel: Kernel): TerminalRecord[] {
-  const input = body as TerminalInput
+function echoOf({ at, to, body: input }: Input, kernel: Kernel): TerminalRecord[] {
   if (input.type === "terminal/type") return [{ type: "text", at, run: input.run, text: input.text }]
   if (input.type === "terminal/interrupt") return [{ type: "text", at, run: input.run, text: "^C\n" }]
   if (input.type !== "terminal/line") return []

@@ -96,13 +96,17 @@ describe("a saved cluster", () => {
     ["another topology", () => ({ from: edited('"clientLimits":true', '"clientLimits":false') })],
     ["another command", () => ({ from: edited("run web", "run api") })],
     ["one more command before the snapshot", () => ({ from: edited(`"at":${snapshotAt + 1}`, `"at":${snapshotAt}`) })],
-    ["a save of another engine", () => ({ from: asSaved({ engine: "0123456789abcdef" }) })],
     ["a file", () => ({ from: { type: "file", text: JSON.stringify(saved) } })],
   ])("is replayed given %s", async (_, given) => {
     const { from = asSaved({}), bytes = snapshot } = given()
     const responses = await firstResponses({ type: "open", from, snapshot: bytes })
     expect(responses).toMatchObject([{ type: "booted" }])
     expect(responses[0]).not.toHaveProperty("restoredAt")
+  })
+
+  test("is replayed if another engine saved it", async () => {
+    const from = asSaved({ engine: "0123456789abcdef" })
+    expect(await ask(new FakePage(1), { type: "open", from, snapshot }, "booted")).not.toHaveProperty("restoredAt")
   })
 })
 

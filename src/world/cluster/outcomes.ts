@@ -29,8 +29,9 @@ function commandsIn(
   return inputs.flatMap(({ number, to, body }) => {
     // In a cluster that runs in two workers, only the other one knows how a command on a node ended.
     if (!kernel.owns(hostOf(to))) return []
-    const { run = "", line } = body as { readonly run?: string; readonly line?: string }
-    return line === undefined ? [] : [{ number, line, outcome: kernel.outcomes.get(`end/${run}`) }]
+    return body.type === "terminal/line"
+      ? [{ number, line: body.line, outcome: kernel.outcomes.get(`end/${body.run}`) }]
+      : []
   })
 }
 

@@ -21,7 +21,7 @@ function replaceScript(saved: Saved, from: Json, to: Json): Saved {
   const branches = saved.branches.map((branch) => ({
     ...branch,
     inputs: branch.inputs.map((input) => {
-      const { script = null } = input.body as { readonly script?: Json }
+      const script = "script" in input.body ? input.body.script : null
       return equalJson(script, from) ? { ...input, body: { ...input.body, script: to } as typeof input.body } : input
     }),
   }))

@@ -33,9 +33,11 @@ export async function startAssignment(host: PackageHost): Promise<boolean> {
   setStudent(host.student)
   const isFirst = !hasStarted
   hasStarted = true
-  return assignment.kind === "lesson"
+  const isOpen = await (assignment.kind === "lesson"
     ? startLesson(host, assignment, isFirst)
-    : startScenario(host, assignment, isFirst)
+    : startScenario(host, assignment, isFirst))
+  if (isFirst) hasStarted = isOpen
+  return isOpen
 }
 
 /** The LMS has a result for each assignment and leads from one to the next, so the frame offers no other. */

@@ -50,7 +50,8 @@ export class Waits {
     const wasRewoundInto = isBeforeFork && !(this.#undone && followsInShell(this.#undone, command))
     if (followsInShell(input, command) && !wasRewoundInto) return "yes"
     // Without outcomes, as in the state of a SCORM package, a guess cannot be checked. Students submit at the prompt.
-    if (hadEnded === undefined && body.type === "play/submit") return "yes"
+    const isLastAction = this.#lastInputTo.get(command.run) === number - 1
+    if (hadEnded === undefined && body.type === "play/submit" && isLastAction) return "yes"
     return hadEnded ? "maybe" : "no"
   }
 }
