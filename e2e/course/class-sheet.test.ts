@@ -7,7 +7,6 @@ import { examText, scenarioOf, takeExam } from "../../src/worker/fixtures/exam.t
 import { classCsv, remarksOf } from "../../src/worker/grading/sheets/class-report.ts"
 import { gradeClass, labelOf } from "../../src/worker/grading/sheets/class-sheet.ts"
 import { verify } from "../../src/worker/grading/verify.ts"
-import { isSampled } from "../support/sample.ts"
 
 function sheetOf(
   files: Readonly<Record<string, string>>,
@@ -108,51 +107,47 @@ test("copied work is flagged on both sides, also with new ids and dates", async 
   })
 })
 
-if (isSampled(0, 3))
-  test("a classmate's exam with the name changed does not replace the student's own run", async () => {
-    const own = takeExam(scenarioOf(examText), "Bo", () => {}).recording
-    const renamed = JSON.parse(JSON.stringify(solved.recording).replaceAll("Zoë", "Bo")) as typeof own
-    const clusters = [own, renamed].map((saved, i) => ({ id: `run-${i}`, saved }))
-    expect(summaryOf(await sheetOf({ "b.json": handIn("Bo", { lessons: {}, clusters }) }))).toEqual({
-      Bo: ["quiz 0/5", "quiz: in a run that does not count, the recorded seed does not belong to this name"],
-    })
+test("a classmate's exam with the name changed does not replace the student's own run", async () => {
+  const own = takeExam(scenarioOf(examText), "Bo", () => {}).recording
+  const renamed = JSON.parse(JSON.stringify(solved.recording).replaceAll("Zoë", "Bo")) as typeof own
+  const clusters = [own, renamed].map((saved, i) => ({ id: `run-${i}`, saved }))
+  expect(summaryOf(await sheetOf({ "b.json": handIn("Bo", { lessons: {}, clusters }) }))).toEqual({
+    Bo: ["quiz 0/5", "quiz: in a run that does not count, the recorded seed does not belong to this name"],
   })
+})
 
-if (isSampled(0, 3))
-  test("a student's files are merged, and restarting a completed lesson loses nothing", async () => {
-    const restarted: Work = {
-      lessons: { spaces: { ...half.lessons["spaces"]!, attempts: 2, doneAt: 1 } },
-      clusters: [...half.clusters, ...done.clusters],
-    }
-    const sheet = await sheetOf({
-      "zoe_7_1001_zoe.hand-in.json": handIn("Zoë", half, 1),
-      "zoe_LATE_7_1002_zoe.hand-in-1.json": handIn("ZOË", restarted, 2),
-      "mail/zoe.result.json": JSON.stringify(solved),
-    })
-    expect(summaryOf(sheet)).toEqual({ ZOË: ["spaces 2/2", "quiz 5/5"] })
+test("a student's files are merged, and restarting a completed lesson loses nothing", async () => {
+  const restarted: Work = {
+    lessons: { spaces: { ...half.lessons["spaces"]!, attempts: 2, doneAt: 1 } },
+    clusters: [...half.clusters, ...done.clusters],
+  }
+  const sheet = await sheetOf({
+    "zoe_7_1001_zoe.hand-in.json": handIn("Zoë", half, 1),
+    "zoe_LATE_7_1002_zoe.hand-in-1.json": handIn("ZOË", restarted, 2),
+    "mail/zoe.result.json": JSON.stringify(solved),
   })
+  expect(summaryOf(sheet)).toEqual({ ZOË: ["spaces 2/2", "quiz 5/5"] })
+})
 
-if (isSampled(1, 3))
-  test("an account that submits another student's file keeps its own row", async () => {
-    const sheet = await sheetOf({
-      "x.zip/Zoë_1_assignsubmission_file/a.json": handIn("Zoë", half),
-      "x.zip/Bo_2_assignsubmission_file/a.json": handIn("Zoë", half),
-    })
-    expect(summaryOf(sheet)["Bo (Zoë)"]).toEqual([
-      "spaces 1/2",
-      "the account Zoë handed in a file under the same name",
-      "spaces: the same work was handed in by Zoë",
-    ])
+test("an account that submits another student's file keeps its own row", async () => {
+  const sheet = await sheetOf({
+    "x.zip/Zoë_1_assignsubmission_file/a.json": handIn("Zoë", half),
+    "x.zip/Bo_2_assignsubmission_file/a.json": handIn("Zoë", half),
   })
+  expect(summaryOf(sheet)["Bo (Zoë)"]).toEqual([
+    "spaces 1/2",
+    "the account Zoë handed in a file under the same name",
+    "spaces: the same work was handed in by Zoë",
+  ])
+})
 
-if (isSampled(2, 3))
-  test("in a syllabus, a drill counts only with the student's own seed", async () => {
-    const drill = examText.replace("  exam: {}\n", "")
-    const { hash: _hash, ...saved } = solved.recording
-    const inExamMode = handIn("Zoë", { lessons: {}, clusters: [{ id: "run", saved }] })
-    const files = { "a.json": inExamMode.replace(',"student":"Zoë"}', "}").replace('"exam":{},', "") }
-    expect(summaryOf(await sheetOf(files, { "quiz.yaml": drill }))).toEqual({ Zoë: ["quiz 5/5"] })
-    expect((await sheetOf(files, { "quiz.yaml": drill }, true)).students).toMatchObject([
-      { work: [], notes: [`a run of "quiz" is not this student's variation of it`] },
-    ])
-  })
+test("in a syllabus, a drill counts only with the student's own seed", async () => {
+  const drill = examText.replace("  exam: {}\n", "")
+  const { hash: _hash, ...saved } = solved.recording
+  const inExamMode = handIn("Zoë", { lessons: {}, clusters: [{ id: "run", saved }] })
+  const files = { "a.json": inExamMode.replace(',"student":"Zoë"}', "}").replace('"exam":{},', "") }
+  expect(summaryOf(await sheetOf(files, { "quiz.yaml": drill }))).toEqual({ Zoë: ["quiz 5/5"] })
+  expect((await sheetOf(files, { "quiz.yaml": drill }, true)).students).toMatchObject([
+    { work: [], notes: [`a run of "quiz" is not this student's variation of it`] },
+  ])
+})

@@ -25,6 +25,14 @@ test("no prediction gives its answer away by its form", () => {
   expect(warnings).toEqual([])
 })
 
+test("the key of a prediction is its only choice without an explanation of the mistake", () => {
+  const mismatched = predictions.filter(
+    ({ step: { truth, choices } }) =>
+      typeof truth === "string" && choices.some(({ id, feedback }) => (id === truth) === Boolean(feedback)),
+  )
+  expect(mismatched.map(({ lesson, step }) => `${lesson.id}, ${step.id}`)).toEqual([])
+})
+
 test.each([0, -1])("always choosing the choice at %i is little better than chance", (position) => {
   const right = predictions.filter(({ lesson, step }) => shownChoices(lesson, step).at(position)?.id === step.truth)
   const byChance = predictions.reduce((sum, { step }) => sum + 1 / step.choices.length, 0)

@@ -37,6 +37,15 @@ describe("the task bank", () => {
       for (const seed of seeds) expect(drawTasks(bank, { kind: "test", track, edition, seed }), track).toHaveLength(6)
   })
 
+  test("every file that a statement names is also in its task's setup, checks or solution", () => {
+    const unused = bank.flatMap((task) => {
+      const { text, ...others } = variantsOf(task)[0]!.tasks[0]!.fields
+      const names = text.match(/(?<=`~?\/[^` ]*\/)[\w.-]+(?=`)/g) ?? []
+      return names.filter((name) => !JSON.stringify(others).includes(name)).map((name) => `${task.id}: ${name}`)
+    })
+    expect(unused).toEqual([])
+  })
+
   test("every variant of every task is a valid scenario, and the variables change the answer", () => {
     for (const task of bank) {
       const variants = variantsOf(task)

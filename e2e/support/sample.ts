@@ -12,12 +12,6 @@ export function sample<Case>(cases: readonly Case[], offset = 0): readonly Case[
   return isLongRun ? cases : cases.filter((_, index) => index === (seed + offset) % cases.length)
 }
 
-/** All cases in a long run, and otherwise at most `count`, evenly spread. The time taken does not grow with the list. */
-export function sampleOf<Case>(cases: readonly Case[], count: number): readonly Case[] {
-  const stride = Math.ceil(cases.length / count)
-  return cases.filter((_, index) => isSampled(index % stride, stride))
-}
-
 /** Whether a {@link sample} of `count` cases includes the case with this index. For tests that share no body. */
 export const isSampled = (index: number, count: number): boolean => isLongRun || index === seed % count
 
