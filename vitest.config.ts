@@ -7,7 +7,7 @@ const all = ["src/**/*.test.ts", "e2e/**/*.test.ts"]
 /** Many-seed and other slow runs, for `npm run test:long`. */
 const long = ["src/**/*.long.test.ts", "e2e/**/*.long.test.ts"]
 /** One play of everything in the course, for `npm run test:content`. */
-const content = ["e2e/**/*.content.test.ts"]
+const content = ["{src,e2e}/**/*.content.test.ts"]
 /** These files have long lists, which e2e/support/shard.ts divides so that no worker is left with one at the end. */
 const sharded = ["e2e/course/{lessons,drills,task-bank,incidents}.content.test.ts"]
 const shardCount = 4

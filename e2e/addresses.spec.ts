@@ -22,7 +22,7 @@ async function expectAddress(page: Page, query: string, title: string | RegExp):
   await expect(page).toHaveTitle(typeof title === "string" ? `${title} · Orrery` : title)
 }
 
-test("the course, a path and a lesson have addresses, and Back, Forward and reload keep the place", async ({
+test("the course, a path and a lesson have addresses, and Back, Forward and reload keep the place @content", async ({
   page,
 }) => {
   await page.goto(`${site}?page=course`)

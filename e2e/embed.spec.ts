@@ -9,7 +9,7 @@ import { timeout } from "./support/timeout.ts"
 
 test.beforeEach(({ page }) => skipSlowMotion(page))
 
-test("a page on another origin with a strict CSP embeds and controls two clusters, one of them sandboxed", async ({
+test("a page on another origin with a strict CSP embeds and controls two clusters, one of them sandboxed @content", async ({
   page,
   baseURL,
 }) => {

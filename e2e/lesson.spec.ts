@@ -55,7 +55,7 @@ test("a lesson by keyboard: open it, predict, run, read the measured explanation
   await expect(page.getByTestId("leave-out")).toBeEnabled()
 })
 
-test("a long measured value does not make a lesson wider than its pane", async ({ page }) => {
+test("a long measured value does not make a lesson wider than its pane @content", async ({ page }) => {
   await page.goto("/?lesson=who-lands-where")
   await clickInStep(page, "leave-out")
   await clickInStep(page, "ahead")
@@ -69,7 +69,7 @@ test("a long measured value does not make a lesson wider than its pane", async (
   ).toBeLessThanOrEqual((await page.getByTestId("lesson-pane").boundingBox())?.width ?? 0)
 })
 
-test("a missed goal is explained, and a timed goal pauses while the learner edits", async ({ page }) => {
+test("a missed goal is explained, and a timed goal pauses while the learner edits @content", async ({ page }) => {
   await page.goto("/?lesson=silent-node")
   for (let step = 0; step < 4; step++) await skipStep(page)
   await expect(await reachInStep(page.getByTestId("why-not"))).toContainText("A Pod is still bound")

@@ -51,7 +51,7 @@ function sectionsOf(site: SiteFiles): ReadonlyMap<string, string> {
 
 /** The names of the packages that the site's scripts and style sheets import, other than for types. */
 function importedPackages(): readonly string[] {
-  const isShipped = (path: string): boolean => !/^src.(cli|serve|bench|testing|tools)\b|\.test\.|fixtures/.test(path)
+  const isShipped = (path: string): boolean => !/^src.(cli|dev|tooling)\b|\.test\.|fixtures/.test(path)
   const imports = /^(?:(?:import|export) (?!type )[^"=;]*?from |@?import )"([\w@][^":]*)"|\bimport\("([\w@][^":]*)"\)/gm
   return globSync("src/**/*.{ts,tsx,css}")
     .filter(isShipped)

@@ -62,7 +62,7 @@ async function untranslatedText(page: Page): Promise<readonly string[]> {
   )
 }
 
-test("no text on any screen lies outside the message catalogue", async ({ page }) => {
+test("no text on any screen lies outside the message catalogue @content", async ({ page }) => {
   await page.goto("/e2e/pages/pseudo-locale.html")
   await diagramItem(page, "node-3").waitFor()
   const found = new Map<string, string>()

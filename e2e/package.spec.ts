@@ -33,7 +33,7 @@ test.beforeAll(() => {
 
 test.afterAll(() => rmSync(directory, { recursive: true }))
 
-test("the installed tarball is under 40 MB, runs with npx and builds a site", () => {
+test("the installed tarball is under 40 MB, runs with npx and builds a site @content", () => {
   expect(installedBytes).toBeLessThan(40e6)
   expect(shell(project, "npx --offline orrery --help")).toContain("Usage: orrery")
   orrery(project, "build")
@@ -44,7 +44,7 @@ test("the installed tarball is under 40 MB, runs with npx and builds a site", ()
     expect(readFileSync(join(project, "dist", path)).equals(readFileSync(join("e2e/output/site", path)))).toBe(true)
 })
 
-test("a program and a result of 0.2.0 work with the installed package", () => {
+test("a program and a result of 0.2.0 work with the installed package @content", () => {
   for (const file of ["library/program.mjs", "results/practice.json"])
     cpSync(join("e2e/compat/0472ffac", file), join(project, file))
   expect(shell(project, "node library/program.mjs")).toBe("ok\n")
@@ -59,13 +59,13 @@ test("a program and a result of 0.2.0 work with the installed package", () => {
   expect(JSON.parse(sheet).results).toMatchObject([{ status: "ok", points: 5 }])
 })
 
-test("the installed library runs in Node.js, which then exits", () => {
+test("the installed library runs in Node.js, which then exits @content", () => {
   writeFileSync(join(project, "example.mjs"), libraryExample())
   expect(shell(project, "node example.mjs")).toMatch(libraryOutput)
 })
 
 if (isSampled(0, 4))
-  test("the installed package serves the sandbox, and replays and explains a link from it", async ({
+  test("the installed package serves the sandbox, and replays and explains a link from it @content", async ({
     launchOptions,
   }) => {
     const driver = await playwrightDriver(await chromium.launch(launchOptions))
@@ -75,7 +75,7 @@ if (isSampled(0, 4))
   })
 
 if (isSampled(1, 4))
-  test("the installed package grades a result in a worker thread", () => {
+  test("the installed package grades a result in a worker thread @content", () => {
     const result = takeExam(scenarioOf(examText), "a", (cluster) =>
       cluster.enter("sleep 1; kubectl create namespace shop"),
     )
@@ -85,7 +85,7 @@ if (isSampled(1, 4))
   })
 
 if (isSampled(2, 4))
-  test("the installed package serves a cluster for kubectl", async () => {
+  test("the installed package serves a cluster for kubectl @content", async () => {
     const output = await withServer(project, ["serve", "--port", "0"], () =>
       orrery(project, "kubectl", "--kubeconfig", "orrery.kubeconfig", "get", "namespaces"),
     )
@@ -110,7 +110,7 @@ test("the installed package shows a served cluster, also after a reload, and say
 })
 
 if (isSampled(3, 4))
-  test("the installed package runs lessons, scenarios and the swarm", () => {
+  test("the installed package runs lessons, scenarios and the swarm @content", () => {
     orrery(project, "lesson", "new", "intro")
     expect(orrery(project, "lesson", "check", "intro", "--seeds", "1")).toContain("✓ solve.txt")
     const scenario = "node_modules/orrery/lessons/scenarios/bad-release"

@@ -34,7 +34,7 @@ async function importAndResume(page: Page, file: string): Promise<void> {
   await expectHalfDone(page)
 }
 
-test("released browser storage resumes, keeps its originals, and moves to another browser", async ({
+test("released browser storage resumes, keeps its originals, and moves to another browser @content", async ({
   page,
   browser,
 }) => {
@@ -66,7 +66,7 @@ test("a released progress file, which holds no cluster, resumes in a new one @co
   await expect(page.getByTestId("keep-notice")).toContainText("continue in a new one")
 })
 
-test("opening a link evicts nothing, and an unreadable cluster can be downloaded", async ({ page }) => {
+test("opening a link evicts nothing, and an unreadable cluster can be downloaded @content", async ({ page }) => {
   const [entry] = Object.values(browserStorage.indexedDB.entries)
   const copies = Array.from({ length: 10 }, (_, i) => [`copy-${i}`, { ...entry, id: `copy-${i}` }] as const)
   await openWithStorage(page, { ...Object.fromEntries(copies), odd: { id: "odd", keptAt: 1, saved: { version: 9 } } })

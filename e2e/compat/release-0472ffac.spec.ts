@@ -51,7 +51,9 @@ async function expectDraft(page: Page, site: string): Promise<void> {
   await expect(page.getByRole("menu")).toContainText(draftTitle)
 }
 
-test("browser storage: the lecture, the assignments, the draft and the KCNA attempt continue", async ({ page }) => {
+test("browser storage: the lecture, the assignments, the draft and the KCNA attempt continue @content", async ({
+  page,
+}) => {
   const site = await serveCourse()
   await openWithStorage(page, browserStorage, site)
   await page.goto(`${site}?sandbox`)
@@ -87,14 +89,14 @@ test("a progress file restores the assignments and the lessons' clusters @long",
   await expectProgress(page)
 })
 
-test("the builder's link opens its scenario", async ({ page }) => {
+test("the builder's link opens its scenario @content", async ({ page }) => {
   await page.goto(`/${fixture("link-builder.txt").trim()}`)
   await expect(page.getByRole("heading", { name: draftTitle })).toBeVisible()
   await page.getByTestId("play-scenario").click()
   await expect(page.getByText("Nginx runs the right image").first()).toBeVisible()
 })
 
-test("a SCORM package resumes from the state in the LMS", async ({ page }) => {
+test("a SCORM package resumes from the state in the LMS @content", async ({ page }) => {
   await page.addInitScript((cmi) => sessionStorage.setItem("cmi", cmi), fixture("scorm-cmi.json"))
   const frame = await openPackage(page, readCourse(fixturePath("course")), "launch")
   await expect(frame.getByTestId("requirements-met")).toContainText("1 of 2")

@@ -129,7 +129,7 @@ describe("the history of a cluster", () => {
           replay.run(end)
           expect(replay.hash()).toBe(hash)
         }),
-        { numRuns: caseCount(6) },
+        { numRuns: caseCount(6, 1) },
       )
     },
     timeoutMillis,
