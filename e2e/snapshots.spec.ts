@@ -55,7 +55,8 @@ test("a new cluster and a reload start from snapshots, and a damaged snapshot is
   const [elapsed, created] = [await elapsedSeconds(page), await eventSeconds(page, "pod/ready", "web")]
 
   await cluster.reload()
-  expect(await startedFrom(page)).toBeGreaterThan(seconds(60))
+  // On a slow machine, the first save and its snapshot come before the first command.
+  expect(await startedFrom(page)).toBeGreaterThanOrEqual(seconds(60))
   await expect.poll(() => elapsedSeconds(page)).toBe(elapsed)
   expect(await eventSeconds(page, "pod/ready", "web")).toBe(created)
   const pod = page.locator("[data-card='pods/default/web']")
