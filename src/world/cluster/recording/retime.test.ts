@@ -78,6 +78,10 @@ test("the saved moment waits for a command that had ended", () => {
   expect(timesOf(recording([slow], 2, succeeded(1)))).toEqual([1, 6])
 })
 
+test("it also does when the commands keep their recorded times", () => {
+  expect(timesOf(recording([slow, [2, line("test ! -e done", "a")]], 3, succeeded(1, 2)))).toEqual([1, 2, 6])
+})
+
 test("a saved moment in the past moves the inputs after it", () => {
   const branches = [branch([slow, [10, line("true", "a")]], 20)]
   expect(timesOf(recording([], 2, { branches, ...succeeded(1) }))).toEqual([1, 14, 6])

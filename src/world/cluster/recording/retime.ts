@@ -20,7 +20,7 @@ const waitMax = minutes(2)
 const totalWaitMax = minutes(30)
 
 /** The waits to repeat. Each policy is tried only if those before it do not reproduce the recorded outcomes. */
-const policies: readonly (readonly Waited[])[] = [["yes"], ["yes", "maybe"], []]
+const policies: readonly (readonly Waited[])[] = [["yes", "probably"], ["yes", "probably", "maybe"], ["yes"]]
 
 /** The recording with the delays of {@link findDelays}, or `saved` itself if it needs none. */
 export const retime = (saved: Saved): Saved => withDelays(saved, runSlices(findDelays(saved)))

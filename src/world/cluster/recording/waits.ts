@@ -5,7 +5,7 @@ import { inputsOf } from "./branch-inputs.ts"
 import type { RunningCommand } from "./command-replay.ts"
 
 /** Whether the user had waited for a command. "maybe" if it did end, but at an unknown time. */
-export type Waited = "yes" | "maybe" | "no"
+export type Waited = "yes" | "probably" | "maybe" | "no"
 
 /** What the user had waited for on one branch of a recording. */
 export class Waits {
@@ -48,10 +48,10 @@ export class Waits {
     const isBeforeFork = !this.#branch.inputs.includes(command.input)
     // A rewind returns to the prompt while the command runs on, so ask whether the parent branch had got past it.
     const wasRewoundInto = isBeforeFork && !(this.#undone && followsInShell(this.#undone, command))
-    if (followsInShell(input, command) && !wasRewoundInto) return "yes"
+    if (followsInShell(input, command) && !wasRewoundInto) return "probably"
     // Without outcomes, as in the state of a SCORM package, a guess cannot be checked. Students submit at the prompt.
     const isLastAction = this.#lastInputTo.get(command.run) === number - 1
-    if (hadEnded === undefined && body.type === "play/submit" && isLastAction) return "yes"
+    if (hadEnded === undefined && body.type === "play/submit" && isLastAction) return "probably"
     return hadEnded ? "maybe" : "no"
   }
 }
