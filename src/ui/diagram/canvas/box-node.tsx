@@ -20,6 +20,8 @@ export const hasMenu = ({ description, subject, selects }: Box): boolean =>
 interface NodeState {
   /** Whether its id is also a group's, which is then the thing that is outlined. */
   readonly isHeading: boolean
+  /** Whether the current step of a lesson names it. */
+  readonly isNamed: boolean
   readonly parent: Box | undefined
   readonly selection: string | undefined
   readonly tabStop: string
@@ -27,7 +29,7 @@ interface NodeState {
 }
 
 /** The React Flow node for a box. A card contains a button; only one of them is in the tab order. */
-export function nodeOf(box: Box, { isHeading, parent, selection, tabStop, isReadOnly }: NodeState): BoxNode {
+export function nodeOf(box: Box, { isHeading, isNamed, parent, selection, tabStop, isReadOnly }: NodeState): BoxNode {
   const { id, rect, subject, description } = box
   const { width, height } = rect
   const isButton = description !== undefined && subject === undefined && !isReadOnly
@@ -35,6 +37,7 @@ export function nodeOf(box: Box, { isHeading, parent, selection, tabStop, isRead
     "aria-roledescription": undefined,
     "aria-describedby": undefined,
     "data-box": subject ?? (isHeading ? undefined : id),
+    "data-named": isNamed ? id : undefined,
     "data-testid": subject === "tray" ? "tray" : undefined,
   }
   return {

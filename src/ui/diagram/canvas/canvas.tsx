@@ -11,11 +11,12 @@ import { useHighlight } from "../highlight.ts"
 import { present } from "../layout/content.ts"
 import type { Layout, Subject } from "../layout/layout.ts"
 import { groupId } from "../layout/sheet.ts"
+import { idsNamed, useExistingKeys, useNamedKeys } from "../named.ts"
 import type { Rect, Size } from "../rect.ts"
 import { OtherBranchContext } from "../scene.ts"
 import { useDiagramView } from "../../state/diagram-view.ts"
 import { BoxView, nodeOf, type BoxNode } from "./box-node.tsx"
-import { rectsNamed, type Geometry } from "./geometry.ts"
+import type { Geometry } from "./geometry.ts"
 import { HiddenProblems } from "./hidden-problems.tsx"
 import { calloutBandHeight } from "./notes.ts"
 import { OverflowBars } from "./overflow-bars.tsx"
@@ -110,14 +111,20 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
   const pane = { width, height: heightHint === undefined ? height : geometry.height }
   const painted = useMemo(() => paintedOf?.(layout), [paintedOf, layout])
 
+  const idsOf = useCallback(
+    (key: string) => idsNamed(key, [...geometry.rects.keys()], world.getState().hosts),
+    [geometry],
+  )
   const rectsOf = useCallback(
     (key: string): readonly Rect[] => {
-      const workers = [...world.getState().hosts.values()].filter(({ role }) => role === "worker")
-      const named = rectsNamed(key, geometry, new Set(workers.map(({ name }) => name)))
+      const named = present(...idsOf(key).map((id) => geometry.rects.get(id)))
       return named.length > 0 ? named : present(painted?.boxOf(key)?.rect)
     },
-    [geometry, painted],
+    [idsOf, geometry, painted],
   )
+  const namedKeys = useNamedKeys()
+  const namedIds = useMemo(() => new Set(namedKeys.flatMap(idsOf)), [namedKeys, idsOf])
+  const missing = useExistingKeys(namedKeys.filter((key) => rectsOf(key).length === 0))
   const highlightKeys = useHighlight(({ on }) => on)
   const highlighted = useMemo(() => highlightKeys.flatMap(rectsOf), [highlightKeys, rectsOf])
   const camera = useCamera({
@@ -134,7 +141,7 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
     reveal: camera.reveal,
     pointOf: ({ clientX, clientY }) => screenToFlowPosition({ x: clientX, y: clientY }),
   })
-  const nodes = useNodes(layout, painted, isReadOnly)
+  const nodes = useNodes(layout, painted, namedIds, isReadOnly)
   const hovered = useHoveredEnd(layout.wires)
   const edges = useReused(useMemo(() => edgesOf(layout.wires, hovered), [layout, hovered]))
   const busyWires = layout.wires.filter((wire) => wire.requests && !isFaded(wire, hovered))
@@ -161,6 +168,7 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
     <div
       className="diagram-canvas"
       style={{ height: pane.height }}
+      data-missing={missing || undefined}
       data-level={layout.level}
       data-scrolls-page={(!ownsWheel && !overflows) || undefined}
     >
@@ -201,7 +209,12 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
   )
 }
 
-function useNodes({ boxes }: Layout, painted: Painted | undefined, isReadOnly: boolean): BoxNode[] {
+function useNodes(
+  { boxes }: Layout,
+  painted: Painted | undefined,
+  namedIds: ReadonlySet<string>,
+  isReadOnly: boolean,
+): BoxNode[] {
   const selection = useSettings((state) => state.selection)
   const tabStop = useFocus((state) => state.tabStop)
   const hovered = useFocus((state) => painted && state.hovered)
@@ -212,12 +225,13 @@ function useNodes({ boxes }: Layout, painted: Painted | undefined, isReadOnly: b
       return [...boxes, ...present(...active.map((id) => painted?.boxOf(id)))].map((box) =>
         nodeOf(box, {
           isHeading: byId.has(groupId(box.id)),
+          isNamed: namedIds.has(box.id),
           parent: byId.get(box.parent ?? ""),
           selection,
           tabStop,
           isReadOnly,
         }),
       )
-    }, [boxes, painted, selection, tabStop, hovered, isReadOnly]),
+    }, [boxes, painted, namedIds, selection, tabStop, hovered, isReadOnly]),
   )
 }

@@ -13,18 +13,3 @@ export function geometryOf({ width, height, rects, boxes }: Layout): Geometry {
   const grids = [...rects].filter(([id]) => id.startsWith("grid:"))
   return { width, height, rects, obstacles: [...covers.map(({ rect }) => rect), ...grids.map(([, rect]) => rect)] }
 }
-
-/**
- * The rectangles that a key of a lesson or scenario names. A plural such as "services" stands for all of that kind, and
- * a key that ends in * for all that start like it. A static Pod is drawn as its component.
- */
-export function rectsNamed(key: string, { rects }: Geometry, workers: ReadonlySet<string>): readonly Rect[] {
-  const exact = rects.get(key) ?? (key.startsWith("nodes/") ? rects.get(key.slice("nodes/".length)) : undefined)
-  if (exact) return [exact]
-  const matches = (id: string): boolean =>
-    key === "nodes"
-      ? workers.has(id)
-      : id.startsWith(key.endsWith("*") ? key.slice(0, -1) : `${key}/`) ||
-        key === `pods/kube-system/${id.split("/").toReversed().join("-")}`
-  return [...rects].flatMap(([id, rect]) => (matches(id) ? [rect] : []))
-}
