@@ -9,6 +9,8 @@ export default mergeConfig(product, {
   build: {
     outDir: "e2e/output/site",
     emptyOutDir: true,
-    rolldownOptions: { input: ["e2e/pages/mock-engine.html", "e2e/pages/pseudo-locale.html"] },
+    rolldownOptions: {
+      input: ["e2e/pages/mock-engine.html", "e2e/pages/pseudo-locale.html", "e2e/pages/translator.html"],
+    },
   },
 })

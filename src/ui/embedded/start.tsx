@@ -13,6 +13,7 @@ import { listenForShortcuts } from "../controls/shortcuts.ts"
 import { startMessages } from "../text.ts"
 import { prefetchComponents } from "../lazy.tsx"
 import { syncTheme } from "../state/theme.ts"
+import { tolerateTranslator } from "../platform/translator.ts"
 import { readAddress } from "./address.ts"
 import { EmbeddedApp } from "./app.tsx"
 import { isSandboxed, visitLink } from "../engine/visit.ts"
@@ -50,6 +51,7 @@ export async function startEmbed(handle: EngineHandle): Promise<void> {
   startMessages()
   document.documentElement.lang = setLanguage(options.language)
   syncTheme()
+  tolerateTranslator()
   const hasPanes = !options.loop && !options.bare
   if (hasPanes) listenForShortcuts()
   connect(engine)

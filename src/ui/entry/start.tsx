@@ -21,6 +21,7 @@ import { prefetchComponents } from "../lazy.tsx"
 import { takeScenarioLink } from "../state/scenario-link.ts"
 import { settings } from "../state/settings.ts"
 import { syncTheme } from "../state/theme.ts"
+import { tolerateTranslator } from "../platform/translator.ts"
 
 const defaultSeed = 1
 
@@ -32,6 +33,7 @@ export function startPage(handle: EngineHandle, claimed: Promise<SavedCluster | 
   startMessages()
   document.documentElement.lang = setLanguage(navigator.language)
   syncTheme()
+  tolerateTranslator()
   // On a small screen, start with the terminal tab open, unless the window is so short that the terminal would leave no
   // room for the diagram.
   if (matchMedia("(min-height: 560px)").matches) settings.setState({ sheet: "terminal" })

@@ -8,6 +8,7 @@ import { App } from "../layout/app.tsx"
 import { listenForShortcuts } from "../controls/shortcuts.ts"
 import { settings } from "../state/settings.ts"
 import { syncTheme } from "../state/theme.ts"
+import { tolerateTranslator } from "../platform/translator.ts"
 import { startMessages } from "../text.ts"
 import { Disconnected } from "./disconnected.tsx"
 import { openSocketEngine } from "../engine/socket-engine.ts"
@@ -19,6 +20,7 @@ export function startLivePage(): void {
   startMessages()
   document.documentElement.lang = setLanguage(navigator.language)
   syncTheme()
+  tolerateTranslator()
   // The user has a terminal and an editor of their own.
   settings.setState({ lessonOpen: false, dock: "events", panel: "objects" })
   showView(new URLSearchParams(location.search).get("view"))
