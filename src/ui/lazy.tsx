@@ -3,6 +3,7 @@ import type { MessageKey } from "../messages/format.ts"
 import { whenIdle } from "./platform/idle.ts"
 import { useText } from "./text.ts"
 import { useDelayedFlag } from "./platform/use-delayed-flag.ts"
+import { Button } from "./widgets/button.tsx"
 
 interface LazyOptions {
   /** The placeholder text while it loads. A component that opens over the page has none. */
@@ -95,19 +96,18 @@ function LoadError({ over: isOverlay }: { readonly over: boolean }) {
   const t = useText()
   const [read, setRead] = useState(false)
   if (read) return null
-  const button = "rounded-card border border-line px-2.5 py-1 text-small hover:bg-hover"
   return (
     <div role="alert" className={isOverlay ? over : "p-3"} data-testid="missing">
       <p className="font-medium">{t("late>missing")}</p>
       <p className="mt-0.5 text-muted">{t("late>next")}</p>
       <div className="mt-2.5 flex flex-wrap gap-2">
-        <button type="button" className={button} onClick={() => location.reload()}>
+        <Button variant="secondary" onClick={() => location.reload()}>
           {t("failure>again")}
-        </button>
+        </Button>
         {isOverlay && (
-          <button type="button" className={button} onClick={() => setRead(true)}>
+          <Button variant="secondary" onClick={() => setRead(true)}>
             {t("refused>dismiss")}
-          </button>
+          </Button>
         )}
       </div>
     </div>

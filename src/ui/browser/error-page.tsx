@@ -6,6 +6,7 @@ import { act } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { hintFor } from "./error-hint.ts"
+import { Button } from "../widgets/button.tsx"
 
 /** Chromium's names for the errors, which learners can search for. */
 export const errorCodes: Readonly<Record<LoadError, string>> = {
@@ -47,13 +48,9 @@ export function ErrorPage({ url, error }: { readonly url: string; readonly error
       )}
       <p className="mt-2 font-mono text-tiny text-muted">{errorCodes[error]}</p>
       {isCertificate && (
-        <button
-          type="button"
-          className="mt-3 rounded-card border border-line px-2.5 py-1 text-small hover:bg-hover"
-          onClick={() => act({ type: "browser/proceed" })}
-        >
+        <Button variant="secondary" className="mt-3" onClick={() => act({ type: "browser/proceed" })}>
           {t("browser>proceed", { host })}
-        </button>
+        </Button>
       )}
     </div>
   )

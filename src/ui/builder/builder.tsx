@@ -4,7 +4,6 @@ import { useEffect, type ComponentType, type ReactNode } from "react"
 import { text } from "../../core/base/json-path.ts"
 import { scenarioToBuild } from "../course/builder-session.ts"
 import { pageQuery } from "../state/page.ts"
-import { StepButton } from "../widgets/card.tsx"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { SiteLink } from "../widgets/site-link.tsx"
 import { t } from "./builder-text.ts"
@@ -26,6 +25,7 @@ import { TextTab } from "./text-tab.tsx"
 import { Timeline } from "./timeline.tsx"
 import { openTab, showNotice, tabNames, useTab, useView, viewStore, type TabName } from "./view-store.ts"
 import { YamlPane } from "./yaml-pane.tsx"
+import { Button } from "../widgets/button.tsx"
 
 const tabs: Readonly<Record<TabName, { readonly Content: ComponentType<ModelProps>; readonly hasTimeline: boolean }>> =
   {
@@ -101,7 +101,7 @@ function Draft(): ReactNode {
             >
               <Content model={model} />
               {next && (
-                <StepButton
+                <Button
                   className="mt-auto shrink-0 self-end text-accent!"
                   onClick={() => {
                     openTab(next)
@@ -110,7 +110,7 @@ function Draft(): ReactNode {
                 >
                   {t("tabs>next", { step: t(`tabs>${next}`) })}
                   <ArrowRight size={13} aria-hidden="true" />
-                </StepButton>
+                </Button>
               )}
             </section>
           </div>
@@ -163,15 +163,15 @@ function Toolbar({ model }: ModelProps): ReactNode {
       <div className="ml-auto flex items-center gap-0.5">
         <IconButton icon={Undo2} label={t("undo")} disabled={undoable.length === 0} onClick={undo} />
         <IconButton icon={Redo2} label={t("redo")} disabled={redoable.length === 0} onClick={redo} />
-        <StepButton
-          primary
+        <Button
+          icon={Play}
+          variant="primary"
           className="ml-2"
           disabled={isPending}
           onClick={() => (valid ? tryAsStudent(valid) : showNotice(t(obstacleOf(model))))}
         >
-          <Play size={13} aria-hidden="true" />
           {t("try")}
-        </StepButton>
+        </Button>
       </div>
     </div>
   )

@@ -2,11 +2,11 @@ import { CircleCheck, CircleX, TriangleAlert } from "lucide-react"
 import { useEffect, type ReactNode } from "react"
 import { goalTitle } from "../../core/base/goal-title.ts"
 import type { CheckRun } from "../../worker/protocol/builder.ts"
-import { StepButton } from "../widgets/card.tsx"
 import { t } from "./builder-text.ts"
 import { checkSeeds, findingOf, isGood, startCheck, stopCheck, useCheck, type Check } from "./check-store.ts"
 import { obstacleOf, type ModelProps } from "./model.ts"
 import { Section } from "./parts.tsx"
+import { Button } from "../widgets/button.tsx"
 
 /** A drag on the timeline changes the draft many times, and only the last version is checked. */
 const restartMillis = 300
@@ -21,9 +21,9 @@ export function CheckTab({ model }: ModelProps): ReactNode {
   }, [check, canRun, model])
   const controls =
     check?.state === "running" ? (
-      <StepButton onClick={() => stopCheck()}>{t("check>stop")}</StepButton>
+      <Button onClick={() => stopCheck()}>{t("check>stop")}</Button>
     ) : (
-      check?.state === "stopped" && <StepButton onClick={() => startCheck(model)}>{t("check>again")}</StepButton>
+      check?.state === "stopped" && <Button onClick={() => startCheck(model)}>{t("check>again")}</Button>
     )
   return (
     <Section title={t("check>title")} about={t("check>about", { count: checkSeeds })} controls={controls}>

@@ -1,11 +1,11 @@
 // The pieces that the builder's tabs share.
 import { Plus, Trash2, type LucideIcon } from "lucide-react"
 import type { ComponentProps, ReactNode } from "react"
-import { StepButton } from "../widgets/card.tsx"
 import { TextField } from "../widgets/form-fields.tsx"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { t } from "./builder-text.ts"
 import { slugOf } from "./spec.ts"
+import { Button } from "../widgets/button.tsx"
 
 interface SectionProps {
   readonly title: string
@@ -61,10 +61,9 @@ export function Card({ icon, name, about, ...rest }: CardProps): ReactNode {
 }
 
 export const AddButton = ({ children, ...rest }: ComponentProps<"button">): ReactNode => (
-  <StepButton className="shrink-0 text-accent!" {...rest}>
-    <Plus size={13} aria-hidden="true" />
+  <Button icon={Plus} className="shrink-0 text-accent!" {...rest}>
     {children}
-  </StepButton>
+  </Button>
 )
 
 /** Keeps the focus in the form when the control that has it is about to disappear. */

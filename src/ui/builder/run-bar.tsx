@@ -5,7 +5,7 @@ import { builderRun } from "../course/builder-session.ts"
 import { openSitePage } from "../course/navigate.ts"
 import { pace } from "../engine/connection.ts"
 import { useText } from "../text.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** Leads back to the scenario builder from a run that it has started, and saves a recorded solution. */
 export function BuilderRunBar({
@@ -31,18 +31,17 @@ export function BuilderRunBar({
         {isRecording && <Circle size={10} aria-hidden="true" className="mt-[3px] shrink-0 fill-current text-failed" />}
         {t(isRecording ? "scenario>builder>recording" : "scenario>builder>trying")}
       </p>
-      <StepButtons>
+      <ButtonRow>
         {isRecording && (
-          <StepButton primary disabled={!hasStarted} onClick={() => void save()}>
-            <Check size={13} aria-hidden="true" />
+          <Button icon={Check} variant="primary" disabled={!hasStarted} onClick={() => void save()}>
             {t("scenario>builder>save")}
-          </StepButton>
+          </Button>
         )}
-        <StepButton className={isRecording ? "" : "-ml-2"} onClick={leave}>
+        <Button className={isRecording ? "" : "-ml-2"} onClick={leave}>
           {!isRecording && <ArrowLeft size={13} aria-hidden="true" />}
           {t(isRecording ? "scenario>builder>cancel" : "scenario>builder>back")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
     </div>
   )
 }

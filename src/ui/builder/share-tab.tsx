@@ -3,7 +3,6 @@ import { useMemo, useState, type ReactNode } from "react"
 import { linkDataMax } from "../course/scenario-link-data.ts"
 import { copyText } from "../platform/clipboard.ts"
 import { downloadBlob, downloadText } from "../platform/download.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { t } from "./builder-text.ts"
 import { isGood, useCheck } from "./check-store.ts"
 import { obstacleOf, type Model, type ModelProps } from "./model.ts"
@@ -12,6 +11,7 @@ import { studentLink } from "./runs.ts"
 import { draftName, filesOfDraft, zipOfDraft } from "./sources.ts"
 import { editFile } from "./spec.ts"
 import { openTab, showNotice } from "./view-store.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 export function ShareTab({ model }: ModelProps): ReactNode {
   const { draft, valid } = model
@@ -25,9 +25,9 @@ export function ShareTab({ model }: ModelProps): ReactNode {
         <p className="flex items-center gap-2 rounded-card border border-not-ready px-2.5 py-1">
           <TriangleAlert size={16} aria-hidden="true" className="shrink-0 text-not-ready" />
           {t("share>unchecked")}
-          <StepButton className="text-accent!" onClick={() => openTab("check")}>
+          <Button className="text-accent!" onClick={() => openTab("check")}>
             {t("share>checkNow")}
-          </StepButton>
+          </Button>
         </p>
       )}
       <Section title={t("share>link")} about={t("share>linkAbout")}>
@@ -46,14 +46,14 @@ export function ShareTab({ model }: ModelProps): ReactNode {
             taken={[]}
             onChange={(value) => editFile("scenario", [[["metadata", "name"], value]])}
           />
-          <StepButton
-            primary
+          <Button
+            icon={Download}
+            variant="primary"
             className="mt-5 shrink-0"
             onClick={() => downloadBlob(`${name}.zip`, new Blob([zipOfDraft(draft)], { type: "application/zip" }))}
           >
-            <Download size={13} aria-hidden="true" />
             {t("share>zip")}
-          </StepButton>
+          </Button>
         </div>
         <pre className="rounded-card bg-surface px-2.5 py-2 whitespace-pre-wrap">
           {`unzip ${name}.zip\n${command}${draft.solution.trim() === "" ? "" : ` \\\n  --with ${name}/${second}`}`}
@@ -98,21 +98,21 @@ function ForStudents({
           className="h-7 rounded-card border border-line-strong bg-surface px-2 font-mono text-small"
         />
       )}
-      <StepButtons>
+      <ButtonRow>
         {link !== undefined && (
-          <StepButton primary disabled={isPending} onClick={() => copy(link)}>
+          <Button variant="primary" disabled={isPending} onClick={() => copy(link)}>
             {copied === link ? <Check size={13} aria-hidden="true" /> : <Link size={13} aria-hidden="true" />}
             <span aria-live="polite">{t(copied === link ? "share>copied" : "share>copy")}</span>
-          </StepButton>
+          </Button>
         )}
-        <StepButton
+        <Button
+          icon={Download}
           disabled={isPending}
           onClick={() => downloadText(`${valid.scenario.name}.yaml`, valid.studentText, "application/yaml")}
         >
-          <Download size={13} aria-hidden="true" />
           {t("share>studentFile")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
       <p className="text-small text-muted">{notes.filter(Boolean).join(" ")}</p>
     </>
   )

@@ -1,7 +1,6 @@
 import { Circle } from "lucide-react"
 import type { ReactNode } from "react"
 import { text, textAt } from "../../core/base/json-path.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { DurationField } from "../widgets/form-fields.tsx"
 import { CommandField, commandOf } from "./action-fields.tsx"
 import { t } from "./builder-text.ts"
@@ -10,6 +9,7 @@ import { AddButton, RemoveButton, Section } from "./parts.tsx"
 import { recordSolution } from "./runs.ts"
 import { durationText, editFile, itemsOf, namesOf, objectOf, secondsOf, under, uniqueName } from "./spec.ts"
 import type { Edit } from "./yaml-edit.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** The end of a Deployment's Pod's name. Generated parts have no vowels. */
 const generatedName = /-[b-df-hj-np-tv-xz2-9]{6,10}-[b-df-hj-np-tv-xz2-9]{5}\b/
@@ -68,18 +68,18 @@ export function SolutionTab({ model }: ModelProps): ReactNode {
           </fieldset>
         )
       })}
-      <StepButtons>
-        <StepButton
-          primary={solution.length === 0}
+      <ButtonRow>
+        <Button
+          variant={solution.length === 0 ? "primary" : "quiet"}
           disabled={!valid || isPending}
           onClick={() => valid && recordSolution(valid)}
         >
           <Circle size={10} aria-hidden="true" className="fill-current" />
           {t(solution.length === 0 ? "solution>record" : "solution>recordAgain")}
-        </StepButton>
+        </Button>
         <AddButton onClick={add}>{t("solution>add")}</AddButton>
         {!valid && !isPending && <p className="text-small text-muted">{t(obstacleOf(model))}</p>}
-      </StepButtons>
+      </ButtonRow>
     </Section>
   )
 }

@@ -2,6 +2,7 @@ import type { ComponentProps } from "react"
 import { useText } from "../text.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { keyOf, type PageAction } from "./page-actions.ts"
+import { Button } from "../widgets/button.tsx"
 
 /** An icon button for a page action. Its icon, label and shortcut default to the action's. */
 export function PageButton({
@@ -16,13 +17,8 @@ export function PageButton({
 export function PageOffer({ action }: { readonly action: PageAction }) {
   const t = useText()
   return (
-    <button
-      type="button"
-      className="mt-2.5 inline-flex items-center gap-1.5 rounded-card border border-line px-2.5 py-1 text-small font-medium text-text hover:bg-hover"
-      onClick={action.run}
-    >
-      <action.icon size={14} aria-hidden="true" />
+    <Button icon={action.icon} variant="secondary" className="mt-2.5" onClick={action.run}>
       {t(action.does)}
-    </button>
+    </Button>
   )
 }

@@ -6,6 +6,7 @@ import { openFirstLesson } from "../controls/initial-content.ts"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
+import { Button } from "../widgets/button.tsx"
 
 const lacksApiServer = ({ processes }: HostView): boolean =>
   processes.some(({ name, condition }) => name === "kube-apiserver" && condition === "stopped")
@@ -35,27 +36,27 @@ export function Hint({ className }: { readonly className: string }) {
           {t("hint>next")}
         </p>
         {!isLive && (
-          <button
-            type="button"
-            className="inline-flex shrink-0 items-center gap-1.5 rounded-card border border-line px-2.5 py-1 text-small font-medium hover:bg-hover"
+          <Button
+            icon={GraduationCap}
+            variant="secondary"
+            className="shrink-0"
             aria-label={t("hint>guide")}
             onClick={() => void openFirstLesson()}
             data-testid="hint-guide"
           >
-            <GraduationCap size={14} aria-hidden="true" />
             <span className="@max-[800px]:hidden">{t("hint>guide")}</span>
-          </button>
+          </Button>
         )}
-        <button
-          type="button"
+        <Button
+          icon={ArrowUpFromLine}
           title={t("editor>applyHint")}
-          className="inline-flex shrink-0 items-center gap-1.5 rounded-card bg-accent px-2.5 py-1 text-small font-medium text-on-accent hover:brightness-110"
+          variant="primary"
+          className="shrink-0"
           onClick={() => void applyFirstExample()}
           data-testid="hint-apply"
         >
-          <ArrowUpFromLine size={14} aria-hidden="true" />
           {t("hint>apply")}
-        </button>
+        </Button>
       </div>
     </div>
   )

@@ -39,6 +39,7 @@ import { saveFile } from "../editor/files/actions.ts"
 import { FilePrompts } from "../editor/files/file-prompts.tsx"
 import { FileTabs } from "../editor/files/file-tabs.tsx"
 import { dropItems } from "../editor/files/import.ts"
+import { Button } from "../widgets/button.tsx"
 
 const FileMenu = lazyComponent(async () => (await import("../editor/files/file-menu.tsx")).FileMenu)
 const CoachNote = lazyComponent(async () => (await import("./coach-note.tsx")).CoachNote, {
@@ -153,17 +154,16 @@ function Toolbar() {
       <MaximizeButton />
       {!task && action === "apply" && !isEmbedded && !isExam && <TestButton disabled={empty} />}
       {!task && (
-        <button
-          type="button"
+        <Button
           disabled={applying || empty}
           title={t(action === "apply" ? applyHint : `editor>${action}Hint`)}
           data-testid={isScenarioText ? "play-draft" : "apply"}
-          className="inline-flex items-center gap-1.5 rounded-card bg-accent px-2.5 py-1 text-small font-medium text-on-accent hover:brightness-110 disabled:opacity-50"
+          variant="primary"
           onClick={submit}
         >
           <Icon size={14} aria-hidden="true" className={applying ? "animate-spin" : ""} />
           {t(applying && !isScenarioText ? "editor>applying" : `editor>${action}`)}
-        </button>
+        </Button>
       )}
     </div>
   )

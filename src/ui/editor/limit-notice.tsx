@@ -1,6 +1,7 @@
 import { useText } from "../text.ts"
 import { draft, useDraft } from "./draft.ts"
 import { bytesMax, documentsMax, megabytes } from "./limits.ts"
+import { Button } from "../widgets/button.tsx"
 
 /** Reports that a text was rejected for its size, and that the current text is unchanged. */
 export function LimitNotice() {
@@ -20,13 +21,9 @@ export function LimitNotice() {
       <p className="min-w-0 flex-1">
         <strong className="font-semibold">{t("editor>tooMuch>title")}.</strong> {text}
       </p>
-      <button
-        type="button"
-        className="shrink-0 rounded-card border border-line px-2 py-0.5 text-small hover:bg-hover"
-        onClick={() => draft.setState({ refused: undefined })}
-      >
+      <Button variant="secondary" className="shrink-0" onClick={() => draft.setState({ refused: undefined })}>
         {t("editor>tooMuch>dismiss")}
-      </button>
+      </Button>
     </div>
   )
 }

@@ -9,6 +9,7 @@ import { isEditable, megabytes, uploadLimits } from "./limits.ts"
 import { focusEditor } from "./reveal.ts"
 import { cancelTask, finishTask, saveTask } from "./task.ts"
 import { toggleVimKeys, useOffersVim, useVimKeys } from "./vim/preference.ts"
+import { Button } from "../widgets/button.tsx"
 
 /**
  * Shown while a terminal command, such as `kubectl edit`, waits for the editor's text. It names the file and has the
@@ -27,33 +28,21 @@ export function TaskBar() {
     >
       <p className="min-w-0 grow basis-40 wrap-anywhere">{t("terminal>task>title", { name: task.name })}</p>
       <FileInput ref={picker} onFiles={([file]) => upload(file)} data-testid="task-file" />
-      <button
-        type="button"
-        className="rounded-card border border-line bg-canvas px-2 py-0.5 hover:bg-surface"
-        onClick={() => picker.current?.click()}
-        data-testid="task-upload"
-      >
+      <Button variant="secondary" onClick={() => picker.current?.click()} data-testid="task-upload">
         {t("terminal>task>upload")}
-      </button>
-      <button
-        type="button"
-        title={t("terminal>task>cancelHint")}
-        className="rounded-card border border-line bg-canvas px-2 py-0.5 hover:bg-surface"
-        onClick={cancelTask}
-        data-testid="task-cancel"
-      >
+      </Button>
+      <Button title={t("terminal>task>cancelHint")} variant="secondary" onClick={cancelTask} data-testid="task-cancel">
         {t("terminal>task>cancel")}
-      </button>
-      <button
-        type="button"
+      </Button>
+      <Button
         title={t("terminal>task>saveHint")}
-        className="rounded-card bg-accent px-2.5 py-0.5 font-medium text-on-accent hover:brightness-110 disabled:opacity-50"
+        variant="primary"
         disabled={task.editor.file === "unwritable"}
         onClick={saveTask}
         data-testid="task-save"
       >
         {t("terminal>task>save")}
-      </button>
+      </Button>
       {task.editor.file === "unwritable" && (
         <p role="alert" className="w-full text-failed">
           {t("terminal>task>unwritable")}

@@ -7,7 +7,6 @@ import { useWorld } from "../engine/world.ts"
 import { downloadText, fileNameOf } from "../platform/download.ts"
 import { createCluster, saved } from "../saved-clusters/autosave.ts"
 import { useSavedClusters } from "../saved-clusters/state.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { Goals } from "../scenario/goals.tsx"
 import { Instructor } from "../scenario/instructor.tsx"
 import { Causes, Hints } from "../scenario/run-pane.tsx"
@@ -20,6 +19,7 @@ import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { TaskScore } from "./task-score.tsx"
 import { occasionOf } from "../course/exam-occasion.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** Slow enough to stop before a deadline. */
 const fastSpeed = 10
@@ -82,25 +82,25 @@ function Leave({ isOver, canPause }: { readonly isOver: boolean; readonly canPau
   const [isConfirming, setConfirming] = useState(false)
   if (!isConfirming)
     return (
-      <StepButtons>
-        <StepButton disappears className="-ml-2" onClick={isOver ? leave : () => setConfirming(true)}>
+      <ButtonRow>
+        <Button disappears className="-ml-2" onClick={isOver ? leave : () => setConfirming(true)}>
           {t(`exam>leave>${occasion}`)}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
     )
   return (
     <div ref={scrollIntoView} className="grid gap-2">
       <p role="alert" className="text-small">
         {t(canPause ? "exam>leaveHint" : "exam>leaveRunning")}
       </p>
-      <StepButtons>
-        <StepButton primary onClick={leave}>
+      <ButtonRow>
+        <Button variant="primary" onClick={leave}>
           {t("exam>confirmLeave")}
-        </StepButton>
-        <StepButton disappears onClick={() => setConfirming(false)}>
+        </Button>
+        <Button disappears onClick={() => setConfirming(false)}>
           {t("course>cancel")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
     </div>
   )
 }
@@ -171,18 +171,20 @@ function ExamClock({ run }: { readonly run: ScenarioRunView }): ReactNode {
         {t("scenario>since", { time })}
         {!playing && ` · ${t("exam>paused")}`}
       </p>
-      <StepButtons>
+      <ButtonRow>
         {canPause && (
-          <StepButton primary={!playing} className="border border-line" onClick={() => pace(!playing, 1)}>
-            <Icon size={13} aria-hidden="true" />
+          <Button icon={Icon} variant={!playing ? "primary" : "secondary"} onClick={() => pace(!playing, 1)}>
             {t(playing ? "exam>pause" : "exam>continue")}
-          </StepButton>
+          </Button>
         )}
-        <StepButton primary={isFast} className="border border-line" onClick={() => pace(true, isFast ? 1 : fastSpeed)}>
-          <FastForward size={13} aria-hidden="true" />
+        <Button
+          icon={FastForward}
+          variant={isFast ? "primary" : "secondary"}
+          onClick={() => pace(true, isFast ? 1 : fastSpeed)}
+        >
           {t(isFast ? "exam>normal" : "exam>fast")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
     </div>
   )
 }
@@ -201,16 +203,16 @@ function HandIn({ run }: { readonly run: ScenarioRunView }): ReactNode {
         </p>
       )}
       {taskList && status !== "broken" && <TaskScore run={run} list={taskList} />}
-      <StepButtons>
-        <StepButton
-          primary={isOver && !isPractice}
-          className="border border-line"
+      <ButtonRow>
+        <Button
+          icon={Download}
+          variant={isOver && !isPractice ? "primary" : "secondary"}
+
           onClick={() => void downloadResult()}
         >
-          <Download size={13} aria-hidden="true" />
           {t("exam>download")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
       <p className="text-small text-muted">
         {t(isPractice ? "exam>tasks>review" : isOver ? "exam>handIn" : "exam>early")}
       </p>

@@ -4,7 +4,6 @@ import { isObject, type Json } from "../../core/base/json.ts"
 import { minutes } from "../../core/base/time.ts"
 import { studentMax } from "../../worker/protocol/grading.ts"
 import { useWorld } from "../engine/world.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { switchToCluster } from "../saved-clusters/autosave.ts"
 import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
 import { savedAtText } from "../saved-clusters/label.ts"
@@ -18,6 +17,7 @@ import { countAttempt, savedAttempts } from "./attempts.ts"
 import { assignmentsIn, useLibrary } from "../course/library.ts"
 import { useStudent } from "../course/student.ts"
 import { occasionOf } from "../course/exam-occasion.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** Asks for the student's name. The task is not shown until the exam starts. */
 export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactNode {
@@ -85,19 +85,19 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
         />
       </label>
       {earlier && <p role="alert">{t("exam>earlier", { date: savedAtText(earlier) })}</p>}
-      <StepButtons>
-        <StepButton primary type="submit">
+      <ButtonRow>
+        <Button variant="primary" type="submit">
           {t(earlier ? "exam>continueEarlier" : `exam>start>${occasionOf(textAt(script, "taskSet"))}`)}
-        </StepButton>
-        {earlier && <StepButton onClick={start}>{t("exam>startAgain")}</StepButton>}
+        </Button>
+        {earlier && <Button onClick={start}>{t("exam>startAgain")}</Button>}
         {current && !earlier && (
-          <StepButton onClick={resume}>
+          <Button onClick={resume}>
             {current.student === t("exam>anonymous")
               ? t("exam>resumePractice")
               : t("exam>resume", { student: current.student })}
-          </StepButton>
+          </Button>
         )}
-      </StepButtons>
+      </ButtonRow>
     </form>
   )
 }

@@ -8,6 +8,7 @@ import { Press } from "../widgets/strip.tsx"
 import { KindGroup } from "./kind-group.tsx"
 import { NamespaceFilter } from "./namespace-filter.tsx"
 import { groupsOf, hasWorkloads } from "./tree.ts"
+import { Button } from "../widgets/button.tsx"
 
 /** Lists the objects in the visible namespaces by kind, each with the objects that it owns. */
 export function Explorer() {
@@ -66,14 +67,9 @@ function FirstStep() {
       <p className="font-medium">{t("explorer>empty")}</p>
       <p className="mt-0.5 text-muted">{t("explorer>emptyHint")}</p>
       <code className="mt-2 block text-muted">$ {t("explorer>emptyCommand")}</code>
-      <button
-        type="button"
-        disabled={doing}
-        className="mt-2.5 rounded-card bg-accent px-2.5 py-1 text-small font-medium text-on-accent hover:brightness-110 disabled:opacity-50"
-        onClick={() => void start()}
-      >
+      <Button disabled={doing} variant="primary" className="mt-2.5" onClick={() => void start()}>
         {t("explorer>emptyDo")}
-      </button>
+      </Button>
     </div>
   )
 }

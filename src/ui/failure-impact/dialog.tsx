@@ -12,6 +12,7 @@ import { StatusShape } from "../widgets/shape.tsx"
 import { showFailureImpact } from "../state/failure-impact.ts"
 import { ImpactTable } from "./impact-table.tsx"
 import { statusOfResult } from "./status.ts"
+import { Button } from "../widgets/button.tsx"
 
 interface Measurement {
   readonly at: Micros
@@ -52,18 +53,17 @@ export function FailureImpactDialog({ component }: { readonly component: string 
         </div>
         <ImpactTable />
         <div className="mt-4 flex justify-end gap-2">
-          <button
-            type="button"
+          <Button
             disabled={!measurement}
-            className="rounded-card border border-line px-3 py-1.5 hover:bg-hover disabled:opacity-50"
+            variant="secondary"
             onClick={() => setTried(tried + 1)}
             data-testid="survey-again"
           >
             {t("surveyed>again")}
-          </button>
-          <button type="button" className="rounded-card border border-line px-3 py-1.5 hover:bg-hover" onClick={close}>
+          </Button>
+          <Button variant="secondary" onClick={close}>
             {t("surveyed>close")}
-          </button>
+          </Button>
         </div>
       </div>
     </Window>

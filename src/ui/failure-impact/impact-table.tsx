@@ -5,6 +5,7 @@ import { measureFailureImpact } from "../engine/connection.ts"
 import { useText } from "../text.ts"
 import { StatusShape } from "../widgets/shape.tsx"
 import { statusOfResult } from "./status.ts"
+import { Button } from "../widgets/button.tsx"
 
 /**
  * A table of what still works while each component is down, filled in as the tests run. If `only` names a component,
@@ -16,15 +17,15 @@ export function ImpactTable({ only }: { readonly only?: string }) {
   if (only !== undefined && state === "done" && rows.length === 0) return null
   if (state === "none")
     return (
-      <button
-        type="button"
+      <Button
         title={t("surveyed>eachHint")}
-        className="mt-4 rounded-card bg-accent px-3 py-1.5 font-medium text-on-accent hover:brightness-110"
+        variant="primary"
+        className="mt-4"
         onClick={begin}
         data-testid="survey-parts"
       >
         {t("surveyed>each")}
-      </button>
+      </Button>
     )
   return (
     <div className={only === undefined ? "mt-4" : "mb-5"}>
@@ -58,13 +59,9 @@ export function ImpactTable({ only }: { readonly only?: string }) {
       {state === "trying" && (
         <p className="mt-2 flex items-center justify-between text-muted">
           {t("surveyed>trying")}
-          <button
-            type="button"
-            className="rounded-card border border-line px-2 py-0.5 text-small hover:bg-hover"
-            onClick={stop}
-          >
+          <Button variant="secondary" onClick={stop}>
             {t("surveyed>stop")}
-          </button>
+          </Button>
         </p>
       )}
     </div>

@@ -2,9 +2,9 @@ import { useState, type ReactNode } from "react"
 import { isFlagged } from "../../worker/grading/sheets/class-report.ts"
 import type { ClassSheet } from "../../worker/protocol/class-sheet.ts"
 import { useText } from "../text.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { FlagList, StuckSteps, WrongPredictions } from "./class-lists.tsx"
 import { ClassTable } from "./class-table.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 const views = ["students", "flags", "stuck", "predictions"] as const
 
@@ -18,18 +18,19 @@ export function ClassSheetView({ sheet }: { readonly sheet: ClassSheet }): React
   }
   return (
     <>
-      <StepButtons>
+      <ButtonRow>
         {views.map((each) => (
-          <StepButton
+          <Button
+            variant="secondary"
             key={each}
             aria-pressed={each === view}
-            className="border border-line aria-pressed:border-accent aria-pressed:font-medium aria-pressed:text-text"
+            className="aria-pressed:border-accent aria-pressed:font-medium aria-pressed:text-text"
             onClick={() => setView(each)}
           >
             {t(`classSheet>view>${each}`, counts)}
-          </StepButton>
+          </Button>
         ))}
-      </StepButtons>
+      </ButtonRow>
       {view === "students" && <ClassTable sheet={sheet} />}
       {view === "flags" && <FlagList sheet={sheet} />}
       {view === "stuck" && <StuckSteps sheet={sheet} />}

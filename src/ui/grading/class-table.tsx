@@ -5,8 +5,8 @@ import { labelOf } from "../../worker/grading/sheets/class-sheet.ts"
 import { selfReportedText } from "../../worker/grading/sheets/result-sheet.ts"
 import type { ClassSheet, Column, StudentRow, VerifiedWork } from "../../worker/protocol/class-sheet.ts"
 import { useText } from "../text.ts"
-import { StepButton } from "../widgets/card.tsx"
 import { openRun } from "./actions.ts"
+import { Button } from "../widgets/button.tsx"
 
 /** A cell, or without a column a whole student. */
 interface Selection {
@@ -150,9 +150,9 @@ function Details({ row, column }: Selection): ReactNode {
         </p>
       ))}
       {run && (
-        <StepButton className="justify-self-start border border-line" onClick={() => openRun(run, labelOf(row))}>
+        <Button variant="secondary" className="justify-self-start" onClick={() => openRun(run, labelOf(row))}>
           {t("grading>open")}
-        </StepButton>
+        </Button>
       )}
       {!work &&
         row.files.map((file) => (

@@ -2,10 +2,10 @@ import type { ReactNode } from "react"
 import { goalCells, goalColumns, notesOf, selfReportedText } from "../../worker/grading/sheets/result-sheet.ts"
 import { goalTitle } from "../../core/base/goal-title.ts"
 import type { Grade } from "../../worker/protocol/grading.ts"
-import { StepButton } from "../widgets/card.tsx"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { openRun } from "./actions.ts"
+import { Button } from "../widgets/button.tsx"
 
 /** One row per file, and one column per goal. */
 export function GradeTable({ grades }: { readonly grades: readonly Grade[] }): ReactNode {
@@ -74,13 +74,14 @@ function Row({ grade, goals, scoreColumns }: RowProps): ReactNode {
       </td>
       <td>
         {run && (
-          <StepButton
-            className="border border-line whitespace-nowrap"
+          <Button
+            variant="secondary"
+            className="whitespace-nowrap"
             aria-label={t("grading>openOf", { name: run.student || run.file })}
             onClick={() => openRun(run.run, run.student || run.file)}
           >
             {t("grading>open")}
-          </StepButton>
+          </Button>
         )}
       </td>
     </tr>

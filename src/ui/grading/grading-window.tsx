@@ -7,7 +7,6 @@ import { sheetCsv, sheetJson } from "../../worker/grading/sheets/result-sheet.ts
 import { drillsIn, loadLibrary, useLibrary } from "../course/library.ts"
 import { droppedFiles } from "../editor/files/import.ts"
 import { downloadText } from "../platform/download.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { titleIn } from "../course/scenario-store.ts"
 import { useText } from "../text.ts"
 import { Window } from "../widgets/window.tsx"
@@ -16,6 +15,7 @@ import { ClassSheetView } from "./class-sheet.tsx"
 import { GradeTable } from "./grade-table.tsx"
 import { grading, openGrading } from "../course/grading-store.ts"
 import { FileInput } from "../widgets/file-input.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 const close = (): void => grading.setState({ window: "closed" })
 
@@ -27,9 +27,9 @@ export function GradingWindow(): ReactNode {
     return (
       <div className="fixed bottom-14 left-3 z-40 grid max-w-72 gap-1.5 rounded-card border border-line bg-surface p-2 shadow-lg">
         <p className="truncate text-small">{t("grading>viewing", { name: viewing })}</p>
-        <StepButton primary onClick={openGrading}>
+        <Button variant="primary" onClick={openGrading}>
           {t("grading>back")}
-        </StepButton>
+        </Button>
       </div>
     )
   const count = submissions.filter(isSubmission).length
@@ -65,25 +65,25 @@ export function GradingWindow(): ReactNode {
       )}
       {grades.length > 0 && <GradeTable grades={grades} />}
       {sheet && <ClassSheetView sheet={sheet} />}
-      <StepButtons>
+      <ButtonRow>
         {report && (
           <>
-            <StepButton
-              primary
+            <Button
+              variant="primary"
               onClick={() => downloadText(`${report.name}.csv`, forSpreadsheet(report.csv()), "text/csv")}
             >
               {t("grading>csv")}
-            </StepButton>
-            <StepButton onClick={() => downloadText(`${report.name}.json`, report.json(), "application/json")}>
+            </Button>
+            <Button onClick={() => downloadText(`${report.name}.json`, report.json(), "application/json")}>
               {t("grading>json")}
-            </StepButton>
+            </Button>
           </>
         )}
-        <StepButton className="ml-auto" onClick={clearSheet}>
+        <Button className="ml-auto" onClick={clearSheet}>
           {t("grading>clear")}
-        </StepButton>
-        <StepButton onClick={close}>{t("grading>close")}</StepButton>
-      </StepButtons>
+        </Button>
+        <Button onClick={close}>{t("grading>close")}</Button>
+      </ButtonRow>
     </Window>
   )
 }
@@ -122,13 +122,13 @@ function Sources({ isCompact, children }: { readonly isCompact: boolean; readonl
         }
       >
         {!isCompact && <p className="max-w-2xl text-center">{t("grading>drop")}</p>}
-        <StepButtons>
-          <StepButton className="border border-line" onClick={() => choose(false)}>
+        <ButtonRow>
+          <Button variant="secondary" onClick={() => choose(false)}>
             {t("grading>choose")}
-          </StepButton>
-          <StepButton className="border border-line" onClick={() => choose(true)}>
+          </Button>
+          <Button variant="secondary" onClick={() => choose(true)}>
             {t("grading>chooseFolder")}
-          </StepButton>
+          </Button>
           <select
             aria-label={t("grading>against")}
             className="h-7 w-44 rounded-card border border-line bg-surface px-1 text-small text-muted"
@@ -147,7 +147,7 @@ function Sources({ isCompact, children }: { readonly isCompact: boolean; readonl
               </option>
             ))}
           </select>
-        </StepButtons>
+        </ButtonRow>
         <FileInput
           ref={field}
           multiple

@@ -6,9 +6,9 @@ import { assignmentsIn, lessonsIn, useLibrary } from "../course/library.ts"
 import { setStudent, useStudent } from "../course/student.ts"
 import { clusterName, inputBodies, savedAtText, scenarioIn } from "../saved-clusters/label.ts"
 import { useText } from "../text.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { Window } from "../widgets/window.tsx"
 import { collectWork, downloadHandIn, type Work } from "./hand-in-file.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** Lists a student's work, and downloads what they choose as one file. */
 export function HandInWindow({ close }: { readonly close: () => void }): ReactNode {
@@ -92,12 +92,12 @@ export function HandInWindow({ close }: { readonly close: () => void }): ReactNo
           )}
         </fieldset>
         <output className="text-small">{file === "" ? t("handIn>elsewhere") : t("handIn>next", { file })}</output>
-        <StepButtons>
-          <StepButton primary type="submit" disabled={chosen.lessons.length + chosen.runs.length === 0}>
+        <ButtonRow>
+          <Button variant="primary" type="submit" disabled={chosen.lessons.length + chosen.runs.length === 0}>
             {t("handIn>download")}
-          </StepButton>
-          <StepButton onClick={close}>{t("grading>close")}</StepButton>
-        </StepButtons>
+          </Button>
+          <Button onClick={close}>{t("grading>close")}</Button>
+        </ButtonRow>
       </form>
     </Window>
   )

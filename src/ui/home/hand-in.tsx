@@ -2,7 +2,7 @@ import { FileUp } from "lucide-react"
 import { useState, type ReactNode } from "react"
 import { lazyComponent } from "../lazy.tsx"
 import { useText } from "../text.ts"
-import { StepButton } from "../widgets/card.tsx"
+import { Button } from "../widgets/button.tsx"
 
 const HandInWindow = lazyComponent(async () => (await import("./hand-in-window.tsx")).HandInWindow)
 
@@ -12,15 +12,15 @@ export function HandIn({ primary = false }: { readonly primary?: boolean }): Rea
   const [isOpen, setOpen] = useState(false)
   return (
     <>
-      <StepButton
-        primary={primary}
+      <Button
+        icon={FileUp}
+        variant={primary ? "primary" : "quiet"}
         className={primary ? "" : "border border-line"}
         onClick={() => setOpen(true)}
         data-testid="hand-in"
       >
-        <FileUp size={13} aria-hidden="true" />
         {t("handIn>open")}
-      </StepButton>
+      </Button>
       {isOpen && <HandInWindow close={() => setOpen(false)} />}
     </>
   )

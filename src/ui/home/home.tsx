@@ -3,7 +3,6 @@ import { useEffect, useRef, useState, type ReactNode } from "react"
 import type { Catalog, DrillTitle } from "../../teaching/lessons/contract.ts"
 import { OnCall } from "./on-call.tsx"
 import { useCompact } from "../state/use-compact.ts"
-import { StepButton } from "../widgets/card.tsx"
 import { openGrading } from "../course/grading-store.ts"
 import { useProgress } from "../course/progress.ts"
 import { RecapCard } from "./recap-card.tsx"
@@ -26,6 +25,7 @@ import { ProgressTransfer } from "./progress-transfer.tsx"
 import { CardGrid, Group, LessonRow, type Item } from "./rows.tsx"
 import { SyllabusSection } from "./syllabus.tsx"
 import { UpNext } from "./up-next.tsx"
+import { Button } from "../widgets/button.tsx"
 
 const isDrill = ({ tasks }: DrillTitle): boolean => tasks === undefined
 
@@ -59,7 +59,7 @@ export function CourseHome(): ReactNode {
             className="-mb-6 rounded-xl border border-failed px-4 py-3"
             data-testid="course-error"
           >
-            {error} {!catalog && <StepButton onClick={() => void loadLibrary()}>{t("course>retry")}</StepButton>}
+            {error} {!catalog && <Button onClick={() => void loadLibrary()}>{t("course>retry")}</Button>}
           </p>
         )}
         {catalog ? (
@@ -112,7 +112,7 @@ function Sections({ catalog: { courses, paths = [], drills, syllabus } }: { read
         <Group
           title={t("course>own>imported")}
           items={query === "" ? imported : []}
-          controls={<StepButton onClick={() => void removeImports()}>{t("course>own>remove")}</StepButton>}
+          controls={<Button onClick={() => void removeImports()}>{t("course>own>remove")}</Button>}
         />
       </div>
       <Paths paths={paths} chosen={chosen?.path.id} onChoose={choosePath} />
@@ -137,20 +137,17 @@ function Sections({ catalog: { courses, paths = [], drills, syllabus } }: { read
           <h2 className="text-body font-semibold">{t("course>teach")}</h2>
           <p className="text-muted">{t("scenario>direct>hint")}</p>
           {!isEmbedded && (
-            <StepButton className="-ml-2" onClick={() => openSitePage("builder")}>
-              <Clapperboard size={13} aria-hidden="true" />
+            <Button icon={Clapperboard} className="-ml-2" onClick={() => openSitePage("builder")}>
               {t("scenario>builder>open")}
-            </StepButton>
+            </Button>
           )}
-          <StepButton className="-ml-2" onClick={() => void openInstructorTools()} data-testid="direct">
-            <Zap size={13} aria-hidden="true" />
+          <Button icon={Zap} className="-ml-2" onClick={() => void openInstructorTools()} data-testid="direct">
             {t("scenario>direct>open")}
-          </StepButton>
+          </Button>
           {!isEmbedded && (
-            <StepButton className="-ml-2" onClick={openGrading}>
-              <Table2 size={13} aria-hidden="true" />
+            <Button icon={Table2} className="-ml-2" onClick={openGrading}>
               {t("classSheet>title")}
-            </StepButton>
+            </Button>
           )}
         </section>
       </footer>
@@ -166,7 +163,7 @@ function ImportedSyllabuses(): ReactNode {
         <SyllabusSection
           key={key}
           syllabus={syllabus}
-          controls={<StepButton onClick={() => void removeCourse(key)}>{t("course>syllabus>remove")}</StepButton>}
+          controls={<Button onClick={() => void removeCourse(key)}>{t("course>syllabus>remove")}</Button>}
         />
       ),
   )
@@ -192,10 +189,9 @@ function Practice({ drills }: { readonly drills: readonly DrillTitle[] }): React
         about={t("scenario>hint")}
         items={drills.filter(isDrill)}
         controls={
-          <StepButton onClick={openRandomDrill} data-testid="random-drill">
-            <Dices size={13} aria-hidden="true" />
+          <Button icon={Dices} onClick={openRandomDrill} data-testid="random-drill">
             {t("course>randomDrill")}
-          </StepButton>
+          </Button>
         }
         isFolded={compact}
         testId="scenarios"

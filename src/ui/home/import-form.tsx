@@ -1,11 +1,11 @@
 import { FileArchive, FolderOpen } from "lucide-react"
 import { useRef, useState } from "react"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { useText } from "../text.ts"
 import { openLocal, openUrl } from "../controls/import-material.ts"
 import { statedLimits } from "../course/sources.ts"
 import { FileInput } from "../widgets/file-input.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** The form is unmounted while a URL loads. Keeping the text lets the user correct a typo. */
 let lastUrl = ""
@@ -24,21 +24,20 @@ export function ImportForm() {
   return (
     <section className="grid gap-1.5 text-small">
       <h2 className="text-body font-semibold">{t("course>own>title")}</h2>
-      <StepButtons>
-        <StepButton
+      <ButtonRow>
+        <Button
+          icon={FileArchive}
           className="-ml-2"
           title={t("scenario>openHint")}
           onClick={() => files.current?.click()}
           data-testid="open-scenario"
         >
-          <FileArchive size={13} aria-hidden="true" />
           {t("course>own>files")}
-        </StepButton>
-        <StepButton onClick={() => folder.current?.click()}>
-          <FolderOpen size={13} aria-hidden="true" />
+        </Button>
+        <Button icon={FolderOpen} onClick={() => folder.current?.click()}>
           {t("course>own>folder")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
       <FileInput
         ref={files}
         multiple
@@ -71,7 +70,7 @@ export function ImportForm() {
             className="min-w-0 flex-1 rounded-card border border-line-strong bg-canvas px-2 py-1"
             data-testid="course-url"
           />
-          <StepButton type="submit">{t("course>own>open")}</StepButton>
+          <Button type="submit">{t("course>own>open")}</Button>
         </form>
       )}
       <p className="text-muted">{t("course>own>limits", statedLimits)}</p>

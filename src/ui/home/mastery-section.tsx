@@ -6,12 +6,12 @@ import { domainTitles, exams } from "../../messages/exams.ts"
 import { latestEdition } from "../../teaching/practice/editions.ts"
 import { nameOf } from "../../teaching/practice/tasks/code.ts"
 import { whenIdle } from "../platform/idle.ts"
-import { StepButton } from "../widgets/card.tsx"
 import { useProgress } from "../course/progress.ts"
 import { chooseNamed, newSeed } from "../controls/scenario.ts"
 import { useText } from "../text.ts"
 import { masteredAt, masteryOf, type Mastery, type Sources } from "../course/mastery.ts"
 import { Bar, card, LessonLink, Section, Switch } from "./parts.tsx"
+import { Button } from "../widgets/button.tsx"
 
 interface Props {
   readonly lessons: readonly LessonTitle[]
@@ -123,9 +123,9 @@ function CompetencyRow({ mastery }: { readonly mastery: Mastery }): ReactNode {
           </LessonLink>
         ))}
         {tasks.length > 0 && (
-          <StepButton primary onClick={() => practise(tasks)}>
+          <Button variant="primary" onClick={() => practise(tasks)}>
             {t("course>mastery>practise")}
-          </StepButton>
+          </Button>
         )}
       </div>
     </details>

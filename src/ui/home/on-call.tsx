@@ -3,12 +3,12 @@ import { useEffect, useState, type ReactNode } from "react"
 import { seconds } from "../../core/base/time.ts"
 import { codeInName, levels, type Level } from "../../teaching/practice/incidents/code.ts"
 import { families, type Family } from "../../teaching/practice/incidents/families.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { useProgress } from "../course/progress.ts"
 import { chooseNamed, startNewIncident } from "../controls/scenario.ts"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { pastIncidents, todaysIncident, type PastIncident } from "../practice/generate-incident.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 const select = "min-w-0 rounded-card border border-line-strong bg-canvas px-1.5 py-1 text-text"
 
@@ -48,16 +48,14 @@ export function OnCall(): ReactNode {
           </select>
         </label>
       </div>
-      <StepButtons>
-        <StepButton primary onClick={() => void startNewIncident(level, family)}>
-          <Siren size={13} aria-hidden="true" />
+      <ButtonRow>
+        <Button icon={Siren} variant="primary" onClick={() => void startNewIncident(level, family)}>
           {t("incident>start")}
-        </StepButton>
-        <StepButton onClick={() => void chooseNamed(todaysIncident)}>
-          <CalendarDays size={13} aria-hidden="true" />
+        </Button>
+        <Button icon={CalendarDays} onClick={() => void chooseNamed(todaysIncident)}>
           {t("incident>today")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
       <IncidentRecord />
     </section>
   )

@@ -3,11 +3,11 @@ import type { ReactNode } from "react"
 import { attemptsIn } from "../../teaching/practice/tasks/attempts.ts"
 import { parseName } from "../../teaching/practice/tasks/code.ts"
 import { examNames, trackTitled } from "../../teaching/practice/tasks/curriculum.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { useProgress } from "../course/progress.ts"
 import { chooseNamed } from "../controls/scenario.ts"
 import { useText } from "../text.ts"
 import { newSetName } from "../practice/task-sets.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** The course home's offer of generated exams. */
 export function PracticeCard(): ReactNode {
@@ -19,14 +19,18 @@ export function PracticeCard(): ReactNode {
     <section className="grid gap-2 rounded-lg border border-line p-3 text-small" data-testid="practice">
       <h3 className="text-[14px] font-semibold">{t("practice>exams")}</h3>
       <p className="text-muted">{t("practice>about")}</p>
-      <StepButtons>
+      <ButtonRow>
         {examNames.map((exam) => (
-          <StepButton primary key={exam} onClick={() => void chooseNamed(newSetName({ kind: "exam", exam }))}>
-            <Timer size={13} aria-hidden="true" />
+          <Button
+            icon={Timer}
+            variant="primary"
+            key={exam}
+            onClick={() => void chooseNamed(newSetName({ kind: "exam", exam }))}
+          >
             {t("practice>exam", { exam: exam.toUpperCase() })}
-          </StepButton>
+          </Button>
         ))}
-      </StepButtons>
+      </ButtonRow>
       {latest.size > 0 && <p className="text-muted">{t("practice>record", { solved, all: latest.size })}</p>}
     </section>
   )
@@ -44,13 +48,13 @@ export function TrackTest({ title }: { readonly title: string }): ReactNode {
   })
   return (
     <div className="flex items-center justify-between gap-2">
-      <StepButton
+      <Button
+        icon={ClipboardCheck}
         aria-label={`${t("practice>test")}: ${title}`}
         onClick={() => void chooseNamed(newSetName({ kind: "test", track }))}
       >
-        <ClipboardCheck size={13} aria-hidden="true" />
         {t("practice>test")}
-      </StepButton>
+      </Button>
       {scores.length > 0 && (
         <span className="text-small text-muted">{t("practice>best", { percent: Math.max(...scores) })}</span>
       )}

@@ -3,11 +3,11 @@ import { readText } from "../../core/base/decode-text.ts"
 import { downloadText } from "../platform/download.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { useText } from "../text.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { exportProgress, importProgress } from "../lesson/progress-file.ts"
 import { HandIn } from "./hand-in.tsx"
 import { unreadableProgress } from "../course/progress.ts"
 import { FileInput } from "../widgets/file-input.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** Exports progress to a file, and imports it. */
 export function ProgressTransfer() {
@@ -20,29 +20,29 @@ export function ProgressTransfer() {
     <section className="grid gap-1.5 text-small text-muted">
       <h2 className="text-body font-semibold text-text">{t("course>yourProgress")}</h2>
       <output>{message === "" ? t("lesson>keep>title") : message}</output>
-      <StepButtons>
-        <StepButton className="-ml-2" onClick={() => void exportProgress()} data-testid="progress-save">
+      <ButtonRow>
+        <Button className="-ml-2" onClick={() => void exportProgress()} data-testid="progress-save">
           {t("lesson>keep>save")}
-        </StepButton>
-        <StepButton onClick={() => file.current?.click()} data-testid="progress-load">
+        </Button>
+        <Button onClick={() => file.current?.click()} data-testid="progress-load">
           {t("lesson>keep>load")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
       {!isEmbedded && (
-        <StepButtons>
+        <ButtonRow>
           <HandIn />
-        </StepButtons>
+        </ButtonRow>
       )}
       {unreadable.length > 0 && <p>{t("savedWork>unreadableProgress")}</p>}
       {unreadable.map((text) => (
-        <StepButton
+        <Button
           key={text}
           className="-ml-2 justify-self-start"
           onClick={() => downloadText("orrery-progress-original.json", text, "application/json")}
           data-testid="progress-original"
         >
           {t("savedWork>downloadProgress")}
-        </StepButton>
+        </Button>
       ))}
       <FileInput
         ref={file}

@@ -17,11 +17,12 @@ import { nameOf } from "../../teaching/practice/tasks/code.ts"
 import { lessonsIn, useLibrary } from "../course/library.ts"
 import { chooseNamed } from "../controls/scenario.ts"
 import { useText } from "../text.ts"
-import { StepButton, StepButtons, Card } from "../widgets/card.tsx"
+import { Card } from "../widgets/card.tsx"
 import { Guess, Question } from "../lesson/prediction.tsx"
 import { progressStore, useProgress } from "../course/progress.ts"
 import { lessonOf } from "../controls/lesson-runner.ts"
 import { Blocks, type Values } from "../lesson/words.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 const keyOf = ({ lesson, prediction }: Recap): string => `${lesson}/${prediction}`
 
@@ -77,12 +78,12 @@ function ReviewTask({ lesson: { title, review = [] }, days, onLeave }: ReviewTas
     <Card icon={Repeat2} title={t("lesson>recap>title")} waits>
       <p className="text-small text-muted">{t("lesson>recap>from", { count: days, title })}</p>
       <p>{t("lesson>recap>task")}</p>
-      <StepButtons>
-        <StepButton primary onClick={() => startReview(review)} data-testid="start-review">
+      <ButtonRow>
+        <Button variant="primary" onClick={() => startReview(review)} data-testid="start-review">
           {t("lesson>recap>start")}
-        </StepButton>
-        <StepButton onClick={onLeave}>{t("lesson>recap>later")}</StepButton>
-      </StepButtons>
+        </Button>
+        <Button onClick={onLeave}>{t("lesson>recap>later")}</Button>
+      </ButtonRow>
     </Card>
   )
 }
@@ -145,11 +146,11 @@ function RecapQuestion({ recap, onLeave }: { readonly recap: Recap; readonly onL
           <p className="text-small text-muted">
             {next ? t("lesson>recap>next", { count: daysUntil(next, now) }) : t("lesson>recap>last")}
           </p>
-          <StepButtons>
-            <StepButton className="-ml-2" onClick={onLeave}>
+          <ButtonRow>
+            <Button className="-ml-2" onClick={onLeave}>
               {t("lesson>recap>close")}
-            </StepButton>
-          </StepButtons>
+            </Button>
+          </ButtonRow>
         </output>
       )}
     </Card>

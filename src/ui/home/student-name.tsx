@@ -3,7 +3,7 @@ import { studentMax } from "../../worker/protocol/grading.ts"
 import { library } from "../course/library.ts"
 import { setStudent, useStudent } from "../course/student.ts"
 import { useText } from "../text.ts"
-import { StepButton } from "../widgets/card.tsx"
+import { Button } from "../widgets/button.tsx"
 
 /** Asks once for the name from which the student's assignments are drawn, and then shows it. */
 export function StudentName(): ReactNode {
@@ -14,9 +14,9 @@ export function StudentName(): ReactNode {
   return (
     <p className="flex flex-wrap items-center gap-x-2" data-testid="student">
       {t("course>student>is", { name: student })}
-      <StepButton disappears onClick={() => setChanging(true)}>
+      <Button disappears onClick={() => setChanging(true)}>
         {t("course>student>change")}
-      </StepButton>
+      </Button>
     </p>
   )
 }
@@ -51,13 +51,13 @@ function NameForm({ student, onClose }: { readonly student: string; readonly onC
           className="h-8 min-w-0 flex-1 rounded-lg border border-line-strong bg-canvas px-2"
           data-testid="student-name"
         />
-        <StepButton primary disappears type="submit">
+        <Button variant="primary" disappears type="submit">
           {t("course>student>save")}
-        </StepButton>
+        </Button>
         {student !== "" && (
-          <StepButton disappears onClick={onClose}>
+          <Button disappears onClick={onClose}>
             {t("course>cancel")}
-          </StepButton>
+          </Button>
         )}
       </div>
       <p id={hint} className="text-small text-muted">

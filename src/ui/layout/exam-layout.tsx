@@ -11,7 +11,6 @@ import { SavedClusterNotice, OpeningProgress } from "../saved-work/notice.tsx"
 import { Dialogs } from "./dialogs.tsx"
 import { Failure, Refusal } from "./failure.tsx"
 import { Clock, Title } from "./header.tsx"
-import { StepButton } from "../widgets/card.tsx"
 import { showTab, useSettings } from "../state/settings.ts"
 import { openNodeShell } from "../engine/terminal-tabs.ts"
 import { Terminal } from "../dock/terminal-pane.tsx"
@@ -19,6 +18,7 @@ import { useText } from "../text.ts"
 import { Timeline } from "../timeline/timeline.tsx"
 import { Tips } from "../widgets/tips.tsx"
 import { ExamPane } from "../exam/exam-pane.tsx"
+import { Button } from "../widgets/button.tsx"
 
 /** The task, the terminal and, on request, the editor and the browser: side by side, or stacked on a narrow screen. */
 export function ExamLayout({ exam }: { readonly exam: ExamView }): ReactNode {
@@ -44,24 +44,24 @@ export function ExamLayout({ exam }: { readonly exam: ExamView }): ReactNode {
           <Clock />
         </div>
         <NodeShells />
-        <StepButton
-          primary={showsEditor}
+        <Button
+          icon={PenLine}
+          variant={showsEditor ? "primary" : "secondary"}
           aria-pressed={showsEditor}
-          className="shrink-0 border border-line"
+          className="shrink-0"
           onClick={toggleEditor}
         >
-          <PenLine size={13} aria-hidden="true" />
           {t("dock>editor")}
-        </StepButton>
-        <StepButton
-          primary={showsBrowser}
+        </Button>
+        <Button
+          icon={Globe}
+          variant={showsBrowser ? "primary" : "secondary"}
           aria-pressed={showsBrowser}
-          className="shrink-0 border border-line"
+          className="shrink-0"
           onClick={() => showTab(showsBrowser ? "terminal" : "browser")}
         >
-          <Globe size={13} aria-hidden="true" />
           {t("dock>browser")}
-        </StepButton>
+        </Button>
       </header>
       <SavedClusterNotice />
       <main className="relative flex min-h-0 flex-1 max-md:flex-col">
@@ -114,9 +114,9 @@ function NodeShells(): ReactNode {
     <nav aria-label={t("exam>shell")} className="ml-auto flex items-center gap-1 overflow-x-auto whitespace-nowrap">
       <span className="mr-1 text-small text-muted max-sm:hidden">{t("exam>shell")}</span>
       {nodes.map(({ name }) => (
-        <StepButton key={name} className="border border-line" onClick={() => openNodeShell(name)}>
+        <Button variant="secondary" key={name} onClick={() => openNodeShell(name)}>
           {name}
-        </StepButton>
+        </Button>
       ))}
     </nav>
   )

@@ -7,9 +7,7 @@ import { download } from "../platform/download.ts"
 import { restartBeforeFailure, tryAgain } from "../saved-clusters/restart.ts"
 import { useText } from "../text.ts"
 import { Facts } from "../widgets/section.tsx"
-
-const primaryButton = "rounded-card bg-accent px-3 py-1.5 font-medium text-on-accent"
-const button = "rounded-card border border-line px-3 py-1.5 hover:bg-hover"
+import { Button } from "../widgets/button.tsx"
 
 /** Explains why the simulation has stopped, and how to continue. */
 export function Failure() {
@@ -40,12 +38,12 @@ function FailedDownload({ failed, download }: { readonly failed: Failed; readonl
     <>
       <p className="mt-2 text-muted">{t(download === "schemas" ? "failure>schemas" : "failure>interpreter")}</p>
       <div className="mt-5 flex flex-wrap gap-2">
-        <button type="button" className={primaryButton} onClick={() => void tryAgain()}>
+        <Button variant="primary" onClick={() => void tryAgain()}>
           {t("failure>retry")}
-        </button>
-        <button type="button" className={button} onClick={() => restartBeforeFailure(failed)}>
+        </Button>
+        <Button variant="secondary" onClick={() => restartBeforeFailure(failed)}>
           {t("failure>rewindAndDiscard")}
-        </button>
+        </Button>
       </div>
     </>
   )
@@ -77,22 +75,17 @@ function InternalError({ failed }: { readonly failed: Failed }) {
       <div className="mt-5 flex flex-wrap gap-2">
         {hasRecording && (
           <>
-            <button
-              type="button"
-              className={primaryButton}
-              onClick={() => restartBeforeFailure(failed)}
-              data-testid="go-on-before"
-            >
+            <Button variant="primary" onClick={() => restartBeforeFailure(failed)} data-testid="go-on-before">
               {t("failure>before")}
-            </button>
-            <button type="button" className={button} onClick={() => save(failed)}>
+            </Button>
+            <Button variant="secondary" onClick={() => save(failed)}>
               {t("failure>download")}
-            </button>
+            </Button>
           </>
         )}
-        <button type="button" className={button} onClick={() => location.reload()} data-testid="restart">
+        <Button variant="secondary" onClick={() => location.reload()} data-testid="restart">
           {t(isEmbedded ? "embedded>reset" : "failure>again")}
-        </button>
+        </Button>
       </div>
     </>
   )

@@ -9,6 +9,7 @@ import { RuntimeField, runtimesOf } from "./runtime-field.tsx"
 import { SetupFields, setupOf } from "./setup-fields.tsx"
 import { ProviderField, providerOf } from "./provider-field.tsx"
 import { Window } from "../widgets/window.tsx"
+import { Button } from "../widgets/button.tsx"
 
 /** The New cluster dialog, which asks for the topology. The open cluster stays saved. */
 export function NewClusterDialog() {
@@ -57,17 +58,12 @@ export function NewClusterDialog() {
         <ProviderField isManual={isManual} />
       </form>
       <div className="mt-4 flex justify-end gap-2">
-        <button type="button" className="rounded-card border border-line px-3 py-1.5 hover:bg-hover" onClick={close}>
+        <Button variant="secondary" onClick={close}>
           {t("cluster>keep")}
-        </button>
-        <button
-          type="submit"
-          form="fresh"
-          className="rounded-card bg-accent px-3 py-1.5 font-medium text-on-accent hover:brightness-110"
-          data-testid="fresh-cluster-yes"
-        >
+        </Button>
+        <Button type="submit" form="fresh" variant="primary" data-testid="fresh-cluster-yes">
           {t("cluster>freshDo")}
-        </button>
+        </Button>
       </div>
     </Window>
   )

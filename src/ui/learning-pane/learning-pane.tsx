@@ -6,9 +6,9 @@ import { useShownExam } from "../course/shown-exam.ts"
 import { lazyComponent } from "../lazy.tsx"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { useText } from "../text.ts"
-import { StepButton } from "../widgets/card.tsx"
 import { LessonPane } from "../lesson/lesson-pane.tsx"
 import { isLessonCluster, onPaneContent, usePaneContent } from "../course/pane-content.ts"
+import { Button } from "../widgets/button.tsx"
 
 // A first visit opens a lesson, which needs none of these.
 const ScenarioPane = lazyComponent(async () => (await import("./scenario-pane.tsx")).ScenarioPane, {
@@ -42,9 +42,9 @@ function NothingOpen(): ReactNode {
   return (
     <div className="grid justify-items-start gap-2 p-4">
       <p>{t("course>nothingOpen")}</p>
-      <StepButton primary onClick={openCourseHome}>
+      <Button variant="primary" onClick={openCourseHome}>
         {t("course>browse")}
-      </StepButton>
+      </Button>
     </div>
   )
 }

@@ -7,9 +7,10 @@ import { openLectureDialog, startLectureTask } from "../state/lecture.ts"
 import { useText } from "../text.ts"
 import { elapsedText } from "../time.ts"
 import { Window } from "../widgets/window.tsx"
-import { buttonStyle, primaryStyle, SelectField } from "./fields.tsx"
+import { SelectField } from "./fields.tsx"
 import { precedes } from "./playback.ts"
 import { nameOf, type Place } from "./script.ts"
+import { Button } from "../widgets/button.tsx"
 
 const lengths = [3, 5, 8, 10]
 
@@ -64,19 +65,18 @@ export function AnimationDialog(): ReactNode {
         <output className="text-failed">{!isValid && t("lecture>animation>backwards")}</output>
       </div>
       <div className="mt-2 flex justify-end gap-2">
-        <button type="button" className={buttonStyle} onClick={close}>
+        <Button variant="secondary" onClick={close}>
           {t("lecture>export>cancel")}
-        </button>
-        <button
-          type="button"
-          className={primaryStyle}
+        </Button>
+        <Button
+          variant="primary"
           disabled={!isValid}
           onClick={() =>
             startLectureTask({ type: "animation", clip: { branch: to.branch, from: from.at, to: to.at, seconds } })
           }
         >
           {t("lecture>animation>export")}
-        </button>
+        </Button>
       </div>
     </Window>
   )

@@ -34,6 +34,7 @@ import {
   useStep,
 } from "./presenter.ts"
 import { nameOf } from "./script.ts"
+import { Button } from "../widgets/button.tsx"
 
 /** The lecturer's buttons, at the end of the title bar. */
 export function Controls(): ReactNode {
@@ -46,16 +47,16 @@ export function Controls(): ReactNode {
   return (
     <div className="flex shrink-0 items-center text-body [zoom:var(--zoom)]" data-no-export>
       {isOffScript && (
-        <button
-          type="button"
+        <Button
+          icon={Undo2}
           aria-keyshortcuts="Backspace"
-          className="mr-2 inline-flex h-8 items-center gap-1.5 rounded-card bg-accent px-3 font-medium text-on-accent hover:brightness-110"
+          variant="primary"
+          className="mr-2"
           onClick={returnToScript}
           data-testid="lecture-return"
         >
-          <Undo2 size={15} aria-hidden="true" />
           {t("lecture>stage>back")}
-        </button>
+        </Button>
       )}
       <IconButton
         icon={playing ? Pause : Play}

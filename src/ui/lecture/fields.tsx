@@ -3,9 +3,6 @@ import type { ReactNode } from "react"
 
 export const inputStyle =
   "w-full min-w-0 rounded-card border border-line-strong bg-canvas px-2 py-1 disabled:opacity-40"
-export const buttonStyle = "rounded-card border border-line px-3 py-1.5 hover:bg-hover disabled:opacity-40"
-export const primaryStyle =
-  "rounded-card bg-accent px-3 py-1.5 font-medium text-on-accent hover:brightness-110 disabled:opacity-40"
 
 export function Field({ label, children }: { readonly label: string; readonly children: ReactNode }): ReactNode {
   return (

@@ -9,10 +9,10 @@ import { elapsedText } from "../time.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { Window } from "../widgets/window.tsx"
 import { recaptured, withNewMoment, type Editing } from "./edit.ts"
-import { buttonStyle, primaryStyle } from "./fields.tsx"
 import { MomentForm } from "./moment-form.tsx"
 import { placeOf } from "./playback.ts"
 import { isSamePlace, nameOf } from "./script.ts"
+import { Button } from "../widgets/button.tsx"
 
 const saveAfterMillis = 300
 
@@ -98,20 +98,15 @@ export function MomentsDialog({ adds }: { readonly adds: boolean }): ReactNode {
         </div>
       </div>
       <div className="mt-3 flex flex-wrap justify-end gap-2">
-        <button
-          type="button"
-          className={buttonStyle}
-          disabled={!moment}
-          onClick={() => moment && replace(recaptured(moment))}
-        >
+        <Button variant="secondary" disabled={!moment} onClick={() => moment && replace(recaptured(moment))}>
           {t("lecture>editor>update")}
-        </button>
-        <button type="button" className={buttonStyle} disabled={!moment} onClick={present}>
+        </Button>
+        <Button variant="secondary" disabled={!moment} onClick={present}>
           {t("lecture>editor>present")}
-        </button>
-        <button type="button" className={primaryStyle} onClick={close}>
+        </Button>
+        <Button variant="primary" onClick={close}>
           {t("lecture>editor>done")}
-        </button>
+        </Button>
       </div>
     </Window>
   )

@@ -20,6 +20,7 @@ import { SpeakerView } from "./speaker-view.tsx"
 import { closeSpeakerWindow } from "./speaker-window.ts"
 import { emptyStage, stage, useStage } from "./stage-state.ts"
 import { TerminalPanel } from "./terminal-panel.tsx"
+import { Button } from "../widgets/button.tsx"
 
 /** The stage is enlarged as if it had this size, so that every 16:9 screen shows the same picture. */
 const slide = { width: 1200, height: 675 }
@@ -74,13 +75,9 @@ export function Stage({ task }: { readonly task: LectureTask }): ReactNode {
           data-no-export
         >
           <output data-testid="lecture-status">{status}</output>
-          <button
-            type="button"
-            className="rounded-card border border-line px-3 py-1.5 text-body hover:bg-hover"
-            onClick={endLecture}
-          >
+          <Button variant="secondary" onClick={endLecture}>
             {t("lecture>export>cancel")}
-          </button>
+          </Button>
         </div>
       )}
       {isBlank && (

@@ -5,12 +5,13 @@ import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import { pace } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
-import { Card, StepButton, StepButtons } from "../widgets/card.tsx"
+import { Card } from "../widgets/card.tsx"
 import { GoalIcon } from "./goal-icon.tsx"
 import { Hints } from "./hints.tsx"
 import { skipStep, startAttack, undoAttack } from "../controls/lesson-runner.ts"
 import type { LessonRecord } from "../course/progress.ts"
 import { Blocks, Words } from "./words.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -70,29 +71,44 @@ export function AttackCard({ lesson, step, attack, record, waits }: Props): Reac
         offersMore={waits && decided > passed}
       />
       {waits && (
-        <StepButtons>
+        <ButtonRow>
           {!hasStarted && (
-            <StepButton primary disappears onClick={() => startAttack(attack)} data-testid="start-attack">
-              <Zap size={13} aria-hidden="true" />
+            <Button
+              icon={Zap}
+              variant="primary"
+              disappears
+              onClick={() => startAttack(attack)}
+              data-testid="start-attack"
+            >
               {t(undone ? "lesson>attack>again" : "lesson>attack>start")}
-            </StepButton>
+            </Button>
           )}
           {hasStarted && !isOver && !isRunning && (
-            <StepButton primary disappears onClick={() => pace(true, attack.speed)} data-testid="go-on">
-              <Play size={13} aria-hidden="true" />
+            <Button
+              icon={Play}
+              variant="primary"
+              disappears
+              onClick={() => pace(true, attack.speed)}
+              data-testid="go-on"
+            >
               {t("lesson>check>play")}
-            </StepButton>
+            </Button>
           )}
           {hasStarted && (
-            <StepButton primary={isOver} disappears onClick={retry} data-testid="try-again">
-              <RotateCcw size={13} aria-hidden="true" />
+            <Button
+              icon={RotateCcw}
+              variant={isOver ? "primary" : "quiet"}
+              disappears
+              onClick={retry}
+              data-testid="try-again"
+            >
               {t("lesson>attack>retry")}
-            </StepButton>
+            </Button>
           )}
-          <StepButton onClick={() => skipStep(lesson, step)} data-testid="leave-out">
+          <Button onClick={() => skipStep(lesson, step)} data-testid="leave-out">
             {t("lesson>skip")}
-          </StepButton>
-        </StepButtons>
+          </Button>
+        </ButtonRow>
       )}
     </Card>
   )

@@ -6,12 +6,13 @@ import { pace } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
-import { Card, StepButton, StepButtons } from "../widgets/card.tsx"
+import { Card } from "../widgets/card.tsx"
 import { GoalIcon } from "./goal-icon.tsx"
 import { Hints } from "./hints.tsx"
 import { goalWaitSpeed, skipStep } from "../controls/lesson-runner.ts"
 import type { LessonRecord } from "../course/progress.ts"
 import { Blocks, showBeside } from "./words.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -112,14 +113,15 @@ function Feedback({ why }: { readonly why: string }): ReactNode {
   const [isShown, setIsShown] = useState(false)
   if (isShown) return <output data-testid="why-not">{why || t("lesson>check>whyUnknown")}</output>
   return (
-    <StepButton
+    <Button
+      variant="secondary"
       disappears
-      className="justify-self-start border border-line-strong"
+      className="justify-self-start"
       onClick={() => setIsShown(true)}
       data-testid="check"
     >
       {t("lesson>check>ask")}
-    </StepButton>
+    </Button>
   )
 }
 
@@ -129,27 +131,24 @@ function Controls({ onSkip }: { readonly onSkip: () => void }): ReactNode {
   const isFast = useWorld(({ speed }) => speed >= goalWaitSpeed)
   const showsTerminal = useSettings(({ dockOpen, dock }) => dockOpen && dock === "terminal")
   return (
-    <StepButtons>
+    <ButtonRow>
       {isRunning ? (
-        <StepButton onClick={() => pace(true, isFast ? 1 : goalWaitSpeed)} data-testid="decide">
-          <FastForward size={13} aria-hidden="true" />
+        <Button icon={FastForward} onClick={() => pace(true, isFast ? 1 : goalWaitSpeed)} data-testid="decide">
           {t(isFast ? "lesson>check>slower" : "lesson>check>faster")}
-        </StepButton>
+        </Button>
       ) : (
-        <StepButton primary onClick={() => pace(true, 1)} data-testid="go-on">
-          <Play size={13} aria-hidden="true" />
+        <Button icon={Play} variant="primary" onClick={() => pace(true, 1)} data-testid="go-on">
           {t("lesson>check>play")}
-        </StepButton>
+        </Button>
       )}
       {!showsTerminal && (
-        <StepButton disappears onClick={() => showBeside("terminal")} data-testid="open-terminal">
-          <SquareTerminal size={13} aria-hidden="true" />
+        <Button icon={SquareTerminal} disappears onClick={() => showBeside("terminal")} data-testid="open-terminal">
           {t("lesson>check>terminal")}
-        </StepButton>
+        </Button>
       )}
-      <StepButton onClick={onSkip} data-testid="leave-out">
+      <Button onClick={onSkip} data-testid="leave-out">
         {t("lesson>checklist>skip")}
-      </StepButton>
-    </StepButtons>
+      </Button>
+    </ButtonRow>
   )
 }

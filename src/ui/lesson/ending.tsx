@@ -10,10 +10,10 @@ import { competencyNames, lessonAfter } from "../course/overview.ts"
 import { useChosenPath } from "../course/chosen-path.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { useText } from "../text.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { openLessonNamed } from "../controls/lesson-runner.ts"
 import { openAssignment } from "../controls/open-assignment.ts"
 import { useProgress, type LessonRecord } from "../course/progress.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -73,30 +73,35 @@ export function NextSteps({ lesson, record }: Props): ReactNode {
   const next = useNext(lesson)
   const incident = useMatchingIncident(lesson)
   return (
-    <StepButtons>
+    <ButtonRow>
       {next && (
-        <StepButton primary className="text-left" onClick={() => void openAssignment(next)} data-testid="next-lesson">
+        <Button
+          variant="primary"
+          className="text-left"
+          onClick={() => void openAssignment(next)}
+          data-testid="next-lesson"
+        >
           {t("lesson>next", { title: next.title })}
           <ArrowRight size={13} aria-hidden="true" className="shrink-0" />
-        </StepButton>
+        </Button>
       )}
       {incident && (
-        <StepButton
-          className="border border-line-strong text-text"
+        <Button
+          icon={Siren}
+          variant="secondary"
+
           onClick={() => void import("../controls/scenario.ts").then(({ chooseNamed }) => chooseNamed(incident.name))}
           data-testid="matching-incident"
         >
-          <Siren size={13} aria-hidden="true" />
           {t(incident.isOfLesson ? "lesson>ending>incident" : "lesson>ending>earlierIncident")}
-        </StepButton>
+        </Button>
       )}
       {(!next || !isCompleted(lesson, record.walk)) && (
-        <StepButton onClick={() => void openLessonNamed(lesson.id, true)}>
-          <RotateCcw size={13} aria-hidden="true" />
+        <Button icon={RotateCcw} onClick={() => void openLessonNamed(lesson.id, true)}>
           {t("lesson>again")}
-        </StepButton>
+        </Button>
       )}
-    </StepButtons>
+    </ButtonRow>
   )
 }
 

@@ -9,10 +9,11 @@ import { emitHostEvent } from "../state/host-events.ts"
 import { useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
-import { StepButton, StepButtons, Card } from "../widgets/card.tsx"
+import { Card } from "../widgets/card.tsx"
 import { useLessonStore } from "../state/lesson-store.ts"
 import { goalWaitSpeed, skipStep, rewind, takeHint } from "../controls/lesson-runner.ts"
 import { Blocks, showBeside, type Values } from "./words.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -58,27 +59,27 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
       )}
       {waits && !running && !failed && <p className="text-small text-muted">{t("lesson>check>still")}</p>}
       {waits && (
-        <StepButtons>
+        <ButtonRow>
           {failed && mark !== undefined && (
-            <StepButton primary disappears onClick={() => rewind(mark)} data-testid="try-again">
-              <RotateCcw size={13} aria-hidden="true" />
+            <Button icon={RotateCcw} variant="primary" disappears onClick={() => rewind(mark)} data-testid="try-again">
               {t("lesson>check>back")}
-            </StepButton>
+            </Button>
           )}
           {!running && !failed && (
-            <StepButton
-              primary={goal?.state !== "waiting"}
+            <Button
+              icon={Play}
+              variant={goal?.state !== "waiting" ? "primary" : "quiet"}
               disappears
               onClick={() => pace(true, 1)}
               data-testid="go-on"
             >
-              <Play size={13} aria-hidden="true" />
               {t("lesson>check>play")}
-            </StepButton>
+            </Button>
           )}
           {running && !failed && (
-            <StepButton
-              className="border border-line-strong"
+            <Button
+              variant="secondary"
+
               data-testid="check"
               onClick={() => {
                 if (isSlowMotion) follow(false)
@@ -87,30 +88,32 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
               }}
             >
               {t("lesson>check>ask")}
-            </StepButton>
+            </Button>
           )}
           {running && !failed && (
-            <StepButton onClick={() => pace(true, fast ? 1 : goalWaitSpeed)} data-testid="decide">
-              <FastForward size={13} aria-hidden="true" />
+            <Button icon={FastForward} onClick={() => pace(true, fast ? 1 : goalWaitSpeed)} data-testid="decide">
               {t(fast ? "lesson>check>slower" : "lesson>check>faster")}
-            </StepButton>
+            </Button>
           )}
           {!showsTerminal && !isFirstStep && (
-            <StepButton disappears onClick={() => showBeside("terminal")} data-testid="open-terminal">
-              <SquareTerminal size={13} aria-hidden="true" />
+            <Button icon={SquareTerminal} disappears onClick={() => showBeside("terminal")} data-testid="open-terminal">
               {t("lesson>check>terminal")}
-            </StepButton>
+            </Button>
           )}
           {left > 0 && (
-            <StepButton disappears={left === 1} onClick={() => takeHint(lesson, check.goal)} data-testid="take-hint">
-              <Lightbulb size={13} aria-hidden="true" />
+            <Button
+              icon={Lightbulb}
+              disappears={left === 1}
+              onClick={() => takeHint(lesson, check.goal)}
+              data-testid="take-hint"
+            >
               {t("lesson>check>hint", { count: left })}
-            </StepButton>
+            </Button>
           )}
-          <StepButton onClick={() => skipStep(lesson, step)} data-testid="leave-out">
+          <Button onClick={() => skipStep(lesson, step)} data-testid="leave-out">
             {t("lesson>skip")}
-          </StepButton>
-        </StepButtons>
+          </Button>
+        </ButtonRow>
       )}
     </Card>
   )

@@ -2,9 +2,9 @@ import { Lightbulb } from "lucide-react"
 import type { ReactNode } from "react"
 import type { Block, Lesson } from "../../teaching/lessons/contract.ts"
 import { useText } from "../text.ts"
-import { StepButton } from "../widgets/card.tsx"
 import { takeHint } from "../controls/lesson-runner.ts"
 import { Blocks, type Values } from "./words.tsx"
+import { Button } from "../widgets/button.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -32,15 +32,15 @@ export function Hints({ lesson, id, hints, opened, values, offersMore }: Props):
         </div>
       ))}
       {offersMore && left > 0 && (
-        <StepButton
+        <Button
+          icon={Lightbulb}
           className="-ml-2 justify-self-start"
           disappears={left === 1}
           onClick={() => takeHint(lesson, id)}
           data-testid="take-hint"
         >
-          <Lightbulb size={13} aria-hidden="true" />
           {t("lesson>check>hint", { count: left })}
-        </StepButton>
+        </Button>
       )}
     </>
   )

@@ -4,7 +4,6 @@ import { useSavedClusters } from "../saved-clusters/state.ts"
 import { useText } from "../text.ts"
 import { Waiting } from "../widgets/waiting.tsx"
 import { exploreAlone } from "../controls/initial-content.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { useLessonStore } from "../state/lesson-store.ts"
 import { LessonView } from "./lesson-view.tsx"
 import { notStarted, useProgress, type LessonRecord } from "../course/progress.ts"
@@ -13,6 +12,7 @@ import { EarlierVersionNote } from "./earlier-version-note.tsx"
 import { OpeningText } from "./opening-text.tsx"
 import { lessonsIn, useLibrary } from "../course/library.ts"
 import { PaneHeader } from "../course/pane-header.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** The open lesson. */
 export function LessonPane() {
@@ -70,9 +70,9 @@ function SkipLesson() {
   const t = useText()
   return (
     <footer className="flex shrink-0 flex-wrap items-center px-2 py-1 text-small text-muted">
-      <StepButton className="text-text" onClick={exploreAlone} data-testid="explore-alone">
+      <Button className="text-text" onClick={exploreAlone} data-testid="explore-alone">
         {t("lesson>alone")}
-      </StepButton>
+      </Button>
       <span className="px-2">{t("lesson>later")}</span>
     </footer>
   )
@@ -94,16 +94,16 @@ function OtherClusterNotice({
       data-testid="elsewhere"
     >
       {t("lesson>elsewhere")}
-      <StepButtons>
+      <ButtonRow>
         {isSaved && (
-          <StepButton primary onClick={() => void switchToCluster(cluster)}>
+          <Button variant="primary" onClick={() => void switchToCluster(cluster)}>
             {t("lesson>back")}
-          </StepButton>
+          </Button>
         )}
-        <StepButton primary={!isSaved} onClick={() => void openLessonNamed(lesson.id, true)}>
+        <Button variant={!isSaved ? "primary" : "quiet"} onClick={() => void openLessonNamed(lesson.id, true)}>
           {t("lesson>again")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
     </div>
   )
 }

@@ -3,7 +3,6 @@ import { useEffect, useMemo, useRef, useState, type ReactNode, type RefObject } 
 import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
 import { isHidden, waiting } from "../../teaching/lessons/lesson-state.ts"
 import { useText } from "../text.ts"
-import { StepButton } from "../widgets/card.tsx"
 import { Earned, NextSteps } from "./ending.tsx"
 import { Outcome } from "./outcome.tsx"
 import { currentPart, needsTerminal, partsOf, resultsStandAlone, statusOf, type Part } from "./parts.ts"
@@ -15,6 +14,7 @@ import { Stepper } from "./stepper.tsx"
 import { useLessonDiagram } from "./use-lesson-diagram.ts"
 import { useStepPage } from "./use-step-page.ts"
 import { useTerminalRoom } from "./use-terminal-room.ts"
+import { Button } from "../widgets/button.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -131,10 +131,10 @@ function Proceed({
   readonly onClick: () => void
 }): ReactNode {
   return (
-    <StepButton primary className="my-2.5" onClick={onClick} data-testid={testId}>
+    <Button variant="primary" className="my-2.5" onClick={onClick} data-testid={testId}>
       {label}
       <ArrowRight size={13} aria-hidden="true" />
-    </StepButton>
+    </Button>
   )
 }
 

@@ -3,9 +3,10 @@ import { useId, useState } from "react"
 import { shownChoices } from "../../teaching/lessons/choices.ts"
 import type { Lesson, Prediction as Predicted } from "../../teaching/lessons/contract.ts"
 import { useText } from "../text.ts"
-import { StepButton, StepButtons, Card } from "../widgets/card.tsx"
+import { Card } from "../widgets/card.tsx"
 import { submitPrediction, skipStep } from "../controls/lesson-runner.ts"
 import { Blocks, Words, type Values } from "./words.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -53,9 +54,9 @@ export function Prediction({ lesson, step, prediction, values, waits, guess, exp
             )}
           </p>
           {!explained && (
-            <StepButton disappears className="-mx-2" onClick={() => setAgain(true)}>
+            <Button disappears className="-mx-2" onClick={() => setAgain(true)}>
               {t("lesson>predict>other")}
-            </StepButton>
+            </Button>
           )}
         </div>
       )}
@@ -149,16 +150,16 @@ export function Question({ about, lesson, prediction, values, first, onGuess, on
           {t(choices.length > 0 ? "lesson>predict>choose" : "lesson>predict>number")}
         </p>
       )}
-      <StepButtons>
-        <StepButton type="submit" primary data-testid="guess">
+      <ButtonRow>
+        <Button type="submit" variant="primary" data-testid="guess">
           {t("lesson>predict>commit")}
-        </StepButton>
+        </Button>
         {onSkip && (
-          <StepButton onClick={onSkip} data-testid="leave-out">
+          <Button onClick={onSkip} data-testid="leave-out">
             {t("lesson>skip")}
-          </StepButton>
+          </Button>
         )}
-      </StepButtons>
+      </ButtonRow>
     </form>
   )
 }

@@ -4,9 +4,9 @@ import type { Lesson } from "../../teaching/lessons/contract.ts"
 import { isAtEnd } from "../../teaching/lessons/lesson-state.ts"
 import { useText } from "../text.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { openLessonNamed, restartStep } from "../controls/lesson-runner.ts"
 import type { LessonRecord } from "../course/progress.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** A button that offers to restart the current step or the whole lesson. The offer takes a line of its own. */
 export function Restart({ lesson, journey }: { readonly lesson: Lesson; readonly journey: LessonRecord }): ReactNode {
@@ -27,22 +27,21 @@ export function Restart({ lesson, journey }: { readonly lesson: Lesson; readonly
         <div className="appear grid basis-full gap-1.5 py-1.5 pr-2.5 text-small">
           {hasStep && <p>{t("course>restartStepHint")}</p>}
           <p>{t("course>restartLessonHint")}</p>
-          <StepButtons>
+          <ButtonRow>
             {hasStep && (
-              <StepButton primary onClick={() => restartStep(lesson)} data-testid="restart-step">
-                <Undo2 size={13} aria-hidden="true" />
+              <Button icon={Undo2} variant="primary" onClick={() => restartStep(lesson)} data-testid="restart-step">
                 {t("course>restartStep")}
-              </StepButton>
+              </Button>
             )}
-            <StepButton
-              primary={!hasStep}
+            <Button
+              icon={RotateCcw}
+              variant={!hasStep ? "primary" : "quiet"}
               onClick={() => void openLessonNamed(lesson.id, true)}
               data-testid="restart-lesson-yes"
             >
-              <RotateCcw size={13} aria-hidden="true" />
               {t("lesson>again")}
-            </StepButton>
-          </StepButtons>
+            </Button>
+          </ButtonRow>
         </div>
       )}
     </>

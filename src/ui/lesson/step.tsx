@@ -9,7 +9,6 @@ import { runSuggestedAction, useSuggestedAction } from "../diagram/suggested-act
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
-import { StepButton } from "../widgets/card.tsx"
 import { AttackCard } from "./attack.tsx"
 import { Checklist } from "./checklist.tsx"
 import { Debrief } from "./debrief.tsx"
@@ -20,6 +19,7 @@ import type { LessonRecord } from "../course/progress.ts"
 import { rewind } from "../controls/lesson-runner.ts"
 import { Watching } from "./watching.tsx"
 import { Blocks, type Values } from "./words.tsx"
+import { Button } from "../widgets/button.tsx"
 
 /** Renders a step of any type. `waits` is true for the step that the lesson is waiting on. */
 export function OneStep({
@@ -100,8 +100,8 @@ function SuggestedActionButton() {
   const suggestion = useSuggestedAction()
   if (!suggestion) return null
   return (
-    <StepButton
-      primary
+    <Button
+      variant="primary"
       disappears
       className="justify-self-start"
       onClick={({ currentTarget }) =>
@@ -110,7 +110,7 @@ function SuggestedActionButton() {
       data-testid="lesson-action"
     >
       {suggestion.label}
-    </StepButton>
+    </Button>
   )
 }
 

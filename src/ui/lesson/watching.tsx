@@ -5,10 +5,11 @@ import { useWorld } from "../engine/world.ts"
 import { useSavedClusters } from "../saved-clusters/state.ts"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
-import { StepButton, StepButtons, Card } from "../widgets/card.tsx"
+import { Card } from "../widgets/card.tsx"
 import { useLessonStore } from "../state/lesson-store.ts"
 import { skipStep, watchTimeout, watch } from "../controls/lesson-runner.ts"
 import { Blocks, type Values } from "./words.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -42,13 +43,12 @@ export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
       {waits && watched && running && (
         <>
           <ElapsedTime from={watched.from} speed={skipping ? undefined : run.speed} />
-          <StepButtons>
+          <ButtonRow>
             {!skipping && <SkipAhead lesson={lesson} step={step} />}
-            <StepButton disappears onClick={() => pace(false, 1)}>
-              <Square size={11} aria-hidden="true" />
+            <Button icon={Square} disappears onClick={() => pace(false, 1)}>
               {t("lesson>run>stop")}
-            </StepButton>
-          </StepButtons>
+            </Button>
+          </ButtonRow>
         </>
       )}
       {waits && !(watched && running) && (
@@ -58,26 +58,26 @@ export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
               {t("lesson>run>late", { time: spanText(t, watchTimeout) })}
             </p>
           )}
-          <StepButtons>
-            <StepButton
-              primary
+          <ButtonRow>
+            <Button
+              icon={Play}
+              variant="primary"
               disappears
               disabled={isReplaying}
               onClick={() => void watch(lesson, step, run.speed)}
               data-testid="watch"
             >
-              <Play size={13} aria-hidden="true" />
               {t("lesson>run>start")}
-            </StepButton>
+            </Button>
             {/* The next steps discuss what happens here, so skipping is offered only after a timeout. */}
             {watched?.late ? (
-              <StepButton onClick={() => skipStep(lesson, step)} data-testid="leave-out">
+              <Button onClick={() => skipStep(lesson, step)} data-testid="leave-out">
                 {t("lesson>skip")}
-              </StepButton>
+              </Button>
             ) : (
               <SkipAhead lesson={lesson} step={step} disabled={isReplaying} />
             )}
-          </StepButtons>
+          </ButtonRow>
         </>
       )}
     </Card>
@@ -96,10 +96,15 @@ function SkipAhead({
 }) {
   const t = useText()
   return (
-    <StepButton disappears disabled={disabled} onClick={() => void watch(lesson, step)} data-testid="ahead">
-      <FastForward size={13} aria-hidden="true" />
+    <Button
+      icon={FastForward}
+      disappears
+      disabled={disabled}
+      onClick={() => void watch(lesson, step)}
+      data-testid="ahead"
+    >
       {t("lesson>run>ahead")}
-    </StepButton>
+    </Button>
   )
 }
 

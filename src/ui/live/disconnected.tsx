@@ -2,6 +2,7 @@ import { useStore } from "zustand"
 import { useText } from "../text.ts"
 import { Window } from "../widgets/window.tsx"
 import { disconnection } from "../engine/socket-engine.ts"
+import { Button } from "../widgets/button.tsx"
 
 /** Covers the page when its connection has ended, so that an outdated diagram cannot be taken for the cluster. */
 export function Disconnected() {
@@ -18,13 +19,9 @@ export function Disconnected() {
       close={() => {}}
     >
       {!needsNewAddress && (
-        <button
-          type="button"
-          className="mt-4 rounded-card bg-accent px-3 py-1.5 font-medium text-on-accent"
-          onClick={() => location.reload()}
-        >
+        <Button variant="primary" className="mt-4" onClick={() => location.reload()}>
           {t("live>reconnect")}
-        </button>
+        </Button>
       )}
     </Window>
   )

@@ -1,6 +1,7 @@
 import type { MachineAction } from "../../worker/protocol/protocol.ts"
 import { machineActions } from "../controls/machine-actions.ts"
 import { useText } from "../text.ts"
+import { Button } from "../widgets/button.tsx"
 
 /** The actions on a machine or process, as buttons in the inspector. */
 export function ActionButtons({ actions }: { readonly actions: readonly MachineAction[] }) {
@@ -9,16 +10,16 @@ export function ActionButtons({ actions }: { readonly actions: readonly MachineA
   return (
     <div className="flex flex-wrap gap-1.5">
       {machineActions(t, actions).map(({ icon: Icon, name, hint, run }) => (
-        <button
+        <Button
           key={name}
-          type="button"
+
           title={hint}
-          className="inline-flex items-center gap-1.5 rounded-card border border-line px-2 py-1 text-small hover:bg-hover"
+          variant="secondary"
           onClick={run}
         >
           <Icon size={14} strokeWidth={1.75} aria-hidden="true" className="text-muted" />
           {name}
-        </button>
+        </Button>
       ))}
     </div>
   )

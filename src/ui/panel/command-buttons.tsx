@@ -4,6 +4,7 @@ import type { Commandable } from "../commands.ts"
 import type { Action } from "../widgets/action.ts"
 import { commandActions } from "../controls/object-actions.ts"
 import { useText } from "../text.ts"
+import { Button } from "../widgets/button.tsx"
 
 /**
  * An object's actions as buttons. The hovered or focused one shows its kubectl command, and a destructive one asks for
@@ -28,12 +29,13 @@ export function CommandButtons({ object }: { readonly object: Commandable }) {
       ) : (
         <div className="flex flex-wrap gap-1.5 compact:flex-nowrap compact:overflow-x-auto">
           {[...openActions(t, object), ...commandActions(t, object)].map((action) => (
-            <button
+            <Button
               key={action.id}
-              type="button"
+
               data-testid={action.id}
               title={action.line ?? action.hint}
-              className="inline-flex shrink-0 items-center gap-1.5 rounded-card border border-line bg-canvas px-2 py-1 text-small hover:bg-hover"
+              variant="secondary"
+              className="shrink-0"
               onClick={() => (action.destructive ? setConfirming(action) : action.run())}
               onPointerEnter={() => setShown(action.line)}
               onPointerLeave={() => setShown(undefined)}
@@ -42,7 +44,7 @@ export function CommandButtons({ object }: { readonly object: Commandable }) {
             >
               <action.icon size={13} strokeWidth={1.75} aria-hidden="true" className="text-muted" />
               {action.name}
-            </button>
+            </Button>
           ))}
         </div>
       )}
@@ -79,13 +81,9 @@ function Question({
       >
         {t("command>delete")}
       </button>
-      <button
-        type="button"
-        className="rounded-card border border-line px-2 py-1 text-small hover:bg-hover"
-        onClick={onKeep}
-      >
+      <Button variant="secondary" onClick={onKeep}>
         {t("command>keep")}
-      </button>
+      </Button>
     </div>
   )
 }

@@ -21,6 +21,7 @@ import { askCondition } from "../controls/ask-why.ts"
 import { WhyButton } from "../why/why-button.tsx"
 import { YamlView } from "./yaml-view.tsx"
 import { SeenColumns } from "./seen-details.tsx"
+import { Button } from "../widgets/button.tsx"
 
 /** The inspector for a machine. It shows the machine's actual state next to what its Node object reports. */
 export function MachineDetails({ host }: { readonly host: HostView }) {
@@ -86,31 +87,31 @@ export function MachineDetails({ host }: { readonly host: HostView }) {
 function ShellButton({ name }: { readonly name: string }) {
   const t = useText()
   return (
-    <button
-      type="button"
+    <Button
       title={t("terminal>openHereHint")}
-      className="mt-1.5 mr-1.5 inline-flex items-center gap-1.5 rounded-card border border-line px-2 py-1 text-small hover:bg-hover"
+      variant="secondary"
+      className="mt-1.5 mr-1.5"
       onClick={() => openNodeShell(name)}
       data-testid="open-shell"
     >
       <SquareTerminal size={14} strokeWidth={1.75} aria-hidden="true" className="text-muted" />
       {t("terminal>openHere")}
-    </button>
+    </Button>
   )
 }
 
 function RemoveButton({ name }: { readonly name: string }) {
   const t = useText()
   return (
-    <button
-      type="button"
+    <Button
       title={t("topology>removeNodeHint")}
-      className="mt-1.5 inline-flex items-center gap-1.5 rounded-card border border-line px-2 py-1 text-small hover:bg-hover"
+      variant="secondary"
+      className="mt-1.5"
       onClick={() => confirmRemoval({ type: "node", name })}
     >
       <Trash2 size={14} strokeWidth={1.75} aria-hidden="true" className="text-muted" />
       {t("topology>removeNode")}
-    </button>
+    </Button>
   )
 }
 

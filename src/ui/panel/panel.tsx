@@ -12,6 +12,7 @@ import { ProcessDetails } from "./process-details.tsx"
 import { Term } from "../glossary/term.tsx"
 import { useKnowledge } from "../knowledge/level.ts"
 import { SeenDetails } from "./seen-details.tsx"
+import { Button } from "../widgets/button.tsx"
 
 /** The inspector for the current selection. */
 export function Panel() {
@@ -86,13 +87,9 @@ function EmptyState() {
       <p className="font-medium">{t("panel>nothing")}</p>
       <p className="max-w-72 text-muted compact:hidden">{t("panel>nothingHint")}</p>
       {first !== undefined && (
-        <button
-          type="button"
-          className="rounded-card border border-line px-3 py-1.5 hover:bg-hover"
-          onClick={() => setSelection(first)}
-        >
+        <Button variant="secondary" onClick={() => setSelection(first)}>
           {t("panel>showFirst", { name: first })}
-        </button>
+        </Button>
       )}
     </div>
   )

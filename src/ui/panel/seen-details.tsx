@@ -6,6 +6,7 @@ import { Facts, Section } from "../widgets/section.tsx"
 import { typeInTerminal } from "../terminal/type-in.ts"
 import { useText } from "../text.ts"
 import { SeenAge } from "../knowledge/seen-age.tsx"
+import { Button } from "../widgets/button.tsx"
 
 /** The inspector for an object that is known only from commands. */
 export function SeenDetails({ id }: { readonly id: string }): ReactNode {
@@ -27,13 +28,9 @@ export function SeenDetails({ id }: { readonly id: string }): ReactNode {
       <SeenColumns seen={view.seen} />
       <Section title={t("knowledge>lookCloser")}>
         <code className="block text-small wrap-anywhere">{line}</code>
-        <button
-          type="button"
-          className="mt-1.5 rounded-card border border-line px-2 py-1 text-small hover:bg-hover"
-          onClick={() => typeInTerminal(line)}
-        >
+        <Button variant="secondary" className="mt-1.5" onClick={() => typeInTerminal(line)}>
           {t("knowledge>insert")}
-        </button>
+        </Button>
       </Section>
     </section>
   )

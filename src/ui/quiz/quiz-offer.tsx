@@ -1,9 +1,9 @@
 import { ListChecks } from "lucide-react"
 import type { ReactNode } from "react"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { useProgress } from "../course/progress.ts"
 import { useText } from "../text.ts"
 import { quizName, setQuizOpen } from "./window-state.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** The course home's offer of the multiple-choice exam, and the learner's best result. */
 export function QuizOffer(): ReactNode {
@@ -15,12 +15,11 @@ export function QuizOffer(): ReactNode {
       <p className="text-muted">
         {best ? t("quiz>best", { points: best.points, all: best.pointsMax }) : t("quiz>offer")}
       </p>
-      <StepButtons>
-        <StepButton primary onClick={() => setQuizOpen(true)}>
-          <ListChecks size={13} aria-hidden="true" />
+      <ButtonRow>
+        <Button icon={ListChecks} variant="primary" onClick={() => setQuizOpen(true)}>
           {t("quiz>open")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
     </section>
   )
 }

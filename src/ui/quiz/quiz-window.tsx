@@ -1,13 +1,13 @@
 import type { ReactNode } from "react"
 import { useStore } from "zustand"
 import { examMinutes, passPercent, questionCount } from "../../teaching/practice/questions/curriculum.ts"
-import { StepButton } from "../widgets/card.tsx"
 import { useText } from "../text.ts"
 import { Window } from "../widgets/window.tsx"
 import { attemptStore, startAttempt } from "./attempt-store.ts"
 import { Review } from "./review.tsx"
 import { Sitting } from "./sitting.tsx"
 import { setQuizOpen } from "./window-state.ts"
+import { Button } from "../widgets/button.tsx"
 
 const close = (): void => setQuizOpen(false)
 
@@ -22,9 +22,9 @@ export function QuizWindow(): ReactNode {
       testId="quiz"
       close={close}
     >
-      <StepButton className="absolute top-4 right-4" onClick={close}>
+      <Button className="absolute top-4 right-4" onClick={close}>
         {t("quiz>close")}
-      </StepButton>
+      </Button>
       {!isStored && (
         <p role="alert" className="text-failed">
           {t("quiz>unsaved")}
@@ -49,9 +49,9 @@ function Introduction(): ReactNode {
     <>
       <p>{t("quiz>rules", { questions: questionCount, minutes: examMinutes, percent: passPercent })}</p>
       <p className="text-small text-muted">{t("quiz>disclaimer")}</p>
-      <StepButton primary className="justify-self-start" onClick={startAttempt}>
+      <Button variant="primary" className="justify-self-start" onClick={startAttempt}>
         {t("quiz>start")}
-      </StepButton>
+      </Button>
     </>
   )
 }

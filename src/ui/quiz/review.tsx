@@ -4,7 +4,6 @@ import { choicesOf, rightChoice, scoreOf, type Attempt, type Item } from "../../
 import type { Demo, Question } from "../../teaching/practice/questions/bank.ts"
 import { domains, passPercent } from "../../teaching/practice/questions/curriculum.ts"
 import { demoScenario } from "../../teaching/practice/questions/demo.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { runNamed } from "../controls/scenario.ts"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { showTab } from "../state/settings.ts"
@@ -12,6 +11,7 @@ import { useText } from "../text.ts"
 import { startAttempt } from "./attempt-store.ts"
 import { questionNamed } from "./questions.ts"
 import { setQuizOpen } from "./window-state.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** The result of an attempt, and its questions by domain with their explanations. */
 export function Review({ attempt: { items } }: { readonly attempt: Attempt }): ReactNode {
@@ -28,15 +28,15 @@ export function Review({ attempt: { items } }: { readonly attempt: Attempt }): R
           needed: passPercent,
         })}
       </output>
-      <StepButtons>
+      <ButtonRow>
         <label className="mr-auto flex items-center gap-1.5 text-small">
           <input type="checkbox" checked={showsAll} onChange={() => setShowsAll(!showsAll)} />
           {t("quiz>showAll")}
         </label>
-        <StepButton primary onClick={startAttempt}>
+        <Button variant="primary" onClick={startAttempt}>
           {t("quiz>again")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
       {domains.map((domain) => {
         const own = items.filter(({ id }) => questionNamed(id)?.domain === domain)
         return (
@@ -92,10 +92,14 @@ function Explanation({ item: { id, order, chosen, isFlagged } }: { readonly item
         <TextWithCode text={question.explanation} />
       </p>
       {demo && (
-        <StepButton className="justify-self-start border border-line" onClick={() => void openDemo(question, demo)}>
-          <Play size={13} aria-hidden="true" />
+        <Button
+          icon={Play}
+          variant="secondary"
+          className="justify-self-start"
+          onClick={() => void openDemo(question, demo)}
+        >
           {t("quiz>demo")}
-        </StepButton>
+        </Button>
       )}
     </article>
   )

@@ -1,11 +1,11 @@
 import { Flag } from "lucide-react"
 import { useEffect, useState, type ReactNode } from "react"
 import { choicesOf, type Attempt, type Item } from "../../teaching/practice/questions/attempt.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { useText } from "../text.ts"
 import { changeCurrentItem, showQuestion, submitAttempt } from "./attempt-store.ts"
 import { questionNamed } from "./questions.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** A running attempt: one question at a time, with no feedback. */
 export function Sitting({ attempt: { items, current, deadline } }: { readonly attempt: Attempt }): ReactNode {
@@ -18,18 +18,18 @@ export function Sitting({ attempt: { items, current, deadline } }: { readonly at
         <Countdown deadline={deadline} />
       </div>
       <Choices key={item.id} item={item} />
-      <StepButtons>
-        <StepButton disabled={current === 0} onClick={() => showQuestion(current - 1)}>
+      <ButtonRow>
+        <Button disabled={current === 0} onClick={() => showQuestion(current - 1)}>
           {t("quiz>previous")}
-        </StepButton>
-        <StepButton primary disabled={current === items.length - 1} onClick={() => showQuestion(current + 1)}>
+        </Button>
+        <Button variant="primary" disabled={current === items.length - 1} onClick={() => showQuestion(current + 1)}>
           {t("quiz>next")}
-        </StepButton>
-        <StepButton aria-pressed={item.isFlagged} onClick={() => changeCurrentItem({ isFlagged: !item.isFlagged })}>
+        </Button>
+        <Button aria-pressed={item.isFlagged} onClick={() => changeCurrentItem({ isFlagged: !item.isFlagged })}>
           <Flag size={13} aria-hidden="true" fill={item.isFlagged ? "currentColor" : "none"} />
           {t("quiz>flag")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
       <nav aria-label={t("quiz>questions")} className="flex flex-wrap gap-1 border-t border-line pt-3">
         {items.map(({ id, chosen, isFlagged }, i) => (
           <button
@@ -112,16 +112,16 @@ function Submit({ items }: Pick<Attempt, "items">): ReactNode {
   const unanswered = items.filter(({ chosen }) => chosen === undefined).length
   const flagged = items.filter(({ isFlagged }) => isFlagged).length
   return (
-    <StepButtons>
+    <ButtonRow>
       <output className="mr-auto text-small text-muted">
         {t("quiz>remaining", { unanswered, flagged })} {isAsking && t("quiz>confirm")}
       </output>
       {isAsking && (
-        <StepButton primary onClick={submitAttempt}>
+        <Button variant="primary" onClick={submitAttempt}>
           {t("quiz>submit")}
-        </StepButton>
+        </Button>
       )}
-      <StepButton onClick={() => setAsking(!isAsking)}>{t(isAsking ? "quiz>keepWorking" : "quiz>finish")}</StepButton>
-    </StepButtons>
+      <Button onClick={() => setAsking(!isAsking)}>{t(isAsking ? "quiz>keepWorking" : "quiz>finish")}</Button>
+    </ButtonRow>
   )
 }

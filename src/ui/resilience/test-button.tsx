@@ -1,6 +1,7 @@
 import { useState, type ReactNode } from "react"
 import { lazyComponent } from "../lazy.tsx"
 import { useText } from "../text.ts"
+import { Button } from "../widgets/button.tsx"
 
 const TestWindow = lazyComponent(async () => (await import("./test-window.tsx")).TestWindow, { heavy: true })
 
@@ -10,16 +11,16 @@ export function TestButton({ disabled }: { readonly disabled: boolean }): ReactN
   const [isOpen, setOpen] = useState(false)
   return (
     <>
-      <button
-        type="button"
+      <Button
         disabled={disabled}
         title={t("resilience>hint")}
         data-testid="test-manifest"
-        className="mr-1 rounded-card border border-line px-2 py-[3px] text-small hover:bg-hover disabled:opacity-50"
+        variant="secondary"
+        className="mr-1"
         onClick={() => setOpen(true)}
       >
         {t("resilience>button")}
-      </button>
+      </Button>
       {isOpen && <TestWindow close={() => setOpen(false)} />}
     </>
   )

@@ -3,13 +3,13 @@ import { useStore } from "zustand"
 import type { DisruptionResult, Loss, Report } from "../../worker/protocol/resilience.ts"
 import { draft } from "../editor/draft.ts"
 import { openText } from "../saved-clusters/autosave.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { closeLesson } from "../state/lesson-store.ts"
 import { isLive } from "../state/is-live.ts"
 import { showTab } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { Window } from "../widgets/window.tsx"
 import { manifestTest, startTest } from "./store.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** Tests the editor's text, and shows the progress and the report. */
 export function TestWindow({ close }: { readonly close: () => void }): ReactNode {
@@ -49,11 +49,11 @@ export function TestWindow({ close }: { readonly close: () => void }): ReactNode
           {result.error}
         </pre>
       )}
-      <StepButtons>
-        <StepButton className="ml-auto" onClick={close}>
+      <ButtonRow>
+        <Button className="ml-auto" onClick={close}>
           {t(result ? "resilience>close" : "resilience>cancel")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
     </Window>
   )
 }
@@ -118,9 +118,9 @@ function Disruption({ result, open }: Opening & { readonly result: DisruptionRes
             <span className="block text-muted">{withCode(loss.advice)}</span>
           </p>
           {!isLive && (
-            <StepButton className="shrink-0 border border-line" onClick={() => open(loss)}>
+            <Button variant="secondary" className="shrink-0" onClick={() => open(loss)}>
               {t("resilience>open")}
-            </StepButton>
+            </Button>
           )}
         </div>
       ))}

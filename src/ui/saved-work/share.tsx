@@ -15,12 +15,10 @@ import { grouped } from "../state/speed.ts"
 import { useText } from "../text.ts"
 import { Window } from "../widgets/window.tsx"
 import { exampleLink, materialLink, type ShortLink } from "./short-link.ts"
+import { Button } from "../widgets/button.tsx"
 
 /** The longest message that Discord takes, which is the least among the common chats. */
 const chatCharactersMax = 2_000
-
-const plain = "shrink-0 rounded-card border border-line px-3 py-1.5 hover:bg-hover"
-const primary = "shrink-0 rounded-card bg-accent px-3 py-1.5 font-medium text-on-accent hover:brightness-110"
 
 const pageAddress = (): string => location.href.replace(/[?#].*$/, "")
 
@@ -82,18 +80,18 @@ export function Share(): ReactNode {
         </p>
       )}
       <div className="mt-4 flex flex-wrap items-center justify-end gap-2">
-        <button
-          type="button"
+        <Button
           title={t("share>saveHint")}
-          className={isLong ? primary : plain}
+          variant={isLong ? "primary" : "secondary"}
+          className="shrink-0"
           onClick={() => void saveFile(includesNotes)}
           data-testid="save-file"
         >
           {t("share>save")}
-        </button>
-        <button type="button" className={plain} onClick={close}>
+        </Button>
+        <Button variant="secondary" className="shrink-0" onClick={close}>
           {t("share>close")}
-        </button>
+        </Button>
       </div>
     </Window>
   )
@@ -149,9 +147,14 @@ function LinkField({ link, label, isPrimary, testId }: LinkProps): ReactNode {
         onFocus={(event) => event.currentTarget.select()}
         data-testid={`${testId}-link`}
       />
-      <button type="button" className={isPrimary ? primary : plain} onClick={copy} data-testid={`${testId}-copy`}>
+      <Button
+        variant={isPrimary ? "primary" : "secondary"}
+        className="shrink-0"
+        onClick={copy}
+        data-testid={`${testId}-copy`}
+      >
         <span aria-live="polite">{t(copied === link ? "share>copied" : "share>copy")}</span>
-      </button>
+      </Button>
     </div>
   )
 }

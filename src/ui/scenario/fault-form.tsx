@@ -3,11 +3,11 @@ import { useMemo, useState, type ReactNode } from "react"
 import type { JsonObject } from "../../core/base/json.ts"
 import type { FaultFacts } from "../../worker/protocol/lesson.ts"
 import { useWorld, type World } from "../engine/world.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { Fields, SelectField } from "../widgets/form-fields.tsx"
 import { useText } from "../text.ts"
 import { injectFault } from "../controls/scenario.ts"
 import { changedFault, FaultFields, faultName, newFault, type FaultTargets } from "./fault-fields.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** A form for injecting a fault into the open cluster. */
 export function FaultForm({ faults }: { readonly faults: readonly FaultFacts[] }): ReactNode {
@@ -44,12 +44,11 @@ export function FaultForm({ faults }: { readonly faults: readonly FaultFacts[] }
         />
       </Fields>
       {lacksTarget && <p role="alert">{t("scenario>direct>missing")}</p>}
-      <StepButtons>
-        <StepButton primary type="submit" disabled={lacksTarget} data-testid="strike">
-          <Zap size={13} aria-hidden="true" />
+      <ButtonRow>
+        <Button icon={Zap} variant="primary" type="submit" disabled={lacksTarget} data-testid="strike">
           {t("scenario>direct>strike")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
     </form>
   )
 }

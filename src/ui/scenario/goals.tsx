@@ -4,10 +4,10 @@ import { goalTitle } from "../../core/base/goal-title.ts"
 import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import type { Text } from "../../messages/format.ts"
 import { useWorld } from "../engine/world.ts"
-import { StepButton } from "../widgets/card.tsx"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { TimeLink } from "./time-link.tsx"
+import { Button } from "../widgets/button.tsx"
 
 type Goal = ScenarioRunView["goals"][number]
 
@@ -84,9 +84,9 @@ function Row({ goal, isRevealed, isDescribed }: RowProps) {
           </details>
         )}
         {state === "open" && explains && !showsReason && goal.mode === "Eventually" && (
-          <StepButton disappears className="-ml-2" onClick={() => setShowsReason(true)} data-testid="why-not">
+          <Button disappears className="-ml-2" onClick={() => setShowsReason(true)} data-testid="why-not">
             {t("scenario>goals>why")}
-          </StepButton>
+          </Button>
         )}
         {state === "open" && showsReason && goal.holdsSince === undefined && (
           <output className="appear mt-1 block text-small">{why === "" ? t("scenario>goals>unknown") : why}</output>

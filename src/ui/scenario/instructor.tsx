@@ -5,13 +5,13 @@ import { useWorld } from "../engine/world.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { downloadText } from "../platform/download.ts"
 import type { MessageKey } from "../../messages/format.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { useText } from "../text.ts"
 import { scenarioToBuild } from "../course/builder-session.ts"
 import { openSitePage } from "../course/navigate.ts"
 import { FaultForm } from "./fault-form.tsx"
 import { scenarioStore, useScenarioStore } from "../course/scenario-store.ts"
 import { fastForwardSpeed, openInstructorTools, recover, previewSession, exportScenario } from "../controls/scenario.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** The instructor tools: injecting faults manually, and exporting the session as a scenario. */
 export function Instructor({ scenarioRun }: { readonly scenarioRun: ScenarioRunView | undefined }) {
@@ -38,17 +38,17 @@ export function Instructor({ scenarioRun }: { readonly scenarioRun: ScenarioRunV
           {scenarioRun && <ActiveFaults scenarioRun={scenarioRun} />}
           {!isEmbedded && <ExportScenario />}
           {scenarioRun && (
-            <StepButtons>
-              <StepButton
+            <ButtonRow>
+              <Button
+                icon={FastForward}
                 className="-ml-2"
                 title={t("scenario>direct>rehearseHint", { speed: fastForwardSpeed })}
                 onClick={() => void previewSession()}
                 data-testid="rehearse"
               >
-                <FastForward size={13} aria-hidden="true" />
                 {t("scenario>direct>rehearse", { speed: fastForwardSpeed })}
-              </StepButton>
-            </StepButtons>
+              </Button>
+            </ButtonRow>
           )}
         </div>
       )}
@@ -74,9 +74,9 @@ function ActiveFaults({ scenarioRun: { steps, hides } }: { readonly scenarioRun:
             <span className="min-w-0 wrap-anywhere">
               {t(`scenario>fault>${act}` as MessageKey)} · {machines.join(", ")}
             </span>
-            <StepButton disappears onClick={() => recover(name)} data-testid={`recover-${name}`}>
+            <Button disappears onClick={() => recover(name)} data-testid={`recover-${name}`}>
               {t("scenario>direct>end")}
-            </StepButton>
+            </Button>
           </li>
         ))}
       </ul>
@@ -103,26 +103,26 @@ function ExportScenario() {
   }
   return (
     <div className="grid gap-1 text-small">
-      <StepButtons>
-        <StepButton
+      <ButtonRow>
+        <Button
+          icon={PenLine}
           className="-ml-2"
           disabled={!now}
           onClick={() => void write(openInBuilder)}
           data-testid="write-scenario"
         >
-          <PenLine size={13} aria-hidden="true" />
           {t("scenario>direct>write")}
-        </StepButton>
-        <StepButton
+        </Button>
+        <Button
+          icon={Download}
           className="-ml-2"
           disabled={!now}
           onClick={() => void write((text) => downloadText("what-happened.yaml", text, "application/yaml"))}
           data-testid="save-scenario"
         >
-          <Download size={13} aria-hidden="true" />
           {t("scenario>direct>save")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
       {left > 0 && <output className="text-muted">{t("scenario>direct>left", { count: left })}</output>}
     </div>
   )

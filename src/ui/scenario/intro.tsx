@@ -2,12 +2,12 @@ import { FastForward, PenLine, Play } from "lucide-react"
 import { useState } from "react"
 import { goalTitle } from "../../core/base/goal-title.ts"
 import { listAt, textAt } from "../../core/base/json-path.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { useText } from "../text.ts"
 import { assignedSeedOf } from "../course/assigned-drill.ts"
 import { descriptionIn, scenarioStore, useScenarioStore, type ScenarioSource } from "../course/scenario-store.ts"
 import { fastForwardSpeed, edit, newSeed, runScenario } from "../controls/scenario.ts"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** A scenario's introduction, with its run options. */
 export function ScenarioIntro({ written: { scenario, text } }: { readonly written: ScenarioSource }) {
@@ -45,24 +45,22 @@ export function ScenarioIntro({ written: { scenario, text } }: { readonly writte
       {assigned !== undefined && assigned !== seed && (
         <output className="text-small font-medium">{t("course>student>otherSeed", { seed: String(assigned) })}</output>
       )}
-      <StepButtons>
-        <StepButton primary type="submit" data-testid="play-scenario">
-          <Play size={13} aria-hidden="true" />
+      <ButtonRow>
+        <Button icon={Play} variant="primary" type="submit" data-testid="play-scenario">
           {t("scenario>play")}
-        </StepButton>
-        <StepButton
+        </Button>
+        <Button
+          icon={FastForward}
           title={t("scenario>rehearseHint", { speed: fastForwardSpeed })}
           onClick={() => void runScenario(scenario, seed, fastForwardSpeed)}
           data-testid="rehearse"
         >
-          <FastForward size={13} aria-hidden="true" />
           {t("scenario>rehearse", { speed: fastForwardSpeed })}
-        </StepButton>
-        <StepButton onClick={() => edit(text)} data-testid="edit-scenario">
-          <PenLine size={13} aria-hidden="true" />
+        </Button>
+        <Button icon={PenLine} onClick={() => edit(text)} data-testid="edit-scenario">
           {t("scenario>edit")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
     </form>
   )
 }
@@ -75,7 +73,7 @@ export function RunOptions({ seed, onSeed }: { readonly seed: number; readonly o
   const hides = useScenarioStore((state) => state.hides)
   return (
     <div className="grid gap-2 text-small">
-      <StepButtons>
+      <ButtonRow>
         <label className="flex items-center gap-2" title={t("scenario>seedHint")}>
           {t("scenario>seed")}
           <input
@@ -89,10 +87,10 @@ export function RunOptions({ seed, onSeed }: { readonly seed: number; readonly o
             data-testid="scenario-seed"
           />
         </label>
-        <StepButton onClick={() => onSeed(newSeed())} data-testid="new-seed">
+        <Button onClick={() => onSeed(newSeed())} data-testid="new-seed">
           {t("course>newSeed")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
       <label className="flex items-center gap-2">
         <input
           type="checkbox"

@@ -8,7 +8,6 @@ import { pace } from "../engine/connection.ts"
 import { inHistory, useWorld } from "../engine/world.ts"
 import { GiveUp } from "./incident/give-up.tsx"
 import { IncidentDebrief } from "./incident/incident-debrief.tsx"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { Debrief } from "./debrief.tsx"
@@ -19,6 +18,7 @@ import { TaskClock } from "./task-clock.tsx"
 import { TaskList } from "./task-list.tsx"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { Verdict } from "./verdict.tsx"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /**
  * The pane for a scenario run: its status, messages, goals and hints, and the faults and commands that it has executed.
@@ -108,24 +108,23 @@ function Clock({
         {!running && ` · ${t("scenario>stands")}`}
       </p>
       {isPast && <p className="text-small text-muted">{t("scenario>verdict>history")}</p>}
-      <StepButtons>
+      <ButtonRow>
         {!running && (
-          <StepButton primary disappears onClick={() => pace(true, 1)} data-testid="go-on">
-            <Play size={13} aria-hidden="true" />
+          <Button icon={Play} variant="primary" disappears onClick={() => pace(true, 1)} data-testid="go-on">
             {t("scenario>goOn")}
-          </StepButton>
+          </Button>
         )}
         {goals.length > 0 && !asksCause && (
-          <StepButton
+          <Button
+            icon={FastForward}
             className={running ? "-ml-2" : ""}
             onClick={() => pace(true, fastForwardSpeed)}
             data-testid="decide"
           >
-            <FastForward size={13} aria-hidden="true" />
             {t("scenario>decide")}
-          </StepButton>
+          </Button>
         )}
-      </StepButtons>
+      </ButtonRow>
     </div>
   )
 }
@@ -138,12 +137,17 @@ export function Hints({ scenarioRun: { hints } }: { readonly scenarioRun: Scenar
     <Part title={t("scenario>hints>title")}>
       {hints.map(({ hint, cost, text }) =>
         text === undefined ? (
-          <StepButtons key={hint}>
-            <StepButton disappears className="-ml-2" onClick={() => takeHint(hint)} data-testid={`hint-${hint}`}>
-              <Lightbulb size={13} aria-hidden="true" />
+          <ButtonRow key={hint}>
+            <Button
+              icon={Lightbulb}
+              disappears
+              className="-ml-2"
+              onClick={() => takeHint(hint)}
+              data-testid={`hint-${hint}`}
+            >
               {cost > 0 ? t("scenario>hints>cost", { count: cost }) : t("scenario>hints>take")}
-            </StepButton>
-          </StepButtons>
+            </Button>
+          </ButtonRow>
         ) : (
           <p key={hint} className="appear rounded-card bg-hover px-2.5 py-2 wrap-anywhere" data-testid="hint-text">
             <TextWithCode text={text} />
@@ -184,11 +188,11 @@ export function Causes({ scenarioRun: { steps, hides, endedAt } }: { readonly sc
             <EyeOff size={14} aria-hidden="true" className="mt-0.5 shrink-0" />
             {t(endedAt === undefined ? "scenario>causes>hidden" : "scenario>causes>unlisted")}
           </p>
-          <StepButtons>
-            <StepButton disappears className="-ml-2" onClick={reveal} data-testid="reveal">
+          <ButtonRow>
+            <Button disappears className="-ml-2" onClick={reveal} data-testid="reveal">
               {t("scenario>causes>reveal")}
-            </StepButton>
-          </StepButtons>
+            </Button>
+          </ButtonRow>
         </div>
       )}
     </Part>

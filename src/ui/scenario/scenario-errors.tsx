@@ -1,7 +1,7 @@
 import { useText } from "../text.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import type { ScenarioState } from "../course/scenario-store.ts"
 import { edit } from "../controls/scenario.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** The errors in a scenario file, by line and field. */
 export function ScenarioErrors({ file, text, problems }: NonNullable<ScenarioState["broken"]>) {
@@ -17,11 +17,11 @@ export function ScenarioErrors({ file, text, problems }: NonNullable<ScenarioSta
           </li>
         ))}
       </ul>
-      <StepButtons>
-        <StepButton primary onClick={() => edit(text)}>
+      <ButtonRow>
+        <Button variant="primary" onClick={() => edit(text)}>
           {t("scenario>fixInEditor")}
-        </StepButton>
-      </StepButtons>
+        </Button>
+      </ButtonRow>
     </div>
   )
 }

@@ -4,10 +4,10 @@ import type { Micros } from "../../core/base/time.ts"
 import { pace, sendToScenario } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { occasionOf } from "../course/exam-occasion.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { useText } from "../text.ts"
 import { elapsedText } from "../time.ts"
 import { fastForwardSpeed } from "../controls/scenario.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 function submit(): void {
   sendToScenario({ type: "play/submit" })
@@ -31,26 +31,27 @@ export function TaskClock({ list: { name, deadline, submittedAt } }: { readonly 
             {t("exam>tasks>left", { time })}
             {isPaused && <span className="font-normal text-muted"> · {t("exam>paused")}</span>}
           </p>
-          <StepButton
-            className="border border-line"
+          <Button
+            variant="secondary"
+
             aria-expanded={isConfirming}
             onClick={() => setConfirming(!isConfirming)}
           >
             {t(`exam>tasks>finish>${occasionOf(name)}`)}
-          </StepButton>
+          </Button>
         </div>
       )}
       {isConfirming && !isGrading && (
         <>
           <p className="text-small">{t("exam>tasks>confirm")}</p>
-          <StepButtons>
-            <StepButton primary disappears onClick={submit}>
+          <ButtonRow>
+            <Button variant="primary" disappears onClick={submit}>
               {t("exam>tasks>submit")}
-            </StepButton>
-            <StepButton disappears onClick={() => setConfirming(false)}>
+            </Button>
+            <Button disappears onClick={() => setConfirming(false)}>
               {t("course>cancel")}
-            </StepButton>
-          </StepButtons>
+            </Button>
+          </ButtonRow>
         </>
       )}
     </div>

@@ -3,11 +3,11 @@ import { useEffect, useRef, type ReactNode } from "react"
 import { splitAtFences } from "../../core/base/fenced-text.ts"
 import type { TaskReview, TaskView } from "../../worker/protocol/scenario.ts"
 import { useSavedClusters } from "../saved-clusters/state.ts"
-import { StepButton } from "../widgets/card.tsx"
 import { Code } from "../lesson/words.tsx"
 import { useText } from "../text.ts"
 import { markTasks, useTaskMarks } from "../course/task-marks.ts"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
+import { Button } from "../widgets/button.tsx"
 
 /** The numbered tasks of a timed scenario, with their results once it is graded. */
 export function TaskList({ tasks }: { readonly tasks: readonly TaskView[] }): ReactNode {
@@ -62,10 +62,9 @@ function TaskRow({ task, number }: { readonly task: TaskView; readonly number: n
             </a>
           ))}
           {points === undefined && (
-            <StepButton className="-ml-2 justify-self-start" onClick={toggleFlag}>
-              <Flag size={13} aria-hidden="true" />
+            <Button icon={Flag} className="-ml-2 justify-self-start" onClick={toggleFlag}>
               {t(isFlagged ? "exam>tasks>unflag" : "exam>tasks>flag")}
-            </StepButton>
+            </Button>
           )}
           {review && <Review review={review} />}
         </div>

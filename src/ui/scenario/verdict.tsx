@@ -3,7 +3,6 @@ import { useEffect, useState } from "react"
 import { goalTitle } from "../../core/base/goal-title.ts"
 import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import { inHistory, useWorld } from "../engine/world.ts"
-import { StepButton, StepButtons } from "../widgets/card.tsx"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { scrubTo } from "../controls/scrub.ts"
@@ -14,6 +13,7 @@ import { studentStore } from "../course/student.ts"
 import { saved } from "../saved-clusters/autosave.ts"
 import { inputBodies } from "../saved-clusters/label.ts"
 import { newSeed, runAgain } from "../controls/scenario.ts"
+import { Button, ButtonRow } from "../widgets/button.tsx"
 
 /** A run's outcome, and the options for running it again. */
 export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }) {
@@ -67,28 +67,27 @@ export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
       {outcome === "broken" && <p className="wrap-anywhere">{why}</p>}
       {isPast && !asksCause && <p className="text-small text-muted">{t("scenario>verdict>history")}</p>}
       {startedAt !== undefined && (!asksCause || outcome === "broken") && (
-        <StepButtons>
-          <StepButton primary onClick={() => scrubTo(startedAt)} data-testid="to-beginning">
-            <RotateCcw size={13} aria-hidden="true" />
+        <ButtonRow>
+          <Button icon={RotateCcw} variant="primary" onClick={() => scrubTo(startedAt)} data-testid="to-beginning">
             {t("scenario>start")}
-          </StepButton>
-          <StepButton onClick={() => void runAgain()} data-testid="again">
+          </Button>
+          <Button onClick={() => void runAgain()} data-testid="again">
             {t("scenario>again")}
-          </StepButton>
-          <StepButton onClick={() => void runAgain(newSeed())} data-testid="again-new-seed">
+          </Button>
+          <Button onClick={() => void runAgain(newSeed())} data-testid="again-new-seed">
             {t(isAssigned ? "course>practiseNewSeed" : "course>runNewSeed")}
-          </StepButton>
-        </StepButtons>
+          </Button>
+        </ButtonRow>
       )}
       <details className="text-small" hidden={asksCause}>
         <summary className="cursor-pointer text-muted hover:text-text">{t("scenario>other")}</summary>
         <div className="mt-2 grid gap-2">
           <RunOptions seed={seed} onSeed={setSeed} />
-          <StepButtons>
-            <StepButton className="-ml-2" onClick={() => void runAgain(seed)} data-testid="anew">
+          <ButtonRow>
+            <Button className="-ml-2" onClick={() => void runAgain(seed)} data-testid="anew">
               {t("scenario>anew", { seed })}
-            </StepButton>
-          </StepButtons>
+            </Button>
+          </ButtonRow>
         </div>
       </details>
     </div>

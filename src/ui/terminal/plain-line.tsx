@@ -2,6 +2,7 @@ import { useLayoutEffect, useRef } from "react"
 import { useStore } from "zustand"
 import { useText } from "../text.ts"
 import type { Session } from "./session.ts"
+import { Button } from "../widgets/button.tsx"
 
 /** Keys that an on-screen keyboard lacks. */
 const rowOfKeys = [
@@ -74,9 +75,9 @@ export function PlainLine({ session, label }: { readonly session: Session; reado
           }
           data-testid="plain-line"
         />
-        <button type="submit" className="shrink-0 rounded-card bg-accent px-3 text-small font-medium text-on-accent">
+        <Button type="submit" variant="primary" className="shrink-0">
           {t("terminal>enter")}
-        </button>
+        </Button>
       </div>
     </form>
   )

@@ -10,6 +10,7 @@ import { elapsedText } from "../time.ts"
 import { Branches } from "./branches.tsx"
 import { grouped, speedText } from "../state/speed.ts"
 import { Track } from "./track.tsx"
+import { Button } from "../widgets/button.tsx"
 
 const SpeedMenu = lazyComponent(async () => (await import("./time-menus.tsx")).SpeedMenu)
 const MoreMenu = lazyComponent(async () => (await import("./time-menus.tsx")).MoreMenu)
@@ -28,18 +29,18 @@ export function Timeline({ menus }: { readonly menus?: ReactNode }) {
       className="relative flex h-11 shrink-0 items-center gap-1 border-t border-line bg-surface px-2 compact:h-9 compact:gap-0 compact:px-1 max-[560px]:!h-auto max-[560px]:flex-wrap max-[560px]:pb-1"
       data-testid="timeline"
     >
-      <button
-        type="button"
+      <Button
+        icon={PlayIcon}
         disabled={!ready}
         aria-label={playLabel}
         aria-keyshortcuts="Space"
-        className="mr-1 inline-flex h-7 min-w-18 shrink-0 items-center justify-center gap-1.5 rounded-card bg-accent text-small font-medium text-on-accent hover:brightness-110 disabled:opacity-40"
+        variant="primary"
+        className="mr-1 min-w-18 shrink-0 justify-center"
         onClick={pageActions.play.run}
         data-testid="play"
       >
-        <PlayIcon size={14} aria-hidden="true" />
         {playLabel}
-      </button>
+      </Button>
       <Speed ready={ready} />
       <button
         type="button"

@@ -5,6 +5,7 @@ import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { Window } from "../widgets/window.tsx"
 import { confirmRemoval, type Removal } from "../controls/machine-removal.ts"
+import { Button } from "../widgets/button.tsx"
 
 const close = (): void => confirmRemoval(undefined)
 
@@ -34,17 +35,12 @@ export function Remove({ removal: { type, name } }: { readonly removal: Removal 
       </p>
       {!zone && <CordonOffer name={name} />}
       <div className="mt-4 flex justify-end gap-2">
-        <button type="button" className="rounded-card border border-line px-3 py-1.5 hover:bg-hover" onClick={close}>
+        <Button variant="secondary" onClick={close}>
           {t("topology>ask>keep")}
-        </button>
-        <button
-          type="button"
-          className="rounded-card bg-accent px-3 py-1.5 font-medium text-on-accent hover:brightness-110"
-          onClick={remove}
-          data-testid="remove-yes"
-        >
+        </Button>
+        <Button variant="primary" onClick={remove} data-testid="remove-yes">
           {t("topology>ask>remove")}
-        </button>
+        </Button>
       </div>
     </Window>
   )

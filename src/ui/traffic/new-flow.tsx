@@ -5,6 +5,7 @@ import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { offeredTarget, parseTarget } from "../controls/offered-traffic.ts"
 import { sendTo, start } from "../controls/send-traffic.ts"
+import { Button } from "../widgets/button.tsx"
 
 /** A button that sends requests to one of the user's Services or, if there is none, creates an example. */
 export function Offer() {
@@ -14,27 +15,21 @@ export function Offer() {
     return (
       <>
         <p className="max-w-[80ch] text-muted">{t("traffic>nowhere")}</p>
-        <button
-          type="button"
+        <Button
           title={t("editor>applyHint")}
-          className="rounded-card bg-accent px-3 py-1 font-medium text-on-accent hover:brightness-110"
+          variant="primary"
           onClick={() => void applyFirstExample()}
           data-testid="traffic-example"
         >
           {t("hint>apply")}
-        </button>
+        </Button>
       </>
     )
   }
   return (
-    <button
-      type="button"
-      className="rounded-card bg-accent px-3 py-1 font-medium text-on-accent hover:brightness-110"
-      onClick={() => sendTo(target)}
-      data-testid="traffic-offer"
-    >
+    <Button variant="primary" onClick={() => sendTo(target)} data-testid="traffic-offer">
       {t("traffic>offer", { target })}
-    </button>
+    </Button>
   )
 }
 
@@ -119,13 +114,9 @@ export function NewFlow({ onStarted }: { readonly onStarted?: (id: string) => vo
         <input type="checkbox" checked={keepAlive} onChange={(event) => setKeepAlive(event.currentTarget.checked)} />
         {t("traffic>keepAlive")}
       </label>
-      <button
-        type="submit"
-        className="rounded-card border border-line px-3 py-0.5 text-text hover:bg-hover"
-        data-testid="traffic-send"
-      >
+      <Button type="submit" variant="secondary" data-testid="traffic-send">
         {t("traffic>start")}
-      </button>
+      </Button>
     </form>
   )
 }

@@ -10,6 +10,7 @@ import { LastOutage } from "./last-outage.tsx"
 import { NewFlow, Offer } from "./new-flow.tsx"
 import { startAgain } from "../controls/send-traffic.ts"
 import { SeriesTable, EndpointTable } from "./tables.tsx"
+import { Button } from "../widgets/button.tsx"
 
 type Part = "charts" | "table" | "path"
 const parts: readonly Part[] = ["charts", "table", "path"]
@@ -122,14 +123,9 @@ function Controls({ flow }: { readonly flow: FlowView }) {
   }
   if (stopped) {
     return (
-      <button
-        type="button"
-        className="rounded-card border border-line px-2 py-0.5 hover:bg-hover"
-        onClick={() => startAgain(flow)}
-        data-testid="traffic-again"
-      >
+      <Button variant="secondary" onClick={() => startAgain(flow)} data-testid="traffic-again">
         {t("traffic>again")}
-      </button>
+      </Button>
     )
   }
   return (
@@ -149,15 +145,14 @@ function Controls({ flow }: { readonly flow: FlowView }) {
           data-testid="traffic-rate"
         />
       </label>
-      <button
-        type="button"
+      <Button
         aria-label={t("traffic>stop", { id })}
-        className="rounded-card border border-line px-2 py-0.5 hover:bg-hover"
+        variant="secondary"
         onClick={() => act({ type: "traffic/stop", id })}
         data-testid="traffic-stop"
       >
         {t("traffic>stop", { id })}
-      </button>
+      </Button>
     </>
   )
 }

@@ -1,5 +1,5 @@
 import type { LucideIcon } from "lucide-react"
-import type { ComponentProps, MouseEvent, ReactNode } from "react"
+import type { ReactNode } from "react"
 
 /**
  * The card around a lesson step that needs the learner to act. `waits` is true for the step that the lesson is waiting
@@ -58,34 +58,3 @@ function staysInView(card: HTMLElement | null): (() => void) | undefined {
     card.removeEventListener("click", onClick)
   }
 }
-
-interface StepButtonProps extends ComponentProps<"button"> {
-  readonly primary?: boolean
-  /** Whether the button disappears when pressed. Focus then moves to the enclosing section, so that it is not lost. */
-  readonly disappears?: boolean
-}
-
-/** A button for a step's primary or secondary action. */
-export function StepButton({ primary = false, disappears = false, className = "", onClick, ...rest }: StepButtonProps) {
-  const variant = primary
-    ? "bg-accent px-3 font-medium text-on-accent hover:brightness-110"
-    : "px-2 text-muted forced-colors:border hover:bg-hover hover:text-text"
-  const press = (event: MouseEvent<HTMLButtonElement>): void => {
-    if (disappears) event.currentTarget.closest<HTMLElement>("section[tabindex]")?.focus({ preventScroll: true })
-    onClick?.(event)
-  }
-  return (
-    <button
-      type="button"
-      className={`inline-flex min-h-7 items-center gap-1.5 rounded-card py-1 text-small disabled:opacity-50 ${variant} ${className}`}
-      onClick={press}
-      {...rest}
-    />
-  )
-}
-
-export const StepButtons = ({ children }: { readonly children: ReactNode }) => (
-  <div className="flex flex-wrap items-center gap-x-1 gap-y-1.5" data-buttons>
-    {children}
-  </div>
-)

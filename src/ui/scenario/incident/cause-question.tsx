@@ -1,8 +1,9 @@
 import { CircleHelp } from "lucide-react"
 import { useState, type ReactNode } from "react"
 import type { DiagnosisView } from "../../../worker/protocol/scenario.ts"
-import { Card, StepButton, StepButtons } from "../../widgets/card.tsx"
+import { Card } from "../../widgets/card.tsx"
 import { useText } from "../../text.ts"
+import { Button, ButtonRow } from "../../widgets/button.tsx"
 
 /** An answer as the scenario runner stores it: the positions of the chosen causes. */
 const answerOf = (chosen: readonly number[]): string => chosen.toSorted((a, b) => a - b).join(",")
@@ -46,11 +47,11 @@ export function CauseQuestion({ diagnosis: { choices }, onAnswer }: Props): Reac
             {text}
           </label>
         ))}
-        <StepButtons>
-          <StepButton primary disappears type="submit" disabled={chosen.length !== count}>
+        <ButtonRow>
+          <Button variant="primary" disappears type="submit" disabled={chosen.length !== count}>
             {t("incident>submit")}
-          </StepButton>
-        </StepButtons>
+          </Button>
+        </ButtonRow>
       </form>
     </Card>
   )

@@ -1,8 +1,8 @@
 import { Flag } from "lucide-react"
 import { useState, type ReactNode } from "react"
 import { sendToScenario } from "../../engine/connection.ts"
-import { StepButton, StepButtons } from "../../widgets/card.tsx"
 import { useText } from "../../text.ts"
+import { Button, ButtonRow } from "../../widgets/button.tsx"
 
 /** Ends the run, after asking once. */
 export function GiveUp(): ReactNode {
@@ -11,18 +11,18 @@ export function GiveUp(): ReactNode {
   return (
     <div className="grid gap-1.5 text-small">
       {isConfirming && <p role="alert">{t("incident>confirmGiveUp")}</p>}
-      <StepButtons>
-        <StepButton
-          primary={isConfirming}
+      <ButtonRow>
+        <Button
+          icon={Flag}
+          variant={isConfirming ? "primary" : "quiet"}
           disappears={isConfirming}
           className={isConfirming ? "" : "-ml-2"}
           onClick={() => (isConfirming ? sendToScenario({ type: "play/end" }) : setConfirming(true))}
         >
-          <Flag size={13} aria-hidden="true" />
           {t("incident>giveUp")}
-        </StepButton>
-        {isConfirming && <StepButton onClick={() => setConfirming(false)}>{t("course>cancel")}</StepButton>}
-      </StepButtons>
+        </Button>
+        {isConfirming && <Button onClick={() => setConfirming(false)}>{t("course>cancel")}</Button>}
+      </ButtonRow>
     </div>
   )
 }

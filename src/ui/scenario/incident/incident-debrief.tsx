@@ -7,7 +7,6 @@ import { lessonsIn, useLibrary } from "../../course/library.ts"
 import { pageLink } from "../../course/page-link.ts"
 import { pace, seek, sendToScenario } from "../../engine/connection.ts"
 import { refuse } from "../../engine/world.ts"
-import { StepButton, StepButtons } from "../../widgets/card.tsx"
 import { openLesson } from "../../controls/lesson-runner.ts"
 import { copyText } from "../../platform/clipboard.ts"
 import { startNewIncident } from "../../controls/scenario.ts"
@@ -19,6 +18,7 @@ import { useText } from "../../text.ts"
 import { spanText } from "../../time.ts"
 import { CauseQuestion, correctAnswer } from "./cause-question.tsx"
 import { firstCommandShowing, type Sighting } from "./evidence.ts"
+import { Button, ButtonRow } from "../../widgets/button.tsx"
 
 const answerId = "cause"
 const replaySpeed = 2
@@ -57,21 +57,19 @@ export function IncidentDebrief({ scenarioRun, diagnosis }: Props): ReactNode {
         <strong>{t(answer === correctAnswer(diagnosis) ? "incident>right" : "incident>wrong")}</strong> {named}{" "}
         {t("incident>lost", { count: requests.failed, all: requests.answered + requests.failed })}
       </output>
-      <StepButtons>
+      <ButtonRow>
         {code && (
-          <StepButton primary onClick={() => void startNewIncident(code.level)}>
-            <Siren size={13} aria-hidden="true" />
+          <Button icon={Siren} variant="primary" onClick={() => void startNewIncident(code.level)}>
             {t("incident>next")}
-          </StepButton>
+          </Button>
         )}
         {code && <ShareResult code={code} scenarioRun={scenarioRun} />}
         {beganAt !== undefined && (
-          <StepButton onClick={() => replayFrom(beganAt)}>
-            <RotateCcw size={13} aria-hidden="true" />
+          <Button icon={RotateCcw} onClick={() => replayFrom(beganAt)}>
             {t("incident>replay")}
-          </StepButton>
+          </Button>
         )}
-      </StepButtons>
+      </ButtonRow>
       <Debrief scenarioRun={scenarioRun}>
         <h3 className="text-small font-semibold text-muted">{t("incident>path")}</h3>
         {causes.map((cause, index) => (
@@ -127,10 +125,10 @@ function DiagnosticPath({
         {sighting && <TimeLink at={sighting.at} />}
       </p>
       {lesson && (
-        <StepButton className="-ml-2 justify-self-start text-left" onClick={() => void openLesson(lesson.folder)}>
+        <Button className="-ml-2 justify-self-start text-left" onClick={() => void openLesson(lesson.folder)}>
           <BookOpen size={13} aria-hidden="true" className="shrink-0" />
           {t("incident>lesson", { title: lesson.title })}
-        </StepButton>
+        </Button>
       )}
     </div>
   )
@@ -160,9 +158,8 @@ function ShareResult({
       () => refuse({ message: t("incident>copyFailed", { line }) }),
     )
   return (
-    <StepButton onClick={copy} onBlur={() => setCopied(false)}>
-      <Icon size={13} aria-hidden="true" />
+    <Button icon={Icon} onClick={copy} onBlur={() => setCopied(false)}>
       <span aria-live="polite">{t(isCopied ? "incident>copied" : "incident>share")}</span>
-    </StepButton>
+    </Button>
   )
 }
