@@ -1,6 +1,6 @@
 import { firstLesson } from "../../teaching/lessons/content.ts"
 import { library, loadLibrary } from "../course/library.ts"
-import { openCourseHome } from "../course/navigate.ts"
+import { openCourseHome, openSandbox } from "../course/navigate.ts"
 import { focusDiagram } from "../state/diagram-focus.ts"
 import { settings, showTab } from "../state/settings.ts"
 import { storage } from "../state/storage.ts"
@@ -23,10 +23,9 @@ export function welcome(): void {
   lessonStore.setState({ isWelcome: true })
 }
 
-/** Closes the lesson, keeping its progress, and opens all panes for free exploration. */
+/** Closes the lesson, keeping its progress, and opens the sandbox. */
 export function exploreAlone(): void {
-  beginLoad()
-  lessonStore.setState({ lesson: undefined, preparing: false, isWelcome: false })
+  openSandbox()
   settings.setState({ lessonOpen: false, panel: "editor", panelOpen: true, dockOpen: true, sheet: "events" })
   focusDiagram()
 }

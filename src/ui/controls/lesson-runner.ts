@@ -39,6 +39,8 @@ import { lessonStore, beginLoad, closeLesson } from "../state/lesson-store.ts"
 import { progressStore, setLessonRecord, notStarted, type LessonRecord } from "../course/progress.ts"
 import { lessonsIn, library, loadLibrary } from "../course/library.ts"
 import { loadLesson, versionInProgress } from "../course/load-lesson.ts"
+import { keepOpenFiles } from "../editor/files/actions.ts"
+import { lessonActivity } from "../saved-clusters/activity.ts"
 
 /** The speed for fast-forwarding while waiting for a goal. */
 export const goalWaitSpeed = 30
@@ -102,7 +104,7 @@ async function resumeInNewCluster(lesson: Lesson, isCurrent: () => boolean): Pro
   )
   lessonStore.setState({ preparing: true })
   const start = { type: "play/start", script: lesson.script, seed: attempts } as const
-  const isSet = await startScenario({ seed: 1, cluster: lesson.cluster, start })
+  const isSet = await startScenario({ seed: 1, cluster: lesson.cluster, start, activity: lessonActivity(lesson.id) })
   if (!isCurrent()) return
   if (!isSet) return closeLesson()
   resendAnswers(walk)
@@ -173,6 +175,7 @@ async function beginLesson(lesson: Lesson, isCurrent: () => boolean): Promise<vo
   // Close the side panel, which would show the previous lesson's manifest and narrow the diagram.
   if (!isEmbedded) settings.setState({ panelOpen: false })
   lessonStore.setState({ lesson, preparing: true })
+  keepOpenFiles()
   const start = { type: "play/start", script: lesson.script, seed: attempts } as const
   const opened = (cluster: string): void =>
     setLessonRecord(lesson.id, {
@@ -186,7 +189,13 @@ async function beginLesson(lesson: Lesson, isCurrent: () => boolean): Promise<vo
       lasted: {},
       walk: { open: 0, past: {}, guesses: {}, values: {} },
     })
-  const isSet = await startScenario({ seed: 1, cluster: lesson.cluster, start, opened })
+  const isSet = await startScenario({
+    seed: 1,
+    cluster: lesson.cluster,
+    start,
+    activity: lessonActivity(lesson.id),
+    opened,
+  })
   if (isCurrent()) lessonStore.setState({ preparing: false })
   if (isSet) await advance(lesson, begin(lesson))
   // The setup was refused, or the user opened another cluster in the meantime, so close the lesson.
@@ -278,6 +287,7 @@ export function restartStep(lesson: Lesson): void {
   const step = currentStep(lesson)
   if (!checkpoint || !step) return
   const branch = world.getState().timeline?.branches.find(({ id }) => id === checkpoint.branch)
+  keepOpenFiles()
   seek(micros(checkpoint.at), branch?.id)
   fork(translateMessage("course>restartBranch"))
   // Send the learner's predictions again. The one that opened this step reached the cluster just after the checkpoint,

@@ -4,7 +4,7 @@ import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import { listFaults, pace, readScenario, sendToScenario, writeScenario } from "../engine/connection.ts"
 import { translateMessage } from "../../messages/format.ts"
 import { inHistory, world } from "../engine/world.ts"
-import { clearSample, replaceDraft } from "../editor/draft.ts"
+import { replaceDraft } from "../editor/draft.ts"
 import { isExam } from "../course/shown-exam.ts"
 import { saved } from "../saved-clusters/autosave.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
@@ -13,7 +13,7 @@ import { emitHostEvent } from "../state/host-events.ts"
 import { pageHasCluster, startScenario } from "../saved-clusters/start-scenario.ts"
 import { settings, showTab } from "../state/settings.ts"
 import { scenarioFiles, readWithFiles } from "../course/scenario-files.ts"
-import { scenarioStore, type Scenario, type ScenarioSource } from "../course/scenario-store.ts"
+import { isStartPageShown, scenarioStore, type Scenario, type ScenarioSource } from "../course/scenario-store.ts"
 import type { Assignment, DrillTitle, Files, LessonAssignment } from "../../teaching/lessons/contract.ts"
 import {
   assignmentsIn,
@@ -29,13 +29,16 @@ import type { Family } from "../../teaching/practice/incidents/families.ts"
 import { incidentFiles, isIncidentName, newIncidentName } from "../practice/generate-incident.ts"
 import { drawAssignment } from "../practice/draw-assignment.ts"
 import { assignedResultName, assignedSeedOf } from "../course/assigned-drill.ts"
-import { openCourseHome } from "../course/navigate.ts"
+import { openCourseHome, openSandbox } from "../course/navigate.ts"
 import { studentStore } from "../course/student.ts"
 import { neutralNameOf } from "../course/page-link.ts"
 import { isTaskSetName, recordTaskSet, taskSetFile } from "../practice/task-sets.ts"
 import { creditUnaided } from "../course/credit.ts"
 import { beginLoad, closeLesson } from "../state/lesson-store.ts"
 import { wasEndedByHand } from "../course/grading-caveat.ts"
+import { activityOpens, examActivity, openActivity, scenarioActivity } from "../saved-clusters/activity.ts"
+import { sandboxActivity } from "../saved-clusters/cluster-store.ts"
+import { isEmbedded } from "../state/is-embedded.ts"
 
 /** The speed for running a scenario to its end. */
 export const fastForwardSpeed = 100
@@ -188,11 +191,15 @@ export async function startNewIncident(level: Level, family?: Family): Promise<v
 
 /** Runs a scenario in its own cluster. `runSeed` varies its random choices. */
 export const runScenario = ({ name, topology, script, seed }: Scenario, runSeed = seed, speed = 1): Promise<void> =>
-  startRun({ name, cluster: topology, script, seed: runSeed }, speed)
+  startRun({ name, cluster: topology, script, seed: runSeed }, scenarioActivity(name), speed)
+
+/** Runs the scenario that the user is writing, in a new cluster. The editor keeps its text. */
+export const runEdited = ({ name, topology, script, seed }: Scenario): Promise<void> =>
+  startRun({ name, cluster: topology, script, seed }, openActivity.getState())
 
 /** Starts a student's exam in a new cluster. */
 export const startExam = ({ name, topology, script, seed }: Scenario, student: string, attempt = 1): Promise<void> =>
-  startRun({ name, cluster: topology, script, seed }, 1, student, attempt)
+  startRun({ name, cluster: topology, script, seed }, examActivity(name, student, attempt), 1, student, attempt)
 
 /** Runs a drill at once. False if it cannot be loaded or is invalid. */
 export const runDrill = async (drill: DrillTitle): Promise<boolean> => runIfValid(await readDrill(drill))
@@ -218,7 +225,7 @@ export async function runAgain(seed?: number): Promise<void> {
   // `lastSetup` is missing after a reload, or if the cluster was opened from a link. In that case, recover the scenario
   // from the cluster's recording.
   const last = scenarioStore.getState().lastSetup ?? (await exportScenario())?.setup
-  if (last) await startRun({ ...last, seed: seed ?? last.seed })
+  if (last) await startRun({ ...last, seed: seed ?? last.seed }, openActivity.getState())
 }
 
 /** Exports this cluster's session as a scenario. */
@@ -250,10 +257,15 @@ export function injectFault(fault: JsonObject): void {
 
 export const recover = (step: string): void => sendToScenario({ type: "play/recover", cue: step })
 
-async function startRun(setup: ScenarioSetup, speed = 1, student?: string, attempt = 1): Promise<void> {
+async function startRun(
+  setup: ScenarioSetup,
+  activity: string,
+  speed = 1,
+  student?: string,
+  attempt = 1,
+): Promise<void> {
   const { cluster, script, seed } = setup
   closeLesson()
-  clearSample()
   showTab("lesson")
   watchRun()
   const { hides } = scenarioStore.getState()
@@ -268,6 +280,7 @@ async function startRun(setup: ScenarioSetup, speed = 1, student?: string, attem
   const isStarted = await startScenario({
     seed: Number(cluster["seed"] ?? 1),
     cluster,
+    activity,
     attempt: student === undefined ? undefined : { scenario: setup.name, attempt },
     start: {
       type: "play/start",
@@ -281,10 +294,15 @@ async function startRun(setup: ScenarioSetup, speed = 1, student?: string, attem
   if (isStarted && speed !== 1) pace(true, speed)
 }
 
-/** Opens a scenario's text in the editor. */
+/** Opens a scenario's text in the editor. A start page has no editor, so from there it opens in the sandbox. */
 export function edit(text: string): void {
-  replaceDraft(text)
-  showTab("editor")
+  const show = (): void => {
+    replaceDraft(text)
+    showTab("editor")
+  }
+  if (!isStartPageShown() || isEmbedded) return show()
+  openSandbox()
+  void activityOpens(sandboxActivity).then(show)
 }
 
 export const reveal = (): void => sendToScenario({ type: "play/reveal" })

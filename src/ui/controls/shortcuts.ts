@@ -1,6 +1,7 @@
 import { offeredActions, pageActions } from "./page-actions.ts"
 import { shownPage } from "../state/page.ts"
 import { settings } from "../state/settings.ts"
+import { isStartPageShown } from "../course/scenario-store.ts"
 
 const actions = offeredActions.map(([, action]) => action)
 
@@ -15,7 +16,7 @@ export function listenForShortcuts(): void {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || (event.repeat && event.key === " "))
       return
     const found = actions.find((action) => action.key === event.key.toLowerCase())
-    if (!found || shownPage.getState() || !isFree(event)) return
+    if (!found || isClusterHidden() || !isFree(event)) return
     event.preventDefault()
     found.run()
   })
@@ -27,7 +28,7 @@ export function listenForShortcuts(): void {
  */
 function openPalette(event: KeyboardEvent): void {
   if (event.key.toLowerCase() !== "k" || event.altKey || event.shiftKey || event.ctrlKey === event.metaKey) return
-  if (shownPage.getState()) return
+  if (isClusterHidden()) return
   if (event.ctrlKey && event.target instanceof Element && event.target.closest("[data-testid=terminal]")) return
   event.preventDefault()
   event.stopPropagation()
@@ -51,3 +52,5 @@ function isFree({ key, target }: KeyboardEvent): boolean {
   if (!settings.getState().singleKeys) return false
   return key !== " " || element.matches("[data-card]") || !element.closest("button, a, summary, [role=tab], input")
 }
+
+const isClusterHidden = (): boolean => shownPage.getState() !== undefined || isStartPageShown()

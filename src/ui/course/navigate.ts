@@ -1,8 +1,9 @@
-import { closeLesson } from "../state/lesson-store.ts"
+import { beginLoad, closeLesson } from "../state/lesson-store.ts"
 import { leave, scenarioStore } from "./scenario-store.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { closePage, showPage, type PageName } from "../state/page.ts"
 import { settings, showTab } from "../state/settings.ts"
+import { openSandboxCluster } from "../saved-clusters/sandbox-cluster.ts"
 
 /** Leaves the lesson or scenario, whose progress and cluster are kept, for a page of the site. */
 export function openSitePage(name: PageName, topic?: string): void {
@@ -15,13 +16,19 @@ export function openSitePage(name: PageName, topic?: string): void {
 
 export const openCourseHome = (): void => openSitePage("course")
 
-/** Shows the open cluster by itself. */
-export function openSandbox(): void {
+/** Leaves the lesson, scenario or page for the open cluster by itself. */
+export function showCluster(): void {
   closeLesson()
   leave()
   closePage()
   // The first lesson starts without the terminal, and only the View menu would bring it back.
   if (!isEmbedded) settings.setState({ lessonOpen: false, dockOpen: true, sheet: "terminal" })
+}
+
+/** Shows the sandbox, with its own cluster and text. An embed has only the cluster that its author chose. */
+export function openSandbox(): void {
+  showCluster()
+  if (!isEmbedded) void openSandboxCluster(beginLoad())
 }
 
 /** Shows the scenario that runs in the open cluster again. */

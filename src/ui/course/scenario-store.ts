@@ -75,6 +75,12 @@ export const scenarioStore = createStore<ScenarioState>()(() => ({
 
 export const useScenarioStore = <T>(select: (state: ScenarioState) => T): T => useStore(scenarioStore, select)
 
+/** Whether a scenario's start page or errors are shown. The open cluster is then still another activity's. */
+export function isStartPageShown(): boolean {
+  const { chosen, broken } = scenarioStore.getState()
+  return chosen !== undefined || broken !== undefined
+}
+
 /** Closes the scenario pane. The scenario keeps running. */
 export const leave = (): void =>
   scenarioStore.setState({

@@ -3,11 +3,9 @@ import type { WorkerResponse, WorkerRequest } from "../../worker/protocol/protoc
 import { connect } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { FakeEngine } from "../fixtures/fake-engine.ts"
-import { storage } from "../state/storage.ts"
 import {
   applyDraft,
   restorePreviousText,
-  clearSample,
   draft,
   hasNoObjects,
   isScenario,
@@ -20,13 +18,10 @@ import {
 const engine = new FakeEngine()
 const { requests } = engine
 const respond = (response: WorkerResponse): void => engine.respond(response)
-let leave: () => void = () => undefined
 
 beforeEach(() => {
   vi.useFakeTimers()
   vi.stubGlobal("requestAnimationFrame", () => 0)
-  vi.stubGlobal("addEventListener", (_: string, listener: () => void) => void (leave = listener))
-  vi.stubGlobal("removeEventListener", () => undefined)
   connect(engine.handle)
   world.setState({ booted: {} as never })
   draft.setState({ ...draft.getInitialState(), text: "", scratch: "" })
@@ -37,16 +32,6 @@ beforeEach(() => {
 const lastOf = <T extends WorkerRequest["type"]>(type: T): Extract<WorkerRequest, { type: T }> =>
   requests.findLast((request) => request.type === type) as Extract<WorkerRequest, { type: T }>
 const settle = (): Promise<void> => expect.poll(() => draft.getState().checked).toBeDefined()
-
-test("starting a drill clears the sample, also after a reload, but not the learner's own text", () => {
-  draft.setState(draft.getInitialState())
-  expect(draft.getState().text).toContain("nginx")
-  clearSample()
-  expect([draft.getState().text, storage.getItem("draft")]).toEqual(["", ""])
-  setDraftText("kind: Pod")
-  clearSample()
-  expect(draft.getState().text).toBe("kind: Pod")
-})
 
 test("validates the text when typing pauses, and ignores the result for an earlier text", async () => {
   const end = watchDraft()
@@ -77,14 +62,6 @@ test("validates the text when typing pauses, and ignores the result for an earli
   expect(draft.getState().marks.map(({ line, column, message }) => `${line}:${column} ${message}`)).toEqual([
     "1:7 no matches for kind",
   ])
-  end()
-})
-
-test("saves the text when the page closes, even in the middle of typing", () => {
-  const end = watchDraft()
-  setDraftText("kind: Nam")
-  leave()
-  expect(storage.getItem("draft")).toBe("kind: Nam")
   end()
 })
 
@@ -184,17 +161,4 @@ test("the previous text survives Apply and editing a file", () => {
   showBuffer(undefined)
   restorePreviousText()
   expect(draft.getState()).toMatchObject({ text: "mine: 1", tabs: [{ text: "file: 1" }] })
-})
-
-test("saving keeps what another browser tab opened or edited", () => {
-  const tab = (path: string, text = "") => ({ path, text, base: "" })
-  const end = watchDraft()
-  draft.setState({ tabs: [tab("a"), tab("b"), tab("closed")] })
-  leave()
-  storage.setItem("draft", "theirs")
-  storage.setItem("editor-tabs", JSON.stringify([tab("a", "theirs"), tab("b"), tab("closed"), tab("new")]))
-  draft.setState({ tabs: [tab("a"), tab("b", "ours")] })
-  end()
-  expect(storage.getItem("draft")).toBe("theirs")
-  expect(JSON.parse(storage.getItem("editor-tabs") ?? "")).toEqual([tab("a", "theirs"), tab("b", "ours"), tab("new")])
 })

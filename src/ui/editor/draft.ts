@@ -6,16 +6,14 @@ import { runLine } from "../engine/command-log.ts"
 import { check } from "../engine/connection.ts"
 import type { CommandResult } from "../engine/pending-requests.ts"
 import { world, type World } from "../engine/world.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
 import type { LimitExceeded } from "./limits.ts"
 import { marksOf, type Mark, type Outcomes } from "./marks.ts"
 import sample from "../../../lessons/examples/web.yaml?raw"
-import { isEmbedded } from "../state/is-embedded.ts"
+import { isCopy, scratchPath, withCopy } from "./files/copies.ts"
 import { shellPath } from "./files/paths.ts"
-import type { FileTab } from "./files/tab.ts"
+import { isEdited, type FileTab } from "./files/tab.ts"
 import { writeFile } from "./files/write-file.ts"
 import { roleOfText, type TextRole } from "./text-role.ts"
-import { StoredText } from "./stored-text.ts"
 
 /** The editor's text and its validation state. */
 export interface Draft {
@@ -31,9 +29,11 @@ export interface Draft {
   readonly path: string | undefined
   /**
    * The scratch tab's previous text, after an example or a loaded object replaced it. It can be restored until the tab
-   * is edited.
+   * is edited, and stays in a copy after that.
    */
   readonly before: string | undefined
+  /** The text that a button last put in the editor. The user did not type it, so replacing it needs no copy. */
+  readonly loaded: string | undefined
   readonly refused: LimitExceeded | undefined
   /** The engine's validation result for the current text; undefined while it is pending. */
   readonly checked: Checked | undefined
@@ -59,17 +59,18 @@ export interface Task {
   readonly prompt?: "saveModified" | "write" | "writeAndExit" | undefined
   readonly write: (text: string) => void
   readonly done: (edited: string | null) => void
+  /** Ends the edit without the user having saved or quit. Unsaved text is kept in a copy. */
+  readonly interrupt: () => void
 }
-
-/** The editor's texts in browser storage. */
-export const storedText = new StoredText(isEmbedded ? "" : sample)
 
 /** The prefix of the Apply button's commands. */
 export const applyCommand = "kubectl apply -f"
 
 export const draft = createStore<Draft>()(() => ({
-  ...storedText.initial,
-  text: storedText.initial.scratch,
+  text: "",
+  scratch: "",
+  tabs: [],
+  loaded: undefined,
   path: undefined,
   before: undefined,
   refused: undefined,
@@ -121,24 +122,28 @@ export function showBuffer(path: string | undefined): void {
   else if (path !== state.path || text !== state.text) draft.setState({ ...noFeedback, path, text })
 }
 
+/** Replaces the active tab's text. What the user typed there and has not saved is kept in a copy. */
+export function replaceText(text: string): void {
+  const { text: current, loaded, path, tabs } = draft.getState()
+  if (text === current) return
+  const isUnsaved = path === undefined ? !isPlaceholder(current) : isEdited(tabs.find((tab) => tab.path === path))
+  draft.setState({
+    loaded: text,
+    tabs: isUnsaved && current !== loaded ? withCopy(tabs, path ?? scratchPath, current) : tabs,
+  })
+  setDraftText(text)
+}
+
 /** Shows a text in the scratch tab, whose previous text can be restored. */
 export function replaceDraft(text: string): void {
-  draft.getState().task?.done(null)
+  draft.getState().task?.interrupt()
   showBuffer(undefined)
   // Keep an existing `before`, so that after several replacements in a row the user's own text is still the one to
   // restore.
   const { text: current, before = current } = draft.getState()
   if (text === current) return
-  setDraftText(text)
+  replaceText(text)
   draft.setState({ before: before.trim() === "" ? undefined : before, applied: undefined })
-}
-
-/** Empties the scratch tab if it still holds the initial sample manifest, which is irrelevant in a drill or an exam. */
-export function clearSample(): void {
-  const { scratch, path, task } = draft.getState()
-  if (scratch !== sample) return
-  draft.setState({ scratch: "", ...(path === undefined && !task && { ...noFeedback, text: "" }) })
-  saveDraft()
 }
 
 /** The text that "Restore previous text" offers. It belongs to the scratch tab. */
@@ -148,7 +153,9 @@ export const restorableText = ({ before, path, task }: Draft): string | undefine
 /** Restores the text that was replaced. */
 export function restorePreviousText(): void {
   const before = restorableText(draft.getState())
-  if (before !== undefined) setDraftText(before)
+  if (before === undefined) return
+  setDraftText(before)
+  draft.setState(({ tabs }) => ({ tabs: tabs.filter((tab) => !(isCopy(tab) && tab.text === before)) }))
 }
 
 /**
@@ -243,27 +250,14 @@ export const isOnlySaved = (state: Draft): boolean =>
 /** Whether a scratch text holds nothing that the user wrote. */
 export const isPlaceholder = (scratch: string): boolean => scratch.trim() === "" || scratch === sample
 
-let wasSaved = true
-
-/** Stores the texts, and shows a notice when that starts to fail. */
-export function saveDraft(): void {
-  const isSaved = storedText.save(draft.getState())
-  if (wasSaved && !isSaved && !isEmbedded) savedClusters.setState({ notice: { say: "editorUnsaved", values: {} } })
-  wasSaved = isSaved
-}
-
 const validateAfterMillis = 250
-const saveAfterMillis = 500
 
-/**
- * Validates and saves the text while it is edited, and returns the cleanup. It also saves on `pagehide`, since Ctrl-W
- * can close the tab at any time.
- */
+/** Validates the text while it is edited, and returns the cleanup. */
 export function watchDraft(): () => void {
-  let timers: ReturnType<typeof setTimeout>[] = []
+  let timer: ReturnType<typeof setTimeout> | undefined
   const schedule = (): void => {
-    timers.forEach(clearTimeout)
-    timers = [setTimeout(() => void validate(), validateAfterMillis), setTimeout(saveDraft, saveAfterMillis)]
+    clearTimeout(timer)
+    timer = setTimeout(() => void validate(), validateAfterMillis)
   }
   const stops = [
     draft.subscribe((state, before) => {
@@ -274,12 +268,9 @@ export function watchDraft(): () => void {
       if ((state.booted && state.booted !== before.booted) || isUnaided(state) !== isUnaided(before)) schedule()
     }),
   ]
-  addEventListener("pagehide", saveDraft)
   void validate()
   return () => {
-    timers.forEach(clearTimeout)
-    removeEventListener("pagehide", saveDraft)
+    clearTimeout(timer)
     for (const stop of stops) stop()
-    saveDraft()
   }
 }

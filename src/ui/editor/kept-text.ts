@@ -1,22 +1,43 @@
+// Texts that the user types outside the editor's tabs, such as a step's manifest or an answer.
 import { useCallback } from "react"
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { useLessonStore } from "../state/lesson-store.ts"
+import { openActivity } from "../saved-clusters/activity.ts"
 import { storage } from "../state/storage.ts"
+import { storeText } from "./stored-text.ts"
+import { reportSave } from "./unsaved-notice.ts"
 
-const written = createStore<Readonly<Record<string, string | undefined>>>()(() => ({}))
+/** Texts by name, which is the activity followed by a key. */
+export type KeptTexts = Readonly<Record<string, string>>
+
+const prefix = "kept-text/"
+
+/** The texts that storage had no room for. It is set on every write, which tells the components to read again. */
+const unstored = createStore<KeptTexts>()(() => ({}))
+
+const read = (name: string): string | undefined =>
+  unstored.getState()[name] ?? storage.getItem(prefix + name) ?? undefined
+
+function write(name: string, text: string | undefined): void {
+  const { [name]: _, ...others } = unstored.getState()
+  if (text === undefined) storage.removeItem(prefix + name)
+  const isSaved = text === undefined || storeText(prefix + name, text)
+  unstored.setState(isSaved ? others : { ...others, [name]: text }, true)
+  reportSave(isSaved)
+}
 
 /** A text that belongs to the open activity, and survives a change of step and a reload. Undefined removes it. */
 export function useKeptText(key: string): readonly [string | undefined, (text: string | undefined) => void] {
-  const name = useLessonStore(({ lesson }) => `kept/${lesson?.id}/${key}`)
-  const text = useStore(written, (texts) => texts[name] ?? storage.getItem(name) ?? undefined)
-  const setText = useCallback(
-    (next: string | undefined): void => {
-      if (next === undefined) storage.removeItem(name)
-      else storage.setItem(name, next)
-      written.setState({ [name]: next })
-    },
-    [name],
-  )
-  return [text, setText]
+  const name = `${useStore(openActivity)}/${key}`
+  return [useStore(unstored, () => read(name)), useCallback((text) => write(name, text), [name])]
+}
+
+export function allKeptTexts(): KeptTexts {
+  const stored = storage.keys(prefix).map((key) => [key.slice(prefix.length), storage.getItem(key) ?? ""] as const)
+  return { ...Object.fromEntries(stored), ...unstored.getState() }
+}
+
+/** Adds a backup's text, unless this browser has its own. */
+export function restoreKeptText(name: string, text: string): void {
+  if (read(name) === undefined) write(name, text)
 }

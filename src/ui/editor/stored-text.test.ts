@@ -31,7 +31,7 @@ class BrowserTab {
 
   #load(): StoredText {
     vi.stubGlobal("sessionStorage", this.#session)
-    return new StoredText("sample")
+    return new StoredText("sandbox", "sample")
   }
 }
 

@@ -2,6 +2,7 @@ import { isObject } from "../../core/base/json.ts"
 import { storage, tabStorage } from "../state/storage.ts"
 import { isCopy, scratchPath, withCopy } from "./files/copies.ts"
 import { isEdited, mergeTabs, parseTabs, type FileTab } from "./files/tab.ts"
+import { sandboxActivity } from "../saved-clusters/cluster-store.ts"
 
 /** The editor's texts. */
 export interface EditorText {
@@ -13,11 +14,19 @@ const scratchKey = "draft"
 const tabsKey = "editor-tabs"
 const ownKey = "editor"
 
+/** The sandbox has the keys in which releases up to 0.3 stored their only text. */
+const keyIn = (activity: string, key: string): string => (activity === sandboxActivity ? key : `${key}/${activity}`)
+
+/** The activities other than the sandbox that have stored a text. */
+export const storedActivities = (): readonly string[] =>
+  [scratchKey, tabsKey].flatMap((key) => storage.keys(`${key}/`).map((each) => each.slice(key.length + 1)))
+
 /** Whether the value can be read back, which is also true of the in-memory fallback for blocked storage. */
-const write = (key: string, value: string): boolean => storage.setItem(key, value) || storage.getItem(key) === value
+export const storeText = (key: string, value: string): boolean =>
+  storage.setItem(key, value) || storage.getItem(key) === value
 
 /**
- * Stores the editor's texts. All browser tabs share one stored scratch text and one list of files, so a text of another
+ * Stores an activity's texts. All browser tabs share one stored scratch text and one list of files, so a text of another
  * tab that is about to be overwritten becomes a copy. Each tab also remembers its own scratch text for a reload.
  */
 export class StoredText {
@@ -25,12 +34,18 @@ export class StoredText {
   readonly initial: EditorText
   /** This page's texts as of its last successful save. */
   #saved: EditorText
+  readonly #scratchKey: string
+  readonly #tabsKey: string
+  readonly #ownKey: string
 
-  constructor(defaultScratch: string) {
-    const own = tabStorage.getJson(ownKey)
+  constructor(activity: string, defaultScratch: string) {
+    this.#scratchKey = keyIn(activity, scratchKey)
+    this.#tabsKey = keyIn(activity, tabsKey)
+    this.#ownKey = keyIn(activity, ownKey)
+    const own = tabStorage.getJson(this.#ownKey)
     const { scratch, savedScratch, unsavedTabs } = isObject(own) ? own : {}
-    const text = typeof scratch === "string" ? scratch : (storage.getItem(scratchKey) ?? defaultScratch)
-    const tabs = parseTabs(storage.getItem(tabsKey)).filter((tab) => !(isCopy(tab) && tab.text === text))
+    const text = typeof scratch === "string" ? scratch : (storage.getItem(this.#scratchKey) ?? defaultScratch)
+    const tabs = parseTabs(storage.getItem(this.#tabsKey)).filter((tab) => !(isCopy(tab) && tab.text === text))
     this.initial = { scratch: text, tabs: typeof unsavedTabs === "string" ? parseTabs(unsavedTabs) : tabs }
     this.#saved = { scratch: typeof savedScratch === "string" ? savedScratch : text, tabs }
   }
@@ -39,15 +54,15 @@ export class StoredText {
   save({ scratch, tabs }: EditorText): boolean {
     const isScratchChanged = scratch !== this.#saved.scratch
     if (!isScratchChanged && JSON.stringify(tabs) === JSON.stringify(this.#saved.tabs)) return true
-    const storedTabs = parseTabs(storage.getItem(tabsKey))
-    const merged = mergeTexts({ scratch: storage.getItem(scratchKey) ?? "", tabs: storedTabs }, this.#saved, {
+    const storedTabs = parseTabs(storage.getItem(this.#tabsKey))
+    const merged = mergeTexts({ scratch: storage.getItem(this.#scratchKey) ?? "", tabs: storedTabs }, this.#saved, {
       scratch,
       tabs,
     })
     const tabsText = JSON.stringify(merged)
     // Copies come first, because the scratch text must not replace one that could not be kept.
-    const areTabsSaved = tabsText === JSON.stringify(storedTabs) || write(tabsKey, tabsText)
-    const isSaved = areTabsSaved && (!isScratchChanged || write(scratchKey, scratch))
+    const areTabsSaved = tabsText === JSON.stringify(storedTabs) || storeText(this.#tabsKey, tabsText)
+    const isSaved = areTabsSaved && (!isScratchChanged || storeText(this.#scratchKey, scratch))
     this.#saved = { scratch: isSaved ? scratch : this.#saved.scratch, tabs: areTabsSaved ? tabs : this.#saved.tabs }
     const own = {
       scratch,
@@ -55,13 +70,13 @@ export class StoredText {
       ...(!areTabsSaved && { unsavedTabs: JSON.stringify(tabs) }),
     }
     // An outdated entry would hide the newer text in localStorage.
-    if (!tabStorage.setItem(ownKey, JSON.stringify(own))) tabStorage.removeItem(ownKey)
+    if (!tabStorage.setItem(this.#ownKey, JSON.stringify(own))) tabStorage.removeItem(this.#ownKey)
     return isSaved
   }
 
   /** These texts, and as further tabs those that only other browser tabs have stored. */
   withOtherTabs(current: EditorText): EditorText {
-    const stored = { scratch: storage.getItem(scratchKey) ?? "", tabs: parseTabs(storage.getItem(tabsKey)) }
+    const stored = { scratch: storage.getItem(this.#scratchKey) ?? "", tabs: parseTabs(storage.getItem(this.#tabsKey)) }
     const tabs = mergeTexts(stored, this.#saved, current)
     const isOwn = stored.scratch === current.scratch || stored.scratch === this.#saved.scratch
     return { scratch: current.scratch, tabs: isOwn ? tabs : withCopy(tabs, scratchPath, stored.scratch) }

@@ -7,7 +7,7 @@ import { draft, useDraft } from "./draft.ts"
 import { reportFileError } from "./files/write-file.ts"
 import { isEditable, megabytes, uploadLimits } from "./limits.ts"
 import { focusEditor } from "./reveal.ts"
-import { cancelTask, finishTask, saveTask } from "./task.ts"
+import { cancelTask, finishTask, saveTask, tabsWithTask } from "./task.ts"
 import { toggleVimKeys, useOffersVim, useVimKeys } from "./vim/preference.ts"
 import { Button } from "../widgets/button.tsx"
 
@@ -87,6 +87,7 @@ async function upload(file: File): Promise<void> {
     )
   const text = fileTextOfUpload(new Uint8Array(await file.arrayBuffer()))
   if (draft.getState().task?.id !== task.id) return
+  draft.setState({ tabs: tabsWithTask(draft.getState()) })
   if (isEditable(text)) draft.setState({ text })
   else finishTask(task, text)
 }

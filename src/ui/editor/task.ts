@@ -1,8 +1,11 @@
 import type { EditorChoice } from "../../worker/protocol/protocol.ts"
 import { showTab } from "../state/settings.ts"
 import { openTerminal } from "../engine/terminal-tabs.ts"
-import { bufferText, draft, noFeedback, type Task } from "./draft.ts"
+import { bufferText, draft, noFeedback, type Draft, type Task } from "./draft.ts"
 import { focusEditor } from "./reveal.ts"
+import { baseName } from "../../core/base/base-name.ts"
+import { scratchPath, withCopy } from "./files/copies.ts"
+import { resolvePath } from "./files/paths.ts"
 
 let latestId = 0
 
@@ -19,23 +22,34 @@ export function editText(
 ): { readonly text: Promise<string | null>; readonly close: () => void } {
   let end: (result: string | null) => void = () => {}
   const result = new Promise<string | null>((resolve) => (end = resolve))
-  draft.getState().task?.done(null)
+  draft.getState().task?.interrupt()
   const done = (edited: string | null): void => {
     if (draft.getState().task?.done !== done) return
     draft.setState({ ...noFeedback, task: undefined, text: bufferText(draft.getState()) })
     end(edited)
   }
+  const interrupt = (): void => {
+    if (draft.getState().task?.done === done) draft.setState({ tabs: tabsWithTask(draft.getState()) })
+    done(null)
+  }
   // In Vim, a file's final newline ends the last line and does not start another.
   const shown = editor.program === "vim" ? text.replace(/\r?\n$/, "") : text
-  const task: Task = { id: ++latestId, name, editor, saved: shown, wasWritten: false, write, done }
+  const task: Task = { id: ++latestId, name, editor, saved: shown, wasWritten: false, write, done, interrupt }
   draft.setState({ ...noFeedback, task, text: shown })
   showTab("editor")
   focusEditor()
-  return { text: result, close: () => done(null) }
+  return { text: result, close: interrupt }
 }
 
 const fileText = ({ editor }: Task, text: string): string =>
   editor.program === "vim" && text !== "" ? text + (text.includes("\r\n") ? "\r\n" : "\n") : text
+
+/** The tabs, and a copy of the text that a command is waiting for if the user has changed it. */
+export function tabsWithTask({ tabs, task, text }: Draft): Draft["tabs"] {
+  // kubectl reads its temporary file only when the editor quits.
+  const isUnsaved = task && (text !== task.saved || (task.wasWritten && !task.editor.file))
+  return isUnsaved ? withCopy(tabs, resolvePath(baseName(task.name)) ?? scratchPath, fileText(task, text)) : tabs
+}
 
 /** Whether the text has changed since it was opened or last written. */
 export const isTaskModified = (): boolean => draft.getState().text !== draft.getState().task?.saved

@@ -35,6 +35,7 @@ import { PlaybackApp } from "./playback-app.tsx"
 import { playInLoop } from "./playback.ts"
 import { markUsed, takeSnapshot, type Snapshot } from "./snapshot.ts"
 import { applyNow, openFromOptions, seekTo } from "./world.ts"
+import { keepDraft } from "../editor/keep-draft.ts"
 
 /** Starts an embedded cluster with the options in the frame's URL. */
 export async function startEmbed(handle: EngineHandle): Promise<void> {
@@ -49,6 +50,7 @@ export async function startEmbed(handle: EngineHandle): Promise<void> {
       : undefined
   settings.setState({ theme: options.theme, ...(options.panes[0] && { sheet: options.panes[0] }) })
   startMessages()
+  keepDraft()
   document.documentElement.lang = setLanguage(options.language)
   syncTheme()
   tolerateTranslator()

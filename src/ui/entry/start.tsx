@@ -22,6 +22,8 @@ import { takeScenarioLink } from "../state/scenario-link.ts"
 import { settings } from "../state/settings.ts"
 import { syncTheme } from "../state/theme.ts"
 import { tolerateTranslator } from "../platform/translator.ts"
+import { confirmLeavingExam } from "../site/confirm-leaving.ts"
+import { keepDraft } from "../editor/keep-draft.ts"
 
 const defaultSeed = 1
 
@@ -40,6 +42,8 @@ export function startPage(handle: EngineHandle, claimed: Promise<SavedCluster | 
   showView(new URLSearchParams(location.search).get("view"))
   takeScenarioLink()
   listenForShortcuts()
+  confirmLeavingExam()
+  keepDraft()
   connect(engine)
   // Prefetch the lazily loaded components only after the initial lesson or scenario has opened, because they would
   // compete with it for the CPU.

@@ -12,12 +12,14 @@ import { tolerateTranslator } from "../platform/translator.ts"
 import { startMessages } from "../text.ts"
 import { Disconnected } from "./disconnected.tsx"
 import { openSocketEngine } from "../engine/socket-engine.ts"
+import { keepDraft } from "../editor/keep-draft.ts"
 
 /** Starts the page of `orrery serve --ui`. It saves no cluster and is not cached for offline use. */
 export function startLivePage(): void {
   const root = document.getElementById("root")
   if (!root) throw new Error("index.html has no element with the id root")
   startMessages()
+  keepDraft()
   document.documentElement.lang = setLanguage(navigator.language)
   syncTheme()
   tolerateTranslator()

@@ -28,7 +28,7 @@ import {
 import { savedClusters, type Notice } from "./state.ts"
 import { replayNotice } from "./replay-notice.ts"
 import { saveAfterInputs, saveHiddenExam, scheduleSaves } from "./schedule-saves.ts"
-import { isListable, type SavedCluster } from "./cluster-store.ts"
+import { activityIn, isListable, sandboxActivity, type SavedCluster } from "./cluster-store.ts"
 import { requestPersistence } from "./persistence.ts"
 import { restartFromSave } from "./restart.ts"
 import { lockCluster, newId } from "./tab-lock.ts"
@@ -92,6 +92,7 @@ export async function startAutosave(
 }
 
 function resume(cluster: SavedCluster): void {
+  savedClusters.setState({ activity: activityIn(cluster) })
   const saved = resumed(cluster)
   const playing = readLastPosition(cluster.id)?.playing ?? true
   if (!isUntouchedSave(saved))
@@ -104,12 +105,17 @@ function resume(cluster: SavedCluster): void {
 }
 
 /** Starts a new cluster with its own ID. The previous one stays saved. */
-export async function createCluster(seed: number, topology: JsonObject, start?: FastForward): Promise<void> {
+export async function createCluster(
+  seed: number,
+  topology: JsonObject,
+  start?: FastForward,
+  activity = sandboxActivity,
+): Promise<void> {
   const id = newId()
   await lockCluster(id)
   // Cancel any restore in progress.
   setPendingOpen(undefined)
-  savedClusters.setState({ id })
+  savedClusters.setState({ id, activity })
   setSelection(undefined)
   openWorld(seed, topology, start)
 }
@@ -129,7 +135,7 @@ export const canReuseCluster = (topology: JsonObject): boolean =>
 export const latestClusterId = (): string => pendingOpen?.id ?? savedClusters.getState().id
 
 /** Opens a saved cluster. Returns false if it is missing or another tab has it open. */
-export async function openSavedCluster(id: string): Promise<boolean> {
+export async function openSavedCluster(id: string, playing = false): Promise<boolean> {
   savedClusters.setState({ openingId: id })
   const cluster = await clusterStore.find(id)
   if (!cluster || !(await lockCluster(id))) {
@@ -137,7 +143,7 @@ export async function openSavedCluster(id: string): Promise<boolean> {
     return false
   }
   savedClusters.setState({ notice: undefined })
-  open({ source: { type: "saved", saved: resumed(cluster), snapshotKey: id }, id, playing: false, cluster })
+  open({ source: { type: "saved", saved: resumed(cluster), snapshotKey: id }, id, playing, cluster })
   return true
 }
 
@@ -151,7 +157,7 @@ export async function switchToCluster(id: string): Promise<boolean> {
 /** Saves an imported cluster under a new id, and returns that id. */
 export async function addCluster(cluster: SavedCluster): Promise<string> {
   const id = newId()
-  await storeCluster(id, cluster.saved)
+  await storeCluster(id, cluster.saved, activityIn(cluster))
   return id
 }
 
@@ -190,10 +196,10 @@ export function requestLink({ withoutNotes }: { readonly withoutNotes: boolean }
  * stored.
  */
 export async function saved(): Promise<Saved | undefined> {
-  const { id } = savedClusters.getState()
+  const { id, activity } = savedClusters.getState()
   const isOpening = pendingOpen !== undefined
   const session = await save(isOpening || isEmbedded || id === "" ? undefined : id)
-  if (session && !isOpening) void storeCluster(id, session)
+  if (session && !isOpening) void storeCluster(id, session, activity)
   return session
 }
 
@@ -250,9 +256,9 @@ function onResponse(response: WorkerResponse): void {
 function booted(until: Micros | undefined): void {
   savedClusters.setState({ until })
   if (!pendingOpen) return
-  const { id, notice } = pendingOpen
+  const { id, notice, cluster } = pendingOpen
   void lockCluster(id)
-  savedClusters.setState({ id, ...(notice ? { notice } : {}) })
+  savedClusters.setState({ id, activity: activityIn(cluster), ...(notice ? { notice } : {}) })
 }
 
 function opened(response: Opened): void {
@@ -314,10 +320,10 @@ function applySharedView(view: JsonObject): void {
   if (plays === true) showTab("lesson")
 }
 
-async function storeCluster(id: string, session: Saved): Promise<void> {
+async function storeCluster(id: string, session: Saved, activity: string): Promise<void> {
   // An embed stores nothing.
   if (id === "" || isEmbedded) return
-  const cluster: SavedCluster = { id, saved: session, keptAt: Date.now() }
+  const cluster: SavedCluster = { id, saved: session, keptAt: Date.now(), activity }
   updateLastPosition(id, session)
   if (await clusterStore.put(cluster)) dropUnwritten(id)
   await refresh()

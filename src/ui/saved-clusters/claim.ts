@@ -22,12 +22,15 @@ export const clusterStore = new ClusterStore()
 
 /**
  * Locks and returns the cluster that this tab continues with: the one that it had before a reload, or else the most
- * recently saved one that no tab has open. Undefined if there is none.
+ * recently saved one that no tab has open. Undefined if there is none that `isWanted`.
  */
-export async function claimCluster(): Promise<SavedCluster | undefined> {
+export async function claimCluster(
+  isWanted: (cluster: SavedCluster) => boolean = () => true,
+): Promise<SavedCluster | undefined> {
   await recoverUnwritten(clusterStore)
   const previousId = previousClusterId()
-  const previous = previousId === undefined ? undefined : await clusterStore.find(previousId)
+  const found = previousId === undefined ? undefined : await clusterStore.find(previousId)
+  const previous = found && isWanted(found) ? found : undefined
   if (previous && (await lockCluster(previous.id, true))) return previous
   // If another tab holds the lock, this tab is a duplicate of that one, so it continues with a copy of the cluster.
   if (previous) {
@@ -35,7 +38,8 @@ export async function claimCluster(): Promise<SavedCluster | undefined> {
     await lockCluster(copy.id)
     return copy
   }
-  for (const cluster of await clusterStore.all()) if (await lockCluster(cluster.id)) return cluster
+  for (const cluster of await clusterStore.all())
+    if (isWanted(cluster) && (await lockCluster(cluster.id))) return cluster
   return undefined
 }
 

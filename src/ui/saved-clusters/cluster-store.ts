@@ -10,7 +10,14 @@ export interface SavedCluster {
   readonly saved: Saved
   /** When it was last saved, in milliseconds since 1970. */
   readonly keptAt: number
+  /** The activity whose text the editor shows with it. Releases up to 0.3 stored none, and had only one text. */
+  readonly activity?: string | undefined
 }
+
+export const sandboxActivity = "sandbox"
+
+export const activityIn = (cluster: Pick<SavedCluster, "activity"> | undefined): string =>
+  typeof cluster?.activity === "string" ? cluster.activity : sandboxActivity
 
 /**
  * Stored data that is only offered for download. An "original" is a cluster as it was before another version of the

@@ -1,7 +1,7 @@
 import { textAt } from "../../core/base/json-path.ts"
 import { isObject, type JsonObject } from "../../core/base/json.ts"
 import type { Text } from "../../messages/format.ts"
-import type { SavedCluster } from "./cluster-store.ts"
+import { activityIn, isListable, sandboxActivity, type SavedCluster } from "./cluster-store.ts"
 
 const nameMax = 60
 
@@ -16,6 +16,15 @@ export function scenarioIn(cluster: SavedCluster): { readonly title: string; rea
   const starts = inputBodies(cluster).filter(({ type }) => type === "play/start")
   const start = starts.find((body) => "student" in body) ?? starts[0] ?? {}
   return { title: textAt(start, "script", "title"), student: textAt(start, "student") }
+}
+
+/** Whether a cluster runs no lesson or scenario. Injecting a fault starts a script too, but one with only a title. */
+export function isSandboxCluster(cluster: Pick<SavedCluster, "saved" | "activity">): boolean {
+  const startsScenario = ({ type, script }: JsonObject): boolean =>
+    type === "play/start" && isObject(script) && Object.keys(script).some((field) => field !== "title")
+  return (
+    activityIn(cluster) === sandboxActivity && isListable(cluster.saved) && !inputBodies(cluster).some(startsScenario)
+  )
 }
 
 /** A cluster's name: its lesson, drill or exam, or else the first thing that the user did in it. */

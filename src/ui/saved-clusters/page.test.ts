@@ -33,6 +33,8 @@ async function loadPage(claimed?: SavedCluster) {
     ...(await import("../state/settings.ts")),
     ...(await import("./autosave.ts")),
     ...(await import("./claim.ts")),
+    ...(await import("../state/page.ts")),
+    ...(await import("./sandbox-cluster.ts")),
     ...(await import("./restart.ts")),
     ...(await import("./start-scenario.ts")),
     ...(await import("./state.ts")),
@@ -166,6 +168,8 @@ describe("a save", () => {
       const page = await loadPage()
       page.savedClusters.setState({ notice })
       await page.saveNow()
+      expect(page.state().notice?.say).not.toBe("evictable")
+      page.showPage("course")
       notices.push(page.state().notice?.say)
       expect(page.state().isEvictable).toBe(say === "evictable")
     }
@@ -282,7 +286,12 @@ describe("opening", () => {
 })
 
 describe("a scenario", () => {
-  const options = { seed: 1, cluster: { nodes: 9 }, start: { type: "play/start", script: {} } } as const
+  const options = {
+    activity: "lesson/pods",
+    seed: 1,
+    cluster: { nodes: 9 },
+    start: { type: "play/start", script: {} },
+  } as const
 
   test("reuses only the page's first cluster, untouched and with the same topology", async () => {
     const page = await loadPage()
@@ -352,4 +361,22 @@ describe("after a failure of the engine", () => {
     await page.respond(opened)
     expect(page.sent("pace")).toMatchObject([{ playing: true }])
   })
+})
+
+test("the sandbox opens its own latest cluster that is free, and never a lesson's", async () => {
+  const page = await loadPage()
+  const started = (script: object): object => withInputs({ type: "play/start", script })
+  await page.clusterStore.put(savedCluster("with a fault", 1, started({ title: "Faults" })))
+  await page.clusterStore.put(savedCluster("in another tab", 2))
+  await page.clusterStore.put(savedCluster("released lesson", 3, started({ title: "Pods", goals: [] })))
+  browser.locks.add("orrery/in another tab")
+  await page.createCluster(1, {}, undefined, "lesson/pods")
+  for (const responses of [[booted, opened], []]) {
+    const opening = page.openSandboxCluster(() => true)
+    await pass()
+    await Promise.all([opening, page.answerSave()])
+    await page.respond(...responses)
+    expect(page.state()).toMatchObject({ id: "with a fault", activity: "sandbox" })
+    expect(page.sent("open")).toHaveLength(1)
+  }
 })

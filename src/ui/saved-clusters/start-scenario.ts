@@ -15,6 +15,7 @@ interface StartOptions {
   readonly seed: number
   readonly cluster: JsonObject
   readonly start: Extract<ScenarioInput, { type: "play/start" }>
+  readonly activity: string
   readonly attempt?: ExamAttempt | undefined
   /** Called with the new cluster's ID before anything happens in it. */
   readonly opened?: (id: string) => void
@@ -50,12 +51,13 @@ export async function startScenario(options: StartOptions): Promise<boolean> {
 }
 
 /** Resolves once the scenario's cluster has run its first minute. False if another cluster is opened first. */
-async function bootCluster({ seed, cluster, opened }: StartOptions): Promise<boolean> {
+async function bootCluster({ seed, cluster, activity, opened }: StartOptions): Promise<boolean> {
   const { booted: before } = world.getState()
   const isReady = canReuseCluster(cluster)
   // Pause a new cluster when its initial fast-forward ends, so that the scenario always starts at the same simulated
   // time. A seed then gives the same run on every computer and from the command line.
-  if (!isReady) await createCluster(seed, cluster, { until: headStart, resume: false })
+  if (isReady) savedClusters.setState({ activity })
+  else await createCluster(seed, cluster, { until: headStart, resume: false }, activity)
   opened?.(savedClusters.getState().id)
   if (!(await waitForWorld(({ booted }) => booted !== undefined && (isReady || booted !== before)))) return false
   return waitForWorld(({ skipping, now }) => !skipping && now > 0)

@@ -1,7 +1,7 @@
 import { createStore } from "zustand/vanilla"
 import { useStore } from "zustand"
 import type { Micros } from "../../core/base/time.ts"
-import type { SavedCluster } from "./cluster-store.ts"
+import { sandboxActivity, type SavedCluster } from "./cluster-store.ts"
 import type { Delays } from "../../worker/protocol/time.ts"
 
 /**
@@ -39,6 +39,8 @@ export interface Notice {
 interface SavedClustersState {
   /** The ID of the open cluster. */
   readonly id: string
+  /** The activity that the open cluster belongs to. */
+  readonly activity: string
   readonly clusters: readonly SavedCluster[]
   readonly notice: Notice | undefined
   /** Whether the browser has refused persistent storage. */
@@ -60,6 +62,7 @@ interface SavedClustersState {
 
 export const savedClusters = createStore<SavedClustersState>()(() => ({
   id: "",
+  activity: sandboxActivity,
   clusters: [],
   notice: undefined,
   isEvictable: false,

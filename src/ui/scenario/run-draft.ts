@@ -1,7 +1,7 @@
 import { draft } from "../editor/draft.ts"
 import { reveal } from "../editor/reveal.ts"
 import { readWithFiles } from "../course/scenario-files.ts"
-import { runScenario } from "../controls/scenario.ts"
+import { runEdited } from "../controls/scenario.ts"
 import { scenarioStore } from "../course/scenario-store.ts"
 
 /** Runs the scenario in the editor, or moves to its first error. */
@@ -13,5 +13,5 @@ export async function runDraft(): Promise<void> {
   if (!read?.scenario) return
   // Clear the last Apply result, because the scenario runs in a new cluster.
   draft.setState({ applied: undefined })
-  await runScenario(read.scenario)
+  await runEdited(read.scenario)
 }

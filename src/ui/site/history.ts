@@ -2,7 +2,7 @@
 // changes the stores. An embed never starts this module, so it leaves the history of its host alone.
 import { translateMessage } from "../../messages/format.ts"
 import { library } from "../course/library.ts"
-import { openCourseHome } from "../course/navigate.ts"
+import { openCourseHome, openSandbox } from "../course/navigate.ts"
 import { world } from "../engine/world.ts"
 import { grading } from "../course/grading-store.ts"
 import { isNewcomer, openFirstLesson, welcome } from "../controls/initial-content.ts"
@@ -16,6 +16,7 @@ import { settings, showTab } from "../state/settings.ts"
 import { destinationOf, withDestination } from "./address.ts"
 import { currentEntry, type Entry, type EntryState } from "./entry.ts"
 import { openDestination } from "./open.ts"
+import { isLessonActivity } from "../saved-clusters/activity.ts"
 
 /** The entry written last; undefined while the address is being opened, whose entry is then replaced. */
 let written: Entry | undefined
@@ -58,7 +59,11 @@ async function resume(clusterReady: Promise<void>): Promise<void> {
   isResuming = true
   try {
     await clusterReady
-    if (!settings.getState().lessonOpen || shownPage.getState()) return
+    if (shownPage.getState()) return
+    if (!settings.getState().lessonOpen) {
+      if (!isSharedCluster && isLessonActivity(savedClusters.getState().activity)) openSandbox()
+      return
+    }
     const { resumeLesson } = await import("../controls/lesson-runner.ts")
     if (await resumeLesson()) return showTab("lesson")
     // A reload stays in the sandbox.

@@ -6,6 +6,8 @@ import { loadExample } from "../editor/load-example.ts"
 import { refuse, world, worldOpens } from "../engine/world.ts"
 import { canReuseCluster, createCluster } from "../saved-clusters/autosave.ts"
 import { showTab } from "../state/settings.ts"
+import { sandboxActivity } from "../saved-clusters/cluster-store.ts"
+import { savedClusters } from "../saved-clusters/state.ts"
 
 /** Opens an example in the editor of a new cluster. The visitor's own cluster stays saved, and their text restorable. */
 export async function openExample(
@@ -16,6 +18,7 @@ export async function openExample(
   const example = exampleNames.find((each) => each === name)
   if (!example) return refuse({ message: translateMessage("share>unknownExample", { name: name.slice(0, 60) }) })
   if (!canReuseCluster({ profile: latestProfile })) await openNewCluster()
+  savedClusters.setState({ activity: sandboxActivity })
   await loadExample(example)
   showTab("editor")
   if (applies) await applyDraft()

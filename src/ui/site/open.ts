@@ -1,7 +1,7 @@
 // Opens what an address asks for.
 import { unreachable } from "../../core/base/assert.ts"
 import { library, lessonsIn, loadLibrary, reportIfUnknown } from "../course/library.ts"
-import { openCourseHome, openSitePage, openSandbox, returnToScenario } from "../course/navigate.ts"
+import { openCourseHome, openSitePage, openSandbox, returnToScenario, showCluster } from "../course/navigate.ts"
 import { openGrading } from "../course/grading-store.ts"
 import { openLessonWhenReady } from "../controls/initial-content.ts"
 import { beginLoad, closeLesson, lessonStore } from "../state/lesson-store.ts"
@@ -32,7 +32,7 @@ export async function openDestination(
     case "sandbox":
       return openSandbox()
     case "example":
-      openSandbox()
+      showCluster()
       return (await import("./open-example.ts")).openExample(destination, clusterReady)
     case "default":
       if (state.cluster === undefined || !(await continueRun(state.cluster, clusterReady))) openSandbox()

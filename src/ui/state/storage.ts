@@ -53,7 +53,8 @@ class WebStorage {
   /** The stored keys that start with this text. */
   keys(start: string): readonly string[] {
     const all = this.#try((area) => Object.keys(area)) ?? []
-    return all.filter((key) => key.startsWith(prefix + start)).map((key) => key.slice(prefix.length))
+    const stored = all.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length))
+    return [...new Set([...stored, ...this.#memory.keys()])].filter((key) => key.startsWith(start))
   }
 
   /** Calls the listener when another tab changes that key. */

@@ -53,6 +53,7 @@ export interface SessionEnvironment {
   readonly messages: {
     readonly pasteTooLong: (most: { readonly characters: number; readonly lines: number }) => string
     readonly tooLong: () => string
+    readonly editInterrupted: (name: string) => string
     readonly lost: () => string
     /** The message for a URL that was not downloaded. `problem` is undefined if the download was not attempted. */
     readonly notDownloaded: (url: string, problem?: string) => string

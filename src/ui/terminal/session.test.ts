@@ -71,6 +71,7 @@ class TestTerminal implements SessionEnvironment {
   messages = {
     pasteTooLong: ({ lines }: { readonly lines: number }) => `(only ${lines} lines)`,
     tooLong: () => "(too long)",
+    editInterrupted: (name: string) => `${name} was closed`,
     lost: () => "(no power)",
     notDownloaded: (_url: string, problem = "not typed") => `(${problem})`,
   }

@@ -141,13 +141,15 @@ export class Session {
   }
 
   scrollback(): Scrollback {
-    const { branch, now } = this.#env.position()
+    // Another cluster may have opened already.
+    const { branch, now } = this.#lastPosition
     const entries = this.#transcript.entries.map((entry) => ({ ...entry, at: entry.at ?? now }))
     if (this.#mode.type === "ready") return { shell: this.#shell, entries, line: this.#line.text }
     // The next page cannot reach the running command, so it starts a new shell in the home directory.
     const id = (entries.at(-1)?.id ?? 0) + 1
-    const home: Entry = { id, text: "", directory: homeOf(this.host), branch, at: now, after: now }
-    return { entries: [...entries, home], line: "" }
+    const text = this.#mode.type === "editing" ? `${this.#env.messages.editInterrupted(this.#mode.name)}\n` : ""
+    const home: Entry = { id, text, directory: homeOf(this.host), branch, at: now, after: now }
+    return { entries: [...entries, home], line: this.#line.text }
   }
 
   /** Continues from before a reload. Whatever has been typed since then stays on the line. */
@@ -221,6 +223,13 @@ export class Session {
   /** Abandons what is typed at the prompt, as Ctrl-C does, so that it stays readable. */
   clearLine(): void {
     if (this.#mode.type === "ready" && this.#line.text !== "") this.#handleKey({ type: "press", name: "interrupt" })
+  }
+
+  /** Empties the line for a command from the page. Its text goes to the history, where the Up key finds it. */
+  setLineAside(): void {
+    this.#history.add(this.#line.text)
+    this.clearLine()
+    this.write("", 0)
   }
 
   /** Prints a dimmed line above the prompt. It comes from the page, not from a command. */

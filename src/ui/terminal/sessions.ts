@@ -15,6 +15,8 @@ import type { SessionEnvironment } from "./session-contract.ts"
 import { Session } from "./session.ts"
 import { readTerminal, storeTerminal } from "./stored-terminal.ts"
 import { closeShell, restoreShells, terminalTabs, type TerminalTab } from "../engine/terminal-tabs.ts"
+import { openActivity } from "../saved-clusters/activity.ts"
+import { isUntouched } from "../saved-clusters/autosave.ts"
 
 const sessions = new Map<string, Session>()
 
@@ -40,10 +42,10 @@ export function createSession(id: string, host?: string): Session {
 /** The transcript of each open tab. */
 export const transcripts = (): readonly Session["entries"][] => [...sessions.values()].map(({ entries }) => entries)
 
-/** Whether a scenario or a link is about to replace the open cluster. */
+/** Whether a scenario, a link or a saved cluster is about to replace the open cluster. */
 function isAwaitingCluster(): boolean {
-  const { isAwaitingStart, isOpeningLink } = savedClusters.getState()
-  return isAwaitingStart || isOpeningLink
+  const { isAwaitingStart, isOpeningLink, openingId } = savedClusters.getState()
+  return isAwaitingStart || isOpeningLink || openingId !== undefined
 }
 
 export const acceptsCommands = (): boolean =>
@@ -116,6 +118,7 @@ const environmentOf = (id: string, host: string | undefined, tracker: CommandTra
     notDownloaded: (url, problem = translateMessage("terminal>download>notTyped")) =>
       translateMessage(isEmbedded ? "embedded>notDownloaded" : "terminal>download>offer", { url, problem }),
     tooLong: () => translateMessage("terminal>tooLong"),
+    editInterrupted: (name) => translateMessage("terminal>editInterrupted", { name }),
     lost: () => translateMessage("terminal>lost", { name: host ?? "laptop" }),
   },
 })
@@ -123,25 +126,27 @@ const environmentOf = (id: string, host: string | undefined, tracker: CommandTra
 /** Whether the open world has sent its first frame. */
 const hasFrame = (): boolean => world.getState().booted !== undefined && world.getState().hosts.size > 0
 
-let isRestored = false
+/** The cluster that the sessions belong to; undefined until its first frame. */
+let cluster: string | undefined
+/** What was typed at the prompt when the user left an activity. It stays with that activity's cluster. */
+let leftLine: string | undefined
 
-/** Shows the shells from before a reload, once their cluster has opened. */
+/** Shows the shells that a cluster had before, once it has opened. */
 function restoreOnce(): void {
-  if (isRestored || !hasFrame()) return
-  isRestored = true
-  const shells = readTerminal(savedClusters.getState().id)
+  if (cluster !== undefined || !hasFrame()) return
+  cluster = savedClusters.getState().id
+  const shells = readTerminal(cluster)
   if (shells.length === 0) return
   for (const [i, tab] of restoreShells(shells).entries()) if (shells[i]) sessionOf(tab).restoreScrollback(shells[i])
 }
 
-function storeShells(): void {
-  if (!isRestored) return
-  const { tabs, shown } = terminalTabs.getState()
+function storeShells({ tabs, shown } = terminalTabs.getState()): void {
+  if (cluster === undefined || isEmbedded) return
   const shells = tabs.flatMap(({ id, host, number }) => {
     const scrollback = sessions.get(id)?.scrollback()
     return scrollback ? [{ ...scrollback, host, number, isShown: id === shown }] : []
   })
-  storeTerminal(savedClusters.getState().id, shells)
+  storeTerminal(cluster, shells)
 }
 
 function releaseHeld(): void {
@@ -164,20 +169,37 @@ export function syncSessions(): void {
     // A line that was waiting for a replay was meant for that cluster, not for a scenario that starts meanwhile.
     const isReplayAbandoned = state.isAwaitingStart && !before.isAwaitingStart && before.until !== undefined
     if (isReplayAbandoned) for (const session of sessions.values()) session.cancelHeld()
+    if (state.openingId !== undefined && before.openingId === undefined) noteLeftLine()
     releaseHeld()
   })
-  addEventListener("pagehide", storeShells)
+  addEventListener("pagehide", () => storeShells())
   // The browser may discard a hidden tab without a `pagehide`.
-  document.addEventListener("visibilitychange", storeShells)
-  terminalTabs.subscribe(({ tabs: all }, before) => {
+  document.addEventListener("visibilitychange", () => storeShells())
+  openActivity.subscribe(noteLeftLine)
+  terminalTabs.subscribe(({ tabs }, before) => {
+    const [first] = tabs
+    // Another cluster begins with new tabs.
+    if (first && !before.tabs.includes(first)) {
+      storeShells(before)
+      cluster = undefined
+      handOverLine(sessions.get(before.shown), first)
+    }
     for (const [id, session] of sessions) {
-      if (all.some((each) => each.id === id)) continue
+      if (tabs.some((each) => each.id === id)) continue
       sessions.delete(id)
-      // A line typed after a scenario was started or a link was opened is meant for its new cluster, which begins with new tabs.
-      const [first] = all
-      const isReplaced = first !== undefined && !before.tabs.includes(first) && id === before.shown
-      if (isReplaced && session.host === undefined && isAwaitingCluster()) session.handOver(sessionOf(first))
       session.leave()
     }
   })
+}
+
+function noteLeftLine(): void {
+  const status = sessions.get(terminalTabs.getState().shown)?.status.getState()
+  if (cluster !== undefined && !isUntouched() && !status?.isHeld) leftLine = status?.text
+}
+
+/** A line that was typed while another cluster was opening is meant for that cluster. */
+function handOverLine(session: Session | undefined, to: TerminalTab): void {
+  if (session && session.host === undefined && isAwaitingCluster() && session.status.getState().text !== leftLine)
+    session.handOver(sessionOf(to))
+  leftLine = undefined
 }

@@ -1,5 +1,5 @@
-// Keeps the terminal's shells and scrollback across a reload. The engine replays the commands, but not to the screen.
-import { isObject } from "../../core/base/json.ts"
+// Keeps each cluster's shells and scrollback in this browser tab. The engine replays the commands, but not to the screen.
+import { isObject, type JsonObject } from "../../core/base/json.ts"
 import { tabStorage } from "../state/storage.ts"
 import type { Scrollback } from "./session.ts"
 import type { Entry } from "./transcript.ts"
@@ -11,20 +11,34 @@ export interface StoredShell extends Scrollback {
   readonly isShown: boolean
 }
 
-const key = "terminal"
+const key = "terminals"
+/** Releases up to 0.3 stored only the open cluster's terminal. */
+const releasedKey = "terminal"
+const clustersMax = 10
+/** The most characters for all clusters together. The editor needs room in sessionStorage too. */
+const storedMax = 2_000_000
 /** The most characters of scrollback stored per shell, so that all shells fit in sessionStorage. */
 const charactersMax = 100_000
 const entriesMax = 2_000
 
 export function storeTerminal(cluster: string, shells: readonly StoredShell[]): void {
   const trimmed = shells.map((shell) => ({ ...shell, entries: newestEntries(shell.entries) }))
-  if (!tabStorage.setItem(key, JSON.stringify({ cluster, shells: trimmed }))) tabStorage.removeItem(key)
+  const terminals = [{ cluster, shells: trimmed }, ...storedTerminals().filter((each) => each["cluster"] !== cluster)]
+  for (let count = Math.min(terminals.length, clustersMax); count > 0; count--) {
+    const text = JSON.stringify(terminals.slice(0, count))
+    if ((count === 1 || text.length <= storedMax) && tabStorage.setItem(key, text))
+      return tabStorage.removeItem(releasedKey)
+  }
+  tabStorage.removeItem(key)
 }
 
-/** The shells that this tab had in a cluster before it was reloaded. */
+/** The most recently used first. */
+const storedTerminals = (): readonly JsonObject[] =>
+  [tabStorage.getJson(key), tabStorage.getJson(releasedKey)].flat().filter(isObject)
+
+/** The shells that this tab last had in a cluster. */
 export function readTerminal(cluster: string): readonly StoredShell[] {
-  const stored = tabStorage.getJson(key)
-  const shells: unknown = isObject(stored) && stored["cluster"] === cluster ? stored["shells"] : []
+  const shells: unknown = storedTerminals().find((each) => each["cluster"] === cluster)?.["shells"]
   return Array.isArray(shells) ? shells.filter(isShell) : []
 }
 

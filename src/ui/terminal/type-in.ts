@@ -1,6 +1,9 @@
 import { sessionOf } from "./sessions.ts"
 import { openTerminal, terminalTabs } from "../engine/terminal-tabs.ts"
 
+/** The line that the last call left at the prompt. The user did not type it, so it need not be kept. */
+let placed = ""
+
 /**
  * Opens the terminal and replaces the current shell's line with a text, ready for Enter. Lines before the last one run
  * at once, unless `isScript` is set.
@@ -10,7 +13,12 @@ export function typeInTerminal(text: string, isScript = false): void {
   const { tabs: all, shown } = terminalTabs.getState()
   const tab = all.find(({ id }) => id === shown)
   if (!tab) return
-  if (isScript) return sessionOf(tab).write(text, text.length)
-  sessionOf(tab).write("", 0)
-  sessionOf(tab).press(`\u001b[200~${text.trimEnd()}\u001b[201~`)
+  const session = sessionOf(tab)
+  if (session.status.getState().text !== placed) session.setLineAside()
+  if (isScript) session.write(text, text.length)
+  else {
+    session.write("", 0)
+    session.press(`\u001b[200~${text.trimEnd()}\u001b[201~`)
+  }
+  placed = session.status.getState().text
 }

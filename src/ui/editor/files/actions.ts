@@ -4,11 +4,12 @@ import { isBinary } from "../../../core/base/binary-text.ts"
 import { translateMessage } from "../../../messages/format.ts"
 import { laptopFiles } from "../../engine/laptop-files.ts"
 import { downloadText } from "../../platform/download.ts"
-import { draft, showBuffer, setDraftText } from "../draft.ts"
+import { draft, showBuffer, replaceText } from "../draft.ts"
 import { saveTask } from "../task.ts"
 import { bytesMax, checkLimits, documentsMax, megabytes } from "../limits.ts"
 import { displayPath, resolvePath } from "./paths.ts"
-import { syncTab } from "./tab.ts"
+import { withCopy } from "./copies.ts"
+import { syncTab, type FileTab } from "./tab.ts"
 import { clearFileErrors, reportFileError, writeFile } from "./write-file.ts"
 
 type Prompt = { readonly type: "create" | "saveAs" } | { readonly type: "close"; readonly path: string }
@@ -19,8 +20,21 @@ export const filePrompt = createStore<{ readonly prompt: Prompt | undefined }>()
 /** Shows a question, or hides it. */
 export const showPrompt = (prompt: Prompt | undefined): void => filePrompt.setState({ prompt })
 
+/** The tabs as they were at the last restart, until their files change. */
+let beforeRestart: readonly FileTab[] = []
+
+/** Call it before a restart resets the laptop's files. An open file that this changes is kept in a copy. */
+export function keepOpenFiles(): void {
+  beforeRestart = draft.getState().tabs
+}
+
 laptopFiles.subscribe((files) => {
-  draft.setState(({ tabs }) => ({ tabs: tabs.map((tab) => syncTab(tab, files.get(tab.path))) }))
+  const { tabs } = draft.getState()
+  const synced = tabs.map((tab) => syncTab(tab, files.get(tab.path)))
+  const replaced = tabs.filter(({ text }, i) => text !== synced[i]?.text)
+  const reset = beforeRestart.filter(({ path, text }) => replaced.some((tab) => tab.path === path && tab.text === text))
+  beforeRestart = beforeRestart.filter((tab) => !reset.includes(tab))
+  draft.setState({ tabs: reset.reduce<readonly FileTab[]>((all, { path, text }) => withCopy(all, path, text), synced) })
   showBuffer(draft.getState().path)
 })
 
@@ -45,9 +59,9 @@ export function openLaptopFile(path: string, text: string): void {
 export function replaceFile(name: string, text: string): void {
   const path = resolvePath(name)
   if (path === undefined) return
-  draft.getState().task?.done(null)
+  draft.getState().task?.interrupt()
   openFile(path, laptopFiles.getState().get(path) ?? "")
-  setDraftText(text)
+  replaceText(text)
 }
 
 /** Closes a tab, discarding unsaved changes. The file stays on the laptop. */

@@ -22,6 +22,8 @@ import "./features.ts"
 import { startYaml } from "./language.ts"
 import { startTheme } from "./theme.ts"
 import { startOperatorSdk } from "./operator-sdk.ts"
+import { fingerprint } from "../../../core/base/hash.ts"
+import { openActivity } from "../../saved-clusters/activity.ts"
 
 let started = false
 
@@ -92,8 +94,13 @@ export function MonacoEditor({ cursor, extension }: Props) {
  */
 function modelOf(state: Draft): monaco.editor.ITextModel {
   const { task, path, text } = state
+  const folder = `/activities/${fingerprint(openActivity.getState(), 1)}`
   const uri = monaco.Uri.file(
-    task ? `/tasks/${task.id}/${task.name}` : path === undefined ? "/manifests.yaml" : `/files${path}`,
+    task
+      ? `/tasks/${task.id}/${task.name}`
+      : path === undefined
+        ? `${folder}/manifests.yaml`
+        : `${folder}/files${path}`,
   )
   const existing = monaco.editor.getModel(uri)
   if (existing) return existing

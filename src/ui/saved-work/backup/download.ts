@@ -1,7 +1,9 @@
 import type { Json, JsonObject } from "../../../core/base/json.ts"
 import { storedDrafts } from "../../builder/draft-store.ts"
 import { allImports } from "../../course/library.ts"
-import { draft, storedText } from "../../editor/draft.ts"
+import { editedActivities, editorTextOf } from "../../editor/keep-draft.ts"
+import { allKeptTexts } from "../../editor/kept-text.ts"
+import { sandboxActivity } from "../../saved-clusters/cluster-store.ts"
 import { progressStore } from "../../course/progress.ts"
 import { saved } from "../../saved-clusters/autosave.ts"
 import { clusterStore, resumed } from "../../saved-clusters/claim.ts"
@@ -20,11 +22,16 @@ export async function downloadBackup(): Promise<void> {
     clusters: (await clusterStore.all()).map((cluster) => ({
       id: cluster.id,
       keptAt: cluster.keptAt,
+      activity: cluster.activity,
       saved: cluster.id === openId ? cluster.saved : resumed(cluster),
     })),
     progress: progressStore.getState(),
     imports: await allImports(),
-    editor: storedText.withOtherTabs(draft.getState()),
+    editor: editorTextOf(sandboxActivity),
+    editors: editedActivities().flatMap((activity) =>
+      activity === sandboxActivity ? [] : { activity, ...editorTextOf(activity) },
+    ),
+    keptTexts: Object.entries(allKeptTexts()).map(([name, text]) => ({ name, text })),
     drafts: storedDrafts().map((stored) => stored.draft),
     settings: storedSettings() as JsonObject,
     taskMarks: [...readTaskMarks()].map(([cluster, marks]) => ({ cluster, ...marks })),

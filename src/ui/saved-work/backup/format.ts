@@ -14,11 +14,24 @@ import { asSavedCluster, isListable, type SavedCluster } from "../../saved-clust
 
 export const backupHeader = { kind: "OrreryBackup", version: 1 } as const
 
+interface ActivityText extends EditorText {
+  readonly activity: string
+}
+
+interface KeptText {
+  readonly name: string
+  readonly text: string
+}
+
 export interface BackupContents {
   readonly clusters: readonly SavedCluster[]
   readonly progress: Progress
   readonly imports: readonly Imported[]
+  /** The editor's texts in the sandbox. */
   readonly editor: EditorText
+  /** The editor's texts in the other activities, and the texts typed in lessons' steps. Earlier backups lack both. */
+  readonly editors?: readonly ActivityText[]
+  readonly keptTexts?: readonly KeptText[]
   /** The drafts of the scenario builder. Earlier backups lack them. */
   readonly drafts?: readonly DraftFiles[]
   readonly settings: JsonObject
@@ -84,7 +97,12 @@ function isCluster(value: Json): boolean {
   const cluster = asSavedCluster(value)
   return cluster !== undefined && isListable(cluster.saved) && !Number.isNaN(new Date(cluster.keptAt).getTime())
 }
-const isText = (value: Json): boolean => typeof value === "string"
+const isText = (value: Json | undefined): boolean => typeof value === "string"
+const isKeptText = (value: Json): boolean => isObject(value) && isText(value["name"]) && isText(value["text"])
+function isActivityText(value: Json): boolean {
+  const { activity, scratch, tabs } = isObject(value) ? value : {}
+  return isText(activity) && isText(scratch) && Array.isArray(tabs) && tabs.every(isTab)
+}
 
 /** Reads a backup. A damaged entry is skipped and named, and the rest is kept. The engine validates clusters later. */
 export function readBackup(content: string): Result<BackupRead> {
@@ -113,6 +131,8 @@ export function readBackup(content: string): Result<BackupRead> {
     progress: "error" in progress ? noProgress : progress.progress,
     imports: entries("imports", file["imports"], isImport),
     editor: { scratch: typeof scratch === "string" ? scratch : "", tabs: entries("editor.tabs", tabs, isTab) },
+    ...("editors" in file && { editors: entries<ActivityText>("editors", file["editors"], isActivityText) }),
+    ...("keptTexts" in file && { keptTexts: entries<KeptText>("keptTexts", file["keptTexts"], isKeptText) }),
     ...("drafts" in file && { drafts: entries<DraftFiles>("drafts", file["drafts"], isDraft) }),
     settings: part("settings"),
     taskMarks: entries("taskMarks", file["taskMarks"], isObject),

@@ -54,6 +54,8 @@ test("what is restored is in the next backup, and follows a cluster that got ano
   markTasks("own", { flagged: ["mine"] })
   const same = {
     editor: { scratch: "text", tabs: [] },
+    editors: [{ activity: "lesson/pods", scratch: "pod", tabs: [] }],
+    keptTexts: [{ name: "lesson/pods/answer", text: "3" }],
     settings: { theme: "dark" },
     drafts: [{ scenario: "kind: Scenario", solution: "", manifests: {} }],
     imports: [{ key: "syllabus", position: 1, files: {}, syllabus: { weeks: [] } }],

@@ -1,7 +1,10 @@
 import { mergeProgress, type Progress } from "../../../teaching/lessons/progress.ts"
 import { restoreDrafts } from "../../builder/draft-store.ts"
 import { restoreImports } from "../../course/library.ts"
-import { draft, isPlaceholder, saveDraft, showBuffer } from "../../editor/draft.ts"
+import { isPlaceholder } from "../../editor/draft.ts"
+import { updateEditorText } from "../../editor/keep-draft.ts"
+import { restoreKeptText } from "../../editor/kept-text.ts"
+import { sandboxActivity } from "../../saved-clusters/cluster-store.ts"
 import { closeLesson } from "../../state/lesson-store.ts"
 import { lessonStore } from "../../state/lesson-store.ts"
 import { progressStore } from "../../course/progress.ts"
@@ -64,10 +67,10 @@ const withClusterIds = (progress: Progress, ids: ReadonlyMap<string, string>): P
   ),
 })
 
-function restoreEditor({ editor }: BackupContents): void {
-  draft.setState(mergeEditor(draft.getState(), editor, isPlaceholder))
-  showBuffer(draft.getState().path)
-  saveDraft()
+function restoreEditor({ editor, editors = [], keptTexts = [] }: BackupContents): void {
+  for (const backup of [{ ...editor, activity: sandboxActivity }, ...editors])
+    updateEditorText(backup.activity, (own) => mergeEditor(own, backup, isPlaceholder))
+  for (const { name, text } of keptTexts) restoreKeptText(name, text)
 }
 
 function restoreTaskMarks({ taskMarks }: BackupContents, ids: ReadonlyMap<string, string>): void {

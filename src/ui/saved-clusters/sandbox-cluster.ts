@@ -1,0 +1,31 @@
+import { worldOpens } from "../engine/world.ts"
+import { setSelection } from "../state/settings.ts"
+import { createCluster, latestClusterId, openSavedCluster, saved } from "./autosave.ts"
+import { clusterStore } from "./claim.ts"
+import { sandboxActivity } from "./cluster-store.ts"
+import { isSandboxCluster } from "./label.ts"
+import { savedClusters } from "./state.ts"
+
+/**
+ * Opens the sandbox's most recent cluster that no other tab has open, or else a new one. It gives up once `isCurrent`
+ * says that the user has opened something else.
+ */
+export async function openSandboxCluster(isCurrent: () => boolean): Promise<void> {
+  await worldOpens()
+  if (savedClusters.getState().isOpeningLink || (await isSandboxOpen())) return
+  for (const { id } of (await clusterStore.all()).filter(isSandboxCluster)) {
+    if (!isCurrent()) return
+    if (await openSavedCluster(id, true)) return setSelection(undefined)
+  }
+  if (isCurrent()) await createCluster(1, {})
+}
+
+/** It also saves the open cluster, which may be about to close. */
+async function isSandboxOpen(): Promise<boolean> {
+  const { openingId, activity } = savedClusters.getState()
+  const saving = openingId === undefined ? saved() : undefined
+  if (saving && activity !== sandboxActivity) return false
+  const session = await saving
+  const cluster = session ? { saved: session, activity } : await clusterStore.find(latestClusterId())
+  return cluster !== undefined && isSandboxCluster(cluster)
+}
