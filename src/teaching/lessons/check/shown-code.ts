@@ -52,7 +52,8 @@ const codeOf = (step: Step): readonly CodeBlock[] =>
 const isNamedInCommand = ({ steps }: Pick<Lesson, "steps">, file: string): boolean =>
   steps.flatMap(codeOf).some(({ language, text }) => language === "console" && filledIn(text, new Map()).includes(file))
 
-const codeIn = (blocks: readonly Block[]): readonly CodeBlock[] =>
+/** The code blocks among these blocks, in reading order. */
+export const codeIn = (blocks: readonly Block[]): readonly CodeBlock[] =>
   blocks.flatMap((block) => {
     if (block.type === "list") return codeIn(block.items.flat())
     if (block.type === "quote") return codeIn(block.blocks)

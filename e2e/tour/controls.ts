@@ -1,0 +1,154 @@
+// All that the tour knows about the page. It acts only through a learner's controls, and never finds one by its label,
+// which may be translated.
+import { setTimeout as delay } from "node:timers/promises"
+import type { Locator, Page } from "playwright"
+import type { Action } from "../../src/teaching/lessons/check/actions.ts"
+import type { Lesson, Prediction } from "../../src/teaching/lessons/contract.ts"
+import type { Progress } from "../../src/teaching/lessons/progress.ts"
+import { flushFocusChanges, press } from "../support/keyboard.ts"
+import { chooseAction } from "../support/page.ts"
+import { timeout } from "../support/timeout.ts"
+import { observeClock, readClock } from "./clock.ts"
+
+/** What measure.ts looks for. */
+export const selectors = {
+  lesson: "[data-region=task]",
+  taskStatement: "[data-task] p",
+  taskControl: "[data-task-actions] :is(button, a), [data-testid=standing], [data-testid=continue]",
+  code: "pre, code, textarea, .view-line > span",
+  stage: "[data-region=stage]",
+  site: "[data-testid=browser]",
+  diagram: "[data-testid=diagram-view]",
+  card: ".react-flow__node",
+  namedCard: "[data-named]",
+  missingCardsAttribute: "data-missing",
+  terminalRow: ".xterm-rows > div",
+  failedRegion: "[data-testid=region-error]",
+  control: "button, a[href], input, select, textarea, summary, [role=button], [role=tab], [role=slider]",
+}
+
+export class Controls {
+  readonly #page: Page
+  readonly #lesson: Lesson
+
+  constructor(page: Page, lesson: Lesson) {
+    this.#page = page
+    this.#lesson = lesson
+  }
+
+  async open(isFirstVisit: boolean): Promise<void> {
+    await observeClock(this.#page)
+    await this.#page.goto(isFirstVisit ? "./" : `./?lesson=${this.#lesson.id}`)
+    await this.#page
+      .locator("[data-task] button:enabled")
+      .first()
+      .waitFor({ timeout: timeout(90) })
+    await this.#page.locator(selectors.diagram).waitFor({ state: "attached" })
+  }
+
+  /** Presses Continue, unless the page shows this step already. Returns whether it did. */
+  async continueTowards(step: number): Promise<boolean> {
+    const target = step < this.#lesson.steps.length ? this.#step(step) : this.#control("earned")
+    await target.or(this.#control("continue")).first().waitFor({ state: "attached" })
+    if ((await target.count()) > 0) return false
+    await this.#control("continue").click()
+    return true
+  }
+
+  async predict({ choices }: Prediction, answer: string): Promise<void> {
+    if (choices.length > 0) await this.#control(`choice-${answer}`).check()
+    else await this.#control("number").fill(answer)
+    await this.#control("guess").click()
+  }
+
+  pressSuggestedAction(): Promise<void> {
+    return this.#control("lesson-action").click()
+  }
+
+  rewind(mark: string): Promise<void> {
+    return this.#control(`rewind-${mark}`).or(this.#control("try-again")).first().click()
+  }
+
+  actOnMachine({ host, process, action }: Extract<Action, { type: "machine" }>): Promise<void> {
+    if (process === "") return chooseAction(this.#page, host, `host/${action}`)
+    return chooseAction(this.#page, `${host}/${process}`, `process/${action}`)
+  }
+
+  async openHints(step: number): Promise<void> {
+    await this.#expand(step)
+    const next = this.#step(step).getByTestId("take-hint")
+    while (await next.isVisible()) await next.click()
+  }
+
+  /** Presses the button of a step's code block, and waits for the command that it runs. */
+  async useCode(step: number, index: number, use: "run" | "apply" | "save"): Promise<void> {
+    await this.#expand(step)
+    const block = this.#step(step).locator("div:has(> pre)").nth(index)
+    await block.getByRole("button").click()
+    if (use === "apply") await this.#control("apply").click()
+    if (use !== "run") return
+    await press(this.#control("terminal"), "Enter")
+    await flushFocusChanges(this.#page)
+    await this.#runUntil("the command ends", () => this.#page.locator("[data-mode=ready]").isVisible())
+  }
+
+  async now(): Promise<number> {
+    return (await readClock(this.#page)).now
+  }
+
+  runTo(time: number): Promise<void> {
+    return this.#runUntil("time passes", async () => (await this.now()) >= time)
+  }
+
+  /** Lets a run, task or attack finish. */
+  async runUntilDone(step: number): Promise<void> {
+    const { type } = this.#lesson.steps[step] ?? {}
+    if (type === "run") await this.#control("ahead").click()
+    if (type === "attack") await this.#control("start-attack").click()
+    const isDone = async (): Promise<boolean> => {
+      const stored = await this.#page.evaluate(() => localStorage.getItem("orrery.progress.v2") ?? "")
+      return (JSON.parse(stored) as Progress).journeys[this.#lesson.id]?.walk.past[step] === "done"
+    }
+    await this.#runUntil("the step is done", isDone)
+  }
+
+  /** Runs the simulation as fast as the step's buttons allow, and then at normal speed again. */
+  async #runUntil(what: string, holds: () => Promise<boolean>): Promise<void> {
+    const deadline = Date.now() + timeout(90)
+    let hasSpedUp = false
+    for (let polls = 1; !(await holds()); polls++) {
+      if (Date.now() > deadline) throw new Error(`Timed out waiting until ${what}`)
+      // The page needs some time to show the effect of a press, and most commands need none.
+      if (polls % 4 === 0) {
+        const { playing, skipping, speed } = await readClock(this.#page)
+        if (!playing && !skipping) await this.#pressIfOffered("play")
+        else if (speed <= 1) hasSpedUp = await this.#pressIfOffered("decide")
+      }
+      await delay(100)
+    }
+    if (hasSpedUp && (await readClock(this.#page)).speed > 1) await this.#pressIfOffered("decide")
+  }
+
+  /** Finds and presses in one go, because a task can pass at any moment, which puts Continue in its buttons' place. */
+  #pressIfOffered(testId: string): Promise<boolean> {
+    return this.#control(testId).evaluateAll(([button]: HTMLElement[]) => {
+      button?.click()
+      return button !== undefined
+    })
+  }
+
+  async #expand(step: number): Promise<void> {
+    const collapsedRequirement = this.#step(step).locator("> [aria-expanded=false]")
+    if (await collapsedRequirement.isVisible()) await collapsedRequirement.click()
+  }
+
+  #step(index: number): Locator {
+    const step = this.#lesson.steps[index]
+    if (step?.type === "check" && step.title !== undefined) return this.#control(`requirement-${step.goal}`)
+    return this.#page.locator(`[data-step-index="${index}"]`)
+  }
+
+  #control(testId: string): Locator {
+    return this.#page.getByTestId(testId).filter({ visible: true })
+  }
+}
