@@ -1,4 +1,4 @@
-// All that the tour knows about the page. It acts only through a learner's controls, and never finds one by its label,
+// All that the tour knows about the page. It acts only through a learner's controls, and never finds one by its text,
 // which may be translated.
 import { setTimeout as delay } from "node:timers/promises"
 import type { Locator, Page } from "playwright"
@@ -13,8 +13,8 @@ import { observeClock, readClock } from "./clock.ts"
 /** What measure.ts looks for. */
 export const selectors = {
   lesson: "[data-region=task]",
-  taskStatement: "[data-task] p",
-  taskControl: "[data-task-actions] :is(button, a), [data-testid=standing], [data-testid=continue]",
+  taskStatement: "[data-task] :is(p, li > button)",
+  taskControl: "[data-task-actions] :is(button, a, output), [data-testid=standing], [data-testid=outcome]",
   code: "pre, code, textarea, .view-line > span",
   stage: "[data-region=stage]",
   site: "[data-testid=browser]",
@@ -26,6 +26,8 @@ export const selectors = {
   failedRegion: "[data-testid=region-error]",
   control: "button, a[href], input, select, textarea, summary, [role=button], [role=tab], [role=slider]",
 }
+
+const codeBlock = "[data-testid=manifest], div:has(> pre):not([data-testid=manifest] *)"
 
 export class Controls {
   readonly #page: Page
@@ -40,7 +42,7 @@ export class Controls {
     await observeClock(this.#page)
     await this.#page.goto(isFirstVisit ? "./" : `./?lesson=${this.#lesson.id}`)
     await this.#page
-      .locator("[data-task] button:enabled")
+      .locator("[data-task-actions] fieldset button:enabled")
       .first()
       .waitFor({ timeout: timeout(90) })
     await this.#page.locator(selectors.diagram).waitFor({ state: "attached" })
@@ -69,27 +71,36 @@ export class Controls {
     return this.#control(`rewind-${mark}`).or(this.#control("try-again")).first().click()
   }
 
-  actOnMachine({ host, process, action }: Extract<Action, { type: "machine" }>): Promise<void> {
+  async actOnMachine({ host, process, action }: Extract<Action, { type: "machine" }>): Promise<void> {
+    if (await this.#control("tab-diagram").isVisible()) await this.#control("tab-diagram").click()
     if (process === "") return chooseAction(this.#page, host, `host/${action}`)
     return chooseAction(this.#page, `${host}/${process}`, `process/${action}`)
   }
 
   async openHints(step: number): Promise<void> {
     await this.#expand(step)
-    const next = this.#step(step).getByTestId("take-hint")
+    const next = this.#step(step).or(this.#page.locator("[data-task-actions]")).getByTestId("take-hint")
     while (await next.isVisible()) await next.click()
   }
 
   /** Presses the button of a step's code block, and waits for the command that it runs. */
   async useCode(step: number, index: number, use: "run" | "apply" | "save"): Promise<void> {
     await this.#expand(step)
-    const block = this.#step(step).locator("div:has(> pre)").nth(index)
-    await block.getByRole("button").click()
-    if (use === "apply") await this.#control("apply").click()
-    if (use !== "run") return
-    await press(this.#control("terminal"), "Enter")
+    const block = this.#step(step).locator(codeBlock).nth(index)
+    if (use === "run") {
+      await block.getByTestId("insert").click()
+      await this.#page.locator("[data-testid=terminal][data-ready=true]").waitFor()
+      if (await this.#control("plain-line").isVisible()) await this.#control("plain-line").click()
+      await press(this.#control("terminal"), "Enter")
+    } else if (use === "apply") await block.getByTestId("apply").click()
+    else await block.getByRole("textbox").press("Control+s")
     await flushFocusChanges(this.#page)
-    await this.#runUntil("the command ends", () => this.#page.locator("[data-mode=ready]").isVisible())
+    const end = {
+      run: this.#page.locator("[data-testid=terminal][data-mode=ready]"),
+      apply: block.locator("[data-testid=result][data-exit]"),
+      save: block.getByLabel("Saved"),
+    }[use]
+    await this.#runUntil("the command ends", async () => (await end.count()) > 0)
   }
 
   async now(): Promise<number> {
