@@ -55,6 +55,7 @@ export const layers = {
     ["controls", "coach", "resilience"],
     ["browser", "compare", "explorer", "failure-impact", "quiz", "request-path", "timeline", "topology", "traffic"],
     ["diagram", "terminal", "palette"],
+    ["advice"],
     ["lecture", "lesson", "panel"],
     ["home", "scenario"],
     ["builder", "exam", "grading"],

@@ -7,6 +7,8 @@ export const browser = {
   back: "Back",
   forward: "Forward",
   reload: "Reload",
+  options: "Browser options",
+  visits: "One visit a second, by the Pod that answered",
   autoRefresh: "Auto-refresh",
   autoRefreshHint: "Reload the page every second, and show which Pod answered each time",
   open: "Open",

@@ -1,7 +1,11 @@
 /** Text for the editor and the results of applying a manifest. */
 export const editor = {
   label: "Manifest or file contents",
-  empty: "# Write or paste Kubernetes YAML here, or choose an example.\n",
+  empty: "# Write or paste Kubernetes YAML here.\n",
+  editable: "Editable",
+  saved: "Saved",
+  reset: "Reset",
+  undoReset: "Undo reset",
   apply: "Apply",
   save: "Save",
   saveHint: "Save this file on the laptop (Ctrl+Enter)",

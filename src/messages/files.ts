@@ -9,6 +9,7 @@ export const files = {
   save: "Save",
   saveAs: "Save as…",
   download: "Download",
+  none: "No files yet. Create one from the File menu.",
   onLaptop: "Files shared with the terminal",
   name: "File name",
   cancel: "Cancel",
@@ -33,6 +34,4 @@ export const files = {
   tooMany: "Nothing was opened: the limit is {{max}} files and {{size}} at a time. Choose a smaller folder.",
   empty: "There are no files to open in that folder.",
   applyHint: "Save this file and apply it with kubectl apply -f (Ctrl+Enter)",
-  maximize: "Maximize editor",
-  restore: "Restore editor size",
 } as const

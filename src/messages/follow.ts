@@ -2,8 +2,8 @@
 export const followMessages = {
   begin: "Follow your last action step by step",
   end: "Stop following",
-  badge: "following",
-  badgeSpeed: "following, {{times}}× slower",
+  badge: "Slow motion",
+  badgeSpeed: "{{times}}× slower",
   runOn: "Resume speed",
   runOnHint: "Stops following and returns to your selected speed.",
   hint: "Shows the effects of your action one message at a time. Timing is not to scale: messages are slowed down, and repeated steps and waits are shortened.",

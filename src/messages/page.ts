@@ -4,12 +4,10 @@ export const app = {
   starting: "Starting the cluster…",
   seed: "Seed {{seed}}",
   seedHint: "The same seed and the same actions always produce the same result.",
-  view: "View",
-  panels: "Panels",
-  sidePanel: "Editor and inspector",
-  bottomPanel: "Terminal and events",
-  utc: "UTC",
-  clockHint: "Simulated time, and time elapsed since the cluster started",
+  menu: "Menu",
+  instructor: "Instructor tools",
+  faults: "Inject faults",
+  clockHint: "Simulated time (UTC)",
 } as const
 
 /** The theme picker. */
@@ -29,7 +27,7 @@ export const palette = {
   details: "Show details",
 } as const
 
-/** The bottom panel and its tabs. */
+/** The panes and their tabs. */
 export const dock = {
   title: "Events and outline",
   editor: "Editor",
@@ -44,7 +42,12 @@ export const dock = {
   lesson: "Lessons",
   empty: "No events yet.",
   newest: "Jump to latest",
-  hide: { panel: "Hide side panel (reopen it from View)", dock: "Hide bottom panel (reopen it from View)" },
+  diagram: "Diagram",
+  maximize: "Maximize",
+  restore: "Restore size",
+  close: "Close",
+  resize: "Resize",
+  moreTabs: "More tabs",
   filtered: "Events in {{namespaces}} are hidden.",
   showAll: "Show all namespaces",
   log: "Event log",
@@ -74,6 +77,8 @@ export const failure = {
   interpreter:
     "The JavaScript interpreter for operators could not be downloaded. Check your connection, then try again.",
   schemas: "The OpenAPI schemas could not be downloaded. Check your connection, then try again.",
+  render:
+    "This part of the page could not be shown. This is a bug in Orrery. Your cluster and your text are not affected.",
   retry: "Try again",
   rewindAndDiscard: "Rewind and discard later changes",
   seed: "Seed",

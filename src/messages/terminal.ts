@@ -38,8 +38,6 @@ export const terminal = {
   laptop: "laptop",
   page: "UI commands",
   line: "Shell on {{name}}",
-  maximize: "Maximize the terminal",
-  restore: "Show the diagram",
   more: "New shell",
   closeShell: "Close this shell",
   openHere: "Open a shell",

@@ -5,10 +5,18 @@ import { browserLimits, type BrowserTab } from "../../worker/protocol/browser.ts
 import { act } from "../engine/connection.ts"
 import { useText } from "../text.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
+import { IconMenu } from "../widgets/bar-button.tsx"
+import { PaneBar, PaneButtons } from "../widgets/pane-bar.tsx"
+import { useSettings } from "../state/settings.ts"
+import { isGuided } from "../state/panes.ts"
+import { lazyComponent } from "../lazy.tsx"
+
+const BrowserMenu = lazyComponent(async () => (await import("./browser-menu.tsx")).BrowserMenu)
 
 export function AddressBar({ tab }: { readonly tab: BrowserTab }): ReactNode {
   const t = useText()
   const { page, loading, canGoBack, canGoForward, autoRefresh } = tab
+  const hasPaneButtons = useSettings((state) => !isGuided(state) || state.maximized === "browser")
   const current = loading ?? page?.visit.url
   // What the user is typing. A refresh must not replace it.
   const [typed, setTyped] = useState<string>()
@@ -23,24 +31,23 @@ export function AddressBar({ tab }: { readonly tab: BrowserTab }): ReactNode {
     edit(undefined)
     act({ type: "browser/open", url })
   }
-  const buttons = [
-    ["back", ArrowLeft, canGoBack],
-    ["forward", ArrowRight, canGoForward],
-    ["reload", RotateCw, current !== undefined],
-  ] as const
   return (
-    <div className="relative shrink-0 border-b border-line p-1">
-      <div className="flex items-center">
-        {buttons.map(([name, icon, isEnabled]) => (
+    <div className="relative shrink-0">
+      <PaneBar>
+        {canGoBack && (
+          <IconButton icon={ArrowLeft} label={t("browser>back")} onClick={() => act({ type: "browser/back" })} />
+        )}
+        {canGoForward && (
+          <IconButton icon={ArrowRight} label={t("browser>forward")} onClick={() => act({ type: "browser/forward" })} />
+        )}
+        {!autoRefresh && (
           <IconButton
-            key={name}
-            icon={icon}
-            label={t(`browser>${name}`)}
-            disabled={!isEnabled}
-            className="size-6.5!"
-            onClick={() => act({ type: `browser/${name}` })}
+            icon={RotateCw}
+            label={t("browser>reload")}
+            disabled={current === undefined}
+            onClick={() => act({ type: "browser/reload" })}
           />
-        ))}
+        )}
         <input
           aria-label={t("browser>address")}
           aria-invalid={isInvalid}
@@ -58,17 +65,9 @@ export function AddressBar({ tab }: { readonly tab: BrowserTab }): ReactNode {
           onBlur={() => edit(undefined)}
           onKeyDown={({ key }) => (key === "Enter" ? submit() : key === "Escape" ? edit(undefined) : undefined)}
         />
-        <button
-          type="button"
-          aria-pressed={autoRefresh}
-          title={t("browser>autoRefreshHint")}
-          disabled={current === undefined}
-          className="h-6.5 shrink-0 rounded-card border border-line px-1.5 text-small hover:bg-hover disabled:opacity-40 aria-pressed:border-accent aria-pressed:bg-accent aria-pressed:text-on-accent"
-          onClick={() => act({ type: "browser/auto-refresh", on: !autoRefresh })}
-        >
-          {t("browser>autoRefresh")}
-        </button>
-      </div>
+        <IconMenu menu={BrowserMenu} label={t("browser>options")} data-testid="browser-options" />
+        {hasPaneButtons && <PaneButtons pane="browser" />}
+      </PaneBar>
       {isInvalid && (
         <p role="alert" className="px-1 pt-1 text-small text-failed">
           {t("browser>invalid")}

@@ -1,5 +1,7 @@
 import { ChevronDown, ChevronUp } from "lucide-react"
-import { useState, type ReactNode } from "react"
+import type { ReactNode } from "react"
+import { useStore } from "zustand"
+import { createStore } from "zustand/vanilla"
 import { hostOf } from "../../core/base/url.ts"
 import type { Page, Visit } from "../../worker/protocol/browser.ts"
 import { act } from "../engine/connection.ts"
@@ -10,6 +12,9 @@ import { useText } from "../text.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { hasFailed, resultText, serverOf, versionOf } from "./visit-text.ts"
 
+/** Whether the headers are shown. */
+export const responseDetails = createStore<boolean>()(() => false)
+
 const link = "text-accent hover:underline disabled:text-text disabled:no-underline"
 
 /** A request that failed in DNS is found by its host name. */
@@ -19,12 +24,15 @@ const showPathOf = ({ at, url, result }: Visit): void =>
 /** The response's status and the Pod that sent it, and on request its headers. */
 export function ResponseBar({ page }: { readonly page: Page }): ReactNode {
   const t = useText()
-  const [isOpen, setOpen] = useState(false)
+  const isOpen = useStore(responseDetails)
+  const isRefreshing = useWorld(({ browser }) => browser.autoRefresh)
   const { visit } = page
   const podKey = `pods/${visit.origin?.pod}`
   const podExists = useWorld(({ pods }) => pods.has(podKey))
   const canShowPath = useCanShowPaths()
   const failures = page.resources.filter(hasFailed).length
+  // The strip of recent responses says the same, without changing every second.
+  if (isRefreshing && !isOpen) return null
   return (
     <>
       <div
@@ -56,7 +64,7 @@ export function ResponseBar({ page }: { readonly page: Page }): ReactNode {
           label={t("browser>details")}
           aria-expanded={isOpen}
           className="size-6!"
-          onClick={() => setOpen(!isOpen)}
+          onClick={() => responseDetails.setState(!isOpen)}
         />
       </div>
       {page.isTunnelled && <p className="shrink-0 px-2 pb-1 text-tiny text-muted">{t("browser>tunnelled")}</p>}

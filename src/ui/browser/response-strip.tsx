@@ -36,43 +36,42 @@ export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] })
   const shown = fitting(visits)
   const lanes = [...groupBy(shown, laneOf)].toSorted(([a], [b]) => a.localeCompare(b))
   return (
-    <ul
-      aria-label={t("browser>responses")}
-      className="max-h-1/3 shrink-0 overflow-y-auto border-t border-line px-2 py-1 text-tiny"
-      data-testid="browser-responses"
-    >
-      {lanes.map(([lane, own]) => {
-        const first = own[0] as Visit
-        return (
-          <li key={lane} className="flex h-3.5 items-center gap-1.5">
-            {/* Pods of one workload differ at the end of their names, so the start is cut. */}
-            <span dir="rtl" className="w-43 shrink-0 truncate text-left text-muted">
-              <bdi>{serverOf(first) ?? resultText(first)}</bdi>
-            </span>
-            <span className="w-7 shrink-0 truncate font-medium">{versionOf(first)}</span>
-            <span className="sr-only">
-              {t("browser>laneSummary", { count: own.length, failed: own.filter(hasFailed).length })}
-            </span>
-            <span
-              aria-hidden="true"
-              className="grid h-2.5 max-w-96 flex-1 gap-px bg-hover"
-              style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}
-            >
-              {own.map((visit) => (
-                <span
-                  key={visit.number}
-                  title={`${resultText(visit)}, ${t("browser>took", { millis: Math.round(visit.tookMicros / 1_000) })}`}
-                  className={hasFailed(visit) ? "rounded-full border-2 border-failed" : "rounded-[1px]"}
-                  style={{
-                    gridColumn: columns - shown.length + shown.indexOf(visit) + 1,
-                    background: hasFailed(visit) ? undefined : colorOf(versionOf(visit)),
-                  }}
-                />
-              ))}
-            </span>
-          </li>
-        )
-      })}
-    </ul>
+    <div className="max-h-2/5 shrink-0 overflow-y-auto border-t border-line bg-surface px-3 py-1.5 text-small">
+      <p className="mb-0.5 font-medium compact:hidden">{t("browser>visits")}</p>
+      <ul aria-label={t("browser>responses")} data-testid="browser-responses">
+        {lanes.map(([lane, own]) => {
+          const first = own[0] as Visit
+          return (
+            <li key={lane} className="flex h-4 items-center gap-1.5">
+              {/* Pods of one workload differ at the end of their names, so the start is cut. */}
+              <span dir="rtl" className="w-39 shrink-0 truncate text-left text-muted">
+                <bdi translate="no">{serverOf(first) ?? resultText(first)}</bdi>
+              </span>
+              <span className="w-7 shrink-0 truncate font-medium">{versionOf(first)}</span>
+              <span className="sr-only">
+                {t("browser>laneSummary", { count: own.length, failed: own.filter(hasFailed).length })}
+              </span>
+              <span
+                aria-hidden="true"
+                className="grid h-2.5 max-w-96 flex-1 gap-px bg-hover"
+                style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}
+              >
+                {own.map((visit) => (
+                  <span
+                    key={visit.number}
+                    title={`${resultText(visit)}, ${t("browser>took", { millis: Math.round(visit.tookMicros / 1_000) })}`}
+                    className={hasFailed(visit) ? "rounded-full border-2 border-failed" : "rounded-[1px]"}
+                    style={{
+                      gridColumn: columns - shown.length + shown.indexOf(visit) + 1,
+                      background: hasFailed(visit) ? undefined : colorOf(versionOf(visit)),
+                    }}
+                  />
+                ))}
+              </span>
+            </li>
+          )
+        })}
+      </ul>
+    </div>
   )
 }

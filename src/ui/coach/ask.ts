@@ -1,6 +1,6 @@
 // Decides when to ask the coach. Every question follows something that the learner did, so an idle page asks none.
 import type { CommandReport, LessonReport } from "../../worker/protocol/coach.ts"
-import { draft, isManifest, isPlaceholder } from "../editor/draft.ts"
+import { activeDraft, draft, isManifest, isPlaceholder, type Draft } from "../editor/draft.ts"
 import { isEdited } from "../editor/files/tab.ts"
 import { askCoach } from "../engine/connection.ts"
 import { inHistory, world, type World } from "../engine/world.ts"
@@ -51,8 +51,9 @@ async function ask(place: string | undefined, command: CommandReport | undefined
     .getState()
     .tabs.filter(isEdited)
     .map(({ path }) => path)
-  const { path, text, task } = draft.getState()
-  const hasManifest = !task && isManifest(draft.getState()) && !isPlaceholder(text) && text.length < manifestMax
+  const edited = activeDraft.getState().store.getState()
+  const { path, text, task } = edited
+  const hasManifest = !task && isManifest(edited) && !isPlaceholder(text) && text.length < manifestMax
   const editor = hasManifest ? { path, text } : undefined
   const advice = (await askCoach({ command, lesson: openLesson(), unsavedFiles, editor }))?.advice
   // Of several mistakes in a row, the first is usually the cause of the others. Advice on a Check still replaces it.
@@ -141,16 +142,16 @@ const isFeedback = ({ scenarioRun }: World): boolean =>
 
 // A lesson's Check button.
 onHostEvent((event) => {
-  const { panel, panelOpen } = settings.getState()
-  if (event.type === "check" && !event.passed)
-    void ask(panelOpen && panel === "editor" ? "editor" : undefined, undefined)
+  if (event.type === "check" && !event.passed) void ask(undefined, undefined)
 })
 
-// The editor's Apply.
-draft.subscribe(({ applied, applying, path }, before) => {
+function watchApply({ applied, applying, path }: Draft, before: Draft): void {
   if (applying && !before.applying) forget()
   if (!applied || applied === before.applied) return
   const { line, stdout, stderr, exit } = applied.finished
   const stdin = path === undefined ? applied.text : undefined
   commandEnded("editor", { line, output: stdout + stderr, exit, stdin, phase: "ended", directory: "/home/learner" })
-})
+}
+
+// A store keeps a listener only once.
+activeDraft.subscribe(({ store }) => store.subscribe(watchApply))

@@ -5,10 +5,11 @@ import { subjectOf } from "../state/selection.ts"
 import { settings } from "../state/settings.ts"
 import type { Question } from "../../teaching/why/contract.ts"
 import type { WhyQuestion } from "../state/why-question.ts"
+import { withTab } from "../state/panes.ts"
 
 /** Opens the explanation for a "Why?" question in place of the inspector. */
 function ask(whyQuestion: WhyQuestion): void {
-  settings.setState({ whyQuestion, panelOpen: true, panel: "details", sheet: "details" })
+  settings.setState((state) => ({ ...withTab(state, "details"), whyQuestion }))
 }
 
 const nameOf = (key: string): string => key.slice(key.lastIndexOf("/") + 1)
@@ -59,8 +60,7 @@ export function askHop({ id, sentAt, label, kind, from, fromProcess, to, toProce
 export function askSelection(): void {
   const { selection } = settings.getState()
   const key = selection === undefined ? undefined : keyToAsk(selection)
-  if (key === undefined)
-    settings.setState({ whyQuestion: "nothing", panelOpen: true, panel: "details", sheet: "details" })
+  if (key === undefined) settings.setState((state) => ({ ...withTab(state, "details"), whyQuestion: "nothing" }))
   else askObject(key)
 }
 

@@ -1,8 +1,7 @@
 import { firstLesson } from "../../teaching/lessons/content.ts"
 import { library, loadLibrary } from "../course/library.ts"
-import { openCourseHome, openSandbox } from "../course/navigate.ts"
-import { focusDiagram } from "../state/diagram-focus.ts"
-import { settings, showTab } from "../state/settings.ts"
+import { openCourseHome } from "../course/navigate.ts"
+import { showTab } from "../state/settings.ts"
 import { storage } from "../state/storage.ts"
 import { lessonStore, beginLoad } from "../state/lesson-store.ts"
 
@@ -17,18 +16,8 @@ export function isNewcomer(): boolean {
   return storage.setItem(key, "yes") && isNew
 }
 
-/** Shows a newcomer only the lesson and the cluster. The other panes open when they are needed. */
-export function welcome(): void {
-  settings.setState({ panelOpen: false, dockOpen: false })
-  lessonStore.setState({ isWelcome: true })
-}
-
-/** Closes the lesson, keeping its progress, and opens the sandbox. */
-export function exploreAlone(): void {
-  openSandbox()
-  settings.setState({ lessonOpen: false, panel: "editor", panelOpen: true, dockOpen: true, sheet: "events" })
-  focusDiagram()
-}
+/** Offers a newcomer a way out of the lesson that opens for them. */
+export const welcome = (): void => lessonStore.setState({ isWelcome: true })
 
 /** Starts or resumes the first lesson. A site with a syllabus shows that instead, since it sets its own order. */
 export function openFirstLesson(clusterReady?: Promise<void>): Promise<void> {

@@ -172,8 +172,6 @@ export async function lessonOf(id: string): Promise<Lesson | undefined> {
 /** Starts an attempt with its own seed, in a new cluster or in the open one if that is untouched. */
 async function beginLesson(lesson: Lesson, isCurrent: () => boolean): Promise<void> {
   const attempts = (progressStore.getState().journeys[lesson.id]?.attempts ?? 0) + 1
-  // Close the side panel, which would show the previous lesson's manifest and narrow the diagram.
-  if (!isEmbedded) settings.setState({ panelOpen: false })
   lessonStore.setState({ lesson, preparing: true })
   keepOpenFiles()
   const start = { type: "play/start", script: lesson.script, seed: attempts } as const
@@ -216,7 +214,6 @@ export async function watch(lesson: Lesson, step: number, speed?: number): Promi
   if (lessonStep?.type !== "run") return
   const from = lessonStore.getState().watched?.from ?? world.getState().now
   lessonStore.setState({ watched: { step, from, late: false } })
-  hideIdleEditor()
   const { restarts } = lessonStore.getState()
   const reached = await until(lessonStep.until, watchTimeout, speed)
   if (lessonStore.getState().lesson !== lesson || lessonStore.getState().restarts !== restarts) return
@@ -229,17 +226,8 @@ export async function watch(lesson: Lesson, step: number, speed?: number): Promi
   await advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "done"))
 }
 
-/**
- * Closes the side panel if it shows the editor, to give the diagram more space, unless a terminal command waits for an
- * edit. The editor's text is kept.
- */
-function hideIdleEditor(): void {
-  if (settings.getState().panel === "editor" && !draft.getState().task) settings.setState({ panelOpen: false })
-}
-
 /** Starts an attack: the scenario's faults wait for its mark. */
 export function startAttack({ id, speed }: Attack): void {
-  hideIdleEditor()
   sendToScenario({ type: "play/mark", name: id })
   pace(true, speed)
 }

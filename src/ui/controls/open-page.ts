@@ -8,18 +8,19 @@ import type { Commandable } from "../commands.ts"
 import { act } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import type { Action } from "../widgets/action.ts"
-import { settings, showTab } from "../state/settings.ts"
+import { revealTab, settings, showTab } from "../state/settings.ts"
+import { isGuided } from "../state/panes.ts"
 
 export function openUrl(url: string): void {
   showTab("browser")
   act({ type: "browser/open", url })
 }
 
-/** Shows the pane without the user having asked. On a small screen it does not replace a lesson that they read. */
+/** Shows the pane without the user having asked. On a small screen, it does not replace what a lesson shows. */
 export function revealBrowser(): void {
-  const { sheet } = settings.getState()
-  showTab("browser")
-  if (sheet === "lesson") settings.setState({ sheet })
+  const panes = settings.getState()
+  if (panes.sheet === "lesson" || isGuided(panes)) revealTab("browser")
+  else showTab("browser")
 }
 
 /** Opens the page that a lesson or an embed names. */

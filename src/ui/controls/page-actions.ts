@@ -15,12 +15,19 @@ import {
   Gauge,
   GitBranch,
   GitBranchPlus,
+  GitCompare,
+  Globe,
   GraduationCap,
+  History,
+  List,
+  ListTree,
   Maximize,
   PanelBottom,
   PanelRight,
+  PenLine,
   Play,
   Rabbit,
+  ScrollText,
   Share2,
   SkipBack,
   SkipForward,
@@ -44,7 +51,7 @@ import { openSitePage } from "../course/navigate.ts"
 import { chooseFile } from "../platform/choose-file.ts"
 import { share } from "../saved-clusters/autosave.ts"
 import { goToLesson } from "../course/return-to-lesson.ts"
-import { setSelection, nextTheme, settings, showTab, tabs, themes } from "../state/settings.ts"
+import { setSelection, nextTheme, settings, showTab, themes, toggleTab, closePane } from "../state/settings.ts"
 import { openTerminal } from "../engine/terminal-tabs.ts"
 import { continueHere, toNext, toPresent, toPrevious } from "./scrub.ts"
 import { lastUndoable, undo } from "./undo.ts"
@@ -54,6 +61,7 @@ import { visit } from "../engine/visit.ts"
 import { lectureActions } from "./lecture-actions.ts"
 import { askSelection } from "./ask-why.ts"
 import type { Action } from "../widgets/action.ts"
+import { shownTab, tabs, type Tab } from "../state/panes.ts"
 
 export interface PageAction {
   readonly icon: LucideIcon
@@ -114,13 +122,18 @@ export const pageActions = {
     icon: PanelRight,
     key: "i",
     does: "help>press>panel",
-    run: () => settings.setState(({ panelOpen }) => ({ panelOpen: !panelOpen })),
+    run: () => toggleTab("details"),
   },
   dock: {
     icon: PanelBottom,
     key: "e",
     does: "help>press>dock",
-    run: () => settings.setState(({ dockOpen }) => ({ dockOpen: !dockOpen })),
+    run: () => toggleTab(shownTab(settings.getState(), "dock") ?? "terminal"),
+  },
+  timeline: {
+    icon: History,
+    does: "help>press>timeline",
+    run: () => settings.setState(({ timelineOpen }) => ({ timelineOpen: !timelineOpen })),
   },
   terminal: { icon: SquareTerminal, key: "k", does: "help>press>terminal", run: openTerminal },
   lesson: { icon: GraduationCap, key: "o", does: "help>press>lesson", run: goToLesson },
@@ -192,6 +205,19 @@ export const menuAction = (t: Text, id: string, action: PageAction): Action => (
   run: action.run,
 })
 
+export const tabIcons: Readonly<Record<Tab, LucideIcon>> = {
+  lesson: GraduationCap,
+  terminal: SquareTerminal,
+  editor: PenLine,
+  browser: Globe,
+  details: PanelRight,
+  objects: List,
+  events: ScrollText,
+  traffic: ChartNoAxesColumn,
+  compare: GitCompare,
+  outline: ListTree,
+}
+
 /** The page actions that are currently available, plus one for each tab and theme. */
 export const actionsOfPage = (t: Text): readonly Action[] => [
   ...offeredActions
@@ -199,7 +225,7 @@ export const actionsOfPage = (t: Text): readonly Action[] => [
     .map(([id, action]) => menuAction(t, `page-${id}`, action)),
   ...tabs.map((tab) => ({
     id: `show-${tab}`,
-    icon: ChartNoAxesColumn,
+    icon: tabIcons[tab],
     name: t("palette>show", { what: t(`dock>${tab}`) }),
     run: () => showTab(tab),
   })),
@@ -217,8 +243,10 @@ function undoLast(): void {
 }
 
 function leave(): void {
-  const { selection, whyQuestion } = settings.getState()
+  const { selection, whyQuestion, maximized } = settings.getState()
+  if (maximized) return settings.setState({ maximized: undefined })
   if (whyQuestion) return settings.setState({ whyQuestion: undefined })
   if (selection !== undefined) setSelection(undefined)
+  closePane("drawer")
   focusDiagram()
 }

@@ -11,7 +11,7 @@ import { savedClusters } from "../saved-clusters/state.ts"
 import { addScenarioResult, progressStore } from "../course/progress.ts"
 import { emitHostEvent } from "../state/host-events.ts"
 import { pageHasCluster, startScenario } from "../saved-clusters/start-scenario.ts"
-import { settings, showTab } from "../state/settings.ts"
+import { showTab } from "../state/settings.ts"
 import { scenarioFiles, readWithFiles } from "../course/scenario-files.ts"
 import { isStartPageShown, scenarioStore, type Scenario, type ScenarioSource } from "../course/scenario-store.ts"
 import type { Assignment, DrillTitle, Files, LessonAssignment } from "../../teaching/lessons/contract.ts"
@@ -100,8 +100,6 @@ export async function chooseAssigned(assignment: Assigned): Promise<void> {
   closeLesson()
   if (assignment.kind === "incident") return startIncident(read)
   if (!read) return
-  // A first visit starts without the terminal, and this may be the first thing that a student opens.
-  settings.setState({ dockOpen: true, dock: "terminal" })
   scenarioStore.setState({ chosen: read, broken: undefined })
 }
 
@@ -149,16 +147,7 @@ async function chooseIncident(name: string): Promise<void> {
 /** An incident has no introduction, except as an exam, which first asks for the student's name. */
 async function startIncident(read: ScenarioSource | undefined): Promise<void> {
   if (read && isExam(read.scenario)) return scenarioStore.setState({ chosen: read, broken: undefined })
-  if (read) enlargeTerminal()
   await runIfValid(read)
-}
-
-/** An incident is solved in the terminal, so that gets about half of the window. */
-function enlargeTerminal(): void {
-  settings.setState(({ sizes }) => ({
-    sizes: { ...sizes, dock: Math.max(sizes.dock, Math.round(innerHeight * 0.48)) },
-  }))
-  showTab("terminal")
 }
 
 /** Undefined, with an error on the course home, if there is no such incident. */

@@ -50,6 +50,12 @@ function isFree({ key, target }: KeyboardEvent): boolean {
     return false
   if (key === "Escape") return true
   if (!settings.getState().singleKeys) return false
+  // Someone who types while reading a task means the terminal, and would set off a shortcut with every letter.
+  const isReading =
+    element === document.body
+      ? settings.getState().arrangement !== "sandbox"
+      : element.closest("[data-pane=task]") !== null
+  if (isReading) return key === "?"
   return key !== " " || element.matches("[data-card]") || !element.closest("button, a, summary, [role=tab], input")
 }
 

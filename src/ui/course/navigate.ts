@@ -21,8 +21,7 @@ export function showCluster(): void {
   closeLesson()
   leave()
   closePage()
-  // The first lesson starts without the terminal, and only the View menu would bring it back.
-  if (!isEmbedded) settings.setState({ lessonOpen: false, dockOpen: true, sheet: "terminal" })
+  if (!isEmbedded) settings.setState({ lessonOpen: false })
 }
 
 /** Shows the sandbox, with its own cluster and text. An embed has only the cluster that its author chose. */

@@ -11,7 +11,7 @@ import { useFocus } from "../state/diagram-focus.ts"
 import { trackPlacement } from "./placement.ts"
 import { useDiagramRequest, useFirstHeartbeatMark, useIsLarge } from "./request.ts"
 import { Toolbar } from "./toolbar/toolbar.tsx"
-import { ViewBoundary, ViewError } from "./view-boundary.tsx"
+import { Boundary, RenderError } from "../widgets/boundary.tsx"
 import { useDiagramView } from "../state/diagram-view.ts"
 import type { DiagramView } from "../../teaching/lessons/contract.ts"
 import { KnowledgeGate } from "../knowledge/knowledge-bar.tsx"
@@ -68,11 +68,11 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
         data-testid="diagram-view"
         data-view={view}
       >
-        <ViewBoundary key={view}>
+        <Boundary key={view}>
           <KnowledgeGate>
-            {error ? <ViewError error={error} /> : isPair ? <SideBySide view={View} /> : <View />}
+            {error ? <RenderError error={error} /> : isPair ? <SideBySide view={View} /> : <View />}
           </KnowledgeGate>
-        </ViewBoundary>
+        </Boundary>
       </div>
       <Caption />
       {hasMenu && <Menu />}

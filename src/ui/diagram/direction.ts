@@ -11,7 +11,7 @@ import {
   type Wording,
 } from "../../world/scenarios/direction.ts"
 
-/** Later sources override earlier ones, field by field. The user's choices come from the View menu, which a lecture hides. */
+/** Later sources override earlier ones, field by field. The user's choices come from the diagram's menu, which a lecture hides. */
 const sources = ["embed", "scenario", "lesson", "user", "moment"] as const
 type Source = (typeof sources)[number]
 
@@ -76,7 +76,7 @@ export function setDirection(source: Source, direction: Direction | undefined): 
   directionStore.setState(stateOf({ ...bySource, user, [source]: direction }, isWhole && direction !== undefined))
 }
 
-/** Applies a choice from the View menu. */
+/** Applies a choice from the diagram's menu. */
 export function chooseDisplay(choice: Direction): void {
   const { bySource, isWhole } = directionStore.getState()
   directionStore.setState(stateOf({ ...bySource, user: { ...bySource.user, ...choice } }, isWhole && !choice.show))

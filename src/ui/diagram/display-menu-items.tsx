@@ -1,13 +1,11 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
-import { ChevronRight } from "lucide-react"
 import type { ReactNode } from "react"
 import { cardFacts, diagramParts, messageLevels, wordings } from "../../world/scenarios/direction.ts"
-import { itemStyle } from "../widgets/menu-items.tsx"
 import { useText } from "../text.ts"
-import { Choice, MenuHeading, RadioChoice } from "../widgets/menu.tsx"
+import { Choice, MenuHeading, RadioChoice, Submenu } from "../widgets/menu.tsx"
 import { chooseDisplay, useDisplay } from "./direction.ts"
 
-/** The section of the View menu that says what the diagram draws. */
+/** The section of the diagram's menu that says what the diagram draws. */
 export function DisplayMenuItems(): ReactNode {
   const t = useText()
   const { parts, facts, messages, wording } = useDisplay()
@@ -16,7 +14,7 @@ export function DisplayMenuItems(): ReactNode {
   return (
     <>
       <MenuHeading>{t("views>display>title")}</MenuHeading>
-      <Submenu name="parts">
+      <Submenu id="display-parts" name={t("views>display>parts")}>
         {diagramParts.map((part) => (
           <Choice
             key={part}
@@ -27,7 +25,7 @@ export function DisplayMenuItems(): ReactNode {
           </Choice>
         ))}
       </Submenu>
-      <Submenu name="facts">
+      <Submenu id="display-facts" name={t("views>display>facts")}>
         {cardFacts.map((fact) => (
           <Choice
             key={fact}
@@ -38,7 +36,7 @@ export function DisplayMenuItems(): ReactNode {
           </Choice>
         ))}
       </Submenu>
-      <Submenu name="messages">
+      <Submenu id="display-messages" name={t("views>display>messages")}>
         <Dropdown.RadioGroup value={messages}>
           {messageLevels.map((level) => (
             <RadioChoice key={level} value={level} onSelect={() => chooseDisplay({ messages: level })}>
@@ -56,33 +54,5 @@ export function DisplayMenuItems(): ReactNode {
         </Dropdown.RadioGroup>
       </Submenu>
     </>
-  )
-}
-
-function Submenu({
-  name,
-  children,
-}: {
-  readonly name: "parts" | "facts" | "messages"
-  readonly children: ReactNode
-}): ReactNode {
-  const t = useText()
-  return (
-    <Dropdown.Sub>
-      <Dropdown.SubTrigger className={`${itemStyle} pl-8 data-[state=open]:bg-hover`} data-testid={`display-${name}`}>
-        <span className="grow">{t(`views>display>${name}`)}</span>
-        <ChevronRight size={14} strokeWidth={1.75} aria-hidden="true" className="text-muted" />
-      </Dropdown.SubTrigger>
-      <Dropdown.Portal>
-        <Dropdown.SubContent
-          // On a phone there is no room beside the menu, so the submenu lies over it.
-          sideOffset={innerWidth < 560 ? -200 : 4}
-          collisionPadding={8}
-          className="floating appear z-40 max-h-(--radix-dropdown-menu-content-available-height) overflow-y-auto p-1"
-        >
-          {children}
-        </Dropdown.SubContent>
-      </Dropdown.Portal>
-    </Dropdown.Sub>
   )
 }

@@ -1,109 +1,86 @@
 import * as Tabs from "@radix-ui/react-tabs"
-import { CircleCheck, X } from "lucide-react"
-import type { ComponentType } from "react"
-import { BrowserTab } from "../browser/index.tsx"
-import { Editor } from "./editor-pane.tsx"
-import { lazyComponent } from "../lazy.tsx"
-import { Terminal } from "./terminal-pane.tsx"
-import { useText } from "../text.ts"
-import { useLessonStore } from "../state/lesson-store.ts"
-import { LessonTab } from "../learning-pane/index.tsx"
-import { settings, useSettings, type Tab } from "../state/settings.ts"
+import { CircleCheck } from "lucide-react"
+import type { ReactNode } from "react"
 import { openTerminal } from "../engine/terminal-tabs.ts"
-import { Compare } from "../compare/index.tsx"
-import { TrafficTab } from "../traffic/index.tsx"
-import { EventLines } from "./event-lines.tsx"
-import { pageActions } from "../controls/page-actions.ts"
-import { PageButton } from "../controls/page-button.tsx"
+import { useLessonStore } from "../state/lesson-store.ts"
+import type { Tab } from "../state/panes.ts"
+import { settings, showTab } from "../state/settings.ts"
+import { useText } from "../text.ts"
+import { Boundary } from "../widgets/boundary.tsx"
+import { PaneBar } from "../widgets/pane-bar.tsx"
+import { TerminalBarSlot } from "../widgets/slot.tsx"
+import { TabList, TabTrigger } from "../widgets/tab-list.tsx"
+import { tabContents } from "./tab-contents.ts"
 
-const Panel = lazyComponent(async () => (await import("../panel/panel.tsx")).Panel, { placeholder: "late>coming" })
-const Explorer = lazyComponent(async () => (await import("../explorer/explorer.tsx")).Explorer, {
-  placeholder: "late>coming",
-})
-const Outline = lazyComponent(async () => (await import("./outline.tsx")).Outline, { placeholder: "late>coming" })
-
-export const tabContents: Readonly<Record<Tab, ComponentType>> = {
-  lesson: LessonTab,
-  details: Panel,
-  editor: Editor,
-  browser: BrowserTab,
-  objects: Explorer,
-  events: EventLines,
-  terminal: Terminal,
-  compare: Compare,
-  traffic: TrafficTab,
-  outline: Outline,
+interface Props {
+  readonly tabs: readonly (Tab | "diagram")[]
+  readonly shown: Tab | "diagram"
+  /** The content of the tab "diagram". It stays mounted, so that its cards keep their places. */
+  readonly diagram?: ReactNode
+  /** Whether the bar has room for the terminal's own controls. */
+  readonly isWide?: boolean
+  /** The buttons at the end of the bar. */
+  readonly children?: ReactNode
 }
 
-export const tabTriggerStyle =
-  "-mb-px shrink-0 border-b-2 border-surface px-2.5 text-small text-muted hover:text-text data-[state=active]:border-accent data-[state=active]:font-medium data-[state=active]:text-text"
+const choose = (tab: string): void =>
+  tab === "diagram" ? settings.setState({ sheet: tab, maximized: undefined }) : showTab(tab as Tab)
 
-/**
- * Scrolls a tab into view, since on a phone they do not all fit. `scrollIntoView` would also scroll the page around an
- * embed.
- */
-function scrollTabIntoView(tab: HTMLElement | null): void {
-  const row = tab?.closest("[data-tabs]")
-  if (!tab || !row) return
-  // Scroll no farther than needed. The first tab may be sticky, so do not scroll this tab underneath it.
-  const most = tab.offsetLeft - (tab.parentElement?.firstElementChild?.clientWidth ?? 0)
-  row.scrollLeft = Math.max(Math.min(row.scrollLeft, most), tab.offsetLeft + tab.offsetWidth - row.clientWidth)
-}
-
-/**
- * A tabbed container. `as` says where it is: "panel" is beside the diagram, "dock" is below it, and "sheet" holds all
- * tabs on a small screen.
- */
-export function Dock({ as, tabs }: { readonly as: "panel" | "dock" | "sheet"; readonly tabs: readonly Tab[] }) {
+/** Tools that share a pane. */
+export function Dock({ tabs, shown, diagram, isWide = false, children }: Props): ReactNode {
   const t = useText()
-  const hasUnread = useLessonStore((state) => state.hasUnseenGoal)
-  const tab = useSettings((state) => state[as])
+  const hasNews = useLessonStore((state) => state.hasUnseenGoal)
+  const Content = shown === "diagram" ? undefined : tabContents[shown]
   return (
-    <Tabs.Root
-      value={tab}
-      onValueChange={(value) => settings.setState({ [as]: value as Tab })}
-      className="flex h-full flex-col bg-surface"
-    >
-      <div
-        className="relative flex h-8 shrink-0 items-center overflow-x-auto border-b border-line px-1.5 [scrollbar-width:none] compact:h-7"
-        // The terminal has a row of tabs of its own.
-        hidden={tabs.length === 1 && tabs[0] === "terminal"}
-        data-tabs
-      >
-        <Tabs.List aria-label={t("dock>tabs")} className="flex h-full shrink-0 gap-0.5">
-          {tabs.map((each) => (
-            <Tabs.Trigger
-              key={each}
-              ref={each === tab ? scrollTabIntoView : undefined}
-              value={each}
-              data-testid={`tab-${each}`}
-              // Opening the terminal also focuses it.
-              onClick={each === "terminal" ? openTerminal : undefined}
-              className={`${each === "lesson" ? "sticky -left-1.5 bg-surface" : ""} ${tabTriggerStyle}`}
+    <Tabs.Root value={shown} onValueChange={choose} className="group/field flex h-full flex-col bg-surface">
+      <PaneBar data-tabs>
+        <TabList label={t("dock>tabs")} value={shown}>
+          {tabs.map((tab) => (
+            // Opening the terminal also focuses it.
+            <TabTrigger
+              key={tab}
+              value={tab}
+              onClick={tab === "terminal" ? openTerminal : undefined}
+              data-testid={`tab-${tab}`}
             >
-              {t(`dock>${each}`)}
-              {each === "lesson" && hasUnread && (
+              {t(`dock>${tab}`)}
+              {tab === "lesson" && hasNews && (
                 <CircleCheck
                   size={13}
                   aria-label={t("lesson>news")}
                   className="appear ml-1 inline align-[-2px] text-accent"
                 />
               )}
-            </Tabs.Trigger>
+            </TabTrigger>
           ))}
-        </Tabs.List>
-        {as !== "sheet" && (
-          <PageButton action={pageActions[as]} icon={X} label={t(`dock>hide>${as}`)} className="ml-auto size-7!" />
+        </TabList>
+        {isWide ? (
+          <TerminalBarSlot.Place className="ml-1 h-6 min-w-36 flex-1 border-line pl-3 not-empty:border-l" />
+        ) : (
+          <span className="flex-1" />
+        )}
+        {children}
+      </PaneBar>
+      <div className="relative min-h-0 flex-1">
+        {diagram && (
+          <Tabs.Content
+            value="diagram"
+            tabIndex={-1}
+            forceMount
+            inert={Content !== undefined}
+            className="isolate h-full inert:opacity-0"
+          >
+            <Boundary>{diagram}</Boundary>
+          </Tabs.Content>
+        )}
+        {Content && (
+          <Tabs.Content key={shown} value={shown} tabIndex={-1} className="absolute inset-0">
+            <Boundary>
+              <Content />
+            </Boundary>
+          </Tabs.Content>
         )}
       </div>
-      {tabs.map((each) => {
-        const Content = tabContents[each]
-        return (
-          <Tabs.Content key={each} value={each} tabIndex={-1} className="min-h-0 flex-1">
-            <Content />
-          </Tabs.Content>
-        )
-      })}
     </Tabs.Root>
   )
 }

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "react"
 import { useStore } from "zustand"
-import { CoachNote } from "./coach-note.tsx"
+import { CoachNote } from "../advice/coach-note.tsx"
 import { Commands } from "./commands.tsx"
 import { useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
@@ -13,6 +13,7 @@ import { disposeClosedScreens, screenOf } from "../terminal/screens.ts"
 import { syncSessions, sessionOf } from "../terminal/sessions.ts"
 import { terminalTabs, useTerminalTabs, type TerminalTab } from "../engine/terminal-tabs.ts"
 import type { XtermScreen } from "../terminal/xterm-screen.ts"
+import { useIsTouch } from "../state/use-compact.ts"
 
 syncSessions()
 terminalTabs.subscribe(disposeClosedScreens)
@@ -46,7 +47,7 @@ function Shell({ tab }: { readonly tab: TerminalTab }) {
   const box = useRef<HTMLDivElement>(null)
   const [screen, setScreen] = useState<XtermScreen>()
   const [finding, setFinding] = useState(false)
-  const plain = useCoarse()
+  const plain = useIsTouch()
   const mode = useStore(session.status, (state) => state.mode)
 
   useEffect(() => {
@@ -95,7 +96,7 @@ function Shell({ tab }: { readonly tab: TerminalTab }) {
       </p>
       <div
         ref={box}
-        className="min-h-0 flex-1 overflow-hidden px-2 pt-1 has-focus-visible:outline-2 has-focus-visible:outline-offset-[-2px] has-focus-visible:outline-accent"
+        className="min-h-0 flex-1 overflow-hidden border-l-2 border-surface pt-1 pr-2 pl-3.5 has-focus-visible:border-accent"
         data-testid="terminal-screen"
       />
       <CoachNote place={tab.id} />
@@ -103,17 +104,4 @@ function Shell({ tab }: { readonly tab: TerminalTab }) {
       {plain && <PlainLine session={session} label={t("terminal>line", { name: tab.host ?? t("terminal>laptop") })} />}
     </section>
   )
-}
-
-const coarse = matchMedia("(pointer: coarse)")
-
-/** Whether this is a touch device, on which xterm's keyboard input does not work well. */
-function useCoarse(): boolean {
-  const [is, setIs] = useState(coarse.matches)
-  useEffect(() => {
-    const listen = (): void => setIs(coarse.matches)
-    coarse.addEventListener("change", listen)
-    return () => coarse.removeEventListener("change", listen)
-  }, [])
-  return is
 }

@@ -1,6 +1,7 @@
 import { memo, useEffect, useRef, type ReactNode, type Ref } from "react"
 import { highlight, type Token } from "./highlight.ts"
 import type { Mark } from "./marks.ts"
+import { groupBy } from "../../core/base/group.ts"
 
 const tokenClasses: Readonly<Record<Token["type"], string>> = {
   key: "text-accent",
@@ -25,27 +26,39 @@ interface Props {
   readonly placeholder: string
   /** The ID of the list of problems. */
   readonly describedBy: string
+  /** Whether long lines wrap and the field is as high as its text, so that nothing scrolls. */
+  readonly fits?: boolean
   readonly onChange: (text: string) => void
 }
 
 /** A textarea for YAML, with highlighting and problem markers. Tab moves focus as usual. */
-export function CodeField({ ref, text, marks, lines, label, placeholder, describedBy, onChange }: Props): ReactNode {
-  const rows = text.split("\n").length
+export function CodeField({
+  ref,
+  text,
+  marks,
+  lines,
+  label,
+  placeholder,
+  describedBy,
+  fits = false,
+  onChange,
+}: Props): ReactNode {
+  const wrapping = fits ? "whitespace-pre-wrap wrap-anywhere" : "whitespace-pre"
   return (
     <div
-      className="h-full overflow-auto bg-canvas font-mono text-small leading-[18px] [scrollbar-gutter:stable]"
+      className="h-full overflow-auto bg-canvas font-mono text-small leading-[18px] [font-variant-ligatures:none]"
       data-testid="plain-editor"
     >
-      <div className="grid min-h-full w-max min-w-full grid-cols-[auto_1fr]">
-        <Gutter rows={rows} marks={marks} />
-        <div className="relative py-2 pr-4">
+      <div className={`min-h-full min-w-full pl-10 ${fits ? "" : "grid w-max"}`}>
+        <div className="relative py-2 pr-2">
           {lines && <Tint first={lines[0]} last={lines[1]} />}
-          <pre aria-hidden="true" className="pointer-events-none relative min-h-[18px] text-small whitespace-pre">
-            {text.length <= colouredCharactersMax ? <Coloured text={text} /> : `${text}\n`}
-          </pre>
-          {marks.map((mark) => (
-            <Underline key={`${mark.line} ${mark.column} ${mark.message}`} mark={mark} />
-          ))}
+          <div
+            aria-hidden="true"
+            translate="no"
+            className={`pointer-events-none relative [counter-reset:line] ${wrapping}`}
+          >
+            {text.length <= colouredCharactersMax ? <Lines text={text} marks={marks} /> : `${text}\n`}
+          </div>
           <textarea
             ref={ref}
             value={text}
@@ -55,9 +68,9 @@ export function CodeField({ ref, text, marks, lines, label, placeholder, describ
             spellCheck={false}
             autoCapitalize="off"
             autoCorrect="off"
-            wrap="off"
+            wrap={fits ? "soft" : "off"}
             data-testid="editor-field"
-            className="absolute inset-0 size-full resize-none overflow-hidden bg-transparent py-2 pr-4 whitespace-pre text-transparent caret-text outline-none placeholder:text-muted focus-visible:outline-none"
+            className={`absolute inset-0 size-full resize-none overflow-hidden bg-transparent py-2 pr-2 text-transparent caret-text outline-none [font-variant-ligatures:none] placeholder:text-muted ${wrapping}`}
             onChange={(event) => onChange(event.currentTarget.value)}
           />
         </div>
@@ -79,9 +92,16 @@ function Tint({ first, last }: { readonly first: number; readonly last: number }
   return <div ref={tint} className="absolute inset-x-0 bg-accent/8 forced-colors:hidden" style={style} />
 }
 
-const Coloured = memo(function Coloured({ text }: { readonly text: string }) {
+const Lines = memo(function Lines({ text, marks }: Pick<Props, "text" | "marks">) {
+  const marksByLine = groupBy(marks, ({ line }) => String(line))
   return highlight(text).map((pieces, row) => (
-    <code key={row} className="block min-h-[18px]">
+    <code
+      key={row}
+      className="relative block min-h-[18px] [counter-increment:line] before:absolute before:right-full before:pr-3 before:whitespace-pre before:text-muted before:content-[counter(line)]"
+    >
+      {marksByLine.get(String(row + 1))?.map((mark) => (
+        <Underline key={`${mark.column} ${mark.message}`} mark={mark} />
+      ))}
       {pieces.map(({ type, text: piece }, i) => (
         <span key={i} className={tokenClasses[type]}>
           {piece}
@@ -96,26 +116,6 @@ const markColours: Readonly<Record<Mark["severity"], string>> = {
   warning: "text-not-ready",
   info: "text-accent",
 }
-
-const Gutter = memo(function Gutter({ rows, marks }: { readonly rows: number; readonly marks: readonly Mark[] }) {
-  const first = new Map([...marks].reverse().map((mark) => [mark.line, mark]))
-  return (
-    <div
-      aria-hidden="true"
-      className="sticky left-0 z-10 bg-canvas py-2 pr-2 pl-1 text-right text-tiny leading-[18px] text-muted select-none"
-    >
-      {Array.from({ length: rows }, (_, i) => {
-        const mark = first.get(i + 1)
-        return (
-          <div key={i} className="flex h-[18px] min-w-9 items-center justify-end gap-1">
-            {mark && <SeverityIcon severity={mark.severity} />}
-            {i + 1}
-          </div>
-        )
-      })}
-    </div>
-  )
-})
 
 /** The icon for a severity: a cross for an error, a triangle for a warning and a ring for a note. */
 export function SeverityIcon({ severity }: { readonly severity: Mark["severity"] }) {
@@ -144,15 +144,16 @@ export function SeverityIcon({ severity }: { readonly severity: Mark["severity"]
 }
 
 /** Underlines the text range of a problem. It is positioned in `ch` units, since the font is monospaced. */
-function Underline({ mark: { line, column, endColumn, severity } }: { readonly mark: Mark }) {
+function Underline({ mark: { column, endColumn, severity } }: { readonly mark: Mark }) {
   return (
     <span
       aria-hidden="true"
       className={`pointer-events-none absolute border-b-2 border-dotted ${markColours[severity]}`}
       style={{
-        top: 8 + (line - 1) * rowPixels,
+        top: 0,
         height: rowPixels - 1,
         left: `${column - 1}ch`,
+        maxWidth: `calc(100% - ${column - 1}ch)`,
         width: `${endColumn - column}ch`,
       }}
     />

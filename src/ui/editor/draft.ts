@@ -1,5 +1,6 @@
+import { createContext, use } from "react"
 import { useStore } from "zustand"
-import { createStore } from "zustand/vanilla"
+import { createStore, type StoreApi } from "zustand/vanilla"
 import { deployOperatorCommand, isJavaScriptFile, isOperatorFile } from "../../core/base/operator-file.ts"
 import type { Checked, EditorChoice } from "../../worker/protocol/protocol.ts"
 import { runLine } from "../engine/command-log.ts"
@@ -66,22 +67,34 @@ export interface Task {
 /** The prefix of the Apply button's commands. */
 export const applyCommand = "kubectl apply -f"
 
-export const draft = createStore<Draft>()(() => ({
-  text: "",
-  scratch: "",
-  tabs: [],
-  loaded: undefined,
-  path: undefined,
-  before: undefined,
-  refused: undefined,
-  checked: undefined,
-  marks: [],
-  applying: false,
-  task: undefined,
-  applied: undefined,
-}))
+export type DraftStore = StoreApi<Draft>
 
-export const useDraft = <T>(select: (state: Draft) => T): T => useStore(draft, select)
+export const createDraft = (text = "", path?: string): DraftStore =>
+  createStore<Draft>()(() => ({
+    text,
+    scratch: "",
+    tabs: [],
+    loaded: undefined,
+    path,
+    before: undefined,
+    refused: undefined,
+    checked: undefined,
+    marks: [],
+    applying: false,
+    task: undefined,
+    applied: undefined,
+  }))
+
+/** The text of the Editor pane. */
+export const draft = createDraft()
+
+/** The draft that the editor's components show. A manifest in a lesson provides its own. */
+export const DraftContext = createContext(draft)
+
+/** The draft that the user has worked on last, which is the one that the coach talks about. */
+export const activeDraft = createStore<{ readonly store: DraftStore }>()(() => ({ store: draft }))
+
+export const useDraft = <T>(select: (state: Draft) => T): T => useStore(use(DraftContext), select)
 
 /** Whether the text holds no object: it is empty, or nothing but comments and separators. */
 export const hasNoObjects = ({ text, checked }: Pick<Draft, "text" | "checked">): boolean =>
@@ -94,14 +107,14 @@ export const isScenario = ({ text, checked }: Pick<Draft, "text" | "checked">): 
   scenarioLine.test(text) || checked?.documents[0]?.kind === "Scenario"
 
 /** Sets the text. Every edit goes through here. */
-export function setDraftText(text: string): void {
-  const { text: current, task, path, tabs } = draft.getState()
+export function setDraftText(text: string, store = draft): void {
+  const { text: current, task, path, tabs } = store.getState()
   if (text === current) return
   const buffer =
     path === undefined
       ? { scratch: text, before: undefined }
       : { tabs: tabs.map((tab) => (tab.path === path ? { ...tab, text } : tab)) }
-  draft.setState({ text, refused: undefined, checked: undefined, ...(!task && buffer) })
+  store.setState({ text, refused: undefined, checked: undefined, ...(!task && buffer) })
 }
 
 /** State to merge into the draft to clear the validation and Apply results of the previous text. */
@@ -163,18 +176,19 @@ export function restorePreviousText(): void {
  * deployed. Any other file that is no manifest is only saved. Does nothing during another Apply, while a terminal command waits for an edit, or if the text has no
  * objects.
  */
-export async function applyDraft(): Promise<void> {
-  const { text, applying, task, path } = draft.getState()
-  if (applying || task || hasNoObjects(draft.getState())) return
-  if (path !== undefined && isOnlySaved(draft.getState())) {
+export async function applyDraft(store = draft): Promise<void> {
+  const { text, applying, task, path } = store.getState()
+  if (applying || task || hasNoObjects(store.getState())) return
+  if (path !== undefined && isOnlySaved(store.getState())) {
     await writeFile(path, text)
     return
   }
-  draft.setState({ applying: true, applied: undefined })
+  activeDraft.setState({ store })
+  store.setState({ applying: true, applied: undefined })
   const finished = await (path === undefined ? runLine(`${applyCommand} -`, text) : applyFile(path, text))
-  draft.setState({ applying: false, applied: finished && { text, finished } })
+  store.setState({ applying: false, applied: finished && { text, finished } })
   world.subscribe(forgetApplied)
-  await validate()
+  await validate(store)
 }
 
 async function applyFile(path: string, text: string): Promise<CommandResult | undefined> {
@@ -189,7 +203,8 @@ async function applyFile(path: string, text: string): Promise<CommandResult | un
  * every Apply is safe, because the store keeps a listener only once.
  */
 function forgetApplied({ now }: World, before: World): void {
-  if (now < before.now) draft.setState({ applied: undefined })
+  if (now >= before.now) return
+  for (const store of [draft, activeDraft.getState().store]) store.setState({ applied: undefined })
 }
 
 /** The server's result for each document, as long as the text is the one that was applied. */
@@ -203,31 +218,31 @@ function outcomes({ text, applied }: Draft): Outcomes {
 export const isUnaided = ({ exam }: World): boolean => exam !== undefined
 
 /** Has the engine validate the text, and marks the problems. A result for outdated text is ignored. */
-async function validate(): Promise<void> {
-  const { text } = draft.getState()
-  if (isUnaided(world.getState())) return draft.setState({ checked: undefined, marks: [] })
-  if (isJavaScript(draft.getState())) {
+async function validate(store: DraftStore): Promise<void> {
+  const { text } = store.getState()
+  if (isUnaided(world.getState())) return store.setState({ checked: undefined, marks: [] })
+  if (isJavaScript(store.getState())) {
     const { syntaxMarks } = await import("./javascript-syntax.ts")
-    if (draft.getState().text === text) draft.setState({ checked: undefined, marks: syntaxMarks(text) })
+    if (store.getState().text === text) store.setState({ checked: undefined, marks: syntaxMarks(text) })
     return
   }
-  const role = roleOf(draft.getState())
+  const role = roleOf(store.getState())
   if (text.trim() === "" || (role !== "manifest" && role !== "data"))
-    return draft.setState({ checked: undefined, marks: [] })
+    return store.setState({ checked: undefined, marks: [] })
   const checked = await check(
     text,
     scenarioLine.test(text) ? (await import("../course/scenario-files.ts")).scenarioFiles() : undefined,
   )
   if (checked === undefined) return
   const { createFieldLocator } = await import("./field-locator.ts")
-  const state = draft.getState()
+  const state = store.getState()
   if (state.text !== text) return
   if (role === "data")
-    draft.setState({
+    store.setState({
       checked: undefined,
       marks: marksOf({ ...checked, documents: [] }, new Map(), createFieldLocator(text)),
     })
-  else draft.setState({ checked, marks: marksOf(checked, outcomes(state), createFieldLocator(text)) })
+  else store.setState({ checked, marks: marksOf(checked, outcomes(state), createFieldLocator(text)) })
 }
 
 /** Whether the editor holds a manifest, as opposed to a script or other text that it cannot validate. */
@@ -253,14 +268,14 @@ export const isPlaceholder = (scratch: string): boolean => scratch.trim() === ""
 const validateAfterMillis = 250
 
 /** Validates the text while it is edited, and returns the cleanup. */
-export function watchDraft(): () => void {
+export function watchDraft(store = draft): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   const schedule = (): void => {
     clearTimeout(timer)
-    timer = setTimeout(() => void validate(), validateAfterMillis)
+    timer = setTimeout(() => void validate(store), validateAfterMillis)
   }
   const stops = [
-    draft.subscribe((state, before) => {
+    store.subscribe((state, before) => {
       if ((["text", "path", "task"] as const).some((field) => state[field] !== before[field])) schedule()
     }),
     // Validate again when a cluster is opened, because opening one cancels a validation in progress.
@@ -268,7 +283,7 @@ export function watchDraft(): () => void {
       if ((state.booted && state.booted !== before.booted) || isUnaided(state) !== isUnaided(before)) schedule()
     }),
   ]
-  void validate()
+  void validate(store)
   return () => {
     clearTimeout(timer)
     for (const stop of stops) stop()

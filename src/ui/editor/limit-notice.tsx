@@ -1,11 +1,13 @@
+import { use } from "react"
 import { useText } from "../text.ts"
-import { draft, useDraft } from "./draft.ts"
+import { DraftContext, useDraft } from "./draft.ts"
 import { bytesMax, documentsMax, megabytes } from "./limits.ts"
 import { Button } from "../widgets/button.tsx"
 
 /** Reports that a text was rejected for its size, and that the current text is unchanged. */
 export function LimitNotice() {
   const t = useText()
+  const store = use(DraftContext)
   const refused = useDraft((state) => state.refused)
   if (!refused) return null
   const text =
@@ -21,7 +23,7 @@ export function LimitNotice() {
       <p className="min-w-0 flex-1">
         <strong className="font-semibold">{t("editor>tooMuch>title")}.</strong> {text}
       </p>
-      <Button variant="secondary" className="shrink-0" onClick={() => draft.setState({ refused: undefined })}>
+      <Button variant="secondary" className="shrink-0" onClick={() => store.setState({ refused: undefined })}>
         {t("editor>tooMuch>dismiss")}
       </Button>
     </div>

@@ -1,16 +1,23 @@
-import { useEffect, useRef, type ReactNode } from "react"
+import { use, useEffect, useRef, type ReactNode } from "react"
 import { useText } from "../text.ts"
 import { CodeField, showLine } from "./code-field.tsx"
-import { useDraft, setDraftText } from "./draft.ts"
+import { DraftContext, useDraft, setDraftText } from "./draft.ts"
 import { onReveal } from "./reveal.ts"
 
 /** Stands in for the full editor (Monaco). It is available immediately, and is the only editor on small screens. */
-export function PlainEditor(): ReactNode {
+export function PlainEditor({
+  problemsId,
+  fits = false,
+}: {
+  readonly problemsId: string
+  readonly fits?: boolean
+}): ReactNode {
   const t = useText()
+  const store = use(DraftContext)
   const text = useDraft((state) => state.text)
   const marks = useDraft((state) => state.marks)
   const field = useRef<HTMLTextAreaElement>(null)
-  useEffect(() => onReveal((line, column) => showLine(field.current, line, column)), [])
+  useEffect(() => onReveal((line, column) => showLine(field.current, line, column), store), [store])
   return (
     <CodeField
       ref={field}
@@ -18,8 +25,9 @@ export function PlainEditor(): ReactNode {
       marks={marks}
       label={t("editor>label")}
       placeholder={t("editor>empty")}
-      describedBy="editor-problems"
-      onChange={setDraftText}
+      describedBy={problemsId}
+      fits={fits}
+      onChange={(next) => setDraftText(next, store)}
     />
   )
 }

@@ -1,11 +1,11 @@
 import { Check } from "lucide-react"
-import { useRef } from "react"
+import { use, useRef } from "react"
 import { gapWords, topicOfField } from "../../core/base/manual-topics.ts"
 import { ManualLink } from "../widgets/manual-link.tsx"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
-import { isManifest, isScenario, useDraft } from "./draft.ts"
+import { DraftContext, isManifest, isScenario, useDraft } from "./draft.ts"
 import { SeverityIcon } from "./code-field.tsx"
 import { reveal } from "./reveal.ts"
 import { groupMarks, type MarkGroup } from "./group-marks.ts"
@@ -14,20 +14,20 @@ import { groupMarks, type MarkGroup } from "./group-marks.ts"
 const shownMax = 50
 
 /** The list of problems in the text. Each links to its line. */
-export function Problems({ compact }: { readonly compact: boolean }) {
+export function Problems({ id, hasSummary = true }: { readonly id: string; readonly hasSummary?: boolean }) {
   const marks = useDraft((state) => state.marks)
-  const isValidated = useDraft(isManifest)
+  const isValidated = useDraft(isManifest) && hasSummary
   if (!isValidated && marks.length === 0) return null
   return (
     <div
-      id="editor-problems"
+      id={id}
       aria-live="polite"
       className="shrink-0 border-t border-line bg-surface text-small"
       data-testid="problems"
     >
       {isValidated && <Summary />}
       {marks.length > 0 && (
-        <ul className={`overflow-y-auto ${isValidated ? "pb-1" : "py-1"} ${compact ? "max-h-16" : "max-h-[16vh]"}`}>
+        <ul className={`overflow-y-auto ${isValidated ? "pb-1" : "py-1"} max-h-[16vh] compact:max-h-16`}>
           {groupMarks(marks)
             .slice(0, shownMax)
             .map((group) => (
@@ -46,12 +46,13 @@ export function Problems({ compact }: { readonly compact: boolean }) {
 function Problem({ group }: { readonly group: MarkGroup }) {
   const t = useText()
   const hasCoach = useSettings(({ coach }) => coach)
+  const store = use(DraftContext)
   const clicks = useRef(0)
   const [first] = group
   const message = group.length > 1 ? first.note : first.message
   const revealNext = (): void => {
     const { line, column } = group[clicks.current++ % group.length] ?? first
-    reveal(line, column)
+    reveal(line, column, store)
   }
   return (
     <li className="flex items-start">

@@ -1,9 +1,10 @@
 import { X } from "lucide-react"
+import { use } from "react"
 import { togglePlaying } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { Press, Strip } from "../widgets/strip.tsx"
-import { draft, useDraft } from "./draft.ts"
+import { DraftContext, useDraft } from "./draft.ts"
 
 /**
  * Shows the output of the last Apply. If an Apply is waiting because the simulation is paused, says so and offers a
@@ -11,6 +12,7 @@ import { draft, useDraft } from "./draft.ts"
  */
 export function Result() {
   const t = useText()
+  const store = use(DraftContext)
   const applied = useDraft((state) => state.applied)
   const isApplying = useDraft((state) => state.applying)
   const isPaused = useWorld((state) => !state.playing && !state.skipping)
@@ -34,7 +36,7 @@ export function Result() {
           aria-label={t("editor>result>dismiss")}
           title={t("editor>result>dismiss")}
           className="inline-flex size-6 items-center justify-center rounded text-muted hover:bg-hover hover:text-text"
-          onClick={() => draft.setState({ applied: undefined })}
+          onClick={() => store.setState({ applied: undefined })}
         >
           <X size={14} aria-hidden="true" />
         </button>

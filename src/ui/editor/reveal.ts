@@ -1,16 +1,18 @@
+import { draft, type DraftStore } from "./draft.ts"
+
 type Reveal = (line: number, column: number) => void
 
-const listeners = new Set<Reveal>()
+const listeners = new Map<Reveal, DraftStore>()
 
 /** Subscribes the open editor to requests to show a position in the text. */
-export function onReveal(listener: Reveal): () => void {
-  listeners.add(listener)
+export function onReveal(listener: Reveal, store: DraftStore): () => void {
+  listeners.set(listener, store)
   return () => listeners.delete(listener)
 }
 
 /** Moves the cursor to a position in the text and scrolls it into view. */
-export function reveal(line: number, column: number): void {
-  for (const listener of listeners) listener(line, column)
+export function reveal(line: number, column: number, store = draft): void {
+  for (const [listener, shown] of listeners) if (shown === store) listener(line, column)
 }
 
 /**

@@ -10,6 +10,7 @@ import { focusEditor } from "./reveal.ts"
 import { cancelTask, finishTask, saveTask, tabsWithTask } from "./task.ts"
 import { toggleVimKeys, useOffersVim, useVimKeys } from "./vim/preference.ts"
 import { Button } from "../widgets/button.tsx"
+import { PaneButtons } from "../widgets/pane-bar.tsx"
 
 /**
  * Shown while a terminal command, such as `kubectl edit`, waits for the editor's text. It names the file and has the
@@ -23,10 +24,10 @@ export function TaskBar() {
   return (
     <section
       aria-label={t("terminal>task>title", { name: task.name })}
-      className="flex shrink-0 flex-wrap items-center gap-2 border-b border-line bg-hover px-3 py-1.5 text-small"
+      className="flex shrink-0 flex-wrap items-center gap-1 border-b border-line bg-surface py-1 pr-1.5 pl-3 text-small"
       data-testid="task"
     >
-      <p className="min-w-0 grow basis-40 wrap-anywhere">{t("terminal>task>title", { name: task.name })}</p>
+      <p className="min-w-0 grow basis-28 wrap-anywhere">{t("terminal>task>title", { name: task.name })}</p>
       <FileInput ref={picker} onFiles={([file]) => upload(file)} data-testid="task-file" />
       <Button variant="secondary" onClick={() => picker.current?.click()} data-testid="task-upload">
         {t("terminal>task>upload")}
@@ -43,6 +44,7 @@ export function TaskBar() {
       >
         {t("terminal>task>save")}
       </Button>
+      <PaneButtons pane="editor" isClosable={false} />
       {task.editor.file === "unwritable" && (
         <p role="alert" className="w-full text-failed">
           {t("terminal>task>unwritable")}

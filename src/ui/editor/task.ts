@@ -1,11 +1,12 @@
 import type { EditorChoice } from "../../worker/protocol/protocol.ts"
-import { showTab } from "../state/settings.ts"
+import { closePane, settings, showTab } from "../state/settings.ts"
 import { openTerminal } from "../engine/terminal-tabs.ts"
 import { bufferText, draft, noFeedback, type Draft, type Task } from "./draft.ts"
 import { focusEditor } from "./reveal.ts"
 import { baseName } from "../../core/base/base-name.ts"
 import { scratchPath, withCopy } from "./files/copies.ts"
 import { resolvePath } from "./files/paths.ts"
+import { isTabShown } from "../state/panes.ts"
 
 let latestId = 0
 
@@ -23,9 +24,11 @@ export function editText(
   let end: (result: string | null) => void = () => {}
   const result = new Promise<string | null>((resolve) => (end = resolve))
   draft.getState().task?.interrupt()
+  const wasOpen = isTabShown(settings.getState(), "editor")
   const done = (edited: string | null): void => {
     if (draft.getState().task?.done !== done) return
     draft.setState({ ...noFeedback, task: undefined, text: bufferText(draft.getState()) })
+    if (!wasOpen) closePane("editor")
     end(edited)
   }
   const interrupt = (): void => {

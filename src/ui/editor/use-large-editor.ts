@@ -1,5 +1,4 @@
 import { useEffect, useState } from "react"
-import { draft } from "./draft.ts"
 import type { MonacoEditor } from "./monaco/monaco-editor.tsx"
 
 type Large = typeof MonacoEditor
@@ -44,14 +43,15 @@ function pauseInWriting(): Promise<void> {
   return new Promise((resolve) => {
     if (cursorOf(document.activeElement) === undefined) return resolve()
     const done = (): void => {
-      stop()
+      removeEventListener("input", postpone)
       resolve()
     }
     let timer = setTimeout(done, pauseMillis)
-    const stop = draft.subscribe(() => {
+    const postpone = (): void => {
       clearTimeout(timer)
       timer = setTimeout(done, pauseMillis)
-    })
+    }
+    addEventListener("input", postpone)
   })
 }
 

@@ -1,16 +1,21 @@
 import { ExternalLink, RotateCcw } from "lucide-react"
+import type { ReactNode } from "react"
 import { Announcer } from "../layout/announcer.tsx"
-import { CompactMain } from "../layout/compact-main.tsx"
+import { EmbeddedMain } from "./main.tsx"
 import { useWorld } from "../engine/world.ts"
-import { Clock, HelpButton, Title } from "../layout/header.tsx"
-import { packageHost } from "../state/package-host.ts"
-import { useSettings, type Tab } from "../state/settings.ts"
+import { Clock, Header as PageHeader, Title } from "../layout/header.tsx"
+import { useSettings } from "../state/settings.ts"
+import type { Tab } from "../state/panes.ts"
 import { useText } from "../text.ts"
 import { Timeline } from "../timeline/timeline.tsx"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { Tips } from "../widgets/tips.tsx"
 import { Dialogs } from "../layout/dialogs.tsx"
-import { PackageMain } from "./package/layout.tsx"
+import { packageHost } from "../state/package-host.ts"
+import { Workspace } from "../layout/workspace.tsx"
+import { PageButton } from "../controls/page-button.tsx"
+import { pageActions } from "../controls/page-actions.ts"
+import { PlayButton, UnusualSpeed } from "../timeline/playback.tsx"
 
 interface Props {
   readonly panes: readonly Tab[]
@@ -22,19 +27,35 @@ interface Props {
   readonly openInNewTab: (() => void) | undefined
 }
 
-/** The embedded page: the diagram, the timeline, and the panes that its author chose. */
+/** The embedded page: the diagram, the timeline, and the panes that its author chose. A SCORM package has the site's layout. */
 export function EmbeddedApp({ panes, hasHint, reset, openInNewTab }: Props) {
-  // Also show a pane that the user opens, even if the author left it out, unless the author chose no panes at all.
   const sheet = useSettings((state) => state.sheet)
-  const tabs = panes.length === 0 || panes.includes(sheet) ? panes : [...panes, sheet]
   return (
     <div data-layout="compact" className="flex h-full flex-col">
-      <Header reset={reset} openInNewTab={openInNewTab} />
-      {packageHost ? <PackageMain /> : <CompactMain tabs={tabs} hasHint={hasHint} />}
-      {/* The time controls take two rows on a phone, which a docked terminal cannot spare. */}
-      <div className={sheet === "terminal" ? "[@media(max-width:560px)_and_(max-height:559px)]:hidden" : ""}>
-        <Timeline />
-      </div>
+      {packageHost ? (
+        <>
+          <PageHeader>
+            <ResetButton reset={reset} />
+          </PageHeader>
+          <Workspace />
+        </>
+      ) : (
+        <>
+          <Header reset={reset} openInNewTab={openInNewTab} />
+          <EmbeddedMain panes={panes} hasHint={hasHint} />
+          {/* The time controls take two rows on a phone, which a docked terminal cannot spare. */}
+          <div className={sheet === "terminal" ? "[@media(max-width:560px)_and_(max-height:559px)]:hidden" : ""}>
+            <Timeline
+              playback={
+                <>
+                  <PlayButton />
+                  <UnusualSpeed />
+                </>
+              }
+            />
+          </div>
+        </>
+      )}
       <Dialogs />
       <Announcer />
       <Tips />
@@ -50,26 +71,27 @@ function Header({ reset, openInNewTab }: Pick<Props, "reset" | "openInNewTab">) 
       <Title />
       <Clock />
       <div className="ml-auto flex items-center gap-0.5">
-        <IconButton
-          icon={RotateCcw}
-          label={t("embedded>reset")}
-          disabled={!ready}
-          onClick={reset}
-          className="size-7"
-          data-testid="reset"
-        />
+        <ResetButton reset={reset} />
         {openInNewTab && (
           <IconButton
             icon={ExternalLink}
             label={t("embedded>away")}
             disabled={!ready}
             onClick={openInNewTab}
-            className="size-7"
+
             data-testid="leave"
           />
         )}
-        <HelpButton />
+        <PageButton action={pageActions.help} data-testid="help" />
       </div>
     </header>
+  )
+}
+
+function ResetButton({ reset }: Pick<Props, "reset">): ReactNode {
+  const t = useText()
+  const isReady = useWorld(({ booted }) => booted !== undefined)
+  return (
+    <IconButton icon={RotateCcw} label={t("embedded>reset")} disabled={!isReady} onClick={reset} data-testid="reset" />
   )
 }

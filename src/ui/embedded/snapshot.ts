@@ -4,7 +4,8 @@ import { diagramView, showView } from "../state/diagram-view.ts"
 import { bufferText, draft, type Draft } from "../editor/draft.ts"
 import { newName, save } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
-import { settings, type Tab } from "../state/settings.ts"
+import { settings } from "../state/settings.ts"
+import type { Tab } from "../state/panes.ts"
 import type { Session as TerminalSession, SessionSnapshot } from "../terminal/session.ts"
 import { terminalTabs } from "../engine/terminal-tabs.ts"
 import type { EmbedOptions } from "./address.ts"
@@ -25,7 +26,7 @@ export interface Session {
   readonly speed: number
   readonly editor: Pick<Draft, "text" | "scratch" | "tabs" | "path">
   readonly terminal: SessionSnapshot
-  readonly sheet: Tab
+  readonly sheet: Tab | "diagram"
   readonly selection: string | undefined
   readonly view: DiagramView
   readonly changedFiles: readonly string[]

@@ -36,6 +36,8 @@ import { playInLoop } from "./playback.ts"
 import { markUsed, takeSnapshot, type Snapshot } from "./snapshot.ts"
 import { applyNow, openFromOptions, seekTo } from "./world.ts"
 import { keepDraft } from "../editor/keep-draft.ts"
+import { packageHost } from "../state/package-host.ts"
+import { arrangePanesByActivity } from "../layout/arrange.ts"
 
 /** Starts an embedded cluster with the options in the frame's URL. */
 export async function startEmbed(handle: EngineHandle): Promise<void> {
@@ -49,6 +51,7 @@ export async function startEmbed(handle: EngineHandle): Promise<void> {
       ? await requestFromElement<Snapshot | undefined>(host, { type: "snapshot/restore" })
       : undefined
   settings.setState({ theme: options.theme, ...(options.panes[0] && { sheet: options.panes[0] }) })
+  if (packageHost) arrangePanesByActivity()
   startMessages()
   keepDraft()
   document.documentElement.lang = setLanguage(options.language)

@@ -13,14 +13,14 @@ test("shows the editor with the error if a manifest is too large or is refused",
   connect(engine.handle)
   world.setState({ booted: {} as never })
   for (const manifest of ["x".repeat(1_000_001), "---\n".repeat(1_000)]) {
-    settings.setState({ sheet: "events", panel: "details" })
+    settings.setState({ sheet: "events" })
     draft.setState({ refused: undefined })
     void applyText(manifest)
     await expect.poll(() => settings.getState()).toMatchObject({ panel: "editor" })
     expect(draft.getState().refused).toBeDefined()
   }
   expect(engine.requests.filter(({ type }) => type === "run")).toEqual([])
-  settings.setState({ sheet: "events", panel: "details" })
+  settings.setState({ sheet: "events" })
   void applyText("kind: {")
   const request = await vi.waitUntil(() => engine.requests.find((each) => each.type === "run"))
   engine.respond({ type: "output", outputs: [{ type: "terminal/end", run: request.run, exit: 1 }] })

@@ -4,7 +4,7 @@ import type { EngineHandle } from "../../worker/protocol/protocol.ts"
 import { App } from "../layout/app.tsx"
 import { showView } from "../state/diagram-view.ts"
 import { connect } from "../engine/connection.ts"
-import { ExamGate } from "../layout/exam-gate.tsx"
+import { ScenarioGate } from "../layout/scenario-gate.tsx"
 import { Grading } from "../grading/index.tsx"
 import { setLanguage } from "../../messages/format.ts"
 import { startMessages } from "../text.ts"
@@ -19,7 +19,7 @@ import { Quiz } from "../quiz/index.tsx"
 import { listenForShortcuts } from "../controls/shortcuts.ts"
 import { prefetchComponents } from "../lazy.tsx"
 import { takeScenarioLink } from "../state/scenario-link.ts"
-import { settings } from "../state/settings.ts"
+import { arrangePanesByActivity } from "../layout/arrange.ts"
 import { syncTheme } from "../state/theme.ts"
 import { tolerateTranslator } from "../platform/translator.ts"
 import { confirmLeavingExam } from "../site/confirm-leaving.ts"
@@ -36,9 +36,7 @@ export function startPage(handle: EngineHandle, claimed: Promise<SavedCluster | 
   document.documentElement.lang = setLanguage(navigator.language)
   syncTheme()
   tolerateTranslator()
-  // On a small screen, start with the terminal tab open, unless the window is so short that the terminal would leave no
-  // room for the diagram.
-  if (matchMedia("(min-height: 560px)").matches) settings.setState({ sheet: "terminal" })
+  arrangePanesByActivity()
   showView(new URLSearchParams(location.search).get("view"))
   takeScenarioLink()
   listenForShortcuts()
@@ -52,9 +50,9 @@ export function startPage(handle: EngineHandle, claimed: Promise<SavedCluster | 
   createRoot(root).render(
     <StrictMode>
       <PageGate>
-        <ExamGate>
+        <ScenarioGate>
           <App />
-        </ExamGate>
+        </ScenarioGate>
       </PageGate>
       <Grading />
       <Quiz />

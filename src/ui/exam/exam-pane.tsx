@@ -41,7 +41,7 @@ export function ExamPane({ exam }: { readonly exam: ExamView }): ReactNode {
       ref={pane}
       tabIndex={-1}
       aria-label={t("exam>title")}
-      className="grid h-full grid-cols-1 content-start gap-4 overflow-y-auto bg-surface p-4 text-[13.5px] leading-[21px] wrap-anywhere"
+      className="grid h-full grid-cols-1 content-start gap-4 overflow-y-auto lesson-text p-4 wrap-anywhere"
       data-testid="exam"
     >
       <div>

@@ -4,6 +4,7 @@ import { lazyComponent } from "../lazy.tsx"
 import { useText } from "../text.ts"
 import { useSettings } from "../state/settings.ts"
 import { MenuButton } from "../widgets/menu-button.tsx"
+import { barButton } from "../widgets/bar-button.tsx"
 
 const NamespacesMenu = lazyComponent(async () => (await import("./namespaces-menu.tsx")).NamespacesMenu)
 
@@ -24,13 +25,13 @@ export function NamespaceFilter({ testId = "namespaces" }: { readonly testId?: s
   return (
     <MenuButton
       menu={NamespacesMenu}
-      className="inline-flex shrink-0 items-center gap-1 rounded-card border border-line px-2 py-[3px] text-small hover:bg-hover compact:px-1.5"
+      className={`${barButton} text-muted`}
       aria-label={`${t("filter>namespaces")}: ${words}`}
       title={t("filter>namespaces")}
       data-testid={testId}
     >
       <Boxes size={13} strokeWidth={1.75} aria-hidden="true" className="text-muted" />
-      <span className="compact:hidden">{words}</span>
+      <span className="@max-[800px]/diagram:hidden compact:hidden">{words}</span>
       <ChevronDown size={13} aria-hidden="true" className="text-muted" />
     </MenuButton>
   )

@@ -1,22 +1,23 @@
+import type { ReactNode } from "react"
 import { useWorld } from "../engine/world.ts"
 import { settings, useSettings } from "../state/settings.ts"
 import { Choice, Menu } from "../widgets/menu.tsx"
 import type { MenuProps } from "../widgets/menu-button.tsx"
 
-export function NamespacesMenu(props: MenuProps) {
+export function NamespaceItems(): ReactNode {
   const hidden = useSettings((state) => state.hiddenNamespaces)
   const namespaces = useWorld(({ ofPlural }) => ofPlural.get("namespaces"))
   const toggle = (name: string, show: boolean): void =>
     settings.setState({ hiddenNamespaces: show ? hidden.filter((each) => each !== name) : [...hidden, name] })
   return (
-    <Menu {...props} className="min-w-44">
+    <>
       {(namespaces?.values() ?? []).map(({ name }) => (
         <Choice key={name} on={!hidden.includes(name)} change={(show) => toggle(name, show)}>
           {name}
           <Count namespace={name} />
         </Choice>
       ))}
-    </Menu>
+    </>
   )
 }
 
@@ -28,3 +29,9 @@ function Count({ namespace }: { readonly namespace: string }) {
   const count = useWorld(({ pods }) => pods.keys(prefix, `pods/${namespace}0`).length)
   return <span className="ml-auto pl-4 font-mono text-tiny text-muted">{count > 0 && count}</span>
 }
+
+export const NamespacesMenu = (props: MenuProps): ReactNode => (
+  <Menu {...props} className="min-w-44">
+    <NamespaceItems />
+  </Menu>
+)

@@ -4,10 +4,10 @@ import { knowledgeLevels } from "../../worker/protocol/knowledge.ts"
 import { useWorld } from "../engine/world.ts"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
-import { MenuHeading, RadioChoice } from "../widgets/menu.tsx"
+import { RadioChoice, Submenu } from "../widgets/menu.tsx"
 import { chooseKnowledge, useKnowledge } from "./level.ts"
 
-/** The levels of knowledge, as a section of a menu. A scenario that names a level allows only that and higher ones. */
+/** The levels of knowledge, as a submenu. A scenario that names a level allows only that and higher ones. */
 export function KnowledgeChoice(): ReactNode {
   const t = useText()
   const level = useKnowledge()
@@ -16,8 +16,7 @@ export function KnowledgeChoice(): ReactNode {
   const isFixed = useWorld(({ exam, scenarioRun }) => exam !== undefined || scenarioRun?.asksCause === true)
   if (isLive || isFixed) return null
   return (
-    <>
-      <MenuHeading>{t("knowledge>title")}</MenuHeading>
+    <Submenu id="knowledge-menu" name={t("knowledge>title")}>
       <Dropdown.RadioGroup value={level} aria-label={t("knowledge>title")}>
         {knowledgeLevels
           .slice(knowledgeLevels.indexOf(lowest))
@@ -33,6 +32,6 @@ export function KnowledgeChoice(): ReactNode {
             </RadioChoice>
           ))}
       </Dropdown.RadioGroup>
-    </>
+    </Submenu>
   )
 }

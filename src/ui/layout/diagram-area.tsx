@@ -1,6 +1,5 @@
 import { CommandToast } from "./command-toast.tsx"
 import { Diagram } from "../diagram/diagram.tsx"
-import { useDiagramView } from "../state/diagram-view.ts"
 import { useWorld } from "../engine/world.ts"
 import { Failure, Refusal } from "./failure.tsx"
 import { SavedClusterNotice, OpeningProgress } from "../saved-work/notice.tsx"
@@ -11,18 +10,12 @@ import { UndoToast } from "../timeline/undo-toast.tsx"
 import { LectureStage } from "../lecture/index.tsx"
 import { Waiting } from "../widgets/waiting.tsx"
 import { KnowledgeBar } from "../knowledge/knowledge-bar.tsx"
-
-/**
- * Classes that move the notices, in a wide pane, onto the empty end of the tab bar below the diagram, so that they hide
- * none of the diagram.
- */
-const onDockTabs = "@min-[620px]:right-11 @min-[620px]:-bottom-8 @min-[620px]:left-[336px]"
+import { NoticesSlot } from "../widgets/slot.tsx"
 
 /** The diagram, with its banners and notices. */
-export function DiagramArea({ isAboveDock = false }: { readonly isAboveDock?: boolean }) {
-  const isPresenting = useDiagramView(({ presenting }) => presenting)
+export function DiagramArea() {
   return (
-    <div className="flex size-full flex-col" data-diagram-area>
+    <div className="relative flex size-full flex-col" data-diagram-area>
       <div className="contents" data-outside-lecture>
         <HistoryBanner />
         <SavedClusterNotice />
@@ -36,11 +29,8 @@ export function DiagramArea({ isAboveDock = false }: { readonly isAboveDock?: bo
         </div>
         <Failure />
       </div>
-      {/* Notices lie on the caption or the tab bar. In the compact layout they take the caption's place. */}
-      <div className="@container pointer-events-none relative z-30" data-notices data-no-export>
-        <div
-          className={`absolute right-3 bottom-px left-3 flex flex-col items-end compact:static compact:px-1 ${isAboveDock && !isPresenting ? onDockTabs : ""}`}
-        >
+      <NoticesSlot.Content fallbackClassName="notices inset-x-2 bottom-0.5">
+        <div className="contents" data-notices data-no-export>
           <OpeningProgress />
           <div className="contents" data-outside-lecture>
             <ForkToast />
@@ -49,7 +39,7 @@ export function DiagramArea({ isAboveDock = false }: { readonly isAboveDock?: bo
           <CommandToast />
           <Refusal />
         </div>
-      </div>
+      </NoticesSlot.Content>
       <LectureStage />
     </div>
   )

@@ -1,123 +1,117 @@
-import { Globe, PenLine } from "lucide-react"
-import { useState, type ReactNode } from "react"
+import { Server } from "lucide-react"
+import { useEffect, type ReactNode } from "react"
 import type { ExamView } from "../../worker/protocol/grading.ts"
 import { BrowserTab } from "../browser/index.tsx"
-import { EventLines } from "../dock/event-lines.tsx"
+import { Dock } from "../dock/dock.tsx"
 import { Editor } from "../dock/editor-pane.tsx"
-import { focusEditor } from "../editor/reveal.ts"
+import { openNodeShell } from "../engine/terminal-tabs.ts"
 import { useWorld } from "../engine/world.ts"
 import { useSavedClusters } from "../saved-clusters/state.ts"
-import { SavedClusterNotice, OpeningProgress } from "../saved-work/notice.tsx"
+import { OpeningProgress, SavedClusterNotice } from "../saved-work/notice.tsx"
+import { isTabShown } from "../state/panes.ts"
+import { revealTab, useSettings } from "../state/settings.ts"
+import { useIsPhone } from "../state/use-compact.ts"
+import { useText } from "../text.ts"
+import { PlayButton } from "../timeline/playback.tsx"
+import { Timeline } from "../timeline/timeline.tsx"
+import { BarMenu } from "../widgets/bar-button.tsx"
+import type { MenuProps } from "../widgets/menu-button.tsx"
+import { MenuItems } from "../widgets/menu-items.tsx"
+import { Menu } from "../widgets/menu.tsx"
+import { MaximizeButton } from "../widgets/pane-bar.tsx"
+import { Tips } from "../widgets/tips.tsx"
 import { Dialogs } from "./dialogs.tsx"
 import { Failure, Refusal } from "./failure.tsx"
-import { Clock, Title } from "./header.tsx"
-import { showTab, useSettings } from "../state/settings.ts"
-import { openNodeShell } from "../engine/terminal-tabs.ts"
-import { Terminal } from "../dock/terminal-pane.tsx"
-import { useText } from "../text.ts"
-import { Timeline } from "../timeline/timeline.tsx"
-import { Tips } from "../widgets/tips.tsx"
-import { ExamPane } from "../exam/exam-pane.tsx"
-import { Button } from "../widgets/button.tsx"
+import { Clock, HeaderBar, ToolToggle } from "./header.tsx"
+import { Pane, useIsOpen } from "./pane.tsx"
+import { PhoneWorkspace } from "./phone-workspace.tsx"
+import { Split } from "./split.tsx"
+import { TaskPane } from "./task-pane.tsx"
 
-/** The task, the terminal and, on request, the editor and the browser: side by side, or stacked on a narrow screen. */
+/** The page without its stage: the terminal has the full height, with the editor and the browser beside it. */
 export function ExamLayout({ exam }: { readonly exam: ExamView }): ReactNode {
   const t = useText()
-  const isMaximized = useSettings(({ editorMaximized }) => editorMaximized)
-  const paneWidth = useWorld(({ scenarioRun }) => (scenarioRun?.taskList ? "md:w-80 xl:w-96" : "md:w-72"))
+  const isPhone = useIsPhone()
+  const hasEvents = exam.allowed.includes("narration")
   // A command typed during the replay would start a branch without the later work.
   const isReplaying = useSavedClusters(({ until }) => until !== undefined)
-  const [isEditorPinned, setEditorPinned] = useState(false)
-  // Commands such as vi and kubectl edit show the editor until they end.
-  const showsEditor = useSettings(({ sheet }) => sheet === "editor") || isEditorPinned
-  const showsBrowser = useSettings(({ sheet }) => sheet === "browser")
-  const toggleEditor = (): void => {
-    setEditorPinned(!showsEditor)
-    if (showsEditor) showTab("terminal")
-    else focusEditor()
-  }
+  useEffect(() => {
+    if (hasEvents) revealTab("events")
+    revealTab("terminal")
+  }, [hasEvents])
   return (
-    <div className="flex h-full flex-col bg-surface" data-testid="exam-layout">
-      <header className="flex h-10 shrink-0 items-center gap-3 border-b border-line px-3">
-        <Title />
-        <div className="shrink-0 max-xl:hidden">
-          <Clock />
-        </div>
-        <NodeShells />
-        <Button
-          icon={PenLine}
-          variant={showsEditor ? "primary" : "secondary"}
-          aria-pressed={showsEditor}
-          className="shrink-0"
-          onClick={toggleEditor}
-        >
-          {t("dock>editor")}
-        </Button>
-        <Button
-          icon={Globe}
-          variant={showsBrowser ? "primary" : "secondary"}
-          aria-pressed={showsBrowser}
-          className="shrink-0"
-          onClick={() => showTab(showsBrowser ? "terminal" : "browser")}
-        >
-          {t("dock>browser")}
-        </Button>
-      </header>
+    <div className="relative flex h-full flex-col" data-testid="exam-layout">
+      <HeaderBar>
+        <span className="flex-1" />
+        <BarMenu menu={NodesMenu} data-testid="node-shells">
+          {t("exam>shell")}
+        </BarMenu>
+        <ToolToggle tab="editor" />
+        <ToolToggle tab="browser" />
+        {!isPhone && <Clock />}
+      </HeaderBar>
       <SavedClusterNotice />
-      <main className="relative flex min-h-0 flex-1 max-md:flex-col">
-        <div className={`shrink-0 border-line max-md:h-2/5 max-md:border-b md:border-r ${paneWidth}`}>
-          <ExamPane exam={exam} />
-        </div>
-        <div className={`flex min-h-0 min-w-0 flex-1 max-lg:flex-col ${isReplaying ? "invisible" : ""}`}>
-          <div className="flex min-h-0 min-w-0 flex-3 flex-col">
-            <div className="min-h-0 flex-1">
-              <Terminal />
-            </div>
-            {exam.allowed.includes("narration") && (
-              <div className="h-48 max-h-1/2 border-t border-line">
-                <EventLines />
-              </div>
-            )}
-          </div>
-          {showsBrowser && (
-            <div className="min-h-0 min-w-0 flex-6 border-line max-lg:border-t lg:flex-3 lg:border-l">
-              <BrowserTab />
-            </div>
-          )}
-          {showsEditor && (
-            <section
-              aria-label={t("dock>editor")}
-              className={`min-h-0 min-w-0 border-line max-lg:border-t lg:border-l ${isMaximized ? "flex-9" : "flex-6 lg:flex-3"}`}
-            >
-              <Editor />
-            </section>
-          )}
-        </div>
-        <div className="pointer-events-none fixed inset-x-3 bottom-14 z-30 flex flex-col items-center">
-          <OpeningProgress />
-          <Refusal />
-        </div>
-        <Failure />
-      </main>
-      {exam.allowed.includes("rewind") && <Timeline />}
+      <div inert={isReplaying} className="flex min-h-0 flex-1 flex-col">
+        {isPhone ? <PhoneWorkspace hasDiagram={false} /> : <Columns hasEvents={hasEvents} />}
+      </div>
+      <div className="notices inset-x-3 bottom-12">
+        <OpeningProgress />
+        <Refusal />
+      </div>
+      <Failure />
+      {exam.allowed.includes("rewind") && <Timeline playback={<PlayButton />} />}
       <Dialogs />
       <Tips />
     </div>
   )
 }
 
-function NodeShells(): ReactNode {
-  const t = useText()
+function Columns({ hasEvents }: { readonly hasEvents: boolean }): ReactNode {
+  const showsEvents = useSettings((state) => isTabShown(state, "events")) && hasEvents
+  const editor = useIsOpen("editor") && (
+    <Pane name="editor">
+      <Editor />
+    </Pane>
+  )
+  const browser = useIsOpen("browser") && (
+    <Pane name="browser">
+      <BrowserTab />
+    </Pane>
+  )
+  const tools = editor ? (
+    <Split size="editor" at="bottom" side={browser}>
+      {editor}
+    </Split>
+  ) : (
+    browser
+  )
+  return (
+    <main className="min-h-0 flex-1">
+      <Split size="brief" at="left" side={<TaskPane />}>
+        <Split size="files" at="right" side={tools}>
+          <Pane name="dock">
+            <Dock
+              tabs={hasEvents ? ["terminal", "events"] : ["terminal"]}
+              shown={showsEvents ? "events" : "terminal"}
+              isWide
+            >
+              <MaximizeButton pane="dock" />
+            </Dock>
+          </Pane>
+        </Split>
+      </Split>
+    </main>
+  )
+}
+
+function NodesMenu(props: MenuProps): ReactNode {
   const hosts = useWorld((state) => state.hosts)
   const nodes = [...hosts.values()].filter((host) => host.console)
   return (
-    <nav aria-label={t("exam>shell")} className="ml-auto flex items-center gap-1 overflow-x-auto whitespace-nowrap">
-      <span className="mr-1 text-small text-muted max-sm:hidden">{t("exam>shell")}</span>
-      {nodes.map(({ name }) => (
-        <Button variant="secondary" key={name} onClick={() => openNodeShell(name)}>
-          {name}
-        </Button>
-      ))}
-    </nav>
+    <Menu {...props}>
+      <MenuItems
+        actions={nodes.map(({ name }) => ({ id: `shell-${name}`, icon: Server, name, run: () => openNodeShell(name) }))}
+      />
+    </Menu>
   )
 }

@@ -1,115 +1,142 @@
-import { GraduationCap, PanelLeftOpen } from "lucide-react"
+import { Menu } from "lucide-react"
+import type { ReactNode } from "react"
+import { pageActions, tabIcons } from "../controls/page-actions.ts"
 import { openCourseHome } from "../course/navigate.ts"
-import { usePaneContent } from "../course/pane-content.ts"
-import { goToLesson } from "../course/return-to-lesson.ts"
-import { pageQuery } from "../state/page.ts"
-import { SiteLink } from "../widgets/site-link.tsx"
 import { useWorld } from "../engine/world.ts"
-import { NamespaceFilter } from "../explorer/namespace-filter.tsx"
-import { Clusters, ShareButton } from "../saved-work/clusters.tsx"
-import { pageActions } from "../controls/page-actions.ts"
 import { lazyComponent } from "../lazy.tsx"
-import { barButton, BarMenu } from "../widgets/bar-button.tsx"
-import { useText } from "../text.ts"
-import { SearchField } from "../widgets/search-field.tsx"
+import { isEmbedded } from "../state/is-embedded.ts"
 import { isLive } from "../state/is-live.ts"
-import { useSettings } from "../state/settings.ts"
-import { clockText, elapsedText } from "../time.ts"
+import { pageQuery } from "../state/page.ts"
+import { isGuided, isTabShown, type Tab } from "../state/panes.ts"
+import { showTab, toggleTab, useSettings } from "../state/settings.ts"
+import { useCompact, useIsPhone } from "../state/use-compact.ts"
+import { useText } from "../text.ts"
+import { clockText } from "../time.ts"
+import { PlayButton, UnusualSpeed } from "../timeline/playback.tsx"
+import { barButton } from "../widgets/bar-button.tsx"
+import { MenuButton } from "../widgets/menu-button.tsx"
+import { SiteLink } from "../widgets/site-link.tsx"
+import { ProgressSlot, TitleSlot } from "../widgets/slot.tsx"
 
-const ViewMenu = lazyComponent(async () => (await import("./view-menu.tsx")).ViewMenu)
+const MainMenu = lazyComponent(async () => (await import("./main-menu.tsx")).MainMenu)
 
-export function Header({ compact }: { readonly compact: boolean }) {
+export const HeaderBar = ({ children }: { readonly children: ReactNode }): ReactNode => (
+  <header className="flex h-(--header) shrink-0 items-center gap-1 border-b border-line bg-surface pr-1.5 pl-4 compact:pl-2">
+    <Title />
+    {children}
+  </header>
+)
+
+/** Where the user is, and the few controls that apply everywhere. A lesson leaves the tools to the menu. */
+export function Header({ children }: { readonly children?: ReactNode }): ReactNode {
   const t = useText()
+  const isSandbox = useSettings(({ arrangement }) => arrangement === "sandbox")
+  const isLesson = useSettings(isGuided)
+  const compact = useCompact()
+  const isReady = useWorld(({ booted }) => booted !== undefined)
   return (
-    <header className="flex h-10 shrink-0 items-center gap-3 border-b border-line bg-surface px-3 compact:h-8 compact:gap-2 compact:px-2">
-      <Title />
-      {!isLive && <CourseLink />}
-      {!compact && <ShowLessonButton />}
-      <Clock />
-      <div className="ml-auto flex min-w-0 items-center gap-0.5">
-        <div className="mr-2 flex min-w-0 items-center gap-1.5 compact:mr-0.5 max-[640px]:hidden">
-          <SearchField className="w-44 compact:w-32" testId="find" />
-          <NamespaceFilter testId="filter" />
+    <HeaderBar>
+      {!isLive && !isEmbedded && (
+        <>
+          <CourseLink />
+          <span aria-hidden="true" className="text-line-strong">
+            /
+          </span>
+          {isSandbox && <h2 className="px-2 font-semibold">{t("course>sandbox")}</h2>}
+        </>
+      )}
+      <TitleSlot.Place className="flex min-w-0 items-center" />
+      <ProgressSlot.Place className="mr-auto shrink-0 px-4 compact:px-0" />
+      {!isLive && <UnusualSpeed />}
+      {!isLesson && !compact && (
+        <div className="mr-2 flex gap-1 border-r border-line pr-3">
+          {(["editor", "terminal", "browser", "objects"] as const).map((tab) => (
+            <ToolToggle key={tab} tab={tab} />
+          ))}
         </div>
-        {!isLive && <Clusters />}
-        <BarMenu menu={ViewMenu} data-testid="view-menu">
-          {t("app>view")}
-        </BarMenu>
-        {!isLive && <ShareButton />}
-        <HelpButton />
-      </div>
-    </header>
+      )}
+      {!compact && <Clock />}
+      {!isLive && <PlayButton />}
+      {isSandbox && !isLive && !compact && (
+        <button
+          type="button"
+          disabled={!isReady}
+          className={barButton}
+          onClick={pageActions.share.run}
+          data-testid="share-open"
+        >
+          <pageActions.share.icon size={15} strokeWidth={1.75} aria-hidden="true" />
+          {t("share>open")}
+        </button>
+      )}
+      {children}
+      <MenuButton menu={MainMenu} className={barButton} data-testid="main-menu">
+        <Menu size={16} strokeWidth={1.75} aria-hidden="true" />
+        <span className="compact:sr-only">{t("app>menu")}</span>
+      </MenuButton>
+    </HeaderBar>
   )
 }
 
-export function Title() {
+export function ToolToggle({ tab }: { readonly tab: Tab }): ReactNode {
   const t = useText()
-  return (
-    <h1 className="flex items-center gap-2 text-[15px] font-semibold tracking-tight compact:text-body">
-      <Logo />
-      <span className="compact:max-[460px]:sr-only">{t("app>name")}</span>
-    </h1>
-  )
-}
-
-export function HelpButton() {
-  const t = useText()
+  const isPhone = useIsPhone()
+  const isShown = useSettings((state) => (isPhone ? state.sheet === tab : isTabShown(state, tab)))
+  const Icon = tabIcons[tab]
   return (
     <button
       type="button"
-      title={t("help>open")}
-      aria-keyshortcuts="?"
-      className={barButton}
-      onClick={pageActions.help.run}
-      data-testid="help"
+      aria-pressed={isShown}
+      title={t(`dock>${tab}`)}
+      className={`${barButton} text-muted aria-pressed:bg-hover aria-pressed:text-text forced-colors:aria-pressed:border`}
+      onClick={() => (isShown ? toggleTab(tab) : showTab(tab))}
+      data-testid={`toggle-${tab}`}
     >
-      {t("help>press>help")}
+      <Icon size={15} strokeWidth={1.75} aria-hidden="true" />
+      <span className="max-[1200px]:sr-only">{t(`dock>${tab}`)}</span>
     </button>
   )
 }
 
-export function Clock() {
+export function Title(): ReactNode {
   const t = useText()
-  const booted = useWorld((state) => state.booted)
-  const clock = useWorld((state) => (state.booted ? clockText(state.booted.epochMicros, state.now) : ""))
-  const elapsed = useWorld(({ now }) => elapsedText(now))
-  if (!booted) return null
   return (
-    <span className="flex items-baseline gap-2 font-mono text-small" title={t("app>clockHint")} data-testid="clock">
-      <span>
-        {clock} <span className="text-tiny text-muted max-[560px]:hidden">{t("app>utc")}</span>
-      </span>
-      {/* The left border separates the elapsed time from the clock. Without it, "UTC +02:00" reads as a time zone. */}
-      <span className="border-l border-line pl-2 text-muted max-[560px]:hidden">{elapsed}</span>
+    <h1
+      className="flex shrink-0 items-center gap-2 text-[15px] font-semibold tracking-tight compact:text-body"
+      translate="no"
+    >
+      <Logo />
+      <span className="mr-2 compact:max-[560px]:sr-only">{t("app>name")}</span>
+    </h1>
+  )
+}
+
+export function Clock(): ReactNode {
+  const t = useText()
+  const clock = useWorld(({ booted, now }) => booted && clockText(booted.epochMicros, now))
+  return (
+    <span
+      className="px-2 text-muted tabular-nums empty:hidden"
+      title={t("app>clockHint")}
+      translate="no"
+      data-testid="clock"
+    >
+      {clock}
     </span>
   )
 }
 
-function CourseLink() {
+export function CourseLink(): ReactNode {
   const t = useText()
   return (
     <SiteLink
       href={pageQuery({ name: "course" })}
       onOpen={openCourseHome}
-      className="inline-flex h-7 shrink-0 items-center gap-1.5 rounded-card border border-line px-2 text-small hover:bg-hover compact:h-6 compact:px-1.5"
+      className={`${barButton} text-muted hover:text-text`}
       data-testid="lessons"
     >
-      <GraduationCap size={15} strokeWidth={1.75} aria-hidden="true" className="text-accent" />
-      <span className="max-[640px]:sr-only">{t("course>title")}</span>
+      {t("course>title")}
     </SiteLink>
-  )
-}
-
-/** Brings back a lesson pane that the user has hidden. */
-function ShowLessonButton() {
-  const t = useText()
-  const isHidden = useSettings(({ lessonOpen }) => !lessonOpen)
-  if (usePaneContent() === undefined || !isHidden || isLive) return null
-  return (
-    <button type="button" aria-keyshortcuts="O" className={barButton} onClick={goToLesson} data-testid="show-lesson">
-      <PanelLeftOpen size={15} strokeWidth={1.75} aria-hidden="true" />
-      {t("lesson>show")}
-    </button>
   )
 }
 

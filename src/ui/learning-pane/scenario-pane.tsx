@@ -40,8 +40,8 @@ export function ScenarioPane({ isOfLesson }: { readonly isOfLesson: boolean }) {
   const code = chosen ? undefined : parseCode(scenarioRun?.incident ?? "")
   const item = code ? { path: "", name: scenarioNameOf(code) } : listed
   return (
-    <div className="flex h-full flex-col bg-surface" data-testid="scenario-pane">
-      <header className="shrink-0 border-b border-line">
+    <div className="flex h-full flex-col bg-canvas" data-testid="scenario-pane">
+      <header className="shrink-0">
         <PaneHeader title={title} item={item} />
         <BuilderRunBar title={title} hasStarted={!preparing && scenarioRun?.startedAt !== undefined} />
       </header>
@@ -49,7 +49,7 @@ export function ScenarioPane({ isOfLesson }: { readonly isOfLesson: boolean }) {
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={title}
-        className="min-h-0 flex-1 overflow-y-auto px-4 pt-3 pb-10 text-[13.5px] leading-[21px] outline-offset-[-2px]"
+        className="min-h-0 flex-1 overflow-y-auto lesson-text px-(--gutter) py-4 outline-offset-[-2px]"
       >
         {usesBuiltinShop === title && (
           <p className="mb-3 rounded-card border border-line-strong p-2.5 text-small" data-testid="builtin-shop">

@@ -9,21 +9,26 @@ import { BarMenu } from "../widgets/bar-button.tsx"
 
 const onDemand = { heavy: true }
 const LectureMenu = lazyComponent(async () => (await import("./lecture-menu.tsx")).LectureMenu, onDemand)
+export const LectureItems = lazyComponent(async () => (await import("./lecture-menu.tsx")).LectureItems, {
+  ...onDemand,
+  placeholder: "late>coming",
+})
 const MomentsDialog = lazyComponent(async () => (await import("./moments-dialog.tsx")).MomentsDialog, onDemand)
 const AnimationDialog = lazyComponent(async () => (await import("./animation-dialog.tsx")).AnimationDialog, onDemand)
 const Stage = lazyComponent(async () => (await import("./stage.tsx")).Stage, onDemand)
 
-/** The timeline's menu. A phone has no room for it, and uses the diagram's menu. */
+/** The timeline's menu, once the history has a lecture. */
 export function LectureButton(): ReactNode {
   const t = useText()
   const ready = useWorld(({ booted, failed }) => booted !== undefined && !failed)
   const count = useWorld(({ moments }) => moments.length)
+  if (count === 0) return null
   return (
     <div className="flex max-[760px]:hidden">
       <BarMenu menu={LectureMenu} disabled={!ready} data-testid="lecture-menu">
-        <Flag size={14} aria-hidden="true" className={count > 0 ? "text-accent" : "text-muted"} />
+        <Flag size={14} aria-hidden="true" className="text-accent" />
         {t("lecture>title")}
-        {count > 0 && <span className="rounded-full bg-track px-1.5 text-tiny font-medium">{count}</span>}
+        <span className="rounded-full bg-track px-1.5 text-tiny font-medium">{count}</span>
       </BarMenu>
     </div>
   )

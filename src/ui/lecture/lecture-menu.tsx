@@ -11,12 +11,12 @@ import { Menu, MenuHeading } from "../widgets/menu.tsx"
 import { visitMoment } from "./edit.ts"
 import { nameOf } from "./script.ts"
 
-export function LectureMenu(props: MenuProps): ReactNode {
+export function LectureItems(): ReactNode {
   const t = useText()
   const moments = useWorld((state) => state.moments)
   const actions = Object.entries(lectureActions).filter(([, { isPossible }]) => isPossible())
   return (
-    <Menu {...props} side="top" className="w-[min(340px,calc(100vw-16px))]">
+    <>
       <MenuItems actions={actions.map(([id, action]) => menuAction(t, id, action))} />
       <MenuHeading>{t(moments.length > 0 ? "lecture>goTo" : "lecture>about")}</MenuHeading>
       {moments.map((moment, i) => (
@@ -26,6 +26,12 @@ export function LectureMenu(props: MenuProps): ReactNode {
           <span className="font-mono text-tiny text-muted">{elapsedText(moment.at)}</span>
         </Dropdown.Item>
       ))}
-    </Menu>
+    </>
   )
 }
+
+export const LectureMenu = (props: MenuProps): ReactNode => (
+  <Menu {...props} side="top" className="w-[min(340px,calc(100vw-16px))]">
+    <LectureItems />
+  </Menu>
+)

@@ -105,7 +105,7 @@ function Notes(): ReactNode {
 /** Starts a task. Returns a function that ends it. */
 function run(task: LectureTask): () => void {
   forgetReplays()
-  settings.setState({ editorMaximized: false })
+  settings.setState({ maximized: undefined, sheet: "diagram" })
   const stop = task.type === "lecture" ? startLecture(task.moment) : startExport(task)
   const unsubscribe = world.subscribe(
     ({ booted, failed }, before) => (booted !== before.booted || failed) && endLecture(),

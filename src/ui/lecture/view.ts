@@ -12,6 +12,7 @@ import { currentDisplay } from "../diagram/direction.ts"
 import { focus } from "../state/diagram-focus.ts"
 import { diagramView, showView } from "../state/diagram-view.ts"
 import { settings } from "../state/settings.ts"
+import { isTabShown } from "../state/panes.ts"
 
 export const terminalPlaces = ["below", "beside", "hidden"] as const
 export type TerminalPlace = (typeof terminalPlaces)[number]
@@ -57,7 +58,7 @@ export const storedView = (view: MomentView): JsonObject => JSON.parse(JSON.stri
 /** What the page shows now. */
 export function captureView(): MomentView {
   const { view, action } = diagramView.getState()
-  const { selection, hiddenNamespaces, dockOpen, dock } = settings.getState()
+  const { selection, hiddenNamespaces } = settings.getState()
   const { parts, facts, messages, wording, include, camera } = currentDisplay()
   return {
     diagram: view,
@@ -71,7 +72,7 @@ export function captureView(): MomentView {
     hiddenNamespaces: hiddenNamespaces.slice(0, keysMax),
     action: view === "sequence" ? action : undefined,
     request: view === "path" ? requestChoice.getState().choice : undefined,
-    terminal: dockOpen && dock === "terminal" ? "below" : "hidden",
+    terminal: isTabShown(settings.getState(), "terminal") ? "below" : "hidden",
   }
 }
 

@@ -7,11 +7,13 @@ import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { Card } from "../widgets/card.tsx"
 import { GoalIcon } from "./goal-icon.tsx"
-import { Hints } from "./hints.tsx"
-import { skipStep, startAttack, undoAttack } from "../controls/lesson-runner.ts"
+import { HintButton, Hints } from "./hints.tsx"
+import { startAttack, undoAttack } from "../controls/lesson-runner.ts"
 import type { LessonRecord } from "../course/progress.ts"
 import { Blocks, Words } from "./words.tsx"
-import { Button, ButtonRow } from "../widgets/button.tsx"
+import { Button } from "../widgets/button.tsx"
+import { TaskActions } from "./task-actions.tsx"
+import { TaskStatusSlot } from "../widgets/slot.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -39,6 +41,7 @@ export function AttackCard({ lesson, step, attack, record, waits }: Props): Reac
   const decided = passed + rows.filter(({ state }) => state === "failed").length
   const isOver = decided === rows.length
   const values = new Map(Object.entries(record.walk.values[step] ?? {}))
+  const opened = record.hints[attack.id] ?? 0
   const retry = (): void => {
     setUndone(current)
     undoAttack(attack)
@@ -57,21 +60,16 @@ export function AttackCard({ lesson, step, attack, record, waits }: Props): Reac
           </li>
         ))}
       </ul>
-      <output className="text-small font-medium empty:hidden" data-testid="attack-report">
-        {hasStarted && !isOver && t("lesson>attack>running", { decided, all: rows.length })}
-        {(hasStarted || isDone) && isOver && t("lesson>attack>report", { passed, all: rows.length })}
-        {waits && !hasStarted && undone && t("lesson>attack>previous")}
-      </output>
-      <Hints
-        lesson={lesson}
-        id={attack.id}
-        hints={attack.hints}
-        opened={record.hints[attack.id] ?? 0}
-        values={values}
-        offersMore={waits && decided > passed}
-      />
+      <TaskStatusSlot.Content>
+        <output data-testid="attack-report">
+          {hasStarted && !isOver && t("lesson>attack>running", { decided, all: rows.length })}
+          {(hasStarted || isDone) && isOver && t("lesson>attack>report", { passed, all: rows.length })}
+          {waits && !hasStarted && undone && t("lesson>attack>previous")}
+        </output>
+      </TaskStatusSlot.Content>
+      <Hints hints={attack.hints} opened={opened} values={values} />
       {waits && (
-        <ButtonRow>
+        <TaskActions>
           {!hasStarted && (
             <Button
               icon={Zap}
@@ -105,10 +103,8 @@ export function AttackCard({ lesson, step, attack, record, waits }: Props): Reac
               {t("lesson>attack>retry")}
             </Button>
           )}
-          <Button onClick={() => skipStep(lesson, step)} data-testid="leave-out">
-            {t("lesson>skip")}
-          </Button>
-        </ButtonRow>
+          {decided > passed && <HintButton lesson={lesson} id={attack.id} hints={attack.hints} opened={opened} />}
+        </TaskActions>
       )}
     </Card>
   )

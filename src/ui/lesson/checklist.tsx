@@ -1,18 +1,17 @@
-import { ChevronDown, FastForward, ListChecks, Play, SquareTerminal } from "lucide-react"
+import { ChevronDown, ListChecks } from "lucide-react"
 import { useId, useState, type ReactNode } from "react"
 import type { Lesson } from "../../teaching/lessons/contract.ts"
 import { groupAt } from "../../teaching/lessons/lesson-state.ts"
-import { pace } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
-import { useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { Card } from "../widgets/card.tsx"
 import { GoalIcon } from "./goal-icon.tsx"
-import { Hints } from "./hints.tsx"
-import { goalWaitSpeed, skipStep } from "../controls/lesson-runner.ts"
+import { HintButton, Hints } from "./hints.tsx"
 import type { LessonRecord } from "../course/progress.ts"
-import { Blocks, showBeside } from "./words.tsx"
+import { Blocks } from "./words.tsx"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { Reason } from "./goal-check.tsx"
+import { PaceButton, TaskActions } from "./task-actions.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -37,12 +36,10 @@ export function Checklist({ lesson, step, record, waits }: Props): ReactNode {
   const met = rows.filter(({ isMet }) => isMet).length
   return (
     <Card icon={ListChecks} title={t("lesson>checklist>title")} waits={waits}>
-      <output className="text-small text-muted" data-testid="requirements-met">
-        {t(waits ? "lesson>checklist>count" : "lesson>checklist>finished", { met, all: rows.length })}
-      </output>
       <ul className="grid grid-cols-1 divide-y divide-line border-y border-line">
         {rows.map(({ index, check, goal, isMet }) => {
           const values = new Map(Object.entries(record.walk.values[index] ?? {}))
+          const opened = record.hints[check.goal] ?? 0
           const unmet = !waits ? "skipped" : goal?.state === "failed" ? "failed" : "open"
           return (
             <Row
@@ -53,20 +50,24 @@ export function Checklist({ lesson, step, record, waits }: Props): ReactNode {
               isFirst={index === group[0]}
             >
               <Blocks blocks={check.blocks} values={values} />
-              {waits && !isMet && <Feedback why={goal?.why ?? ""} />}
-              <Hints
-                lesson={lesson}
-                id={check.goal}
-                hints={check.hints}
-                opened={record.hints[check.goal] ?? 0}
-                values={values}
-                offersMore={waits && !isMet}
-              />
+              <Hints hints={check.hints} opened={opened} values={values} />
+              {waits && !isMet && (
+                <Feedback why={goal?.why ?? ""}>
+                  <HintButton lesson={lesson} id={check.goal} hints={check.hints} opened={opened} />
+                </Feedback>
+              )}
             </Row>
           )
         })}
       </ul>
-      {waits && <Controls onSkip={() => skipStep(lesson, step)} />}
+      {waits && (
+        <TaskActions>
+          <output className="mr-auto text-body text-muted" data-testid="requirements-met">
+            {t("lesson>checklist>count", { met, all: rows.length })}
+          </output>
+          <PaceButton />
+        </TaskActions>
+      )}
     </Card>
   )
 }
@@ -93,7 +94,7 @@ function Row({ id, title, state, isFirst, children }: RowProps): ReactNode {
         type="button"
         aria-expanded={isExpanded}
         aria-controls={details}
-        className="flex w-full items-start gap-2 py-2 text-left font-medium hover:text-accent"
+        className="flex w-full items-start gap-2 py-1.5 text-left font-medium hover:text-accent"
         onClick={() => setExpandedIn(isExpanded ? undefined : state)}
       >
         <GoalIcon state={icons[state]} label={t(`lesson>checklist>${state}`)} />
@@ -107,48 +108,21 @@ function Row({ id, title, state, isFirst, children }: RowProps): ReactNode {
   )
 }
 
-/** What is still missing. It is shown on request, because it can give the solution away. */
-function Feedback({ why }: { readonly why: string }): ReactNode {
+/** What is still missing is shown on request, because it can give the solution away. */
+function Feedback({ why, children }: { readonly why: string; readonly children: ReactNode }): ReactNode {
   const t = useText()
   const [isShown, setIsShown] = useState(false)
-  if (isShown) return <output data-testid="why-not">{why || t("lesson>check>whyUnknown")}</output>
   return (
-    <Button
-      variant="secondary"
-      disappears
-      className="justify-self-start"
-      onClick={() => setIsShown(true)}
-      data-testid="check"
-    >
-      {t("lesson>check>ask")}
-    </Button>
-  )
-}
-
-function Controls({ onSkip }: { readonly onSkip: () => void }): ReactNode {
-  const t = useText()
-  const isRunning = useWorld(({ playing, skipping }) => playing || skipping)
-  const isFast = useWorld(({ speed }) => speed >= goalWaitSpeed)
-  const showsTerminal = useSettings(({ dockOpen, dock }) => dockOpen && dock === "terminal")
-  return (
-    <ButtonRow>
-      {isRunning ? (
-        <Button icon={FastForward} onClick={() => pace(true, isFast ? 1 : goalWaitSpeed)} data-testid="decide">
-          {t(isFast ? "lesson>check>slower" : "lesson>check>faster")}
-        </Button>
-      ) : (
-        <Button icon={Play} variant="primary" onClick={() => pace(true, 1)} data-testid="go-on">
-          {t("lesson>check>play")}
-        </Button>
-      )}
-      {!showsTerminal && (
-        <Button icon={SquareTerminal} disappears onClick={() => showBeside("terminal")} data-testid="open-terminal">
-          {t("lesson>check>terminal")}
-        </Button>
-      )}
-      <Button onClick={onSkip} data-testid="leave-out">
-        {t("lesson>checklist>skip")}
-      </Button>
-    </ButtonRow>
+    <>
+      {isShown && <Reason text={why || t("lesson>check>whyUnknown")} />}
+      <ButtonRow>
+        {!isShown && (
+          <Button variant="secondary" disappears onClick={() => setIsShown(true)} data-testid="check">
+            {t("lesson>check>ask")}
+          </Button>
+        )}
+        {children}
+      </ButtonRow>
+    </>
   )
 }

@@ -34,7 +34,7 @@ export function Earned({ lesson, record }: Props): ReactNode {
   const names = competencyNames(lesson.exam ?? []).join(", ")
   const figures = [
     { label: t("lesson>ending>tasks"), count: done, all: tasks.length },
-    { label: t("lesson>ending>unaided"), count: unaided, all: unaided === 0 && names === "" ? 0 : tasks.length },
+    { label: t("lesson>ending>unaided"), count: unaided, all: unaided === 0 ? 0 : tasks.length },
     { label: t("lesson>ending>predictions"), count: right, all: questions.length },
   ].filter(({ all }) => all > 0)
   return (

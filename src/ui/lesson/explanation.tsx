@@ -30,12 +30,12 @@ export function Explanation({
           data-testid={`verdict-${explain.for}`}
           data-verdict={outcome.verdict}
         >
-          <h3 className="flex items-center gap-1.5 text-small font-semibold text-accent">
+          <h3 className="flex items-center gap-1.5 font-semibold in-data-[verdict=right]:text-ready">
             <Icon size={14} strokeWidth={2.25} aria-hidden="true" />
             {t(`lesson>explain>${outcome.verdict}`)}
           </h3>
           {outcome.verdict !== "right" && (
-            <dl className="mt-1.5 grid grid-cols-[auto_1fr] gap-x-2.5 gap-y-0.5 text-small">
+            <dl className="mt-1.5 grid grid-cols-[auto_1fr] gap-x-2.5 gap-y-0.5 text-body">
               <dt className="text-muted">{t("lesson>explain>yours")}</dt>
               <dd className="text-muted [&_strong]:font-normal">
                 <Guess prediction={outcome.prediction} guess={outcome.guess} values={values} />

@@ -1,19 +1,27 @@
-import { CircleCheck, FastForward, Flag, Lightbulb, Play, RotateCcw, SkipForward, SquareTerminal } from "lucide-react"
-import { useState } from "react"
+import { Flag, RotateCcw } from "lucide-react"
+import { useStore } from "zustand"
+import { useState, type ReactNode } from "react"
 import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
 import type { Text } from "../../messages/format.ts"
-import { follow, pace } from "../engine/connection.ts"
+import { follow } from "../engine/connection.ts"
 import { inHistory, useWorld } from "../engine/world.ts"
 import { emitHostEvent } from "../state/host-events.ts"
-import { useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { Card } from "../widgets/card.tsx"
-import { useLessonStore } from "../state/lesson-store.ts"
-import { goalWaitSpeed, skipStep, rewind, takeHint } from "../controls/lesson-runner.ts"
-import { Blocks, showBeside, type Values } from "./words.tsx"
-import { Button, ButtonRow } from "../widgets/button.tsx"
+import { rewind } from "../controls/lesson-runner.ts"
+import { Blocks, type Values } from "./words.tsx"
+import { Button } from "../widgets/button.tsx"
+import { useSettings } from "../state/settings.ts"
+import { isGuided } from "../state/panes.ts"
+import { coachStore } from "../coach/store.ts"
+import { useSuggestedAction } from "../diagram/suggested-action.ts"
+import { scrollIntoView } from "../platform/scroll.ts"
+import { TaskStatusSlot } from "../widgets/slot.tsx"
+import { TextWithCode } from "../widgets/text-with-code.tsx"
+import { HintButton, Hints } from "./hints.tsx"
+import { PaceButton, TaskActions } from "./task-actions.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -33,87 +41,55 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
   const [showsReason, setShowsReason] = useState(false)
   const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find(({ name }) => name === check.goal))
   const running = useWorld(({ playing, skipping }) => playing || skipping)
-  const fast = useWorld(({ speed }) => speed >= goalWaitSpeed)
-  const showsTerminal = useSettings(({ dockOpen, dock }) => dockOpen && dock === "terminal")
-  const isFirstStep = useLessonStore(({ isWelcome }) => isWelcome)
+  // A task that is one click needs no other button until that click.
+  const isOneClick = useSuggestedAction() !== undefined && goal?.holdsSince === undefined
+  const isCoachHere = useSettings(isGuided)
+  const advice = useStore(coachStore, ({ note }) => note?.text)
   const isPast = useWorld(inHistory)
   const isSlowMotion = useWorld(({ following, playing }) => following.on && playing)
-  const left = check.hints.length - hints
   const failed = goal?.state === "failed"
   const mark = lesson.steps.slice(0, step).findLast((each) => each.type === "mark")?.id
+  const reason = whyNot(t, goal, isPast)
+  // In slow motion, the reason is from before the learner's change: goals are evaluated on the cluster's clock.
+  const hasReason = failed ? goal.why !== "" : showsReason && !isSlowMotion && goal?.holdsSince === undefined
+  const ask = (): void => {
+    if (isSlowMotion) follow(false)
+    setShowsReason(true)
+    emitHostEvent({ type: "check", lesson: lesson.id, goal: check.goal, passed: false })
+  }
   return (
-    <Card icon={waits ? Flag : skipped ? SkipForward : CircleCheck} title={t("lesson>check>title")} waits={waits}>
+    <Card icon={Flag} title={t("lesson>check>title")} waits={waits}>
       <Blocks blocks={check.blocks} values={values} />
-      {check.hints.slice(0, hints).map((hint, i) => (
-        <div key={i} className="appear -mx-2 grid grid-cols-1 gap-2 rounded-card bg-hover p-2" data-testid="hint-text">
-          <Blocks blocks={hint} values={values} />
-        </div>
-      ))}
-      {skipped && <p className="text-small text-muted">{t("lesson>run>passed")}</p>}
-      {goal && !skipped && <GoalStatus goal={waits ? goal : asPassed(goal)} isSlowMotion={isSlowMotion} />}
-      {/* In slow motion, the reason is from before the learner's change: goals are evaluated on the cluster's clock. */}
-      {waits && (failed ? goal.why !== "" : showsReason && !isSlowMotion) && (
-        <output className="appear" data-testid="why-not">
-          {whyNot(t, goal, isPast)}
-        </output>
-      )}
-      {waits && !running && !failed && <p className="text-small text-muted">{t("lesson>check>still")}</p>}
+      <Hints hints={check.hints} opened={hints} values={values} />
+      {skipped && <p className="text-body text-muted">{t("lesson>run>passed")}</p>}
+      {waits && hasReason && !(isCoachHere && advice?.includes(reason)) && <Reason text={reason} />}
       {waits && (
-        <ButtonRow>
-          {failed && mark !== undefined && (
-            <Button icon={RotateCcw} variant="primary" disappears onClick={() => rewind(mark)} data-testid="try-again">
-              {t("lesson>check>back")}
-            </Button>
-          )}
-          {!running && !failed && (
-            <Button
-              icon={Play}
-              variant={goal?.state !== "waiting" ? "primary" : "quiet"}
-              disappears
-              onClick={() => pace(true, 1)}
-              data-testid="go-on"
-            >
-              {t("lesson>check>play")}
-            </Button>
-          )}
-          {running && !failed && (
-            <Button
-              variant="secondary"
-
-              data-testid="check"
-              onClick={() => {
-                if (isSlowMotion) follow(false)
-                setShowsReason(true)
-                emitHostEvent({ type: "check", lesson: lesson.id, goal: check.goal, passed: false })
-              }}
-            >
-              {t("lesson>check>ask")}
-            </Button>
-          )}
-          {running && !failed && (
-            <Button icon={FastForward} onClick={() => pace(true, fast ? 1 : goalWaitSpeed)} data-testid="decide">
-              {t(fast ? "lesson>check>slower" : "lesson>check>faster")}
-            </Button>
-          )}
-          {!showsTerminal && !isFirstStep && (
-            <Button icon={SquareTerminal} disappears onClick={() => showBeside("terminal")} data-testid="open-terminal">
-              {t("lesson>check>terminal")}
-            </Button>
-          )}
-          {left > 0 && (
-            <Button
-              icon={Lightbulb}
-              disappears={left === 1}
-              onClick={() => takeHint(lesson, check.goal)}
-              data-testid="take-hint"
-            >
-              {t("lesson>check>hint", { count: left })}
-            </Button>
-          )}
-          <Button onClick={() => skipStep(lesson, step)} data-testid="leave-out">
-            {t("lesson>skip")}
-          </Button>
-        </ButtonRow>
+        <>
+          <TaskStatusSlot.Content>
+            {goal && <GoalStatus goal={goal} isSlowMotion={isSlowMotion} />}
+            {!running && !failed && ` · ${t("lesson>check>still")}`}
+          </TaskStatusSlot.Content>
+          <TaskActions>
+            {failed && mark !== undefined && (
+              <Button
+                variant="primary"
+                icon={RotateCcw}
+                disappears
+                onClick={() => rewind(mark)}
+                data-testid="try-again"
+              >
+                {t("lesson>check>back")}
+              </Button>
+            )}
+            {!failed && !isOneClick && (
+              <Button variant="secondary" onClick={ask} data-testid="check">
+                {t("lesson>check>ask")}
+              </Button>
+            )}
+            <HintButton lesson={lesson} id={check.goal} hints={check.hints} opened={hints} />
+            {!failed && !isOneClick && <PaceButton />}
+          </TaskActions>
+        </>
       )}
     </Card>
   )
@@ -125,12 +101,16 @@ function whyNot(t: Text, goal: Goal | undefined, isPast: boolean): string {
   return goal.why === "" ? t("lesson>check>whyUnknown") : t("lesson>check>why", { why: goal.why })
 }
 
-/**
- * Returns the goal as passed. A task that the learner has completed stays done, even if the goal has not passed in the
- * cluster that is open now.
- */
-const asPassed = (goal: Goal): Goal =>
-  goal.state === "passed" ? goal : { ...goal, state: "passed", within: undefined }
+/** What is still missing. */
+export const Reason = ({ text }: { readonly text: string }): ReactNode => (
+  <output
+    ref={scrollIntoView}
+    className="appear rounded-lg border border-l-3 border-line border-l-not-ready bg-canvas px-3 py-2"
+    data-testid="why-not"
+  >
+    <TextWithCode text={text} />
+  </output>
+)
 
 /** The goal's status, updated with the cluster's clock. */
 function GoalStatus({ goal, isSlowMotion }: { readonly goal: Goal; readonly isSlowMotion: boolean }) {
@@ -155,12 +135,8 @@ function GoalStatus({ goal, isSlowMotion }: { readonly goal: Goal; readonly isSl
       : t("lesson>check>holds", { time: spanText(t, Math.min(stable, holdsSince + stable - now)) })
   }
   return (
-    <p
-      className={`text-small tabular-nums ${state === "passed" ? "font-medium text-accent" : "text-muted"}`}
-      data-testid="standing"
-      data-state={state}
-    >
+    <span className="tabular-nums" data-testid="standing" data-state={state}>
       {text()}
-    </p>
+    </span>
   )
 }

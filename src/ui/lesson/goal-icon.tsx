@@ -4,7 +4,7 @@ import type { ReactNode } from "react"
 const looks = {
   waiting: { Icon: Circle, colour: "text-muted" },
   open: { Icon: CircleDot, colour: "text-text" },
-  passed: { Icon: CircleCheck, colour: "text-accent" },
+  passed: { Icon: CircleCheck, colour: "text-ready" },
   failed: { Icon: CircleX, colour: "text-failed" },
 } as const
 

@@ -5,6 +5,7 @@ import { useText } from "../text.ts"
 import { takeHint } from "../controls/lesson-runner.ts"
 import { Blocks, type Values } from "./words.tsx"
 import { Button } from "../widgets/button.tsx"
+import { scrollIntoView } from "../platform/scroll.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -13,35 +14,39 @@ interface Props {
   readonly hints: readonly (readonly Block[])[]
   readonly opened: number
   readonly values: Values
-  readonly offersMore: boolean
 }
 
-/** The hints that the learner has opened, and a button for the next one. */
-export function Hints({ lesson, id, hints, opened, values, offersMore }: Props): ReactNode {
+/** The hints that the learner has opened. */
+export const Hints = ({ hints, opened, values }: Pick<Props, "hints" | "opened" | "values">): ReactNode =>
+  hints.slice(0, opened).map((hint, i) => (
+    <div
+      key={i}
+      ref={scrollIntoView}
+      className="grid grid-cols-1 gap-2 border-t border-line pt-2.5"
+      data-testid="hint-text"
+    >
+      <HintTitle number={i + 1} />
+      <Blocks blocks={hint} values={values} />
+    </div>
+  ))
+
+function HintTitle({ number }: { readonly number: number }): ReactNode {
+  const t = useText()
+  return (
+    <h4 className="flex items-center gap-1.5 text-body font-semibold text-muted">
+      <Lightbulb size={14} aria-hidden="true" />
+      {t("lesson>check>hintTitle", { number })}
+    </h4>
+  )
+}
+
+export function HintButton({ lesson, id, hints, opened }: Omit<Props, "values">): ReactNode {
   const t = useText()
   const left = hints.length - opened
+  if (left <= 0) return null
   return (
-    <>
-      {hints.slice(0, opened).map((hint, i) => (
-        <div
-          key={i}
-          className="appear grid grid-cols-1 gap-2 rounded-card bg-hover px-2.5 py-2"
-          data-testid="hint-text"
-        >
-          <Blocks blocks={hint} values={values} />
-        </div>
-      ))}
-      {offersMore && left > 0 && (
-        <Button
-          icon={Lightbulb}
-          className="-ml-2 justify-self-start"
-          disappears={left === 1}
-          onClick={() => takeHint(lesson, id)}
-          data-testid="take-hint"
-        >
-          {t("lesson>check>hint", { count: left })}
-        </Button>
-      )}
-    </>
+    <Button icon={Lightbulb} disappears={left === 1} onClick={() => takeHint(lesson, id)} data-testid="take-hint">
+      {t(opened === 0 ? "lesson>check>hint" : "lesson>check>nextHint")}
+    </Button>
   )
 }

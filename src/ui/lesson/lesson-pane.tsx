@@ -3,30 +3,28 @@ import { switchToCluster } from "../saved-clusters/autosave.ts"
 import { useSavedClusters } from "../saved-clusters/state.ts"
 import { useText } from "../text.ts"
 import { Waiting } from "../widgets/waiting.tsx"
-import { exploreAlone } from "../controls/initial-content.ts"
 import { useLessonStore } from "../state/lesson-store.ts"
 import { LessonView } from "./lesson-view.tsx"
 import { notStarted, useProgress, type LessonRecord } from "../course/progress.ts"
 import { openLessonNamed } from "../controls/lesson-runner.ts"
 import { EarlierVersionNote } from "./earlier-version-note.tsx"
 import { OpeningText } from "./opening-text.tsx"
-import { lessonsIn, useLibrary } from "../course/library.ts"
 import { PaneHeader } from "../course/pane-header.tsx"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { openSandbox } from "../course/navigate.ts"
 
 /** The open lesson. */
 export function LessonPane() {
   const t = useText()
   const { lesson, problems, preparing, isWelcome, restarts } = useLessonStore((state) => state)
   const lessonRecord = useProgress(({ journeys }) => (lesson ? journeys[lesson.id] : undefined)) ?? notStarted
-  const item = lessonsIn(useLibrary()).findLast(({ id }) => id === lesson?.id)
   const here = useSavedClusters(({ id }) => id)
   const isElsewhere = lessonRecord.cluster !== "" && lessonRecord.cluster !== here
   const isReturning = useSavedClusters(({ openingId }) => openingId === lessonRecord.cluster)
   return (
-    <div className="flex h-full flex-col bg-surface" data-testid="lesson-pane">
+    <div className="flex h-full flex-col bg-canvas" data-testid="lesson-pane">
       <header className="shrink-0">
-        <PaneHeader title={lesson?.title ?? t("lesson>title")} item={item} />
+        <PaneHeader title={lesson?.title ?? t("lesson>title")} />
         {lesson && !preparing && isElsewhere && !isReturning && (
           <OtherClusterNotice lesson={lesson} journey={lessonRecord} />
         )}
@@ -44,8 +42,7 @@ export function LessonPane() {
           // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
           tabIndex={0}
           aria-label={lesson?.title ?? t("lesson>title")}
-          // The margin keeps the place of the stepper, so that the text does not move when the lesson starts.
-          className="mt-7 min-h-0 flex-1 overflow-y-auto border-t border-line outline-offset-[-2px] compact:mt-6"
+          className="min-h-0 flex-1 overflow-y-auto -outline-offset-2"
           lang={lesson?.language}
           data-lesson
         >
@@ -69,11 +66,10 @@ export function LessonPane() {
 function SkipLesson() {
   const t = useText()
   return (
-    <footer className="flex shrink-0 flex-wrap items-center px-2 py-1 text-small text-muted">
-      <Button className="text-text" onClick={exploreAlone} data-testid="explore-alone">
+    <footer className="mt-auto shrink-0 p-3 compact:hidden">
+      <Button title={t("lesson>later")} onClick={openSandbox} data-testid="explore-alone">
         {t("lesson>alone")}
       </Button>
-      <span className="px-2">{t("lesson>later")}</span>
     </footer>
   )
 }
@@ -90,7 +86,7 @@ function OtherClusterNotice({
   const isSaved = useSavedClusters(({ clusters }) => clusters.some(({ id }) => id === cluster))
   return (
     <div
-      className="mx-3 mb-3 grid gap-1 rounded-card border border-line bg-canvas px-3 py-2 text-small"
+      className="m-3 grid gap-1 rounded-card border border-line bg-canvas px-3 py-2 text-small"
       data-testid="elsewhere"
     >
       {t("lesson>elsewhere")}

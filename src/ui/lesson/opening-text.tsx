@@ -8,7 +8,11 @@ export function OpeningText({ lesson }: { readonly lesson: Lesson }) {
   const [first] = lesson.steps
   if (first?.type !== "words") return null
   return (
-    <div inert className="lesson-text grid grid-cols-1 gap-3 px-4 pt-3" data-testid="opening-text">
+    <div
+      inert
+      className="lesson-text grid grid-cols-1 gap-3 px-(--gutter) pt-4 compact:pt-2"
+      data-testid="opening-text"
+    >
       <Blocks blocks={first.blocks} values={noValues} />
     </div>
   )

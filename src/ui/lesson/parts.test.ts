@@ -1,24 +1,20 @@
 import { expect, test } from "vitest"
-import type { Step } from "../../teaching/lessons/contract.ts"
+import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
 import { splitArguments } from "./arguments.ts"
-import { currentPart, partsOf, resultsStandAlone, statusOf } from "./parts.ts"
+import { currentPart, partsOf, hasOutcome, statusOf, walkThrough, type Part } from "./parts.ts"
 
 const words: Step = { type: "words", blocks: [] }
 const check: Step = { type: "check", goal: "a", blocks: [], hints: [] }
 const requirement: Step = { ...check, title: "A requirement" }
-const explain = (length: number): Step => ({
-  type: "explain",
-  for: "a",
-  blocks: [{ type: "paragraph", words: ["x".repeat(length)] }],
-})
-const steps = [words, check, explain(10), words, requirement, requirement, explain(10)]
+const explain: Step = { type: "explain", for: "a", blocks: [] }
+const steps = [words, check, explain, words, requirement, requirement, explain]
 const parts = partsOf({ steps })
 
-test("a part ends with its task or its whole checklist, and the last is the ending", () => {
+test("a part has a task or a whole checklist with its explanation, and the last is the ending", () => {
   expect(parts).toEqual([
-    { results: [], text: [0], tasks: [1] },
-    { results: [2], text: [3], tasks: [4, 5] },
-    { results: [6], text: [], tasks: [] },
+    { results: [2], text: [0], tasks: [1] },
+    { results: [6], text: [3], tasks: [4, 5] },
+    { results: [], text: [], tasks: [] },
   ])
 })
 
@@ -28,10 +24,20 @@ test("the learner's place, and which parts were skipped", () => {
   expect(currentPart(parts, { ...walk, open: 7, past: { 1: "done", 4: "done", 5: "done" } })).toBe(2)
 })
 
-test("only a long explanation is read apart from the next task", () => {
-  const part = { results: [0], text: [], tasks: [1] }
-  expect(resultsStandAlone({ steps: [explain(200), check] }, part)).toBe(false)
-  expect(resultsStandAlone({ steps: [explain(1_500), check] }, part)).toBe(true)
+test.each([
+  ["done", true],
+  ["skipped", false],
+] as const)("a task that is %s waits for Continue: %s", (how, stays) => {
+  const lesson: Pick<Lesson, "steps"> = { steps }
+  expect(hasOutcome(lesson as Lesson, parts[0] as Part, { open: 6, past: { 1: how }, guesses: {}, values: {} })).toBe(
+    stays,
+  )
+})
+
+test("the stage stays with a solved task, even if later tasks were solved too", () => {
+  const walk = { open: 7, past: { 1: "done", 4: "done", 5: "done" }, guesses: {}, values: {} } as const
+  expect(walkThrough(parts[0] as Part, walk)).toEqual({ ...walk, open: 3, past: { 1: "done" } })
+  expect(walkThrough(parts[2] as Part, walk)).toBe(walk)
 })
 
 test("a command may wrap only between its arguments", () => {

@@ -1,15 +1,15 @@
 // The reader shows one part of a lesson at a time. The interface calls a part a step.
-import type { Block, Lesson, Step } from "../../teaching/lessons/contract.ts"
-import { groupAt, waits, type LessonState } from "../../teaching/lessons/lesson-state.ts"
+import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
+import { goalsIn, groupAt, isHidden, waits, type LessonState } from "../../teaching/lessons/lesson-state.ts"
 
 /** Consecutive steps, by index. Any of the three lists may be empty. */
 export interface Part {
-  /** The explanations of what the learner did in the part before. */
-  readonly results: readonly number[]
   /** The text that leads to the task, or the lesson's ending. */
   readonly text: readonly number[]
   /** What the learner is asked to do. */
   readonly tasks: readonly number[]
+  /** The explanations that follow once it is done. */
+  readonly results: readonly number[]
 }
 
 export type PartStatus = "done" | "skipped" | "current" | "ahead"
@@ -21,11 +21,12 @@ export function partsOf({ steps }: Pick<Lesson, "steps">): readonly Part[] {
     groups.at(-1)?.push(index)
     if (waits(step) && groupAt({ steps }, index).at(-1) === index) groups.push([])
   }
-  return groups.map((group) => {
-    const tasks = group.filter((index) => waits(steps[index] as Step))
-    const others = group.filter((index) => !tasks.includes(index))
-    const resultCount = others.findLastIndex((index) => steps[index]?.type === "explain") + 1
-    return { results: others.slice(0, resultCount), text: others.slice(resultCount), tasks }
+  const resultsIn = (group: readonly number[] = []): readonly number[] =>
+    group.slice(0, group.findLastIndex((index) => steps[index]?.type === "explain") + 1)
+  return groups.map((group, part) => {
+    const own = group.slice(part === 0 ? 0 : resultsIn(group).length)
+    const tasks = own.filter((index) => waits(steps[index] as Step))
+    return { text: own.filter((index) => !tasks.includes(index)), tasks, results: resultsIn(groups[part + 1]) }
   })
 }
 
@@ -43,39 +44,16 @@ export function statusOf(parts: readonly Part[], index: number, walk: LessonStat
   return parts[index]?.tasks.every((task) => walk.past[task] === "done") ? "done" : "skipped"
 }
 
-/** About how many lines the reader shows on a small laptop. */
-const linesPerScreen = 21
-const charactersPerLine = 72
-
-/** Whether the results are read by themselves first, because they do not fit on the screen with the next task. */
-export function resultsStandAlone({ steps }: Pick<Lesson, "steps">, { results, text, tasks }: Part): boolean {
-  const linesOf = (indexes: readonly number[]): number => sum(indexes.map((i) => linesOfStep(steps[i] as Step)))
-  return results.length > 0 && linesOf([...results, ...text, ...tasks]) > linesPerScreen
+/** Whether a finished part stays on screen until the learner continues, because it has a success or an explanation. */
+export function hasOutcome(lesson: Lesson, { tasks, results }: Part, walk: LessonState): boolean {
+  const isSolved = tasks.every((task) => goalsIn(lesson.steps[task] as Step).length > 0 && walk.past[task] === "done")
+  return isSolved || results.some((index) => !isHidden(lesson, walk, lesson.steps[index] as Step))
 }
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0)
-
-function linesOfStep(step: Step): number {
-  const controls =
-    step.type === "predict" ? 2 * step.choices.length + 3 : waits(step) ? 5 : step.type === "explain" ? 3 : 1
-  return controls + sum(step.blocks.map(linesOfBlock))
-}
-
-function linesOfBlock(block: Block): number {
-  if (block.type === "list") return sum(block.items.flat().map(linesOfBlock))
-  if (block.type === "quote") return sum(block.blocks.map(linesOfBlock))
-  if (block.type === "table") return 1.5 * block.rows.length
-  if (block.type === "code") return 2.5 + JSON.stringify(block.text).split("\\n").length
-  const length = sum(block.words.map((word) => (typeof word === "string" ? word.length : 12)))
-  return 0.5 + Math.ceil(length / charactersPerLine)
-}
-
-/** Whether the learner will probably type commands in this part. */
-export function needsTerminal({ steps }: Pick<Lesson, "steps">, { results, text, tasks }: Part): boolean {
-  const own = [...results, ...text, ...tasks].map((index) => steps[index] as Step)
-  const hasCommand = own.some(({ blocks }) =>
-    blocks.some((each) => each.type === "code" && each.language === "console"),
-  )
-  const hasButton = own.some((step) => step.type === "spotlight" && step.wish !== undefined)
-  return hasCommand || (own.some(({ type }) => type === "check") && !hasButton)
+/** The learner's position as it was at the end of a part. */
+export function walkThrough({ text, tasks, results }: Part, walk: LessonState): LessonState {
+  const end = Math.max(...text, ...tasks, ...results) + 1
+  if (tasks.length === 0 || end >= walk.open) return walk
+  const past = Object.entries(walk.past).filter(([step]) => Number(step) < end)
+  return { ...walk, open: end, past: Object.fromEntries(past) }
 }

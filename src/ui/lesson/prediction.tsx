@@ -4,9 +4,10 @@ import { shownChoices } from "../../teaching/lessons/choices.ts"
 import type { Lesson, Prediction as Predicted } from "../../teaching/lessons/contract.ts"
 import { useText } from "../text.ts"
 import { Card } from "../widgets/card.tsx"
-import { submitPrediction, skipStep } from "../controls/lesson-runner.ts"
+import { submitPrediction } from "../controls/lesson-runner.ts"
 import { Blocks, Words, type Values } from "./words.tsx"
-import { Button, ButtonRow } from "../widgets/button.tsx"
+import { Button } from "../widgets/button.tsx"
+import { TaskActions } from "./task-actions.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -42,7 +43,7 @@ export function Prediction({ lesson, step, prediction, values, waits, guess, exp
             setAgain(false)
             submitPrediction(lesson, step, answer)
           }}
-          onSkip={waits ? () => skipStep(lesson, step) : undefined}
+          onSkip={undefined}
         />
       ) : (
         <div className="flex flex-wrap items-baseline justify-between gap-x-2">
@@ -102,6 +103,7 @@ export function Question({ about, lesson, prediction, values, first, onGuess, on
   const commit = (): void => (answer.trim() === "" ? setMissing(true) : onGuess(answer.trim()))
   return (
     <form
+      id={name}
       className="grid gap-2.5"
       onSubmit={(event) => {
         event.preventDefault()
@@ -113,7 +115,7 @@ export function Question({ about, lesson, prediction, values, first, onGuess, on
           {choices.map(({ id, words }) => (
             <label
               key={id}
-              className="flex cursor-pointer items-start gap-2 rounded-card border border-line px-2.5 py-1 hover:bg-hover has-checked:border-accent has-checked:bg-accent/8 has-focus-visible:outline-2 has-focus-visible:outline-offset-1 has-focus-visible:outline-accent"
+              className="flex cursor-pointer items-start gap-2 rounded-card border border-line bg-canvas px-3 py-2 compact:py-1.5 hover:bg-hover has-checked:border-accent has-checked:bg-accent/8 has-focus-visible:outline-2 has-focus-visible:outline-offset-1 has-focus-visible:outline-accent"
             >
               <input
                 type="radio"
@@ -150,8 +152,8 @@ export function Question({ about, lesson, prediction, values, first, onGuess, on
           {t(choices.length > 0 ? "lesson>predict>choose" : "lesson>predict>number")}
         </p>
       )}
-      <ButtonRow>
-        <Button type="submit" variant="primary" data-testid="guess">
+      <TaskActions>
+        <Button type="submit" form={name} variant="primary" data-testid="guess">
           {t("lesson>predict>commit")}
         </Button>
         {onSkip && (
@@ -159,7 +161,7 @@ export function Question({ about, lesson, prediction, values, first, onGuess, on
             {t("lesson>skip")}
           </Button>
         )}
-      </ButtonRow>
+      </TaskActions>
     </form>
   )
 }

@@ -1,14 +1,7 @@
-import { Bookmark, RotateCcw } from "lucide-react"
 import { useMemo } from "react"
 import { unreachable } from "../../core/base/assert.ts"
 import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
-import { partStart } from "../../teaching/lessons/direction.ts"
 import { isHidden, verdictIn } from "../../teaching/lessons/lesson-state.ts"
-import { highlight } from "../diagram/highlight.ts"
-import { runSuggestedAction, useSuggestedAction } from "../diagram/suggested-action.ts"
-import { useWorld } from "../engine/world.ts"
-import { useText } from "../text.ts"
-import { clockText } from "../time.ts"
 import { AttackCard } from "./attack.tsx"
 import { Checklist } from "./checklist.tsx"
 import { Debrief } from "./debrief.tsx"
@@ -16,10 +9,8 @@ import { Explanation } from "./explanation.tsx"
 import { GoalCheck } from "./goal-check.tsx"
 import { Prediction } from "./prediction.tsx"
 import type { LessonRecord } from "../course/progress.ts"
-import { rewind } from "../controls/lesson-runner.ts"
 import { Watching } from "./watching.tsx"
 import { Blocks, type Values } from "./words.tsx"
-import { Button } from "../widgets/button.tsx"
 
 /** Renders a step of any type. `waits` is true for the step that the lesson is waiting on. */
 export function OneStep({
@@ -41,21 +32,11 @@ export function OneStep({
   if (isHidden(lesson, walk, step)) return null
   switch (step.type) {
     case "words":
-      return <Blocks blocks={step.blocks} values={values} />
     case "spotlight":
-      return (
-        <>
-          <Blocks blocks={step.blocks} values={values} />
-          {index >= partStart(walk) && <SuggestedActionButton />}
-        </>
-      )
+      return <Blocks blocks={step.blocks} values={values} />
+    // The step's menu lists the checkpoints.
     case "mark":
-      return (
-        <div className="text-small text-muted">
-          <Mark id={step.id} />
-          <Blocks blocks={step.blocks} values={values} />
-        </div>
-      )
+      return null
     case "predict":
       return (
         <Prediction
@@ -93,44 +74,4 @@ export function OneStep({
     default:
       return unreachable(step)
   }
-}
-
-/** The spotlight's suggested action as a button in the text, as an alternative to the one in the diagram. */
-function SuggestedActionButton() {
-  const suggestion = useSuggestedAction()
-  if (!suggestion) return null
-  return (
-    <Button
-      variant="primary"
-      disappears
-      className="justify-self-start"
-      onClick={({ currentTarget }) =>
-        runSuggestedAction(highlight.getState(), currentTarget.closest<HTMLElement>("section[tabindex]") ?? undefined)
-      }
-      data-testid="lesson-action"
-    >
-      {suggestion.label}
-    </Button>
-  )
-}
-
-/** A checkpoint that the learner can rewind to. */
-function Mark({ id }: { readonly id: string }) {
-  const t = useText()
-  const at = useWorld(({ scenarioRun }) => scenarioRun?.marks.find(({ name }) => name === id)?.at)
-  const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
-  if (at === undefined) return null
-  return (
-    <button
-      type="button"
-      className="flex items-center gap-1.5 text-left text-small text-muted hover:text-text"
-      title={t("lesson>rewind")}
-      onClick={() => rewind(id)}
-      data-testid={`mark-${id}`}
-    >
-      <Bookmark size={13} aria-hidden="true" />
-      <span className="flex-1">{t("lesson>mark", { time: clockText(epoch, at) })}</span>
-      <RotateCcw size={12} aria-hidden="true" />
-    </button>
-  )
 }

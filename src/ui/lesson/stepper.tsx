@@ -1,79 +1,68 @@
-import { ChevronLeft, ChevronRight } from "lucide-react"
 import type { ReactNode } from "react"
 import { useText } from "../text.ts"
-import { IconButton } from "../widgets/icon-button.tsx"
 import type { PartStatus } from "./parts.ts"
+import { ProgressSlot } from "../widgets/slot.tsx"
 
 interface Props {
   /** One for each part. The last is the ending. */
   readonly statuses: readonly PartStatus[]
   readonly shown: number
   readonly onShow: (part: number) => void
-  readonly onPrevious: () => void
-  /** Controls at the end of the bar. */
-  readonly children: ReactNode
 }
 
 const segments: Readonly<Record<PartStatus, string>> = {
   done: "bg-accent",
   skipped: "border border-dashed border-line-strong",
-  current: "border border-accent",
+  current: "bg-accent/45",
   ahead: "bg-track",
 }
 
 /** The learner's place in a lesson, and the way back to earlier steps. */
-export function Stepper({ statuses, shown, onShow, onPrevious, children }: Props): ReactNode {
+export function Stepper({ statuses, shown, onShow }: Props): ReactNode {
   const t = useText()
   const all = statuses.length - 1
   const nameOf = (part: number): string =>
     part === all ? t("lesson>debrief>title") : t("lesson>step", { number: part + 1, all })
   return (
-    <nav
-      aria-label={t("lesson>steps")}
-      className="flex shrink-0 flex-wrap items-center gap-x-1 border-b border-line pr-1.5 pb-1 pl-4 compact:pb-0"
-      data-testid="way"
-    >
-      <span className="mr-1.5 shrink-0 text-small text-muted">{nameOf(shown)}</span>
-      <ol className="flex min-w-0 flex-1 gap-1">
-        {statuses.slice(0, all).map((status, part) => (
-          <li key={part} className="min-w-0 flex-1">
-            <button
-              type="button"
-              // The arrows are the keyboard's way through the steps.
-              tabIndex={-1}
-              disabled={status === "ahead"}
-              aria-current={part === shown ? "step" : undefined}
-              aria-label={`${nameOf(part)}: ${t(`lesson>status>${status}`)}`}
-              title={`${nameOf(part)}: ${t(`lesson>status>${status}`)}`}
-              className="flex h-6 w-full items-center"
-              onClick={() => onShow(part)}
-              data-status={status}
-              data-testid={`step-${part + 1}`}
-            >
+    <ProgressSlot.Content fallbackClassName="border-b border-line px-3">
+      <nav aria-label={t("lesson>steps")} className="flex items-center gap-3" data-testid="way">
+        <ol className="flex max-w-[24vw] max-[700px]:hidden">
+          {statuses.slice(0, all).map((status, part) => {
+            const label = `${nameOf(part)}: ${t(`lesson>status>${status}`)}`
+            const bar = (
               <span
-                className={`w-full rounded-full forced-color-adjust-none ${part === shown ? "h-2.5" : "h-1.5"} ${segments[status]}`}
+                className={`mx-0.5 flex-1 rounded-full forced-color-adjust-none ${part === shown ? "h-2" : "h-1"} ${segments[status]}`}
               />
-            </button>
-          </li>
-        ))}
-      </ol>
-      <IconButton
-        icon={ChevronLeft}
-        label={t("lesson>previousStep")}
-        aria-disabled={shown === 0}
-        className="size-6! aria-disabled:opacity-40"
-        onClick={onPrevious}
-        data-testid="previous-step"
-      />
-      <IconButton
-        icon={ChevronRight}
-        label={t("lesson>nextStep")}
-        aria-disabled={statuses[shown] === "current"}
-        className="size-6! aria-disabled:opacity-40"
-        onClick={() => statuses[shown] !== "current" && onShow(shown + 1)}
-        data-testid="next-step"
-      />
-      {children}
-    </nav>
+            )
+            return (
+              <li
+                key={part}
+                title={label}
+                aria-current={part === shown ? "step" : undefined}
+                className="flex h-6 w-6 items-center"
+                data-status={status}
+                data-testid={`step-${part + 1}`}
+              >
+                {status === "ahead" || part === shown ? (
+                  bar
+                ) : (
+                  // The step's menu is the keyboard's way back.
+                  <button
+                    type="button"
+                    tabIndex={-1}
+                    aria-label={label}
+                    className="flex size-full items-center"
+                    onClick={() => onShow(part)}
+                  >
+                    {bar}
+                  </button>
+                )}
+              </li>
+            )
+          })}
+        </ol>
+        <span className="whitespace-nowrap text-muted compact:text-small">{nameOf(shown)}</span>
+      </nav>
+    </ProgressSlot.Content>
   )
 }

@@ -9,7 +9,9 @@ import { Card } from "../widgets/card.tsx"
 import { useLessonStore } from "../state/lesson-store.ts"
 import { skipStep, watchTimeout, watch } from "../controls/lesson-runner.ts"
 import { Blocks, type Values } from "./words.tsx"
-import { Button, ButtonRow } from "../widgets/button.tsx"
+import { Button } from "../widgets/button.tsx"
+import { TaskActions } from "./task-actions.tsx"
+import { TaskStatusSlot } from "../widgets/slot.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -36,29 +38,29 @@ export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
     <Card icon={Eye} title={t("lesson>run>title")} waits={waits}>
       <Blocks blocks={run.blocks} values={values} />
       {!waits && (
-        <p className="text-small text-muted">
+        <p className="text-body text-muted">
           {lasted === undefined ? t("lesson>run>passed") : t("lesson>run>arrived", { time: spanText(t, lasted) })}
         </p>
       )}
       {waits && watched && running && (
         <>
           <ElapsedTime from={watched.from} speed={skipping ? undefined : run.speed} />
-          <ButtonRow>
+          <TaskActions>
             {!skipping && <SkipAhead lesson={lesson} step={step} />}
             <Button icon={Square} disappears onClick={() => pace(false, 1)}>
               {t("lesson>run>stop")}
             </Button>
-          </ButtonRow>
+          </TaskActions>
         </>
       )}
       {waits && !(watched && running) && (
         <>
           {watched?.late && (
-            <p role="alert" className="text-small">
+            <p role="alert" className="text-body">
               {t("lesson>run>late", { time: spanText(t, watchTimeout) })}
             </p>
           )}
-          <ButtonRow>
+          <TaskActions>
             <Button
               icon={Play}
               variant="primary"
@@ -77,7 +79,7 @@ export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
             ) : (
               <SkipAhead lesson={lesson} step={step} disabled={isReplaying} />
             )}
-          </ButtonRow>
+          </TaskActions>
         </>
       )}
     </Card>
@@ -116,8 +118,10 @@ function ElapsedTime({ from, speed = Infinity }: { readonly from: number; readon
   )
   const time = useWorld(({ now }) => spanText(t, Math.max(0, Math.floor((now - from) / 1_000_000) * 1_000_000)))
   return (
-    <p className="text-small text-muted tabular-nums">
-      {speed === Infinity ? t("lesson>run>arrived", { time }) : t("lesson>run>running", { time, speed: reached })}
-    </p>
+    <TaskStatusSlot.Content>
+      <p className="tabular-nums">
+        {speed === Infinity ? t("lesson>run>arrived", { time }) : t("lesson>run>running", { time, speed: reached })}
+      </p>
+    </TaskStatusSlot.Content>
   )
 }

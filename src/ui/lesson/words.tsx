@@ -1,22 +1,16 @@
-import { Copy, PenLine, RotateCcw, SquareTerminal } from "lucide-react"
-import { useState, type ReactNode } from "react"
+import { RotateCcw } from "lucide-react"
+import type { ReactNode } from "react"
 import { unreachable } from "../../core/base/assert.ts"
 import { views, type Block, type Inline } from "../../teaching/lessons/contract.ts"
-import { filledIn, isManifest } from "../../teaching/lessons/expressions.ts"
+import { filledIn } from "../../teaching/lessons/expressions.ts"
 import { openUrl } from "../controls/open-page.ts"
 import { showView } from "../state/diagram-view.ts"
-import { replaceDraft } from "../editor/draft.ts"
-import { replaceFile } from "../editor/files/actions.ts"
-import { reveal } from "../editor/reveal.ts"
 import { showRequestPath } from "../controls/request-path.ts"
-import { dockTabs, settings, showTab, type Tab } from "../state/settings.ts"
-import { showShellOn } from "../engine/terminal-tabs.ts"
-import { typeInTerminal } from "../terminal/type-in.ts"
+import { showTab } from "../state/settings.ts"
 import { useText } from "../text.ts"
-import { splitArguments } from "./arguments.ts"
 import { rewind } from "../controls/lesson-runner.ts"
-import { copyText } from "../platform/clipboard.ts"
 import { Term } from "../glossary/term.tsx"
+import { Code } from "./code.tsx"
 
 /**
  * The value of each expression in a lesson's text, as evaluated in the learner's cluster. An expression without a value
@@ -41,7 +35,7 @@ function OneBlock({ block, values }: { readonly block: Block; readonly values: V
       )
     case "heading":
       return (
-        <h3 className="text-[15px] font-semibold">
+        <h3 className="text-[1.12em] font-semibold">
           <Words words={block.words} values={values} />
         </h3>
       )
@@ -82,7 +76,7 @@ function Table({
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a wide table scrolls by keyboard
     <div className="overflow-x-auto" tabIndex={0}>
-      <table className="w-full text-small">
+      <table className="w-full text-[0.9em]">
         <thead>
           <tr>
             {header.map((words, i) => (
@@ -115,7 +109,7 @@ function OneWord({ word, values }: { readonly word: Inline; readonly values: Val
   if (typeof word === "string") return word
   if ("value" in word)
     return (
-      <span className="font-medium text-accent tabular-nums">
+      <span translate="no" className="font-medium tabular-nums">
         <Unbroken text={values.get(word.value) ?? unknown} />
       </span>
     )
@@ -134,7 +128,7 @@ function OneWord({ word, values }: { readonly word: Inline; readonly values: Val
       )
     case "code":
       return (
-        <code className="rounded bg-hover px-1 py-px text-[0.92em]">
+        <code translate="no" className="rounded bg-text/7 px-1 py-px text-[0.88em]">
           <Unbroken text={filledIn(word.text, values)} />
         </code>
       )
@@ -181,29 +175,10 @@ const Unbroken = ({ text }: { readonly text: string }): ReactNode =>
     ),
   )
 
-/**
- * Renders commands, which wrap only between arguments; an argument wider than the column scrolls. The continuation of a
- * line is indented, so that it does not look like another command.
- */
-const WrappedLines = ({ text }: { readonly text: string }): ReactNode =>
-  text.split(/(?<=\n)/).map((line, i) => (
-    <span key={i} className="block pl-[2ch] -indent-[2ch]">
-      {splitArguments(line).map((part, j) =>
-        j % 2 === 0 ? (
-          part
-        ) : (
-          <span key={j} className="whitespace-pre">
-            {part}
-          </span>
-        ),
-      )}
-    </span>
-  ))
-
 function PageLink({ to, children }: { readonly to: string; readonly children: ReactNode }) {
   const pane = views.find((each) => to === `view:${each}`)
   const open = (): void => {
-    if (pane) showBeside(pane)
+    if (pane) showTab(pane)
     else if (to.startsWith("browser:")) openUrl(to.slice("browser:".length))
     else if (to.startsWith("path:")) showRequestPath({ text: to.slice("path:".length) })
     else showView(to.slice("diagram:".length))
@@ -217,16 +192,6 @@ function PageLink({ to, children }: { readonly to: string; readonly children: Re
       {children}
     </button>
   )
-}
-
-/**
- * Shows a tab in its pane, either the side panel or the dock below the diagram, and closes the other pane so that the
- * diagram stays as large as possible.
- */
-export function showBeside(tab: Tab): void {
-  const isBelow = dockTabs.includes(tab)
-  settings.setState({ panelOpen: !isBelow, dockOpen: isBelow })
-  showTab(tab)
 }
 
 /** A link that rewinds the simulation to a point in time that the lesson has named (a mark). */
@@ -244,85 +209,4 @@ function Rewind({ mark, children }: { readonly mark: string; readonly children: 
       {children}
     </button>
   )
-}
-
-const shortLinesMax = 6
-
-/**
- * A code block with one button: a command is inserted into the terminal, a manifest or named file opens in the editor,
- * and anything else is copied to the clipboard.
- */
-export function Code({
-  language,
-  text,
-  host,
-  file,
-  isScript = false,
-}: {
-  readonly language: string
-  readonly text: string
-  readonly host: string | undefined
-  readonly file: string | undefined
-  /** Whether the lines are inserted as one command, so that none runs before Enter. */
-  readonly isScript?: boolean
-}) {
-  const t = useText()
-  const [copying, setCopying] = useState<"copy" | "copied" | "uncopied">("copy")
-  const copy = async (): Promise<void> => copyText(text)
-  const piece = {
-    icon: Copy,
-    label: t(`lesson>${copying}`),
-    run: () =>
-      void copy().then(
-        () => setCopying("copied"),
-        () => setCopying("uncopied"),
-      ),
-  }
-  const manifest = { icon: PenLine, label: t("lesson>edit"), run: () => openInEditor(text, file) }
-  const line = {
-    icon: SquareTerminal,
-    label: host ? t("lesson>typeOn", { host }) : t("lesson>type"),
-    run: () => openInTerminal(text, host, isScript),
-  }
-  const wraps = language === "console" || !text.includes("\n")
-  const use = language === "console" ? line : file !== undefined || isManifest(language, text) ? manifest : piece
-  // Below long code, the button would be out of view.
-  const isLong = text.split("\n").length > shortLinesMax
-  const button = (
-    <button
-      type="button"
-      className={`flex w-full items-center gap-1.5 border-line px-2.5 py-1 text-small text-muted hover:bg-hover hover:text-text ${isLong ? "border-b" : "border-t"}`}
-      onClick={use.run}
-    >
-      <use.icon size={13} strokeWidth={1.75} aria-hidden="true" />
-      {use.label}
-    </button>
-  )
-  return (
-    <div className="overflow-hidden rounded-card border border-line bg-canvas">
-      {isLong && button}
-      <pre
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
-        tabIndex={0}
-        className={`max-h-67 overflow-auto px-2.5 py-2 leading-[18px] outline-offset-[-2px] ${wraps ? "whitespace-pre-wrap" : ""}`}
-      >
-        {wraps ? <WrappedLines text={text} /> : text}
-      </pre>
-      {!isLong && button}
-    </div>
-  )
-}
-
-function openInTerminal(text: string, host: string | undefined, isScript: boolean): void {
-  showBeside("terminal")
-  showShellOn(host)
-  typeInTerminal(text, isScript)
-}
-
-function openInEditor(text: string, file: string | undefined): void {
-  if (file === undefined) replaceDraft(text)
-  else replaceFile(file, `${text}\n`)
-  showBeside("editor")
-  // Focus the editor, except on a touch screen, where that would open the keyboard over the text.
-  if (matchMedia("(pointer: fine)").matches) requestAnimationFrame(() => reveal(1, 1))
 }

@@ -24,7 +24,7 @@ export function startLivePage(): void {
   syncTheme()
   tolerateTranslator()
   // The user has a terminal and an editor of their own.
-  settings.setState({ lessonOpen: false, dock: "events", panel: "objects" })
+  settings.setState({ lessonOpen: false, openTabs: ["terminal", "events"] })
   showView(new URLSearchParams(location.search).get("view"))
   listenForShortcuts()
   connect(openSocketEngine())

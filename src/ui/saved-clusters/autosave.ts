@@ -13,7 +13,7 @@ import { translateMessage } from "../../messages/format.ts"
 import { openSource, openWorld, pace, save } from "../engine/connection.ts"
 import { refuse, world } from "../engine/world.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
-import { setSelection, settings, showTab } from "../state/settings.ts"
+import { revealTab, setSelection, settings, showTab } from "../state/settings.ts"
 import { storage } from "../state/storage.ts"
 import { whyRefused } from "../engine/refusal.ts"
 import {
@@ -34,6 +34,7 @@ import { restartFromSave } from "./restart.ts"
 import { lockCluster, newId } from "./tab-lock.ts"
 import { dropUnwritten, keepUnwritten } from "./unwritten.ts"
 import { diagramView, showView } from "../state/diagram-view.ts"
+import type { Tab } from "../state/panes.ts"
 
 /**
  * A cluster that the engine has been asked to open. It is saved under `id` only if opening succeeds; otherwise the
@@ -171,17 +172,20 @@ export async function deleteCluster(id: string): Promise<void> {
 /** Opens the text of a recording file as a separate cluster. */
 export const openText = (text: string): void => open({ source: { type: "file", text }, id: newId(), playing: false })
 
+/** The tools of which a link reopens the one that was shown last. */
+const sharedTabs: readonly Tab[] = ["details", "editor", "browser", "objects"]
+
 /** Opens the Share dialog, and asks the engine for a link to the current time and view. */
 export const share = (): void => requestLink({ withoutNotes: false })
 
 export function requestLink({ withoutNotes }: { readonly withoutNotes: boolean }): void {
-  const { selection, panel, hiddenNamespaces, lessonOpen } = settings.getState()
+  const { selection, openTabs, hiddenNamespaces, lessonOpen } = settings.getState()
   savedClusters.setState({ shareOpen: true, shared: undefined })
   engine?.send({
     type: "share",
     withoutNotes,
     view: {
-      panel,
+      panel: openTabs.findLast((tab) => sharedTabs.includes(tab)) ?? "editor",
       hiddenNamespaces: [...hiddenNamespaces],
       diagram: diagramView.getState().view,
       ...(selection === undefined ? {} : { selection }),
@@ -314,8 +318,8 @@ function applySharedView(view: JsonObject): void {
   )
     settings.setState({ hiddenNamespaces: hiddenNamespaces.slice(0, 100) })
   if (typeof selection === "string" && selection.length < 400) setSelection(selection)
-  if (panel === "details" || panel === "editor" || panel === "browser" || panel === "objects")
-    settings.setState({ panel })
+  const tab = sharedTabs.find((each) => each === panel)
+  if (tab) revealTab(tab)
   showView(view["diagram"])
   if (plays === true) showTab("lesson")
 }

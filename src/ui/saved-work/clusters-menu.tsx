@@ -2,8 +2,7 @@ import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import { Download, Trash2, Upload } from "lucide-react"
 import { useEffect, useState, type ReactNode } from "react"
 import { useText } from "../text.ts"
-import { Menu, MenuHeading } from "../widgets/menu.tsx"
-import type { MenuProps } from "../widgets/menu-button.tsx"
+import { MenuHeading } from "../widgets/menu.tsx"
 import { clusterStore } from "../saved-clusters/claim.ts"
 import { download } from "../platform/download.ts"
 import { chooseBackup } from "../platform/choose-file.ts"
@@ -19,20 +18,15 @@ import { menuAction, pageActions } from "../controls/page-actions.ts"
 const item =
   "flex items-center gap-2 rounded px-2 py-1 outline-none data-disabled:opacity-60 data-highlighted:bg-hover forced-colors:data-highlighted:outline-2"
 
-export function ClustersMenu(props: MenuProps) {
+export function ClusterItems(): ReactNode {
   const t = useText()
   const kept = useSavedClusters((state) => state.clusters)
   const seed = useWorld(({ booted }) => booted?.seed)
   const here = useSavedClusters(({ id }) => id)
   return (
-    <Menu {...props} className="w-[min(360px,calc(100vw-16px))]">
+    <>
       <MenuItems
-        actions={[
-          menuAction(t, "fresh-cluster", pageActions.fresh),
-          menuAction(t, "open-recording", pageActions.file),
-          menuAction(t, "open-builder", pageActions.builder),
-          menuAction(t, "grade-results", pageActions.grade),
-        ]}
+        actions={[menuAction(t, "fresh-cluster", pageActions.fresh), menuAction(t, "open-recording", pageActions.file)]}
       />
       <BackupActions />
       <MenuHeading>{t(kept.length > 0 ? "share>kept" : "share>none")}</MenuHeading>
@@ -45,7 +39,7 @@ export function ClustersMenu(props: MenuProps) {
           <span data-testid="seed">{t("app>seed", { seed })}</span>. {t("app>seedHint")}
         </MenuHeading>
       )}
-    </Menu>
+    </>
   )
 }
 

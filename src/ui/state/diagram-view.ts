@@ -5,6 +5,8 @@ import { isLive } from "./is-live.ts"
 
 interface ViewState {
   readonly view: DiagramView
+  /** The views that were shown during this activity. */
+  readonly visited: readonly DiagramView[]
   readonly minimap: boolean
   readonly presenting: boolean
   /** Whether a second branch is shown beside the current one. */
@@ -17,6 +19,7 @@ interface ViewState {
 
 export const diagramView = createStore<ViewState>()(() => ({
   view: "cluster",
+  visited: [],
   minimap: false,
   presenting: false,
   sideBySide: false,
@@ -32,6 +35,6 @@ export const offeredViews = diagramViews.filter((view) => !isLive || (view !== "
 /** Selects a view by its id. Returns false, and changes nothing, for any other value. */
 export function showView(id: unknown): boolean {
   const view = offeredViews.find((each) => each === id)
-  if (view) diagramView.setState({ view })
+  if (view) diagramView.setState(({ visited }) => ({ view, visited: [...new Set([...visited, view])] }))
   return view !== undefined
 }

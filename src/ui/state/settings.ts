@@ -2,30 +2,28 @@ import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import type { PacketCategory } from "./packet-categories.ts"
 import type { WhyQuestion } from "./why-question.ts"
-import { isLive } from "./is-live.ts"
+import {
+  initialPanes,
+  isTabShown,
+  paneOf,
+  tabs,
+  withoutPane,
+  withTab,
+  type PaneName,
+  type Panes,
+  type Tab,
+} from "./panes.ts"
 import { storage } from "./storage.ts"
 
 export type Theme = "system" | "light" | "dark"
 export const themes: readonly Theme[] = ["system", "light", "dark"]
 
-export type Tab =
-  | "lesson"
-  | "details"
-  | "editor"
-  | "browser"
-  | "objects"
-  | "events"
-  | "terminal"
-  | "compare"
-  | "traffic"
-  | "outline"
-
-/** The panes that the user can resize. The diagram takes the remaining space. */
-const sizedPanes = ["reader", "lesson", "panel", "dock"] as const
+/** The sizes that the user can set. `layout/split.tsx` describes them. */
+const sizedPanes = ["reader", "brief", "files", "browser", "panel", "dock", "editor"] as const
 export type SizedPane = (typeof sizedPanes)[number]
 
 /** The user's view state. Preferences are stored, but the selection is not. */
-export interface Settings {
+export interface Settings extends Panes {
   readonly theme: Theme
   /** Whether single-key shortcuts, without Ctrl or Alt, are enabled. */
   readonly singleKeys: boolean
@@ -37,25 +35,10 @@ export interface Settings {
   readonly followLines: boolean
   /** Whether the coach comments on mistakes. */
   readonly coach: boolean
-  readonly panelOpen: boolean
-  readonly dockOpen: boolean
+  /** Whether the user is following the course, as opposed to using the sandbox. */
   readonly lessonOpen: boolean
-  /** Whether the editor, while it is shown, also takes the space of the diagram and the bottom panel. */
-  readonly editorMaximized: boolean
-  /** Whether the terminal takes the diagram's place in the compact layout. */
-  readonly terminalMaximized: boolean
-  /**
-   * In pixels, the width of the lesson pane (`reader`, or `lesson` while it shares a small screen with the side panel)
-   * and of the side panel, and the height of the dock (the pane below the diagram).
-   */
-  readonly sizes: Readonly<Record<SizedPane, number>>
-  /**
-   * The active tab of the side panel (`panel`), of the pane below the diagram (`dock`), and of the compact layout's
-   * only pane (`sheet`).
-   */
-  readonly panel: Tab
-  readonly dock: Tab
-  readonly sheet: Tab
+  /** In pixels. A pane that the user has not resized follows the window. */
+  readonly sizes: Readonly<Partial<Record<SizedPane, number>>>
   /**
    * The selection's key: "node-2", "control-plane/etcd", "pods/default/web-1", "deployments/default/web". `subjectOf`
    * parses it.
@@ -75,17 +58,7 @@ export interface Settings {
   readonly branchesOpen: boolean
 }
 
-const persistedKeys = [
-  "theme",
-  "singleKeys",
-  "screenReader",
-  "followLines",
-  "coach",
-  "panelOpen",
-  "dockOpen",
-  "lessonOpen",
-  "sizes",
-] as const
+const persistedKeys = ["theme", "singleKeys", "screenReader", "followLines", "coach", "lessonOpen", "sizes"] as const
 
 const defaults: Settings = {
   theme: "system",
@@ -93,16 +66,9 @@ const defaults: Settings = {
   screenReader: false,
   followLines: false,
   coach: true,
-  panelOpen: true,
-  dockOpen: true,
+  ...initialPanes("sandbox"),
   lessonOpen: false,
-  editorMaximized: false,
-  terminalMaximized: false,
-  // 60 characters of code fit in the reader.
-  sizes: { reader: 500, lesson: 380, panel: 400, dock: 220 },
-  panel: "editor",
-  dock: "terminal",
-  sheet: "events",
+  sizes: {},
   selection: undefined,
   whyQuestion: undefined,
   // The namespace of the cluster's own components is hidden at first.
@@ -141,41 +107,29 @@ export const resizePane = (pane: SizedPane, pixels: number): void =>
 export const nextTheme = (): void =>
   settings.setState(({ theme }) => ({ theme: themes[(themes.indexOf(theme) + 1) % themes.length] ?? "system" }))
 
-/** Selects an element of the diagram and opens the inspector. */
+/** Selects an element of the diagram and opens the inspector, or clears the selection and closes it. */
 export function setSelection(selection: string | undefined): void {
-  settings.setState(
-    selection === undefined
-      ? { selection, whyQuestion: undefined }
-      : { selection, whyQuestion: undefined, panelOpen: true, panel: "details", sheet: "details" },
-  )
+  settings.setState({ selection, whyQuestion: undefined })
+  if (selection !== undefined) showTab("details")
+  else if (isTabShown(settings.getState(), "details")) closePane("drawer")
 }
 
-/**
- * Whether a tab is available. A cluster run by `orrery serve` (`isLive`) has no lessons, and no branches to compare.
- */
-const isOffered = (tab: Tab): boolean => !isLive || (tab !== "lesson" && tab !== "compare")
-
-/** The tabs of the dock below the diagram. */
-export const dockTabs: readonly Tab[] = (["events", "terminal", "traffic", "compare", "outline"] as const).filter(
-  isOffered,
-)
-/** All tabs, in the order of the compact layout. */
-export const tabs: readonly Tab[] = (
-  ["lesson", "details", "editor", "browser", "objects", ...dockTabs] as const
-).filter(isOffered)
-
-/** Opens a tab wherever it belongs: beside the diagram, below it, or in the compact layout's sheet. */
+/** Opens a tool in its pane. */
 export function showTab(tab: Tab): void {
-  if (!isOffered(tab)) return
-  settings.setState({
-    sheet: tab,
-    ...(tab === "lesson"
-      ? { lessonOpen: true }
-      : dockTabs.includes(tab)
-        ? { dock: tab, dockOpen: true, editorMaximized: false }
-        : { panel: tab, panelOpen: true }),
-  })
+  if (!tabs.includes(tab)) return
+  settings.setState((state) => ({ ...withTab(state, tab), lessonOpen: state.lessonOpen || tab === "lesson" }))
 }
+
+/** Opens a tool that the user has not asked for. It does not replace what a phone or an embed shows. */
+export const revealTab = (tab: Tab): void => settings.setState((state) => ({ openTabs: withTab(state, tab).openTabs }))
+
+export const closePane = (pane: PaneName): void => settings.setState((state) => withoutPane(state, pane))
+
+export const toggleTab = (tab: Tab): void =>
+  isTabShown(settings.getState(), tab) ? closePane(paneOf(tab)) : showTab(tab)
+
+export const toggleMaximized = (pane: PaneName): void =>
+  settings.setState(({ maximized }) => ({ maximized: maximized === pane ? undefined : pane }))
 
 /** Parses stored settings, ignoring any that are outdated or damaged. */
 export function parseSettings(stored: string | null): Partial<Settings> {
@@ -183,22 +137,23 @@ export function parseSettings(stored: string | null): Partial<Settings> {
     const value = JSON.parse(stored ?? "{}") as Partial<Record<(typeof persistedKeys)[number], unknown>> | null
     const known: { -readonly [K in (typeof persistedKeys)[number]]?: Settings[K] } = {}
     if (themes.includes(value?.theme as Theme)) known.theme = value?.theme as Theme
-    for (const key of [
-      "singleKeys",
-      "screenReader",
-      "followLines",
-      "coach",
-      "panelOpen",
-      "dockOpen",
-      "lessonOpen",
-    ] as const)
+    for (const key of ["singleKeys", "screenReader", "followLines", "coach", "lessonOpen"] as const)
       if (typeof value?.[key] === "boolean") known[key] = value[key]
-    const sizes = value?.sizes as Partial<Settings["sizes"]> | null | undefined
-    // Earlier releases stored no `reader`.
-    const all = { reader: defaults.sizes.reader, ...sizes }
-    if (sizedPanes.every((pane) => typeof all[pane] === "number")) known.sizes = all as Settings["sizes"]
+    if (value?.sizes) known.sizes = parseSizes(value.sizes as Readonly<Record<string, unknown>>)
     return known
   } catch {
     return {}
   }
+}
+
+/** Releases up to 0.2.0 also stored the sizes that the user had not changed. Only they have the size `lesson`. */
+const releasedDefaults: Settings["sizes"] = { reader: 500, panel: 400, dock: 220 }
+
+function parseSizes(stored: Readonly<Record<string, unknown>>): Settings["sizes"] {
+  const chosen = sizedPanes.flatMap((pane) => {
+    const size = stored[pane]
+    if (typeof size !== "number") return []
+    return "lesson" in stored && Math.round(size) === releasedDefaults[pane] ? [] : [[pane, size] as const]
+  })
+  return Object.fromEntries(chosen)
 }

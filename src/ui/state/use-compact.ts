@@ -1,11 +1,26 @@
 import { useSyncExternalStore } from "react"
 import { isEmbedded } from "./is-embedded.ts"
 
-const wideScreen = matchMedia(isEmbedded ? "not all" : "(min-width: 900px) and (min-height: 560px)")
-const subscribe = (listener: () => void): (() => void) => {
-  wideScreen.addEventListener("change", listener)
-  return () => wideScreen.removeEventListener("change", listener)
+/** Returns a hook that tells whether a media query matches. */
+function mediaHook(query: string): () => boolean {
+  const media = matchMedia(query)
+  const subscribe = (listener: () => void): (() => void) => {
+    media.addEventListener("change", listener)
+    return () => media.removeEventListener("change", listener)
+  }
+  return function useMedia() {
+    return useSyncExternalStore(subscribe, () => media.matches)
+  }
 }
 
-/** Whether to use the compact layout: on a small screen, and in an embed of any size. */
-export const useCompact = (): boolean => !useSyncExternalStore(subscribe, () => wideScreen.matches)
+/** Whether to use dense controls and the plain editor: on a small screen, and in an embed of any size. */
+export const useCompact = mediaHook(isEmbedded ? "all" : "(width < 900px), (height < 560px)")
+
+/** Whether there is room for only one tool beside the task. */
+export const useIsPhone = mediaHook("(width < 700px), (height < 460px)")
+
+/** Whether there is room for three columns. */
+export const useIsWide = mediaHook("(width >= 1200px)")
+
+/** Whether this is a touch device, on which xterm's keyboard input does not work well. */
+export const useIsTouch = mediaHook("(pointer: coarse)")

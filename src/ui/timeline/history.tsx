@@ -7,7 +7,7 @@ import { clockText, spanText } from "../time.ts"
 import { continueHere, toPresent } from "../controls/scrub.ts"
 
 /** Whether the page shows the past. A cluster that is still being replayed does not count. */
-function useHistory(): boolean {
+export function useHistory(): boolean {
   const isOpening = useSavedClusters(({ until }) => until !== undefined)
   return useWorld(inHistory) && !isOpening
 }

@@ -1,6 +1,5 @@
-import { Pause, Play, SkipForward } from "lucide-react"
+import { SkipForward } from "lucide-react"
 import type { ReactNode } from "react"
-import { follow } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { pageActions } from "../controls/page-actions.ts"
 import { lazyComponent } from "../lazy.tsx"
@@ -10,37 +9,22 @@ import { elapsedText } from "../time.ts"
 import { Branches } from "./branches.tsx"
 import { grouped, speedText } from "../state/speed.ts"
 import { Track } from "./track.tsx"
-import { Button } from "../widgets/button.tsx"
 
 const SpeedMenu = lazyComponent(async () => (await import("./time-menus.tsx")).SpeedMenu)
 const MoreMenu = lazyComponent(async () => (await import("./time-menus.tsx")).MoreMenu)
 
-/** The time controls and the track at the bottom of the page. */
-export function Timeline({ menus }: { readonly menus?: ReactNode }) {
+/** The time controls and the track. `playback` is for a layout whose header has no Pause button. */
+export function Timeline({ playback, menus }: { readonly playback?: ReactNode; readonly menus?: ReactNode }) {
   const t = useText()
   const ready = useWorld(({ booted, failed }) => booted !== undefined && !failed)
   const skipping = useWorld((state) => state.skipping)
-  const runs = useWorld((state) => state.playing || state.skipping)
-  const PlayIcon = runs ? Pause : Play
-  const playLabel = t(runs ? "timeline>pause" : "timeline>play")
   return (
     <section
       aria-label={t("timeline>title")}
       className="relative flex h-11 shrink-0 items-center gap-1 border-t border-line bg-surface px-2 compact:h-9 compact:gap-0 compact:px-1 max-[560px]:!h-auto max-[560px]:flex-wrap max-[560px]:pb-1"
       data-testid="timeline"
     >
-      <Button
-        icon={PlayIcon}
-        disabled={!ready}
-        aria-label={playLabel}
-        aria-keyshortcuts="Space"
-        variant="primary"
-        className="mr-1 min-w-18 shrink-0 justify-center"
-        onClick={pageActions.play.run}
-        data-testid="play"
-      >
-        {playLabel}
-      </Button>
+      {playback}
       <Speed ready={ready} />
       <button
         type="button"
@@ -57,7 +41,6 @@ export function Timeline({ menus }: { readonly menus?: ReactNode }) {
       <BarMenu menu={MoreMenu} disabled={!ready} data-testid="time-menu">
         {t("timeline>more")}
       </BarMenu>
-      <Follow />
       <ActualSpeed />
       <Track className="mx-3 h-full compact:mx-2 max-[560px]:order-first max-[560px]:mx-1 max-[560px]:h-9 max-[560px]:basis-[calc(100%-116px)]" />
       <EventNumber />
@@ -68,48 +51,13 @@ export function Timeline({ menus }: { readonly menus?: ReactNode }) {
   )
 }
 
-/** Shows that the last action is being followed in slow motion, and at what speed. */
-function Follow() {
-  const t = useText()
-  const on = useWorld(({ following }) => following.on)
-  const slower = useWorld(({ following }) =>
-    following.on && following.factor > 0 && following.factor < 0.5 ? grouped(twoDigits(1 / following.factor)) : "",
-  )
-  if (!on) return null
-  return (
-    <span
-      className="flex items-center gap-1.5 rounded-card border border-accent pl-2 text-tiny whitespace-nowrap"
-      data-testid="following"
-    >
-      <span className="tabular-nums max-[760px]:hidden" title={t("follow>hint")}>
-        {slower === "" ? t("follow>badge") : t("follow>badgeSpeed", { times: slower })}
-      </span>
-      <button
-        type="button"
-        title={`${t("follow>runOnHint")} ${t("follow>hint")}`}
-        className="rounded-r-[5px] py-1 pr-2 text-small font-medium text-accent hover:underline"
-        onClick={() => follow(false)}
-        data-testid="run-on"
-      >
-        {t("follow>runOn")}
-      </button>
-    </span>
-  )
-}
-
-/** Rounds to two significant digits (4,375 to 4,400), since the exact slow-motion factor changes with every message. */
-function twoDigits(value: number): number {
-  const unit = 10 ** Math.max(0, Math.floor(Math.log10(value)) - 1)
-  return Math.round(value / unit) * unit
-}
-
 function Speed({ ready }: { readonly ready: boolean }) {
   const t = useText()
   const speed = useWorld((state) => state.speed)
   const follows = useWorld(({ following }) => following.on)
   const shown = speedText(speed)
   return (
-    // On a narrow screen, hide the speed menu during slow motion. There is no room for both it and the `Follow` badge,
+    // On a narrow screen, hide the speed menu during slow motion. There is no room for both it and `UnusualSpeed`,
     // which shows its own speed.
     <div className={`flex items-center ${follows ? "max-[560px]:hidden" : ""}`}>
       <BarMenu menu={SpeedMenu} disabled={!ready} data-testid="speed-menu">

@@ -14,5 +14,7 @@ export interface Action {
   readonly line?: string
   /** Whether it deletes something, and so needs confirmation. */
   readonly destructive?: boolean
+  /** What the item says while it waits for that confirmation, if not "Press again to delete". */
+  readonly confirmation?: string
   readonly run: () => void
 }

@@ -6,7 +6,7 @@ import { Key } from "./icon-button.tsx"
 /**
  * The keys that move focus out of a field that captures Tab. Shown while focus is inside the enclosing `group/field`.
  */
-export function FocusEscapeHint() {
+export function FocusEscapeHint({ isBrief = false }: { readonly isBrief?: boolean }) {
   const t = useText()
   const isLesson = useLessonStore(({ lesson }) => lesson !== undefined)
   const isLessonShown = useSettings(({ lessonOpen }) => lessonOpen) && isLesson
@@ -22,7 +22,7 @@ export function FocusEscapeHint() {
           <Key>Esc</Key>
           <Key>Tab</Key>
         </span>
-        <span>{t(isLessonShown ? "field>toLesson" : "field>leaves")}</span>
+        <span>{t(isLessonShown && !isBrief ? "field>toLesson" : "field>leaves")}</span>
       </span>
     </span>
   )

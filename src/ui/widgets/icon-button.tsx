@@ -9,6 +9,9 @@ interface Props extends ComponentProps<"button"> {
   readonly press?: string | undefined
 }
 
+export const iconButton =
+  "inline-flex size-7 shrink-0 items-center justify-center rounded-card text-muted transition-colors duration-120 hover:bg-hover hover:text-text disabled:opacity-40 aria-expanded:bg-hover"
+
 /** A button that shows only an icon, and its label as a tooltip (see tips.tsx). */
 export function IconButton({ icon: Icon, label, press, className = "", ...rest }: Props) {
   return (
@@ -17,7 +20,7 @@ export function IconButton({ icon: Icon, label, press, className = "", ...rest }
       data-tip=""
       aria-label={label}
       aria-keyshortcuts={press}
-      className={`inline-flex size-8 shrink-0 items-center justify-center rounded-card transition-colors duration-120 disabled:opacity-40 text-muted hover:bg-hover hover:text-text ${className}`}
+      className={`${iconButton} ${className}`}
       {...rest}
     >
       <Icon size={16} strokeWidth={1.75} aria-hidden="true" />

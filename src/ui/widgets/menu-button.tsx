@@ -1,4 +1,4 @@
-import { useState, type ComponentProps, type ComponentType } from "react"
+import { useState, type ComponentProps, type ReactNode } from "react"
 
 /** The props that a menu receives from its button. */
 export interface MenuProps {
@@ -6,11 +6,15 @@ export interface MenuProps {
   readonly close: () => void
 }
 
+interface Props extends ComponentProps<"button"> {
+  readonly menu: (props: MenuProps) => ReactNode
+}
+
+/** Gives a menu its own hooks, and keeps it mounted when `menu` is a new closure. */
+const OpenMenu = ({ menu, ...props }: MenuProps & Pick<Props, "menu">): ReactNode => menu(props)
+
 /** A button that opens a menu, which may be loaded on demand. */
-export function MenuButton({
-  menu: Menu,
-  ...rest
-}: ComponentProps<"button"> & { readonly menu: ComponentType<MenuProps> }) {
+export function MenuButton({ menu, ...rest }: Props) {
   const [button, setButton] = useState<HTMLElement | null>(null)
   const [open, setOpen] = useState(false)
   return (
@@ -29,7 +33,7 @@ export function MenuButton({
         }}
         {...rest}
       />
-      {open && button && <Menu button={button} close={() => setOpen(false)} />}
+      {open && button && <OpenMenu menu={menu} button={button} close={() => setOpen(false)} />}
     </>
   )
 }

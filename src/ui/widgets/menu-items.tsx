@@ -13,7 +13,7 @@ export const MenuItems = ({ actions }: { readonly actions: readonly Action[] }) 
   actions.map((action) => <MenuItem key={action.id} action={action} />)
 
 function MenuItem({
-  action: { id, icon: Icon, name, hint, line, press, destructive, run },
+  action: { id, icon: Icon, name, hint, line, press, destructive, confirmation, run },
 }: {
   readonly action: Action
 }) {
@@ -36,7 +36,9 @@ function MenuItem({
         className={`shrink-0 ${isConfirming ? "text-failed" : "text-muted"}`}
       />
       <span>
-        <span className={`block ${isConfirming ? "text-failed" : ""}`}>{isConfirming ? t("command>again") : name}</span>
+        <span className={`block ${isConfirming ? "text-failed" : ""}`}>
+          {isConfirming ? (confirmation ?? t("command>again")) : name}
+        </span>
         <span className={`block text-tiny text-muted ${line === undefined ? "" : "font-mono"}`}>{line ?? hint}</span>
       </span>
       {press !== undefined && (

@@ -1,8 +1,9 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
-import { Check } from "lucide-react"
+import { Check, ChevronRight, type LucideIcon } from "lucide-react"
 import { useState, type ComponentProps, type FocusEvent, type ReactNode } from "react"
 import { ExternalTrigger } from "./external-trigger.tsx"
 import type { MenuProps } from "./menu-button.tsx"
+import { itemStyle } from "./menu-items.tsx"
 
 /** A menu anchored to its button. It is mounted only while open. */
 export function Menu({ button, close, className = "", ...rest }: MenuProps & ComponentProps<typeof Dropdown.Content>) {
@@ -20,6 +21,8 @@ export function Menu({ button, close, className = "", ...rest }: MenuProps & Com
           aria-label={button.ariaLabel ?? button.innerText}
           className={`floating appear z-40 max-h-(--radix-dropdown-menu-content-available-height) overflow-y-auto p-1 ${className}`}
           onFocus={onFocus}
+          // Leave the focus in the terminal or field that an item has opened.
+          onCloseAutoFocus={(event) => document.activeElement !== document.body && event.preventDefault()}
           // Do not treat a click on the menu's button as an outside click, because the button's own handler already
           // closes the menu.
           onInteractOutside={(event) =>
@@ -90,8 +93,39 @@ function CheckMark(): ReactNode {
 /** Starts a new section of a menu. */
 export function MenuHeading({ children }: { readonly children: ReactNode }): ReactNode {
   return (
-    <Dropdown.Label className="mt-1 border-t border-line px-2 pt-2 pb-1 text-tiny text-muted">
+    <Dropdown.Label className="mt-1 border-t border-line px-2 pt-2 pb-1 text-small first:mt-0 first:border-0 text-muted">
       {children}
     </Dropdown.Label>
+  )
+}
+
+export const MenuSeparator = (): ReactNode => <Dropdown.Separator className="my-1 h-px bg-line first:hidden" />
+
+interface SubmenuProps {
+  readonly id: string
+  readonly icon?: LucideIcon
+  readonly name: string
+  readonly children: ReactNode
+}
+
+export function Submenu({ id, icon: Icon, name, children }: SubmenuProps): ReactNode {
+  return (
+    <Dropdown.Sub>
+      <Dropdown.SubTrigger className={`${itemStyle} data-[state=open]:bg-hover`} data-testid={id}>
+        <span className="w-[15px] text-muted">{Icon && <Icon size={15} strokeWidth={1.75} aria-hidden="true" />}</span>
+        <span className="grow">{name}</span>
+        <ChevronRight size={14} strokeWidth={1.75} aria-hidden="true" className="text-muted" />
+      </Dropdown.SubTrigger>
+      <Dropdown.Portal>
+        <Dropdown.SubContent
+          // On a phone there is no room beside the menu, so the submenu lies over it.
+          sideOffset={innerWidth < 640 ? -230 : 4}
+          collisionPadding={8}
+          className="floating appear z-40 max-h-(--radix-dropdown-menu-content-available-height) max-w-[min(360px,100vw-48px)] min-w-44 overflow-y-auto p-1"
+        >
+          {children}
+        </Dropdown.SubContent>
+      </Dropdown.Portal>
+    </Dropdown.Sub>
   )
 }

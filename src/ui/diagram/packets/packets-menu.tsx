@@ -1,11 +1,11 @@
+import type { ReactNode } from "react"
 import { traffic } from "../../engine/connection.ts"
 import { packetCategories, type PacketCategory } from "../../state/packet-categories.ts"
 import { settings, useSettings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
-import { Choice, Menu } from "../../widgets/menu.tsx"
-import type { MenuProps } from "../../widgets/menu-button.tsx"
+import { Choice } from "../../widgets/menu.tsx"
 
-export function PacketsMenu(props: MenuProps) {
+export function PacketItems(): ReactNode {
   const t = useText()
   const hidden = useSettings((state) => state.hiddenPackets)
   const toggle = (category: PacketCategory, show: boolean): void => {
@@ -14,13 +14,13 @@ export function PacketsMenu(props: MenuProps) {
     traffic.clear()
   }
   return (
-    <Menu {...props} className="min-w-52">
+    <>
       {packetCategories.map((category) => (
         <Choice key={category} on={!hidden.includes(category)} change={(show) => toggle(category, show)}>
           {t(`packets>${category}`)}
         </Choice>
       ))}
       <p className="max-w-52 px-2 py-1 text-tiny text-muted">{t("packets>hint")}</p>
-    </Menu>
+    </>
   )
 }

@@ -1,44 +1,88 @@
-import { FileCode, Image, Map, Maximize, Presentation, ZoomIn, ZoomOut } from "lucide-react"
-import { MenuItems } from "../../widgets/menu-items.tsx"
-import { useText } from "../../text.ts"
-import type { MenuProps } from "../../widgets/menu-button.tsx"
-import { Menu } from "../../widgets/menu.tsx"
-import { lectureActions } from "../../controls/lecture-actions.ts"
-import { menuAction, offeredActions } from "../../controls/page-actions.ts"
-import { exportView } from "../export/export.ts"
+import * as Dropdown from "@radix-ui/react-dropdown-menu"
+import {
+  Download,
+  FileCode,
+  Image,
+  LayoutGrid,
+  Map,
+  Maximize,
+  Presentation,
+  Server,
+  ZoomIn,
+  ZoomOut,
+} from "lucide-react"
+import type { ReactNode } from "react"
+import { NamespaceItems } from "../../explorer/namespaces-menu.tsx"
+import { KnowledgeChoice } from "../../knowledge/knowledge-choice.tsx"
 import { moveCamera } from "../../state/diagram-focus.ts"
-import { diagramView } from "../../state/diagram-view.ts"
+import { diagramView, offeredViews, showView, useDiagramView } from "../../state/diagram-view.ts"
+import { useText } from "../../text.ts"
+import { MachineItems } from "../../topology/machines-menu.tsx"
+import type { Action } from "../../widgets/action.ts"
+import type { MenuProps } from "../../widgets/menu-button.tsx"
+import { MenuItems } from "../../widgets/menu-items.tsx"
+import { Choice, Menu, MenuSeparator, RadioChoice, Submenu } from "../../widgets/menu.tsx"
+import { maximizeAction } from "../../widgets/pane-bar.tsx"
+import { showWholeCluster, useDirection } from "../direction.ts"
+import { DisplayMenuItems } from "../display-menu-items.tsx"
+import { exportView } from "../export/export.ts"
+import { PacketItems } from "../packets/packets-menu.tsx"
 
-const options = [
-  { id: "export-png", icon: Image, run: () => void exportView("png") },
-  { id: "export-svg", icon: FileCode, run: () => void exportView("svg") },
-  { id: "zoom-in", icon: ZoomIn, run: () => moveCamera("zoom-in") },
-  { id: "zoom-out", icon: ZoomOut, run: () => moveCamera("zoom-out") },
-  { id: "fit-view", icon: Maximize, run: () => moveCamera("fit") },
-  { id: "minimap", icon: Map, run: () => diagramView.setState(({ minimap }) => ({ minimap: !minimap })) },
-  {
-    id: "presentation",
+const options = {
+  "export-png": { icon: Image, run: () => void exportView("png") },
+  "export-svg": { icon: FileCode, run: () => void exportView("svg") },
+  "zoom-in": { icon: ZoomIn, run: () => moveCamera("zoom-in") },
+  "zoom-out": { icon: ZoomOut, run: () => moveCamera("zoom-out") },
+  "fit-view": { icon: Maximize, run: () => moveCamera("fit") },
+  minimap: { icon: Map, run: () => diagramView.setState(({ minimap }) => ({ minimap: !minimap })) },
+  presentation: {
     icon: Presentation,
     run: () => diagramView.setState(({ presenting }) => ({ presenting: !presenting })),
   },
-] as const
+} as const
 
-export function OptionsMenu(props: MenuProps) {
+/** Everything that can be done with the diagram. */
+export function OptionsMenu(props: MenuProps): ReactNode {
   const t = useText()
+  const view = useDiagramView((state) => state.view)
+  const { isPartial, isWhole } = useDirection((state) => state)
+  const actions = (...ids: readonly (keyof typeof options)[]): readonly Action[] =>
+    ids.map((id) => ({ id, ...options[id], name: t(`views>option>${id}>name`), hint: t(`views>option>${id}>hint`) }))
   return (
-    <Menu {...props} className="min-w-56">
-      <MenuItems
-        actions={[
-          ...options.map((option) => ({
-            ...option,
-            name: t(`views>option>${option.id}>name`),
-            hint: t(`views>option>${option.id}>hint`),
-          })),
-          ...offeredActions
-            .filter(([id, { isPossible }]) => id in lectureActions && isPossible?.())
-            .map(([id, action]) => menuAction(t, id, action)),
-        ]}
-      />
+    <Menu {...props} className="w-64">
+      <Submenu id="views" icon={LayoutGrid} name={t("views>tools>view")}>
+        <Dropdown.RadioGroup value={view} onValueChange={showView}>
+          {offeredViews.map((id) => (
+            <RadioChoice key={id} value={id} data-testid={`choose-view-${id}`}>
+              {t(`views>name>${id}`)}
+            </RadioChoice>
+          ))}
+        </Dropdown.RadioGroup>
+      </Submenu>
+      <Submenu id="machines" icon={Server} name={t("topology>open")}>
+        <MachineItems />
+      </Submenu>
+      <DisplayMenuItems />
+      <Submenu id="packets" name={t("packets>title")}>
+        <PacketItems />
+      </Submenu>
+      <Submenu id="display-namespaces" name={t("filter>namespaces")}>
+        <NamespaceItems />
+      </Submenu>
+      <KnowledgeChoice />
+      {isPartial && (
+        <Choice on={isWhole} change={showWholeCluster}>
+          {t("views>tools>whole")}
+        </Choice>
+      )}
+      <MenuSeparator />
+      <Submenu id="zoom" icon={ZoomIn} name={t("views>tools>zoom")}>
+        <MenuItems actions={actions("zoom-in", "zoom-out", "fit-view", "minimap")} />
+      </Submenu>
+      <Submenu id="export" icon={Download} name={t("views>tools>export")}>
+        <MenuItems actions={actions("export-png", "export-svg")} />
+      </Submenu>
+      <MenuItems actions={[maximizeAction(t, "diagram"), ...actions("presentation")]} />
     </Menu>
   )
 }

@@ -1,18 +1,22 @@
-import { Columns2, Ellipsis, Eye, Maximize, Pause, Play, Presentation, X } from "lucide-react"
+import { Columns2, Eye, Maximize, Pause, Play, X } from "lucide-react"
 import { useEffect } from "react"
 import { togglePlaying } from "../../engine/connection.ts"
 import { useWorld } from "../../engine/world.ts"
 import { lazyComponent } from "../../lazy.tsx"
 import { useText } from "../../text.ts"
 import { elapsedText } from "../../time.ts"
-import { MachinesButton } from "../../topology/machines-button.tsx"
-import { MenuButton } from "../../widgets/menu-button.tsx"
 import { showWholeCluster, useDirection } from "../direction.ts"
-import { fitDiagram } from "../../state/diagram-focus.ts"
-import { PacketFilter } from "../packets/packet-filter.tsx"
+import { fitDiagram, useFocus } from "../../state/diagram-focus.ts"
 import { diagramView, useDiagramView } from "../../state/diagram-view.ts"
 import { lecture } from "../../state/lecture.ts"
 import { ViewTabs } from "./view-tabs.tsx"
+import { SearchField } from "../../widgets/search-field.tsx"
+import { IconButton } from "../../widgets/icon-button.tsx"
+import { IconMenu } from "../../widgets/bar-button.tsx"
+import { PaneBar, PaneButtons } from "../../widgets/pane-bar.tsx"
+import { NamespaceFilter } from "../../explorer/namespace-filter.tsx"
+import { useSettings } from "../../state/settings.ts"
+import { isGuided } from "../../state/panes.ts"
 
 const OptionsMenu = lazyComponent(async () => (await import("./options-menu.tsx")).OptionsMenu)
 const label = "@max-[940px]/diagram:sr-only"
@@ -24,10 +28,13 @@ export function Toolbar({ canPair }: { readonly canPair: boolean }) {
   const sideBySide = useDiagramView((state) => state.sideBySide)
   const isPartial = useDirection((state) => state.isPartial)
   const isWhole = useDirection((state) => state.isWhole)
+  const isCameraMoved = useFocus((state) => state.isCameraMoved)
+  const isSearching = useSettings(({ search }) => search !== "")
+  const hasAllTools = useSettings((state) => !isGuided(state) || state.maximized === "diagram") && !presenting
   return (
-    <div className="flex h-8 shrink-0 items-center border-b border-line px-1" data-diagram-toolbar>
+    <PaneBar data-diagram-toolbar>
       <ViewTabs />
-      {isPartial && (
+      {isPartial && (isWhole || hasAllTools) && (
         <button
           type="button"
           aria-pressed={isWhole}
@@ -53,43 +60,15 @@ export function Toolbar({ canPair }: { readonly canPair: boolean }) {
           <span className={label}>{t("views>tools>sideBySide")}</span>
         </button>
       )}
-      {presenting ? (
-        <PresentationControls />
-      ) : (
-        <div className="flex items-center compact:hidden">
-          <button
-            type="button"
-            className="diagram-button"
-            data-testid="present"
-            onClick={() => diagramView.setState({ presenting: true })}
-          >
-            <Presentation size={15} aria-hidden="true" />
-            <span className={label}>{t("views>tools>present")}</span>
-          </button>
-          <button
-            type="button"
-            className="diagram-button"
-            aria-label={t("views>option>fit-view>name")}
-            title={t("views>option>fit-view>name")}
-            data-testid="fit"
-            onClick={fitDiagram}
-          >
-            <Maximize size={15} aria-hidden="true" />
-          </button>
-          <MachinesButton />
-          <PacketFilter />
-        </div>
+      {isSearching && <SearchField className="w-36" testId="find" />}
+      {isCameraMoved && (
+        <IconButton icon={Maximize} label={t("views>option>fit-view>name")} onClick={fitDiagram} data-testid="fit" />
       )}
-      <MenuButton
-        menu={OptionsMenu}
-        className="diagram-button"
-        aria-label={t("views>tools>options")}
-        title={t("views>tools>options")}
-        data-testid="diagram-options"
-      >
-        <Ellipsis size={16} aria-hidden="true" />
-      </MenuButton>
-    </div>
+      {presenting && <PresentationControls />}
+      {hasAllTools && <NamespaceFilter testId="filter" />}
+      <IconMenu menu={OptionsMenu} label={t("views>tools>options")} data-testid="diagram-options" />
+      {hasAllTools && <PaneButtons pane="diagram" isClosable={false} />}
+    </PaneBar>
   )
 }
 

@@ -1,26 +1,33 @@
 import * as Tabs from "@radix-ui/react-tabs"
-import { useText } from "../../text.ts"
+import type { ReactNode } from "react"
 import { offeredViews, showView, useDiagramView } from "../../state/diagram-view.ts"
+import { isGuided } from "../../state/panes.ts"
+import { useSettings } from "../../state/settings.ts"
+import { useText } from "../../text.ts"
+import { TabList, TabTrigger } from "../../widgets/tab-list.tsx"
 
-export function ViewTabs() {
+/** In a lesson, a view gets its tab when it is first shown. The diagram's menu has the others. */
+export function ViewTabs(): ReactNode {
   const t = useText()
   const view = useDiagramView((state) => state.view)
+  const visited = useDiagramView((state) => state.visited)
+  const listed = useSettings(isGuided) ? offeredViews.filter((id) => id === view || visited.includes(id)) : offeredViews
+  if (listed.length === 1) return <h2 className="flex-1 px-2.5 font-medium">{t(`views>name>${view}`)}</h2>
   return (
     <Tabs.Root value={view} onValueChange={showView} className="h-full min-w-0 flex-1">
-      <Tabs.List aria-label={t("views>title")} className="flex h-full overflow-x-auto [scrollbar-width:none]">
-        {offeredViews.map((id) => (
-          <Tabs.Trigger
+      <TabList label={t("views>title")} value={view}>
+        {listed.map((id) => (
+          <TabTrigger
             key={id}
             value={id}
             aria-controls="diagram-view"
             title={t(`views>hint>${id}`)}
             data-testid={`view-${id}`}
-            className="px-2.5 font-medium whitespace-nowrap text-muted outline-offset-[-2px] hover:text-text aria-selected:border-b-2 aria-selected:border-accent aria-selected:pt-0.5 aria-selected:text-text @max-[560px]/diagram:px-1.5 @max-[560px]/diagram:text-small"
           >
             {t(`views>name>${id}`)}
-          </Tabs.Trigger>
+          </TabTrigger>
         ))}
-      </Tabs.List>
+      </TabList>
     </Tabs.Root>
   )
 }

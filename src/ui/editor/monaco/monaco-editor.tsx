@@ -2,18 +2,9 @@ import * as monaco from "monaco-editor/editor"
 // oxlint-disable-next-line import/default -- Vite generates the default export
 import EditorWorker from "monaco-editor/editor/editor.worker.js?worker"
 import { settings } from "../../state/settings.ts"
-import { useEffect, useLayoutEffect, useRef } from "react"
+import { use, useEffect, useLayoutEffect, useRef } from "react"
 import { useText } from "../../text.ts"
-import {
-  applyDraft,
-  draft,
-  isJavaScript,
-  isManifest,
-  isOperator,
-  useDraft,
-  setDraftText,
-  type Draft,
-} from "../draft.ts"
+import { DraftContext, isJavaScript, isManifest, isOperator, useDraft, setDraftText, type Draft } from "../draft.ts"
 import { isDockerfile } from "../files/paths.ts"
 import type { Mark } from "../marks.ts"
 import { onReveal } from "../reveal.ts"
@@ -26,6 +17,7 @@ import { fingerprint } from "../../../core/base/hash.ts"
 import { openActivity } from "../../saved-clusters/activity.ts"
 
 let started = false
+let inlineCount = 0
 
 function start(): void {
   if (started) return
@@ -43,14 +35,17 @@ interface Props {
    */
   readonly cursor: number | undefined
   readonly extension?: Extension
+  /** Whether long lines wrap and the editor is as high as its text, so that nothing scrolls. */
+  readonly fits?: boolean
 }
 
 /** Adds behaviour to a new editor, and returns the cleanup. */
 export type Extension = (editor: monaco.editor.IStandaloneCodeEditor) => () => void
 
 /** The full editor. Completion and hover come from the Kubernetes schema, and validation from the engine. */
-export function MonacoEditor({ cursor, extension }: Props) {
+export function MonacoEditor({ cursor, extension, fits = false }: Props) {
   const t = useText()
+  const store = use(DraftContext)
   const box = useRef<HTMLDivElement>(null)
   const editor = useRef<monaco.editor.IStandaloneCodeEditor>(undefined)
   const marks = useDraft((state) => state.marks)
@@ -62,7 +57,21 @@ export function MonacoEditor({ cursor, extension }: Props) {
   useLayoutEffect(() => {
     if (!box.current) return undefined
     start()
+    const ownModel = fits
+      ? createModel(
+          store.getState(),
+          monaco.Uri.file(`/inline/${++inlineCount}${store.getState().path ?? "/manifest.yaml"}`),
+        )
+      : undefined
     const instance = open(box.current, label, placeholder)
+    const sync = (state: Draft): void => {
+      syncText(instance, ownModel ?? modelOf(state), state.text)
+      const wordWrap = fits || isOperator(state) ? "on" : "off"
+      if (instance.getRawOptions().wordWrap !== wordWrap) instance.updateOptions({ wordWrap })
+    }
+    sync(store.getState())
+    instance.onDidChangeModelContent(() => setDraftText(instance.getValue(), store))
+    if (fits) growWithText(instance, box.current)
     editor.current = instance
     if (firstCursor.current !== undefined) {
       instance.focus()
@@ -70,15 +79,16 @@ export function MonacoEditor({ cursor, extension }: Props) {
       if (position) instance.setPosition(position)
     }
     const stops = [
-      onReveal((lineNumber, column) => show(instance, lineNumber, column)),
-      draft.subscribe((state) => syncText(instance, state)),
+      onReveal((lineNumber, column) => show(instance, lineNumber, column), store),
+      store.subscribe(sync),
       ...(extension ? [extension(instance)] : []),
     ]
     return () => {
       for (const stop of stops) stop()
       instance.dispose()
+      ownModel?.dispose()
     }
-  }, [label, placeholder, extension])
+  }, [label, placeholder, extension, fits, store])
 
   useEffect(() => {
     const model = editor.current?.getModel()
@@ -93,7 +103,7 @@ export function MonacoEditor({ cursor, extension }: Props) {
  * undo history, which outlives the editor.
  */
 function modelOf(state: Draft): monaco.editor.ITextModel {
-  const { task, path, text } = state
+  const { task, path } = state
   const folder = `/activities/${fingerprint(openActivity.getState(), 1)}`
   const uri = monaco.Uri.file(
     task
@@ -106,6 +116,11 @@ function modelOf(state: Draft): monaco.editor.ITextModel {
   if (existing) return existing
   for (const old of monaco.editor.getModels())
     if (old.uri.path.startsWith("/tasks/") && !old.isAttachedToEditor()) old.dispose()
+  return createModel(state, uri)
+}
+
+function createModel(state: Draft, uri: monaco.Uri): monaco.editor.ITextModel {
+  const { task, path, text } = state
   const language = isManifest(state)
     ? "yaml"
     : isJavaScript(state)
@@ -119,8 +134,8 @@ function modelOf(state: Draft): monaco.editor.ITextModel {
 }
 
 function open(element: HTMLElement, ariaLabel: string, placeholder: string): monaco.editor.IStandaloneCodeEditor {
-  const instance = monaco.editor.create(element, {
-    model: modelOf(draft.getState()),
+  return monaco.editor.create(element, {
+    model: null,
     ariaLabel,
     placeholder,
     automaticLayout: true,
@@ -141,25 +156,36 @@ function open(element: HTMLElement, ariaLabel: string, placeholder: string): mon
     // contrast mode.
     renderFinalNewline: "on",
     renderLineHighlight: "line",
+    renderLineHighlightOnlyWhenFocus: true,
+    overviewRulerBorder: false,
+    hideCursorInOverviewRuler: true,
     scrollBeyondLastLine: false,
     scrollbar: { verticalScrollbarSize: 10, horizontalScrollbarSize: 10, alwaysConsumeMouseWheel: false },
     stickyScroll: { enabled: false },
     unicodeHighlight: { ambiguousCharacters: false },
     wordBasedSuggestions: "off",
+    wrappingIndent: "indent",
   })
-  syncText(instance, draft.getState())
-  instance.onDidChangeModelContent(() => setDraftText(instance.getValue()))
-  instance.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.Enter, () => void applyDraft())
-  return instance
+}
+
+function growWithText(editor: monaco.editor.IStandaloneCodeEditor, element: HTMLElement): void {
+  editor.updateOptions({
+    folding: false,
+    lineNumbersMinChars: 4,
+    lineDecorationsWidth: 11,
+    scrollbar: { handleMouseWheel: false, verticalScrollbarSize: 0 },
+  })
+  const resize = (): void => {
+    element.style.height = `${editor.getContentHeight()}px`
+    editor.layout()
+  }
+  editor.onDidContentSizeChange(resize)
+  resize()
 }
 
 /** Syncs external text (an example, an object to edit) into the editor as a single undoable edit. */
-function syncText(editor: monaco.editor.IStandaloneCodeEditor, state: Draft): void {
-  const { text } = state
-  const model = modelOf(state)
+function syncText(editor: monaco.editor.IStandaloneCodeEditor, model: monaco.editor.ITextModel, text: string): void {
   if (editor.getModel() !== model) editor.setModel(model)
-  const wordWrap = isOperator(state) ? "on" : "off"
-  if (editor.getRawOptions().wordWrap !== wordWrap) editor.updateOptions({ wordWrap, wrappingIndent: "indent" })
   if (model.getValue() === text) return
   model.pushEditOperations([], [{ range: model.getFullModelRange(), text }], () => null)
   editor.setPosition({ lineNumber: 1, column: 1 })

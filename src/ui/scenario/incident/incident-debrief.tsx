@@ -83,7 +83,7 @@ export function IncidentDebrief({ scenarioRun, diagnosis }: Props): ReactNode {
 function replayFrom(time: Micros | undefined): void {
   if (time === undefined) return
   // The diagram needs the room now.
-  settings.setState({ dockOpen: false, panelOpen: false })
+  settings.setState({ openTabs: [], sheet: "diagram" })
   seek(time)
   pace(true, replaySpeed)
 }

@@ -1,10 +1,10 @@
 import { CaptionStrip } from "../diagram/caption.tsx"
 import { Dock } from "../dock/dock.tsx"
-import { useWorld } from "../engine/world.ts"
-import { lazyComponent } from "../lazy.tsx"
-import { isEmbedded } from "../state/is-embedded.ts"
-import { useSettings, type Tab } from "../state/settings.ts"
-import { DiagramArea } from "./diagram-area.tsx"
+import { useSettings } from "../state/settings.ts"
+import { DiagramArea } from "../layout/diagram-area.tsx"
+import { paneOf, type Tab } from "../state/panes.ts"
+import { MaximizeButton } from "../widgets/pane-bar.tsx"
+import { BrowserResponses } from "../browser/index.tsx"
 
 /**
  * The height classes of the tabbed pane below the diagram (the sheet). `writing` is for the editor, charts and
@@ -12,8 +12,7 @@ import { DiagramArea } from "./diagram-area.tsx"
  */
 const sheetHeights = {
   usual: "h-32 [@media(min-height:560px)]:h-[32%]",
-  terminal: "h-[42%] [@media(min-height:560px)]:h-[38%]",
-  embeddedTerminal: "h-[60%] [@media(min-height:560px)]:h-[48%]",
+  terminal: "h-[60%] [@media(min-height:560px)]:h-[48%]",
   writing: "h-[62%] [@media(min-height:560px)]:h-[52%]",
 } as const
 /**
@@ -30,9 +29,11 @@ const terminalBeside = {
   sheet: "terminal-beside:h-auto terminal-beside:w-[55%] terminal-beside:border-t-0 terminal-beside:border-l",
 } as const
 
-/** The compact layout: the diagram, and one tab at a time. */
-export function CompactMain({ tabs, hasHint = true }: { readonly tabs: readonly Tab[]; readonly hasHint?: boolean }) {
-  const sheet = useSettings((state) => state.sheet)
+/** The diagram, and one of the panes that the embed's author chose. */
+export function EmbeddedMain({ panes, hasHint }: { readonly panes: readonly Tab[]; readonly hasHint: boolean }) {
+  const sheet = useSettings((state) => (state.sheet === "diagram" ? (panes[0] ?? "events") : state.sheet))
+  // Also show a pane that the user opens, even if the author left it out, unless the author chose no panes at all.
+  const tabs = panes.length === 0 || panes.includes(sheet) ? panes : [...panes, sheet]
   const isAsked = useSettings(({ whyQuestion }) => whyQuestion !== undefined)
   const writing =
     (sheet === "details" && isAsked) ||
@@ -42,15 +43,11 @@ export function CompactMain({ tabs, hasHint = true }: { readonly tabs: readonly 
     sheet === "traffic" ||
     sheet === "compare"
   const isBeside = sheet === "lesson" || sheet === "editor" || sheet === "browser"
-  const maximized = useSettings(
-    (state) => (sheet === "editor" && state.editorMaximized) || (sheet === "terminal" && state.terminalMaximized),
-  )
-  const isEmbeddedTerminal = isEmbedded && sheet === "terminal"
-  const height =
-    sheetHeights[
-      isEmbeddedTerminal ? "embeddedTerminal" : sheet === "terminal" ? "terminal" : writing ? "writing" : "usual"
-    ]
-  const row = isEmbeddedTerminal ? terminalBeside : isBeside ? beside : undefined
+  const maximized = useSettings((state) => state.maximized === paneOf(sheet))
+  const isDiagramMaximized = useSettings((state) => state.maximized === "diagram")
+  const isTerminal = sheet === "terminal"
+  const height = sheetHeights[isTerminal ? "terminal" : writing ? "writing" : "usual"]
+  const row = isTerminal ? terminalBeside : isBeside ? beside : undefined
   const sheetStyle = `shrink-0 border-line ${row?.sheet ?? ""} border-t ${height}`
   return (
     <main className={`flex min-h-0 flex-1 flex-col ${row?.main ?? ""}`}>
@@ -60,26 +57,17 @@ export function CompactMain({ tabs, hasHint = true }: { readonly tabs: readonly 
         </div>
         {sheet === "lesson" && <BrowserResponses />}
         {/* Above a terminal in a low frame, the diagram needs the room. */}
-        <div className={isEmbeddedTerminal ? "[@media(max-height:559px)]:hidden" : ""}>
+        <div className={isTerminal ? "[@media(max-height:559px)]:hidden" : ""}>
           <CaptionStrip hasHint={hasHint} />
         </div>
       </div>
       {tabs.length > 0 && (
-        <div className={maximized ? "size-full" : sheetStyle}>
-          <Dock as="sheet" tabs={tabs} />
+        <div hidden={isDiagramMaximized} className={maximized ? "size-full" : sheetStyle}>
+          <Dock tabs={tabs} shown={sheet} isWide={tabs.length === 1}>
+            <MaximizeButton pane={paneOf(sheet)} />
+          </Dock>
         </div>
       )}
     </main>
   )
-}
-
-const ResponseStrip = lazyComponent(async () => (await import("../browser/response-strip.tsx")).ResponseStrip, {
-  silent: true,
-  heavy: true,
-})
-
-/** While the lesson hides the Browser pane, the responses to its auto-refresh show below the diagram. */
-function BrowserResponses() {
-  const { autoRefresh, visits } = useWorld(({ browser }) => browser)
-  return autoRefresh && <ResponseStrip visits={visits} />
 }

@@ -11,20 +11,24 @@ import { ManualLink } from "../widgets/manual-link.tsx"
 import { Strip } from "../widgets/strip.tsx"
 import { forget } from "../coach/ask.ts"
 import { coachStore } from "../coach/store.ts"
+import { isGuided } from "../state/panes.ts"
+import { scrollIntoView } from "../platform/scroll.ts"
 
-/** The coach's advice, below a terminal tab or the editor. `place` is the tab's id, or "editor". */
+/** The coach's advice. `place` is a terminal tab's id, "editor", or "task", where a lesson shows all of it. */
 export function CoachNote({ place }: { readonly place: string }) {
   const t = useText()
   const isOn = useSettings(({ coach }) => coach)
   const note = useStore(coachStore, (state) => state.note)
   const gap = useStore(coachStore, (state) => state.gap)
-  const isHere = note?.place === place || (note?.place === undefined && place !== "editor")
+  const isOwn = note?.place === place || (note?.place === undefined && place !== "editor")
+  const isHere = useSettings(isGuided) ? place === "task" : isOwn && place !== "task"
   return (
-    <div aria-live="polite" className="shrink-0">
+    <div aria-live="polite" className="shrink-0 empty:sr-only">
       {isOn && note && isHere && (
         <div
-          className="flex items-start gap-2 border-t border-l-2 border-t-line border-l-accent bg-canvas py-1 pr-1 pl-2.5 text-small"
+          className={`flex items-start gap-2 border-line bg-canvas py-1.5 pr-1 pl-3 text-body ${place === "task" ? "rounded-lg border" : "border-t"}`}
           data-testid="coach"
+          ref={place === "task" ? scrollIntoView : undefined}
         >
           <Lightbulb size={14} aria-hidden="true" className="mt-1 shrink-0 text-accent" />
           <span className="sr-only">{t("coach>title")}:</span>

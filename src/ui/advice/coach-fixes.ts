@@ -1,7 +1,7 @@
 import { unreachable } from "../../core/base/assert.ts"
 import { translateMessage as t } from "../../messages/format.ts"
 import type { Fix } from "../../worker/protocol/coach.ts"
-import { applyDraft, draft, replaceDraft } from "../editor/draft.ts"
+import { activeDraft, applyDraft, draft, replaceDraft } from "../editor/draft.ts"
 import { openFile, replaceFile } from "../editor/files/actions.ts"
 import { writeFile } from "../editor/files/write-file.ts"
 import { focusEditor, reveal } from "../editor/reveal.ts"
@@ -35,6 +35,7 @@ function press(keys: string): void {
 }
 
 export function applyFix(fix: Fix): void {
+  const { store } = activeDraft.getState()
   switch (fix.type) {
     case "insert":
       return insert(fix.line, fix.host)
@@ -62,9 +63,10 @@ export function applyFix(fix: Fix): void {
       return showTerminalTab(terminalTabs.getState().shown)
     }
     case "apply":
-      showTab("editor")
-      return void applyDraft()
+      if (store === draft) showTab("editor")
+      return void applyDraft(store)
     case "show-line":
+      if (store !== draft && fix.path === store.getState().path) return reveal(fix.line, 1, store)
       if (fix.path !== undefined) openFile(fix.path, laptopFiles.getState().get(fix.path) ?? "")
       showTab("editor")
       return void requestAnimationFrame(() => reveal(fix.line, 1))

@@ -1,0 +1,84 @@
+import * as Dropdown from "@radix-ui/react-dropdown-menu"
+import { Boxes, Clapperboard, FlaskConical, SunMoon, Zap } from "lucide-react"
+import type { ReactNode } from "react"
+import { menuAction, offeredActions, tabIcons, type pageActions } from "../controls/page-actions.ts"
+import { openSandbox } from "../course/navigate.ts"
+import { openTerminal } from "../engine/terminal-tabs.ts"
+import { LectureItems } from "../lecture/index.tsx"
+import { ClusterItems } from "../saved-work/clusters-menu.tsx"
+import { isEmbedded } from "../state/is-embedded.ts"
+import { isLive } from "../state/is-live.ts"
+import { tabs } from "../state/panes.ts"
+import { settings, showTab, themes, useSettings } from "../state/settings.ts"
+import { useText } from "../text.ts"
+import type { Action } from "../widgets/action.ts"
+import type { MenuProps } from "../widgets/menu-button.tsx"
+import { MenuItems } from "../widgets/menu-items.tsx"
+import { Menu, MenuHeading, MenuSeparator, RadioChoice, Submenu } from "../widgets/menu.tsx"
+
+const openFaults = (): void =>
+  void import("../controls/scenario.ts").then(({ openInstructorTools }) => openInstructorTools())
+
+/** Every tool and page, whether or not the activity shows a control for it. */
+export function MainMenu(props: MenuProps): ReactNode {
+  const t = useText()
+  const { theme, arrangement } = useSettings((state) => state)
+  const isSandbox = arrangement === "sandbox"
+  const actions = (...ids: readonly (keyof typeof pageActions)[]): readonly Action[] =>
+    ids
+      .flatMap((id) => offeredActions.filter(([name, { isPossible }]) => name === id && (isPossible?.() ?? true)))
+      .map(([id, action]) => menuAction(t, `menu-${id}`, action))
+  const tools = tabs
+    .filter((tab) => tab !== "lesson")
+    .map((tab) => ({
+      id: `menu-${tab}`,
+      icon: tabIcons[tab],
+      name: t(`dock>${tab}`),
+      run: tab === "terminal" ? openTerminal : () => showTab(tab),
+    }))
+  return (
+    <Menu {...props} className="w-64">
+      <MenuItems actions={actions("palette")} />
+      <MenuSeparator />
+      <MenuItems actions={[...tools, ...actions("timeline")]} />
+      {!isLive && !isEmbedded && (
+        <>
+          <MenuSeparator />
+          {!isSandbox && (
+            <MenuItems
+              actions={[{ id: "menu-sandbox", icon: FlaskConical, name: t("course>sandbox"), run: openSandbox }]}
+            />
+          )}
+          <Submenu id="clusters" icon={Boxes} name={t("share>clusters")}>
+            <ClusterItems />
+          </Submenu>
+          <MenuItems actions={actions("share")} />
+          <Submenu id="instructor-menu" icon={Clapperboard} name={t("app>instructor")}>
+            {isSandbox && (
+              <MenuItems actions={[{ id: "menu-faults", icon: Zap, name: t("app>faults"), run: openFaults }]} />
+            )}
+            <MenuItems actions={actions("builder", "grade")} />
+            <MenuHeading>{t("lecture>title")}</MenuHeading>
+            <LectureItems />
+          </Submenu>
+        </>
+      )}
+      <MenuSeparator />
+      <Submenu id="theme-menu" icon={SunMoon} name={t("theme>title")}>
+        <Dropdown.RadioGroup value={theme} aria-label={t("theme>title")}>
+          {themes.map((each) => (
+            <RadioChoice
+              key={each}
+              value={each}
+              onSelect={() => settings.setState({ theme: each })}
+              data-testid={`theme-${each}`}
+            >
+              {t(`theme>${each}`)}
+            </RadioChoice>
+          ))}
+        </Dropdown.RadioGroup>
+      </Submenu>
+      <MenuItems actions={actions("glossary", "manual", "help")} />
+    </Menu>
+  )
+}

@@ -1,0 +1,53 @@
+import type { ReactNode } from "react"
+import { BrowserResponses } from "../browser/index.tsx"
+import { CaptionStrip } from "../diagram/caption.tsx"
+import { Dock } from "../dock/dock.tsx"
+import { useWorld } from "../engine/world.ts"
+import { listedTabs, paneOf } from "../state/panes.ts"
+import { useSettings } from "../state/settings.ts"
+import { MaximizeButton } from "../widgets/pane-bar.tsx"
+import { NoticesSlot } from "../widgets/slot.tsx"
+import { DiagramArea } from "./diagram-area.tsx"
+import { TaskPane } from "./task-pane.tsx"
+import { TimeBar } from "./time-bar.tsx"
+
+/** The task, pinned above one surface. A phone on its side has them next to each other. */
+export function PhoneWorkspace({ hasDiagram = true }: { readonly hasDiagram?: boolean }): ReactNode {
+  const panes = useSettings((state) => state)
+  const { arrangement, maximized, sheet } = panes
+  // The reason for a failure is shown on the diagram.
+  const hasFailed = useWorld(({ failed }) => failed !== undefined)
+  const tabs = hasDiagram ? (["diagram", ...listedTabs(panes)] as const) : listedTabs(panes)
+  const shown = tabs.find((tab) => tab === sheet && !hasFailed) ?? tabs[0] ?? "terminal"
+  const diagram = hasDiagram && (
+    <div className="flex h-full flex-col" data-region="stage">
+      <div className="min-h-0 flex-1">
+        <DiagramArea />
+      </div>
+      {shown === "diagram" && <BrowserResponses />}
+      {arrangement === "sandbox" && <CaptionStrip />}
+    </div>
+  )
+  return (
+    <main className="flex min-h-0 flex-1 flex-col wide-low:flex-row">
+      {arrangement !== "sandbox" && (
+        <div
+          hidden={maximized !== undefined && maximized !== "task"}
+          className="grid max-h-[52%] shrink-0 grid-cols-1 grid-rows-1 border-b border-line wide-low:max-h-none wide-low:w-[44%] wide-low:border-r"
+          data-region="task"
+        >
+          <TaskPane />
+        </div>
+      )}
+      <div className="relative flex min-h-0 min-w-0 flex-1 flex-col">
+        <div className="min-h-0 flex-1">
+          <Dock tabs={tabs} shown={shown} diagram={diagram}>
+            {arrangement !== "sandbox" && <MaximizeButton pane={paneOf(shown)} />}
+          </Dock>
+        </div>
+        <NoticesSlot.Place className="notices inset-x-1 top-7" />
+        {hasDiagram && shown === "diagram" && <TimeBar />}
+      </div>
+    </main>
+  )
+}

@@ -1,0 +1,71 @@
+import type { ReactNode } from "react"
+import { Group, Panel, Separator, usePanelRef } from "react-resizable-panels"
+import { resizePane, settings, type SizedPane } from "../state/settings.ts"
+import { useText } from "../text.ts"
+
+const clamp = (min: number, value: number, max: number): number => Math.round(Math.min(max, Math.max(min, value)))
+
+/** In pixels. */
+const usualSizes: Readonly<Record<SizedPane, () => number>> = {
+  // The left column, and its narrower form beside an editor of full height (`files`), in a project or an exam.
+  reader: () => clamp(320, innerWidth * 0.32, 580),
+  brief: () => clamp(300, innerWidth * 0.25, 480),
+  files: () => clamp(300, innerWidth * 0.3, 600),
+  browser: () => clamp(240, innerWidth * (settings.getState().arrangement === "project" ? 0.18 : 0.25), 500),
+  // The drawer.
+  panel: () => clamp(320, innerWidth * 0.27, 460),
+  // On a laptop, ten rows of the terminal.
+  dock: () => clamp(160, innerHeight * 0.32, 340),
+  // The editor below a task.
+  editor: () => innerHeight * 0.52,
+}
+
+interface Props {
+  readonly size: SizedPane
+  readonly at: "left" | "right" | "bottom"
+  /** What takes that size. Without it, the children have all the room. */
+  readonly side: ReactNode
+  readonly children?: ReactNode
+}
+
+const clipped = { overflow: "clip" } as const
+
+/** Two areas with a border that the user can drag. */
+export function Split({ size, at, side, children }: Props): ReactNode {
+  const t = useText()
+  const panel = usePanelRef()
+  const isVertical = at === "bottom"
+  const minSize = isVertical ? 96 : 200
+  const sidePanel = side && (
+    <Panel
+      id={`${size}-side`}
+      panelRef={panel}
+      groupResizeBehavior={isVertical ? "preserve-pixel-size" : "preserve-relative-size"}
+      defaultSize={settings.getState().sizes[size] ?? usualSizes[size]()}
+      minSize={minSize}
+      style={clipped}
+    >
+      {side}
+    </Panel>
+  )
+  const border = side && <Separator aria-label={t("dock>resize")} className={isVertical ? "h-px" : "w-px"} />
+  return (
+    <Group
+      orientation={isVertical ? "vertical" : "horizontal"}
+      style={clipped}
+      // The panel has its new size only after the next render.
+      onLayoutChanged={(_, { isUserInteraction }) =>
+        isUserInteraction &&
+        requestAnimationFrame(() => panel.current && resizePane(size, panel.current.getSize().inPixels))
+      }
+    >
+      {at === "left" && sidePanel}
+      {at === "left" && border}
+      <Panel id={`${size}-rest`} minSize={children ? minSize : 0} style={clipped}>
+        {children}
+      </Panel>
+      {at !== "left" && border}
+      {at !== "left" && sidePanel}
+    </Group>
+  )
+}

@@ -1,0 +1,81 @@
+import type { ReactNode } from "react"
+import { BrowserTab } from "../browser/index.tsx"
+import { Editor } from "../dock/editor-pane.tsx"
+import { useDiagramView } from "../state/diagram-view.ts"
+import { useSettings } from "../state/settings.ts"
+import { useIsPhone, useIsWide } from "../state/use-compact.ts"
+import { NoticesSlot } from "../widgets/slot.tsx"
+import { DiagramArea } from "./diagram-area.tsx"
+import { Drawer } from "./drawer.tsx"
+import { Pane, TabbedPane, useIsOpen } from "./pane.tsx"
+import { PhoneWorkspace } from "./phone-workspace.tsx"
+import { Split } from "./split.tsx"
+import { TaskPane } from "./task-pane.tsx"
+import { TimeBar } from "./time-bar.tsx"
+
+/** Everything below the header. */
+export const Workspace = (): ReactNode => (useIsPhone() ? <PhoneWorkspace /> : <ThreeRegions />)
+
+/** The task and the editor on the left; on the right, the stage above the terminal. */
+function ThreeRegions(): ReactNode {
+  const arrangement = useSettings((state) => state.arrangement)
+  const isPresenting = useDiagramView(({ presenting }) => presenting)
+  const editor = useIsOpen("editor") && (
+    <Pane name="editor">
+      <Editor />
+    </Pane>
+  )
+  const dock = useIsOpen("dock") && (
+    <div className="h-full" data-region="terminal">
+      <TabbedPane name="dock" />
+    </div>
+  )
+  // A project needs the full height both for its requirements and for its files.
+  const isEditorBeside = useIsWide() && arrangement === "project"
+  const task = arrangement !== "sandbox" && (
+    <Split size="editor" at="bottom" side={!isEditorBeside && editor}>
+      <TaskPane />
+    </Split>
+  )
+  const column = (task || editor) && (
+    <div className="h-full" data-region="task">
+      {task || editor}
+    </div>
+  )
+  return (
+    <main className="min-h-0 flex-1">
+      <Split size={isEditorBeside ? "brief" : "reader"} at="left" side={column}>
+        <Split size="files" at="left" side={isEditorBeside && editor}>
+          <div className="flex h-full flex-col">
+            <div className="relative min-h-0 flex-1">
+              <Split size="dock" at="bottom" side={dock}>
+                <Stage />
+              </Split>
+              {dock && !isPresenting && <NoticesSlot.Place className="notices inset-x-2 bottom-1" />}
+            </div>
+            <TimeBar />
+          </div>
+        </Split>
+      </Split>
+    </main>
+  )
+}
+
+function Stage(): ReactNode {
+  const hasDrawer = useIsOpen("drawer")
+  const browser = useIsOpen("browser") && (
+    <Pane name="browser">
+      <BrowserTab />
+    </Pane>
+  )
+  return (
+    <div className="relative h-full" data-region="stage">
+      <Split size="browser" at="right" side={browser}>
+        <Pane name="diagram">
+          <DiagramArea />
+        </Pane>
+      </Split>
+      {hasDrawer && <Drawer />}
+    </div>
+  )
+}

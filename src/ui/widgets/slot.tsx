@@ -1,0 +1,30 @@
+import type { ComponentProps, ComponentType, ReactNode } from "react"
+import { createPortal } from "react-dom"
+import { useStore } from "zustand"
+import { createStore } from "zustand/vanilla"
+
+/** A place that a layout offers for content whose state lives elsewhere. */
+interface Slot {
+  readonly Place: ComponentType<ComponentProps<"div">>
+  /** Renders in the place. In a layout without one, it renders where it stands, with these classes. */
+  readonly Content: ComponentType<{ readonly fallbackClassName?: string; readonly children: ReactNode }>
+}
+
+function createSlot(): Slot {
+  const store = createStore<{ readonly place: HTMLElement | null }>()(() => ({ place: null }))
+  const register = (place: HTMLElement | null): void => store.setState({ place })
+  return {
+    Place: (props) => <div ref={register} {...props} />,
+    Content: function Content({ fallbackClassName, children }) {
+      const { place } = useStore(store)
+      return place ? createPortal(children, place) : <div className={fallbackClassName}>{children}</div>
+    },
+  }
+}
+
+export const TitleSlot = createSlot()
+export const ProgressSlot = createSlot()
+export const NoticesSlot = createSlot()
+export const TerminalBarSlot = createSlot()
+export const TaskStatusSlot = createSlot()
+export const TaskActionsSlot = createSlot()
