@@ -1,6 +1,6 @@
 // The site as a static host serves it under a sub-path.
 import type { Page } from "@playwright/test"
-import { openCourseHome, skipStep } from "./support/course.ts"
+import { openCourseHome, reachInStep, skipStep } from "./support/course.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { expectAccessibleWithForcedColors, expectNoHorizontalOverflow, savePicture } from "./support/page.ts"
 import { viewports } from "./support/sample.ts"
@@ -56,15 +56,13 @@ test("skipping everything completes nothing, and Back and reload continue the in
   await page.goto(`${site}?lesson=rbac`)
   const steps = page.getByTestId("way").getByRole("listitem")
   await expect(steps.first()).toBeVisible()
-  for (const _ of await steps.all()) {
-    await expect(page.locator("[data-task] button").last()).toBeInViewport({ ratio: 1 })
-    await skipStep(page)
-  }
-  await expect(page.getByTestId("earned")).toContainText("not completed")
+  for (const _ of await steps.all()) await skipStep(page)
+  await expect(await reachInStep(page.getByTestId("earned"))).toContainText("not completed")
   await expectAccessibleWithForcedColors(page)
   await page.getByTestId("step-1").click()
   await expect(page.getByTestId("lesson-text")).toContainText("You skipped this question.")
-  await page.getByTestId("current-step").click()
+  await steps.last().click()
+  await page.getByTestId("continue").click()
 
   await page.getByTestId("matching-incident").click()
   await expect(page).toHaveURL(/\?scenario=incident-\w+-\d+$/)

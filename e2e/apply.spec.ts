@@ -4,6 +4,7 @@ import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { press, typeText } from "./support/keyboard.ts"
 import { viewports } from "./support/sample.ts"
+import { showTool } from "./support/page.ts"
 
 /** The rows of the object list whose keys start with `prefix`. */
 const rows = (page: Page, prefix: string) => page.locator(`[data-testid^="row-${prefix}"]`)
@@ -27,14 +28,14 @@ test("apply a Deployment and a Service, delete a Pod, then diagnose and fix a mi
   await expect(page.getByTestId("result")).toContainText("deployment.apps/nginx created")
   await expect(page.getByTestId("result")).toContainText("service/nginx created")
 
-  await page.getByTestId("tab-objects").click()
+  await showTool(page, "objects")
   const readyDeployment = rows(page, "deployments/default/nginx").filter({ hasText: "3/3 ready" })
   await cluster.advanceUntil(readyDeployment, 10)
   await expect(rows(page, "pods/default/nginx-").filter({ hasText: "Running" })).toHaveCount(3)
   await rows(page, "services/default/nginx").click()
   await expect(page.getByTestId("endpoints").getByRole("listitem")).toHaveText([/ready$/, /ready$/, /ready$/])
 
-  await page.getByTestId("tab-objects").click()
+  await showTool(page, "objects")
   const rowId = (await rows(page, "pods/default/nginx-").first().getAttribute("data-testid")) ?? ""
   const podName = rowId.split("/")[2]
   await page.getByTestId(rowId).click()
@@ -44,14 +45,14 @@ test("apply a Deployment and a Service, delete a Pod, then diagnose and fix a mi
   await page.getByTestId("sure").click()
   await cluster.advanceUntil(page.getByTestId("command-toast").filter({ hasText: `pod "${podName}" deleted` }), 5)
   await cluster.advanceUntil(page.getByTestId("gone"), 5)
-  await page.getByTestId("tab-objects").click()
+  await showTool(page, "objects")
   await cluster.advanceUntil(readyDeployment, 10)
   await expect(page.getByTestId(rowId)).toHaveCount(0)
 
   await openEditor(page)
   await loadExample(page, "bad-image")
   await apply(cluster)
-  await page.getByTestId("tab-objects").click()
+  await showTool(page, "objects")
   const failingPod = rows(page, "pods/default/typo-").first()
   await cluster.advanceUntil(failingPod.filter({ hasText: /ErrImagePull|ImagePullBackOff/ }), 5)
   await failingPod.click()
@@ -63,7 +64,7 @@ test("apply a Deployment and a Service, delete a Pod, then diagnose and fix a mi
   await loadExample(page, "bad-image")
   await fixImageName(page)
   await apply(cluster)
-  await page.getByTestId("tab-objects").click()
+  await showTool(page, "objects")
   await cluster.advanceUntil(rows(page, "deployments/default/typo").filter({ hasText: "1/1 ready" }), 10)
 })
 
@@ -128,7 +129,7 @@ test("a changed ConfigMap reaches the container that mounts it, without a restar
   await openEditor(page)
   await loadExample(page, "config-map-volume")
   await apply(cluster)
-  await page.getByTestId("tab-objects").click()
+  await showTool(page, "objects")
   await cluster.advanceUntil(rows(page, "pods/default/paper").filter({ hasText: "Running" }), 10)
   await rows(page, "pods/default/paper").click()
   await page.getByTestId("view-logs").click()

@@ -5,11 +5,13 @@ import { seconds } from "../src/core/base/time.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { frameOf, openDocumentation } from "./support/host-page.ts"
 import { isLongRun } from "./support/sample.ts"
+import { showTool } from "./support/page.ts"
+import { dismiss } from "./support/keyboard.ts"
 
 const shownPage = (page: Page | Frame): FrameLocator => page.frameLocator('[data-testid="browser-page"]')
 
 async function goTo(page: Page, address: string): Promise<void> {
-  await page.getByTestId("tab-browser").click()
+  await showTool(page, "browser")
   await page.getByRole("textbox", { name: "Address" }).fill(address)
   await page.keyboard.press("Enter")
   await expect(page.getByText("The request waits while the simulation is paused.")).toBeVisible()
@@ -29,7 +31,9 @@ test("shows the shop, takes an order, follows a rollout, and rewinds @content", 
   await shop.getByRole("link", { name: "Stargazer" }).click()
   await cluster.advanceUntil(shop.getByText("Brass orrery"))
 
-  await page.getByRole("button", { name: "Auto-refresh" }).click()
+  await page.getByTestId("browser-options").click()
+  await page.getByRole("menuitemcheckbox", { name: "Auto-refresh" }).click()
+  await dismiss(page)
   await cluster.run("kubectl set image deploy/shop-web web=orrery.dev/shop/web:2.0", 25)
   await expect(shop.locator("header")).toContainText(/v2\.0.*Cart \(1\)/)
   await expect(page.getByTestId("browser-responses")).toContainText("1.0")

@@ -3,17 +3,13 @@ import type { Locator, Page } from "@playwright/test"
 import { skipSlowMotion } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { Terminal } from "./support/terminal.ts"
+import { clickControl } from "./support/page.ts"
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole("button", { name }).first()
 const field = (page: Page, name: string): Locator => page.getByRole("textbox", { name, exact: true })
 const yaml = (page: Page): Locator => page.getByTestId("builder").getByTestId("editor-field")
 const openTab = (page: Page, name: string): Promise<void> =>
   page.getByRole("navigation", { name: "Steps" }).getByRole("link", { name }).click()
-
-async function openBuilder(page: Page): Promise<void> {
-  await page.getByRole("button", { name: "Clusters" }).click()
-  await page.getByTestId("open-builder").click()
-}
 
 /** Three web servers, a release that crashes, and the goal that they are ready again. */
 async function scriptBadRelease(page: Page): Promise<void> {
@@ -53,7 +49,7 @@ test("forms, the timeline and the YAML edit one draft, which survives invalid te
 test("a recorded solution passes the check, and the link opens the scenario without it @long", async ({ page }) => {
   await skipSlowMotion(page)
   await page.goto("./?sandbox")
-  await openBuilder(page)
+  await clickControl(page, "menu-builder")
   await scriptBadRelease(page)
   await field(page, "Within").fill("5m")
   await openTab(page, "Solution")

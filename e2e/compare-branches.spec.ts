@@ -31,6 +31,7 @@ async function apply(page: Page, text: string): Promise<void> {
 }
 
 async function crashNode(page: Page): Promise<void> {
+  await focusAndPress(page.getByTestId("tab-diagram"), "Enter")
   await openMenuByKeyboard(page, "node-2")
   await focusAndPress(page.getByTestId("action-host/crash"), "Enter")
   await expect(diagramItem(page, "node-2")).toHaveAccessibleName(/The machine is off/)
@@ -51,11 +52,13 @@ test("by keyboard: undo a crash, repeat it with a 30 s toleration, compare both 
   await expect(page.getByTestId("fork-toast")).toContainText("before crash node-2")
   await crashWithToleration(30)
 
-  await focusAndPress(page.getByTestId("tab-compare"), "Enter")
+  await focusAndPress(page.getByTestId("main-menu"), "Enter")
+  await focusAndPress(page.getByTestId("menu-compare"), "Enter")
   await expect(page.getByTestId("course-0")).toHaveText(/^before crash node-2: 3 → 2 ready for 3\d seconds\.$/)
   await expect(page.getByTestId("course-1")).toHaveText(/^main: 3 → 2 ready for 5 minutes( 1?\d seconds?)?\.$/)
   await savePicture(page, "outcomes")
 
+  await focusAndPress(page.getByTestId("tab-diagram"), "Enter")
   await focusAndPress(diagramItem(page, "node-2"), "Enter", "w")
   await expect(page.getByTestId("sentence").last()).toContainText("You crashed the machine node-2.")
   await focusAndPress(page.getByTestId("sentence").last(), "Enter")

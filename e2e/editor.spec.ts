@@ -2,7 +2,7 @@ import { expectDraft, loadExample, monaco, openEditor, pasteText, savedDraft } f
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, shareCluster, test } from "./support/fixtures.ts"
 import { dismiss, press, typeText } from "./support/keyboard.ts"
-import { clickControl, expectAccessible, holdRequests } from "./support/page.ts"
+import { clickControl, expectAccessible, holdRequests, showTool } from "./support/page.ts"
 import { colorSchemes, sample } from "./support/sample.ts"
 
 test("a text area works before Monaco has loaded, and Monaco keeps its text and cursor", async ({ page }) => {
@@ -69,14 +69,14 @@ test.describe("Monaco", () => {
   })
 })
 
-test("the draft survives a tab switch and a reload, and can be restored after loading an example @long", async ({
+test("the draft survives closing the editor and a reload, and can be restored after loading an example @long", async ({
   page,
   cluster,
 }) => {
   await openEditor(page)
   await pasteText(page, "kind: Mine")
-  await page.getByTestId("tab-objects").click()
-  await page.getByTestId("tab-editor").click()
+  await page.getByTestId("close-editor").click()
+  await openEditor(page)
   await expectDraft(page, "kind: Mine")
   await cluster.reload()
   await openEditor(page)
@@ -94,7 +94,7 @@ for (const colorScheme of sample(colorSchemes))
     await openEditor(page)
     await loadExample(page, "web")
     await expectAccessible(page)
-    await page.getByTestId("tab-objects").click()
+    await showTool(page, "objects")
     await page.getByTestId("tab-terminal").click()
     await expect(page.locator("[data-testid=terminal][data-ready=true]")).toBeVisible()
     await expectAccessible(page)

@@ -1,8 +1,8 @@
 import { expect, test, type Page } from "@playwright/test"
 import { clickInStep, openCourseHome, reachInStep, skipStep } from "./support/course.ts"
 import { skipSlowMotion } from "./support/engine-driver.ts"
-import { flushFocusChanges, press, pressShortcut, tabTo } from "./support/keyboard.ts"
-import { runFromPalette, searchPalette } from "./support/page.ts"
+import { dismiss, flushFocusChanges, press, pressShortcut, tabTo } from "./support/keyboard.ts"
+import { clickControl, runFromPalette, searchPalette } from "./support/page.ts"
 
 // Empty storage opens the introductory lesson. Lessons control the clock themselves, so these tests play on the wall clock.
 test.use({ storageState: { cookies: [], origins: [] } })
@@ -18,16 +18,14 @@ test("a first-time visitor sees the shop, leaves the lesson, returns, deletes a 
   await expect(suggestedAction).toHaveText("Delete Pod")
   await expect(shop(page)).toContainText("Brass orrery")
   await expect(page.getByTestId("terminal")).toBeHidden()
-  await page.getByTestId("explore-alone").click()
+  await clickControl(page, "menu-sandbox")
   await expect(page.getByTestId("editor")).toBeVisible()
   await expect(page.getByTestId("lesson-pane")).toBeHidden()
   await openCourseHome(page)
   await page.getByTestId("lesson-start").click()
-  // Checking too early explains what is missing.
-  await page.getByTestId("check").click()
-  await expect(page.getByTestId("why-not")).toContainText("are still there")
   await suggestedAction.click()
   await page.getByTestId("decide").click()
+  await page.getByTestId("continue").click()
   await expect(page.getByTestId("lesson-text")).toContainText("The shop is still up")
   await page.reload()
   await expect(page.getByTestId("choice-a")).toBeVisible()
@@ -54,12 +52,14 @@ test("the introductory lesson and the start of the next work by keyboard @long",
   await page.goto("/")
   await pressButton(page, "Delete Pod")
   await pressButton(page, "Speed up")
+  await pressButton(page, "Continue")
   await tabTo(page.getByRole("radio", { name: "The shop stays up" }), tabPressesMax)
   await press(page.getByRole("radiogroup"), "ArrowDown", "Enter")
   await pressButton(page, "Delete all Pods")
   await expect(page.getByText("ERR_CONNECTION_REFUSED").first()).toBeVisible()
   await pressButton(page, "Speed up")
   await expect(page.getByTestId("verdict-outage")).toHaveAttribute("data-verdict", "right")
+  await pressButton(page, "Continue")
   await pressButton(page, "Open menu")
   const crash = page.getByRole("menuitem", { name: "Crash the machine" })
   await expect(crash).toBeVisible()
@@ -70,20 +70,25 @@ test("the introductory lesson and the start of the next work by keyboard @long",
     await flushFocusChanges(page)
   }
   await press(crash, "Enter")
+  await pressButton(page, "Continue")
   await pressButton(page, "Skip ahead")
   await expect(text).toContainText("Three Pods again")
+  await pressButton(page, "Continue")
   await pressButton(page, "Release 2.0")
   await pressButton(page, "Speed up")
+  await pressButton(page, "Continue")
   await expect(page.getByTestId("earned")).toContainText("4 of 4")
   await expect(shop(page)).toContainText("v2.0")
 
   await pressButton(page, "Next: Why Kubernetes exists")
   await pressButton(page, "Insert in terminal")
   await press(page.getByRole("textbox", { name: "Shell on laptop" }), "Enter")
-  await expect(shop(page)).toContainText("Welcome to nginx")
+  await expect(page.getByTestId("outcome")).toBeVisible()
   await expect(page.getByTestId("way-out").filter({ visible: true })).toContainText("back to the lesson")
   await press(page.locator("[data-testid=terminal]:focus-within"), "Escape", "Tab")
   await expect(page.locator("[data-here]")).toBeFocused()
+  await pressButton(page, "Continue")
+  await expect(shop(page)).toContainText("Welcome to nginx")
 })
 
 test("an undo does not cancel a lesson's crash, and a rewind pauses until the next action @long", async ({ page }) => {
@@ -92,10 +97,10 @@ test("an undo does not cancel a lesson's crash, and a rewind pauses until the ne
   await press(await searchPalette(page, "delete pod/web"), "Enter", "Enter")
   await expect(page.getByTestId("command-toast")).toBeVisible()
   await skipStep(page)
-  await expect(page.getByTestId("mark-before")).toBeVisible()
+  await expectCheckpoint(page, "before")
   await pressShortcut(page, "z")
   await expect(page.getByText(/^before delete pod/).first()).toBeVisible()
-  await expect(page.getByTestId("mark-before")).toBeVisible()
+  await expectCheckpoint(page, "before")
   await clickInStep(page, "ahead")
   await expect(page.getByTestId("lesson-text")).toContainText(/[1-9]\d* requests failed/)
   await (await reachInStep(page.getByTestId("rewind-before"))).click()
@@ -105,6 +110,12 @@ test("an undo does not cancel a lesson's crash, and a rewind pauses until the ne
   await expect(page.getByTestId("history")).toBeHidden()
   await expect(page.getByTestId("play")).toHaveAccessibleName("Pause")
 })
+
+async function expectCheckpoint(page: Page, mark: string): Promise<void> {
+  await clickControl(page, "checkpoints")
+  await expect(page.getByTestId(`mark-${mark}`)).toBeVisible()
+  await dismiss(page)
+}
 
 /** How many Tab presses may separate one step of the lesson from the next. */
 const tabPressesMax = 10

@@ -2,7 +2,6 @@
 import type { Page } from "@playwright/test"
 import { expect, test } from "./support/fixtures.ts"
 import { setTabHidden } from "./support/hidden-tab.ts"
-import { elapsedSeconds } from "./support/page.ts"
 
 test.use({ storageState: { cookies: [], origins: [] }, reducedMotion: "no-preference" })
 
@@ -70,7 +69,7 @@ test("a waiting lesson draws a few frames a second, and stops its clock in a hid
   await page.workers()[0]?.evaluate(() => undefined)
   await setTabHidden(page, true)
   expect(await lastReport).toBe(true)
-  const hiddenAt = await elapsedSeconds(page)
+  const hiddenAt = (await workAt(page, 0)).now
   await setTabHidden(page, false)
-  await expect.poll(() => elapsedSeconds(page)).toBeGreaterThan(hiddenAt + 1)
+  await expect.poll(() => page.evaluate(() => work.now)).toBeGreaterThan(hiddenAt + 1)
 })

@@ -48,7 +48,7 @@ test("an incident opens from its link, hides its cause, passes when repaired, an
   await page.reload()
   await expect(page.getByTestId("incident-debrief")).toBeVisible({ timeout: 60_000 })
 
-  await page.getByTestId("all-lessons").click()
+  await page.getByTestId("lessons").click()
   await page.getByText("Your record: 1 of 1 resolved").click()
   await expect(page.getByRole("row", { name: /Services and routing 1 of 1/ })).toBeVisible()
 })

@@ -1,5 +1,5 @@
 import { expect, test } from "./support/fixtures.ts"
-import { savePicture } from "./support/page.ts"
+import { clickControl, savePicture, showTool } from "./support/page.ts"
 
 test("the page can show only what commands have shown, and reveals more on request", async ({
   page,
@@ -11,16 +11,14 @@ test("the page can show only what commands have shown, and reveals more on reque
   const diagram = page.getByTestId("diagram-view")
   await expect(diagram).toContainText("web")
 
-  await page.getByRole("button", { name: "View", exact: true }).click()
-  await page.getByTestId("knowledge-Commands").click()
-  await page.keyboard.press("Escape")
+  await clickControl(page, "knowledge-Commands")
   await expect(diagram).not.toContainText(/web|kubelet/)
 
   await terminal.focus()
   await terminal.run("kubectl get pods -o wide")
   await expect(diagram).toContainText("web")
   await cluster.advance(31)
-  await page.getByTestId("tab-outline").click()
+  await showTool(page, "outline")
   await page.getByTestId("outline").getByRole("button", { name: /web/ }).first().click()
   await expect(page.getByTestId("details").getByTestId("seen")).toHaveAttribute("data-stale", "true")
 
@@ -33,7 +31,7 @@ test("the page can show only what commands have shown, and reveals more on reque
 test('"Why?" leads with the cause in plain words', async ({ page, cluster, terminal }) => {
   await terminal.run("kubectl run web --image=nginx:nope")
   await cluster.advance(10)
-  await page.getByTestId("tab-outline").click()
+  await showTool(page, "outline")
   await page.getByTestId("outline").getByRole("button", { name: /web/ }).first().click()
   await page.getByTestId("ask-why").first().click()
   await expect(page.getByTestId("why-causes")).toHaveText(

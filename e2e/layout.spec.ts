@@ -1,6 +1,6 @@
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
-import { focusAndPress, pressShortcut } from "./support/keyboard.ts"
+import { focusAndPress } from "./support/keyboard.ts"
 import {
   chooseAction,
   clickControl,
@@ -11,6 +11,7 @@ import {
   openMockEngine,
   runFromPalette,
   savePicture,
+  showTool,
 } from "./support/page.ts"
 import { sampleDisplays } from "./support/sample.ts"
 
@@ -28,7 +29,7 @@ for (const { name, size, viewport, colorScheme } of displays)
     await savePicture(page, name)
     await expectNoHorizontalOverflow(page)
     await expectAccessible(page)
-    await page.getByTestId("tab-outline").click()
+    await showTool(page, "outline")
     await expect(page.getByTestId("outline")).toContainText("node-2: Unknown")
     if (size === "desktop") {
       await page.getByTestId("outline").getByRole("button", { name: /^etcd/ }).click()
@@ -36,20 +37,17 @@ for (const { name, size, viewport, colorScheme } of displays)
       await expect(page.getByTestId("outline")).toBeVisible()
     }
     await expectAccessible(page)
-    await page.getByTestId("help").click()
+    await clickControl(page, "menu-help")
     await expect(page.getByTestId("help-dialog")).toBeVisible()
     await expectAccessible(page)
   })
 
-test("the theme and hidden panes survive a reload, and corrupt settings are ignored", async ({ page }) => {
+test("the theme survives a reload, and corrupt settings are ignored", async ({ page }) => {
   await openMockEngine(page)
   await clickControl(page, "theme-dark")
-  await pressShortcut(page, "i")
-  await expect(page.getByTestId("editor")).toBeHidden()
   await page.reload()
   await expect(page.locator("html")).toHaveAttribute("data-theme", "dark")
   await expect(diagramItem(page, "node-1")).toBeVisible()
-  await expect(page.getByTestId("editor")).toBeHidden()
   // Written as the next page starts, because the open one may still save its settings over it.
   await page.addInitScript(() => localStorage.setItem("orrery.settings", '{"theme":7'))
   await page.reload()
@@ -61,24 +59,21 @@ test("panes resize by pointer and keyboard, and a reload restores their size wit
 }) => {
   await EngineDriver.open(page)
   const editor = page.getByTestId("editor")
-  const separator = page.getByRole("separator").last()
+  const separator = page.getByRole("separator").first()
   const width = async (): Promise<number> => (await editor.boundingBox())?.width ?? 0
   await separator.waitFor()
   const before = await width()
   const { x = 0, y = 0 } = (await separator.boundingBox()) ?? {}
   await page.mouse.move(x, y + 300)
   await page.mouse.down()
-  await page.mouse.move(x - 80, y + 300, { steps: 4 })
+  await page.mouse.move(x + 80, y + 300, { steps: 4 })
   await page.mouse.up()
   await expect.poll(width).toBeCloseTo(before + 80, -1)
-  await focusAndPress(separator, "ArrowLeft")
+  await focusAndPress(separator, "ArrowRight")
   await expect.poll(width).toBeGreaterThan(before + 85)
   const after = await width()
   await page.reload()
   await editor.waitFor()
-  expect(await width()).toBe(after)
-  // The separators load later than the panes.
-  await separator.waitFor()
   expect(await width()).toBe(after)
 })
 

@@ -5,7 +5,7 @@ import { decode } from "modern-gif"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { addMoment, chooseFromLectureMenu } from "./support/lecture.ts"
-import { shareLink } from "./support/page.ts"
+import { clickControl, shareLink } from "./support/page.ts"
 
 const notes = "Wait for an answer from the back row"
 
@@ -137,8 +137,9 @@ test("an example has a short link, and a long link gets a warning @long", async 
 test("a lesson and a drill are shared by their address @long", async ({ page }) => {
   for (const query of ["?lesson=rbac", "?scenario=no-scheduler"]) {
     await page.goto(`/${query}`)
-    await page.getByTestId("copy-course-link").waitFor()
-    await page.getByTestId("share-open").click()
+    await page.getByTestId("step-menu").or(page.getByTestId("play-scenario")).waitFor()
+    if (query.includes("scenario")) await page.getByTestId("play-scenario").click()
+    await clickControl(page, "menu-share")
     await expect(page.getByTestId("share-short-link")).toHaveValue(page.url())
     expect(page.url()).toMatch(/\?(lesson=rbac|scenario=drill-\w+)$/)
   }

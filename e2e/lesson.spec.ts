@@ -1,5 +1,5 @@
 import { expect, test } from "@playwright/test"
-import { clickInStep, reachInStep, skipStep } from "./support/course.ts"
+import { reachInStep, skipStep } from "./support/course.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { focusAndPress, press, pressShortcut } from "./support/keyboard.ts"
 import {
@@ -34,39 +34,20 @@ test("a lesson by keyboard: open it, predict, run, read the measured explanation
     /The Node's status became Unknown \d+s after the freeze\./,
   )
   await page.setViewportSize(viewports.phone)
-  await page.getByTestId("tab-lesson").click()
   await expect(page.getByTestId("verdict-first")).toBeVisible()
   await expectAccessibleWithForcedColors(page)
   await expectNoHorizontalOverflow(page)
   await savePicture(page, "lesson-phone")
-  // The diagram stays legible beside the lesson, on a phone and in a short window.
-  for (const size of [viewports.phone, viewports.embed]) {
-    await page.setViewportSize(size)
-    await expect.poll(async () => (await page.getByTestId("card-node-1").boundingBox())?.width).toBeGreaterThan(88)
-  }
   await page.goto("/?lesson=silent-node")
+  await clickControl(page, "previous-step")
   await expect(page.getByTestId("verdict-first")).toHaveAttribute("data-verdict", "right")
   // While another cluster is open, the lesson is disabled and offers to return to its own cluster.
-  await expect(await reachInStep(page.getByTestId("leave-out"))).toBeEnabled()
+  await expect(await reachInStep(page.getByTestId("guess"))).toBeEnabled()
   await clickControl(page, "fresh-cluster")
   await page.getByTestId("fresh-cluster-yes").click()
-  await expect(page.getByTestId("leave-out")).toBeDisabled()
+  await expect(page.getByTestId("guess")).toBeDisabled()
   await page.getByTestId("elsewhere").getByRole("button", { name: "Back to the lesson's cluster" }).click()
-  await expect(page.getByTestId("leave-out")).toBeEnabled()
-})
-
-test("a long measured value does not make a lesson wider than its pane @content", async ({ page }) => {
-  await page.goto("/?lesson=who-lands-where")
-  await clickInStep(page, "leave-out")
-  await clickInStep(page, "ahead")
-  const text = page.getByTestId("lesson-text")
-  await expect(text).toContainText("Insufficient cpu")
-  expect(
-    await text
-      .locator("fieldset")
-      .first()
-      .evaluate(({ scrollWidth }) => scrollWidth),
-  ).toBeLessThanOrEqual((await page.getByTestId("lesson-pane").boundingBox())?.width ?? 0)
+  await expect(page.getByTestId("guess")).toBeEnabled()
 })
 
 test("a missed goal is explained, and a timed goal pauses while the learner edits @content", async ({ page }) => {

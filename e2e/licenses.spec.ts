@@ -9,6 +9,7 @@ import { readCourse } from "../src/cli/site/course.ts"
 import { scormPackage } from "../src/cli/site/scorm.ts"
 import { createSiteServer } from "../src/cli/site/server.ts"
 import { readSite, withBase, type SiteFiles } from "../src/tooling/site-files.ts"
+import { clickControl } from "./support/page.ts"
 
 interface Manifest {
   readonly name: string
@@ -142,7 +143,7 @@ test.describe("under a base path", () => {
     } finally {
       server.close().closeAllConnections()
     }
-    await page.getByTestId("help").click()
+    await clickControl(page, "menu-help")
     const opened = context.waitForEvent("page")
     await page.getByRole("link", { name: "Licences" }).click()
     const licenses = await opened

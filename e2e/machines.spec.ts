@@ -1,7 +1,7 @@
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { dismiss, expectFocusIn, focusAndPress } from "./support/keyboard.ts"
-import { diagramItem, expectAccessible, nodeWithStatus } from "./support/page.ts"
+import { diagramItem, expectAccessible, nodeWithStatus, openSubmenuByKeyboard } from "./support/page.ts"
 
 test("a machine is added to a zone, joins, is removed after a confirmation, and its Node is deleted @long", async ({
   page,
@@ -40,10 +40,7 @@ test("a machine is added to a zone, joins, is removed after a confirmation, and 
 
 test("a zone is added and removed by keyboard", async ({ page }) => {
   await EngineDriver.open(page)
-  const openMachinesMenu = async (): Promise<void> => {
-    await focusAndPress(page.getByTestId("machines"), "Enter")
-    await expectFocusIn(page.getByRole("menu"))
-  }
+  const openMachinesMenu = (): Promise<void> => openSubmenuByKeyboard(page, "diagram-options", "machines")
   await openMachinesMenu()
   await focusAndPress(page.getByTestId("add-zone"), "Enter")
   await expect(diagramItem(page, "node-4")).toHaveAccessibleName(/machine in zone-d/)

@@ -4,7 +4,7 @@ import type { Page } from "@playwright/test"
 import { createSiteServer } from "../src/cli/site/server.ts"
 import { readSite } from "../src/tooling/site-files.ts"
 import { expect, test } from "./support/fixtures.ts"
-import { expectAccessible } from "./support/page.ts"
+import { clickControl, expectAccessible } from "./support/page.ts"
 import { timeout } from "./support/timeout.ts"
 
 async function openFirstResult(page: Page, query: string): Promise<void> {
@@ -45,7 +45,7 @@ test("notes on what is not simulated, Help and the palette open the manual @long
   await terminal.run("true")
   await expect(page.getByTestId("gap")).toBeHidden()
 
-  await page.getByTestId("help").click()
+  await clickControl(page, "menu-help")
   await expectTab(
     () => page.getByTestId("help-dialog").getByRole("link", { name: "Manual" }).click(),
     /manual\/index\.html$/,

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from "node:fs"
 import { expect, test, type Page } from "@playwright/test"
 import { dismiss } from "./support/keyboard.ts"
-import { clickControl, diagramItem } from "./support/page.ts"
+import { clickControl, diagramItem, showTool } from "./support/page.ts"
 
 /**
  * Text that is deliberately not in the message catalogue: lessons, scenarios, examples, exam curricula and React Flow's
@@ -79,24 +79,26 @@ test("no text on any screen lies outside the message catalogue @content", async 
   await page.getByTestId("following").waitFor()
   await scan("following")
   await page.getByTestId("run-on").click()
-  await scanPopup("help-dialog", "help")
-  await scanPopup("palette", "palette-open")
+  await scanPopup("help-dialog", "menu-help")
+  await scanPopup("menu-help", "main-menu")
+  await scanPopup("palette", "menu-palette")
   await scanPopup("fresh-nodes", "fresh-cluster")
   await scanPopup("share-link", "share-open")
   for (const id of ["node-2", "control-plane/etcd", "services/default/kubernetes"]) {
     await diagramItem(page, id).click()
     await scan(id)
+    await page.getByTestId("close-drawer").click()
     await scanPopup("menu", `menu-${id}`)
   }
-  for (const tab of ["editor", "browser", "objects", "terminal", "traffic", "compare", "outline", "events"]) {
-    await page.getByTestId(`tab-${tab}`).click()
+  for (const tab of ["editor", "browser", "objects", "terminal", "traffic", "compare", "outline", "events"] as const) {
+    await showTool(page, tab)
     await scan(tab)
   }
   await page.getByTestId("lessons").click()
   await page.getByTestId("lesson-start").waitFor()
   await scan("lessons")
   await page.getByTestId("lesson-start").click()
-  await page.getByTestId("check").waitFor()
+  await page.getByTestId("lesson-action").waitFor()
   await scan("lesson")
   expect(Object.fromEntries(found)).toEqual({})
 })

@@ -1,6 +1,7 @@
 import { expect, test } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { Terminal } from "./support/terminal.ts"
+import { showTool } from "./support/page.ts"
 
 test("an operator survives a failed download, reconciles, and crashes only its Pod in an endless loop @long", async ({
   page,
@@ -20,7 +21,7 @@ test("an operator survives a failed download, reconciles, and crashes only its P
   await page.getByTestId("play").click()
   await expect(page.getByTestId("failure")).toContainText("Check your connection")
   await page.getByRole("button", { name: "Try again" }).click()
-  await page.getByRole("tab", { name: "Objects" }).click()
+  await showTool(page, "objects")
   await expect(page.getByRole("button", { name: /^sky-copy/ })).toBeVisible()
 
   await terminal.focus()

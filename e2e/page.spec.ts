@@ -4,10 +4,11 @@ import { dismiss, focusAndPress, pressShortcut } from "./support/keyboard.ts"
 import {
   chooseAction,
   chunkContaining,
+  clickControl,
   elapsedSeconds,
   holdRequests,
   openMockEngine,
-  showEvents,
+  showTool,
 } from "./support/page.ts"
 import { timeout } from "./support/timeout.ts"
 
@@ -63,7 +64,7 @@ async function recordCaptions(page: Page): Promise<() => Promise<readonly string
 
 test("the event log stays scrolled to the newest entry when it is resized", async ({ page }) => {
   await EngineDriver.open(page)
-  await showEvents(page)
+  await showTool(page, "events")
   const distanceToEnd = (): Promise<number> =>
     page.getByTestId("lines").evaluate((list) => list.scrollHeight - list.scrollTop - list.clientHeight)
   for (const height of [600, 1000, 620]) {
@@ -78,12 +79,12 @@ test("the event log stays scrolled to the newest entry when it is resized", asyn
 test("an icon button shows a tooltip on hover and on focus, and hides it when pressed @long", async ({ page }) => {
   await openMockEngine(page)
   const tip = page.getByRole("tooltip")
-  await page.getByRole("button", { name: "Hide side panel" }).hover()
-  await expect(tip).toContainText("Hide side panel")
+  await page.getByTestId("close-editor").hover()
+  await expect(tip).toContainText("Close")
   await page.mouse.move(400, 300, { steps: 5 })
   await expect(tip).toHaveCount(0)
-  await focusAndPress(page.getByTestId("examples"), "Tab")
-  await expect(tip).toContainText("Maximize editor")
+  await focusAndPress(page.getByTestId("close-editor"), "Shift+Tab")
+  await expect(tip).toContainText("Maximize")
   await page.getByTestId("maximize-editor").hover()
   await page.mouse.down()
   await expect(tip).toHaveCount(0)
@@ -92,14 +93,14 @@ test("an icon button shows a tooltip on hover and on focus, and hides it when pr
 test("a pane that fails to load says so, and offers a reload @long", async ({ page }) => {
   await page.route(/\/help-[^/]*\.js$/, (route) => route.abort())
   await openMockEngine(page)
-  await page.getByTestId("help").click()
+  await clickControl(page, "menu-help")
   await expect(page.getByTestId("missing")).toContainText("failed to load")
   await page.unroute(/\/help-[^/]*\.js$/)
   await page.getByRole("button", { name: "Reload page" }).click()
-  await page.getByTestId("help").click()
+  await clickControl(page, "menu-help")
   await expect(page.getByTestId("help-dialog")).toBeVisible()
   await dismiss(page)
-  await expect(page.getByTestId("help")).toBeFocused()
+  await expect(page.getByTestId("main-menu")).toBeFocused()
 })
 
 test("a menu opens on the first click on a slow network, and works by keyboard", async ({ page }) => {

@@ -1,6 +1,6 @@
 import { join } from "node:path"
 import { expect, test } from "@playwright/test"
-import { clickInStep } from "./support/course.ts"
+import { clickInStep, reachInStep } from "./support/course.ts"
 import { Terminal } from "./support/terminal.ts"
 
 const folder = join(import.meta.dirname, "inputs/authoring")
@@ -33,5 +33,5 @@ test("a project's requirements are met in any order, and a failed attack is undo
   await terminal.focus()
   await terminal.run("kubectl scale deployment web --replicas=3 && kubectl rollout status deployment web")
   await page.getByTestId("start-attack").click()
-  await expect(page.getByTestId("earned")).toContainText("3 of 3")
+  await expect(await reachInStep(page.getByTestId("earned"))).toContainText("3 of 3")
 })

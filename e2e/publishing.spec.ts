@@ -7,7 +7,7 @@ import { readCourse } from "../src/cli/site/course.ts"
 import { previewSite } from "../src/cli/site/preview.ts"
 import { readSite } from "../src/tooling/site-files.ts"
 import { skipSlowMotion } from "./support/engine-driver.ts"
-import { expectAccessible } from "./support/page.ts"
+import { clickControl, expectAccessible } from "./support/page.ts"
 import { Terminal } from "./support/terminal.ts"
 import { closeServers, openPackage, serve } from "./support/hosting.ts"
 
@@ -87,8 +87,13 @@ async function run(page: Page, line: string): Promise<void> {
   await (await new Terminal(page).open()).submit(line)
 }
 
-const expectSecondTask = (page: Page | FrameLocator): Promise<void> =>
-  expect(page.getByTestId("mark-begun")).toBeVisible()
+/** The first task passes by itself. */
+async function expectSecondTask(page: Page | FrameLocator): Promise<void> {
+  const [task, proceed] = [page.getByText("Create a second ConfigMap."), page.getByTestId("continue")]
+  await expect(task.or(proceed)).toBeVisible()
+  if (await proceed.isVisible()) await proceed.click()
+  await expect(task).toBeVisible()
+}
 
 test("a lesson from a folder survives a reload, and restarting a step resets text and cluster @content", async ({
   page,
@@ -107,14 +112,13 @@ test("a lesson from a folder survives a reload, and restarting a step resets tex
   await page.getByRole("button", { name: "Show hint" }).click()
   await page.getByTestId("check").click()
   await expect(page.getByTestId("why-not")).toContainText("The note is gone.")
-  await page.getByTestId("restart-lesson").click()
-  await page.getByRole("button", { name: "Restart this step" }).click()
+  await clickControl(page, "restart-step")
   await expect(page.getByText("Use kubectl create.")).toBeHidden()
   await page.getByTestId("check").click()
   await expect(page.getByTestId("why-not")).toContainText("The note exists.")
   await page.reload()
   await expectSecondTask(page)
-  await page.getByTestId("all-lessons").click()
+  await page.getByTestId("lessons").click()
   await expect(page.getByTestId("course-continue")).toHaveText("Continue: Notes")
 })
 
@@ -134,7 +138,7 @@ test("a drill from another origin uses its own files, has a link and ends with a
   await expect(page.getByTestId("drill-debrief").locator("strong")).toHaveText("unused")
   await expect(page.getByTestId("own-commands")).toContainText("kubectl delete configmap own-shop")
   await expect(page.getByTestId("builtin-shop")).toBeHidden()
-  await page.getByTestId("all-lessons").click()
+  await page.getByTestId("lessons").click()
   await page.getByTestId("scenario-file").setInputFiles(join(directory, "tidy.yaml"))
   await expect(page.getByTestId("builtin-shop")).toBeVisible()
 })
@@ -202,18 +206,18 @@ test("a SCORM package reports partial and final scores, and resumes with its clu
   await expectSecondTask(frame)
   await runInPackage(page, "kubectl get configmap kept -o name", "configmap/kept")
   const skip = async (...steps: string[]): Promise<void> => {
-    for (const step of steps)
-      await frame
-        .locator(`[data-step=${step}]`)
-        .getByTestId(step === "run" ? "ahead" : "leave-out")
-        .click()
+    for (const step of steps) {
+      await expect(frame.locator(`[data-step=${step}]`)).toBeVisible()
+      await clickControl(frame, step === "run" ? "ahead" : "leave-out")
+    }
   }
   await skip("check", "predict", "run")
   await expect.poll(() => stored(page)).toEqual(["failed", "50"])
-  await frame.getByRole("button", { name: "Restart lesson" }).click()
-  await expect(frame.getByTestId("restart-lesson")).toBeVisible()
+  await clickControl(frame, "restart-lesson")
+  await frame.getByRole("menuitem", { name: "Press again to restart" }).click()
   await expectSecondTask(frame)
   await runInPackage(page, "kubectl create configmap second")
+  await frame.getByTestId("continue").click()
   await skip("predict", "run")
   await expect.poll(() => stored(page)).toEqual(["passed", "100"])
 })
@@ -271,7 +275,7 @@ test("an imported syllabus asks for a name once, and draws from it @content", as
   await expect(page.getByText("Delete the ConfigMap blue")).toBeVisible()
   await run(page, "kubectl delete configmap blue")
   await expect(page.getByTestId("own-commands")).toBeVisible()
-  await page.getByTestId("all-lessons").click()
+  await page.getByTestId("lessons").click()
   await expect(page.getByTestId("syllabus-progress")).toHaveText("1 of 7 assignments completed")
   await page.goto("/?scenario=final")
   await expect(page.getByRole("textbox", { name: /name/ })).toHaveValue("Student 1")
@@ -290,10 +294,10 @@ test("a syllabus works from a URL, a zip and a preview @long", async ({ page }) 
     await expect(page.getByTestId("syllabus").getByRole("listitem")).toHaveCount(7)
     await page.getByTestId("assignment-two").click()
     await expect(page.getByTestId("lesson-text")).toContainText("Create the Pod")
-    await page.getByTestId("all-lessons").click()
+    await page.getByTestId("lessons").click()
     await page.getByTestId("assignment-pods").click()
     await expect(page.getByTestId("lesson-text")).toContainText("A Pod can hold both")
-    await page.getByTestId("all-lessons").click()
+    await page.getByTestId("lessons").click()
     await page.getByRole("button", { name: "Remove course" }).click()
     await expect(page.getByTestId("syllabus")).toBeHidden()
     await expect(page.getByTestId("lesson-two")).toBeHidden()
@@ -302,7 +306,7 @@ test("a syllabus works from a URL, a zip and a preview @long", async ({ page }) 
   await enterName(page)
   await page.getByTestId("assignment-on-call").click()
   await expect(page).toHaveURL(/incident-a1-744876057/)
-  await page.getByTestId("all-lessons").click()
+  await page.getByTestId("lessons").click()
   await page.getByTestId("assignment-midterm").click()
   await page.getByRole("button", { name: "Start exam" }).click()
   const task = page.getByTestId("task-deploy")

@@ -1,12 +1,19 @@
 import { expect, test } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { pressShortcut } from "./support/keyboard.ts"
-import { applyFirstExample, heartbeatRing, nodeWithStatus, openMenuByKeyboard, savePicture } from "./support/page.ts"
+import {
+  applyFirstExample,
+  heartbeatRing,
+  nodeWithStatus,
+  openMenuByKeyboard,
+  savePicture,
+  showTool,
+} from "./support/page.ts"
 
 test("a crash's failed requests are attributed, and it can be rewound, undone and compared", async ({ page }) => {
   const cluster = await EngineDriver.open(page)
   await applyFirstExample(cluster)
-  await page.getByTestId("tab-traffic").click()
+  await showTool(page, "traffic")
   await page.getByTestId("traffic-send").click()
   await cluster.advance(20)
   await expect(page.getByTestId("traffic-said")).toContainText("all requests succeed")
@@ -44,7 +51,7 @@ test("a crash's failed requests are attributed, and it can be rewound, undone an
   await expect(nodeWithStatus(page, "node-1", "Ready")).toBeVisible()
   await cluster.advance(90)
 
-  await page.getByTestId("tab-compare").click()
+  await showTool(page, "compare")
   await expect(page.getByTestId("course-0")).toHaveText("before crash node-1: 3 ready Pods throughout.")
   await expect(page.getByTestId("course-1")).toContainText("main: 3 → 2 ready")
   await expect(page.getByTestId("compared-traffic")).toContainText(

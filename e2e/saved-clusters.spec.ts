@@ -62,7 +62,7 @@ test("a reload restores the cluster at the same time, and a new cluster keeps th
   await page.getByTestId("fresh-nodes").fill("2")
   await press(page.getByTestId("fresh-nodes"), "Enter")
   await expect(diagramItem(page, "node-3")).toHaveCount(0)
-  await page.getByTestId("clusters").click()
+  await clickControl(page, "clusters")
   await savePicture(page, "clusters")
   await page
     .getByTestId("kept")

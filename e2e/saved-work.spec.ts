@@ -3,7 +3,8 @@ import type { Page } from "@playwright/test"
 import { openEditor, savedDraft } from "./support/editor.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
-import { downloadText, savePicture, shareLink } from "./support/page.ts"
+import { clickControl, downloadText, savePicture, shareLink } from "./support/page.ts"
+import { openCourseHome } from "./support/course.ts"
 
 /** Small enough for the plain editor, which loads much faster than Monaco. */
 const phone = { width: 400, height: 800 }
@@ -113,8 +114,10 @@ test("a browser that may evict data offers a backup, which another browser adds 
     navigator.storage.persist = () => Promise.resolve(false)
   })
   await page.getByTestId("hint-apply").click()
-  await expect(page.getByTestId("keep-notice")).toContainText("this browser may delete it")
   await cluster.advance(30)
+  await expect(page.getByTestId("keep-notice")).toBeHidden()
+  await openCourseHome(page)
+  await expect(page.getByTestId("keep-notice")).toContainText("this browser may delete it")
   const backup = await downloadText(page.getByRole("button", { name: "Download a backup" }))
 
   const other = await browser.newPage()
@@ -130,7 +133,7 @@ test("a browser that may evict data offers a backup, which another browser adds 
     await restore(backup)
     await expect(notice).toContainText(`Backup restored. Clusters added: ${added}.`)
   }
-  await other.getByTestId("clusters").click()
+  await clickControl(other, "clusters")
   await expect(other.getByTestId("kept")).toHaveCount(2)
   await savePicture(other, "restored-clusters")
   await other

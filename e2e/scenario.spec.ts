@@ -2,7 +2,7 @@ import { expect, test } from "@playwright/test"
 import { monaco, openEditor, pasteText } from "./support/editor.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { focusAndPress, press } from "./support/keyboard.ts"
-import { expectAccessible, expectAccessibleWithForcedColors, shareLink, showEvents } from "./support/page.ts"
+import { expectAccessible, expectAccessibleWithForcedColors, shareLink, showTool } from "./support/page.ts"
 
 /** Markup that must be shown as plain text, since a scenario can come from an untrusted author. */
 const hostile = "<img src=x onerror=\"document.title='broken'\">"
@@ -36,15 +36,15 @@ test("by keyboard: find a scenario's error by line, fix it, run it, and reveal i
   await press(monaco(page), "End", "s")
   await expect(page.getByTestId("judgement")).toHaveText("Valid scenario, ready to run")
   await press(monaco(page), "Control+Enter")
-  const pane = page.getByTestId("scenario-pane")
-  await expect(pane.getByRole("heading", { level: 2 })).toHaveText(`Silence ${hostile}`)
+  const title = page.getByRole("banner").getByRole("heading", { level: 2 })
+  await expect(title).toHaveText(`Silence ${hostile}`)
   await focusAndPress(page.getByTestId("decide"), "Enter")
   await expect(page.getByTestId("verdict")).toHaveAttribute("data-verdict", "passed")
   await expect(page.getByTestId("evidence")).toContainText("Unknown")
   await expect
     .poll(() => page.evaluate(() => localStorage.getItem("orrery.progress.v2")))
     .toContain('"silence":{"passed":true,"points":3')
-  await showEvents(page)
+  await showTool(page, "events")
   const faultEntry = page.locator('[data-testid=lines] [data-say="fault/NodeCrash"]')
   await expect(page.getByTestId("causes")).toBeEmpty()
   await expect(faultEntry).toHaveCount(0)
@@ -63,7 +63,7 @@ test("by keyboard: find a scenario's error by line, fix it, run it, and reveal i
   await page.evaluate(() => localStorage.removeItem("settings"))
   await page.goto("about:blank")
   await page.goto(link)
-  await expect(pane.getByRole("heading", { level: 2 })).toHaveText(`Silence ${hostile}`)
+  await expect(title).toHaveText(`Silence ${hostile}`)
 })
 
 test("a pass after ending the fault with the instructor tools is not saved @long", async ({ page }) => {

@@ -7,6 +7,7 @@ import {
   expectAccessible,
   holdRequests,
   openMenuByKeyboard,
+  openSubmenuByKeyboard,
   savePicture,
 } from "./support/page.ts"
 import { sampleDisplays, viewports } from "./support/sample.ts"
@@ -186,7 +187,7 @@ test("a printed name opens its object, by pointer and by keyboard", async ({ pag
   await expect(page.locator(".xterm-cursor-pointer")).toBeAttached()
   await page.mouse.click(row.x + 20, row.y + 8)
   await expect(page.getByTestId("details").getByRole("heading", { name: "node-2" })).toBeVisible()
-  await focusAndPress(page.getByTestId("terminal-objects"), "Enter")
+  await openSubmenuByKeyboard(page, "terminal-options", "terminal-objects")
   await focusAndPress(page.getByRole("menuitem", { name: /node-3/ }), "Enter")
   await expect(page.getByTestId("details").getByRole("heading", { name: "node-3" })).toBeVisible()
 })

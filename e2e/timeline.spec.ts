@@ -6,7 +6,7 @@ import {
   openMenuByKeyboard,
   openMockEngine,
   savePicture,
-  showEvents,
+  showTool,
   waitForStableRendering,
 } from "./support/page.ts"
 import { sampleDisplays } from "./support/sample.ts"
@@ -37,7 +37,7 @@ for (const { name, viewport, colorScheme } of sampleDisplays(1))
     await savePicture(page, `time-branches-${name}`)
     await expectAccessible(page)
     await dismiss(page)
-    await page.getByTestId("tab-compare").click()
+    await showTool(page, "compare")
     await expect(page.getByTestId("course-0")).toContainText("before crash node-2: 3")
     await expect(page.getByTestId("compared-traffic")).toContainText("main, web: 4588 completed, 96 failed")
     await waitForStableRendering(page)
@@ -50,7 +50,7 @@ test("clicking a marker seeks to its exact time, and the event log ends there", 
   await page.locator("[data-sort=fault]").first().click({ force: true })
   await expect(clock(page)).toContainText("12:05:00")
   await expect(page.getByTestId("history")).toContainText("Viewing 12:05:00, 7 minutes 34 seconds ago.")
-  await showEvents(page)
+  await showTool(page, "events")
   await expect(page.locator('[data-say="host/hang"]')).toBeVisible()
   await expect(page.locator('[data-say="node/unknown"]')).toHaveCount(0)
   await page.getByTestId("to-present").click()

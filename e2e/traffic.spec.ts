@@ -4,7 +4,9 @@ import {
   expectAccessible,
   expectNoHorizontalOverflow,
   openMockEngine,
+  openSubmenuByKeyboard,
   savePicture,
+  showTool,
   waitForStableRendering,
 } from "./support/page.ts"
 import { sampleDisplays } from "./support/sample.ts"
@@ -20,7 +22,7 @@ for (const { name, viewport, colorScheme } of sampleDisplays(4))
     await page.emulateMedia({ colorScheme })
     await page.setViewportSize(viewport)
     await openMockEngine(page, "traffic")
-    await page.getByTestId("tab-traffic").click()
+    await showTool(page, "traffic")
     await expect(page.getByTestId("traffic-offer")).toContainText("Send 10 requests per second to")
     await expectAccessible(page)
     await savePicture(page, `traffic-none-${name}`)
@@ -59,7 +61,8 @@ test("by keyboard: start traffic, read the summary, the table and a request's pa
   await expect(path).toContainText("Request failed: timed out after 2.0 s")
   await tabAndPress(page, "path-choice", "ArrowUp")
   await expect(path).toContainText("HTTP 200 after 11 ms")
-  await focusAndPress(page.getByTestId("tab-outline"), "Enter")
+  await focusAndPress(page.getByTestId("main-menu"), "Enter")
+  await focusAndPress(page.getByTestId("menu-outline"), "Enter")
   await expect(page.getByText(/^shop: .*10 req\/s, 100% success/)).toBeVisible()
   await focusAndPress(page.getByTestId("tab-traffic"), "Enter")
   await tabAndPress(page, "traffic-stop", "Enter")
@@ -68,11 +71,11 @@ test("by keyboard: start traffic, read the summary, the table and a request's pa
 
 test("a message type can be hidden by keyboard", async ({ page }) => {
   await openMockEngine(page, "traffic")
-  await focusAndPress(page.getByTestId("packets"), "Enter")
+  await openSubmenuByKeyboard(page, "diagram-options", "packets")
   const heartbeats = page.getByRole("menuitemcheckbox", { name: "Heartbeats" })
   await expect(heartbeats).toBeChecked()
   await focusAndPress(heartbeats, "Space")
   await expect(heartbeats).not.toBeChecked()
   await dismiss(page)
-  await expect(page.getByTestId("packets")).toBeFocused()
+  await expect(page.getByTestId("diagram-options")).toBeFocused()
 })

@@ -65,5 +65,5 @@ test("the editor neither completes nor validates during an exam @content", async
   await expectFocusIn(page.getByTestId("monaco"))
   await keys(page, "apiVersion: v1<Enter>kind: Pod<Enter>spe<Control+Space>")
   await expect(page.locator(".suggest-widget")).toHaveText("No suggestions.", { useInnerText: true })
-  await expect(page.locator(".squiggly-error, #editor-problems")).toHaveCount(0)
+  await expect(page.locator(".squiggly-error, [data-testid=problems]")).toHaveCount(0)
 })

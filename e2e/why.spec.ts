@@ -1,18 +1,12 @@
 import { expect, test, type Page } from "@playwright/test"
 import { Lanes, pointOn } from "../src/ui/diagram/packets/lanes.ts"
 import { focusAndPress, press, pressShortcut } from "./support/keyboard.ts"
-import {
-  expectAccessible,
-  expectNoHorizontalOverflow,
-  openMockEngine,
-  savePicture,
-  showEvents,
-} from "./support/page.ts"
+import { expectAccessible, expectNoHorizontalOverflow, openMockEngine, savePicture, showTool } from "./support/page.ts"
 import { sampleDisplays } from "./support/sample.ts"
 
 /** Selects a Pod in the text outline, which exists at every viewport size. */
 async function selectPod(page: Page, name: string): Promise<void> {
-  await page.getByTestId("tab-outline").click()
+  await showTool(page, "outline")
   await page
     .getByTestId("outline")
     .getByRole("button", { name: new RegExp(name) })
@@ -99,7 +93,7 @@ test("the W shortcut without a selection explains what to select", async ({ page
 
 test("an event log entry and a message in flight can be explained", async ({ page }) => {
   await openMockEngine(page)
-  await showEvents(page)
+  await showTool(page, "events")
   const line = page.getByTestId("lines").locator("li").nth(7)
   await line.hover()
   await line.getByTestId("ask-why").click()

@@ -2,7 +2,7 @@ import { expect, test, type Page } from "@playwright/test"
 import { expectHalfDone } from "../support/course.ts"
 import { openEditor } from "../support/editor.ts"
 import { EngineDriver, skipSlowMotion } from "../support/engine-driver.ts"
-import { download, downloadText, savePicture } from "../support/page.ts"
+import { clickControl, download, downloadText, savePicture } from "../support/page.ts"
 import { Terminal } from "../support/terminal.ts"
 import { browserStorage, fixture, fixturePath } from "./fixtures.ts"
 import { isSampled } from "../support/sample.ts"
@@ -39,7 +39,7 @@ test("released browser storage resumes, keeps its originals, and moves to anothe
   browser,
 }) => {
   await openWithStorage(page)
-  await expect(page.getByTestId("elapsed")).toContainText("+01:28")
+  await expect(page.getByTestId("clock")).toHaveText("12:01:28")
   await expectHalfDone(page)
   await openEditor(page)
   await expect(page.getByTestId("monaco")).toContainText("größer")
@@ -47,17 +47,17 @@ test("released browser storage resumes, keeps its originals, and moves to anothe
   await terminal.press("ArrowUp")
   await terminal.expectText("kubectl delete pod web-plbpddsb8m-cj6zc")
 
-  await page.getByTestId("clusters").click()
+  await clickControl(page, "clusters")
   await expect(page.getByTestId("kept")).toHaveCount(3)
   await savePicture(page, "backups")
   const original = browserStorage.indexedDB.entries[browserStorage.sessionStorage["orrery.cluster"] ?? ""]
   expect(JSON.parse(await downloadText(page.getByTestId("backup-original")))).toEqual(original?.saved)
 
-  await page.getByTestId("all-lessons").click()
+  await page.getByTestId("lessons").click()
   const exported = await download(page.getByTestId("progress-save"))
   const other = await browser.newPage()
   await importAndResume(other, exported)
-  await expect(other.getByTestId("elapsed")).toContainText("+01:28")
+  await expect(other.getByTestId("clock")).toHaveText("12:01:28")
   await other.close()
 })
 
@@ -70,10 +70,10 @@ test("opening a link evicts nothing, and an unreadable cluster can be downloaded
   const [entry] = Object.values(browserStorage.indexedDB.entries)
   const copies = Array.from({ length: 10 }, (_, i) => [`copy-${i}`, { ...entry, id: `copy-${i}` }] as const)
   await openWithStorage(page, { ...Object.fromEntries(copies), odd: { id: "odd", keptAt: 1, saved: { version: 9 } } })
-  await expect(page.getByTestId("elapsed")).toContainText("+01:28")
+  await expect(page.getByTestId("clock")).toHaveText("12:01:28")
   await page.goto(`/${fixture("link-delete-pod.txt").trim()}.`)
-  await expect(page.getByTestId("elapsed")).toContainText("+01:21")
-  await page.getByTestId("clusters").click()
+  await expect(page.getByTestId("clock")).toHaveText("12:01:21")
+  await clickControl(page, "clusters")
   await expect(page.getByTestId("kept")).toHaveCount(14)
   expect(JSON.parse(await downloadText(page.getByTestId("backup-unreadable")))).toEqual({ version: 9 })
 })

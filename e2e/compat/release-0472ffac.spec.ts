@@ -37,12 +37,12 @@ async function expectProgress(page: Page): Promise<void> {
     await expect(page.getByTestId(`assignment-${id}`)).toContainText(points)
   await page.getByTestId("assignment-launch").click()
   await expect(page.getByTestId("requirements-met")).toContainText("1 of 2")
-  await page.getByTestId("all-lessons").click()
+  await page.getByTestId("lessons").click()
   await page.getByTestId("assignment-start").click()
   await expect(page.getByTestId("lesson-text")).toContainText("Delete all three Pods at once")
   await expect(page.getByTestId("earlier-version")).toBeVisible()
-  // A new cluster would start at +01:00.
-  await expect(page.getByTestId("elapsed")).toContainText(/\+0[2-3]:/)
+  // A new cluster would start at 12:01:00.
+  await expect(page.getByTestId("clock")).toContainText(/^12:0[2-3]:/)
 }
 
 async function expectDraft(page: Page, site: string): Promise<void> {

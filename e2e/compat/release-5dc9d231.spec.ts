@@ -2,18 +2,19 @@
 import { expect, test, type Page } from "@playwright/test"
 import { skipSlowMotion } from "../support/engine-driver.ts"
 import { expectHalfDone, openCourseHome } from "../support/course.ts"
-import { dismiss } from "../support/keyboard.ts"
 import { isSampled } from "../support/sample.ts"
 import { browserStorage, fixturePath } from "./release-5dc9d231.ts"
 import { openWithStorage } from "./open-with-storage.ts"
+import { clickControl } from "../support/page.ts"
+import { openEditor } from "../support/editor.ts"
 
 async function expectProgress(page: Page): Promise<void> {
   await expect(page.getByTestId("scenario-no-endpoints")).toContainText("Passed · 10/10")
   await page.getByTestId("lesson-desired-state").click()
   await expectHalfDone(page)
   await expect(page.getByTestId("earlier-version")).toContainText("earlier version")
-  // A new cluster would start at +01:00, with a notice.
-  await expect(page.getByTestId("elapsed")).toContainText(/\+0[2-9]:/)
+  // A new cluster would start at 12:01:00, with a notice.
+  await expect(page.getByTestId("clock")).toContainText(/^12:0[2-9]:/)
   await expect(page.getByTestId("keep-notice")).toHaveCount(0)
 }
 
@@ -33,17 +34,12 @@ test("browser storage: the exam, lessons, a drill's result, editor tabs and clus
   await exam.getByRole("button", { name: "Leave exam" }).click()
   await page.getByTestId("sandbox").click()
 
-  await page.getByTestId("clusters").click()
+  await clickControl(page, "clusters")
   await page
     .getByTestId("kept")
     .filter({ hasText: /seed 14\b/i })
     .click()
-  // The stored settings have the side panel closed.
-  await page.getByTestId("view-menu").click()
-  await page.getByRole("menuitemcheckbox", { name: "Editor and inspector" }).click()
-  await dismiss(page)
-  await page.getByTestId("tab-editor").click()
-  await page.getByTestId("editor").hover()
+  await openEditor(page)
   const texts = { "mine.yaml": "größer", "values.yaml": "# not saved yet", Scratch: "# my scratch: 日本語" }
   const tabs = page.getByTestId("file-tabs")
   for (const [name, text] of Object.entries(texts)) {
@@ -54,7 +50,7 @@ test("browser storage: the exam, lessons, a drill's result, editor tabs and clus
 
   await openCourseHome(page)
   await expectProgress(page)
-  await page.getByTestId("all-lessons").click()
+  await page.getByTestId("lessons").click()
   await page.getByTestId("lesson-own-image").click()
   await expect(page.getByText("Release 1.1.")).toBeVisible()
   await expect(page.getByTestId("standing")).toHaveAttribute("data-state", "open")

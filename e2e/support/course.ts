@@ -1,5 +1,6 @@
 // Navigation in the course home and the lesson reader.
 import { expect, type Locator, type Page } from "@playwright/test"
+import { clickControl } from "./page.ts"
 
 /** Goes to the course home by the link in the header. */
 export async function openCourseHome(page: Page): Promise<void> {
@@ -7,7 +8,7 @@ export async function openCourseHome(page: Page): Promise<void> {
   await expect(page.getByTestId("course-search")).toBeVisible()
 }
 
-/** Waits for a part of the lesson's current step, and continues past the explanation that may come before it. */
+/** Waits for a part of the lesson's current step, and continues past the finished step that may still be shown. */
 export async function reachInStep(target: Locator): Promise<Locator> {
   const proceed = target.page().getByTestId("continue")
   await expect(target.or(proceed).first()).toBeVisible()
@@ -23,18 +24,17 @@ export async function clickInStep(page: Page, testId: string): Promise<void> {
 
 /** Skips the current task or question, or skips ahead in a run, and waits for the next step. */
 export async function skipStep(page: Page): Promise<void> {
-  const current = page.getByTestId("way").locator("[data-status=current]")
-  const skip = await reachInStep(page.getByTestId("leave-out").or(page.getByTestId("ahead")))
+  const current = await reachInStep(page.getByTestId("way").locator("[data-status=current]"))
   const step = page.getByTestId((await current.getAttribute("data-testid")) ?? "")
-  await skip.click()
+  await clickControl(page, (await page.locator("[data-step=run]").isVisible()) ? "ahead" : "leave-out")
   await expect(step).not.toHaveAttribute("data-status", "current")
 }
 
 /** Checks the released fixtures' place in the lesson desired-state: one task passed with a hint, and the next open. */
 export async function expectHalfDone(page: Page): Promise<void> {
-  await expect(page.getByTestId("verdict-deleted")).toHaveAttribute("data-verdict", "right")
   await expect(await reachInStep(page.getByTestId("standing"))).toHaveAttribute("data-state", "open")
   await page.getByTestId("step-2").click()
-  await expect(page.getByTestId("standing")).toHaveAttribute("data-state", "passed")
+  await expect(page.getByTestId("outcome")).toBeVisible()
+  await expect(page.getByTestId("verdict-deleted")).toHaveAttribute("data-verdict", "right")
   await expect(page.getByTestId("hint-text")).toHaveCount(1)
 }

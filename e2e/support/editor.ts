@@ -1,12 +1,13 @@
 // Actions and checks for the manifest editor.
 import { expect, type Locator, type Page } from "@playwright/test"
 import { flushFocusChanges, press } from "./keyboard.ts"
+import { showTool } from "./page.ts"
 
-export const monaco = (page: Page): Locator => page.getByTestId("monaco")
+export const monaco = (page: Page): Locator => page.getByTestId("editor").getByTestId("monaco")
 
-/** Opens the editor tab and waits for Monaco, or for the plain text area on a small screen. */
+/** Opens the editor and waits for Monaco, or for the plain text area on a small screen. */
 export async function openEditor(page: Page): Promise<void> {
-  await page.getByTestId("tab-editor").click()
+  if (!(await page.getByTestId("editor").isVisible())) await showTool(page, "editor")
   const isCompact = (await page.locator("[data-layout=compact]").count()) > 0
   if (isCompact) return expect(page.getByTestId("editor-field")).toBeVisible()
   // Hovering starts the download of Monaco.

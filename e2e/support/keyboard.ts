@@ -50,10 +50,10 @@ export async function pressShortcut(page: Page, ...keys: readonly string[]): Pro
 /** Closes the open menu or dialog with Escape, and waits until it has returned the focus. */
 export async function dismiss(page: Page): Promise<void> {
   const popup = page.locator("[role=menu], [role=dialog]")
-  await expect(popup).toBeVisible()
+  await expect(popup.last()).toBeVisible()
   // Its Escape handler is registered one render after it has taken the focus.
   await flushFocusChanges(page)
-  await press(popup, "Escape")
+  await press(popup.and(page.locator(":focus-within")), "Escape")
   await expect(popup).toHaveCount(0)
   await flushFocusChanges(page)
 }

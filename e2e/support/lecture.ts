@@ -1,7 +1,8 @@
 import type { Locator, Page } from "@playwright/test"
+import { clickControl } from "./page.ts"
 
 export async function chooseFromLectureMenu(page: Page, item: string): Promise<void> {
-  await page.getByTestId("lecture-menu").click()
+  await clickControl(page, "instructor-menu")
   await page.getByTestId(item).click()
 }
 

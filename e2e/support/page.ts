@@ -1,7 +1,8 @@
 // Locators, actions and checks for the diagram, the menus and the timeline.
 import { readdirSync, readFileSync } from "node:fs"
 import AxeBuilder from "@axe-core/playwright"
-import { expect, type Locator, type Page } from "@playwright/test"
+import { expect, type FrameLocator, type Locator, type Page } from "@playwright/test"
+import type { Tab } from "../../src/ui/state/panes.ts"
 import type { EngineDriver } from "./engine-driver.ts"
 import { expectFocusIn, flushFocusChanges, focusAndPress, press, pressShortcut } from "./keyboard.ts"
 import { isLongRun } from "./sample.ts"
@@ -114,20 +115,40 @@ export async function runFromPalette(page: Page, query: string): Promise<void> {
   await press(await searchPalette(page, query), "Enter")
 }
 
+/** The items of each menu and submenu. */
 const menus = {
+  "main-menu": /^(clusters|theme-menu|instructor-menu|menu-(?!builder$)[a-z]+)$/,
   clusters: /^fresh-cluster$/,
-  "view-menu": /^(palette-open|glossary-open|theme-.+)$/,
+  "theme-menu": /^theme-(light|dark|system)$/,
+  "instructor-menu": /^menu-builder$/,
+  "step-menu": /^(leave-out|previous-step|restart-step|restart-lesson|checkpoints)$/,
+  "diagram-options": /^knowledge-menu$/,
+  "knowledge-menu": /^knowledge-[A-Z]/,
   "speed-menu": /^speed-\d/,
   "time-menu": /^(previous-interesting|step|skip-quiet|follow|slower|faster)$/,
   "file-menu": /^file-(new|open|save|download)/,
 }
 
-/** Clicks a control by its test id, first opening the menu that holds it, if any. */
-export async function clickControl(page: Page, testId: string): Promise<void> {
+/** Clicks a control by its test id, first opening the menus that hold it, if any. */
+export async function clickControl(page: Page | FrameLocator, testId: string): Promise<void> {
   const menu = Object.entries(menus).find(([, items]) => items.test(testId))?.[0]
-  if (menu !== undefined) await page.getByTestId(menu).click()
-  await page.getByTestId(testId).click()
-  await flushFocusChanges(page)
+  if (menu !== undefined) await clickControl(page, menu)
+  const control = page.getByTestId(testId)
+  await control.click()
+  await flushFocusChanges(control.page())
+}
+
+export async function openSubmenuByKeyboard(page: Page, menu: string, submenu: string): Promise<void> {
+  await focusAndPress(page.getByTestId(menu), "Enter")
+  await focusAndPress(page.getByTestId(submenu), "ArrowRight")
+  await expectFocusIn(page.getByRole("menu").nth(1))
+}
+
+/** Shows a tool by its tab, or from the main menu if it has none. */
+export async function showTool(page: Page, tool: Tab): Promise<void> {
+  const tab = page.getByTestId(`tab-${tool}`)
+  if (await tab.isVisible()) await tab.click()
+  else await clickControl(page, `menu-${tool}`)
 }
 
 /** Clicks a control and returns the path of the file that it downloads. */
@@ -137,9 +158,6 @@ export async function download(control: Locator): Promise<string> {
 }
 
 export const downloadText = async (control: Locator): Promise<string> => readFileSync(await download(control), "utf8")
-
-/** Shows the event log in place of the terminal. */
-export const showEvents = (page: Page): Promise<void> => page.getByTestId("tab-events").click()
 
 /** Chooses a speed, such as "20×". */
 export async function setSpeed(page: Page, speed: string): Promise<void> {
@@ -161,7 +179,7 @@ function parseElapsed(elapsed: string): number {
 
 /** The simulated time, in seconds, of the last event log entry of this type that mentions `name`. */
 export async function eventSeconds(page: Page, type: string, name: string): Promise<number> {
-  await showEvents(page)
+  await showTool(page, "events")
   const entry = page.locator(`[data-say="${type}"]`, { hasText: name }).last()
   await expect(entry).toBeVisible()
   return parseElapsed((await entry.locator("span").first().textContent()) ?? "")
@@ -174,7 +192,7 @@ export async function heartbeatRing(page: Page, name: string): Promise<number> {
 
 /** Opens the Share dialog and returns its link. */
 export async function shareLink(page: Page): Promise<string> {
-  await page.getByTestId("share-open").click()
+  await clickControl(page, "menu-share")
   await expect(page.getByTestId("share-link")).toHaveValue(/#orrery/)
   return page.getByTestId("share-link").inputValue()
 }

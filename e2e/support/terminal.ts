@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from "@playwright/test"
 import type { EngineDriver } from "./engine-driver.ts"
 import { expectFocusIn, press, typeText } from "./keyboard.ts"
+import { showTool } from "./page.ts"
 
 /** The terminal pane. With a driver, commands advance the paused cluster. Without one, the page must be playing. */
 export class Terminal {
@@ -18,7 +19,7 @@ export class Terminal {
 
   /** Shows, enlarges and focuses the terminal. */
   async open(): Promise<this> {
-    await this.#page.getByTestId("tab-terminal").click()
+    await showTool(this.#page, "terminal")
     await expect(this.#pane).toHaveAttribute("data-ready", "true")
     await this.#enlarge()
     await this.focus()
@@ -30,7 +31,7 @@ export class Terminal {
     const page = this.#page
     const box = await page.getByTestId("tab-terminal").boundingBox()
     if (!box || box.y < 500 || (await page.locator("[data-layout=roomy]").count()) === 0) return
-    await page.mouse.move(600, box.y - 4)
+    await page.mouse.move(600, box.y - 1)
     await page.mouse.down()
     await page.mouse.move(600, 330, { steps: 2 })
     await page.mouse.up()
