@@ -68,7 +68,11 @@ function FixButton({ fix, here }: { readonly fix: Fix; readonly here: string | u
       data-testid={`coach-${fix.type}`}
     >
       <span className="shrink-0 font-medium">{labelOf(t, fix, here)}</span>
-      {fix.type === "insert" && <code className="max-w-96 truncate text-tiny text-muted">{fix.line}</code>}
+      {fix.type === "insert" && (
+        <code translate="no" className="max-w-96 truncate text-tiny text-muted">
+          {fix.line}
+        </code>
+      )}
     </button>
   )
 }

@@ -43,10 +43,14 @@ export function ErrorPage({ url, error }: { readonly url: string; readonly error
       {hint && (
         <>
           <p className="mt-2 text-small text-muted">{t(`browser>hint>${hint.reason}`)}</p>
-          <code className="mt-1 block font-mono text-small select-all">{hint.command}</code>
+          <code translate="no" className="mt-1 block font-mono text-small select-all">
+            {hint.command}
+          </code>
         </>
       )}
-      <p className="mt-2 font-mono text-tiny text-muted">{errorCodes[error]}</p>
+      <p translate="no" className="mt-2 font-mono text-tiny text-muted">
+        {errorCodes[error]}
+      </p>
       {isCertificate && (
         <Button variant="secondary" className="mt-3" onClick={() => act({ type: "browser/proceed" })}>
           {t("browser>proceed", { host })}

@@ -83,7 +83,7 @@ function Details({ page: { address, redirects, headers, resources } }: { readonl
   ]
   return (
     <div className="max-h-2/5 shrink-0 overflow-y-auto px-2 pb-1.5 text-tiny" data-testid="browser-details">
-      <dl className="grid grid-cols-[fit-content(45%)_1fr] gap-x-3 font-mono wrap-anywhere">
+      <dl translate="no" className="grid grid-cols-[fit-content(45%)_1fr] gap-x-3 font-mono wrap-anywhere">
         {rows.map(([name, value], index) => (
           <div key={index} className="contents">
             <dt className="text-muted">{name}</dt>

@@ -55,7 +55,7 @@ export function ShareTab({ model }: ModelProps): ReactNode {
             {t("share>zip")}
           </Button>
         </div>
-        <pre className="rounded-card bg-surface px-2.5 py-2 whitespace-pre-wrap">
+        <pre translate="no" className="rounded-card bg-surface px-2.5 py-2 whitespace-pre-wrap">
           {`unzip ${name}.zip\n${command}${draft.solution.trim() === "" ? "" : ` \\\n  --with ${name}/${second}`}`}
         </pre>
       </Section>

@@ -84,7 +84,7 @@ function Row({
         )}
       </button>
       {fields.map(({ path, first, second }) => (
-        <div key={path} className="pl-3 font-mono text-tiny leading-[17px] break-words">
+        <div translate="no" key={path} className="pl-3 font-mono text-tiny leading-[17px] break-words">
           <span className="text-muted">{path}: </span>
           <Value text={second} />
           <span className="text-muted"> → </span>

@@ -41,7 +41,7 @@ export function Commands() {
 function Command({ command: { line, stdinLines, finished } }: { readonly command: LoggedCommand }) {
   const t = useText()
   return (
-    <li className="font-mono text-small leading-[17px]" data-exit={finished?.exit}>
+    <li translate="no" className="font-mono text-small leading-[17px]" data-exit={finished?.exit}>
       <div>
         <span className="text-accent">$ </span>
         <span className="font-medium break-all">{line}</span>
@@ -51,7 +51,7 @@ function Command({ command: { line, stdinLines, finished } }: { readonly command
         {!finished && <span className="ml-2 text-tiny text-muted">{t("commands>running")}</span>}
       </div>
       {finished && (
-        <pre className="break-words whitespace-pre-wrap">
+        <pre translate="no" className="break-words whitespace-pre-wrap">
           {finished.stdout}
           {finished.stderr !== "" && <span className="text-failed">{finished.stderr}</span>}
         </pre>

@@ -97,6 +97,7 @@ function Shell({ tab }: { readonly tab: TerminalTab }) {
       <div
         ref={box}
         className="min-h-0 flex-1 overflow-hidden border-l-2 border-surface pt-1 pr-2 pl-3.5 has-focus-visible:border-accent"
+        translate="no"
         data-testid="terminal-screen"
       />
       <CoachNote place={tab.id} />

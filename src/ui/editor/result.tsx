@@ -30,7 +30,9 @@ export function Result() {
         <span className={`text-small font-medium ${exit === 0 ? "" : "text-failed"}`}>
           {t(exit === 0 ? "editor>result>done" : "editor>result>failed")}
         </span>
-        <code className="min-w-0 flex-1 truncate text-tiny text-muted">{line}</code>
+        <code translate="no" className="min-w-0 flex-1 truncate text-tiny text-muted">
+          {line}
+        </code>
         <button
           type="button"
           aria-label={t("editor>result>dismiss")}
@@ -42,6 +44,7 @@ export function Result() {
         </button>
       </div>
       <pre
+        translate="no"
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={t("editor>result>title")}

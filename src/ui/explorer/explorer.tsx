@@ -66,7 +66,9 @@ function FirstStep() {
     <div className="m-3 rounded-card border border-line bg-canvas p-3" data-testid="first-step">
       <p className="font-medium">{t("explorer>empty")}</p>
       <p className="mt-0.5 text-muted">{t("explorer>emptyHint")}</p>
-      <code className="mt-2 block text-muted">$ {t("explorer>emptyCommand")}</code>
+      <code translate="no" className="mt-2 block text-muted">
+        $ {t("explorer>emptyCommand")}
+      </code>
       <Button disabled={doing} variant="primary" className="mt-2.5" onClick={() => void start()}>
         {t("explorer>emptyDo")}
       </Button>

@@ -118,13 +118,17 @@ const Row = memo(function Row({ view, depth, nested }: RowProps) {
           data-testid={`row-${view.key}`}
         >
           {statusIcon(view.look, 12)}
-          <span className="max-w-[calc(100%-18px)] wrap-anywhere">{view.name}</span>
+          <span translate="no" className="max-w-[calc(100%-18px)] wrap-anywhere">
+            {view.name}
+          </span>
           {depth > 0 && <span className="shrink-0 text-tiny text-muted">{kindOf(view)}</span>}
           {!simulated && (
             <CircleDashed size={12} aria-label={t("explorer>notSimulated")} className="shrink-0 text-muted" />
           )}
           {depth === 0 && view.namespace !== "" && view.namespace !== "default" && (
-            <span className="shrink-0 text-tiny text-muted">{view.namespace}</span>
+            <span translate="no" className="shrink-0 text-tiny text-muted">
+              {view.namespace}
+            </span>
           )}
           <span className="ml-auto min-w-0 truncate pl-2 text-small text-muted">
             {"status" in view ? view.status : view.summary}

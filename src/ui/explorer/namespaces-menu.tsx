@@ -13,7 +13,7 @@ export function NamespaceItems(): ReactNode {
     <>
       {(namespaces?.values() ?? []).map(({ name }) => (
         <Choice key={name} on={!hidden.includes(name)} change={(show) => toggle(name, show)}>
-          {name}
+          <span translate="no">{name}</span>
           <Count namespace={name} />
         </Choice>
       ))}

@@ -41,7 +41,9 @@ export function CommandToast() {
         className={`min-w-0 text-left ${failed ? "py-1" : "flex items-baseline gap-2 *:truncate"}`}
         onClick={() => openCommands()}
       >
-        <code className={`block truncate text-tiny text-muted ${ended ? "shrink-[3]" : ""}`}>$ {last.line}</code>
+        <code translate="no" className={`block truncate text-tiny text-muted ${ended ? "shrink-[3]" : ""}`}>
+          $ {last.line}
+        </code>
         <CommandOutput command={last} />
       </button>
       <UndoCommand command={last.line} />

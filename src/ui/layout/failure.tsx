@@ -65,11 +65,26 @@ function InternalError({ failed }: { readonly failed: Failed }) {
         rows={[
           ...(hasRecording
             ? ([
-                [t("failure>seed"), <code key="seed">{seed}</code>],
-                [t("failure>event"), <code key="event">{eventsHandled}</code>],
+                [
+                  t("failure>seed"),
+                  <code translate="no" key="seed">
+                    {seed}
+                  </code>,
+                ],
+                [
+                  t("failure>event"),
+                  <code translate="no" key="event">
+                    {eventsHandled}
+                  </code>,
+                ],
               ] as const)
             : []),
-          [t("failure>message"), <code key="message">{message}</code>],
+          [
+            t("failure>message"),
+            <code translate="no" key="message">
+              {message}
+            </code>,
+          ],
         ]}
       />
       <div className="mt-5 flex flex-wrap gap-2">

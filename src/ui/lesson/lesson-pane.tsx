@@ -114,7 +114,7 @@ function Problems({ problems }: { readonly problems: readonly Problem[] }) {
         {problems.map(({ file, line, field, message }, i) => (
           <li key={i}>
             <span className="block text-muted">{t("lesson>problem", { file, line })}</span>
-            {field !== "" && <code>{field}</code>} {message}
+            {field !== "" && <code translate="no">{field}</code>} {message}
           </li>
         ))}
       </ul>

@@ -165,8 +165,15 @@ function Row({
         className={`shrink-0 ${isAsked ? "text-failed" : "text-muted"}`}
       />
       <span className={`shrink-0 ${isAsked ? "text-failed" : ""}`}>{isAsked ? t("command>again") : name}</span>
-      {of !== undefined && <span className="shrink-0 font-mono text-small text-muted">{of}</span>}
-      <span className={`min-w-0 flex-1 truncate text-tiny text-muted ${line === undefined ? "" : "font-mono"}`}>
+      {of !== undefined && (
+        <span translate="no" className="shrink-0 font-mono text-small text-muted">
+          {of}
+        </span>
+      )}
+      <span
+        translate={line === undefined ? "yes" : "no"}
+        className={`min-w-0 flex-1 truncate text-tiny text-muted ${line === undefined ? "" : "font-mono"}`}
+      >
         {line ?? hint}
       </span>
       {press !== undefined && <Key>{press}</Key>}

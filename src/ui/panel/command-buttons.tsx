@@ -49,6 +49,7 @@ export function CommandButtons({ object }: { readonly object: Commandable }) {
         </div>
       )}
       <p
+        translate="no"
         className="mt-1 h-4 truncate font-mono text-tiny leading-4 text-muted compact:hidden"
         data-testid="command-line"
       >

@@ -24,11 +24,15 @@ export function Describe({ line, name }: { readonly line: string; readonly name:
   }, [line, playing])
   return (
     <div className="flex h-full flex-col">
-      <p className="flex shrink-0 items-center gap-2 px-4 py-1.5 font-mono text-tiny text-muted compact:px-3">
+      <p
+        translate="no"
+        className="flex shrink-0 items-center gap-2 px-4 py-1.5 font-mono text-tiny text-muted compact:px-3"
+      >
         <span className="min-w-0 flex-1 truncate">$ {line}</span>
         {text === undefined && <RefreshCw size={12} aria-label={t("inspector>reading")} className="animate-spin" />}
       </p>
       <pre
+        translate="no"
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={t("inspector>describeOf", { name })}

@@ -26,7 +26,7 @@ export function FieldManagers({ object }: { readonly object: JsonObject }) {
                   {t("inspector>fieldCount", { count: paths.length })}
                 </span>
               </summary>
-              <ul className="mt-1 font-mono text-small">
+              <ul translate="no" className="mt-1 font-mono text-small">
                 {paths.map((path) => (
                   <li key={path} className="wrap-anywhere">
                     {path}

@@ -25,7 +25,9 @@ export function Logs({ pod, object }: { readonly pod: PodView; readonly object: 
           data-testid="log-container"
         >
           {names.map((name) => (
-            <option key={name}>{name}</option>
+            <option key={name} translate="no">
+              {name}
+            </option>
           ))}
         </select>
       </label>
@@ -59,6 +61,7 @@ function Tail({ id, name }: { readonly id: string; readonly name: string }) {
   }
   return (
     <pre
+      translate="no"
       ref={box}
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
       tabIndex={0}

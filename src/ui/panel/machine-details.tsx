@@ -155,7 +155,7 @@ function Lease({ node: { name, renewedAt, graceMicros } }: { readonly node: Node
           rows={[
             [
               t("panel>renewedAt"),
-              <span key="at" className="font-mono text-small">
+              <span translate="no" key="at" className="font-mono text-small">
                 {clockText(epoch, renewedAt)}
               </span>,
             ],
@@ -174,7 +174,7 @@ function Taints({ node: { taints } }: { readonly node: NodeView }) {
       {taints.length === 0 ? (
         <p className="text-muted">{t("panel>noTaints")}</p>
       ) : (
-        <ul className="grid gap-1 font-mono text-small" data-testid="taints">
+        <ul translate="no" className="grid gap-1 font-mono text-small" data-testid="taints">
           {taints.map((taint) => (
             <li key={taintText(taint)} className="break-all">
               {taintText(taint)}
@@ -228,7 +228,7 @@ function Processes({ host }: { readonly host: HostView }) {
           rows={[
             [
               t("panel>address"),
-              <span key="ip" className="font-mono text-small">
+              <span translate="no" key="ip" className="font-mono text-small">
                 {address}
               </span>,
             ],
@@ -241,7 +241,7 @@ function Processes({ host }: { readonly host: HostView }) {
           {processes.map((process) => (
             <li key={process.name} className="flex items-center gap-2">
               <StatusShape status={processLook(host, process)} size={12} />
-              <span>{process.name}</span>
+              <span translate="no">{process.name}</span>
               <span className="text-muted">{t(`process>${processCondition(host, process)}`)}</span>
             </li>
           ))}

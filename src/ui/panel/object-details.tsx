@@ -120,7 +120,9 @@ function Head({
   return (
     <header className="shrink-0 px-4 pt-3 pb-2 compact:px-3 compact:pt-2">
       <div className="flex items-baseline gap-2">
-        <h2 className="min-w-0 text-[15px] leading-6 font-semibold break-words">{name}</h2>
+        <h2 translate="no" className="min-w-0 text-[15px] leading-6 font-semibold break-words">
+          {name}
+        </h2>
         <span className="shrink-0 rounded border border-line px-1.5 text-tiny leading-[18px] text-muted">
           <Term name={kind}>{kind}</Term>
         </span>

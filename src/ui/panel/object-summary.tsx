@@ -140,7 +140,11 @@ function PlainFacts({
   )
 }
 
-const Mono = ({ text }: { readonly text: string }) => <span className="font-mono text-small break-all">{text}</span>
+const Mono = ({ text }: { readonly text: string }) => (
+  <span translate="no" className="font-mono text-small break-all">
+    {text}
+  </span>
+)
 
 /** Links to a Node, which is shown together with its machine. */
 function NodeLink({ name }: { readonly name: string }) {
@@ -216,7 +220,9 @@ function Endpoints({ endpoints, nonPodAddresses }: Required<Pick<ResourceView, "
         {nonPodAddresses.slice(0, listedMax).map((address) => (
           <li key={address} className="flex items-center gap-2">
             {statusIcon("ready", 12)}
-            <span className="font-mono text-small">{address}</span>
+            <span translate="no" className="font-mono text-small">
+              {address}
+            </span>
             <span className="text-small text-muted">{t("inspector>endpointPodless")}</span>
           </li>
         ))}

@@ -51,7 +51,7 @@ function HostDetails({
       data-testid="details"
     >
       <div className="mb-1 flex items-baseline justify-between gap-2">
-        <h2 className="text-[15px] leading-6 font-semibold">
+        <h2 translate="no" className="text-[15px] leading-6 font-semibold">
           {processName === undefined ? hostName : <Term name={processName}>{processName}</Term>}
         </h2>
         {key !== undefined && (
@@ -72,7 +72,9 @@ function OrphanedNodeDetails({ name }: { readonly name: string }) {
       className="h-full overflow-y-auto px-4 pt-3 pb-6 compact:px-3"
       data-testid="details"
     >
-      <h2 className="mb-1 text-[15px] leading-6 font-semibold">{name}</h2>
+      <h2 translate="no" className="mb-1 text-[15px] leading-6 font-semibold">
+        {name}
+      </h2>
       <OrphanedNode name={name} />
     </section>
   )

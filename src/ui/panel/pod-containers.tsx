@@ -29,7 +29,11 @@ export function PodContainers({ object }: { readonly object: JsonObject }) {
                 {textAt(container, "name")}
                 {init && <span className="ml-1.5 text-tiny font-normal text-muted">{t("inspector>init")}</span>}
               </span>
-              <span className="wrap-anywhere font-mono text-small text-muted" title={textAt(container, "image")}>
+              <span
+                translate="no"
+                className="wrap-anywhere font-mono text-small text-muted"
+                title={textAt(container, "image")}
+              >
                 {textAt(container, "image")}
               </span>
             </div>

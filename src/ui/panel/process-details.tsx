@@ -47,7 +47,7 @@ export function ProcessDetails({ host, process }: { readonly host: HostView; rea
             [t("panel>runs"), host.name],
             [
               t("panel>address"),
-              <span key="ip" className="font-mono text-small">
+              <span translate="no" key="ip" className="font-mono text-small">
                 {host.address}
               </span>,
             ],

@@ -27,7 +27,9 @@ export function SeenDetails({ id }: { readonly id: string }): ReactNode {
       </h2>
       <SeenColumns seen={view.seen} />
       <Section title={t("knowledge>lookCloser")}>
-        <code className="block text-small wrap-anywhere">{line}</code>
+        <code translate="no" className="block text-small wrap-anywhere">
+          {line}
+        </code>
         <Button variant="secondary" className="mt-1.5" onClick={() => typeInTerminal(line)}>
           {t("knowledge>insert")}
         </Button>

@@ -17,7 +17,7 @@ export function YamlPart({
     <div className="h-full overflow-y-auto px-4 py-3 compact:px-3">
       {object ? (
         <>
-          <p className="mb-1.5 text-right font-mono text-tiny text-muted">
+          <p translate="no" className="mb-1.5 text-right font-mono text-tiny text-muted">
             {t("panel>revision", { revision: revisionOf(object) })}
           </p>
           <YamlView object={object} name={`${kind} ${name}`} />

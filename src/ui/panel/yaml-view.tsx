@@ -43,6 +43,7 @@ export const YamlView = memo(function YamlView({
       </button>
       {/* Long lines scroll horizontally, so the box is focusable for keyboard users. */}
       <pre
+        translate="no"
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
         tabIndex={0}
         aria-label={t("panel>yamlOf", { name })}

@@ -18,7 +18,9 @@ export function PathOffer(): ReactNode {
     >
       <Route size={13} aria-hidden="true" className="shrink-0" />
       <span className="shrink-0">{t("requestPath>offer")}</span>
-      <span className="truncate font-mono font-normal compact:hidden">{title}</span>
+      <span translate="no" className="truncate font-mono font-normal compact:hidden">
+        {title}
+      </span>
     </button>
   )
 }

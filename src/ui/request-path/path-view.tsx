@@ -47,7 +47,9 @@ export function PathView({ path }: { readonly path: RequestPath }): ReactNode {
           {t("requestPath>all")}
         </button>
         <h2 className="max-w-1/2 min-w-16 truncate" title={path.title}>
-          <span className="font-mono font-medium">{path.title}</span>{" "}
+          <span translate="no" className="font-mono font-medium">
+            {path.title}
+          </span>{" "}
           <span className="text-muted">{t("requestPath>from", { client: path.client })}</span>
         </h2>
         <Result request={path} />

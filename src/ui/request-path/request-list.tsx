@@ -84,6 +84,7 @@ export function RequestList({ listed, missing, isSearching, onSearch }: Props): 
                 </td>
                 <td className={cell}>
                   <button
+                    translate="no"
                     type="button"
                     className="w-full text-left font-mono wrap-anywhere text-accent hover:underline"
                     onClick={() => showRequestPath({ id: request.id, at: request.at })}

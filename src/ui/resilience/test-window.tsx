@@ -45,7 +45,7 @@ export function TestWindow({ close }: { readonly close: () => void }): ReactNode
       )}
       {result?.ok === true && <Findings report={result.value} open={open} />}
       {result?.ok === false && (
-        <pre role="alert" className="font-mono text-small whitespace-pre-wrap text-failed">
+        <pre translate="no" role="alert" className="font-mono text-small whitespace-pre-wrap text-failed">
           {result.error}
         </pre>
       )}
@@ -139,7 +139,7 @@ const withCode = (text: string): ReactNode =>
     i % 2 === 0 ? (
       part
     ) : (
-      <code key={part} className="font-mono text-small">
+      <code translate="no" key={part} className="font-mono text-small">
         {part}
       </code>
     ),

@@ -43,7 +43,7 @@ export function Debrief({
             {commands.map(({ at, host, line }) => (
               <li key={at} className="flex items-baseline gap-2">
                 <TimeLink at={at} />
-                <code className="line-clamp-6 font-mono text-tiny whitespace-pre-wrap wrap-anywhere">
+                <code translate="no" className="line-clamp-6 font-mono text-tiny whitespace-pre-wrap wrap-anywhere">
                   {host !== "laptop" && <span className="text-muted">{host}: </span>}
                   {line}
                 </code>

@@ -75,7 +75,9 @@ function Row({ goal, isRevealed, isDescribed }: RowProps) {
             <summary className="cursor-pointer py-0.5 text-muted hover:text-text">
               {t("scenario>goals>expression")}
             </summary>
-            <code className="block text-tiny leading-4 text-muted wrap-anywhere">{text}</code>
+            <code translate="no" className="block text-tiny leading-4 text-muted wrap-anywhere">
+              {text}
+            </code>
             {decidedAt !== undefined && evidence !== "" && (
               <p className="wrap-anywhere" data-testid="evidence">
                 {t("scenario>goals>is", { evidence })}

@@ -13,7 +13,7 @@ export function ScenarioErrors({ file, text, problems }: NonNullable<ScenarioSta
         {problems.map(({ line, path, message }) => (
           <li key={`${line} ${path} ${message}`} className="wrap-anywhere">
             <span className="block text-muted">{t("scenario>problem", { line })}</span>
-            {path !== "" && <code>{path}</code>} {message}
+            {path !== "" && <code translate="no">{path}</code>} {message}
           </li>
         ))}
       </ul>

@@ -46,6 +46,7 @@ export function PlainLine({ session, label }: { readonly session: Session; reado
       >
         {rowOfKeys.map(([name, data]) => (
           <button
+            translate="no"
             key={name}
             type="button"
             className="min-h-8 min-w-9 shrink-0 rounded border border-line px-2 font-mono text-small hover:bg-hover"

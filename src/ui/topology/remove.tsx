@@ -56,6 +56,7 @@ function CordonOffer({ name }: { readonly name: string }) {
     <p className="mt-3 flex flex-wrap items-center gap-2 text-muted">
       {t("topology>ask>gently")}
       <button
+        translate="no"
         type="button"
         className="rounded-card border border-line px-2 py-0.5 font-mono text-small text-text hover:bg-hover"
         onClick={() => {

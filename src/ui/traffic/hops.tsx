@@ -86,7 +86,11 @@ function Path({ path, target }: { readonly path: PathView; readonly target: stri
           {t(chains.length === 0 ? "traffic>hops>rulesNone" : "traffic>hops>rules", { host, endpoint: to })}
           <Link to={host} text={host} />
           {chains.length > 0 && (
-            <span className="w-full font-mono text-tiny break-words text-muted" title={t("traffic>hops>chains")}>
+            <span
+              translate="no"
+              className="w-full font-mono text-tiny break-words text-muted"
+              title={t("traffic>hops>chains")}
+            >
               {chains.join(" → ")}
             </span>
           )}

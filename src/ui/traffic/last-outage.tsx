@@ -60,7 +60,12 @@ export function LastOutage({ flow }: { readonly flow: FlowView }) {
 
 /** The Pod that has an address, and its node; just the address if no Pod has it any more. */
 function Place({ place, pod }: { readonly place: string; readonly pod: PodView | undefined }) {
-  if (!pod) return <span className="font-mono">{place}</span>
+  if (!pod)
+    return (
+      <span translate="no" className="font-mono">
+        {place}
+      </span>
+    )
   return (
     <span>
       <button type="button" className="text-accent hover:underline" onClick={() => setSelection(pod.key)}>

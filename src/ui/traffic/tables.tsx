@@ -74,7 +74,7 @@ export function EndpointTable({
       <tbody>
         {endpoints.map(({ endpoint, ok, failed }) => (
           <tr key={endpoint}>
-            <th scope="row" className="pr-4 text-left font-mono font-normal">
+            <th translate="no" scope="row" className="pr-4 text-left font-mono font-normal">
               {endpoint}
             </th>
             <td className="pr-4 text-right tabular-nums">{ok}</td>

@@ -98,7 +98,9 @@ function Refusals({ refusals }: { readonly refusals: readonly Reason[] }) {
                   {about["node"]}
                 </button>
               </th>
-              <td className="px-2.5 py-1 font-mono text-tiny leading-4 break-all">{about["plugin"]}</td>
+              <td translate="no" className="px-2.5 py-1 font-mono text-tiny leading-4 break-all">
+                {about["plugin"]}
+              </td>
               <td className="px-2.5 py-1">{about["reason"]}</td>
             </tr>
           ))}

@@ -30,7 +30,10 @@ export function IconButton({ icon: Icon, label, press, className = "", ...rest }
 
 export function Key({ children }: { readonly children: string }) {
   return (
-    <kbd className="min-w-5 shrink-0 rounded border border-line-strong px-1 text-center font-mono text-tiny text-muted">
+    <kbd
+      translate="no"
+      className="min-w-5 shrink-0 rounded border border-line-strong px-1 text-center font-mono text-tiny text-muted"
+    >
       {children}
     </kbd>
   )

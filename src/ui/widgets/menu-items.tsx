@@ -39,7 +39,12 @@ function MenuItem({
         <span className={`block ${isConfirming ? "text-failed" : ""}`}>
           {isConfirming ? (confirmation ?? t("command>again")) : name}
         </span>
-        <span className={`block text-tiny text-muted ${line === undefined ? "" : "font-mono"}`}>{line ?? hint}</span>
+        <span
+          translate={line === undefined ? "yes" : "no"}
+          className={`block text-tiny text-muted ${line === undefined ? "" : "font-mono"}`}
+        >
+          {line ?? hint}
+        </span>
       </span>
       {press !== undefined && (
         <span className="ml-auto pl-4 pointer-coarse:hidden">

@@ -7,7 +7,11 @@ export function TextWithCode({ text }: { readonly text: string }): ReactNode {
     language === undefined ? (
       <InlineCode key={i} text={part} />
     ) : (
-      <code key={i} className="my-1 block rounded bg-hover p-2 text-[0.92em] leading-[18px] whitespace-pre-wrap">
+      <code
+        translate="no"
+        key={i}
+        className="my-1 block rounded bg-hover p-2 text-[0.92em] leading-[18px] whitespace-pre-wrap"
+      >
         {part}
       </code>
     ),
@@ -21,6 +25,7 @@ function InlineCode({ text }: { readonly text: string }): ReactNode {
       part
     ) : (
       <code
+        translate="no"
         key={i}
         className="inline-block max-w-full rounded bg-hover px-1 text-[0.92em] leading-[18px] wrap-anywhere"
       >

@@ -95,7 +95,7 @@ export function MonacoEditor({ cursor, extension, fits = false }: Props) {
     if (model) monaco.editor.setModelMarkers(model, "orrery", marks.map(marker))
   }, [marks])
 
-  return <div ref={box} className="size-full" data-testid="monaco" />
+  return <div ref={box} className="size-full" translate="no" data-testid="monaco" />
 }
 
 /**

@@ -13,7 +13,11 @@ export function VimEditor(): ReactNode {
   return (
     <div className="flex h-full flex-col" data-testid="vim">
       <div className="min-h-0 flex-1">{statusLine && <MonacoEditor cursor={0} extension={extension} />}</div>
-      <div className="shrink-0 border-t border-line px-2 py-0.5 font-mono text-small" data-testid="vim-status">
+      <div
+        translate="no"
+        className="shrink-0 border-t border-line px-2 py-0.5 font-mono text-small"
+        data-testid="vim-status"
+      >
         <output className="block max-h-16 overflow-y-auto wrap-anywhere">{message}</output>
         <div ref={setStatusLine} className="min-h-[18px] *:mr-2 [&_input]:outline-none" />
       </div>

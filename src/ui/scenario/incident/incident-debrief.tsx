@@ -111,7 +111,9 @@ function DiagnosticPath({
       <ol className="grid list-decimal gap-1 pl-4.5">
         {evidence.map(({ run }) => (
           <li key={run}>
-            <code className="font-mono text-tiny wrap-anywhere">{run}</code>
+            <code translate="no" className="font-mono text-tiny wrap-anywhere">
+              {run}
+            </code>
           </li>
         ))}
       </ol>
