@@ -1,11 +1,12 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
-import { ChevronRight } from "lucide-react"
+import { ChevronRight, Copy } from "lucide-react"
 import { unreachable } from "../../core/base/assert.ts"
 import type { HostView, ProcessView } from "../../worker/protocol/protocol.ts"
 import { useWorld } from "../engine/world.ts"
 import { itemStyle, MenuItems } from "../widgets/menu-items.tsx"
 import { actionsOfHost, actionsOfProcess, failureImpactAction } from "../controls/machine-actions.ts"
 import { actionsOfNode, actionsOfObject } from "../controls/object-actions.ts"
+import { copyText } from "../platform/clipboard.ts"
 import { subjectOf } from "../state/selection.ts"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
@@ -149,6 +150,10 @@ function ObjectItems({ id }: { readonly id: string }) {
     <>
       <Heading>{view.name}</Heading>
       <MenuItems actions={actionsOfObject(t, view)} />
+      <Line />
+      <MenuItems
+        actions={[{ id: "copy-name", icon: Copy, name: t("views>card>copyName"), run: () => void copyText(view.name) }]}
+      />
     </>
   )
 }
@@ -156,5 +161,9 @@ function ObjectItems({ id }: { readonly id: string }) {
 const Line = () => <Dropdown.Separator className="my-1 h-px bg-line" />
 
 function Heading({ children }: { readonly children: string }) {
-  return <Dropdown.Label className="px-2 pt-1 pb-1.5 text-small font-semibold text-muted">{children}</Dropdown.Label>
+  return (
+    <Dropdown.Label translate="no" className="select-text px-2 pt-1 pb-1.5 text-small font-semibold text-muted">
+      {children}
+    </Dropdown.Label>
+  )
 }

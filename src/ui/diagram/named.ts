@@ -15,6 +15,10 @@ export function useNamedKeys(): readonly string[] {
   )
 }
 
+/** Whether a key names this card by itself or by the start of its id, rather than as one of a kind. */
+export const isNamed = (keys: readonly string[], id: string): boolean =>
+  keys.some((key) => (key.endsWith("*") ? id.startsWith(key.slice(0, -1)) : key === id || key === `nodes/${id}`))
+
 /**
  * The ids that a key names. A plural such as "services" stands for all of that kind, and a key that ends in * for all
  * that start like it. A static Pod is drawn as its component.

@@ -15,7 +15,7 @@ export function Status({
 }) {
   return (
     <span
-      className={`flex min-w-0 items-center gap-1 text-small ${look === "failed" ? "font-medium text-problem" : "text-muted"} ${className}`}
+      className={`flex min-w-0 items-center gap-1 text-body ${look === "failed" ? "font-medium text-problem" : "text-muted"} ${className}`}
     >
       {statusIcon(look, 12)}
       {children}

@@ -5,11 +5,17 @@ import { useText } from "../text.ts"
 import { ageText } from "../time.ts"
 
 /** How long ago a command showed an object. */
-export function SeenAge({ seen }: { readonly seen: Seen }): ReactNode {
+export function SeenAge({
+  seen,
+  className = "text-tiny",
+}: {
+  readonly seen: Seen
+  readonly className?: string
+}): ReactNode {
   const t = useText()
   const age = useWorld(({ now }) => ageText(Math.max(0, now - seen.at)))
   return (
-    <span className="text-tiny whitespace-nowrap text-muted" data-testid="seen" data-stale={seen.stale}>
+    <span className={`whitespace-nowrap text-muted ${className}`} data-testid="seen" data-stale={seen.stale}>
       {t(seen.stale ? "knowledge>stale" : "knowledge>seen", { age })}
     </span>
   )

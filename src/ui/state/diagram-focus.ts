@@ -6,6 +6,8 @@ interface Focus {
   readonly tabStop: string
   /** The id of the card under the pointer. */
   readonly hovered: string | undefined
+  /** The id of the card that has the keyboard's focus. */
+  readonly focused: string | undefined
   /** Whether the user has panned or zoomed the view. */
   readonly isCameraMoved: boolean
   /** The card whose menu is open, where it opens, and the element that gets the focus back. */
@@ -17,6 +19,7 @@ interface Focus {
 export const focus = createStore<Focus>()(() => ({
   tabStop: "",
   hovered: undefined,
+  focused: undefined,
   isCameraMoved: false,
   menu: undefined,
 }))

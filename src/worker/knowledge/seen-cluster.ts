@@ -22,14 +22,22 @@ export const staleAfter = seconds(30)
  * have been listed.
  */
 const ownFacts: ReadonlySet<string> = new Set([
+  "cannotCreatePods",
   "containers",
   "exited",
+  "imageNotFound",
   "initialising",
+  "noNodeFits",
+  "outOfMemory",
   "paused",
+  "pullDenied",
   "pullFailed",
   "readinessFailing",
+  "registryUnreachable",
   "requests",
+  "rolloutTimedOut",
   "selector",
+  "startFailed",
   "withSidecars",
 ])
 const ownFact = (fact: Fact | undefined): Fact | undefined =>

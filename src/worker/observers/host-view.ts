@@ -22,6 +22,13 @@ export function viewHosts(kernel: Kernel): HostView[] {
   return kernel.hosts.filter(({ id, removed }) => kernel.owns(id) && !removed).map((host) => viewHost(kernel, host))
 }
 
+/** The names of the worker machines that no longer exist. */
+export const removedWorkers = ({ hosts }: Kernel): readonly string[] => [
+  ...new Set(
+    hosts.filter(({ removed, spec }) => removed && spec.facts["role"] === "worker").map(({ spec }) => spec.name),
+  ),
+]
+
 /** The real state of one machine. */
 export function viewHost(kernel: Kernel, host: Host): HostView {
   const { name, facts } = host.spec

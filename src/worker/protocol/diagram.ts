@@ -76,6 +76,14 @@ type FactName =
   | "detachingFrom"
   | "pullFailed"
   | "exited"
+  | "outOfMemory"
+  | "startFailed"
+  | "imageNotFound"
+  | "pullDenied"
+  | "registryUnreachable"
+  | "noNodeFits"
+  | "cannotCreatePods"
+  | "rolloutTimedOut"
   | "readinessFailing"
   | "keys"
   | "scales"
@@ -161,6 +169,8 @@ export interface GraphEdge {
 }
 
 export interface ObjectGraph {
+  /** The worker machines that no longer exist. Pods can still be bound to their Nodes. */
+  readonly removedMachines?: readonly string[]
   /** Oldest first, so that a new object does not displace the others. */
   readonly objects: readonly GraphObject[]
   readonly edges: readonly GraphEdge[]

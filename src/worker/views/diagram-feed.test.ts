@@ -74,7 +74,10 @@ test("broken references and unschedulable Pods carry their reasons", async () =>
     say: "notFound",
     about: { kind: "ConfigMap", name: "settings" },
   })
-  expect(object("pods/default/big")?.problem).toMatch(/3 Insufficient cpu, 3 Insufficient memory$/)
+  expect(object("pods/default/big")?.problem).toEqual({
+    say: "noNodeFits",
+    about: { reasons: "3 Insufficient cpu, 3 Insufficient memory, 1 untolerated taint" },
+  })
   expect(object("pods/default/big")?.detail).toEqual({ say: "requests", about: { amounts: "cpu 64" } })
   const broken = () => diagram.graph?.edges.filter(({ state }) => state === "broken").map(({ to }) => to)
   expect(broken()).toEqual(["services/default/gone", "configmaps/default/settings"])

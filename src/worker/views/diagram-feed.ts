@@ -1,4 +1,5 @@
 import type { History } from "../history/history.ts"
+import { removedWorkers } from "../observers/host-view.ts"
 import type { DiagramData, DiagramRequest } from "../protocol/diagram.ts"
 import type { Frame } from "../protocol/protocol.ts"
 import { viewControlPlane, viewEtcd } from "./control-plane-view.ts"
@@ -85,11 +86,14 @@ export class DiagramFeed {
     const { kernel } = history.local
     if (!parts.includes("sequence")) this.#sequence.close()
     const degradations = this.#showsMachines ? viewDegradations(kernel) : {}
-    const changed = this.#isNew("degradations", degradations) || objectsChanged
+    const removedMachines = removedWorkers(kernel)
+    const changed = this.#isNew("machines", [degradations, removedMachines]) || objectsChanged
     return {
       ...(objectsChanged && { desiredPods: desiredPods(this.#objects, hiddenNamespaces) }),
       ...(parts.includes("graph") &&
-        changed && { graph: viewGraph(this.#objects, hiddenNamespaces, degradations, graphOptions) }),
+        changed && {
+          graph: { ...viewGraph(this.#objects, hiddenNamespaces, degradations, graphOptions), removedMachines },
+        }),
       ...(parts.includes("pod") &&
         changed && { pod: viewPodDetail(this.#objects, selection, hiddenNamespaces, degradations) }),
       ...(parts.includes("etcd") && { etcd: viewEtcd(kernel) }),

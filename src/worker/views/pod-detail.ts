@@ -7,7 +7,8 @@ import {
 } from "../../core/api/kinds/core/pod/types.ts"
 import type { ContainerDetail, Look, PodDetail, VolumeDetail } from "../protocol/diagram.ts"
 import { describeObject } from "./graph/graph.ts"
-import { containerProblem, statusOf } from "./graph/kinds/pod.ts"
+import { containerProblem } from "./graph/faults.ts"
+import { statusOf } from "./graph/kinds/pod.ts"
 import { ObjectIndex, podKey } from "./graph/object-index.ts"
 import {
   declaredVolumes,

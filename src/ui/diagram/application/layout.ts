@@ -11,7 +11,7 @@ import { level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
-import { across, type Wire } from "../layout/wire.ts"
+import { across, labelSize, type Wire } from "../layout/wire.ts"
 import type { Requests } from "../requests.ts"
 import { tabulate, type Table } from "./table.ts"
 
@@ -26,11 +26,11 @@ export interface ApplicationFacts {
 /** With more rows than this, cards shrink to one line when space is short. */
 const detailedMax = 7
 const widthMax = 1400
-const columnWidthMin = { pod: 170, other: 112 }
-const podColumnWeight = 1.8
+const columnWidthMin = { pod: 170, other: 120 }
+const podColumnWeight = 1.5
 const offCentreMax = 40
 /** Between rows, by level of detail. */
-const rowGaps = [20, 12, 8, 3, 3]
+const rowGaps = [20, 14, 10, 6, 5]
 
 const partsByRole: Readonly<Partial<Record<Role, DiagramPart>>> = {
   gateway: "routes",
@@ -68,6 +68,7 @@ export function applicationSubject(facts: ApplicationFacts): Subject {
   const { objects } = facts.graph
   return {
     key: table.columns.join(),
+    comfortableWidth: 120 + 250 * table.columns.length,
     load: objects.length + objects.filter(({ problem }) => problem).length,
     draw: (sheet) => drawApplication(sheet, facts, table),
   }
@@ -79,7 +80,7 @@ interface Column extends Omit<Area, "y"> {
 
 /** In a narrow pane the gaps give way before the cards do. */
 function columnsOf({ pane, density }: Sheet, roles: readonly Role[]): readonly Column[] {
-  const available = Math.min(pane.width, widthMax) - 2 * density.margin - 8
+  const available = Math.min(pane.width, widthMax) - 2 * (density.margin + density.padX)
   const cardsWidth = columnWidthMin.pod + (roles.length - 1) * columnWidthMin.other
   const gapMax = Math.min(64, Math.max(48, available / 20))
   const gap = Math.floor(Math.min(gapMax, Math.max(18, (available - cardsWidth) / Math.max(1, roles.length - 1))))
@@ -90,17 +91,17 @@ function columnsOf({ pane, density }: Sheet, roles: readonly Role[]): readonly C
   return roles.map((role, i) => ({
     role,
     width: widths[i] ?? 0,
-    x: widths.slice(0, i).reduce((x, width) => x + width + gap, density.margin + 4),
+    x: widths.slice(0, i).reduce((x, width) => x + width + gap, density.margin + density.padX),
   }))
 }
 
 const noPodsId = (service: string): string => `no-pods:${service}`
 
 function drawApplication(sheet: Sheet, facts: ApplicationFacts, table: Table): Drawing {
-  const { t, density, pane } = sheet
+  const { t, density } = sheet
   const { margin } = density
   const columns = columnsOf(sheet, table.columns)
-  const width = Math.max(...columns.map((column) => column.x + column.width)) + margin + 4
+  const width = Math.max(...columns.map((column) => column.x + column.width)) + margin + density.padX
   const area = { x: margin, width: width - 2 * margin }
   const gap = rowGaps[density.level] ?? 0
   const headings = columns.map(({ role, ...column }) => {
@@ -115,9 +116,15 @@ function drawApplication(sheet: Sheet, facts: ApplicationFacts, table: Table): D
     const title = t(namespace ? "views>application>namespace" : "views>application>clusterScoped", { namespace })
     const heading: Card = { id: `title:${subject}`, frame: "none", rows: [detailRow(sheet, title)] }
     y +=
-      3 + sheet.place(heading, { x: area.x + 8, y: y + 3, width: area.width - 16 }, subject).height + Math.min(6, gap)
+      density.padY +
+      sheet.place(
+        heading,
+        { x: area.x + density.padX, y: y + density.padY, width: area.width - 2 * density.padX },
+        subject,
+      ).height +
+      Math.min(6, gap)
     for (const each of rows) y += placeRow(sheet, facts, table, each, columns, y) + gap
-    y += Math.max(4, gap / 2) - gap
+    y += density.padX - gap
     sheet.group(subject, { ...area, y: top, height: y - top }, { frame: "group" })
     y += density.gap
   }
@@ -127,8 +134,13 @@ function drawApplication(sheet: Sheet, facts: ApplicationFacts, table: Table): D
     y +=
       sheet.place({ id: "omitted", frame: "none", rows: [detailRow(sheet, note)] }, { ...area, y }).height + density.gap
   }
-  // The rows start at the top, so that a new one moves nothing.
-  return { width, height: Math.max(pane.height, y - density.gap + margin), wires: wiresOf(sheet, facts, table) }
+  // Below the last row there is room for more Pods.
+  const reserved = sheet.reserve * podHeight(sheet)
+  return {
+    width,
+    height: sheet.hold("height", y - density.gap + margin, reserved),
+    wires: wiresOf(sheet, facts, table),
+  }
 }
 
 const isDeadEnd = ({ role, problem, key, workload }: GraphObject): boolean =>
@@ -148,11 +160,13 @@ function placeRow(
     const { role, key: own } = appearance.object
     if (role === "pod") return podCard(sheet, appearance, width, { showsNode: true })
     const traffic = requests.byService.get(own)
-    const isBrief = table.rows.length > detailedMax && ["service", "revision", "workload"].includes(role)
+    const isBrief =
+      (table.rows.length > detailedMax || density.level === level.packed) &&
+      ["service", "revision", "workload"].includes(role)
     const showsNamespace = appearance.object.namespace !== namespace
     return objectCard(sheet, appearance, {
       isBrief,
-      showsKind: !isBrief,
+      showsKind: !isBrief || density.level === level.spacious,
       showsNamespace,
       note: traffic && serviceRateText(t, traffic),
     })
@@ -218,7 +232,7 @@ function wiresOf(
       const ends = [`${edge.from} ${name}`, `${name} ${edge.to}`]
       const words = t(`views>edge>${name}`)
       const gap = Math.max(to.x - from.x - from.width, from.x - to.x - to.width)
-      const label = gap >= textWidth(words, 11) && !ends.some((end) => labelled.has(end)) ? words : undefined
+      const label = gap >= textWidth(words, labelSize) && !ends.some((end) => labelled.has(end)) ? words : undefined
       for (const end of ends) labelled.add(end)
       const colour = edge.type === "selects" ? appearances.get(edge.from)?.colour : undefined
       return [{ ...edge, points: across(from, to, true), label, colour, requests: requests.along(edge) }]

@@ -71,7 +71,7 @@ const marks: Readonly<Record<Mark, string>> = {
   identity: "diagram-identity",
   tint: "diagram-tint",
   problem: "diagram-problem",
-  alert: "border-problem",
+  alert: "border-problem bg-problem-fill/60",
   dashed: "border-dashed",
   strong: "border-line-strong",
   leader: "border-accent ring-1 ring-accent",

@@ -20,11 +20,11 @@ import type { Geometry } from "./geometry.ts"
 import { HiddenProblems } from "./hidden-problems.tsx"
 import { calloutBandHeight } from "./notes.ts"
 import { OverflowBars } from "./overflow-bars.tsx"
-import { Pointers } from "./pointers.tsx"
+import { Pointers, useNotes } from "./pointers.tsx"
 import { useCamera } from "./use-camera.ts"
 import { useCardEvents, type Painted } from "./use-cards.ts"
 import { useLayout, useReused, useSize } from "./use-layout.ts"
-import { edgesOf, isFaded, RequestDots, useHoveredEnd, WireView, type WireEdge } from "./wire-edge.tsx"
+import { edgesOf, isDrawn, isFaded, RequestDots, useEndInFocus, WireView, type WireEdge } from "./wire-edge.tsx"
 
 interface Props {
   readonly subject: Subject
@@ -88,7 +88,7 @@ const fixedOptions = {
   zoomActivationKeyCode: null,
   zoomOnDoubleClick: false,
   paneClickDistance: 4,
-  minZoom: 0.1,
+  minZoom: 0.5,
   // The link would cover a card. The licences page credits React Flow.
   proOptions: { hideAttribution: true },
 } as const
@@ -101,14 +101,22 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
   const isEnlarged = useDiagramView(({ presenting }) => presenting && heightHint === undefined)
   const showsMinimap = useDiagramView(({ minimap }) => minimap)
   const lectureZoom = useLecture(({ zoom }) => zoom)
-  const baseZoom = isEnlarged ? (lectureZoom ?? Math.max(1, Math.min(width / slide.width, height / slide.height))) : 1
+  const slideZoom = isEnlarged ? (lectureZoom ?? Math.max(1, Math.min(width / slide.width, height / slide.height))) : 1
   const band = callouts.length > 0 ? calloutBandHeight : 0
   const { layout, geometry: placed } = useLayout(subject, {
-    width: Math.floor(width / baseZoom),
-    height: Math.floor(height / baseZoom) - band,
+    width: Math.floor(width / slideZoom),
+    height: Math.floor(height / slideZoom) - band,
   })
-  const geometry = useMemo(() => ({ ...placed, height: placed.height + band }), [placed, band])
-  const pane = { width, height: heightHint === undefined ? height : geometry.height }
+  const baseZoom = slideZoom * layout.zoom
+  const bandHeight = Math.floor(band / layout.zoom)
+  const geometry = useMemo(() => ({ ...placed, height: placed.height + bandHeight }), [placed, bandHeight])
+  const pane = { width, height: heightHint === undefined ? height : Math.ceil(geometry.height * baseZoom) }
+  // The content, or the whole pane where that is larger.
+  const [paneWidth, paneHeight] = [pane.width / baseZoom, pane.height / baseZoom]
+  const bounds = useMemo((): Rect => {
+    const size = { width: Math.max(geometry.width, paneWidth), height: Math.max(geometry.height, paneHeight) }
+    return { x: (geometry.width - size.width) / 2, y: (geometry.height - size.height) / 2, ...size }
+  }, [geometry, paneWidth, paneHeight])
   const painted = useMemo(() => paintedOf?.(layout), [paintedOf, layout])
 
   const idsOf = useCallback(
@@ -127,12 +135,13 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
   const missing = useExistingKeys(namedKeys.filter((key) => rectsOf(key).length === 0))
   const highlightKeys = useHighlight(({ on }) => on)
   const highlighted = useMemo(() => highlightKeys.flatMap(rectsOf), [highlightKeys, rectsOf])
+  const notes = useNotes({ geometry, bounds, highlighted, rectsOf })
   const camera = useCamera({
     geometry,
     pane,
     baseZoom,
     framed: cameraKeys.flatMap(rectsOf),
-    highlighted: highlighted[0],
+    named: [...namedKeys.flatMap(rectsOf), ...notes.map(({ rect }) => rect)],
   })
   const events = useCardEvents({
     boxes: layout.boxes,
@@ -142,16 +151,11 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
     pointOf: ({ clientX, clientY }) => screenToFlowPosition({ x: clientX, y: clientY }),
   })
   const nodes = useNodes(layout, painted, namedIds, isReadOnly)
-  const hovered = useHoveredEnd(layout.wires)
-  const edges = useReused(useMemo(() => edgesOf(layout.wires, hovered), [layout, hovered]))
-  const busyWires = layout.wires.filter((wire) => wire.requests && !isFaded(wire, hovered))
+  const end = useEndInFocus(layout.wires)
+  const wires = useMemo(() => layout.wires.filter((wire) => isDrawn(wire, end)), [layout, end])
+  const edges = useReused(useMemo(() => edgesOf(wires, end), [wires, end]))
+  const busyWires = wires.filter((wire) => wire.requests && !isFaded(wire, end))
 
-  // The content, or the whole pane where that is larger.
-  const [paneWidth, paneHeight] = [pane.width / baseZoom, pane.height / baseZoom]
-  const bounds = useMemo((): Rect => {
-    const size = { width: Math.max(geometry.width, paneWidth), height: Math.max(geometry.height, paneHeight) }
-    return { x: (geometry.width - size.width) / 2, y: (geometry.height - size.height) / 2, ...size }
-  }, [geometry, paneWidth, paneHeight])
   const overflows = bounds.width > paneWidth + 1 || bounds.height > paneHeight + 1
   const extent = useMemo((): [[number, number], [number, number]] => {
     const margin = overflows ? 0 : panMargin
@@ -189,7 +193,7 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
         <ViewportPortal>
           <div data-export-bounds className="absolute" style={{ width: geometry.width, height: geometry.height }} />
           {busyWires.length > 0 && <RequestDots wires={busyWires} size={geometry} />}
-          {!isReadOnly && <Pointers geometry={geometry} bounds={bounds} highlighted={highlighted} rectsOf={rectsOf} />}
+          {!isReadOnly && <Pointers notes={notes} bounds={bounds} highlighted={highlighted} />}
         </ViewportPortal>
         {children?.(geometry, layout)}
         <OverflowBars content={geometry} pane={pane} />

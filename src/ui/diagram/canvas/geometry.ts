@@ -1,15 +1,37 @@
 import type { Layout } from "../layout/layout.ts"
-import type { Rect, Size } from "../rect.ts"
+import { boundsOf, type Point, type Rect, type Size } from "../rect.ts"
 
 /** The places in a layout without their content, which changes far more often. */
 export interface Geometry extends Size {
   readonly rects: ReadonlyMap<string, Rect>
   /** What notes and labels must not cover. */
   readonly obstacles: readonly Rect[]
+  /** The wires and the borders of groups, which notes avoid if they can. */
+  readonly lines: readonly Rect[]
 }
 
-export function geometryOf({ width, height, rects, boxes }: Layout): Geometry {
+const sidesOf = (rect: Rect): readonly Rect[] => [
+  { ...rect, height: 0 },
+  { ...rect, width: 0 },
+  { ...rect, y: rect.y + rect.height, height: 0 },
+  { ...rect, x: rect.x + rect.width, width: 0 },
+]
+
+function segmentsOf(points: readonly Point[]): readonly Rect[] {
+  const corners = points.map((point) => ({ ...point, width: 0, height: 0 }))
+  return corners.slice(1).flatMap((_, i) => boundsOf(corners.slice(i, i + 2)) ?? [])
+}
+
+export function geometryOf({ width, height, rects, boxes, wires }: Layout): Geometry {
   const covers = boxes.filter(({ id, frame }) => frame !== "group" && frame !== "pod" && !id.startsWith("empty:"))
   const grids = [...rects].filter(([id]) => id.startsWith("grid:"))
-  return { width, height, rects, obstacles: [...covers.map(({ rect }) => rect), ...grids.map(([, rect]) => rect)] }
+  const borders = boxes.filter(({ frame }) => frame === "group" || frame === "pod").flatMap(({ rect }) => sidesOf(rect))
+  const segments = wires.filter(({ isOnDemand }) => !isOnDemand).flatMap(({ points }) => segmentsOf(points))
+  return {
+    width,
+    height,
+    rects,
+    lines: [...borders, ...segments],
+    obstacles: [...covers.map(({ rect }) => rect), ...grids.map(([, rect]) => rect)],
+  }
 }

@@ -22,7 +22,7 @@ export function HiddenProblems({ boxes, pane, reveal }: Props): ReactNode {
   return (
     <button
       type="button"
-      className="absolute right-2 bottom-1.5 z-10 flex items-center gap-1 rounded-full border border-failed bg-canvas px-2 py-0.5 text-tiny font-medium text-failed"
+      className="absolute right-2 bottom-1.5 z-10 flex items-center gap-1 rounded-full border border-failed bg-canvas px-2 py-0.5 text-small font-medium text-failed"
       data-no-export
       data-testid="hidden-problems"
       onClick={() => reveal(next)}

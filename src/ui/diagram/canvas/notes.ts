@@ -1,9 +1,11 @@
 // Finds places for a lesson's button and callouts that cover no card.
+import { textSizeMin } from "../layout/density.ts"
 import { freePlace } from "../layout/free-place.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { typeset } from "../layout/typeset.ts"
 import { phrase, row, text } from "../layout/content.ts"
 import type { Rect } from "../rect.ts"
+import type { Geometry } from "./geometry.ts"
 
 export interface Note {
   readonly type: "action" | "callout"
@@ -17,44 +19,56 @@ export interface PlacedNote extends Note {
 }
 
 /** The height that a view leaves free below itself while it has callouts. */
-export const calloutBandHeight = 32
-export const calloutLineHeight = 16
+export const calloutBandHeight = 36
+export const calloutLineHeight = 18
 const calloutPadding = { x: 9, y: 4 }
 const action = { height: 28, padding: 26 }
 /** A button that is further from its card would not seem to belong to it. The lesson's text has the same button. */
 const actionDistanceMax = 90
+
+/** How far from its card a note goes in order to cross no wire or border. */
+const detourMax = 32
 
 const distance = (a: Rect, b: Rect): number =>
   Math.max(0, a.x - b.x - b.width, b.x - a.x - a.width) + Math.max(0, a.y - b.y - b.height, b.y - a.y - a.height)
 
 function shapesOf({ type, text: words }: Note, widthMax: number): readonly Pick<PlacedNote, "rect" | "lines">[] {
   if (type === "action") {
-    const width = textWidth(words, 13, "bold") + action.padding
+    const width = textWidth(words, textSizeMin, "bold") + action.padding
     return [{ rect: { x: 0, y: 0, width, height: action.height }, lines: [words] }]
   }
-  return [300, 170, widthMax - 12].map((limit) => {
-    const lines = typeset([row(phrase(text(words, "label", 12)))], limit - 2 * calloutPadding.x).map(({ phrases }) =>
-      phrases.flatMap(({ spans }) => spans.map((span) => (span.type === "text" ? span.text : ""))).join(" "),
+  return [340, 220, 150, widthMax - 12].map((limit) => {
+    const lines = typeset([row(phrase(text(words, "label", textSizeMin)))], limit - 2 * calloutPadding.x).map(
+      ({ phrases }) =>
+        phrases.flatMap(({ spans }) => spans.map((span) => (span.type === "text" ? span.text : ""))).join(" "),
     )
-    const width = Math.max(...lines.map((line) => textWidth(line, 12, "bold"))) + 2 * calloutPadding.x
+    const width = Math.max(...lines.map((line) => textWidth(line, textSizeMin, "bold"))) + 2 * calloutPadding.x
     return { rect: { x: 0, y: 0, width, height: lines.length * calloutLineHeight + 2 * calloutPadding.y }, lines }
   })
 }
 
+function nearestPlace(note: Note, taken: readonly Rect[], bounds: Rect): PlacedNote | undefined {
+  // Distances that differ by a few pixels count as equal, and the first shape then wins.
+  const rank = ({ rect }: PlacedNote): number => Math.floor(distance(rect, note.target) / 24)
+  return shapesOf(note, bounds.width)
+    .flatMap(({ rect, lines }): PlacedNote[] => {
+      const place = freePlace(note.target, rect, taken, bounds)
+      return place ? [{ ...note, lines, rect: { ...rect, ...place } }] : []
+    })
+    .toSorted((a, b) => rank(a) - rank(b))[0]
+}
+
 /** Puts each note as near to its target as it can be within `bounds`. One that finds no place is left out. */
-export function placeNotes(notes: readonly Note[], obstacles: readonly Rect[], bounds: Rect): readonly PlacedNote[] {
+export function placeNotes(
+  notes: readonly Note[],
+  { obstacles, lines }: Geometry,
+  bounds: Rect,
+): readonly PlacedNote[] {
   const placed: PlacedNote[] = []
   for (const note of notes) {
     const taken = [...obstacles, ...placed.map(({ rect }) => rect)]
-    const [best] = shapesOf(note, bounds.width)
-      .flatMap(({ rect, lines }): PlacedNote[] => {
-        const place = freePlace(note.target, rect, taken, bounds)
-        return place ? [{ ...note, lines, rect: { ...rect, ...place } }] : []
-      })
-      // Distances that differ by a few pixels count as equal, and the first shape then wins.
-      .toSorted(
-        (a, b) => Math.floor(distance(a.rect, note.target) / 24) - Math.floor(distance(b.rect, note.target) / 24),
-      )
+    const clear = nearestPlace(note, [...taken, ...lines], bounds)
+    const best = clear && distance(clear.rect, note.target) <= detourMax ? clear : nearestPlace(note, taken, bounds)
     if (best && (note.type === "callout" || distance(best.rect, note.target) <= actionDistanceMax)) placed.push(best)
   }
   return placed

@@ -7,7 +7,7 @@ import type { Geometry } from "./geometry.ts"
 import { calloutLineHeight, placeNotes, type Note, type PlacedNote } from "./notes.ts"
 import { Spotlight } from "./spotlight.tsx"
 
-interface Props {
+interface Places {
   readonly geometry: Geometry
   /** Where notes may go. */
   readonly bounds: Rect
@@ -15,19 +15,28 @@ interface Props {
   readonly rectsOf: (key: string) => readonly Rect[]
 }
 
-/** A lesson's spotlight, its suggested action and its callouts, in the diagram's coordinates. */
-export function Pointers({ geometry, bounds, highlighted, rectsOf }: Props): ReactNode {
+/** A lesson's suggested action and its callouts, each in a free place. */
+export function useNotes({ geometry, bounds, highlighted, rectsOf }: Places): readonly PlacedNote[] {
   const { callouts } = useDisplay()
   const action = useSuggestedAction()
-  const notes = useMemo(() => {
+  return useMemo(() => {
     const noteOn = (type: Note["type"], text: string, [target]: readonly Rect[]): Note[] =>
       target ? [{ type, text, target }] : []
     const all = [
       ...(action ? noteOn("action", action.label, highlighted) : []),
       ...callouts.flatMap(({ card, text }) => noteOn("callout", text, rectsOf(card))),
     ]
-    return placeNotes(all, geometry.obstacles, bounds)
+    return placeNotes(all, geometry, bounds)
   }, [action, callouts, highlighted, rectsOf, geometry, bounds])
+}
+
+interface Props extends Pick<Places, "bounds" | "highlighted"> {
+  readonly notes: readonly PlacedNote[]
+}
+
+/** A lesson's spotlight and its notes, in the diagram's coordinates. */
+export function Pointers({ notes, bounds, highlighted }: Props): ReactNode {
+  const action = useSuggestedAction()
   return (
     <>
       <Spotlight rects={highlighted} bounds={bounds} dims={!action} />
@@ -76,7 +85,7 @@ function Callout({ note }: { readonly note: PlacedNote }): ReactNode {
   return (
     <p
       role="note"
-      className="appear absolute z-7 grid place-content-center rounded-card border border-accent bg-raised text-small font-medium whitespace-pre text-accent"
+      className="appear absolute z-7 grid place-content-center rounded-card border border-accent bg-raised text-body font-medium whitespace-pre text-accent"
       style={{ ...boxOf(note), lineHeight: `${calloutLineHeight}px` }}
       data-testid="callout"
     >

@@ -24,7 +24,7 @@ import {
   Users,
   type LucideIcon,
 } from "lucide-react"
-import { use, type ReactNode } from "react"
+import { use, type CSSProperties, type ReactNode } from "react"
 import { unreachable } from "../../../core/base/assert.ts"
 import { act } from "../../engine/connection.ts"
 import { SeenAge } from "../../knowledge/seen-age.tsx"
@@ -32,7 +32,7 @@ import { useText } from "../../text.ts"
 import { StatusShape } from "../../widgets/shape.tsx"
 import { HeartbeatAge, HeartbeatRing } from "../cards/heartbeat.tsx"
 import type { BadgeSpan, IconName, Span, Tone } from "../layout/content.ts"
-import { statusSize } from "../layout/typeset.ts"
+import { spanWidth, statusSize } from "../layout/typeset.ts"
 import { OtherBranchContext } from "../scene.ts"
 
 const icons: Readonly<Record<IconName, LucideIcon>> = {
@@ -90,7 +90,11 @@ export function SpanView({ span }: { readonly span: Span }): ReactNode {
     case "text":
       return (
         // The space keeps the words of a card apart when its text is copied or searched.
-        <span className={`truncate ${tones[span.tone]}`} style={{ fontSize: span.size }}>
+        <span
+          className={`truncate ${tones[span.tone]}`}
+          style={{ fontSize: span.size }}
+          translate={span.tone === "name" || span.tone === "label" ? "no" : undefined}
+        >
           {span.text}
           {span.rest && <span className="font-normal text-muted">{span.rest}</span>}{" "}
         </span>
@@ -98,12 +102,27 @@ export function SpanView({ span }: { readonly span: Span }): ReactNode {
     case "badge": {
       const Icon = span.icon && icons[span.icon]
       return (
-        <span className={`flex shrink-0 items-center gap-1 rounded px-1 text-tiny ${badgeTones[span.tone]}`}>
+        <span
+          className={`flex shrink-0 items-center gap-1 rounded px-1 text-body ${badgeTones[span.tone]}`}
+          translate={span.tone === "flag" ? "no" : undefined}
+        >
           {Icon && <Icon size={statusSize} aria-hidden="true" />}
           {span.text}{" "}
         </span>
       )
     }
+    case "tag":
+      return (
+        <span
+          aria-hidden="true"
+          translate="no"
+          className={`flex h-4 shrink-0 items-center justify-center rounded text-body leading-none font-semibold forced-color-adjust-none ${span.isActive ? "bg-identity text-canvas" : "border border-dashed border-identity text-identity"}`}
+          style={{ width: spanWidth(span), "--identity": span.colour ?? "var(--muted)" } as CSSProperties}
+          data-testid="service-tag"
+        >
+          {span.text}
+        </span>
+      )
     case "icon": {
       const Icon = icons[span.icon]
       return (
@@ -129,13 +148,13 @@ export function SpanView({ span }: { readonly span: Span }): ReactNode {
     case "heartbeat":
       return <HeartbeatAge name={span.node} width={span.width} size={span.size} />
     case "seen":
-      return <SeenAge seen={span.seen} />
+      return <SeenAge seen={span.seen} className="text-body" />
     case "add-node":
       return <AddNode zone={span.zone} />
     case "log-entry":
       return (
         <span
-          className={`h-4 min-w-0 flex-1 truncate rounded-sm border text-center text-tiny ${entryStyles[span.state]}`}
+          className={`h-5 min-w-0 flex-1 truncate rounded-sm border text-center text-body ${entryStyles[span.state]}`}
         >
           {span.index}
         </span>

@@ -70,9 +70,10 @@ export function useCardEvents({
     }),
     onFocus: (event) => {
       const card = cardAt(event)
-      if (card) focus.setState({ tabStop: card.id })
+      if (card) focus.setState({ tabStop: card.id, focused: card.id })
       if (card && event.target.matches(":focus-visible")) reveal(card.rect)
     },
+    onBlur: () => focus.setState({ focused: undefined }),
     onKeyDown: (event) => {
       const card = cardAt(event)
       if (!card || event.ctrlKey || event.metaKey || event.altKey) return

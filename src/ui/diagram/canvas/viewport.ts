@@ -7,10 +7,16 @@ const margin = 8
 /** A lesson's camera enlarges by at most this, so that the surroundings stay recognisable. */
 const closeUpMax = 1.4
 
-/** Centres the content where it is smaller than the pane, and leaves no empty edge where it is larger. */
-export function clamped({ x, y, zoom }: Viewport, content: Size, pane: Size): Viewport {
-  const along = (offset: number, length: number, available: number): number =>
-    Math.round(length <= available ? (available - length) / 2 : Math.min(0, Math.max(available - length, offset)))
+/**
+ * Centres the content where it is smaller than the pane, unless it is all in view and at most `tolerance` off the
+ * centre. Leaves no empty edge where it is larger.
+ */
+export function clamped({ x, y, zoom }: Viewport, content: Size, pane: Size, tolerance = 0): Viewport {
+  const along = (offset: number, length: number, available: number): number => {
+    const spare = available - length
+    if (spare < 0) return Math.round(Math.min(0, Math.max(spare, offset)))
+    return Math.round(Math.abs(offset - spare / 2) <= Math.min(tolerance, spare / 2) ? offset : spare / 2)
+  }
   return { x: along(x, content.width * zoom, pane.width), y: along(y, content.height * zoom, pane.height), zoom }
 }
 
@@ -26,6 +32,10 @@ export function revealing({ x, y, zoom }: Viewport, rect: Rect, pane: Size): Vie
     zoom,
   }
 }
+
+/** Pans to show all of these. If they do not fit together, the earlier ones win. */
+export const revealingAll = (viewport: Viewport, rects: readonly Rect[], pane: Size): Viewport =>
+  rects.reduceRight((current, rect) => revealing(current, rect, pane), viewport)
 
 /** The height of a card that must be in the pane for its title to be read. */
 const visibleMin = 20

@@ -3,7 +3,8 @@ import type { Edge, EdgeProps } from "reactflow"
 import { onFrame } from "../../engine/connection.ts"
 import { world } from "../../engine/world.ts"
 import { useFocus } from "../../state/diagram-focus.ts"
-import { arrowheadOf, pathOf, type Wire } from "../layout/wire.ts"
+import { useSettings } from "../../state/settings.ts"
+import { arrowheadOf, labelSize, pathOf, type Wire } from "../layout/wire.ts"
 import type { Size } from "../rect.ts"
 
 export type WireEdge = Edge<{ readonly wire: Wire; readonly isFaded: boolean }, "wire">
@@ -13,20 +14,26 @@ function colourOf({ state, requests, colour }: Wire): string {
   return (state === "active" && colour) || "var(--line-strong)"
 }
 
-/** Pointing at a card fades the wires that do not touch it. Returns that card's id, if it has wires. */
-export const useHoveredEnd = (wires: readonly Wire[]): string | undefined =>
-  useFocus(({ hovered }) => (wires.some(({ from, to }) => from === hovered || to === hovered) ? hovered : undefined))
+/** The card whose wires stand out: the one under the pointer or with the keyboard's focus, or else the selected one. */
+export function useEndInFocus(wires: readonly Wire[]): string | undefined {
+  const selection = useSettings((state) => state.selection)
+  const hasWires = (id: string | undefined): boolean => wires.some(({ from, to }) => from === id || to === id)
+  return useFocus(({ hovered, focused }) => [hovered, focused, selection].find(hasWires))
+}
 
-export const isFaded = ({ from, to }: Wire, hovered: string | undefined): boolean =>
-  hovered !== undefined && from !== hovered && to !== hovered
+export const isFaded = ({ from, to }: Wire, end: string | undefined): boolean =>
+  end !== undefined && from !== end && to !== end
+
+export const isDrawn = ({ from, to, isOnDemand }: Wire, end: string | undefined): boolean =>
+  !isOnDemand || from === end || to === end
 
 /** The React Flow edge for a wire. Cards describe the same relations in words, so screen readers skip it. */
-const edgeOf = (wire: Wire, hovered: string | undefined): WireEdge => ({
+const edgeOf = (wire: Wire, end: string | undefined): WireEdge => ({
   id: `${wire.from} ${wire.to} ${wire.anchor ?? ""}`,
   type: "wire",
   source: wire.from,
   target: wire.to,
-  data: { wire, isFaded: isFaded(wire, hovered) },
+  data: { wire, isFaded: isFaded(wire, end) },
   zIndex: 2,
   // React Flow leaves out its default label only for null, which its types do not allow.
   ariaLabel: null as never,
@@ -34,10 +41,8 @@ const edgeOf = (wire: Wire, hovered: string | undefined): WireEdge => ({
 })
 
 /** Where wires share a trunk, the active ones lie on top. */
-export const edgesOf = (wires: readonly Wire[], hovered: string | undefined): WireEdge[] =>
-  wires
-    .toSorted((a, b) => Number(a.state === "active") - Number(b.state === "active"))
-    .map((wire) => edgeOf(wire, hovered))
+export const edgesOf = (wires: readonly Wire[], end: string | undefined): WireEdge[] =>
+  wires.toSorted((a, b) => Number(a.state === "active") - Number(b.state === "active")).map((wire) => edgeOf(wire, end))
 
 /** Draws a wire along the route that the layout has computed. */
 export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): ReactNode {
@@ -67,7 +72,7 @@ export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): R
           x={(start.x + next.x) / 2}
           y={(start.y + next.y) / 2 - 5}
           textAnchor="middle"
-          fontSize="11"
+          fontSize={labelSize}
           fill={state === "broken" ? colour : "var(--muted)"}
           stroke="var(--canvas)"
           strokeWidth="3"

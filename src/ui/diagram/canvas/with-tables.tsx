@@ -2,7 +2,7 @@ import type { ReactNode } from "react"
 import { useSize } from "./use-layout.ts"
 
 interface Props {
-  /** The width of the drawing while the tables stand beside it; undefined if they always go below. */
+  /** The least width of the drawing while the tables stand beside it; undefined if they always go below. */
   readonly drawingWidth: number | undefined
   /** Gets the height that the drawing should aim at. */
   readonly drawing: (heightHint: number) => ReactNode
@@ -10,8 +10,21 @@ interface Props {
 }
 
 const tablesWidthMin = 440
+const drawingShare = 0.4
 /** What a drawing leaves of the pane to the tables below it, so that they are noticed. */
 const tablesPeek = 130
+
+/** A ref for a table's row. Scrolls the pane to it, and again when sizes change. `scrollIntoView` would scroll an embed's host page too. */
+export function keepInView(row: HTMLElement | null): (() => void) | undefined {
+  const pane = row?.closest("[data-tables]")
+  if (!row || !pane) return undefined
+  const observer = new ResizeObserver(() => {
+    const [inner, outer] = [row.getBoundingClientRect(), pane.getBoundingClientRect()]
+    pane.scrollTop += Math.min(inner.top - outer.top, Math.max(0, Math.ceil(inner.bottom - outer.bottom)))
+  })
+  for (const element of [pane, ...pane.children]) observer.observe(element)
+  return () => observer.disconnect()
+}
 
 /** A drawing with tables beside or below it, in a pane that scrolls. */
 export function WithTables({ drawingWidth, drawing, children }: Props): ReactNode {
@@ -20,17 +33,22 @@ export function WithTables({ drawingWidth, drawing, children }: Props): ReactNod
   return (
     <div
       ref={ref}
+      data-tables
       className="size-full overflow-x-hidden overflow-y-auto [scrollbar-gutter:stable] [scrollbar-width:thin]"
     >
       {size && (
-        <div data-export className={`mx-auto max-w-[1400px] ${isBeside ? "flex items-start" : ""}`}>
+        <div data-export className={`mx-auto max-w-[1400px] ${isBeside ? "flex min-h-full items-start" : ""}`}>
           <div
-            className={isBeside ? "sticky top-0 shrink-0" : ""}
-            style={isBeside ? { width: drawingWidth } : undefined}
+            className={isBeside ? "sticky top-0 flex shrink-0 items-center" : ""}
+            style={
+              isBeside
+                ? { width: Math.max(drawingWidth, Math.floor(size.width * drawingShare)), minHeight: size.height }
+                : undefined
+            }
           >
             {drawing(isBeside ? size.height : Math.max(size.height - tablesPeek, Math.min(size.height, 250)))}
           </div>
-          <div className="@container min-w-0 flex-1 p-1.5">{children}</div>
+          <div className="@container my-auto min-w-0 flex-1 p-3">{children}</div>
         </div>
       )}
     </div>

@@ -3,6 +3,7 @@ import { groupBy } from "../../../core/base/group.ts"
 import type { GraphObject, ObjectGraph } from "../../../worker/protocol/diagram.ts"
 import type { Text } from "../../../messages/format.ts"
 import { useText } from "../../text.ts"
+import type { TagSpan } from "../layout/content.ts"
 import { factText, sentences } from "../scene.ts"
 
 /** What every card of an object needs. */
@@ -12,6 +13,8 @@ export interface Appearance {
   readonly colour: string | undefined
   /** The box and its edges in words. */
   readonly description: string
+  /** The Services that it is or belongs to, where there are too many for wires. */
+  readonly tags?: readonly TagSpan[] | undefined
 }
 
 const colourCount = 8

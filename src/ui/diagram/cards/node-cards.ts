@@ -19,16 +19,18 @@ export interface Worker {
   readonly allocation: ObjectGraph["allocation"][string] | undefined
   /** Its heading has the button that adds a node to the zone. */
   readonly isFirstOfZone: boolean
+  /** The machine no longer exists, and `host` only stands in for it. */
+  readonly isRemoved?: boolean
 }
 
-const ringSizes = [36, 32, 20, 16, 16]
-/** Room for "· 59 s ago". */
-const heartbeatWidthMin = 58
+const ringSizes = [36, 32, 20, 18, 18]
+/** Room for "· 59 s". */
+const heartbeatWidthMin = 40
 /** A narrower heading has its status on a second line. */
-const oneLineWidthMin = 190
+export const oneLineWidthMin = 190
 
 /** The node's name, zone and status. Its height does not depend on the status, so the Pods below it stay in place. */
-export function nodeHeading(sheet: Sheet, { host, node, isFirstOfZone }: Worker, width: number): Card {
+export function nodeHeading(sheet: Sheet, { host, node, isFirstOfZone, isRemoved }: Worker, width: number): Card {
   const { t, density, display } = sheet
   const isTight = density.level >= level.tight
   // A command shows a node's status, but not its heartbeats.
@@ -36,28 +38,44 @@ export function nodeHeading(sheet: Sheet, { host, node, isFirstOfZone }: Worker,
   const ring: Span = hasHeartbeat
     ? { type: "ring", node: host.name, size: ringSizes[density.level] ?? 0 }
     : icon("server", Math.min(20, ringSizes[density.level] ?? 0))
-  const frame: Card = { id: host.name, frame: "none", lead: ring, description: describeNode(t, host, node), rows: [] }
+  const description = isRemoved ? `${host.name}: ${t("views>cluster>removed")}.` : describeNode(t, host, node)
+  const frame: Card = {
+    id: host.name,
+    frame: "none",
+    lead: ring,
+    description,
+    selects: isRemoved ? host.name : undefined,
+    rows: [],
+  }
+  const absence = isRemoved
+    ? "views>cluster>nodeDeleted"
+    : host.unobserved
+      ? "knowledge>notListed"
+      : "diagram>notRegistered"
+  const showsAge = sheet.showsDetail("control-plane", level.spacious)
   const room = width - sheet.insetOf(frame)
-  const name = phrase(text(host.name, "name", isTight ? 12 : 14))
+  const name = phrase(text(host.name, "name", isTight ? density.body : density.body + 1))
   const state = phrase(
-    status(node?.status ?? (host.unobserved ? "none" : "starting")),
+    status(node?.status ?? (host.unobserved || isRemoved ? "none" : "starting")),
     text(
-      t(node ? statusMessage(node.status) : host.unobserved ? "knowledge>notListed" : "diagram>notRegistered"),
+      t(node ? statusMessage(node.status) : absence),
       !node ? "muted" : node.status === "ready" ? "label" : "problem",
       density.small,
     ),
   )
   const zone = atEnd(
-    phrase(isFirstOfZone && host.zone !== "" && { type: "add-node", zone: host.zone }, text(host.zone, "muted", 11)),
+    phrase(isFirstOfZone && { type: "add-node", zone: host.zone }, text(host.zone, "muted", density.small)),
   )
   const withHeartbeat = (...beside: readonly Phrase[]): Phrase => {
     const spare = room - rowWidth(row(state, ...beside)) - spanGap
-    if (!node || !hasHeartbeat || spare < 0) return state
+    if (!node || !hasHeartbeat || !showsAge || spare < 0) return state
     const ageWidth = spare < heartbeatWidthMin ? 0 : spare
     return phrase(...state.spans, { type: "heartbeat", node: host.name, width: ageWidth, size: density.small })
   }
   const ifRoom = (...beside: readonly Phrase[]): readonly Phrase[] =>
-    rowWidth([...beside, zone]) <= room ? [zone] : []
+    host.zone !== "" && sheet.showsDetail("scheduling", level.tight) && rowWidth([...beside, zone]) <= room
+      ? [zone]
+      : []
   const rows =
     isTight && width >= oneLineWidthMin
       ? [row(name, withHeartbeat(name, ...ifRoom(name, state)), ...ifRoom(name, state))]
@@ -72,45 +90,60 @@ const rounded = (amount: number, digits = amount < 0.01 ? 3 : 2): number => Numb
 
 /** Requests against allocatable: what the scheduler counts, not what containers use. */
 export function nodeMeters(sheet: Sheet, { host, allocation }: Worker, width: number): Card | undefined {
-  const { t } = sheet
-  if (!allocation || !sheet.shows("meters")) return undefined
+  const { t, density } = sheet
+  if (!allocation || !sheet.showsDetail("meters", level.snug)) return undefined
   const meter = (resource: "cpu" | "memory", { requested, allocatable }: Allocation, detail: number): Phrase => {
     const name = t(`views>meter>${resource}>name`)
     const saysRequests = detail > (resource === "cpu" ? 2 : 3)
     const amounts = { requested: rounded(requested), allocatable: rounded(allocatable) }
     const exact = { requested: rounded(requested, 3), allocatable: rounded(allocatable, 3) }
     const { spans } = phrase(
-      text(saysRequests ? `${name} ${t("views>cluster>requests")}` : name, "muted", 11),
+      text(saysRequests ? `${name} ${t("views>cluster>requests")}` : name, "muted", density.small),
       {
         type: "bar",
         percent: Math.min(100, Math.ceil((100 * requested) / (allocatable || 1))),
         hint: t(`views>meter>${resource}>hint`, exact),
       },
-      detail > (resource === "cpu" ? 0 : 1) && text(t(`views>meter>${resource}>amount`, amounts), "muted", 11),
+      detail > (resource === "cpu" ? 0 : 1) &&
+        text(t(`views>meter>${resource}>amount`, amounts), "muted", density.small),
     )
     return { spans, align: "fill" }
   }
-  const line = [4, 3, 2, 1, 0]
-    .map((detail) => [meter("cpu", allocation.cpu, detail), meter("memory", allocation.memory, detail)])
-    .find((meters) => rowWidth(meters) + phraseGap <= width)
-  return line && { id: `meters:${host.name}`, frame: "none", rows: [line] }
+  const lines = [4, 3, 2, 1, 0].map((detail) => [
+    meter("cpu", allocation.cpu, detail),
+    meter("memory", allocation.memory, detail),
+  ])
+  const line = lines.find((meters) => rowWidth(meters) + phraseGap <= width)
+  // Where the meters are the subject, each gets a line with its amounts.
+  const stacked =
+    sheet.isPicked("meters") && density.level < level.dense
+      ? lines.find((meters) => meters.every((each) => rowWidth([each]) <= width))
+      : undefined
+  const rows = stacked && line !== lines[0] ? stacked.map((each) => [each]) : line && [line]
+  return rows && { id: `meters:${host.name}`, frame: "none", rows }
 }
 
 const disksShownMax = 2
 
-/** The machine's real state, the node's taints and disks, and its agents. */
-export function nodeFooter(sheet: Sheet, { host, node, allocation }: Worker, width: number): Card {
+/** Kubernetes adds these taints for a state that the card already shows. */
+const statusTaint = /^node\.(cloudprovider\.)?kubernetes\.io\/(unreachable|not-ready|unschedulable|shutdown)$/
+
+/** The machine's real state, what that means for its Pods (`note`), the node's taints and disks, and its agents. */
+export function nodeFooter(sheet: Sheet, { host, node, allocation, isRemoved }: Worker, note = ""): Card {
   const { t, density } = sheet
   const disks = allocation?.disks ?? []
+  const showsEvicting = sheet.showsDetail("control-plane", level.spacious)
+  const taints = (node?.taints ?? []).filter(
+    ({ key, effect }) => !statusTaint.test(key) || (showsEvicting && effect === "NoExecute"),
+  )
   const flags = present(
     node?.olderKubelet && t("views>cluster>kubeletVersion", { version: node.olderKubelet }),
     node?.unschedulable && t("diagram>cordoned"),
-    ...(node?.taints ?? []).map((taint) => t("views>cluster>taint", { taint: shortTaintText(taint) })),
+    ...taints.map((taint) => t("views>cluster>taint", { taint: shortTaintText(taint) })),
     ...new Set(disks.slice(0, disksShownMax).map((claim) => t("views>cluster>disk", { claim }))),
     disks.length > disksShownMax && t("views>cluster>moreDisks", { beyond: disks.length - disksShownMax }),
   )
-  const hasRoom = density.level < level.tight || (density.level === level.tight && width >= 220)
-  const showsAll = hasRoom && sheet.shows("agents")
+  const showsAll = sheet.showsDetail("agents", level.spacious) && host.condition !== "down"
   const processes = host.processes.filter(({ name, condition }) =>
     condition === "running" || host.condition !== "up"
       ? showsAll && (agents.includes(name) || name === "kube-proxy")
@@ -120,8 +153,8 @@ export function nodeFooter(sheet: Sheet, { host, node, allocation }: Worker, wid
     const condition = processCondition(host, process)
     return phrase(
       status(processLook(host, process)),
-      text(process.name, "muted", 11),
-      condition !== "running" && host.condition === "up" && text(t(`process>${condition}`), "problem", 11),
+      text(process.name, "muted", density.small),
+      condition !== "running" && host.condition === "up" && text(t(`process>${condition}`), "problem", density.small),
     )
   })
   return {
@@ -130,7 +163,8 @@ export function nodeFooter(sheet: Sheet, { host, node, allocation }: Worker, wid
     rows: [
       row(
         node?.seen && phrase(seenSpan(t, node.seen)),
-        machineFault(sheet, host),
+        isRemoved ? phrase(badge(t("views>cluster>removed"), "fault", "off")) : machineFault(sheet, host),
+        phrase(text(note, "problem", density.small)),
         ...flags.map((flag) => phrase(badge(flag, "flag"))),
       ),
       states,

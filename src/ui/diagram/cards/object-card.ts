@@ -4,7 +4,7 @@ import type { GraphObject, Revision } from "../../../worker/protocol/diagram.ts"
 import type { CardFact } from "../../../world/scenarios/direction.ts"
 import { atEnd, badge, icon, phrase, present, row, status, text } from "../layout/content.ts"
 import type { Card, Mark, Phrase, Row, Span } from "../layout/content.ts"
-import { level } from "../layout/density.ts"
+import { level, textSizeMin } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { factText, sentences } from "../scene.ts"
@@ -38,7 +38,7 @@ export function titleOf(
   return phrase(
     showsKind && text(kind, "muted", size),
     text(name, "name", size),
-    showsNamespace && namespace !== "default" && namespace !== "" && text(`· ${namespace}`, "muted", 11),
+    showsNamespace && namespace !== "default" && namespace !== "" && text(`· ${namespace}`, "muted", density.small),
   )
 }
 
@@ -61,7 +61,7 @@ export const revisionBadge = ({ t }: Sheet, revision: Revision | undefined): Spa
 export const seenSpan = (t: Text, seen: Seen): Span => ({
   type: "seen",
   seen,
-  width: textWidth(t(seen.stale ? "knowledge>stale" : "knowledge>seen", { age: "00 min" }), 11),
+  width: textWidth(t(seen.stale ? "knowledge>stale" : "knowledge>seen", { age: "00 min" }), textSizeMin),
 })
 
 /** When the object was seen, if only commands reveal it, and the facts that the lesson or the user has asked for. */
@@ -103,21 +103,23 @@ export interface ObjectCardOptions {
 /** The card of any object but a Pod. */
 export function objectCard(sheet: Sheet, appearance: Appearance, options: ObjectCardOptions = {}): Card {
   const { t, density, display } = sheet
-  const { object } = appearance
+  const { object, tags = [] } = appearance
   const { isBrief = false, showsKind = true, showsNamespace = true, note = "" } = options
-  const shrinks = isBrief && !object.problem && !object.missing
-  const isMinimal = shrinks && density.level >= level.tight
+  const isMinimal = isBrief && !object.missing && density.level >= level.snug
   const isAskedFor = object.role === "service" && display.facts.some((fact) => fact === "ports" || fact === "labels")
-  const showsDetail = !shrinks || density.level === level.spacious || isAskedFor
+  const showsDetail = !isMinimal || isAskedFor
   // A Service's ports and its selector each stay on one line where they can.
   const details = factText(t, object.detail).split(/(?<= ·) /)
+  // The problem of a Service without endpoints says why it has none.
+  const repeatsProblem = object.role === "service" && object.look === "failed" && object.problem !== undefined
+  const state = repeatsProblem ? "" : isMinimal ? (object.count ?? "") : factText(t, object.status)
   return {
     ...objectFrame(appearance),
     description: sentences(appearance.description, note),
     rows: [
       row(
-        titleOf(sheet, object, { showsKind: showsKind || !isMinimal, showsNamespace }),
-        atEnd(statusOf(sheet, object.look, isMinimal ? (object.count ?? "") : factText(t, object.status))),
+        phrase(...tags, ...titleOf(sheet, object, { showsKind, showsNamespace }).spans),
+        atEnd(statusOf(sheet, object.look, state)),
       ),
       factRow(sheet, object),
       showsDetail

@@ -1,15 +1,16 @@
 import type { GraphObject } from "../../../worker/protocol/diagram.ts"
-import { atEnd, icon, phrase, row, text, type Card, type Phrase, type Row } from "../layout/content.ts"
+import { atEnd, icon, phrase, present, row, text, type Card, type Phrase, type Row } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
-import { phraseWidth, rowWidth } from "../layout/typeset.ts"
+import { textWidth } from "../layout/text-width.ts"
+import { rowWidth } from "../layout/typeset.ts"
 import { factText } from "../scene.ts"
 import type { Appearance } from "./appearance.ts"
 import { detailRow, factRow, objectFrame, problemRow, revisionBadge, statusOf } from "./object-card.ts"
 
-const iconSizes = [24, 16, 16, 12, 12]
-/** A narrower card leaves out its icon and its revision. */
-const decoratedWidthMin = 140
+const iconSizes = [24, 20, 16, 16, 16]
+/** A narrower card leaves out its icon. */
+const iconWidthMin = 200
 
 /** Splits "web-5d7f8c9b4f-x2k4q" into the workload's name, the part that may be left out, and the suffix. */
 function nameParts({ name, workload }: GraphObject): readonly [string, string, string] {
@@ -19,70 +20,108 @@ function nameParts({ name, workload }: GraphObject): readonly [string, string, s
   return [owner, name.slice(owner.length, suffixAt), name.slice(suffixAt)]
 }
 
-/** The forms of a Pod's name, from longest to shortest. Each has the suffix, which tells it from its siblings. */
-function namesOf({ density }: Sheet, object: GraphObject): readonly Phrase[] {
+/**
+ * The forms of a Pod's name, from longest to shortest. "web-…-x2k4q" keeps both hyphens, so that it cannot be read as
+ * "web-x2k4q". Only the lowest level of detail gives up the suffix, which tells a Pod from its siblings.
+ */
+function namesOf({ density }: Sheet, { object, tags = [] }: Appearance): readonly Phrase[] {
   const [owner, hash, suffix] = nameParts(object)
-  const rests = [hash + suffix, hash === "" ? suffix : `…${suffix.slice(1)}`]
-  const kinds = density.level < level.packed && !object.revision ? [object.kind, ""] : [""]
-  return kinds.flatMap((kind) =>
-    rests.map((rest) =>
-      phrase(text(kind, "muted", density.body), { type: "text", text: owner, rest, tone: "name", size: density.body }),
-    ),
+  const shortened = hash === "" ? [] : present(`-…${suffix}`, density.level === level.packed && "-…")
+  return [hash + suffix, ...shortened].map((rest) =>
+    phrase(...tags, { type: "text", text: owner, rest, tone: "name", size: density.body }),
   )
+}
+
+/** What a sibling with wider letters in its suffix needs in addition. Leaving it free makes their cards alike. */
+function suffixAllowance({ density }: Sheet, object: GraphObject): number {
+  const [, hash, suffix] = nameParts(object)
+  return hash === "" ? 0 : Math.max(0, textWidth("-mw000", density.body) - textWidth(suffix, density.body))
 }
 
 /** The width of a Pod's card with its shortest name and the shape of its status on one line. */
 export function podWidthMin(sheet: Sheet, appearance: Appearance): number {
-  const shortest = row(namesOf(sheet, appearance.object).at(-1), statusOf(sheet, "ready", ""))
-  const bare = sheet.naturalWidth({ ...objectFrame(appearance), rows: [shortest] })
-  return bare < decoratedWidthMin ? bare : bare + (iconSizes[sheet.density.level] ?? 0) + 6
+  const shortest = row(namesOf(sheet, appearance).at(-1), statusOf(sheet, "ready", ""))
+  return sheet.naturalWidth({ ...objectFrame(appearance), rows: [shortest] })
 }
 
 /** The height of a Pod's card without problems. */
 export function podHeight(sheet: Sheet): number {
   const { density, display } = sheet
   const line = (size: number): Row => row(phrase(text("Pod", "plain", size)))
-  const more = Number(density.level === level.spacious) + Number(display.facts.length > 0)
+  const more = Number(density.level < level.tight) + Number(display.facts.length > 0)
   const rows = [line(density.body), ...Array.from({ length: more }, () => line(density.small))]
   return sheet.heightOf({ id: "", frame: "card", rows }, Infinity)
 }
 
+interface PodCardOptions {
+  readonly showsNode?: boolean
+  /** False where the group around it states the problem for all its Pods. */
+  readonly showsProblem?: boolean
+}
+
 /** A Pod's card, with as much of its name and status as fits this width. */
-export function podCard(sheet: Sheet, appearance: Appearance, width: number, { showsNode = false } = {}): Card {
-  const { t, density } = sheet
-  const { object } = appearance
-  const { look, pod, problem, revision } = object
-  const isDecorated = width >= decoratedWidthMin
-  const lead = isDecorated
-    ? icon(pod?.standIn ? "placeholder" : "pod", iconSizes[density.level] ?? 0, "identity")
-    : undefined
-  const frame = { ...objectFrame(appearance), lead }
-  const room = width - sheet.insetOf({ ...frame, rows: [] })
-  const restarts = pod?.restarts ? ` · ${t("pod>restarts", { count: pod.restarts })}` : ""
-  const isRoutine = !problem && restarts === "" && look !== "failed" && look !== "unknown"
-  const mayDropStatus =
-    isRoutine && (density.level === level.packed || (density.level >= level.tight && look === "ready"))
-  const node = showsNode && phrase(text(pod?.node ?? "", "muted", density.small))
-  const revisionPhrase = isDecorated && phrase(revisionBadge(sheet, revision))
-  const longStatus = statusOf(sheet, look, factText(t, object.status) + restarts)
-  const names = namesOf(sheet, object)
-  const oneLine = [longStatus, ...(mayDropStatus ? [statusOf(sheet, look, "")] : [])]
-    .flatMap((state) => names.map((name) => row(name, atEnd(state), node, revisionPhrase)))
-    .find((line) => rowWidth(line) <= room)
-  const name = names.find((each) => phraseWidth(each) <= room) ?? names.at(-1)
-  const isMinimal = isRoutine && density.level === level.packed
-  const repeatsFact =
-    typeof object.detail === "object" && object.detail.say === "requests" && sheet.display.facts.includes("requests")
-  const severalLines = isMinimal
-    ? [row(names.at(-1), atEnd(statusOf(sheet, look, "")), node, revisionPhrase)]
-    : [row(name), row(longStatus, node, revisionPhrase && atEnd(revisionPhrase))]
-  return {
+export function podCard(sheet: Sheet, appearance: Appearance, width: number, options: PodCardOptions = {}): Card {
+  const { t, density, display } = sheet
+  const { showsNode = false, showsProblem = true } = options
+  const { object, tags = [] } = appearance
+  const { pod, detail } = object
+  const problem = showsProblem ? object.problem : undefined
+  const hasIcon = width >= iconWidthMin && (tags.length === 0 || density.level < level.tight)
+  const frame = objectFrame({ ...appearance, object: { ...object, problem } })
+  const card: Card = {
     ...frame,
+    marks: problem === object.problem ? frame.marks : [...(frame.marks ?? []), "stale"],
+    lead: hasIcon ? icon(pod?.standIn ? "placeholder" : "pod", iconSizes[density.level] ?? 0, "identity") : undefined,
+    rows: [],
+  }
+  const say = typeof detail === "object" ? detail.say : undefined
+  const isDetailSpare =
+    (say === "requests" && display.facts.includes("requests")) ||
+    (say === "noOwner" && !sheet.shows("workloads")) ||
+    density.level === level.packed
+  return {
+    ...card,
     rows: [
-      ...(oneLine && density.level > level.spacious ? [oneLine] : severalLines),
+      ...titleRows(sheet, appearance, width - sheet.insetOf(card), showsNode),
       factRow(sheet, object),
-      isMinimal || repeatsFact ? [] : detailRow(sheet, factText(t, object.detail)),
+      isDetailSpare ? [] : detailRow(sheet, factText(t, detail)),
       problemRow(sheet, factText(t, problem)),
     ],
   }
+}
+
+/** The name and the status: on two lines, or on one where space is short. */
+function titleRows(sheet: Sheet, appearance: Appearance, room: number, showsNode: boolean): readonly Row[] {
+  const { t, density } = sheet
+  const { object } = appearance
+  const { look, pod, revision } = object
+  const names = namesOf(sheet, appearance)
+  const allowance = suffixAllowance(sheet, object)
+  const fitting = (rows: readonly Row[]): Row | undefined =>
+    rows.find((each) => rowWidth(each) + allowance <= room) ?? rows.findLast((each) => rowWidth(each) <= room)
+  const state = statusOf(sheet, look, factText(t, object.status))
+  const restarts =
+    pod !== undefined &&
+    pod.restarts > 0 &&
+    phrase(text(t("pod>restarts", { count: pod.restarts }), "muted", density.small))
+  const node = showsNode && phrase(text(pod?.node ?? "", "label", density.small))
+  const badge = phrase(revisionBadge(sheet, revision))
+
+  if (density.level >= level.tight) {
+    const shape = atEnd(statusOf(sheet, look, ""))
+    const isShapeEnough =
+      density.level === level.packed ||
+      (look === "ready" ? !restarts : density.level === level.dense && look !== "failed")
+    const endings = present(
+      row(atEnd(state), restarts, node, badge),
+      isShapeEnough && row(shape, node, badge),
+      isShapeEnough && density.level >= level.dense && row(shape),
+    )
+    const line = fitting(endings.flatMap((ending) => names.slice(0, 2).map((name) => row(name, ...ending))))
+    const shortest = density.level === level.packed ? row(names.at(-1), shape) : undefined
+    if (line ?? shortest) return present(line ?? shortest)
+  }
+  const facts = row(state, restarts, node, atEnd(badge))
+  const withKind = row(phrase(text(object.kind, "muted", density.small)), ...facts)
+  return [fitting(names.map((name) => row(name))) ?? row(names.at(-1)), rowWidth(withKind) <= room ? withKind : facts]
 }

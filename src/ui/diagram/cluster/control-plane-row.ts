@@ -14,16 +14,19 @@ import { column, flow, lineWidth, slots, type Area } from "../layout/arrange.ts"
 import { phrase, present, row, text, type Card } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
+import { isNamed } from "../named.ts"
 import { agents } from "../process-status.ts"
 import { sentences } from "../scene.ts"
 import { taintText } from "../taints.ts"
 import { podsOn, type ClusterFacts } from "./facts.ts"
 import { podAreaId } from "./routes.ts"
 
-/** In a narrower pane, an idle cloud and a healthy registry give way. */
-const widthForAll = 820
+/** In a narrower pane, an idle cloud gives way. */
+const widthForCloud = 1150
+/** In a narrower pane, a healthy registry gives way to the control plane. */
+const widthForRegistry = 860
 /** In a narrower pane, the external machines stand above the control plane. */
-const widthForOneRow = 560
+const widthForOneRow = 700
 const machineWidthMin = 230
 
 /** The control plane's machines, and beside them kubectl, the registry and the cloud. Returns the height. */
@@ -32,7 +35,7 @@ export function placeControlPlane(sheet: Sheet, facts: ClusterFacts, area: Area)
   const machines = (role: HostView["role"]): readonly HostView[] =>
     sheet.shows("control-plane") ? facts.hosts.filter((host) => host.role === role) : []
   const planes = machines("control-plane")
-  const externals = sheet.shows("external") ? externalCards(sheet, facts, area.width) : []
+  const externals = sheet.shows("external") ? externalCards(sheet, facts) : []
   const widths = externals.map((card) => ({ card, width: sheet.hold(`${card.id} width`, sheet.naturalWidth(card)) }))
   let y = area.y
   const advance = (height: number): void => void (y += height > 0 ? height + Math.min(gap, 6) : 0)
@@ -42,7 +45,7 @@ export function placeControlPlane(sheet: Sheet, facts: ClusterFacts, area: Area)
     advance(placeMachines(sheet, facts, planes, { ...area, y }))
   } else if (area.width < widthForOneRow) advance(placeMachines(sheet, facts, planes, area, { corner: externals }))
   else {
-    const isInRow = planes.length === 1 && (sheet.density.level >= level.tight || area.width >= 1240)
+    const isInRow = planes.length === 1
     const width = isInRow ? lineWidth(widths, cardGap) : Math.max(0, ...widths.map((each) => each.width))
     const x = area.x + area.width - width
     const flat = isInRow ? [] : externals.map((card): Card => ({ ...card, isFlat: true }))
@@ -51,7 +54,7 @@ export function placeControlPlane(sheet: Sheet, facts: ClusterFacts, area: Area)
     const height = placeMachines(sheet, facts, planes, beside, { heightMin })
     let [left, tallest] = [x, height]
     for (const each of isInRow ? widths : []) {
-      const rect = sheet.place(each.card, { x: left, y, width: each.width, height: Math.min(height, 48) })
+      const rect = sheet.place(each.card, { x: left, y, width: each.width, height: Math.min(height, 72) })
       left += rect.width + cardGap
       tallest = Math.max(tallest, rect.height)
     }
@@ -70,21 +73,26 @@ const isCloudIdle = (hosts: readonly HostView[]): boolean =>
       host.role !== "cloud" ||
       (isHealthy(host) &&
         !host.loadBalancers?.length &&
+        !host.volumes?.length &&
         host.processes.every(({ condition }) => condition === "running")),
   )
 
-const isShortOfSpace = ({ density }: Sheet, width: number): boolean =>
-  width < widthForOneRow || (density.level >= level.tight && width < widthForAll)
+function hidesCloud(sheet: Sheet, { hosts, named }: ClusterFacts): boolean {
+  const isAskedFor =
+    (sheet.isPicked("external") && sheet.shows("control-plane")) || named.some((key) => key.includes("cloud"))
+  return sheet.pane.width < widthForCloud && isCloudIdle(hosts) && !isAskedFor
+}
 
-function externalCards(sheet: Sheet, { hosts }: ClusterFacts, width: number): readonly Card[] {
-  const isShort = isShortOfSpace(sheet, width)
+function externalCards(sheet: Sheet, facts: ClusterFacts): readonly Card[] {
+  const { hosts, named } = facts
+  const isCrowded = sheet.shows("control-plane") && sheet.pane.width < widthForRegistry
   const machines = hosts.filter(
     (host) =>
       host.role === "laptop" ||
       host.role === "load-balancer" ||
-      (host.role === "registry" && !(isShort && isHealthy(host))),
+      (host.role === "registry" && (!isCrowded || !isHealthy(host) || isNamed(named, host.name))),
   )
-  const cloud = isShort && isCloudIdle(hosts) ? undefined : hosts.find(({ role }) => role === "cloud")
+  const cloud = hidesCloud(sheet, facts) ? undefined : hosts.find(({ role }) => role === "cloud")
   return present(
     ...machines.map((host) => (host.role === "load-balancer" ? balancerCard : externalCard)(sheet, host)),
     cloudCard(sheet, cloud),
@@ -116,22 +124,21 @@ function placeMachines(
   return Math.max(0, y - gap - area.y)
 }
 
-const paddings = [8, 7, 5, 3, 3]
+const paddings = [8, 6, 5, 4, 4]
 
 function placeMachine(sheet: Sheet, facts: ClusterFacts, host: HostView, area: Area, corner: readonly Card[]): number {
   const { density } = sheet
   const padding = paddings[density.level] ?? 0
   const inner = { x: area.x + padding, y: area.y + padding, width: area.width - 2 * padding }
   const isAlone = host.role === "control-plane" && facts.hosts.filter(({ role }) => role === host.role).length === 1
-  const hidesCloud = isShortOfSpace(sheet, sheet.pane.width) && isCloudIdle(facts.hosts)
   // The kubelet and the container runtime appear only when they fail. Their actions are in the machine's menu.
   const processes = host.processes.filter(({ name, inContainer, condition }) => {
     if (inContainer) return false
     if (agents.includes(name)) return host.condition === "up" && condition !== "running"
-    return !(name === "cloud-controller-manager" && condition === "running" && hidesCloud)
+    return !(name === "cloud-controller-manager" && condition === "running" && hidesCloud(sheet, facts))
   })
   const cards = processes.map((process) => component(sheet, facts, host, process, isAlone))
-  const heading = machineHeading(sheet, facts, host, isAlone, area.width)
+  const heading = machineHeading(sheet, facts, host, isAlone)
   const headingWidth = sheet.holdLoosely(`${host.name} heading`, sheet.naturalWidth(heading)) + 4
   const options = {
     gap: density.cardGap + 1,
@@ -189,17 +196,20 @@ function placePods(sheet: Sheet, facts: ClusterFacts, host: HostView, area: Area
   )
 }
 
-function machineHeading(sheet: Sheet, { nodes }: ClusterFacts, host: HostView, isAlone: boolean, width: number): Card {
+function machineHeading(sheet: Sheet, { nodes }: ClusterFacts, host: HostView, isAlone: boolean): Card {
   const { t, density } = sheet
   const node = nodes.get(host.name)
   const taints = node?.taints.map(taintText).join(", ")
   const nodeProblem =
     node && node.status !== "ready" ? t(statusMessage(node.status)) : node?.unschedulable && t("diagram>cordoned")
   const nodeState = nodeProblem && t("views>cluster>nodeState", { state: nodeProblem })
-  const role = node && width > 900 && t(taints ? "views>cluster>taintedNode" : "views>cluster>node")
   const name = phrase(text(isAlone ? t("diagram>controlPlane") : host.name, "name", density.body))
-  const note = isHealthy(host) && phrase(nodeState ? text(nodeState, "problem", 11) : role && text(role, "muted", 11))
-  const zone = isHealthy(host) && density.level < level.tight && phrase(text(host.zone, "muted", density.small))
+  const note = isHealthy(host) && nodeState && phrase(text(nodeState, "problem", density.small))
+  const zone =
+    isHealthy(host) &&
+    !isAlone &&
+    sheet.showsDetail("scheduling", level.snug) &&
+    phrase(text(host.zone, "muted", density.small))
   const fault = machineFault(sheet, host)
   return {
     id: host.name,

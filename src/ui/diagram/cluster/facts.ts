@@ -11,6 +11,8 @@ export interface ClusterFacts {
   readonly appearances: ReadonlyMap<string, Appearance>
   readonly etcd: EtcdView | undefined
   readonly requests: Requests
+  /** The keys that a lesson names. Their cards are never dropped for space. */
+  readonly named: readonly string[]
   /** Set for a large cluster, whose Pods are squares on a canvas. The graph then has no Pods. */
   readonly overview?: PodCounts | undefined
 }

@@ -1,8 +1,10 @@
 import type { GraphEdge, ObjectGraph } from "../../../worker/protocol/diagram.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { across, type Wire } from "../layout/wire.ts"
+import { isNamed } from "../named.ts"
 import { centre, overlaps, type Point, type Rect } from "../rect.ts"
 import type { ClusterFacts } from "./facts.ts"
+import { hasTags } from "./membership.ts"
 
 // A Service's wire rises to its own track in the channel below the nodes, runs along it,
 // and climbs its own lane at the left edge of each node to the Pods.
@@ -12,6 +14,7 @@ export const channelId = "channel"
 
 /** Space for the arrowhead between the innermost lane and a Pod. */
 const arrowLength = 9
+const laneGap = 7
 
 /** Edges from a Service to a Pod that is on a node. */
 function endpointEdges({ objects, edges }: ObjectGraph): readonly (GraphEdge & { readonly node: string })[] {
@@ -25,10 +28,9 @@ function endpointEdges({ objects, edges }: ObjectGraph): readonly (GraphEdge & {
 const servicesOf = (edges: readonly GraphEdge[]): readonly string[] => [...new Set(edges.map(({ from }) => from))]
 
 /** The wires of the Cluster view: users and Ingresses to Services, and Services to Pods. */
-export function clusterWires(
-  { graph, appearances, requests }: ClusterFacts,
-  { rects: boxes, boxes: all }: Sheet,
-): readonly Wire[] {
+export function clusterWires(facts: ClusterFacts, { rects: boxes, boxes: all }: Sheet): readonly Wire[] {
+  const { graph, appearances, requests, named } = facts
+  const isTagged = hasTags(facts)
   const cards = all.map(({ rect }) => rect)
   const entries: readonly Omit<Wire, "points">[] = [
     ...graph.edges.filter(({ type }) => type === "routes"),
@@ -48,32 +50,30 @@ export function clusterWires(
       ? [{ ...wire, colour: appearances.get(wire.to)?.colour, points: entryRoute(from, to, cards) }]
       : []
   })
-  const toPods = endpointWires(graph, boxes).map((wire) => ({
+  const toPods = endpointWires(graph, boxes, isTagged).map((wire) => ({
     ...wire,
+    isOnDemand: isTagged && !isNamed(named, wire.from),
     colour: appearances.get(wire.from)?.colour,
     requests: requests.along(wire),
   }))
   return [...toServices, ...toPods]
 }
 
-function endpointWires(graph: ObjectGraph, boxes: ReadonlyMap<string, Rect>): readonly Wire[] {
+/** Services whose wires are drawn one at a time share a track and a lane. */
+function endpointWires(graph: ObjectGraph, boxes: ReadonlyMap<string, Rect>, sharesLanes: boolean): readonly Wire[] {
   const channel = boxes.get(channelId)
   if (!channel) return []
   const edges = endpointEdges(graph).flatMap((edge) => {
     const [service, pod, card] = [boxes.get(edge.from), boxes.get(edge.to), boxes.get(edge.node)]
     return service && pod && card ? [{ ...edge, service, pod, card }] : []
   })
-  const tracks = servicesOf(edges)
   // The highest Pod gets the outermost lane, so that lanes cross as little as possible.
   const downwards = edges.toSorted((a, b) => a.pod.y - b.pod.y)
   return edges.map(({ from, to, state, node, service, pod, card }) => {
-    const lanes = servicesOf(downwards.filter((edge) => edge.card.x === card.x))
+    const tracks = sharesLanes ? [from] : servicesOf(edges)
+    const lanes = sharesLanes ? [from] : servicesOf(downwards.filter((edge) => edge.card.x === card.x))
     const podsLeft = boxes.get(podAreaId(node))?.x ?? pod.x
-    const laneX = Math.round(
-      card.x +
-        3 +
-        ((podsLeft - (lanes.length > 2 ? arrowLength : 12) - card.x - 3) * (lanes.indexOf(from) + 1)) / lanes.length,
-    )
+    const laneX = podsLeft - (sharesLanes ? arrowLength : 13) - laneGap * (lanes.length - 1 - lanes.indexOf(from))
     const trackY = Math.round(channel.y + (channel.height * (tracks.indexOf(from) + 1)) / (tracks.length + 1))
     return {
       from,

@@ -1,5 +1,6 @@
 import { useMemo } from "react"
 import { useAppearances } from "../cards/appearance.ts"
+import { useNamedKeys } from "../named.ts"
 import { useRequests } from "../requests.ts"
 import { useGraph, useScene } from "../scene.ts"
 import type { ClusterFacts } from "./facts.ts"
@@ -12,6 +13,7 @@ export function useClusterFacts(): ClusterFacts {
   const etcd = useScene(({ diagram }) => diagram.etcd)
   const appearances = useAppearances(graph)
   const requests = useRequests(graph)
+  const named = useNamedKeys()
   const nodeStates = useMemo(
     () =>
       JSON.stringify(
@@ -27,8 +29,8 @@ export function useClusterFacts(): ClusterFacts {
     [nodes],
   )
   return useMemo(
-    () => ({ hosts: [...hosts.values()], nodes, graph, appearances, etcd, requests }),
+    () => ({ hosts: [...hosts.values()], nodes, graph, appearances, etcd, requests, named }),
     // oxlint-disable-next-line react/exhaustive-deps -- nodeStates stands for what the layout reads of the nodes.
-    [hosts, nodeStates, graph, appearances, etcd, requests],
+    [hosts, nodeStates, graph, appearances, etcd, requests, named],
   )
 }

@@ -5,9 +5,12 @@ import { flow, lineWidth, slots, wrap, type Area } from "../layout/arrange.ts"
 import { icon, phrase, present, row, text, type Card } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
+import { isNamed } from "../named.ts"
 import { placeOverviewTray } from "../overview/layout.ts"
 import { factText } from "../scene.ts"
 import { isUnobserved, summarise, withRole, type ClusterFacts } from "./facts.ts"
+import { workersOf } from "./node-grid.ts"
+import { label } from "./row-label.ts"
 
 /** With more workloads than this, ReplicaSets show only during a rollout. */
 const detailedMax = 3
@@ -15,7 +18,7 @@ const unscheduledMax = 4
 const unplacedMax = 24
 const revisionsMax = 3
 const trayWidthMin = 270
-const trayLabelWidth = 68
+const trayLabelWidth = 84
 const trayId = "tray"
 
 interface Item {
@@ -23,12 +26,6 @@ interface Item {
   /** Returns the height. */
   readonly place: (area: Area) => number
 }
-
-const label = (id: string, words: string, size: number): Card => ({
-  id,
-  frame: "none",
-  rows: [row(phrase(text(words, "muted", size)))],
-})
 
 /** Workloads with the ReplicaSets or Jobs that they own, and the Pods that have no node. Returns the height. */
 export function placeWorkloads(sheet: Sheet, facts: ClusterFacts, area: Area): number {
@@ -63,29 +60,27 @@ function workloadItems(sheet: Sheet, facts: ClusterFacts, widthMax: number): rea
   const { shown, omitted } = summarise(facts, withRole(facts, "workload"))
   const revisions = sheet.shows("replicasets") ? withRole(facts, "revision") : []
   const isBrief = shown.length > detailedMax
-  const hasHeading =
-    density.level >= level.tight &&
-    shown.length > 2 * detailedMax &&
-    shown.every(({ object }) => object.kind === "Deployment")
+  const hasHeading = density.level >= level.snug && isBrief && shown.every(({ object }) => object.kind === "Deployment")
   const itemOf = (card: Card, slack = 0): Item => ({
     width: Math.min(widthMax, 420, sheet.holdLoosely(`${card.id} width`, sheet.naturalWidth(card), slack)),
-    place: (area) => sheet.place(card, { ...area, height: 2 * density.padY + 14 }).height,
+    place: (area) => sheet.place(card, { ...area, height: sheet.oneLineHeight }).height,
   })
   if (shown.length === 0) {
-    const empty = label("no-workloads", t("views>cluster>noWorkloads"), density.small)
+    const empty = label(sheet, "no-workloads", t("views>cluster>noWorkloads"))
     return withRole(facts, "pod").length > 0 || isUnobserved(facts) ? [] : [itemOf({ ...empty, frame: "tray" })]
   }
   const items = shown.map((workload) => {
     const { key } = workload.object
     const owned = revisions.filter(({ object }) => object.workload === key && object.revision?.stage !== "retired")
-    const hidesSingle = isBrief || (density.level === level.packed && shown.length > 1)
+    const isSpare = isBrief || (density.level >= level.dense && shown.length > 1)
+    const hidesSingle = isSpare && !owned.some(({ object }) => isNamed(facts.named, object.key))
     if (owned.length > (hidesSingle ? 1 : 0)) return ownerItem(sheet, workload, owned.slice(-revisionsMax), widthMax)
     return itemOf(objectCard(sheet, workload, { isBrief, showsKind: !hasHeading }), density.level < level.dense ? 8 : 3)
   })
   return present(
-    hasHeading && itemOf(label("deployments", t("views>cluster>deployments"), density.small)),
+    hasHeading && itemOf(label(sheet, "deployments", t("views>cluster>deployments"))),
     ...items,
-    omitted > 0 && itemOf(label("more-workloads", t("views>more", { count: omitted }), density.small)),
+    omitted > 0 && itemOf(label(sheet, "more-workloads", t("views>more", { count: omitted }))),
   )
 }
 
@@ -109,7 +104,7 @@ function ownerItem(sheet: Sheet, workload: Appearance, owned: readonly Appearanc
       ),
     ],
   }
-  const owns = label(`owns:${object.key}`, t("views>edge>owns"), density.small)
+  const owns = label(sheet, `owns:${object.key}`, t("views>edge>owns"))
   const cards = owned.map((each) => ownedCard(sheet, each))
   const problem: Card = {
     id: `problem:${object.key}`,
@@ -172,27 +167,39 @@ function ownedCard(sheet: Sheet, appearance: Appearance): Card {
 function placeTray(sheet: Sheet, facts: ClusterFacts, area: Area): number {
   const { t } = sheet
   if (facts.overview) return placeOverviewTray(sheet, facts.overview.unscheduled, area)
-  const machines = new Set(facts.hosts.map(({ name }) => name))
+  const machines = new Set([...facts.hosts, ...workersOf(facts).map(({ host }) => host)].map(({ name }) => name))
   const pods = withRole(facts, "pod").filter(({ object: { pod } }) => pod && !machines.has(pod.node))
   if (pods.length === 0) return 0
   const [padding, gap] = [3, 4]
   const inner = { x: area.x + trayLabelWidth, y: area.y + padding, width: area.width - trayLabelWidth - padding }
-  const hasProblem = pods.some(({ object }) => object.problem)
-  const count = Math.max(1, Math.min(hasProblem ? pods.length : Infinity, Math.floor(inner.width / 260)))
+  const problems = new Set(pods.map(({ object }) => factText(t, object.problem)))
+  const [sharedProblem = ""] = pods.length > 1 && problems.size === 1 ? problems : []
+  const needsWidth = sharedProblem === "" && pods.some(({ object }) => object.problem)
+  const podWidth = sheet.density.level < level.dense ? 230 : 160
+  const count = Math.max(1, Math.min(needsWidth ? pods.length : Infinity, Math.floor(inner.width / podWidth)))
   const width = Math.min(520, Math.floor((inner.width + gap) / count - gap))
-  const shown = pods.slice(0, pods.some(({ object }) => object.seen) ? unplacedMax : unscheduledMax)
-  const items = shown.map((pod) => ({ card: podCard(sheet, pod, width), width }))
+  const shownMax = pods.some(({ object }) => object.seen) ? unplacedMax : Math.min(unscheduledMax, 2 * count)
+  const shown = pods.filter(({ object }, i) => i < shownMax || facts.named.includes(object.key))
+  const items = shown.map((pod) => ({
+    card: podCard(sheet, pod, width, { showsProblem: sharedProblem === "" }),
+    width,
+  }))
   const columns = Array.from({ length: count }, (_, i) => i * (width + gap))
-  const podsHeight = slots(sheet, items, inner, { name: trayId, parent: trayId, columns, gap })
+  let podsHeight = slots(sheet, items, inner, { name: trayId, parent: trayId, columns, gap })
+  const right = Math.max(...shown.map(({ object }) => sheet.rects.get(object.key)?.x ?? 0)) + width
+  if (sharedProblem !== "") {
+    const card: Card = { id: "tray-problem", frame: "none", rows: [problemRow(sheet, sharedProblem)] }
+    podsHeight +=
+      gap + sheet.place(card, { x: inner.x, y: inner.y + podsHeight + gap, width: right - inner.x }, trayId).height
+  }
   // A Pod that was listed without its node may well have one.
   const isUnknown = pods.some(({ object }) => object.seen)
-  const title = label("tray-title", t(isUnknown ? "knowledge>nodeNotShown" : "views>cluster>unscheduled"), 11)
+  const title = label(sheet, "tray-title", t(isUnknown ? "knowledge>nodeNotShown" : "views>cluster>noNode"))
   const more = pods.length > shown.length ? t("views>more", { count: pods.length - shown.length }) : ""
-  const caption = { ...title, rows: [...title.rows, row(phrase(text(more, "label", 11)))] }
+  const caption = { ...title, rows: [...title.rows, row(phrase(text(more, "label", sheet.density.small)))] }
   const captionArea = { x: area.x + 6, y: area.y, width: trayLabelWidth - 8, height: podsHeight + 2 * padding }
   const { height } = sheet.place(caption, captionArea, trayId)
-  const right = Math.max(...shown.map(({ object }) => sheet.rects.get(object.key)?.x ?? 0)) + width + padding
   const description = isUnknown ? t("knowledge>nodeNotShown") : t("tray>title", { count: pods.length })
-  sheet.group(trayId, { ...area, width: right - area.x, height }, { frame: "tray", description })
+  sheet.group(trayId, { ...area, width: right + padding - area.x, height }, { frame: "tray", description })
   return height
 }

@@ -10,7 +10,7 @@ import { controlPlaneSubject } from "./layout.ts"
 import { RequestTable } from "./request-table.tsx"
 import { KeyTable, SchedulingTable } from "./tables.tsx"
 
-const singleMachineWidth = 352
+const singleMachineWidth = 380
 
 /** The control plane's components, Raft and leader election, etcd's keys and the scheduler's last decision. */
 export function ControlPlaneView(): ReactNode {
@@ -39,7 +39,7 @@ function ControlPlane({ facts, etcd }: { readonly facts: Facts; readonly etcd: E
   if (!requests && !scheduling && !keys) return drawing()
   const count = (role: string): number => [...hosts.values()].filter((host) => host.role === role).length
   const isSingle = Math.max(count("control-plane"), count("etcd")) <= 1
-  // The scheduler and etcd keep their places until there is a refusal to explain.
+  // The scheduler keeps its place until there is a refusal to explain.
   const hasRefusal = facts.requests.some(({ refused }) => refused)
   return (
     <WithTables drawingWidth={isSingle ? singleMachineWidth : undefined} drawing={drawing}>
@@ -48,8 +48,8 @@ function ControlPlane({ facts, etcd }: { readonly facts: Facts; readonly etcd: E
       >
         {hasRefusal && requests}
         {scheduling}
-        {keys}
         {!hasRefusal && requests}
+        {keys}
       </div>
     </WithTables>
   )

@@ -3,6 +3,7 @@ import type { HostView, ProcessView } from "../../../worker/protocol/protocol.ts
 import { componentCard } from "../cards/machine-cards.ts"
 import { detailRow, statusOf } from "../cards/object-card.ts"
 import { row, type Card, type Span } from "../layout/content.ts"
+import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { sentences } from "../scene.ts"
 
@@ -45,13 +46,17 @@ export function etcdMemberCard(sheet: Sheet, host: HostView, process: ProcessVie
     ...card,
     marks: process.leads ? [...(card.marks ?? []), "leader"] : card.marks,
     description: sentences(card.description, vote, log),
-    rows: [
-      ...card.rows,
-      detailRow(sheet, isSplit ? t("views>raft>cluster", { cluster }) : ""),
-      detailRow(sheet, vote),
-      [{ spans: entries, align: "fill" }],
-      detailRow(sheet, log),
-    ],
+    // A single member has no votes to win and no followers to compare its log with.
+    rows:
+      members.length === 1 && !sheet.showsDetail("keys", level.snug)
+        ? card.rows
+        : [
+            ...card.rows,
+            detailRow(sheet, isSplit ? t("views>raft>cluster", { cluster }) : ""),
+            detailRow(sheet, vote),
+            [{ spans: entries, align: "fill" }],
+            detailRow(sheet, log),
+          ],
   }
 }
 

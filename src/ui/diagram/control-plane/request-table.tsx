@@ -3,6 +3,7 @@ import type { Look, RequestView } from "../../../worker/protocol/diagram.ts"
 import { lineText } from "../../../messages/format.ts"
 import { useText } from "../../text.ts"
 import { elapsedText } from "../../time.ts"
+import { keepInView } from "../canvas/with-tables.tsx"
 import { Status } from "../status.tsx"
 import { Panel } from "./tables.tsx"
 
@@ -42,18 +43,29 @@ export function RequestTable({ requests }: { readonly requests: readonly Request
     <Panel title={t("views>request>title")} control={chooser}>
       <tbody data-testid="request-stages">
         {request.stages.map(({ stage, outcome, reasons }) => (
-          <tr key={stage} className="align-top" data-stage={stage} data-outcome={outcome}>
+          <tr
+            key={`${request.id} ${stage}`}
+            ref={outcome === "refused" ? keepInView : undefined}
+            className={`align-top @max-[480px]:grid @max-[480px]:grid-cols-[1fr_auto] ${outcome === "refused" ? "bg-problem-fill" : ""}`}
+            data-stage={stage}
+            data-outcome={outcome}
+            data-named={outcome === "refused" ? stage : undefined}
+          >
             <th scope="row" className="whitespace-nowrap">
               {t(`views>request>stage>${stage}`)}
             </th>
             <td className="whitespace-nowrap">
-              <Status look={looks[outcome]} className="text-tiny!">
-                {t(`views>request>outcome>${outcome}`)}
-              </Status>
+              <Status look={looks[outcome]}>{t(`views>request>outcome>${outcome}`)}</Status>
             </td>
-            <td className="w-full [overflow-wrap:anywhere]">
+            <td className="w-full [overflow-wrap:anywhere] @max-[480px]:col-span-2 @max-[480px]:border-t-0!">
               {reasons.map(lineText).map((line) => (
-                <p key={line}>{line}</p>
+                <p
+                  key={line}
+                  title={line}
+                  className={request.refused && outcome !== "refused" ? "line-clamp-1 text-muted" : ""}
+                >
+                  {line}
+                </p>
               ))}
             </td>
           </tr>

@@ -25,9 +25,9 @@ export function Panel({
           // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must take the focus
           tabIndex={0}
           aria-label={title}
-          className="max-h-52 overflow-auto [scrollbar-width:thin]"
+          className="overflow-x-auto [scrollbar-width:thin]"
         >
-          <table className="w-full border-separate border-spacing-0 text-left text-tiny [&_:is(td,th)]:px-1 [&_:is(td,th)]:py-0.5 [&_tbody_:is(td,th)]:border-t [&_tbody_:is(td,th)]:border-line [&_th]:font-medium [&_thead]:align-bottom [&_thead]:text-muted">
+          <table className="w-full border-separate border-spacing-0 text-left text-body [&_:is(td,th)]:px-1 [&_:is(td,th)]:py-0.5 [&_tbody_:is(td,th)]:border-t [&_tbody_:is(td,th)]:border-line [&_th]:font-medium [&_thead]:align-bottom [&_thead]:text-muted">
             {children}
           </table>
         </section>
@@ -52,7 +52,7 @@ export function SchedulingTable({ decision }: { readonly decision: SchedulingVie
           <th>{t("views>scheduling>node")}</th>
           <th>{t("views>scheduling>filters")}</th>
           {plugins.map(({ name, weight }) => (
-            <th key={name} className="text-right">
+            <th key={name} translate="no" className="text-right text-small">
               <Term>{name}</Term> ×{weight}
             </th>
           ))}
@@ -62,11 +62,11 @@ export function SchedulingTable({ decision }: { readonly decision: SchedulingVie
       <tbody>
         {nodes.map(({ name, rejection, scores, total }) => (
           <tr key={name} className={name === chosen ? "bg-accent/10" : ""}>
-            <th scope="row" className="whitespace-nowrap">
+            <th scope="row" translate="no" className="whitespace-nowrap">
               {name}
             </th>
             <td colSpan={rejection ? plugins.length + 1 : 1}>
-              <Status look={rejection ? "failed" : "ready"} className="text-tiny!">
+              <Status look={rejection ? "failed" : "ready"}>
                 {rejection ? `${rejection.plugin}: ${rejection.reason}` : t("views>scheduling>passed")}
               </Status>
             </td>
@@ -99,7 +99,7 @@ export function KeyTable({ keys, revision }: { readonly keys: ControlPlaneView["
       <tbody>
         {keys.map((group) => (
           <tr key={group.prefix}>
-            <th scope="row" className="w-full max-w-0 truncate" title={group.prefix + group.latest}>
+            <th scope="row" translate="no" className="w-full max-w-0 truncate" title={group.prefix + group.latest}>
               {group.prefix}
               <span className="font-normal text-muted">{group.latest}</span>
               {group.encrypted > 0 && (

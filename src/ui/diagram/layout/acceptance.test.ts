@@ -21,7 +21,7 @@ import { caseCount } from "../../../dev/testing/case-count.ts"
 import { applicationSubject, shownGraph } from "../application/layout.ts"
 import { geometryOf } from "../canvas/geometry.ts"
 import { placeNotes } from "../canvas/notes.ts"
-import { outOfView } from "../canvas/viewport.ts"
+import { outOfView, revealingAll } from "../canvas/viewport.ts"
 import { appearancesOf } from "../cards/appearance.ts"
 import type { ClusterFacts } from "../cluster/facts.ts"
 import { clusterSubject } from "../cluster/layout.ts"
@@ -33,6 +33,8 @@ import { gridOf } from "../overview/layout.ts"
 import { podSubject } from "../pod/layout.ts"
 import { overlaps, type Rect, type Size } from "../rect.ts"
 import type { Requests } from "../requests.ts"
+import type { Span } from "./content.ts"
+import { level } from "./density.ts"
 import { layOut, type Layout, type Subject } from "./layout.ts"
 import type { Box } from "./sheet.ts"
 import { textWidth } from "./text-width.ts"
@@ -40,15 +42,19 @@ import { phraseGap, rowWidth, spanWidth } from "./typeset.ts"
 
 initMessages(en)
 
+const laptop = { width: 945, height: 630 }
+const aboveTerminal = { width: 945, height: 370 }
+const besideSite = { width: 590, height: 630 }
+const desktop = { width: 1380, height: 680 }
 /** What the page leaves to the diagram. */
 const panes: Readonly<Record<string, Size>> = {
-  "1366×650 with the editor and the terminal": { width: 965, height: 313 },
-  "1366×650 with a lesson too": { width: 645, height: 313 },
-  "700×480": { width: 700, height: 190 },
-  "700×480 beside a lesson": { width: 378, height: 330 },
-  phone: { width: 390, height: 275 },
+  "1366×700 above the terminal": aboveTerminal,
+  "1366×700 beside the site": besideSite,
+  "1366×700 with both": { width: 590, height: 370 },
+  "1920×1080": desktop,
+  "a small embed": { width: 700, height: 190 },
+  phone: { width: 390, height: 330 },
 }
-const laptop = { width: 1045, height: 502 }
 const noRequests: Requests = { rate: 0, byService: new Map(), along: () => undefined }
 
 const contains = (outer: Rect, inner: Rect): boolean =>
@@ -57,18 +63,17 @@ const contains = (outer: Rect, inner: Rect): boolean =>
   inner.x + inner.width <= outer.x + outer.width &&
   inner.y + inner.height <= outer.y + outer.height
 
-const textsOf = ({ lines }: Box): readonly string[] =>
-  lines.flatMap(({ phrases }) =>
-    phrases.flatMap(({ spans }) =>
-      spans.flatMap((span) => (span.type === "text" ? [span.text + (span.rest ?? "")] : [])),
-    ),
-  )
+const spansOf = ({ lines }: Box): readonly Span[] =>
+  lines.flatMap(({ phrases }) => phrases.flatMap(({ spans }) => spans))
+
+const textsOf = (box: Box): readonly string[] =>
+  spansOf(box).flatMap((span) => (span.type === "text" ? [span.text + (span.rest ?? "")] : []))
 
 /** A word of a name that is wider than this may be broken. */
 const wordWidthMax = 72
 
 /** Everything that is wrong with a layout. */
-function faultsOf({ boxes, width, height }: Layout): readonly string[] {
+function faultsOf({ boxes, width, height, level: detail }: Layout): readonly string[] {
   const byId = new Map(boxes.map((box) => [box.id, box]))
   const faults = byId.size < boxes.length ? ["two boxes have one id"] : []
   for (const [index, box] of boxes.entries()) {
@@ -80,9 +85,14 @@ function faultsOf({ boxes, width, height }: Layout): readonly string[] {
     const room = rect.width - padding.left - padding.right - (lead ? spanWidth(lead) + phraseGap : 0)
     if (lines.some(({ phrases, indent }) => indent + rowWidth(phrases) > room))
       faults.push(`${id} is narrower than a line`)
+    if (spansOf(box).some((span) => span.type === "text" && span.size < 13)) faults.push(`${id} has small text`)
     const words = object?.name.split(/[-.]/) ?? []
-    // A Pod's card may leave out the middle of its name, and a ReplicaSet's its name during a rollout.
-    const needed = id.startsWith("pods/") ? [words[0], words.at(-1)] : id.startsWith("replicasets/") ? [] : words
+    // A Pod's card may leave out the middle of its name or at last its suffix, and a ReplicaSet's its name during a rollout.
+    const needed = id.startsWith("pods/")
+      ? [words[0], detail < level.packed && words.at(-1)]
+      : id.startsWith("replicasets/")
+        ? []
+        : words
     for (const word of needed)
       if (word && textWidth(word, 13, "bold") <= wordWidthMax && !textsOf(box).some((text) => text.includes(word)))
         faults.push(`${id} breaks or drops "${word}"`)
@@ -98,7 +108,7 @@ function subjectsOf({ kernel }: HeadlessCluster, display: Display): Readonly<Rec
   const nodes = new Map(objects.nodeViews().map((node) => [node.name, node]))
   const appearances = appearancesOf(t, graph)
   const detail = viewPodDetail(objects, undefined, hidden, {})
-  const common = { appearances, requests: noRequests }
+  const common = { appearances, requests: noRequests, named: [] }
   return {
     cluster: clusterSubject({ ...common, hosts, nodes, graph, etcd }),
     application: applicationSubject({ ...common, graph: shownGraph(graph, display.parts), isSampled: false }),
@@ -227,7 +237,7 @@ function factsOf(nodeCount: number, workloads: readonly Workload[]): ClusterFact
   }
   const node = (name: string) => ({ name, host: name, status: "ready", taints: [] }) as unknown as NodeView
   const nodes = new Map(names.map((name) => [name, node(name)]))
-  return { hosts, nodes, graph, appearances: appearancesOf(t, graph), etcd: undefined, requests: noRequests }
+  return { hosts, nodes, graph, appearances: appearancesOf(t, graph), etcd: undefined, requests: noRequests, named: [] }
 }
 
 const anyWorkloads = fc.uniqueArray(
@@ -315,21 +325,97 @@ describe("a random cluster", () => {
 
 const web: Workload = { name: "web", pods: [0, 1, 2], isBroken: false, hasService: true }
 
-test.each([laptop, { width: 965, height: 313 }])(
-  "a Pod that is created and then scheduled moves nothing at %j",
-  (pane) => {
-    const viewport = { t, display: displayOf(), pane }
-    const start = layOut(clusterSubject(factsOf(3, [web])), undefined, viewport)
-    const pending = layOut(clusterSubject(factsOf(3, withPod([web], 9))), start, viewport)
-    const scheduled = layOut(clusterSubject(factsOf(3, withPod([web], 1))), pending, viewport)
-    expect(start.fits).toBe(true)
-    expect([...movedCards(start, pending), ...movedCards(start, scheduled)]).toEqual([])
-  },
-)
+test.each([laptop, aboveTerminal])("a Pod that is created and then scheduled moves nothing at %j", (pane) => {
+  const viewport = { t, display: displayOf(), pane }
+  const start = layOut(clusterSubject(factsOf(3, [web])), undefined, viewport)
+  const pending = layOut(clusterSubject(factsOf(3, withPod([web], 9))), start, viewport)
+  const scheduled = layOut(clusterSubject(factsOf(3, withPod([web], 1))), pending, viewport)
+  expect(start.fits).toBe(true)
+  expect([...movedCards(start, pending), ...movedCards(start, scheduled)]).toEqual([])
+})
 
-test("two Services without endpoints keep readable cards beside a lesson and the editor", () => {
+const nodesOnly = displayOf({ show: ["nodes"] })
+
+test("a small cluster grows with its pane", () => {
+  const zoomIn = (pane: Size): number =>
+    layOut(clusterSubject(factsOf(3, [web])), undefined, { t, display: nodesOnly, pane }).zoom
+  expect([besideSite, laptop, desktop].map(zoomIn)).toEqual([1, 1.15, 1.5])
+})
+
+test.each(Object.entries(panes))("three nodes stand in one row or one column at %s", (_, pane) => {
+  const { rects, fits } = layOut(clusterSubject(factsOf(3, [web])), undefined, { t, display: nodesOnly, pane })
+  expect([1, 3]).toContain(new Set(["node-1", "node-2", "node-3"].map((name) => rects.get(name)?.x)).size)
+  expect(fits).toBe(true)
+})
+
+function withObjects(facts: ClusterFacts, change: (object: GraphObject) => GraphObject): ClusterFacts {
+  const graph = { ...facts.graph, objects: facts.graph.objects.map(change) }
+  return { ...facts, graph, appearances: appearancesOf(t, graph) }
+}
+
+describe("five Deployments, five Services and a dead node above the terminal", () => {
+  const names = ["frontend", "catalog", "checkout", "cache", "postgres"]
+  const problem = { say: "evictionDue", about: { time: "12:07:40" } } as const
+  const facts = withObjects(
+    factsOf(
+      3,
+      names.map((name) => ({ ...web, name })),
+    ),
+    (object) => (object.pod?.node === "node-2" ? { ...object, look: "unknown", problem } : object),
+  )
+  const hosts = facts.hosts.map((host): HostView => (host.name === "node-2" ? { ...host, condition: "down" } : host))
+  const subject = clusterSubject({ ...facts, hosts, named: ["services/default/cache"] })
+  const layout = layOut(subject, undefined, { t, display: displayOf(), pane: aboveTerminal })
+
+  test("fit with detail to spare, and the fault is stated once", () => {
+    expect([layout.fits, faultsOf(layout)]).toEqual([true, []])
+    expect(layout.level).toBeLessThan(level.packed)
+    expect(layout.boxes.flatMap(textsOf).filter((text) => text.includes("12:07:40"))).toHaveLength(1)
+  })
+
+  test("each Service shares a letter with its Pods, and only a named one keeps its wires", () => {
+    const lettersOf = (name: string): string =>
+      layout.boxes
+        .filter(({ id }) => id.includes(name))
+        .flatMap(spansOf)
+        .map((span) => (span.type === "tag" ? span.text : ""))
+        .join("")
+    expect(names.map(lettersOf)).toEqual(["AAAA", "BBBB", "CCCC", "DDDD", "EEEE"])
+    const wired = layout.wires.filter(({ isOnDemand }) => !isOnDemand).map(({ from }) => from)
+    expect(new Set(wired)).toEqual(new Set(["services/default/cache"]))
+  })
+})
+
+test("a removed machine keeps its place while it has Pods or a step names it", () => {
+  const viewport = { t, display: nodesOnly, pane: laptop }
+  const before = layOut(clusterSubject(factsOf(3, [web])), undefined, viewport)
+  const afterRemoval = (pods: readonly number[], named: readonly string[]): Layout => {
+    const facts = factsOf(3, [{ ...web, pods }])
+    const hosts = facts.hosts.filter(({ name }) => name !== "node-2")
+    return layOut(
+      clusterSubject({ ...facts, hosts, named, graph: { ...facts.graph, removedMachines: ["node-2"] } }),
+      before,
+      viewport,
+    )
+  }
+  expect(movedCards(before, afterRemoval([0, 1, 2], []))).toEqual([])
+  expect(afterRemoval([0, 0, 2], ["node-2"]).rects.get("node-2")).toEqual(before.rects.get("node-2"))
+  expect(afterRemoval([0, 0, 2], []).rects.has("node-2")).toBe(false)
+})
+
+test("the camera shows all that a step names, or else the first of them", () => {
+  const offsetFor = (...tops: readonly number[]): number =>
+    revealingAll(
+      { x: 0, y: 0, zoom: 1 },
+      tops.map((y) => ({ x: 0, y, width: 100, height: 40 })),
+      { width: 500, height: 300 },
+    ).y
+  expect([offsetFor(400, 600), offsetFor(400, 900)]).toEqual([-348, -392])
+})
+
+test("two Services without endpoints keep readable cards beside the site", () => {
   const workloads = [web, { ...web, name: "cart", pods: [] }, { ...web, name: "db", pods: [] }]
-  const pane = { width: 645, height: 313 }
+  const pane = { width: 590, height: 370 }
   const layout = layOut(clusterSubject(factsOf(3, workloads)), undefined, { t, display: displayOf(), pane })
   const services = layout.boxes.filter(({ id }) => id.startsWith("services/"))
   expect(services).toHaveLength(3)
@@ -353,7 +439,7 @@ test.each([
 test("the overview keeps its nodes readable when broken Services overflow the pane", () => {
   const broken = Array.from({ length: 9 }, (_, i) => ({ ...web, name: `broken-${i}`, pods: [], isBroken: true }))
   const facts = { ...factsOf(3, broken), overview: { perNode: 100, unscheduled: 0 } }
-  const pane = { width: 645, height: 313 }
+  const pane = { width: 590, height: 370 }
   const layout = layOut(clusterSubject(facts), undefined, { t, display: displayOf(), pane })
   expect(gridOf(layout, "node-1")?.cell).toBeGreaterThanOrEqual(7)
   expect(layout.boxes.flatMap(textsOf)).toContain("node-1")
@@ -367,7 +453,7 @@ test("cards out of view are listed from below the pane, and then from the top", 
 
 test("a button and a callout cover no card and stay in the pane", () => {
   const layout = layOut(clusterSubject(factsOf(3, [web])), undefined, { t, display: displayOf(), pane: laptop })
-  const { obstacles } = geometryOf(layout)
+  const geometry = geometryOf(layout)
   const bounds = { x: 0, y: 0, ...laptop }
   const target = layout.rects.get("pods/default/web-5d7f8c9b4f-x2k12") ?? bounds
   const notes = placeNotes(
@@ -375,10 +461,10 @@ test("a button and a callout cover no card and stay in the pane", () => {
       { type: "action", text: "Delete Pod", target },
       { type: "callout", text: "One of three replicas", target },
     ],
-    obstacles,
+    geometry,
     bounds,
   )
   expect(notes).toHaveLength(2)
   for (const { rect } of notes)
-    expect([contains(bounds, rect), obstacles.some((card) => overlaps(card, rect))]).toEqual([true, false])
+    expect([contains(bounds, rect), geometry.obstacles.some((card) => overlaps(card, rect))]).toEqual([true, false])
 })

@@ -2,7 +2,7 @@
 import type { Look } from "../../../worker/protocol/diagram.ts"
 import type { Seen } from "../../../worker/protocol/knowledge.ts"
 
-/** "name" is bold, "label" and "problem" are medium, and the others are regular. */
+/** "name" is bold, "label" and "problem" are medium, and the others are regular. Names and labels are not translated. */
 export type Tone = "name" | "label" | "plain" | "muted" | "problem"
 
 export type IconName =
@@ -46,7 +46,17 @@ export interface BadgeSpan {
   readonly icon?: IconName | undefined
 }
 
+/** A Service's letter, on its own card and on those of the Pods that it selects. */
+export interface TagSpan {
+  readonly type: "tag"
+  readonly text: string
+  readonly colour: string | undefined
+  /** False on a Pod that is not a ready endpoint. */
+  readonly isActive: boolean
+}
+
 export type Span =
+  | TagSpan
   | TextSpan
   | BadgeSpan
   | {

@@ -17,11 +17,30 @@ export interface Density {
 
 export const level = { spacious: 0, snug: 1, tight: 2, dense: 3, packed: 4 } as const
 
-/** A view drops detail in these steps until it fits its pane. Text is never smaller than 11 px. */
+/** No text on a card is smaller, so a card needs no other size when a lesson names it. */
+export const textSizeMin = 13
+
+/** A view drops detail in these steps until it fits its pane. */
 export const densities: readonly [Density, ...Density[]] = [
-  { level: level.spacious, margin: 16, gap: 16, cardGap: 6, padX: 11, padY: 7, body: 13, small: 12 },
-  { level: level.snug, margin: 10, gap: 10, cardGap: 4, padX: 9, padY: 5, body: 13, small: 12 },
-  { level: level.tight, margin: 6, gap: 6, cardGap: 3, padX: 7, padY: 3, body: 12, small: 11 },
-  { level: level.dense, margin: 6, gap: 4, cardGap: 2, padX: 6, padY: 2, body: 11, small: 11 },
-  { level: level.packed, margin: 4, gap: 4, cardGap: 4, padX: 5, padY: 2, body: 11, small: 11 },
+  { level: level.spacious, margin: 16, gap: 16, cardGap: 8, padX: 11, padY: 8, body: 14, small: textSizeMin },
+  { level: level.snug, margin: 12, gap: 12, cardGap: 6, padX: 9, padY: 5, body: 13, small: textSizeMin },
+  { level: level.tight, margin: 12, gap: 10, cardGap: 5, padX: 8, padY: 4, body: 13, small: textSizeMin },
+  { level: level.dense, margin: 10, gap: 8, cardGap: 4, padX: 7, padY: 3, body: 13, small: textSizeMin },
+  { level: level.packed, margin: 8, gap: 8, cardGap: 4, padX: 5, padY: 3, body: 13, small: textSizeMin },
+]
+
+/** A level of detail, and how much the whole view is enlarged. */
+export interface Scale {
+  readonly level: number
+  readonly zoom: number
+}
+
+/** From the most generous to the most compact. A view takes the first at which it fits. */
+export const scales: readonly Scale[] = [
+  { level: level.spacious, zoom: 1.5 },
+  { level: level.spacious, zoom: 1.3 },
+  { level: level.spacious, zoom: 1.15 },
+  { level: level.snug, zoom: 1.3 },
+  { level: level.snug, zoom: 1.15 },
+  ...densities.map((density) => ({ level: density.level, zoom: 1 })),
 ]

@@ -1,7 +1,7 @@
 import type { Text } from "../../../messages/format.ts"
 import type { Display } from "../direction.ts"
 import type { Rect, Size } from "../rect.ts"
-import { densities, level } from "./density.ts"
+import { densities, level, scales, type Scale } from "./density.ts"
 import { groupId, Sheet, type Box, type Memory } from "./sheet.ts"
 import type { Wire } from "./wire.ts"
 
@@ -20,13 +20,14 @@ export interface Subject {
   readonly key?: string
   /** The most detail that the view has, if not all. */
   readonly firstLevel?: number
+  /** The view is enlarged only while it keeps this width. Without one, it never is. */
+  readonly comfortableWidth?: number | undefined
 }
 
-export interface Layout extends Drawing {
+export interface Layout extends Drawing, Scale {
   /** Groups come before their cards. */
   readonly boxes: readonly Box[]
   readonly rects: ReadonlyMap<string, Rect>
-  readonly level: number
   readonly fits: boolean
   readonly memory: Memory
   readonly key: string
@@ -40,10 +41,11 @@ export interface Viewport {
   readonly display: Display
 }
 
-/** A phone that must pan anyway keeps its cards wide. */
-const phoneWidth = 480
 /** How much height a view that the user must pan may spend on keeping its cards in place. */
 const wasteMax = 60
+/** A pane that grows by more than this, as when the terminal closes, is laid out anew. */
+const growthMax = 60
+const mostCompact: Scale = { level: level.packed, zoom: 1 }
 const noMemory: Memory = new Map()
 
 /**
@@ -52,45 +54,53 @@ const noMemory: Memory = new Map()
  */
 export function layOut(subject: Subject, previous: Layout | undefined, viewport: Viewport): Layout {
   const { pane, display } = viewport
-  const { load, firstLevel = level.spacious } = subject
+  const { load, firstLevel = level.spacious, comfortableWidth = Infinity } = subject
   const key = [subject.key, pane.width, display.parts, display.facts].join(" ")
-  const attempt = (index: number, memory: Memory, reserve: number): Layout => {
-    const sheet = new Sheet({ ...viewport, density: densities[index] ?? densities[0], previous: memory, reserve })
+  const attempt = ({ level: detail, zoom }: Scale, memory: Memory, reserve: number): Layout => {
+    const room = { width: Math.floor(pane.width / zoom), height: Math.floor(pane.height / zoom) }
+    const density = densities[detail] ?? densities[0]
+    const sheet = new Sheet({ ...viewport, pane: room, density, previous: memory, reserve })
     const drawing = subject.draw(sheet)
     return {
       ...drawing,
       boxes: inReadingOrder(sheet.boxes),
       rects: sheet.rects,
-      level: index,
-      fits: drawing.height <= pane.height,
+      level: detail,
+      zoom,
+      fits: drawing.height <= room.height,
       memory: sheet.memory,
       key,
       load,
       paneHeight: pane.height,
     }
   }
-  const firstThatFits = (from: number, to: number, reserve: number): Layout | undefined => {
-    for (let index = from; index <= to; index++) {
-      const layout = attempt(index, noMemory, reserve)
+  const firstThatFits = (candidates: readonly Scale[], reserve: number): Layout | undefined => {
+    for (const scale of candidates) {
+      // At the two most compact levels, a free place is not worth the detail that it costs.
+      const layout = attempt(scale, noMemory, scale.level >= level.dense ? reserve - 1 : reserve)
       if (layout.fits) return layout
     }
     return undefined
   }
-  const fresh = (from: number): Layout | undefined =>
-    firstThatFits(from, level.packed, 1) ?? firstThatFits(from, level.packed, 0)
-  const overflowing = (): Layout => attempt(pane.width < phoneWidth ? level.dense : level.packed, noMemory, 0)
+  const usable = scales.filter(
+    (each) => each.level >= firstLevel && (each.zoom === 1 || pane.width / each.zoom >= comfortableWidth),
+  )
+  const fresh = (from = 0): Layout | undefined => firstThatFits(usable.slice(from), 1)
+  const overflowing = (): Layout => attempt(mostCompact, noMemory, 0)
 
-  if (previous?.key !== key) return fresh(firstLevel) ?? overflowing()
+  const current = usable.findIndex((each) => each.level === previous?.level && each.zoom === previous.zoom)
+  if (previous?.key !== key || current < 0 || pane.height > previous.paneHeight + growthMax)
+    return fresh() ?? overflowing()
   const hasMoreSpace = load < previous.load || pane.height > previous.paneHeight
   // Detail returns only with room to spare, so that the view does not flip while one Pod replaces another.
-  const roomier = hasMoreSpace ? firstThatFits(firstLevel, previous.level - 1, 2) : undefined
+  const roomier = hasMoreSpace ? firstThatFits(usable.slice(0, current), 2) : undefined
   if (roomier) return roomier
-  const unchanged = attempt(previous.level, previous.memory, 0)
+  const unchanged = attempt(previous, previous.memory, 0)
   if (unchanged.fits) return unchanged
-  if (previous.fits) return fresh(previous.level) ?? overflowing()
+  if (previous.fits) return fresh(current) ?? overflowing()
   // The places that were kept free may be all that makes the view too high.
   const compact = overflowing()
-  if (compact.fits || hasMoreSpace) return fresh(firstLevel) ?? compact
+  if (compact.fits || hasMoreSpace) return fresh() ?? compact
   return compact.height < unchanged.height - wasteMax ? compact : unchanged
 }
 

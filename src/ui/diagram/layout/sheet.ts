@@ -1,10 +1,10 @@
 import type { Text } from "../../../messages/format.ts"
-import type { DiagramPart } from "../../../world/scenarios/direction.ts"
+import { diagramParts, type DiagramPart } from "../../../world/scenarios/direction.ts"
 import type { Display } from "../direction.ts"
 import type { Rect, Size } from "../rect.ts"
 import type { Card } from "./content.ts"
 import type { Density } from "./density.ts"
-import { phraseGap, rowWidth, spanWidth, typeset, type Line } from "./typeset.ts"
+import { lineHeightOf, phraseGap, rowWidth, spanWidth, typeset, type Line } from "./typeset.ts"
 
 export interface Padding {
   readonly left: number
@@ -70,6 +70,16 @@ export class Sheet {
     return this.display.parts.includes(part)
   }
 
+  /** Whether a lesson or the user has picked this part, rather than showing everything. */
+  isPicked(part: DiagramPart): boolean {
+    return this.shows(part) && this.display.parts.length < diagramParts.length
+  }
+
+  /** Whether to draw a detail of this part. Unless the part was picked, it is dropped after `lastLevel`. */
+  showsDetail(part: DiagramPart, lastLevel: number): boolean {
+    return this.isPicked(part) || (this.shows(part) && this.density.level <= lastLevel)
+  }
+
   recall(name: string): number | undefined {
     return this.#previous.get(name)
   }
@@ -106,6 +116,11 @@ export class Sheet {
   /** The width at which no row wraps. */
   naturalWidth(card: Card): number {
     return this.insetOf(card) + Math.max(0, ...card.rows.map(rowWidth))
+  }
+
+  /** The height of a card with one line of text. */
+  get oneLineHeight(): number {
+    return 2 * this.density.padY + lineHeightOf(this.density.body)
   }
 
   heightOf(card: Card, width: number): number {

@@ -1,6 +1,7 @@
 // Breaks a card's rows into lines. The page draws exactly these lines, so a card's height is known without measuring.
 import { unreachable } from "../../../core/base/assert.ts"
 import type { BadgeSpan, Phrase, Row, Span, TextSpan } from "./content.ts"
+import { textSizeMin } from "./density.ts"
 import { textWidth } from "./text-width.ts"
 
 export interface Line {
@@ -12,7 +13,6 @@ export interface Line {
 
 export const spanGap = 4
 export const phraseGap = 6
-const badgeSize = 11
 export const statusSize = 12
 /** A longer text, such as a runtime's error, ends in an ellipsis. A name may take more lines. */
 const linesMaxOf = (spans: readonly Span[]): number =>
@@ -27,10 +27,12 @@ export function spanWidth(span: Span): number {
       )
     case "badge":
       return (
-        textWidth(span.text, badgeSize, span.tone === "new" || span.tone === "fault" ? "bold" : "regular") +
+        textWidth(span.text, textSizeMin, span.tone === "new" || span.tone === "fault" ? "bold" : "regular") +
         (span.tone === "flag" ? 10 : 8) +
         (span.icon ? statusSize + spanGap : 0)
       )
+    case "tag":
+      return 8 + 8 * span.text.length
     case "icon":
     case "ring":
       return span.size
@@ -51,13 +53,13 @@ export function spanWidth(span: Span): number {
   }
 }
 
-const lineHeightOf = (size: number): number => (size <= 11 ? 14 : size === 12 ? 16 : size <= 14 ? 18 : 24)
+export const lineHeightOf = (size: number): number => 2 * Math.round(size * 0.7)
 
 function spanHeight(span: Span): number {
   if (span.type === "text" || span.type === "heartbeat") return lineHeightOf(span.size)
   if (span.type === "icon" || span.type === "ring") return span.size
-  if (span.type === "log-entry") return 22
-  return span.type === "badge" && (span.tone === "flag" || span.tone === "fault") ? 18 : 14
+  if (span.type === "log-entry") return 24
+  return span.type === "badge" && (span.tone === "flag" || span.tone === "fault") ? 22 : lineHeightOf(textSizeMin)
 }
 
 const sum = (widths: readonly number[], gap: number): number =>

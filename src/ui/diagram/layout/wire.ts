@@ -12,10 +12,13 @@ export interface Wire {
   readonly state: GraphEdge["state"]
   readonly colour?: string | undefined
   readonly label?: string | undefined
+  /** One of too many to follow by eye. It is drawn only while one of its ends is in focus. */
+  readonly isOnDemand?: boolean
   /** Whether requests went this way in the last seconds. */
   readonly requests?: "succeeding" | "failing" | undefined
 }
 
+export const labelSize = 12
 const cornerRadius = 6
 
 /** The ends of a wire between the facing sides of two boxes; level where the boxes overlap enough, unless it is one of a fan. */

@@ -76,11 +76,12 @@ function Heading({ peer, scope }: { readonly peer: Peer; readonly scope: "row" |
     <th scope={scope}>
       <button
         type="button"
+        translate="no"
         className="min-h-6 text-left font-medium hover:underline"
         onClick={() => setSelection(peer.key)}
       >
         {peer.name}
-        <span className="block text-tiny font-normal text-muted">{peer.namespace || t("views>network>outside")}</span>
+        <span className="block text-small font-normal text-muted">{peer.namespace || t("views>network>outside")}</span>
       </button>
     </th>
   )
@@ -102,12 +103,13 @@ function Cell({ reach: { verdict, ports, isolatedBy } }: { readonly reach: Reach
 function Policies({ isolation: { direction, namespace, policies } }: { readonly isolation: Isolation }) {
   const t = useText()
   return (
-    <span className="flex flex-wrap items-center gap-x-1.5 text-tiny text-muted">
+    <span className="flex flex-wrap items-center gap-x-1.5 text-small text-muted">
       {t(`views>network>${direction}`)}
       {policies.map((name) => (
         <button
           key={name}
           type="button"
+          translate="no"
           className="min-h-6 text-left text-accent hover:underline"
           onClick={() => setSelection(`networkpolicies/${namespace}/${name}`)}
         >
@@ -135,11 +137,11 @@ function Drops({ drops }: { readonly drops: readonly DropView[] }) {
         {drops.map((drop) => (
           <tr key={`${drop.node} ${drop.from} ${drop.to} ${drop.port}`}>
             <td>{clockText(epoch, drop.at)}</td>
-            <td>{drop.from}</td>
-            <td>
+            <td translate="no">{drop.from}</td>
+            <td translate="no">
               {drop.to}, {drop.port}
             </td>
-            <td>{drop.node}</td>
+            <td translate="no">{drop.node}</td>
             <td>
               <Policies isolation={drop} />
             </td>

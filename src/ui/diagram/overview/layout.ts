@@ -1,6 +1,6 @@
 // The lowest level of detail of the Cluster view: each node is a tile, and each Pod a square that is drawn on a canvas.
 import { isHealthy, machineMarks } from "../cards/machine-cards.ts"
-import { nodeFooter, nodeHeading, type Worker } from "../cards/node-cards.ts"
+import { nodeFooter, nodeHeading, oneLineWidthMin, type Worker } from "../cards/node-cards.ts"
 import type { ClusterFacts } from "../cluster/facts.ts"
 import { workersOf } from "../cluster/node-grid.ts"
 import type { Area } from "../layout/arrange.ts"
@@ -24,7 +24,7 @@ export function gridOf({ rects, memory }: Layout, owner: string): Grid | undefin
 const headingsMax = 60
 /** The part of the pane's height that the tiles may take even if the view then overflows. */
 const paneShareMin = 0.25
-const headingWidthMin = 128
+const headingWidthMin = 140
 const namedCells = [20, 16, 14, 12, 10, 8, 7]
 const bareCells = [14, 12, 10, 8, 7, 6, 5, 4, 3, 2]
 /** The height of the bar that shows the status of a node without a heading. */
@@ -48,7 +48,7 @@ function tilingOf(count: number, pods: number, areaWidth: number, cell: number, 
   const columnsMax = Math.max(1, Math.min(count, Math.floor((areaWidth + gap) / (widthMin + gap))))
   const tilings = Array.from({ length: columnsMax }, (_, i): Tiling => {
     const width = Math.floor((areaWidth + gap) / (i + 1) - gap)
-    const head = isNamed ? (width - 2 * padding >= 190 ? 27 : 37) : barHeightOf(cell)
+    const head = isNamed ? (width - 2 * padding >= oneLineWidthMin ? 27 : 42) : barHeightOf(cell)
     const rows = Math.ceil(pods / Math.floor((width - 2 * padding) / cell))
     return { cell, columns: i + 1, width, height: head + rows * cell + 2 * padding, head, padding, gap }
   })
@@ -107,7 +107,7 @@ export function placeTiles(sheet: Sheet, facts: ClusterFacts, area: Rect): numbe
 function placeNamedTile(sheet: Sheet, worker: Worker, rect: Rect, grid: Rect): void {
   const { host, node } = worker
   sheet.place(nodeHeading(sheet, worker, grid.width), { ...grid, y: rect.y + 4, height: 0 }, host.name)
-  const footer = nodeFooter(sheet, worker, grid.width)
+  const footer = nodeFooter(sheet, worker)
   const y = rect.y + rect.height - 3 - sheet.heightOf(footer, grid.width)
   if (y >= grid.y + grid.height && footer.rows.flat().length > 0)
     sheet.place(footer, { ...grid, y, height: 0 }, host.name)
@@ -116,14 +116,18 @@ function placeNamedTile(sheet: Sheet, worker: Worker, rect: Rect, grid: Rect): v
 }
 
 const trayHeight = 24
-const trayTitleWidth = 160
+const trayTitleWidth = 190
 
 /** The number of unscheduled Pods, and squares for as many as fit. Returns the height, which is 0 if there are none. */
 export function placeOverviewTray(sheet: Sheet, count: number, area: Area): number {
   if (count === 0) return 0
   const description = sheet.t("tray>title", { count })
   const title = { x: area.x + 6, y: area.y, width: trayTitleWidth - 8, height: trayHeight }
-  sheet.place({ id: "tray-title", frame: "none", rows: [row(phrase(text(description, "muted", 11)))] }, title, "tray")
+  sheet.place(
+    { id: "tray-title", frame: "none", rows: [row(phrase(text(description, "muted", sheet.density.small)))] },
+    title,
+    "tray",
+  )
   sheet.remember(cellName(unscheduledId), 10)
   const grid = { x: area.x + trayTitleWidth, y: area.y + 2, width: area.width - trayTitleWidth - 4, height: 20 }
   sheet.rects.set(gridId(unscheduledId), grid)

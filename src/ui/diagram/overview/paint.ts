@@ -23,14 +23,14 @@ export interface Painting extends Pick<World, "hosts" | "nodes"> {
 /** From this many screen pixels, a square shows the shape of its status. */
 const shapePixelsMin = 8.5
 /** From this many screen pixels, a cell also holds the Pod's suffix. */
-const namePixelsMin = 38
-const letterPixels = 6.65
+const namePixelsMin = 40
+const letterPixels = 7.25
 const dimmedAlpha = 0.22
 
 /** Paints the visible Pods, and the nodes that have no card. The context is in the diagram's coordinates. */
 export function paintOverview(context: CanvasRenderingContext2D, painting: Painting): void {
   const { layout, palette, visible, zoom, isBright } = painting
-  context.font = `${11 / zoom}px 'JetBrains Mono Variable', ui-monospace, monospace`
+  context.font = `${12 / zoom}px 'JetBrains Mono Variable', ui-monospace, monospace`
   context.textAlign = "center"
   context.textBaseline = "middle"
   paintTiles(context, painting)
@@ -79,7 +79,7 @@ function paintTiles(
     const look = isFaulty ? "failed" : (nodes.get(id)?.status ?? "starting")
     context.fillStyle = look === "ready" ? palette.line : palette.status[look]
     context.fillRect(rect.x, rect.y, rect.width, barHeight)
-    if (barHeight * zoom < 12 || rect.width * zoom < id.length * letterPixels) continue
+    if (barHeight * zoom < 13 || rect.width * zoom < id.length * letterPixels) continue
     context.fillStyle = look === "ready" ? palette.text : palette.canvas
     context.fillText(id, rect.x + rect.width / 2, rect.y + barHeight / 2)
   }

@@ -39,9 +39,9 @@ export function PodTip({ layout }: { readonly layout: Layout }) {
           {pod.restarts > 0 && ` · ${t("pod>restarts", { count: pod.restarts })}`}
         </span>
       </span>
-      <span className="text-tiny text-muted">{facts.join(" · ")}</span>
+      <span className="text-small text-muted">{facts.join(" · ")}</span>
       {pod.standIn && (
-        <span className="text-tiny text-muted">
+        <span className="text-small text-muted">
           {t("pod>standInOf", { image: pod.standIns?.at(-1)?.image ?? pod.image })}
         </span>
       )}

@@ -17,7 +17,7 @@ interface Labelling {
 
 const lettersMax = 44
 const labelsMax = 6
-const height = 15
+const height = 18
 
 /** Labels messages. A label stands still in a free place near its lane, with a line to the moving message. */
 export class LabelPainter {
@@ -31,7 +31,7 @@ export class LabelPainter {
   }
 
   paint(context: CanvasRenderingContext2D, { hops, now, lanes, palette, visible, textOf }: Labelling): void {
-    context.font = "11px 'JetBrains Mono Variable', ui-monospace, monospace"
+    context.font = "12px 'JetBrains Mono Variable', ui-monospace, monospace"
     context.textBaseline = "middle"
     context.textAlign = "left"
     const before = JSON.stringify(visible) === this.#visible ? this.#places : new Map<string, Rect | null>()

@@ -10,8 +10,8 @@ export const containerId = (name: string): string => `container:${name}`
 export const mountId = (container: string, index: number): string => `mount:${container}:${index}`
 export const volumeId = (id: string): string => `volume:${id}`
 
-/** The network namespace that the containers share. */
-export function networkCard(sheet: Sheet, { object }: PodDetail, services: readonly string[]): Card {
+/** The network namespace that the containers share: a column beside them, or a strip above them. */
+export function networkCard(sheet: Sheet, { object }: PodDetail, services: readonly string[], isStrip: boolean): Card {
   const { t, density } = sheet
   const ip = object.pod?.ip || t("views>pod>noIp")
   const selectedBy = services.length > 0 ? t("views>pod>services", { services: services.join(", ") }) : ""
@@ -19,16 +19,28 @@ export function networkCard(sheet: Sheet, { object }: PodDetail, services: reado
     id: networkId,
     frame: "card",
     marks: ["tint"],
-    isCentred: true,
+    isCentred: !isStrip,
     selects: object.key,
     description: sentences(`${t("views>pod>ip")} ${ip}`, t("views>pod>shared"), selectedBy),
-    rows: [
-      row(phrase(icon("network", 20, "identity"))),
-      detailRow(sheet, t("views>pod>ip")),
-      row(phrase(text(ip, "name", density.body))),
-      detailRow(sheet, t("views>pod>shared")),
-      detailRow(sheet, selectedBy, "label"),
-    ],
+    rows: isStrip
+      ? [
+          row(
+            phrase(
+              icon("network", 16, "identity"),
+              text(t("views>pod>ip"), "muted", density.small),
+              text(ip, "name", density.body),
+            ),
+            ...detailRow(sheet, t("views>pod>shared")),
+            ...detailRow(sheet, selectedBy, "label"),
+          ),
+        ]
+      : [
+          row(phrase(icon("network", 20, "identity"))),
+          detailRow(sheet, t("views>pod>ip")),
+          row(phrase(text(ip, "name", density.body))),
+          detailRow(sheet, t("views>pod>shared")),
+          detailRow(sheet, selectedBy, "label"),
+        ],
   }
 }
 

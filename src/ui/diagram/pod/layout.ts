@@ -26,9 +26,10 @@ export const chooserId = "chooser"
 const chooser = { width: 190, height: 26 }
 /** The place of the checkbox for the Linux layers. */
 export const linuxSwitchId = "linux-switch"
-const linuxSwitch = { width: 116, height: 18, besideFrom: 760 }
-const widthRange = { min: 620, max: 1100 }
-const columnGap = 56
+const linuxSwitch = { width: 104, height: chooser.height }
+const widthMax = 1100
+/** In a narrower pane, the network is a strip above the containers, and the controls go below the Pod. */
+const wideFrom = 720
 /** Inside the Pod's frame, by level of detail. */
 const paddings = [18, 14, 10, 8, 8]
 
@@ -38,12 +39,16 @@ export function podSubject(facts: PodFacts): Subject {
   const problems = [object, ...containers].filter(({ problem }) => problem).length
   return {
     key: facts.showsLinux ? `${object.key} linux` : object.key,
+    comfortableWidth: 820,
     load: containers.length + problems,
     draw: (sheet) => drawPod(sheet, facts),
   }
 }
 
-function headingOf(sheet: Sheet, { detail: { object, owner, labels }, appearance }: PodFacts): Card {
+function headingOf(
+  sheet: Sheet,
+  { detail: { object, owner, labels, containers, volumes }, appearance }: PodFacts,
+): Card {
   const { t, density } = sheet
   const isTight = density.level >= level.tight
   const facts = present(
@@ -63,71 +68,71 @@ function headingOf(sheet: Sheet, { detail: { object, owner, labels }, appearance
         statusOf(sheet, object.look, factText(t, object.status)),
       ),
       detailRow(sheet, facts.join(" · ")),
-      problemRow(sheet, factText(t, object.problem)),
+      [...containers, ...volumes].some(({ problem }) => problem) ? [] : problemRow(sheet, factText(t, object.problem)),
     ],
   }
 }
 
 function drawPod(sheet: Sheet, facts: PodFacts): Drawing {
-  const { t, density, pane } = sheet
-  const { detail, services, appearance } = facts
+  const { density, pane } = sheet
+  const { margin, gap } = density
+  const { detail, appearance, showsLinux } = facts
   const { key } = detail.object
   const colour = appearance?.colour ?? "var(--identity-0)"
-  const width = Math.min(widthRange.max, Math.max(widthRange.min, pane.width))
-  const inset = density.margin + (paddings[density.level] ?? 0)
-  const inner = { x: inset, y: inset, width: width - 2 * inset }
-  sheet.rects.set(chooserId, { x: width - inset - chooser.width, y: inset, ...chooser })
-  const heading = { ...headingOf(sheet, facts), colour }
-  const isBeside = width >= linuxSwitch.besideFrom
-  const controlsWidth = chooser.width + (isBeside ? linuxSwitch.width : 0)
-  const switchTop = isBeside ? (chooser.height - linuxSwitch.height) / 2 : chooser.height
-  const switchSize = { width: linuxSwitch.width, height: linuxSwitch.height }
-  sheet.rects.set(linuxSwitchId, { x: width - inset - controlsWidth, y: inset + switchTop, ...switchSize })
-  const headingHeight = sheet.place(heading, { ...inner, width: inner.width - controlsWidth - 8 }, key).height
-  const top = inset + sheet.hold("heading", Math.max(headingHeight, switchTop + linuxSwitch.height)) + density.gap
-  const { margin } = density
-  const frameTo = (bottom: number): unknown =>
-    sheet.group(
-      key,
-      { x: margin, y: margin, width: width - 2 * margin, height: bottom - 2 * margin },
-      { frame: "pod", colour },
-    )
-  if (facts.showsLinux) {
-    const bottom = top + drawProcesses(sheet, detail, { ...inner, y: top }) + inset
-    frameTo(bottom)
-    const below = { x: margin, y: bottom + density.gap, width: width - 2 * margin }
-    return { width, height: below.y + drawNodeLayers(sheet, detail, below) + margin, wires: [] }
-  }
+  const width = Math.min(widthMax, pane.width)
+  const isWide = width >= wideFrom
+  const padding = paddings[density.level] ?? 0
+  const outer = { x: margin, y: margin, width: width - 2 * margin }
+  const inner = { x: margin + padding, y: margin + padding, width: outer.width - 2 * padding }
+  const controlsWidth = linuxSwitch.width + chooser.width
+  const headingArea = { ...inner, width: inner.width - (isWide ? controlsWidth + 8 : 0) }
+  const heading = sheet.place({ ...headingOf(sheet, facts), colour }, headingArea, key)
+  const body = { ...inner, y: inner.y + sheet.hold("heading", heading.height) + gap }
+  let bottom =
+    body.y + (showsLinux ? drawProcesses(sheet, detail, body) : placeParts(sheet, facts, body, colour)) + padding
+  sheet.group(key, { ...outer, height: bottom - margin }, { frame: "pod", colour })
+  if (showsLinux) bottom += gap + drawNodeLayers(sheet, detail, { ...outer, y: bottom + gap })
 
-  const unit = (inner.width - 2 * columnGap) / 10.4
-  const [networkWidth, volumesWidth] = [Math.max(112, Math.floor(2 * unit)), Math.max(136, Math.floor(2.4 * unit))]
-  const containersWidth = inner.width - networkWidth - volumesWidth - 2 * columnGap
-  const network = { ...networkCard(sheet, detail, services), colour }
-  const noVolumes: Card = {
-    id: "no-volumes",
-    frame: "none",
-    isCentred: true,
-    rows: [detailRow(sheet, t("views>pod>noVolumes"))],
-  }
-  const volumes = detail.volumes.map((volume) => volumeCard(sheet, volume, key))
+  const controls = { x: inner.x + inner.width - controlsWidth, y: isWide ? inner.y : bottom + gap }
+  sheet.rects.set(linuxSwitchId, { ...controls, ...linuxSwitch })
+  sheet.rects.set(chooserId, { ...controls, x: controls.x + linuxSwitch.width, ...chooser })
+  const wires = wiresOf(sheet, detail, colour).filter(({ from }) => isWide || from !== networkId)
+  return { width, height: Math.max(bottom, controls.y + chooser.height) + margin, wires }
+}
+
+/** The network, the containers and the volumes. Returns the height. */
+function placeParts(sheet: Sheet, { detail, services }: PodFacts, area: Area, colour: string): number {
+  const { key } = detail.object
+  const isWide = sheet.pane.width >= wideFrom
+  const [gap, columnGap] = [Math.min(12, sheet.density.gap), isWide ? 56 : 20]
+  const network = { ...networkCard(sheet, detail, services, !isWide), colour }
+  const networkWidth = Math.floor(area.width * 0.18)
+  const volumesWidth = Math.max(124, Math.floor(area.width * 0.23))
+  const left = isWide ? networkWidth + columnGap : 0
+  const right = detail.volumes.length > 0 ? volumesWidth + columnGap : 0
   const columns = [
     {
       cards: detail.containers.map((container) => ({ ...containerCard(sheet, container, key), colour })),
-      x: inset + networkWidth + columnGap,
-      width: containersWidth,
+      x: area.x + left,
+      width: area.width - left - right,
     },
-    { cards: volumes.length > 0 ? volumes : [noVolumes], x: width - inset - volumesWidth, width: volumesWidth },
+    {
+      cards: detail.volumes.map((volume) => volumeCard(sheet, volume, key)),
+      x: area.x + area.width - volumesWidth,
+      width: volumesWidth,
+    },
   ]
-  const gap = Math.min(12, density.gap)
-  const heightOf = ({ cards, ...area }: Omit<Area, "y"> & { readonly cards: readonly Card[] }): number =>
-    sheet.measure((scratch) => column(scratch, cards, { ...area, y: 0 }, gap))
-  const height = sheet.hold("columns", Math.max(sheet.heightOf(network, networkWidth), ...columns.map(heightOf)))
-  sheet.place(network, { x: inset, y: top, width: networkWidth, height }, key)
-  for (const each of columns) column(sheet, each.cards, { ...each, y: top + (height - heightOf(each)) / 2 }, gap, key)
-
-  const bottom = top + height + inset
-  frameTo(bottom)
-  return { width, height: bottom, wires: wiresOf(sheet, detail, colour) }
+  const heightOf = ({ cards, ...rest }: Omit<Area, "y"> & { readonly cards: readonly Card[] }): number =>
+    sheet.measure((scratch) => column(scratch, cards, { ...rest, y: 0 }, gap))
+  const height = sheet.hold(
+    "columns",
+    Math.max(isWide ? sheet.heightOf(network, networkWidth) : 0, ...columns.map(heightOf)),
+  )
+  const networkRect = sheet.place(network, isWide ? { ...area, width: networkWidth, height } : area, key)
+  const above = isWide ? 0 : networkRect.height + gap
+  for (const each of columns)
+    column(sheet, each.cards, { ...each, y: area.y + above + (height - heightOf(each)) / 2 }, gap, key)
+  return above + height
 }
 
 function wiresOf({ rects }: Sheet, { containers, volumes }: PodDetail, colour: string): readonly Wire[] {

@@ -74,6 +74,7 @@ function Chooser({ rect, chosen, choices }: ChooserProps): ReactNode {
   return (
     <ViewportPortal>
       <select
+        translate="no"
         data-no-export
         aria-label={t("views>pod>choose")}
         value={chosen}

@@ -55,32 +55,34 @@ export const MessageRow = memo(function MessageRow({
         aria-current={isCurrent ? "time" : undefined}
 
         title={t("views>sequence>go")}
-        className={`relative flex h-7 w-full scroll-mt-14 rounded outline-offset-[-2px] hover:bg-text/5 ${isCurrent ? "bg-accent/10" : ""}`}
+        className={`relative flex h-8 w-full scroll-mt-14 rounded outline-offset-[-2px] hover:bg-text/5 ${isCurrent ? "bg-accent/10" : ""}`}
         onFocus={() => focus.setState({ tabStop: card })}
         onClick={() => seek(sentAt)}
       >
-        <span className="w-16 shrink-0 self-end pr-2 text-right text-tiny text-muted">+{time}</span>
+        <span className="w-16 shrink-0 self-end pr-2 text-right text-small text-muted">+{time}</span>
         <span className="sr-only">{t("views>sequence>message", { sender, receiver })}</span>
         <span className={`relative flex-1 ${Number.parseInt(label, 10) >= 400 ? "text-problem" : colour}`}>
           <svg aria-hidden="true" className="absolute inset-0 size-full" fill="currentColor">
             <line
               x1={percent(fromColumn)}
               x2={percent(toColumn)}
-              y1="22"
-              y2="22"
+              y1="25"
+              y2="25"
               stroke="currentColor"
               strokeWidth="1.25"
               strokeDasharray={dashes}
             />
-            <circle cx={percent(fromColumn)} cy="22" r="2.5" />
-            <svg x={percent(toColumn)} y="22" overflow="visible">
+            <circle cx={percent(fromColumn)} cy="25" r="2.5" />
+            <svg x={percent(toColumn)} y="25" overflow="visible">
               <path d={toColumn > fromColumn ? "M0 0l-8-4v8z" : "M0 0l8-4v8z"} />
             </svg>
           </svg>
           {/* The label starts at the arrow, or as far to the left of it as it needs to fit. */}
           <span className="absolute inset-x-0 top-1 flex">
             <span style={{ width: percent(Math.min(fromColumn, toColumn)) }} />
-            <span className="max-w-full shrink-0 truncate pl-2.5 text-small">{text}</span>
+            <span translate="no" className="max-w-full shrink-0 truncate pl-2.5 text-body">
+              {text}
+            </span>
           </span>
         </span>
       </button>

@@ -10,7 +10,7 @@ import { diagramView, useDiagramView } from "../../state/diagram-view.ts"
 import { MessageRow, messageId } from "./message-row.tsx"
 import { participantName, participantsOf } from "./participants.ts"
 
-const columnWidthMin = 68
+const columnWidthMin = 84
 const arrowSteps: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowLeft: -1, ArrowDown: 1, ArrowRight: 1 }
 
 /** The messages that one action caused, as a sequence diagram. */
@@ -95,8 +95,10 @@ function Lifelines({
           {participants.map((id) => (
             <div key={id} className="@container flex w-0 flex-1 px-0.5">
               <div className="diagram-card flex w-full flex-col justify-center bg-surface px-0! py-1! text-center">
-                <strong className="text-small font-semibold @max-[76px]:text-tiny">{participantName(t, id)}</strong>
-                <span className="truncate text-tiny text-muted">{id.split("/")[0]}</span>
+                <strong className="text-body font-semibold @max-[90px]:text-small">{participantName(t, id)}</strong>
+                <span translate="no" className="truncate text-small text-muted">
+                  {id.split("/")[0]}
+                </span>
               </div>
             </div>
           ))}

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { ObjectTracker } from "../object-changes.ts"
 import { describeObject } from "./graph.ts"
-import { containerProblem } from "./kinds/pod.ts"
+import { containerProblem, creationFault, schedulingFault } from "./faults.ts"
 import { ObjectIndex } from "./object-index.ts"
 
 function entry(kind: string, name: string, fields: JsonObject, metadata: JsonObject = {}): [string, JsonObject] {
@@ -65,13 +65,39 @@ const unpack = 'rpc error: code = NotFound desc = failed to pull and unpack imag
 const resolve = `${unpack}failed to resolve reference "docker.io/library/nginx:x": `
 
 test.each([
-  [`${resolve}docker.io/library/nginx:x: not found`, "not found"],
-  [`Back-off pulling image "nginx:x": ErrImagePull: ${resolve}pull access denied`, "pull access denied"],
-  [`${unpack}no match for platform in manifest: not found`, "no match for platform in manifest: not found"],
-])("a card reduces the pull error %s to its cause", (message, cause) => {
+  [`${resolve}docker.io/library/nginx:x: not found`, "imageNotFound"],
+  [`Back-off pulling image "nginx:x": ErrImagePull: ${resolve}pull access denied`, "pullDenied"],
+  [`${resolve}failed to do request: dial tcp 10.0.8.20:443: i/o timeout`, "registryUnreachable"],
+  [`${unpack}no match for platform in manifest: not found`, "pullFailed"],
+])("a card reduces the pull error %s to its cause", (message, say) => {
   const container = { name: "web", image: "nginx:x" }
-  const status = { ...container, imageID: "", ready: false, restartCount: 0, state: { waiting: { message } } }
-  expect(containerProblem(container, status)).toEqual({ say: "pullFailed", about: { image: "nginx:x", cause } })
+  const status = {
+    ...container,
+    imageID: "",
+    ready: false,
+    restartCount: 0,
+    state: { waiting: { reason: "ErrImagePull", message } },
+  }
+  expect(containerProblem(container, status)).toEqual({ say, about: { image: "nginx:x" } })
+})
+
+test("a card starts with the reason that ruled out most nodes", () => {
+  const message =
+    "0/4 nodes are available: 1 node(s) had untolerated taint(s), 3 Insufficient cpu. preemption: 0/4 nodes are available."
+  expect(schedulingFault(message)).toEqual({
+    say: "noNodeFits",
+    about: { reasons: "3 Insufficient cpu, 1 untolerated taint" },
+  })
+})
+
+test.each([
+  ["exceeded quota: team, requested: pods=1, used: pods=2, limited: pods=2", "exceeded quota"],
+  ['error looking up service account default/app: serviceaccount "app" not found', 'serviceaccount "app" not found'],
+])("a card reduces the refusal %s to its cause", (refusal, cause) => {
+  expect(creationFault(`pods "web-x2k4q" is forbidden: ${refusal}`)).toEqual({
+    say: "cannotCreatePods",
+    about: { cause },
+  })
 })
 
 test("a RoleBinding connects its ServiceAccounts to its role, and reports a missing role", () => {

@@ -2,6 +2,7 @@ import type { IDeployment } from "kubernetes-models/apps/v1"
 import type { Served } from "../../../../core/api/meta.ts"
 import type { Fact } from "../../../protocol/diagram.ts"
 import type { GraphKind } from "../contract.ts"
+import { creationFault } from "../faults.ts"
 import { conditionMessage, readyReplicas } from "../replicas.ts"
 import { revisionOf } from "./replica-set.ts"
 
@@ -16,12 +17,13 @@ export const deployment: GraphKind<Served<IDeployment>> = {
     const pods = status?.replicas ?? 0
     const rollout: Fact =
       pods > about.desired ? { say: "surging", about: { ...about, pods } } : { say: "rollingUpdate", about }
+    const stall = conditionMessage(status?.conditions, "Progressing", "False")
     return {
       ...readyReplicas(status?.readyReplicas, spec?.replicas),
       detail: spec?.paused ? { say: "paused" } : isRolling ? rollout : undefined,
       problem:
-        conditionMessage(status?.conditions, "ReplicaFailure", "True") ??
-        conditionMessage(status?.conditions, "Progressing", "False"),
+        creationFault(conditionMessage(status?.conditions, "ReplicaFailure", "True")) ??
+        (stall?.includes("timed out") ? { say: "rolloutTimedOut" } : stall),
     }
   },
 }

@@ -8,6 +8,7 @@ import { nodeStatus } from "../../node-view.ts"
 import { viewPod } from "../../pod-view.ts"
 import { attachProblem } from "../attachments.ts"
 import type { GraphKind } from "../contract.ts"
+import { containerProblem, firstSentence, schedulingFault } from "../faults.ts"
 import type { ObjectIndex } from "../object-index.ts"
 import { missingDependency, podDependencies, type Dependency } from "../pod-dependencies.ts"
 import { conditionMessage } from "../replicas.ts"
@@ -103,7 +104,9 @@ function problemOf(object: Pod, index: ObjectIndex): Fact | undefined {
     status.phase === "Pending" ? (awaitedObject(object, index) ?? attachProblem(object, index)) : undefined
   const containers = [...(spec.initContainers ?? []), ...spec.containers]
   return (
-    missing ?? status.message ?? containers.map((each) => containerProblem(each, statusOf(object, each))).find(Boolean)
+    missing ??
+    firstSentence(status.message) ??
+    containers.map((each) => containerProblem(each, statusOf(object, each))).find(Boolean)
   )
 }
 
@@ -116,8 +119,7 @@ function awaitedObject(object: Pod, index: ObjectIndex): Fact | undefined {
 }
 
 function schedulingProblem({ spec: { schedulerName: name }, status }: Pod): Fact | undefined {
-  // The first sentence has the reasons; the rest is about preemption.
-  const reasons = conditionMessage(status.conditions, "PodScheduled", "False")?.split(". ")[0]
+  const reasons = schedulingFault(conditionMessage(status.conditions, "PodScheduled", "False"))
   return reasons ?? (name && name !== "default-scheduler" ? { say: "otherScheduler", about: { name } } : undefined)
 }
 
@@ -126,22 +128,3 @@ export const statusOf = ({ status }: Pod, { name }: Container): ContainerStatus 
   [status.initContainerStatuses, status.containerStatuses, status.ephemeralContainerStatuses]
     .flat()
     .find((each) => each?.name === name)
-
-/** The runtime names the image up to three times before the cause, which a card would cut off. */
-const pullFailure =
-  /failed to pull and unpack image "([^"]+)": (?:failed to resolve reference "\1": )?(?:\1: )?(?<cause>.+)/
-
-/** Why a container is not running; undefined if it is fine or starting normally. */
-export function containerProblem(
-  { name, image = "" }: Container,
-  status: ContainerStatus | undefined,
-): Fact | undefined {
-  const { waiting, terminated } = status?.state ?? {}
-  const isCrashLooping = waiting?.reason === "CrashLoopBackOff"
-  const exit = isCrashLooping ? status?.lastState?.terminated : terminated
-  if (exit && (isCrashLooping || exit.exitCode !== 0))
-    return { say: "exited", about: { name, code: exit.exitCode, reason: exit.reason ?? "" } }
-
-  const cause = pullFailure.exec(waiting?.message ?? "")?.groups?.["cause"]
-  return cause ? { say: "pullFailed", about: { image, cause } } : waiting?.message
-}

@@ -4,6 +4,7 @@ import type { ApiObject, Served } from "../../../../core/api/meta.ts"
 import { revisionAnnotation } from "../../../../kubernetes/controllers/deployment/revisions.ts"
 import type { Revision } from "../../../protocol/diagram.ts"
 import type { GraphKind } from "../contract.ts"
+import { creationFault } from "../faults.ts"
 import type { ObjectIndex } from "../object-index.ts"
 import { conditionMessage, readyReplicas, shortImage } from "../replicas.ts"
 
@@ -31,7 +32,7 @@ export const replicaSet: GraphKind<Served<IReplicaSet>> = {
   describe: (object, index) => ({
     ...readyReplicas(object.status?.readyReplicas, object.spec?.replicas),
     detail: shortImage(object.spec?.template?.spec?.containers[0]?.image),
-    problem: conditionMessage(object.status?.conditions, "ReplicaFailure", "True"),
+    problem: creationFault(conditionMessage(object.status?.conditions, "ReplicaFailure", "True")),
     revision: revisionOf(object, index),
   }),
 }
