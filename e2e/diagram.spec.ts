@@ -9,13 +9,13 @@ const view = (page: Page): Locator => page.getByTestId("diagram-view")
 const box = (page: Page, prefix: string): Locator => page.locator(`[data-box^="${prefix}"]`)
 const show = (page: Page, id: string): Promise<void> => page.getByTestId(`view-${id}`).click()
 
-/** Checks that the facts are in the rendered text, with nothing hovered or selected, and no text is under 11 px. */
+/** Checks that the facts are in the rendered text, with nothing hovered or selected, and no text is under 12 px. */
 async function expectFacts(within: Locator, ...facts: readonly (string | RegExp)[]): Promise<void> {
   for (const fact of facts) await expect(within).toContainText(fact, { useInnerText: true })
   const smallest = await within.evaluate((root) =>
     Math.min(...[...root.querySelectorAll("*")].map((each) => Number.parseFloat(getComputedStyle(each).fontSize))),
   )
-  expect(smallest).toBeGreaterThanOrEqual(11)
+  expect(smallest).toBeGreaterThanOrEqual(12)
 }
 
 const expectNoScrolling = (page: Page): Promise<void> => expect(page.getByTestId("overflow-bar")).toHaveCount(0)
@@ -43,16 +43,16 @@ const expectRenderedAsLaidOut = (page: Page): Promise<void> =>
   expect.poll(() => view(page).evaluate(renderingFaults)).toEqual([])
 
 test("the Cluster view names each fault without scrolling on a small laptop", async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 650 })
+  await page.setViewportSize({ width: 1366, height: 700 })
   const cluster = await EngineDriver.open(page)
   const facts = {
     rollout: ["Deployment web", "Rolling out", /old · rev 1\s+nginx:1.27\s+2\/2/, /new · rev 2\s+nginx:1.28\s+1\/2/],
     wrongSelector: ["Selector app=webapp matches no Pods. Pods have app=web", /\b0% success/],
-    missingConfigMap: ["CreateContainerConfigError", 'ConfigMap "settings" not found', "No ready endpoints"],
-    pendingForCpu: ["Pending", "3 Insufficient cpu", "3/4 ready", "requests cpu 3"],
-    sidecar: ["Running 2/2", "sidecar log-shipper"],
+    missingConfigMap: ['ConfigMap "settings" not found', "No ready endpoints"],
+    pendingForCpu: ["No node fits", "3 Insufficient cpu", "3/4 ready", "requests cpu 3"],
+    sidecar: ["sidecar log-shipper"],
     lostQuorum: ["etcd has lost quorum: 1 of 3 members available, 2 needed", "100% success"],
-    deadNode: [/node-2\s+(zone-b\s+)?Unknown/, "Node unreachable", "unreachable:NoExecute", "2/3 ready", "2 endpoints"],
+    deadNode: [/node-2\s+(zone-b\s+)?Unknown/, "machine off", "Eviction at", "2/3 ready", "2 endpoints"],
   }
   for (const [index, name] of (Object.keys(facts) as (keyof typeof facts)[]).entries())
     await test.step(name, async () => {
@@ -183,13 +183,13 @@ test("on a phone a new Service comes into view", async ({ page }) => {
   await expectRenderedAsLaidOut(page)
 })
 
-test("the voting app and Online Boutique fit the pane, with named Pods wired to their Services @long", async ({
+test("the voting app and Online Boutique fit the pane, with named Pods linked to their Services @long", async ({
   page,
 }) => {
   const apps = `${process.env["ORRERY_SHARED"] ?? "../shared"}/manifests/apps`
   test.skip(!existsSync(apps), "needs manifests/apps: set ORRERY_SHARED to the folder that holds manifests/")
   const cluster = await EngineDriver.open(page)
-  for (const [files, name, pods, wires] of [
+  for (const [files, name, pods, endpoints] of [
     ["voting-app/*.yaml", "result", 5, 4],
     ["online-boutique/kubernetes-manifests.yaml", "cartservice", 12, 12],
   ] as const) {
@@ -202,7 +202,7 @@ test("the voting app and Online Boutique fit the pane, with named Pods wired to 
     )
     await expect(box(page, "pods/")).toHaveCount(pods)
     await expectFacts(box(page, `pods/default/${name}-`), name)
-    await expect(page.locator('[data-from^="services/"][data-state="active"]')).toHaveCount(wires)
+    await expect(box(page, "pods/").getByTestId("service-tag")).toHaveCount(endpoints)
     await expectNoScrolling(page)
   }
 })

@@ -157,7 +157,7 @@ export const views = {
     noNodeFits: "No node fits: {{reasons}}",
     cannotCreatePods: "Cannot create Pods: {{cause}}",
     rolloutTimedOut: "Rollout timed out",
-    readinessFailing: "waiting for its readiness probe to pass",
+    readinessFailing: "readiness probe not passed",
     keys_one: "{{count}} key",
     keys_other: "{{count}} keys",
     scales: "{{min}} to {{max}} replicas",

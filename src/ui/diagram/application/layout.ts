@@ -26,7 +26,8 @@ export interface ApplicationFacts {
 /** With more rows than this, cards shrink to one line when space is short. */
 const detailedMax = 7
 const widthMax = 1400
-const columnWidthMin = { pod: 170, other: 120 }
+/** Without the padding of the cards. */
+const textWidthMin = { pod: 134, other: 94 }
 const podColumnWeight = 1.5
 const offCentreMax = 40
 /** Between rows, by level of detail. */
@@ -81,6 +82,7 @@ interface Column extends Omit<Area, "y"> {
 /** In a narrow pane the gaps give way before the cards do. */
 function columnsOf({ pane, density }: Sheet, roles: readonly Role[]): readonly Column[] {
   const available = Math.min(pane.width, widthMax) - 2 * (density.margin + density.padX)
+  const columnWidthMin = { pod: textWidthMin.pod + 2 * density.padX, other: textWidthMin.other + 2 * density.padX }
   const cardsWidth = columnWidthMin.pod + (roles.length - 1) * columnWidthMin.other
   const gapMax = Math.min(64, Math.max(48, available / 20))
   const gap = Math.floor(Math.min(gapMax, Math.max(18, (available - cardsWidth) / Math.max(1, roles.length - 1))))

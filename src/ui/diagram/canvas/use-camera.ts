@@ -24,7 +24,7 @@ export interface Camera {
 
 const moveMillis = 300
 /** Content that grows or shrinks stays where it is until it is this far off the centre. */
-const offCentreMax = 56
+const offCentreMax = 32
 /** New cards with these keys are brought into view. Pods come and go too often for that. */
 const announced = /^(services|ingresses|deployments|statefulsets|daemonsets|jobs|cronjobs|persistentvolumeclaims)\//
 

@@ -10,6 +10,7 @@ interface Props {
 }
 
 const tablesWidthMin = 440
+const rowClearance = 12
 const drawingShare = 0.4
 /** What a drawing leaves of the pane to the tables below it, so that they are noticed. */
 const tablesPeek = 130
@@ -20,7 +21,7 @@ export function keepInView(row: HTMLElement | null): (() => void) | undefined {
   if (!row || !pane) return undefined
   const observer = new ResizeObserver(() => {
     const [inner, outer] = [row.getBoundingClientRect(), pane.getBoundingClientRect()]
-    pane.scrollTop += Math.min(inner.top - outer.top, Math.max(0, Math.ceil(inner.bottom - outer.bottom)))
+    pane.scrollTop += Math.min(inner.top - outer.top, Math.ceil(inner.bottom - outer.bottom) + rowClearance)
   })
   for (const element of [pane, ...pane.children]) observer.observe(element)
   return () => observer.disconnect()

@@ -107,7 +107,7 @@ export function componentCard(sheet: Sheet, host: HostView, process: ProcessView
   const isAbsent =
     host.role === "control-plane" && !isRegistered && condition === "stopped" && !agents.includes(process.name)
   const isDown = !isRunning && !isAbsent && condition !== "starting"
-  const isAlarming = isDown || process.leaderless === true
+  const isAlarming = (isDown && host.condition !== "down") || process.leaderless === true
   const conditionText = t(isAbsent ? "views>activity>noManifest" : `process>${condition}`)
   const isTight = density.level >= level.tight
   const hidesNote = isTight && (host.condition === "down" || (isNoteOptional && !isAlarming && !isAbsent))
@@ -120,7 +120,8 @@ export function componentCard(sheet: Sheet, host: HostView, process: ProcessView
   return {
     id: `${host.name}/${process.name}`,
     frame: "card",
-    marks: isDown ? ["problem", "dashed"] : isAbsent ? ["dashed"] : [],
+    // The heading of a machine that is off says so for all its processes.
+    marks: host.condition === "down" ? ["stale"] : isDown ? ["problem", "dashed"] : isAbsent ? ["dashed"] : [],
     description: sentences(
       t("spoken>component", { name: process.name, host: host.name, condition: conditionText }),
       isRunning && note,

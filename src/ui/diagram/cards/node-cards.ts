@@ -73,9 +73,7 @@ export function nodeHeading(sheet: Sheet, { host, node, isFirstOfZone, isRemoved
     return phrase(...state.spans, { type: "heartbeat", node: host.name, width: ageWidth, size: density.small })
   }
   const ifRoom = (...beside: readonly Phrase[]): readonly Phrase[] =>
-    host.zone !== "" && sheet.showsDetail("scheduling", level.tight) && rowWidth([...beside, zone]) <= room
-      ? [zone]
-      : []
+    host.zone !== "" && sheet.showsDetail("scheduling", level.snug) && rowWidth([...beside, zone]) <= room ? [zone] : []
   const rows =
     isTight && width >= oneLineWidthMin
       ? [row(name, withHeartbeat(name, ...ifRoom(name, state)), ...ifRoom(name, state))]

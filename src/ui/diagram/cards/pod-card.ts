@@ -1,5 +1,5 @@
 import type { GraphObject } from "../../../worker/protocol/diagram.ts"
-import { atEnd, icon, phrase, present, row, text, type Card, type Phrase, type Row } from "../layout/content.ts"
+import { atEnd, badge, icon, phrase, present, row, text, type Card, type Phrase, type Row } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
@@ -8,7 +8,7 @@ import { factText } from "../scene.ts"
 import type { Appearance } from "./appearance.ts"
 import { detailRow, factRow, objectFrame, problemRow, revisionBadge, statusOf } from "./object-card.ts"
 
-const iconSizes = [24, 20, 16, 16, 16]
+const iconSizes = [22, 20, 16, 16, 16]
 /** A narrower card leaves out its icon. */
 const iconWidthMin = 200
 
@@ -35,7 +35,7 @@ function namesOf({ density }: Sheet, { object, tags = [] }: Appearance): readonl
 /** What a sibling with wider letters in its suffix needs in addition. Leaving it free makes their cards alike. */
 function suffixAllowance({ density }: Sheet, object: GraphObject): number {
   const [, hash, suffix] = nameParts(object)
-  return hash === "" ? 0 : Math.max(0, textWidth("-mw000", density.body) - textWidth(suffix, density.body))
+  return hash === "" ? 0 : Math.max(0, textWidth("-m0000", density.body) - textWidth(suffix, density.body))
 }
 
 /** The width of a Pod's card with its shortest name and the shape of its status on one line. */
@@ -66,12 +66,13 @@ export function podCard(sheet: Sheet, appearance: Appearance, width: number, opt
   const { object, tags = [] } = appearance
   const { pod, detail } = object
   const problem = showsProblem ? object.problem : undefined
-  const hasIcon = width >= iconWidthMin && (tags.length === 0 || density.level < level.tight)
   const frame = objectFrame({ ...appearance, object: { ...object, problem } })
+  const lead = icon(pod?.standIn ? "placeholder" : "pod", iconSizes[density.level] ?? 0, "identity")
+  const hasIcon = width >= iconWidthMin && (tags.length === 0 || density.level < level.tight)
   const card: Card = {
     ...frame,
     marks: problem === object.problem ? frame.marks : [...(frame.marks ?? []), "stale"],
-    lead: hasIcon ? icon(pod?.standIn ? "placeholder" : "pod", iconSizes[density.level] ?? 0, "identity") : undefined,
+    lead: hasIcon ? lead : undefined,
     rows: [],
   }
   const say = typeof detail === "object" ? detail.say : undefined
@@ -93,35 +94,39 @@ export function podCard(sheet: Sheet, appearance: Appearance, width: number, opt
 /** The name and the status: on two lines, or on one where space is short. */
 function titleRows(sheet: Sheet, appearance: Appearance, room: number, showsNode: boolean): readonly Row[] {
   const { t, density } = sheet
-  const { object } = appearance
+  const { object, tags = [] } = appearance
   const { look, pod, revision } = object
   const names = namesOf(sheet, appearance)
   const allowance = suffixAllowance(sheet, object)
   const fitting = (rows: readonly Row[]): Row | undefined =>
-    rows.find((each) => rowWidth(each) + allowance <= room) ?? rows.findLast((each) => rowWidth(each) <= room)
+    rows.find((each) => rowWidth(each) + allowance <= room) ?? rows.find((each) => rowWidth(each) <= room)
+  const withNames = (...rest: Parameters<typeof row>): readonly Row[] =>
+    names.slice(0, 2).map((name) => row(name, ...rest))
   const state = statusOf(sheet, look, factText(t, object.status))
+  const shape = atEnd(statusOf(sheet, look, ""))
   const restarts =
-    pod !== undefined &&
-    pod.restarts > 0 &&
-    phrase(text(t("pod>restarts", { count: pod.restarts }), "muted", density.small))
+    pod !== undefined && pod.restarts > 0 && phrase(badge(t("pod>restarts", { count: pod.restarts }), "quiet"))
   const node = showsNode && phrase(text(pod?.node ?? "", "label", density.small))
-  const badge = phrase(revisionBadge(sheet, revision))
+  const version = phrase(revisionBadge(sheet, revision))
 
   if (density.level >= level.tight) {
-    const shape = atEnd(statusOf(sheet, look, ""))
-    const isShapeEnough =
-      density.level === level.packed ||
-      (look === "ready" ? !restarts : density.level === level.dense && look !== "failed")
-    const endings = present(
-      row(atEnd(state), restarts, node, badge),
-      isShapeEnough && row(shape, node, badge),
-      isShapeEnough && density.level >= level.dense && row(shape),
-    )
-    const line = fitting(endings.flatMap((ending) => names.slice(0, 2).map((name) => row(name, ...ending))))
-    const shortest = density.level === level.packed ? row(names.at(-1), shape) : undefined
-    if (line ?? shortest) return present(line ?? shortest)
+    const isRoutine = look === "ready" || look === "unknown"
+    const complete = isRoutine
+      ? withNames(restarts, node, version, shape)
+      : withNames(restarts, node, version, atEnd(state))
+    const reduced = [...(isRoutine ? [] : withNames(atEnd(state))), ...withNames(shape)]
+    const line = fitting(complete) ?? (density.level >= level.dense ? fitting(reduced) : undefined)
+    if (line) return [line]
+    if (density.level === level.packed) return [row(names.at(-1), shape)]
   }
-  const facts = row(state, restarts, node, atEnd(badge))
+  const name = fitting(withNames())
+  // A long name gets the whole first line.
+  if (!name)
+    return [
+      row(namesOf(sheet, { ...appearance, tags: [] }).at(-1)),
+      row(phrase(...tags), state, restarts, node, version),
+    ]
+  const facts = row(state, restarts, node, atEnd(version))
   const withKind = row(phrase(text(object.kind, "muted", density.small)), ...facts)
-  return [fitting(names.map((name) => row(name))) ?? row(names.at(-1)), rowWidth(withKind) <= room ? withKind : facts]
+  return [name, rowWidth(withKind) <= room ? withKind : facts]
 }

@@ -10,7 +10,7 @@ import {
 } from "../cards/machine-cards.ts"
 import { machineFault, machineMarks, quorumProblem } from "../cards/machine-cards.ts"
 import { podCard, podWidthMin } from "../cards/pod-card.ts"
-import { column, flow, lineWidth, slots, type Area } from "../layout/arrange.ts"
+import { column, columnsOf, flow, lineWidth, slots, type Area } from "../layout/arrange.ts"
 import { phrase, present, row, text, type Card } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
@@ -108,7 +108,7 @@ function placeMachines(
   { corner = [], heightMin = 0 }: { readonly corner?: readonly Card[]; readonly heightMin?: number } = {},
 ): number {
   const gap = Math.min(10, sheet.density.gap)
-  const columns = Math.max(1, Math.min(hosts.length, Math.floor((area.width + gap) / (machineWidthMin + gap))))
+  const columns = columnsOf(hosts.length, Math.floor((area.width + gap) / (machineWidthMin + gap)))
   const width = Math.floor((area.width + gap) / columns - gap)
   let y = area.y
   for (let first = 0; first < hosts.length; first += columns) {
@@ -131,11 +131,13 @@ function placeMachine(sheet: Sheet, facts: ClusterFacts, host: HostView, area: A
   const padding = paddings[density.level] ?? 0
   const inner = { x: area.x + padding, y: area.y + padding, width: area.width - 2 * padding }
   const isAlone = host.role === "control-plane" && facts.hosts.filter(({ role }) => role === host.role).length === 1
-  // The kubelet and the container runtime appear only when they fail. Their actions are in the machine's menu.
+  const isCollapsed = sheet.pane.width < widthForOneRow && !sheet.showsDetail("control-plane", level.dense)
+  const isOptional = (name: string): boolean =>
+    isCollapsed || agents.includes(name) || (name === "cloud-controller-manager" && hidesCloud(sheet, facts))
+  // An optional process appears when it fails or a lesson names it. Its actions are in the machine's menu.
   const processes = host.processes.filter(({ name, inContainer, condition }) => {
-    if (inContainer) return false
-    if (agents.includes(name)) return host.condition === "up" && condition !== "running"
-    return !(name === "cloud-controller-manager" && condition === "running" && hidesCloud(sheet, facts))
+    const hasFailed = host.condition === "up" && condition !== "running"
+    return !inContainer && (!isOptional(name) || hasFailed || isNamed(facts.named, `${host.name}/${name}`))
   })
   const cards = processes.map((process) => component(sheet, facts, host, process, isAlone))
   const heading = machineHeading(sheet, facts, host, isAlone)

@@ -2,6 +2,7 @@ import { level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { placeTiles } from "../overview/layout.ts"
+import type { Size } from "../rect.ts"
 import { placeControlPlane } from "./control-plane-row.ts"
 import type { ClusterFacts } from "./facts.ts"
 import { withTags } from "./membership.ts"
@@ -12,7 +13,8 @@ import { placeWorkloads } from "./workload-row.ts"
 
 const widthMax = 1600
 /** What the nodes may grow by, beyond what they need. */
-const stretchMax = 36
+const stretchMax = 12
+const extraGapMax = 10
 /** The height of the band between the nodes and the Services, by level of detail. */
 const channels = [36, 28, 24, 18, 16]
 /** With this width for each node, the names of most Pods fit whole. */
@@ -35,7 +37,15 @@ export function clusterSubject(facts: ClusterFacts): Subject {
   }
 }
 
+/** A part of the spare height goes between the rows. */
 function drawCluster(sheet: Sheet, facts: ClusterFacts): Drawing {
+  const spare = (): number => sheet.pane.height - sheet.measure((scratch) => placeRows(scratch, facts, 0).height)
+  const extraGap = sheet.recall("extra gap") ?? Math.max(0, Math.min(extraGapMax, Math.floor(spare() / 5)))
+  const size = placeRows(sheet, facts, sheet.remember("extra gap", extraGap))
+  return { ...size, wires: clusterWires(facts, sheet) }
+}
+
+function placeRows(sheet: Sheet, facts: ClusterFacts, extraGap: number): Size {
   const { pane, density } = sheet
   const { margin, gap } = density
   const width = facts.overview ? pane.width : Math.min(pane.width, widthMax)
@@ -43,10 +53,12 @@ function drawCluster(sheet: Sheet, facts: ClusterFacts): Drawing {
   let y = margin
   for (const place of [placeControlPlane, placeWorkloads]) {
     const height = place(sheet, facts, { ...area, y })
-    if (height > 0) y += height + gap
+    if (height > 0) y += height + gap + extraGap
   }
+  // The place that is kept free for the tray has a counterweight below, so that the cards look centred.
+  const counterweight = sheet.hold("counterweight", sheet.boxes.length === 0 ? y - margin : 0)
   const servicesHeight = sheet.measure((scratch) => placeServices(scratch, facts, { ...area, y: 0 }))
-  const channel = servicesHeight > 0 && sheet.shows("nodes") ? (channels[density.level] ?? 0) : 0
+  const channel = servicesHeight > 0 && sheet.shows("nodes") ? (channels[density.level] ?? 0) + extraGap : 0
   const below = channel + servicesHeight + margin
 
   // The Services stay at the bottom, and the nodes take up what the rows above and below them gain or lose.
@@ -61,5 +73,6 @@ function drawCluster(sheet: Sheet, facts: ClusterFacts): Drawing {
   }
   sheet.rects.set(channelId, { ...area, y, height: channel })
   placeServices(sheet, facts, { ...area, y: y + channel })
-  return { width, height: y + below, wires: clusterWires(facts, sheet) }
+  const bottom = y + below
+  return { width, height: Math.max(bottom, Math.min(pane.height, bottom + counterweight)) }
 }

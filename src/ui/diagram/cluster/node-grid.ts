@@ -2,7 +2,7 @@ import type { GraphObject } from "../../../worker/protocol/diagram.ts"
 import { isHealthy, machineMarks } from "../cards/machine-cards.ts"
 import { nodeFooter, nodeHeading, nodeMeters, type Worker } from "../cards/node-cards.ts"
 import { podCard, podHeight, podWidthMin } from "../cards/pod-card.ts"
-import { slots, type Area } from "../layout/arrange.ts"
+import { columnsOf, slots, type Area } from "../layout/arrange.ts"
 import { phrase, row, text, type Card } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
@@ -17,8 +17,8 @@ import { podAreaId } from "./routes.ts"
 const widthsMin = [240, 176, 176, 176, 160]
 const paddings = [12, 10, 8, 7, 6]
 const sectionGaps = [10, 8, 6, 5, 5]
-/** The width from which Pods stand side by side. At the lowest levels, their names decide. */
-const podWidths = [236, 220, 250, 0, 0]
+/** The width from which Pods stand side by side. Long names need more. */
+const podWidths = [236, 220, 250, 170, 110]
 /** Between Pods that stand side by side. */
 const podColumnGap = 6
 
@@ -53,12 +53,6 @@ export function workersOf(facts: ClusterFacts): readonly Worker[] {
 function gutterOf(sheet: Sheet, facts: ClusterFacts): number {
   if (!sheet.shows("services")) return paddings[sheet.density.level] ?? 0
   return hasTags(facts) ? 14 : podServices(facts).length > 1 ? 28 : 22
-}
-
-/** The number of columns that fills the rows most evenly. Three nodes stand in one row or one column. */
-function columnsOf(count: number, columnsMax: number): number {
-  if (count === 3 && columnsMax === 2) return 1
-  return Math.ceil(count / Math.ceil(count / columnsMax))
 }
 
 /** The worker nodes with their Pods. They share the height that `area` has to spare. Returns the height. */
@@ -162,7 +156,7 @@ function placePods(sheet: Sheet, facts: ClusterFacts, { host: { name }, isRemove
   const typical = Math.max(
     podWidths[current] ?? 0,
     needs[Math.floor(needs.length / 2)] ?? 0,
-    sheet.display.facts.length > 0 ? 160 : 110,
+    sheet.display.facts.length > 0 ? 160 : 0,
   )
   const fitting = Math.max(1, Math.floor((area.width + podColumnGap) / (typical + podColumnGap)))
   const preferred = current >= level.dense ? Math.min(fitting, Math.max(1, pods.length)) : fitting

@@ -17,8 +17,8 @@ const detailedMax = 3
 const unscheduledMax = 4
 const unplacedMax = 24
 const revisionsMax = 3
-const trayWidthMin = 270
-const trayLabelWidth = 84
+const trayWidthMin = 240
+const trayLabelWidth = 68
 const trayId = "tray"
 
 interface Item {

@@ -10,7 +10,7 @@ import { controlPlaneSubject } from "./layout.ts"
 import { RequestTable } from "./request-table.tsx"
 import { KeyTable, SchedulingTable } from "./tables.tsx"
 
-const singleMachineWidth = 380
+const singleMachineWidth = 420
 
 /** The control plane's components, Raft and leader election, etcd's keys and the scheduler's last decision. */
 export function ControlPlaneView(): ReactNode {
@@ -43,9 +43,7 @@ function ControlPlane({ facts, etcd }: { readonly facts: Facts; readonly etcd: E
   const hasRefusal = facts.requests.some(({ refused }) => refused)
   return (
     <WithTables drawingWidth={isSingle ? singleMachineWidth : undefined} drawing={drawing}>
-      <div
-        className={`grid grid-cols-1 items-start gap-3 ${isSingle ? "" : "@min-[900px]:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]"}`}
-      >
+      <div className="grid grid-cols-1 gap-3">
         {hasRefusal && requests}
         {scheduling}
         {!hasRefusal && requests}

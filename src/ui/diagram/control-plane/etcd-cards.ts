@@ -48,7 +48,7 @@ export function etcdMemberCard(sheet: Sheet, host: HostView, process: ProcessVie
     description: sentences(card.description, vote, log),
     // A single member has no votes to win and no followers to compare its log with.
     rows:
-      members.length === 1 && !sheet.showsDetail("keys", level.snug)
+      quorum === 1 && !sheet.showsDetail("keys", level.snug)
         ? card.rows
         : [
             ...card.rows,

@@ -33,7 +33,7 @@ const controllers = ["kube-controller-manager", "kube-scheduler", "cloud-control
 /** The control plane's machines and components, with Raft and leader election. */
 export const controlPlaneSubject = (facts: ControlPlaneFacts): Subject => ({
   load: facts.hosts.length + Number(facts.etcd.state !== "healthy"),
-  comfortableWidth: 440 * Math.max(1, facts.members.length),
+  comfortableWidth: 440 * Math.max(1, facts.etcd.size),
   draw: (sheet) => drawControlPlane(sheet, facts),
 })
 
@@ -62,7 +62,9 @@ function drawControlPlane(sheet: Sheet, facts: ControlPlaneFacts): Drawing {
   y += count > 2 ? 24 : 10
   const note =
     etcd.state === "healthy" ? etcdSummary(sheet, etcd, members) : quorumProblem(sheet, etcd, facts.registered.size > 0)
-  const noteHeight = note ? sheet.place(note, { ...area, y }).height : 0
+  const noteHeight = note
+    ? sheet.place(note, { ...area, y, width: Math.min(area.width, pane.width - 2 * margin) }).height
+    : 0
   const height = y + sheet.hold("note", noteHeight) + margin
   return { width: area.width + 2 * margin, height, wires: controlPlaneWires(hosts, members, sheet.rects) }
 }

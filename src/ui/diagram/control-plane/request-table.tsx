@@ -46,7 +46,7 @@ export function RequestTable({ requests }: { readonly requests: readonly Request
           <tr
             key={`${request.id} ${stage}`}
             ref={outcome === "refused" ? keepInView : undefined}
-            className={`align-top @max-[480px]:grid @max-[480px]:grid-cols-[1fr_auto] ${outcome === "refused" ? "bg-problem-fill" : ""}`}
+            className={`align-top @max-[420px]:grid @max-[420px]:grid-cols-[1fr_auto] ${outcome === "refused" ? "bg-problem-fill" : ""}`}
             data-stage={stage}
             data-outcome={outcome}
             data-named={outcome === "refused" ? stage : undefined}
@@ -57,12 +57,12 @@ export function RequestTable({ requests }: { readonly requests: readonly Request
             <td className="whitespace-nowrap">
               <Status look={looks[outcome]}>{t(`views>request>outcome>${outcome}`)}</Status>
             </td>
-            <td className="w-full [overflow-wrap:anywhere] @max-[480px]:col-span-2 @max-[480px]:border-t-0!">
+            <td className="w-full [overflow-wrap:anywhere] @max-[420px]:col-span-2 @max-[420px]:border-t-0!">
               {reasons.map(lineText).map((line) => (
                 <p
                   key={line}
                   title={line}
-                  className={request.refused && outcome !== "refused" ? "line-clamp-1 text-muted" : ""}
+                  className={request.refused && outcome !== "refused" ? "line-clamp-1 text-muted" : "line-clamp-6"}
                 >
                   {line}
                 </p>

@@ -28,6 +28,12 @@ export function wrap<T extends Item>(items: readonly T[], width: number, gap: nu
 export const lineWidth = (items: readonly Item[], gap: number): number =>
   items.reduce((total, { width }) => total + width + gap, items.length > 0 ? -gap : 0)
 
+/** The number of columns that fills the rows most evenly. Three items stand in one row or one column. */
+export function columnsOf(count: number, columnsMax: number): number {
+  if (count === 0 || columnsMax <= 1 || (count === 3 && columnsMax === 2)) return 1
+  return Math.ceil(count / Math.ceil(count / columnsMax))
+}
+
 interface FlowOptions {
   readonly gap: number
   readonly parent?: string | undefined

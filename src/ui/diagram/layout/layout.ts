@@ -50,7 +50,7 @@ const noMemory: Memory = new Map()
 
 /**
  * A pure function of the facts, the previous layout and the viewport. Cards stay in place while everything fits. If it
- * does not, the view drops detail; if it never does, it is higher than its pane and the user pans.
+ * does not, the view drops detail; if it never does, it is larger than its pane and the user pans.
  */
 export function layOut(subject: Subject, previous: Layout | undefined, viewport: Viewport): Layout {
   const { pane, display } = viewport
@@ -67,7 +67,7 @@ export function layOut(subject: Subject, previous: Layout | undefined, viewport:
       rects: sheet.rects,
       level: detail,
       zoom,
-      fits: drawing.height <= room.height,
+      fits: drawing.height <= room.height && drawing.width <= room.width,
       memory: sheet.memory,
       key,
       load,

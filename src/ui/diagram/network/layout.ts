@@ -40,7 +40,7 @@ export function networkSubject({ rows, destinations }: NetworkFacts, selection: 
     sources.toSorted((a, b) => restrictions(b) - restrictions(a))[0]
   return {
     key: chosen?.key ?? "",
-    comfortableWidth: 440,
+    comfortableWidth: 520,
     load: destinations.length,
     draw: (sheet) =>
       chosen ? drawConnections(sheet, chosen, connectionsOf(chosen)) : { width: 0, height: 0, wires: [] },
@@ -77,7 +77,8 @@ function drawConnections(
         },
       ]
     })
-  const headings = sides.map(({ side, x }) => {
+  const headings = sides.map(({ side, x, connections }) => {
+    if (connections.length === 0) return 0
     const rows = [row(phrase(text(t(`views>network>side>${side}`), "label", density.small)))]
     return sheet.place({ id: `side:${side}`, frame: "none", rows }, { x, y: margin, width: cell }).height
   })

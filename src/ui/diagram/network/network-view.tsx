@@ -14,7 +14,7 @@ import { networkSubject, verdictLooks } from "./layout.ts"
 
 /** With more destinations than this, the table needs the whole width. */
 const narrowTableMax = 5
-const drawingWidth = 420
+const drawingWidth = 460
 
 /** Which workloads may connect to which, and the connections that were dropped. */
 export function NetworkView() {
@@ -45,7 +45,7 @@ function Matrix({ facts: { destinations, rows, omitted } }: { readonly facts: Ne
     <table
       aria-label={t("views>network>title")}
       data-testid="reach-matrix"
-      className="w-full border-collapse text-left text-small [&_:is(td,th)]:border [&_:is(td,th)]:border-line [&_:is(td,th)]:px-1.5 [&_:is(td,th)]:py-1 [&_:is(td,th)]:align-top"
+      className="w-full border-collapse text-left text-body [&_:is(td,th)]:border [&_:is(td,th)]:border-line [&_:is(td,th)]:px-1.5 [&_:is(td,th)]:py-1 [&_:is(td,th)]:align-top"
     >
       {omitted > 0 && <caption className="caption-bottom text-muted">{t("views>more", { count: omitted })}</caption>}
       <thead>

@@ -45,16 +45,13 @@ export function podSubject(facts: PodFacts): Subject {
   }
 }
 
-function headingOf(
-  sheet: Sheet,
-  { detail: { object, owner, labels, containers, volumes }, appearance }: PodFacts,
-): Card {
+function headingOf(sheet: Sheet, { detail: { object, owner, containers, volumes }, appearance }: PodFacts): Card {
   const { t, density } = sheet
   const isTight = density.level >= level.tight
   const facts = present(
     object.pod?.node ? t("views>object>onNode", { node: object.pod.node }) : t("views>cluster>unscheduled"),
     owner ? t("views>pod>owner", { owner }) : t("views>pod>noOwner"),
-    labels.length > 0 && t("views>pod>labels", { labels: labels.join(", ") }),
+    object.facts?.labels && t("views>pod>labels", { labels: object.facts.labels }),
     object.pod?.standIn && t("pod>standIn"),
   )
   return {
