@@ -78,7 +78,7 @@ export const views = {
       config: "Configuration and policies",
       storage: "Storage",
       rbac: "Accounts and roles",
-      scheduling: "Scheduling table",
+      scheduling: "Zones and scheduling table",
       keys: "etcd keys table",
       "api-request": "API request table",
     },

@@ -260,7 +260,6 @@ export interface SchedulingView {
 export interface PodDetail {
   readonly object: GraphObject
   readonly owner: string
-  readonly labels: readonly string[]
   readonly containers: readonly ContainerDetail[]
   readonly volumes: readonly VolumeDetail[]
   /** Its running containers as Linux sees them. */

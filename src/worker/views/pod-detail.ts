@@ -42,7 +42,6 @@ export function viewPodDetail(
   return {
     object,
     owner: owner ? `${owner.kind} ${owner.metadata.name}` : "",
-    labels: Object.entries(pod.metadata.labels ?? {}).map(([key, value]) => `${key}=${value}`),
     containers: [
       ...initContainers.map((each) => viewContainer(pod, each, isSidecar(each) ? "sidecar" : "init")),
       ...containers.map((each) => viewContainer(pod, each, "app")),

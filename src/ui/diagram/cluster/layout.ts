@@ -18,7 +18,7 @@ const extraGapMax = 10
 /** The height of the band between the nodes and the Services, by level of detail. */
 const channels = [36, 28, 24, 18, 16]
 /** With this width for each node, the names of most Pods fit whole. */
-const comfortableNodeWidth = 272
+const comfortableNodeWidth = 266
 
 /** What runs where: the control plane, workloads, nodes with their Pods, and the Services in front of them. */
 export function clusterSubject(facts: ClusterFacts): Subject {

@@ -42,15 +42,15 @@ import { phraseGap, rowWidth, spanWidth } from "./typeset.ts"
 
 initMessages(en)
 
-const laptop = { width: 945, height: 630 }
-const aboveTerminal = { width: 945, height: 370 }
-const besideSite = { width: 590, height: 630 }
+const laptop = { width: 928, height: 590 }
+const aboveTerminal = { width: 928, height: 355 }
+const besideSite = { width: 586, height: 590 }
 const desktop = { width: 1380, height: 680 }
 /** What the page leaves to the diagram. */
 const panes: Readonly<Record<string, Size>> = {
   "1366×700 above the terminal": aboveTerminal,
   "1366×700 beside the site": besideSite,
-  "1366×700 with both": { width: 590, height: 370 },
+  "1366×700 with both": { width: 586, height: 367 },
   "1920×1080": desktop,
   "a small embed": { width: 700, height: 190 },
   phone: { width: 390, height: 330 },
@@ -415,7 +415,7 @@ test("the camera shows all that a step names, or else the first of them", () => 
 
 test("two Services without endpoints keep readable cards beside the site", () => {
   const workloads = [web, { ...web, name: "cart", pods: [] }, { ...web, name: "db", pods: [] }]
-  const pane = { width: 590, height: 370 }
+  const pane = { width: 586, height: 367 }
   const layout = layOut(clusterSubject(factsOf(3, workloads)), undefined, { t, display: displayOf(), pane })
   const services = layout.boxes.filter(({ id }) => id.startsWith("services/"))
   expect(services).toHaveLength(3)
@@ -439,7 +439,7 @@ test.each([
 test("the overview keeps its nodes readable when broken Services overflow the pane", () => {
   const broken = Array.from({ length: 9 }, (_, i) => ({ ...web, name: `broken-${i}`, pods: [], isBroken: true }))
   const facts = { ...factsOf(3, broken), overview: { perNode: 100, unscheduled: 0 } }
-  const pane = { width: 590, height: 370 }
+  const pane = { width: 586, height: 367 }
   const layout = layOut(clusterSubject(facts), undefined, { t, display: displayOf(), pane })
   expect(gridOf(layout, "node-1")?.cell).toBeGreaterThanOrEqual(7)
   expect(layout.boxes.flatMap(textsOf)).toContain("node-1")
