@@ -60,7 +60,7 @@ export const cluster = {
   fresh: "New cluster",
   freshTitle: "Create a new cluster?",
   freshHint:
-    "The new cluster starts empty. The current one stays saved under Clusters, and the editor keeps its contents.",
+    "The new cluster starts empty. The current one stays saved under Menu > Clusters, and the editor keeps its contents.",
   freshDo: "Create cluster",
   provider: {
     label: "Infrastructure",

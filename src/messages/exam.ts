@@ -9,15 +9,17 @@ export const exam = {
   resumePractice: "Return to the open exam",
   of: "Exam: {{student}}",
   leave: { exam: "Leave exam", test: "Leave test", practice: "Leave practice" },
-  leaveHint: "Leaving stops the exam's clock and opens a new cluster. To come back, choose the exam under Clusters.",
-  leaveRunning: "The exam's clock keeps running while you are away. To come back, choose the exam under Clusters.",
+  leaveHint:
+    "Leaving stops the exam's clock and opens a new cluster. To come back, choose the exam under Menu > Clusters.",
+  leaveRunning:
+    "The exam's clock keeps running while you are away. To come back, choose the exam under Menu > Clusters.",
   noPause: "You cannot pause this exam. Its clock keeps running even if you close the page.",
   restoringRunning: "Restoring your exam…",
   confirmLeave: "Leave",
   restoring: "Restoring your exam. This does not use up its time.",
   saved: "{{title}} ({{student}})",
   earlier:
-    "You have already started this exam in this browser; it was last saved {{date}}. A new attempt starts empty, and the earlier one stays under Clusters.",
+    "You have already started this exam in this browser; it was last saved {{date}}. A new attempt starts empty, and the earlier one stays under Menu > Clusters.",
   continueEarlier: "Continue that attempt",
   startAgain: "Start a new attempt",
   paused: "Paused",

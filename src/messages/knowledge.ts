@@ -1,6 +1,6 @@
 /** The levels of knowledge: how much of the cluster the page shows. */
 export const knowledge = {
-  title: "Show",
+  title: "Level of knowledge",
   level: {
     Everything: "Everything",
     API: "Only what the API reports",

@@ -15,6 +15,7 @@ export const lesson = {
   rewind: "Rewind to this checkpoint",
   mark: "After step {{number}}",
   markAtStart: "The start of the lesson",
+  checkpoint: "Checkpoint",
   checkpoints: "Rewind to a checkpoint",
   options: "Skip, restart and more",
   confirmRestart: "Press again to restart",

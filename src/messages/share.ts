@@ -61,7 +61,7 @@ export const share = {
       "This cluster was recorded with a different version of Orrery. The replay could not be checked against the original.",
     unreadable:
       "Cannot open this recording: {{message}}. Your cluster is unchanged. If it was shared with you, ask for a new copy.",
-    damaged: "Cannot load the saved cluster: {{message}}. You can download a backup from the Clusters menu.",
+    damaged: "Cannot load the saved cluster: {{message}}. You can download a backup from Menu > Clusters.",
     memory:
       "Browser storage is unavailable, so this cluster will be lost when you close the page. Save it as a file to keep it.",
     evictable:

@@ -26,3 +26,12 @@ it("splits a URL into target and path", () => {
   expect(parseTarget("http://web/", "/health")).toEqual({ target: "web", path: "/health" })
   expect(parseTarget("web:8080", "/health")).toEqual({ target: "web:8080", path: "/health" })
 })
+
+test("offers a web server rather than a database", () => {
+  const ready = { kind: "Service", namespace: "default", look: "ready" } as const
+  const services = [
+    { ...ready, name: "cache", summary: "10.96.0.2:6379" },
+    { ...ready, name: "web", summary: "10.96.0.3:80" },
+  ]
+  expect(offeredTarget({ get: () => true, values: () => services })).toBe("web")
+})

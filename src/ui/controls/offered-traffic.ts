@@ -2,6 +2,9 @@ import type { ResourceView } from "../../worker/protocol/protocol.ts"
 
 const dns = "services/kube-system/kube-dns"
 
+/** The requests are HTTP, which a database would not answer. */
+const webPort = /^[\d.]+:(80|3000|5000|8\d{3})\b/
+
 type Offered = Pick<ResourceView, "kind" | "namespace" | "name" | "summary" | "look">
 interface Resources {
   get(key: string): unknown
@@ -9,15 +12,16 @@ interface Resources {
 }
 
 /**
- * The suggested target for simulated user traffic: the first user-created Service with ready Pods, or else the first
- * user-created Service. Undefined if there is none.
+ * The suggested target for simulated user traffic: a user-created Service, preferably on a usual HTTP port and with
+ * ready Pods. Undefined if there is none.
  */
 export function offeredTarget(resources: Resources): string | undefined {
   const own = [...resources.values()].filter(
     ({ kind, namespace, name }) =>
       kind === "Service" && namespace !== "kube-system" && !(namespace === "default" && name === "kubernetes"),
   )
-  const chosen = own.find(({ look }) => look === "ready") ?? own[0]
+  const rank = ({ look, summary }: Offered): number => (webPort.test(summary) ? 2 : 0) + (look === "ready" ? 1 : 0)
+  const [chosen] = own.toSorted((a, b) => rank(b) - rank(a))
   return chosen && targetOf(resources, chosen)
 }
 

@@ -58,9 +58,10 @@ export function CaptionStrip({ hasHint = true }: { readonly hasHint?: boolean })
 
 function CaptionText({ line }: { readonly line: EventLogLine }) {
   const { who, what } = formatLine(line)
+  if (line.say === "play/said") return String(line.about["text"])
   return (
     <>
-      <span className="mr-2 font-mono text-tiny text-muted">{elapsedText(line.at)}</span>
+      <span className="mr-2 text-muted">{elapsedText(line.at)}</span>
       {who !== "" && <strong className="font-semibold">{line.tone === "learner" ? `${who} ` : `${who}: `}</strong>}
       {what}
     </>

@@ -3,6 +3,8 @@ import { useStore } from "zustand"
 import type { EventLogLine } from "../../worker/protocol/protocol.ts"
 import { onFrame } from "../engine/connection.ts"
 import { linesUpToNow, world } from "../engine/world.ts"
+import { currentDisplay } from "./direction.ts"
+import { diagramParts, type DiagramPart } from "../../world/scenarios/direction.ts"
 
 /** The caption that is shown, and those that wait for their turn. */
 export interface Captions {
@@ -36,19 +38,22 @@ const isAboutSystem = ({ subject }: EventLogLine): boolean => subject.split("/")
 
 /**
  * The captions after these lines. While an action is followed they queue, each long enough to be read, and only the
- * last of each type is kept. Otherwise, and for the learner's own actions, the newest shows at once.
+ * last of each type is kept. Otherwise, and for the learner's own actions, the newest shows at once. A Service gets
+ * a caption only if it is drawn.
  */
 export function nextCaptions(
   captions: Captions,
   lines: readonly EventLogLine[],
   following: boolean,
   wallMillis: number,
+  parts: readonly DiagramPart[] = diagramParts,
 ): Captions {
   const lastId = lines.at(-1)?.id ?? captions.lastId
   const fresh = lines.filter(
     (line) =>
       line.id > captions.lastId &&
       !isAboutGoal(line) &&
+      (parts.includes("services") || !line.say.startsWith("service/")) &&
       (following ? line.interesting || isStep(line) : line.interesting && !isAboutSystem(line)),
   )
   let { shown, since, waiting } = captions
@@ -83,7 +88,13 @@ export function trackCaptions(): () => void {
     if (state.skipping) captions.setState({ ...noCaptions, lastId: lines.at(-1)?.id ?? 0 }, true)
     else
       captions.setState(
-        nextCaptions(wentBack ? noCaptions : before, lines, state.following.on, performance.now()),
+        nextCaptions(
+          wentBack ? noCaptions : before,
+          lines,
+          state.following.on,
+          performance.now(),
+          currentDisplay().parts,
+        ),
         true,
       )
   })

@@ -1,4 +1,4 @@
-import { X } from "lucide-react"
+import { Check, X } from "lucide-react"
 import { useEffect, useState } from "react"
 import { useCommands, type LoggedCommand } from "../engine/command-log.ts"
 import { applyCommand } from "../editor/draft.ts"
@@ -38,10 +38,10 @@ export function CommandToast() {
       <button
         type="button"
         title={t("commands>show")}
-        className={`min-w-0 text-left ${failed ? "py-1" : "flex items-baseline gap-2 *:truncate"}`}
+        className={`min-w-0 text-left ${failed ? "py-1" : "flex items-center gap-2"}`}
         onClick={() => openCommands()}
       >
-        <code translate="no" className={`block truncate text-tiny text-muted ${ended ? "shrink-[3]" : ""}`}>
+        <code translate="no" className={`block truncate ${failed ? "text-muted" : ""}`}>
           $ {last.line}
         </code>
         <CommandOutput command={last} />
@@ -62,13 +62,14 @@ export function CommandToast() {
 
 function CommandOutput({ command: { finished } }: { readonly command: LoggedCommand }) {
   const t = useText()
-  if (!finished) return <span className="block text-muted">{t("commands>running")}</span>
+  if (!finished) return <span className="shrink-0 text-muted">{t("commands>running")}</span>
   const text = `${finished.stderr}${finished.stdout}`.trim()
+  if (finished.exit !== 0)
+    return <span className="block max-h-24 overflow-hidden break-words whitespace-pre-wrap text-failed">{text}</span>
   return (
-    <span
-      className={`block ${finished.exit === 0 ? "" : "max-h-24 overflow-hidden break-words whitespace-pre-wrap text-failed"}`}
-    >
-      {text}
+    <span title={text}>
+      <Check size={14} aria-hidden="true" className="text-ready" />
+      <span className="sr-only">{text}</span>
     </span>
   )
 }

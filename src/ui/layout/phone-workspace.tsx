@@ -33,7 +33,7 @@ export function PhoneWorkspace({ hasDiagram = true }: { readonly hasDiagram?: bo
       {arrangement !== "sandbox" && (
         <div
           hidden={maximized !== undefined && maximized !== "task"}
-          className="grid max-h-[52%] shrink-0 grid-cols-1 grid-rows-1 border-b border-line wide-low:max-h-none wide-low:w-[44%] wide-low:border-r"
+          className={`grid ${shown === "diagram" ? "max-h-[54%] has-data-[testid=manifest]:max-h-[68%]" : "max-h-[50%]"} shrink-0 grid-cols-1 grid-rows-1 border-b border-line wide-low:max-h-none! wide-low:w-[44%] wide-low:border-r`}
           data-region="task"
         >
           <TaskPane />

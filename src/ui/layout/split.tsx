@@ -1,4 +1,4 @@
-import type { ReactNode } from "react"
+import { useLayoutEffect, useRef, type ReactNode } from "react"
 import { Group, Panel, Separator, usePanelRef } from "react-resizable-panels"
 import { resizePane, settings, type SizedPane } from "../state/settings.ts"
 import { useText } from "../text.ts"
@@ -20,6 +20,8 @@ const usualSizes: Readonly<Record<SizedPane, () => number>> = {
   editor: () => innerHeight * 0.52,
 }
 
+const pixelsOf = (size: SizedPane): number => settings.getState().sizes[size] ?? usualSizes[size]()
+
 interface Props {
   readonly size: SizedPane
   readonly at: "left" | "right" | "bottom"
@@ -34,14 +36,30 @@ const clipped = { overflow: "clip" } as const
 export function Split({ size, at, side, children }: Props): ReactNode {
   const t = useText()
   const panel = usePanelRef()
+  const group = useRef<HTMLDivElement>(null)
+  const hasSide = Boolean(side)
+  // The library works in shares of the group, whose own size changes with the window and with the panes around it.
+  useLayoutEffect(() => {
+    if (!hasSide || !group.current) return undefined
+    let frame = 0
+    const observer = new ResizeObserver(() => {
+      cancelAnimationFrame(frame)
+      frame = requestAnimationFrame(() => panel.current?.resize(pixelsOf(size)))
+    })
+    observer.observe(group.current)
+    return () => {
+      cancelAnimationFrame(frame)
+      observer.disconnect()
+    }
+  }, [hasSide, size, panel])
   const isVertical = at === "bottom"
   const minSize = isVertical ? 96 : 200
   const sidePanel = side && (
     <Panel
       id={`${size}-side`}
       panelRef={panel}
-      groupResizeBehavior={isVertical ? "preserve-pixel-size" : "preserve-relative-size"}
-      defaultSize={settings.getState().sizes[size] ?? usualSizes[size]()}
+      groupResizeBehavior="preserve-pixel-size"
+      defaultSize={pixelsOf(size)}
       minSize={minSize}
       style={clipped}
     >
@@ -51,6 +69,7 @@ export function Split({ size, at, side, children }: Props): ReactNode {
   const border = side && <Separator aria-label={t("dock>resize")} className={isVertical ? "h-px" : "w-px"} />
   return (
     <Group
+      elementRef={group}
       orientation={isVertical ? "vertical" : "horizontal"}
       style={clipped}
       // The panel has its new size only after the next render.

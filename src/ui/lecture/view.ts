@@ -113,7 +113,7 @@ export const partsOf = ({ show, facts = [], messages = "all", wording = "api" }:
   wording,
 })
 
-/** Sets every field, so that nothing of a lesson or the View menu shows through. */
+/** Sets every field, so that nothing of a lesson or the diagram's menu shows through. */
 export const directionOf = (view: MomentView): Direction => ({
   ...partsOf(view),
   include: view.include ?? [],

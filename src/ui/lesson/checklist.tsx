@@ -12,6 +12,7 @@ import { Blocks } from "./words.tsx"
 import { Button, ButtonRow } from "../widgets/button.tsx"
 import { Reason } from "./goal-check.tsx"
 import { PaceButton, TaskActions } from "./task-actions.tsx"
+import { TaskStatusSlot } from "../widgets/slot.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -61,12 +62,14 @@ export function Checklist({ lesson, step, record, waits }: Props): ReactNode {
         })}
       </ul>
       {waits && (
-        <TaskActions>
-          <output className="mr-auto text-body text-muted" data-testid="requirements-met">
-            {t("lesson>checklist>count", { met, all: rows.length })}
-          </output>
-          <PaceButton />
-        </TaskActions>
+        <>
+          <TaskStatusSlot.Content>
+            <output data-testid="requirements-met">{t("lesson>checklist>count", { met, all: rows.length })}</output>
+          </TaskStatusSlot.Content>
+          <TaskActions>
+            <PaceButton />
+          </TaskActions>
+        </>
       )}
     </Card>
   )

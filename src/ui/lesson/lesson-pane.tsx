@@ -12,6 +12,7 @@ import { OpeningText } from "./opening-text.tsx"
 import { PaneHeader } from "../course/pane-header.tsx"
 import { Button, ButtonRow } from "../widgets/button.tsx"
 import { openSandbox } from "../course/navigate.ts"
+import { firstLesson } from "../../teaching/lessons/content.ts"
 
 /** The open lesson. */
 export function LessonPane() {
@@ -57,7 +58,7 @@ export function LessonPane() {
           )}
         </section>
       )}
-      {isWelcome && <SkipLesson />}
+      {isWelcome && lesson?.id === firstLesson && <SkipLesson />}
     </div>
   )
 }

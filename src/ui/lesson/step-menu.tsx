@@ -17,7 +17,6 @@ import type { MenuProps } from "../widgets/menu-button.tsx"
 import { MenuItems } from "../widgets/menu-items.tsx"
 import { Menu, MenuSeparator, Submenu } from "../widgets/menu.tsx"
 import { partsOf } from "./parts.ts"
-import { inlinesIn } from "../../teaching/lessons/expressions.ts"
 
 interface Props extends MenuProps {
   readonly lesson: Lesson
@@ -92,15 +91,12 @@ function Checkpoints({ lesson }: Pick<Props, "lesson">): ReactNode {
     if (!mark) return []
     const number = parts.filter(({ tasks }) => tasks.some((task) => task < index)).length
     const name = number === 0 ? t("lesson>markAtStart") : t("lesson>mark", { number })
-    const label = inlinesIn(step.blocks)
-      .filter((inline) => typeof inline === "string")
-      .join("")
     return [
       {
         id: `mark-${mark.name}`,
         icon: Bookmark,
         name,
-        hint: `${clockText(epoch, mark.at)} ${label}`,
+        hint: clockText(epoch, mark.at),
         run: () => rewind(mark.name),
       },
     ]

@@ -10,7 +10,8 @@ import { GoalCheck } from "./goal-check.tsx"
 import { Prediction } from "./prediction.tsx"
 import type { LessonRecord } from "../course/progress.ts"
 import { Watching } from "./watching.tsx"
-import { Blocks, type Values } from "./words.tsx"
+import { Blocks, Rewind, type Values } from "./words.tsx"
+import { useText } from "../text.ts"
 
 /** Renders a step of any type. `waits` is true for the step that the lesson is waiting on. */
 export function OneStep({
@@ -26,6 +27,7 @@ export function OneStep({
   readonly step: Step
   readonly waits: boolean
 }) {
+  const t = useText()
   const { walk, hints, lasted } = lessonRecord
   const stepValues = walk.values[index]
   const values: Values = useMemo(() => new Map(Object.entries(stepValues ?? {})), [stepValues])
@@ -34,9 +36,16 @@ export function OneStep({
     case "words":
     case "spotlight":
       return <Blocks blocks={step.blocks} values={values} />
-    // The step's menu lists the checkpoints.
+    // A checkpoint without a label is only listed in the step's menu.
     case "mark":
-      return null
+      return (
+        step.blocks.length > 0 && (
+          <div className="flex flex-wrap gap-x-1.5 text-body text-muted">
+            <Rewind mark={step.id}>{t("lesson>checkpoint")}</Rewind>
+            <Blocks blocks={step.blocks} values={values} />
+          </div>
+        )
+      )
     case "predict":
       return (
         <Prediction

@@ -11,6 +11,7 @@ interface Needs {
   readonly terminal: boolean
   readonly editor: boolean
   readonly timeline: boolean
+  readonly hasCallout: boolean
   /** What a phone shows below the task. */
   readonly surface: Tab | "diagram"
 }
@@ -32,6 +33,7 @@ function needsOf(steps: readonly Step[]): Needs {
     terminal: isTyped || code.some(({ language }) => language === "console"),
     editor,
     timeline: links.some((to) => to.startsWith("#")),
+    hasCallout: steps.some(({ diagram }) => diagram?.callouts !== undefined),
     surface: surfaces.find((each) => each !== false) ?? "diagram",
   }
 }
@@ -39,7 +41,7 @@ function needsOf(steps: readonly Step[]): Needs {
 /** Opens the tools that a part uses. The terminal and the timeline then stay, so that the page does not jump. */
 export function useStepTools({ steps }: Lesson, part: Part, isFinished: boolean): void {
   const indexes = isFinished ? part.results : [...part.text, ...part.tasks]
-  const { terminal, editor, timeline, surface } = needsOf(indexes.map((index) => steps[index] as Step))
+  const { terminal, editor, timeline, surface, hasCallout } = needsOf(indexes.map((index) => steps[index] as Step))
   // What belonged to the previous part goes with it.
   useEffect(
     () => () => {
@@ -58,6 +60,6 @@ export function useStepTools({ steps }: Lesson, part: Part, isFinished: boolean)
     if (terminal && (dockTab === undefined || !isFinished)) revealTab("terminal")
     if (editor) revealTab("editor")
     if (timeline) settings.setState({ timelineOpen: true })
-    if (!isFinished && !draft.getState().task) settings.setState({ sheet: surface })
-  }, [part, isFinished, terminal, editor, timeline, surface])
+    if ((!isFinished || hasCallout) && !draft.getState().task) settings.setState({ sheet: surface })
+  }, [part, isFinished, terminal, editor, timeline, surface, hasCallout])
 }

@@ -195,7 +195,7 @@ function PageLink({ to, children }: { readonly to: string; readonly children: Re
 }
 
 /** A link that rewinds the simulation to a point in time that the lesson has named (a mark). */
-function Rewind({ mark, children }: { readonly mark: string; readonly children: ReactNode }) {
+export function Rewind({ mark, children }: { readonly mark: string; readonly children: ReactNode }) {
   const t = useText()
   return (
     <button

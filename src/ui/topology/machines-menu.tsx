@@ -1,9 +1,8 @@
-import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import { Fragment, type ReactNode } from "react"
 import { MenuItems } from "../widgets/menu-items.tsx"
 import { actionsOfCluster } from "../controls/cluster-actions.ts"
 import { useText } from "../text.ts"
-import { Menu } from "../widgets/menu.tsx"
+import { MenuSeparator } from "../widgets/menu.tsx"
 import { useZones } from "../controls/machine-removal.ts"
 
 export function MachineItems(): ReactNode {
@@ -13,7 +12,7 @@ export function MachineItems(): ReactNode {
     <>
       {groups.map((actions, i) => (
         <Fragment key={actions[0]?.id}>
-          {i > 0 && <Dropdown.Separator className="my-1 h-px bg-line" />}
+          {i > 0 && <MenuSeparator />}
           <MenuItems actions={actions} />
         </Fragment>
       ))}

@@ -4,7 +4,7 @@ import EditorWorker from "monaco-editor/editor/editor.worker.js?worker"
 import { settings } from "../../state/settings.ts"
 import { use, useEffect, useLayoutEffect, useRef } from "react"
 import { useText } from "../../text.ts"
-import { DraftContext, isJavaScript, isManifest, isOperator, useDraft, setDraftText, type Draft } from "../draft.ts"
+import { DraftContext, isJavaScript, isManifest, useDraft, setDraftText, type Draft } from "../draft.ts"
 import { isDockerfile } from "../files/paths.ts"
 import type { Mark } from "../marks.ts"
 import { onReveal } from "../reveal.ts"
@@ -35,7 +35,7 @@ interface Props {
    */
   readonly cursor: number | undefined
   readonly extension?: Extension
-  /** Whether long lines wrap and the editor is as high as its text, so that nothing scrolls. */
+  /** Whether the editor is as high as its text, so that nothing scrolls. */
   readonly fits?: boolean
 }
 
@@ -64,11 +64,7 @@ export function MonacoEditor({ cursor, extension, fits = false }: Props) {
         )
       : undefined
     const instance = open(box.current, label, placeholder)
-    const sync = (state: Draft): void => {
-      syncText(instance, ownModel ?? modelOf(state), state.text)
-      const wordWrap = fits || isOperator(state) ? "on" : "off"
-      if (instance.getRawOptions().wordWrap !== wordWrap) instance.updateOptions({ wordWrap })
-    }
+    const sync = (state: Draft): void => syncText(instance, ownModel ?? modelOf(state), state.text)
     sync(store.getState())
     instance.onDidChangeModelContent(() => setDraftText(instance.getValue(), store))
     if (fits) growWithText(instance, box.current)
@@ -164,6 +160,7 @@ function open(element: HTMLElement, ariaLabel: string, placeholder: string): mon
     stickyScroll: { enabled: false },
     unicodeHighlight: { ambiguousCharacters: false },
     wordBasedSuggestions: "off",
+    wordWrap: "on",
     wrappingIndent: "indent",
   })
 }
