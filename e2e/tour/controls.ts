@@ -14,7 +14,7 @@ import { observeClock, readClock } from "./clock.ts"
 export const selectors = {
   lesson: "[data-region=task]",
   taskStatement: "[data-task] :is(p, li > button)",
-  taskControl: "[data-task-actions] :is(button, a, output), [data-testid=standing], [data-testid=outcome]",
+  taskControl: "[data-task-actions] :is(button, a, output:not(:empty)), [data-testid=standing], [data-testid=outcome]",
   code: "pre, code, textarea, .view-line > span",
   stage: "[data-region=stage]",
   site: "[data-testid=browser]",
@@ -55,6 +55,12 @@ export class Controls {
     if ((await target.count()) > 0) return false
     await this.#control("continue").click()
     return true
+  }
+
+  /** Whether a finished step stays on screen. */
+  async waitsForContinue(step: number): Promise<boolean> {
+    await flushFocusChanges(this.#page)
+    return this.#step(step).isVisible()
   }
 
   async predict({ choices }: Prediction, answer: string): Promise<void> {

@@ -10,7 +10,7 @@ import type { Controls } from "./controls.ts"
 export interface Moment {
   /** The step's number, as the page counts. */
   readonly step: number
-  readonly phase: "opened" | "done" | "stuck"
+  readonly phase: "opened" | "started" | "done" | "stuck"
   readonly usedTerminal: boolean
 }
 
@@ -36,7 +36,7 @@ export class Player {
   /** Takes the open lesson to its end, and throws if it cannot. */
   async play(solution: readonly Action[]): Promise<void> {
     for (const action of solution) if (action.type === "answer") this.#answers.set(action.id, action.choice)
-    await this.#look(this.moment("opened"))
+    await this.#lookAtNewStep()
     for (const action of solution) await this.#do(action)
     while (this.#step) await this.#finishStep()
     await this.#showStep()
@@ -94,23 +94,26 @@ export class Player {
 
   /** Presses Continue until the page shows the step, or the ending after the last one. */
   async #showStep(): Promise<void> {
-    while (await this.#controls.continueTowards(this.#position)) {
-      this.#usedTerminal = false
-      await this.#look(this.moment("opened"))
-    }
+    while (await this.#controls.continueTowards(this.#position)) await this.#lookAtNewStep()
   }
 
   async #finishStep(): Promise<void> {
     await this.#showStep()
     const step = this.#step
+    if (!this.#waitsAt(this.#position)) return void this.#position++
     if (step?.type === "predict") {
-      if (this.#usedTerminal) await this.#look(this.moment("done"))
+      if (this.#usedTerminal) await this.#look(this.moment("started"))
       await this.#controls.predict(step, this.#answerTo(step))
-    } else if (this.#waitsAt(this.#position)) {
-      await this.#controls.runUntilDone(this.#position)
-      await this.#look(this.moment("done"))
-    }
+    } else await this.#controls.runUntilDone(this.#position)
+    const staysOnScreen = await this.#controls.waitsForContinue(this.#position)
+    if (staysOnScreen) await this.#look(this.moment("done"))
     this.#position++
+    if (!staysOnScreen) await this.#lookAtNewStep()
+  }
+
+  #lookAtNewStep(): Promise<void> {
+    this.#usedTerminal = false
+    return this.#look(this.moment("opened"))
   }
 
   /** Any answer will do where the right one depends on the run. */

@@ -140,7 +140,7 @@ function Sources({ isCompact, children }: { readonly isCompact: boolean; readonl
             }}
           >
             <option value="">{t("grading>wholeCourse")}</option>
-            {chosen !== "" && !drills.some(({ path }) => path === chosen) && <option>{chosen}</option>}
+            {chosen !== "" && !drills.some(({ path }) => path === chosen) && <option translate="no">{chosen}</option>}
             {drills.map(({ path, title }) => (
               <option key={path} value={path}>
                 {title}

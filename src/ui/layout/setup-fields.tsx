@@ -39,7 +39,7 @@ export function SetupFields({ onManual }: { readonly onManual: (isManual: boolea
         {t("cluster>version")}
         <select name="version" defaultValue={latestVersion} className={selectStyle} data-testid="fresh-version">
           {availableMinors.toReversed().map((minor) => (
-            <option key={minor}>{`1.${minor}`}</option>
+            <option key={minor} translate="no">{`1.${minor}`}</option>
           ))}
         </select>
       </label>

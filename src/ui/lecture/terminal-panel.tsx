@@ -35,7 +35,13 @@ export function TerminalPanel(): ReactNode {
     return () => clearTimeout(timer)
   }, [screen, place, zoom])
   return (
-    <section aria-label={label} className="lecture-terminal nokey" data-lecture-terminal data-testid="lecture-terminal">
+    <section
+      aria-label={label}
+      className="lecture-terminal nokey"
+      translate="no"
+      data-lecture-terminal
+      data-testid="lecture-terminal"
+    >
       <div ref={box} className="size-full overflow-hidden" />
     </section>
   )

@@ -23,6 +23,7 @@ export function ObjectLink({ id, children }: { readonly id: string; readonly chi
     <button
       type="button"
       className="max-w-full wrap-anywhere rounded text-left text-accent hover:underline"
+      translate="no"
       onClick={() => setSelection(id)}
     >
       {children}

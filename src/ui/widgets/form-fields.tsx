@@ -95,7 +95,9 @@ export function TextField({
       {suggestions && (
         <datalist id={`${id}-list`}>
           {suggestions.map((each) => (
-            <option key={each}>{each}</option>
+            <option key={each} translate="no">
+              {each}
+            </option>
           ))}
         </datalist>
       )}

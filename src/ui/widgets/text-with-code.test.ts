@@ -9,5 +9,7 @@ test.each([
   ["One ` here\nand one ` there", "One ` here\nand one ` there"],
   ["Use:\n  ```yaml\n  a:\n    b: `c`\n  ```\nThen `d`.", "Use:<code>a:\n  b: `c`</code>Then <code>d</code>."],
 ])("shows %j", (text, html) => {
-  expect(renderToStaticMarkup(createElement(TextWithCode, { text })).replaceAll(/ class="[^"]*"/g, "")).toBe(html)
+  expect(
+    renderToStaticMarkup(createElement(TextWithCode, { text })).replaceAll(/ (class|translate)="[^"]*"/g, ""),
+  ).toBe(html)
 })

@@ -50,6 +50,7 @@ function Tab({ path, unsaved }: { readonly path: string | undefined; readonly un
       <button
         type="button"
         title={name}
+        translate={path === undefined ? "yes" : "no"}
         aria-current={active}
         className="flex items-center gap-1.5 pl-2.5 last:pr-2.5 hover:text-text"
         onClick={() => showBuffer(path)}
