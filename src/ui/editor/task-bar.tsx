@@ -1,3 +1,4 @@
+import { FileUp } from "lucide-react"
 import { useRef } from "react"
 import { fileTextOfUpload } from "../../core/base/decode-text.ts"
 import { translateMessage } from "../../messages/format.ts"
@@ -11,6 +12,7 @@ import { cancelTask, finishTask, saveTask, tabsWithTask } from "./task.ts"
 import { toggleVimKeys, useOffersVim, useVimKeys } from "./vim/preference.ts"
 import { Button } from "../widgets/button.tsx"
 import { PaneButtons } from "../widgets/pane-bar.tsx"
+import { IconButton } from "../widgets/icon-button.tsx"
 
 /**
  * Shown while a terminal command, such as `kubectl edit`, waits for the editor's text. It names the file and has the
@@ -27,11 +29,16 @@ export function TaskBar() {
       className="flex shrink-0 flex-wrap items-center gap-1 border-b border-line bg-surface py-1 pr-1.5 pl-3 text-small"
       data-testid="task"
     >
-      <p className="min-w-0 grow basis-28 wrap-anywhere">{t("terminal>task>title", { name: task.name })}</p>
+      <p className="min-w-0 flex-1 truncate font-mono" title={task.name} translate="no">
+        {task.name}
+      </p>
       <FileInput ref={picker} onFiles={([file]) => upload(file)} data-testid="task-file" />
-      <Button variant="secondary" onClick={() => picker.current?.click()} data-testid="task-upload">
-        {t("terminal>task>upload")}
-      </Button>
+      <IconButton
+        icon={FileUp}
+        label={t("terminal>task>upload")}
+        onClick={() => picker.current?.click()}
+        data-testid="task-upload"
+      />
       <Button title={t("terminal>task>cancelHint")} variant="secondary" onClick={cancelTask} data-testid="task-cancel">
         {t("terminal>task>cancel")}
       </Button>

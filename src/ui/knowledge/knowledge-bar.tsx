@@ -18,7 +18,7 @@ export function KnowledgeBar(): ReactNode {
   const next = level === "Commands" ? "API" : "Everything"
   return (
     <div
-      className="flex items-center gap-2 border-b border-line bg-surface px-3 py-0.5 text-small text-muted"
+      className="flex items-center gap-2 border-t border-line bg-surface px-3 py-0.5 text-small text-muted"
       data-testid="knowledge"
       data-level={level}
     >

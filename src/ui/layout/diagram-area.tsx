@@ -19,7 +19,6 @@ export function DiagramArea() {
       <div className="contents" data-outside-lecture>
         <HistoryBanner />
         <SavedClusterNotice />
-        <KnowledgeBar />
       </div>
       <div className="relative min-h-0 flex-1">
         <Diagram />
@@ -28,6 +27,9 @@ export function DiagramArea() {
           <HistoryFrame />
         </div>
         <Failure />
+      </div>
+      <div className="contents" data-outside-lecture>
+        <KnowledgeBar />
       </div>
       <NoticesSlot.Content fallbackClassName="notices inset-x-2 bottom-0.5">
         <div className="contents" data-notices data-no-export>

@@ -1,9 +1,12 @@
 import { useLayoutEffect, useRef, type ReactNode } from "react"
 import { Group, Panel, Separator, usePanelRef } from "react-resizable-panels"
-import { resizePane, settings, type SizedPane } from "../state/settings.ts"
+import { resizePane, settings, useSettings, type SizedPane } from "../state/settings.ts"
 import { useText } from "../text.ts"
+import type { Arrangement } from "../state/panes.ts"
 
 const clamp = (min: number, value: number, max: number): number => Math.round(Math.min(max, Math.max(min, value)))
+
+const isArrangedFor = (arrangement: Arrangement): boolean => settings.getState().arrangement === arrangement
 
 /** In pixels. */
 const usualSizes: Readonly<Record<SizedPane, () => number>> = {
@@ -11,11 +14,11 @@ const usualSizes: Readonly<Record<SizedPane, () => number>> = {
   reader: () => clamp(320, innerWidth * 0.32, 580),
   brief: () => clamp(300, innerWidth * 0.25, 480),
   files: () => clamp(300, innerWidth * 0.3, 600),
-  browser: () => clamp(240, innerWidth * (settings.getState().arrangement === "project" ? 0.18 : 0.25), 500),
+  browser: () => clamp(240, innerWidth * (isArrangedFor("project") ? 0.18 : 0.25), 500),
   // The drawer.
   panel: () => clamp(320, innerWidth * 0.27, 460),
-  // On a laptop, ten rows of the terminal.
-  dock: () => clamp(160, innerHeight * 0.32, 340),
+  // On a laptop, ten rows of the terminal, and more for troubleshooting.
+  dock: () => clamp(160, innerHeight * (isArrangedFor("scenario") ? 0.4 : 0.32), 400),
   // The editor below a task.
   editor: () => innerHeight * 0.52,
 }
@@ -37,6 +40,7 @@ export function Split({ size, at, side, children }: Props): ReactNode {
   const t = useText()
   const panel = usePanelRef()
   const group = useRef<HTMLDivElement>(null)
+  const arrangement = useSettings((state) => state.arrangement)
   const hasSide = Boolean(side)
   // The library works in shares of the group, whose own size changes with the window and with the panes around it.
   useLayoutEffect(() => {
@@ -51,7 +55,7 @@ export function Split({ size, at, side, children }: Props): ReactNode {
       cancelAnimationFrame(frame)
       observer.disconnect()
     }
-  }, [hasSide, size, panel])
+  }, [hasSide, size, panel, arrangement])
   const isVertical = at === "bottom"
   const minSize = isVertical ? 96 : 200
   const sidePanel = side && (

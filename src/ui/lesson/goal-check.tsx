@@ -59,7 +59,9 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
   }
   return (
     <Card icon={Flag} title={t("lesson>check>title")} waits={waits}>
-      <Blocks blocks={check.blocks} values={values} />
+      <div className="task-statement flex flex-col gap-2.5">
+        <Blocks blocks={check.blocks} values={values} />
+      </div>
       <Hints hints={check.hints} opened={hints} values={values} />
       {skipped && <p className="text-body text-muted">{t("lesson>run>passed")}</p>}
       {waits && hasReason && !(isCoachHere && advice?.includes(reason)) && <Reason text={reason} />}

@@ -1,4 +1,4 @@
-import { EyeOff, FastForward, Lightbulb, Play } from "lucide-react"
+import { EyeOff, FastForward, Flag, Lightbulb, Play } from "lucide-react"
 import { useEffect, type ReactNode } from "react"
 import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import { formatLine } from "../../messages/format.ts"
@@ -19,6 +19,7 @@ import { TaskList } from "./task-list.tsx"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { Verdict } from "./verdict.tsx"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { Card } from "../widgets/card.tsx"
 
 /**
  * The pane for a scenario run: its status, messages, goals and hints, and the faults and commands that it has executed.
@@ -43,10 +44,8 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
         <p className="text-muted" data-testid="setting">
           {t("scenario>preparing")}
         </p>
-      ) : status === "playing" ? (
-        <Clock scenarioRun={scenarioRun} />
       ) : (
-        <Verdict scenarioRun={scenarioRun} />
+        status !== "playing" && <Verdict scenarioRun={scenarioRun} />
       )}
       {diagnosis && status !== "broken" && <IncidentDebrief scenarioRun={scenarioRun} diagnosis={diagnosis} />}
       {!asksCause && briefing}
@@ -70,14 +69,17 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
           <TaskList tasks={taskList.tasks} />
         </div>
       )}
-      {!taskList && !diagnosis && goals.length > 0 && (
-        <Part title={t("scenario>goals>title")}>
-          <Goals scenarioRun={scenarioRun} />
-        </Part>
-      )}
+      <div className="task-band -mx-(--gutter) grid grid-cols-1 gap-3 py-4 empty:hidden">
+        {!taskList && !diagnosis && goals.length > 0 && (
+          <Card icon={Flag} title={t("scenario>goals>title")} waits={status === "playing"}>
+            <Goals scenarioRun={scenarioRun} />
+          </Card>
+        )}
+        <Hints scenarioRun={scenarioRun} />
+        {status === "playing" && <Clock scenarioRun={scenarioRun} />}
+      </div>
       {/* An incident's runbook is long, and would push the alert and the goal out of view. */}
       {asksCause && briefing && <Part title={t("incident>runbook")}>{briefing}</Part>}
-      <Hints scenarioRun={scenarioRun} />
       {asksCause ? status === "playing" && <GiveUp /> : <Causes scenarioRun={scenarioRun} />}
     </div>
   )
@@ -85,7 +87,7 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
 
 const Part = ({ title, children }: { readonly title: string; readonly children: ReactNode }) => (
   <section className="grid gap-2">
-    <h3 className="text-small font-semibold text-muted">{title}</h3>
+    <h3 className="text-body font-semibold text-muted">{title}</h3>
     {children}
   </section>
 )

@@ -22,7 +22,7 @@ export function TaskClock({ list: { name, deadline, submittedAt } }: { readonly 
   const isPaused = useWorld(({ playing }) => !playing)
   const isGrading = useWorld(({ now }) => submittedAt !== undefined || now >= deadline)
   return (
-    <div className="sticky -top-4 z-10 grid gap-2 border-b border-line bg-surface py-2">
+    <div className="sticky -top-4 z-10 grid gap-2 border-b border-line bg-canvas py-2">
       {isGrading ? (
         <output>{t("exam>tasks>grading")}</output>
       ) : (

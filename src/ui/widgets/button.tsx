@@ -43,5 +43,5 @@ export function Button({
 }
 
 export const ButtonRow = ({ children }: { readonly children: ReactNode }): ReactNode => (
-  <div className="flex flex-wrap items-center gap-1.5">{children}</div>
+  <div className="flex flex-wrap items-center gap-1.5 empty:hidden">{children}</div>
 )

@@ -1,5 +1,6 @@
 import { Play } from "lucide-react"
 import type { ComponentProps, ReactNode } from "react"
+import { Button } from "./button.tsx"
 
 /** A notice at the edge of a view that explains why nothing is happening, and offers a fix. */
 export function Strip({
@@ -30,13 +31,8 @@ export function Press({
   readonly icon?: boolean
 }) {
   return (
-    <button
-      type="button"
-      className="inline-flex shrink-0 items-center gap-1 rounded border border-line px-1.5 text-text hover:bg-hover"
-      onClick={press}
-    >
-      {icon && <Play size={11} aria-hidden="true" />}
+    <Button variant="secondary" {...(icon && { icon: Play })} className="min-h-6! shrink-0 py-0!" onClick={press}>
       {text}
-    </button>
+    </Button>
   )
 }
