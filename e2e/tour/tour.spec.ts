@@ -12,9 +12,9 @@ for (const size of sizes)
     // The third lesson is the first with both the terminal and a manifest.
     const translated = size === "laptop" && index === 2
     const title = `the tour of ${entry.id} on a ${size}${translated ? ", translated" : ""}${isLong ? " @long" : ""}`
-    test(title, async ({ browser, baseURL = "" }) => {
+    test(title, async ({ browser, baseURL }) => {
       test.setTimeout(timeout(900))
-      const { folder, violations } = await tour(browser, entry, { baseURL, size, translated })
+      const { folder, violations } = await tour(browser, entry, { baseURL: baseURL ?? "", size, translated })
       expect(violations, `see ${folder}/index.html`).toEqual([])
     })
   }
