@@ -5,7 +5,7 @@ import { defineConfig, type Plugin } from "vite"
 import { generate } from "./src/tooling/generate/generate.ts"
 import { recordPackages } from "./src/tooling/licenses/bundled-packages.ts"
 import { site } from "./src/tooling/site.ts"
-import { startupChunks } from "./src/tooling/startup-chunks.ts"
+import { preloadFirstScreen, startupChunks } from "./src/tooling/startup-chunks.ts"
 
 generate()
 
@@ -15,12 +15,20 @@ const packages = new Set<string>()
 // Relative URLs, so that a build works from any folder of any host, and from a disk.
 export default defineConfig({
   base: "./",
-  plugins: [react(), tailwindcss(), looserPolicyWhileDeveloping(), recordPackages(packages), site(packages)],
+  plugins: [
+    react(),
+    tailwindcss(),
+    looserPolicyWhileDeveloping(),
+    preloadFirstScreen(),
+    recordPackages(packages),
+    site(packages),
+  ],
   // The limit for the chunk size warning is increased, because it applies to uncompressed chunks. `npm run bench`
   // checks the compressed sizes.
   build: {
     outDir: "dist",
     target: "es2023",
+    modulePreload: { polyfill: false },
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 4_000,
     rolldownOptions: {

@@ -1,4 +1,4 @@
-import { expect, test, type Page } from "@playwright/test"
+import { expect, test, type Page, type Route } from "@playwright/test"
 import { clickInStep, openCourseHome, reachInStep, skipStep } from "./support/course.ts"
 import { skipSlowMotion } from "./support/engine-driver.ts"
 import { dismiss, flushFocusChanges, press, pressShortcut, tabTo } from "./support/keyboard.ts"
@@ -32,6 +32,19 @@ test("a first-time visitor sees the shop, leaves the lesson, returns, deletes a 
   await expect(suggestedAction).toBeHidden()
   await expect(shop(page)).toContainText("Brass orrery")
   await expect(page.getByTestId("keep-notice")).toHaveCount(0)
+})
+
+test("the first step appears without the engine, which then takes an early click", async ({ page }) => {
+  const engine = new Promise<Route>((resolve) => void page.context().route("**/engine.worker-*", resolve))
+  await skipSlowMotion(page)
+  await page.goto("/")
+  await expect(shop(page)).toContainText("Brass orrery")
+  const pods = page.locator("[data-card^='pods/default/']")
+  await expect(pods).toHaveCount(3)
+  await page.getByTestId("lesson-action").click()
+  await (await engine).continue()
+  await page.getByTestId("decide").click()
+  await expect(page.getByTestId("continue")).toBeVisible()
 })
 
 test("a suggested action that failed is offered again @long", async ({ page }) => {

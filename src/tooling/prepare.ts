@@ -8,6 +8,8 @@ import { bundleScripts, declarationsIn, libraryChunks, libraryEntry, shrunk } fr
 import { noticesFor } from "./licenses/notices.ts"
 import { noticesText } from "./licenses/render.ts"
 import { unlistedPackages } from "./licenses/unlisted-packages.ts"
+import { packCourse, packedCourseName } from "./packed-course.ts"
+import { readSite } from "./site-files.ts"
 
 const root = realpathSync(fileURLToPath(new URL("../..", import.meta.url)))
 const directory = join(root, "lib/cli")
@@ -34,6 +36,7 @@ if (!isInstallInClone()) {
   // Only now, because that check reads the bundle's comments.
   for (const chunk of chunks)
     write(chunk.fileName, `${chunk.fileName === "react.js" ? '"use client";' : ""}${shrunk(chunk)}`)
+  writeFileSync(join(directory, packedCourseName), packCourse(readSite(join(root, "lib/site"))))
   write("orrery.d.ts", declarationsIn("src/library/contract.ts"))
   write("react.d.ts", declarationsIn("src/library/react-contract.ts"))
   write("embed.d.ts", declarationsIn("src/worker/protocol/embed.ts"))

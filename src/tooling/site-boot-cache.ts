@@ -1,4 +1,4 @@
-// Keeps the snapshots of the built-in course between builds, so that a change to the page boots no cluster.
+// Keeps the snapshots and prepared starts of the built-in course between builds, so that a change to the page boots no cluster.
 import { createHash } from "node:crypto"
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -7,7 +7,14 @@ import { bootSnapshot } from "../worker/session/boot-snapshot.ts"
 import { engineId } from "../world/cluster/engine-id.ts"
 import { bootFiles } from "./site-boot.ts"
 import { libraryIn } from "./site-course.ts"
-import { readSite, type SiteFiles } from "./site-files.ts"
+import { readSite } from "./site-files.ts"
+import { openingFiles, type Openings, type Prepared } from "./site-openings.ts"
+import { firstLesson } from "../teaching/lessons/content.ts"
+import type { Lesson } from "../teaching/lessons/contract.ts"
+import type { SnapshotBytes } from "../worker/protocol/snapshot.ts"
+import { prepareLesson } from "../worker/session/prepare-lesson.ts"
+import { readTopology, type Topology } from "../world/cluster/topology.ts"
+import { provideQuickJs } from "../machine/javascript/binary.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
 const cache = join(root, "lib/boot-cache")
@@ -18,18 +25,44 @@ const digestOf = (parts: Iterable<string | Buffer>): string =>
     .digest("hex")
     .slice(0, 16)
 
-export function builtinBootFiles(): Promise<SiteFiles> {
+const sourcesIn = (...folders: readonly string[]): Buffer[] =>
+  folders.flatMap((folder) => [...readSite(join(root, "src", folder)).values()])
+
+/** The snapshots and the lessons' openings. */
+export async function builtinBootFiles(): Promise<Openings> {
   // A snapshot includes the event log, whose lines come from a module that the engine id leaves out.
-  const version = digestOf([engineId, ...readSite(join(root, "src/teaching/why")).values()])
+  const version = digestOf([engineId, ...sourcesIn("teaching/why")])
+  const viewsVersion = digestOf(sourcesIn("worker", "teaching/lessons"))
   mkdirSync(cache, { recursive: true })
   for (const name of readdirSync(cache)) if (!name.startsWith(version)) rmSync(join(cache, name), { force: true })
-  return bootFiles(libraryIn(join(root, "lessons")), async (topology) => {
-    const path = join(cache, `${version}-${digestOf([JSON.stringify(topology)])}`)
+
+  async function cached(key: unknown, compute: () => Promise<Uint8Array | string>): Promise<Buffer<ArrayBuffer>> {
+    const path = join(cache, `${version}-${digestOf([JSON.stringify(key)])}`)
     if (!existsSync(path)) {
       // Two builds may run at once, and neither must read half a file.
-      writeFileSync(`${path}.${process.pid}`, await bootSnapshot(topology))
+      writeFileSync(`${path}.${process.pid}`, await compute())
       renameSync(`${path}.${process.pid}`, path)
     }
     return readFileSync(path)
+  }
+  const snapshotOf = (topology: Topology): Promise<SnapshotBytes> => cached(topology, () => bootSnapshot(topology))
+
+  async function prepare(lesson: Lesson): Promise<Prepared> {
+    const topology = readTopology({ ...lesson.cluster, seed: 1 })
+    const { start, takeSnapshot } = await prepareLesson(
+      lesson,
+      "error" in topology ? undefined : await snapshotOf(topology),
+    )
+    return lesson.id === firstLesson
+      ? { start, base64: Buffer.from(await takeSnapshot()).toString("base64") }
+      : { start }
+  }
+
+  provideQuickJs(() => readFileSync(new URL(import.meta.resolve("quickjs-wasi/quickjs.wasm"))))
+  const library = libraryIn(join(root, "lessons"))
+  const { index, files } = await openingFiles(library, async (lesson) => {
+    const json = await cached([viewsVersion, lesson], async () => JSON.stringify(await prepare(lesson)))
+    return JSON.parse(String(json)) as Prepared
   })
+  return { index, files: new Map([...files, ...(await bootFiles(library, snapshotOf))]) }
 }

@@ -12,8 +12,9 @@ import {
 import type { Files, LessonTitle, Library } from "../teaching/lessons/contract.ts"
 import { readLibrary } from "../teaching/lessons/read/library.ts"
 import { studentCopy } from "../world/scenarios/student-copy.ts"
-import { withFiles, type SiteFiles } from "./site-files.ts"
+import { withFiles, withOpeningIndex, type SiteFiles } from "./site-files.ts"
 import { isBuiltinKey } from "../teaching/lessons/assignments.ts"
+import { isCourseFile } from "./packed-course.ts"
 
 /** The relative paths of the texts and images below a directory. */
 export function contentPathsIn(directory: string): readonly string[] {
@@ -71,7 +72,11 @@ export function withCourse(site: SiteFiles, library: Library): SiteFiles {
   const course = courseFilesWithArchive(library, ({ id, folder }) =>
     isBuiltin(folder) ? site.get(archivedLessonPath(id)) : undefined,
   )
-  return withFiles(new Map([...site].filter(([path]) => !path.startsWith("course/"))), course)
+  // The new course may have other lessons under the same IDs, so the built-in openings go too.
+  const rest = new Map([...site].filter(([path]) => !isCourseFile(path)))
+  const page = site.get("index.html")
+  if (page) rest.set("index.html", Buffer.from(withOpeningIndex(String(page), {})))
+  return withFiles(rest, course)
 }
 
 /** Data as a classic script, the only kind of file that a sandboxed frame can read from a server without CORS. */

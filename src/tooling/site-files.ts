@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto"
 import { readdirSync, readFileSync } from "node:fs"
 import { join, relative } from "node:path"
+import { openingIndexId, type OpeningIndex } from "../worker/protocol/lesson-opening.ts"
 
 /** File contents by relative path, with forward slashes. */
 export type SiteFiles = ReadonlyMap<string, Buffer>
@@ -26,7 +27,9 @@ export const integrityOf = (content: Buffer): string =>
 
 /** Whether the service worker caches this file for offline use, which it does on the first visit. */
 export const isCachedOffline = (path: string): boolean =>
-  !/sandboxed|^library\/|^sw\.js|^scenario-archive\/|^course\/archive\/|^boot\/(?!index)|\.d\.ts$|\.png$/.test(path)
+  !/sandboxed|^library\/|^sw\.js|^scenario-archive\/|^course\/archive\/|^openings\/|^boot\/(?!index)|\.d\.ts$|\.png$/.test(
+    path,
+  )
 
 /** The files that the service worker caches, with their hashes. */
 export interface OfflineManifest {
@@ -51,6 +54,10 @@ export function withFiles(site: SiteFiles, files: SiteFiles): SiteFiles {
   const worker = String(site.get("sw.js")).replace(/^.*/, () => offlineManifestLine(offlineManifestOf(changed)))
   return changed.set("sw.js", Buffer.from(worker))
 }
+
+/** Replaces the index of the lessons' openings in index.html. */
+export const withOpeningIndex = (html: string, index: OpeningIndex): string =>
+  html.replace(new RegExp(`(?<=id="${openingIndexId}">)[^<]*`), () => JSON.stringify(index))
 
 /** Makes the entry pages load their scripts, styles and lessons from `base`, which ends with a slash. */
 export function withBase(site: SiteFiles, base: string): SiteFiles {

@@ -11,10 +11,18 @@ import { noticesFor } from "./licenses/notices.ts"
 import { noticesPage } from "./licenses/render.ts"
 import { manualFiles } from "./manual/files.ts"
 import { sandboxedDownloads } from "./sandboxed-downloads.ts"
-import { offlineManifestLine, offlineManifestOf, readSite, type OfflineManifest, type SiteFiles } from "./site-files.ts"
+import {
+  offlineManifestLine,
+  offlineManifestOf,
+  readSite,
+  withOpeningIndex,
+  type OfflineManifest,
+  type SiteFiles,
+} from "./site-files.ts"
 import type * as SiteArchive from "./site-archive.ts"
 import type * as SiteBootCache from "./site-boot-cache.ts"
 import type * as LessonArchive from "./archive/lessons.ts"
+import type { Openings } from "./site-openings.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
 const serviceWorkerEntry = join(root, "src/ui/offline/worker.ts")
@@ -41,13 +49,11 @@ export function site(packages: Set<string>): Plugin {
       write("embed-page.js", await embedPageScript(plugins))
       write("embed.d.ts", read("src/worker/protocol/embed.ts"))
       write("scorm.js", await classic(join(root, "src/embed/scorm.ts"), plugins))
-      for (const name of ["boot", "library", "course/archive", "scenario-archive", "editions"])
+      for (const name of ["boot", "openings", "library", "course/archive", "scenario-archive", "editions"])
         mkdirSync(join(folder, name), { recursive: true })
-      for (const [path, content] of [
-        ...(await builtinCourse()),
-        ...(await bootSnapshots()),
-        ...(await scenarioArchive()),
-      ])
+      const prepared = await bootSnapshots()
+      write("index.html", withOpeningIndex(readFileSync(join(folder, "index.html"), "utf8"), prepared.index))
+      for (const [path, content] of [...(await builtinCourse()), ...prepared.files, ...(await scenarioArchive())])
         write(path, String(content))
       for (const [path, content] of await manualFiles((entry) => classic(entry, plugins))) {
         mkdirSync(dirname(join(folder, path)), { recursive: true })
@@ -126,7 +132,7 @@ async function scenarioArchive(): Promise<SiteFiles> {
 }
 
 /** Imported at run time for the same reason. */
-async function bootSnapshots(): Promise<SiteFiles> {
+async function bootSnapshots(): Promise<Openings> {
   const { builtinBootFiles } = (await import(
     new URL("site-boot-cache.ts", import.meta.url).href
   )) as typeof SiteBootCache

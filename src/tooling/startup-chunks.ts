@@ -1,19 +1,20 @@
 // Groups the modules that a visit needs at once into a few files. The bundler's default is a file for each combination
 // of lazy importers, which made a hundred requests.
 import { fileURLToPath } from "node:url"
-import { normalizePath, type Rolldown } from "vite"
+import { normalizePath, type Plugin, type Rolldown } from "vite"
 
 const sourcePath = (path: string): string => normalizePath(fileURLToPath(new URL(`../${path}`, import.meta.url)))
 
 type Roots = Readonly<Record<string, readonly string[]>>
 
 const entryPoints: Roots = { main: ["ui/entry/main.tsx"], frame: ["ui/entry/frame.tsx"] }
+const lessonRoots = ["ui/learning-pane/learning-pane.tsx", "ui/controls/lesson-runner.ts"]
 
 /** The modules that are loaded at the start of a visit, by stage. Each stage has loaded the earlier ones. */
 const stages: readonly Roots[] = [
   entryPoints,
   { page: ["ui/entry/start.tsx"], embed: ["ui/embedded/start.tsx"], live: ["ui/live/start.tsx"] },
-  { lesson: ["ui/learning-pane/learning-pane.tsx", "ui/controls/lesson-runner.ts"] },
+  { lesson: lessonRoots },
 ]
 
 type Graph = Pick<Rolldown.ChunkingContext, "getModuleInfo">
@@ -45,3 +46,33 @@ export function startupChunks(): Rolldown.CodeSplittingOptions {
   const name = (id: string, graph: Graph): string | undefined => (names ??= chunkNames(graph)).get(id)
   return { groups: [{ name, debugName: "startup" }], includeDependenciesRecursively: false }
 }
+
+/** The modules that index.html needs for a lesson's first screen. */
+const firstScreen = ["ui/entry/start.tsx", ...lessonRoots].map(sourcePath)
+
+/** Makes index.html request the files of its first screen at once. Each would otherwise wait for its importer to run. */
+export const preloadFirstScreen = (): Plugin => ({
+  name: "preload-first-screen",
+  apply: "build",
+  transformIndexHtml(html, { path, bundle = {} }) {
+    if (path !== "/index.html") return []
+    const chunks = Object.values(bundle).filter((file) => file.type === "chunk")
+    const needed = new Set(
+      chunks.filter(({ moduleIds, facadeModuleId }) =>
+        firstScreen.some((id) => id === facadeModuleId || moduleIds.includes(id)),
+      ),
+    )
+    for (const { imports } of needed)
+      for (const chunk of chunks) if (imports.includes(chunk.fileName)) needed.add(chunk)
+    const styles = [...needed].flatMap(({ viteMetadata }) => [...(viteMetadata?.importedCss ?? [])])
+    // The largest comes first, because over HTTP/1.1 a browser makes only six requests at a time.
+    const scripts = [...needed].toSorted((a, b) => b.code.length - a.code.length)
+    const links = [
+      ...scripts.map(({ fileName }) => ({ rel: "modulepreload", href: `./${fileName}` })),
+      ...styles.map((name) => ({ rel: "preload", as: "style", href: `./${name}` })),
+    ]
+    return links
+      .filter(({ href }) => !html.includes(href))
+      .map((link) => ({ tag: "link", attrs: { ...link, crossorigin: true }, injectTo: "head" }))
+  },
+})

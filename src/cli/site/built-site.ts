@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url"
 import { sandboxedDownloads } from "../../tooling/sandboxed-downloads.ts"
 import { readSite, type SiteFiles } from "../../tooling/site-files.ts"
 import { CliError } from "../errors.ts"
+import { packedCourseName, unpackCourse } from "../../tooling/packed-course.ts"
 
 /** The root of the clone or of the installed package. */
 export const packageRoot = fileURLToPath(new URL("../../..", import.meta.url))
@@ -19,8 +20,10 @@ export function builtSite(): SiteFiles {
   if (isClone && spawnSync(process.execPath, [buildScript], { stdio: "inherit" }).status !== 0)
     throw new CliError("the site failed to build; see the errors above", 1)
   const site = readSite(join(packageRoot, "lib/site"))
+  if (isClone) return site
+  const course = unpackCourse(readFileSync(join(packageRoot, "lib/cli", packedCourseName)))
   // The package omits the files that repeat others in it. The service worker caches none of them.
-  return isClone ? site : new Map([...site, ...sandboxedDownloads(site), ...libraryFiles()])
+  return new Map([...site, ...course, ...sandboxedDownloads(site), ...libraryFiles()])
 }
 
 /** The package's own library, which is part of the CLI's bundle. */

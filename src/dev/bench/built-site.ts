@@ -1,6 +1,6 @@
 // Builds a checkout's site and opens it in Chromium.
 import { execFileSync } from "node:child_process"
-import { mkdtempSync, rmSync } from "node:fs"
+import { existsSync, mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join, resolve } from "node:path"
 import { chromium, type Browser } from "playwright"
@@ -11,8 +11,12 @@ export const thisCheckout = join(import.meta.dirname, "../../..")
 
 const builds = new Map<string, string>()
 
-/** Builds a checkout's production site in a temporary folder, once for all benchmarks. Returns the folder. */
+/**
+ * Builds a checkout's production site in a temporary folder, once for all benchmarks, and returns the folder. A folder
+ * that holds a built site is used as it is.
+ */
 export function buildOf(checkout: string): string {
+  if (existsSync(join(checkout, "sw.js"))) return resolve(checkout)
   const known = builds.get(checkout)
   if (known !== undefined) return known
   const folder = mkdtempSync(join(tmpdir(), "orrery-bench-"))
@@ -31,13 +35,20 @@ export async function withSite<T>(checkout: string, action: (browser: Browser, u
     build: { outDir: buildOf(checkout) },
     preview: { port: 0, open: false },
   })
+  try {
+    return await withBrowser((browser) => action(browser, server.resolvedUrls?.local[0] ?? ""))
+  } finally {
+    await server.close()
+  }
+}
+
+export async function withBrowser<T>(action: (browser: Browser) => Promise<T>): Promise<T> {
   // Without a GPU, Chromium would otherwise emulate one, which no user's browser does.
   const browser = await chromium.launch({ executablePath: findBrowser(), args: ["--no-sandbox", "--disable-gpu"] })
   try {
-    return await action(browser, server.resolvedUrls?.local[0] ?? "")
+    return await action(browser)
   } finally {
     await browser.close()
-    await server.close()
   }
 }
 

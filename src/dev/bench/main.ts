@@ -24,7 +24,7 @@ const benches: readonly Bench[] = [
   kernelEvents,
   ...time,
   ...pods,
-  firstVisit,
+  ...firstVisit,
   ...pageCpu,
   ...page,
   ...embeds,

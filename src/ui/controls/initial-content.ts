@@ -2,25 +2,16 @@ import { firstLesson } from "../../teaching/lessons/content.ts"
 import { library, loadLibrary } from "../course/library.ts"
 import { openCourseHome } from "../course/navigate.ts"
 import { showTab } from "../state/settings.ts"
-import { storage } from "../state/storage.ts"
+import { hasOpening } from "../course/openings.ts"
 import { lessonStore, beginLoad } from "../state/lesson-store.ts"
-
-const key = "been-here"
-
-/**
- * Whether this is the browser's first visit, and not from a shared link. It returns true at most once. If storage does
- * not work it returns false, because otherwise every visit would count as the first.
- */
-export function isNewcomer(): boolean {
-  const isNew = storage.getItem(key) === null && location.hash.length < 2
-  return storage.setItem(key, "yes") && isNew
-}
 
 /** Offers a newcomer a way out of the lesson that opens for them. */
 export const welcome = (): void => lessonStore.setState({ isWelcome: true })
 
 /** Starts or resumes the first lesson. A site with a syllabus shows that instead, since it sets its own order. */
 export function openFirstLesson(clusterReady?: Promise<void>): Promise<void> {
+  // A site with openings has the built-in course, which has no syllabus.
+  if (hasOpening(firstLesson)) return openLessonWhenReady(firstLesson, clusterReady)
   const ready = Promise.all([loadLibrary(), clusterReady]).then(() => {
     if (library.getState().catalog?.syllabus && lessonStore.getState().preparing) openCourseHome()
   })
@@ -32,7 +23,6 @@ export async function openLessonWhenReady(id: string, clusterReady?: Promise<voi
   const isCurrent = beginLoad()
   lessonStore.setState({ lesson: undefined, preparing: true })
   showTab("lesson")
-  await clusterReady
-  const { openLessonNamed } = await import("./lesson-runner.ts")
+  const [{ openLessonNamed }] = await Promise.all([import("./lesson-runner.ts"), clusterReady])
   if (isCurrent()) await openLessonNamed(id)
 }

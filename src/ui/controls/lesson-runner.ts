@@ -1,8 +1,8 @@
 import { micros, millis, minutes, seconds } from "../../core/base/time.ts"
 import type { EventLogLine } from "../../worker/protocol/protocol.ts"
-import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
+import type { LessonOpening, PreparedStart } from "../../worker/protocol/lesson-opening.ts"
+import { knownValues, type ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import type { Attack, Lesson, Step } from "../../teaching/lessons/contract.ts"
-import { valueMax } from "../../teaching/lessons/progress.ts"
 import { realign } from "../../teaching/lessons/realign.ts"
 import { stepIds } from "../../teaching/lessons/step-ids.ts"
 import { isCompleted } from "../../teaching/lessons/completion.ts"
@@ -29,7 +29,7 @@ import { inHistory, refuse, world, type World } from "../engine/world.ts"
 import { isUntouched, openSavedCluster } from "../saved-clusters/autosave.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
 import { emitHostEvent } from "../state/host-events.ts"
-import { pageHasCluster, startScenario } from "../saved-clusters/start-scenario.ts"
+import { pageHasCluster, startPrepared, startScenario } from "../saved-clusters/start-scenario.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { packageHost } from "../state/package-host.ts"
 import { settings } from "../state/settings.ts"
@@ -41,6 +41,8 @@ import { lessonsIn, library, loadLibrary } from "../course/library.ts"
 import { loadLesson, versionInProgress } from "../course/load-lesson.ts"
 import { keepOpenFiles } from "../editor/files/actions.ts"
 import { lessonActivity } from "../saved-clusters/activity.ts"
+import { loadOpening } from "../course/openings.ts"
+import type { LessonRead } from "../../worker/protocol/lesson.ts"
 
 /** The speed for fast-forwarding while waiting for a goal. */
 export const goalWaitSpeed = 30
@@ -48,13 +50,21 @@ export const goalWaitSpeed = 30
 export const watchTimeout = minutes(30)
 
 /** Resumes a lesson or starts it. `restart` always starts from the beginning, in a new cluster. */
-export async function openLesson(folder: string, restart = false): Promise<void> {
+export function openLesson(folder: string, restart = false): Promise<void> {
+  const id = lessonsIn(library.getState()).find((lesson) => lesson.folder === folder)?.id ?? ""
+  return open(async () => (await loadOpening(id)) ?? loadLesson(folder), restart)
+}
+
+async function open(load: () => Promise<LessonOpening | LessonRead | undefined>, restart: boolean): Promise<void> {
   const isCurrent = beginLoad()
   subscribeOnce()
   settings.setState({ lessonOpen: true })
   lessonStore.setState({ preparing: true, lesson: undefined, problems: [], watched: undefined })
   library.setState({ error: undefined })
-  const { lesson: latest, problems = [] } = (await loadLesson(folder)) ?? {}
+  const { lesson: latest, problems, start } = { lesson: undefined, problems: [], start: undefined, ...(await load()) }
+  if (!isCurrent()) return
+  if (latest && !progressStore.getState().journeys[latest.id]) return beginLesson(latest, isCurrent, start)
+  await Promise.all([loadLibrary(), pageHasCluster()])
   const lesson = latest && !restart ? await versionInProgress(latest) : latest
   if (!isCurrent()) return
   if (lesson && progressStore.getState().journeys[lesson.id])
@@ -133,7 +143,10 @@ async function folderOf(id: string): Promise<string | undefined> {
  */
 export async function openLessonNamed(id: string, restart = false): Promise<boolean> {
   const isCurrent = beginLoad()
-  const folder = await folderOf(id)
+  const finding = folderOf(id)
+  const opening = await loadOpening(id)
+  if (opening && isCurrent()) return open(() => Promise.resolve(opening), restart).then(() => true)
+  const folder = await finding
   if (!isCurrent()) return true
   if (folder === undefined) closeLesson()
   else await openLesson(folder, restart)
@@ -170,10 +183,12 @@ export async function lessonOf(id: string): Promise<Lesson | undefined> {
 }
 
 /** Starts an attempt with its own seed, in a new cluster or in the open one if that is untouched. */
-async function beginLesson(lesson: Lesson, isCurrent: () => boolean): Promise<void> {
+async function beginLesson(lesson: Lesson, isCurrent: () => boolean, prepared?: PreparedStart): Promise<void> {
   const attempts = (progressStore.getState().journeys[lesson.id]?.attempts ?? 0) + 1
   lessonStore.setState({ lesson, preparing: true })
   keepOpenFiles()
+  if (!prepared) await pageHasCluster()
+  if (!isCurrent()) return
   const start = { type: "play/start", script: lesson.script, seed: attempts } as const
   const opened = (cluster: string): void =>
     setLessonRecord(lesson.id, {
@@ -187,15 +202,16 @@ async function beginLesson(lesson: Lesson, isCurrent: () => boolean): Promise<vo
       lasted: {},
       walk: { open: 0, past: {}, guesses: {}, values: {} },
     })
-  const isSet = await startScenario({
+  const options = {
     seed: 1,
     cluster: lesson.cluster,
     start,
     activity: lessonActivity(lesson.id),
     opened,
-  })
+  }
+  const isSet = await (prepared ? startPrepared(options, prepared.cluster) : startScenario(options))
   if (isCurrent()) lessonStore.setState({ preparing: false })
-  if (isSet) await advance(lesson, begin(lesson))
+  if (isSet) await advance(lesson, prepared ? [prepared.walk, []] : begin(lesson))
   // The setup was refused, or the user opened another cluster in the meantime, so close the lesson.
   else if (isCurrent()) closeLesson()
 }
@@ -458,12 +474,8 @@ async function applyEffect(lesson: Lesson, effect: Effect): Promise<void> {
     case "ask": {
       const evaluated = await evaluate(effect.expressions)
       if (!evaluated) return
-      const known = effect.expressions.flatMap((expression, i) => {
-        const value = evaluated.values[i]
-        return value && "text" in value ? [[expression, value.text.slice(0, valueMax)] as const] : []
-      })
       return setLessonRecord(lesson.id, {
-        walk: withValues(lessonRecordOf(lesson).walk, effect.step, Object.fromEntries(known)),
+        walk: withValues(lessonRecordOf(lesson).walk, effect.step, knownValues(effect.expressions, evaluated)),
       })
     }
   }

@@ -1,6 +1,6 @@
 import { useEffect } from "react"
 import { useShallow } from "zustand/react/shallow"
-import type { DiagramRequest } from "../../worker/protocol/diagram.ts"
+import { partsOf } from "../../worker/protocol/diagram.ts"
 import { requestDiagram } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useSettings } from "../state/settings.ts"
@@ -27,16 +27,6 @@ export function useHasManyPods(): boolean {
 export function useIsLarge(): boolean {
   const hasManyPods = useHasManyPods()
   return useWorld(({ hosts }) => hosts.size > hostsMax) || hasManyPods
-}
-
-const partsOf: Readonly<Record<DiagramView, DiagramRequest["parts"]>> = {
-  cluster: ["graph", "etcd"],
-  application: ["graph"],
-  pod: ["graph", "pod"],
-  "control-plane": ["etcd", "controlPlane"],
-  sequence: ["sequence"],
-  network: ["network"],
-  path: [],
 }
 
 /** Tells the engine which facts to compute for the visible view. */

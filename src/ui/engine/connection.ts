@@ -19,6 +19,7 @@ import type {
   Frame,
   WorkerRequest,
   Peeked,
+  PreparedCluster,
 } from "../../worker/protocol/protocol.ts"
 import type { DraftFiles, DraftInspected, SolutionWritten } from "../../worker/protocol/builder.ts"
 import type { Coached, CoachQuestion } from "../../worker/protocol/coach.ts"
@@ -98,8 +99,8 @@ export function connect(engine: EngineHandle): void {
  * Replaces the open simulation (the world) with a new one. If the topology is invalid, the engine refuses it and keeps
  * the open one. `start` is the initial fast-forward.
  */
-export const openWorld = (seed: number, topology: JsonObject, start?: FastForward): void =>
-  handle?.send({ type: "boot", seed, topology, ...(start && { start }) })
+export const openWorld = (seed: number, topology: JsonObject, start?: FastForward, prepared?: PreparedCluster): void =>
+  handle?.send({ type: "boot", seed, topology, ...(start && { start }), ...(prepared && { prepared }) })
 
 /** Replaces the open world with a saved or shared one. */
 export const openSource = (from: Source): void => handle?.send({ type: "open", from })

@@ -4,12 +4,34 @@ import { reportVisibility } from "../../worker/session/visibility.ts"
 import { claimCluster } from "../saved-clusters/claim.ts"
 import { isSandboxCluster } from "../saved-clusters/label.ts"
 import { isLive } from "../state/is-live.ts"
+import { firstLesson } from "../../teaching/lessons/content.ts"
+import { loadOpening } from "../course/openings.ts"
+import { preloadsEnd } from "../platform/preloads.ts"
+import { destinationOf, type Destination } from "../site/address.ts"
+import { isFirstVisit } from "../state/first-visit.ts"
 import "../style.css"
 
 if (isLive) void import("../live/start.tsx").then(({ startLivePage }) => startLivePage())
-else {
-  // Start the worker and look up the saved cluster while the browser is still loading the page's code.
+else void start()
+
+/** Starts the worker and looks up the saved cluster while the browser is still loading the page's code. */
+async function start(): Promise<void> {
+  const destination = destinationOf(location.search)
+  const claimed = claimCluster(destination.type === "sandbox" ? isSandboxCluster : undefined)
+  const page = import("./start.tsx")
+  const opening = await loadOpening(lessonAt(destination) ?? "")
+  // An opening is shown without the engine, whose download would take most of the bandwidth from the page's.
+  if (opening) await Promise.race([page, preloadsEnd()])
+  // The font then arrives while the page's code runs, and not after the first text is drawn.
+  document.fonts.load('1em "Inter Variable"').catch(() => undefined)
   const engine = openEngine(() => reportVisibility(startWorker()))
-  const claimed = claimCluster(new URLSearchParams(location.search).has("sandbox") ? isSandboxCluster : undefined)
-  void import("./start.tsx").then(({ startPage }) => startPage(engine, claimed))
+  const { startPage } = await page
+  startPage(engine, claimed, opening)
+}
+
+function lessonAt(destination: Destination): string | undefined {
+  // A fragment is a shared cluster.
+  if (location.hash.length > 1) return undefined
+  if (destination.type === "lesson") return destination.target
+  return destination.type === "default" && isFirstVisit() ? firstLesson : undefined
 }

@@ -3,7 +3,7 @@ import { createRoot } from "react-dom/client"
 import type { EngineHandle } from "../../worker/protocol/protocol.ts"
 import { App } from "../layout/app.tsx"
 import { showView } from "../state/diagram-view.ts"
-import { connect } from "../engine/connection.ts"
+import { connect, onFrame } from "../engine/connection.ts"
 import { ScenarioGate } from "../layout/scenario-gate.tsx"
 import { Grading } from "../grading/index.tsx"
 import { setLanguage } from "../../messages/format.ts"
@@ -11,7 +11,7 @@ import { startMessages } from "../text.ts"
 import { startHistory } from "../site/history.ts"
 import { PageGate } from "../site/page-gate.tsx"
 import { claimCluster } from "../saved-clusters/claim.ts"
-import { startAutosave } from "../saved-clusters/autosave.ts"
+import { createCluster, latestClusterId, startAutosave } from "../saved-clusters/autosave.ts"
 import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
 import { withSnapshots } from "../saved-clusters/with-snapshots.ts"
 import { enableOffline } from "../offline/register.ts"
@@ -24,14 +24,21 @@ import { syncTheme } from "../state/theme.ts"
 import { tolerateTranslator } from "../platform/translator.ts"
 import { confirmLeavingExam } from "../site/confirm-leaving.ts"
 import { keepDraft } from "../editor/keep-draft.ts"
+import { progressStore } from "../course/progress.ts"
+import { withPreviews } from "../saved-clusters/with-previews.ts"
+import type { LessonOpening } from "../../worker/protocol/lesson-opening.ts"
 
 const defaultSeed = 1
 
-/** Renders the page at once, while the engine boots the simulated cluster. */
-export function startPage(handle: EngineHandle, claimed: Promise<SavedCluster | undefined> = claimCluster()): void {
+/** Renders the page at once, while the engine boots the simulated cluster. `opening` is that of the address. */
+export function startPage(
+  handle: EngineHandle,
+  claimed: Promise<SavedCluster | undefined> = claimCluster(),
+  opening?: LessonOpening,
+): void {
   const root = document.getElementById("root")
   if (!root) throw new Error("index.html has no element with the id root")
-  const engine = withSnapshots(handle)
+  const engine = withPreviews(withSnapshots(handle))
   startMessages()
   document.documentElement.lang = setLanguage(navigator.language)
   syncTheme()
@@ -43,9 +50,7 @@ export function startPage(handle: EngineHandle, claimed: Promise<SavedCluster | 
   confirmLeavingExam()
   keepDraft()
   connect(engine)
-  // Prefetch the lazily loaded components only after the initial lesson or scenario has opened, because they would
-  // compete with it for the CPU.
-  void startHistory(startAutosave(engine, defaultSeed, claimed)).finally(prefetchComponents)
+  void openAddress(engine, claimed, opening)
   enableOffline()
   createRoot(root).render(
     <StrictMode>
@@ -59,3 +64,29 @@ export function startPage(handle: EngineHandle, claimed: Promise<SavedCluster | 
     </StrictMode>,
   )
 }
+
+async function openAddress(
+  engine: EngineHandle,
+  claimed: Promise<SavedCluster | undefined>,
+  opening: LessonOpening | undefined,
+): Promise<void> {
+  const bringsCluster = opening !== undefined && !progressStore.getState().journeys[opening.lesson.id]
+  try {
+    await startHistory(startAutosave(engine, bringsCluster ? undefined : defaultSeed, claimed))
+    if (!bringsCluster) return
+    // The user may have left the lesson before it opened its cluster.
+    if (latestClusterId() === "") await createCluster(defaultSeed, {})
+    await nextFrame()
+  } finally {
+    // Only now that the engine has answered, because the components would compete with it for the network and the CPU.
+    prefetchComponents()
+  }
+}
+
+const nextFrame = (): Promise<void> =>
+  new Promise((resolve) => {
+    const stop = onFrame(() => {
+      stop()
+      resolve()
+    })
+  })

@@ -1,11 +1,11 @@
 import { Copy, SquareTerminal } from "lucide-react"
-import { useState, type ReactNode } from "react"
+import { useEffect, useState, type ReactNode } from "react"
 import { isManifest } from "../../teaching/lessons/expressions.ts"
 import { InlineEditor } from "../editor/inline-editor.tsx"
 import { showShellOn } from "../engine/terminal-tabs.ts"
 import { copyText } from "../platform/clipboard.ts"
 import { usePage } from "../state/page.ts"
-import { typeInTerminal } from "../terminal/type-in.ts"
+import type * as TypeIn from "../terminal/type-in.ts"
 import { useText } from "../text.ts"
 import { Button } from "../widgets/button.tsx"
 import { splitArguments } from "./arguments.ts"
@@ -19,17 +19,21 @@ interface Props {
   readonly isScript?: boolean
 }
 
+/** The shell's parser is large, and a step without commands does not need it. */
+const loadTerminal = (): Promise<typeof TypeIn> => import("../terminal/type-in.ts")
+
 /** A manifest or named file is edited in place, a command is inserted into the terminal, and other code is copied. */
 export function Code({ language, text, host, file, isScript = false }: Props): ReactNode {
   const t = useText()
   // A review on the course home has no cluster.
   const hasCluster = usePage() === undefined
   const isCommand = language === "console"
+  useEffect(() => void (isCommand && loadTerminal()), [isCommand])
   if (hasCluster && !isCommand && (file !== undefined || isManifest(language, text)))
     return <InlineEditor original={file === undefined ? text : `${text}\n`} file={file} />
   const insert = (): void => {
     showShellOn(host)
-    typeInTerminal(text, isScript)
+    void loadTerminal().then(({ typeInTerminal }) => typeInTerminal(text, isScript))
   }
   return (
     <div className="flex flex-wrap items-center justify-end rounded-lg border border-line bg-canvas p-1">

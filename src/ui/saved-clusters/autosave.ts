@@ -1,6 +1,6 @@
 import { equalJson, type Json, type JsonObject } from "../../core/base/json.ts"
 import type { Micros } from "../../core/base/time.ts"
-import type { WorkerResponse, EngineHandle } from "../../worker/protocol/protocol.ts"
+import type { WorkerResponse, EngineHandle, PreparedCluster } from "../../worker/protocol/protocol.ts"
 import {
   firstProfile,
   latestProfile,
@@ -59,10 +59,13 @@ let profileOfFirst: Json = latestProfile
 let wasHidden = false
 let saveSoon = (): void => undefined
 
-/** Opens the link in the URL, this tab's previous cluster or a new one, and saves it automatically from then on. */
+/**
+ * Opens the link in the URL, this tab's previous cluster or a new one, and saves it automatically from then on. Without
+ * a seed it starts no new cluster, because the caller is about to.
+ */
 export async function startAutosave(
   handle: EngineHandle,
-  seed: number,
+  seed: number | undefined,
   claimed: Promise<SavedCluster | undefined>,
 ): Promise<void> {
   engine = handle
@@ -80,6 +83,7 @@ export async function startAutosave(
     savedClusters.setState({ id: cluster.id })
     openAddress(cluster)
   } else if (cluster) resume(cluster)
+  else if (seed === undefined) return void refresh()
   else {
     // Boot the cluster before taking its lock, which keeps other browser tabs from opening it. The lock would be
     // granted only after the first render. This order is safe because no other cluster is open yet.
@@ -105,12 +109,17 @@ function resume(cluster: SavedCluster): void {
   openWorld(saved.seed, { ...saved.topology, profile: profileOfFirst }, { until: saved.now, resume: playing })
 }
 
+interface ClusterOptions {
+  readonly start?: FastForward
+  readonly activity?: string
+  readonly prepared?: PreparedCluster
+}
+
 /** Starts a new cluster with its own ID. The previous one stays saved. */
 export async function createCluster(
   seed: number,
   topology: JsonObject,
-  start?: FastForward,
-  activity = sandboxActivity,
+  { start, activity = sandboxActivity, prepared }: ClusterOptions = {},
 ): Promise<void> {
   const id = newId()
   await lockCluster(id)
@@ -118,7 +127,7 @@ export async function createCluster(
   setPendingOpen(undefined)
   savedClusters.setState({ id, activity })
   setSelection(undefined)
-  openWorld(seed, topology, start)
+  openWorld(seed, topology, start, prepared)
 }
 
 /** Whether the open cluster is the new one that this page started with, and has had no inputs. */

@@ -8,7 +8,10 @@ let index: BootIndex | undefined
 export async function loadBootSnapshot(seed: number, topology: JsonObject): Promise<SnapshotBytes | undefined> {
   index ??= await loadSiteData<BootIndex>(bootIndexPath)
   const path = index[bootKey(seed, topology)]
-  if (path === undefined) return undefined
+  return path === undefined ? undefined : loadSnapshot(path)
+}
+
+export async function loadSnapshot(path: string): Promise<SnapshotBytes> {
   const binary = atob((await loadSiteData<{ readonly base64: string }>(path)).base64)
   const bytes = new Uint8Array(binary.length)
   for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i)

@@ -370,7 +370,7 @@ test("the sandbox opens its own latest cluster that is free, and never a lesson'
   await page.clusterStore.put(savedCluster("in another tab", 2))
   await page.clusterStore.put(savedCluster("released lesson", 3, started({ title: "Pods", goals: [] })))
   browser.locks.add("orrery/in another tab")
-  await page.createCluster(1, {}, undefined, "lesson/pods")
+  await page.createCluster(1, {}, { activity: "lesson/pods" })
   for (const responses of [[booted, opened], []]) {
     const opening = page.openSandboxCluster(() => true)
     await pass()

@@ -6,6 +6,7 @@ import { world, worldOpens, type World } from "../engine/world.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { createCluster, canReuseCluster } from "./autosave.ts"
 import { savedClusters } from "./state.ts"
+import type { PreparedCluster } from "../../worker/protocol/protocol.ts"
 
 /** The playback speed during a scenario's setup: slow enough to watch, but fast enough that the wait is short. */
 const setupSpeed = 30
@@ -50,6 +51,19 @@ export async function startScenario(options: StartOptions): Promise<boolean> {
   return !isRefused(world.getState())
 }
 
+/** Like {@link startScenario}, for a setup that ran at build time. It resolves without waiting for the engine. */
+export async function startPrepared(options: StartOptions, prepared: PreparedCluster): Promise<boolean> {
+  const { seed, cluster, activity, opened } = options
+  const { booted: before } = world.getState()
+  latestStart = options
+  savedClusters.setState({ isAwaitingStart: true })
+  await createCluster(seed, cluster, { start: { until: prepared.frame.now, resume: true }, activity, prepared })
+  opened?.(savedClusters.getState().id)
+  const isShown = await waitForWorld(({ booted, scenarioRun }) => booted !== before && scenarioRun !== undefined)
+  if (latestStart === options) savedClusters.setState({ isAwaitingStart: false })
+  return isShown
+}
+
 /** Resolves once the scenario's cluster has run its first minute. False if another cluster is opened first. */
 async function bootCluster({ seed, cluster, activity, opened }: StartOptions): Promise<boolean> {
   const { booted: before } = world.getState()
@@ -57,7 +71,7 @@ async function bootCluster({ seed, cluster, activity, opened }: StartOptions): P
   // Pause a new cluster when its initial fast-forward ends, so that the scenario always starts at the same simulated
   // time. A seed then gives the same run on every computer and from the command line.
   if (isReady) savedClusters.setState({ activity })
-  else await createCluster(seed, cluster, { until: headStart, resume: false }, activity)
+  else await createCluster(seed, cluster, { start: { until: headStart, resume: false }, activity })
   opened?.(savedClusters.getState().id)
   if (!(await waitForWorld(({ booted }) => booted !== undefined && (isReady || booted !== before)))) return false
   return waitForWorld(({ skipping, now }) => !skipping && now > 0)

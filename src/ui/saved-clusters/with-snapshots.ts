@@ -1,6 +1,6 @@
 import type { EngineHandle } from "../../worker/protocol/protocol.ts"
 import type { SnapshotBytes } from "../../worker/protocol/snapshot.ts"
-import { loadBootSnapshot } from "./boot-snapshots.ts"
+import { loadBootSnapshot, loadSnapshot } from "./boot-snapshots.ts"
 import { findSnapshot, storeSnapshot } from "./snapshot-store.ts"
 
 type SentRequest = Parameters<EngineHandle["send"]>[0]
@@ -37,8 +37,12 @@ const needsNoWorld = ({ type }: SentRequest): boolean => /^(lesson|scenario)\//.
 
 /** Returns undefined for a request that takes no snapshot. */
 function addSnapshot(request: SentRequest): Promise<SentRequest> | undefined {
-  if (request.type === "boot")
-    return inTime(loadBootSnapshot(request.seed, request.topology)).then((snapshot) => ({ ...request, snapshot }))
+  if (request.type === "boot") {
+    const path = request.prepared?.snapshotPath
+    const loadBooted = (): Promise<SnapshotBytes | undefined> => loadBootSnapshot(request.seed, request.topology)
+    const loading = path === undefined ? loadBooted() : loadSnapshot(path).catch(loadBooted)
+    return inTime(loading).then((snapshot) => ({ ...request, snapshot }))
+  }
   if (request.type === "open" && request.from.type === "saved" && request.from.snapshotKey !== undefined)
     return inTime(findSnapshot(request.from.snapshotKey)).then((snapshot) => ({ ...request, snapshot }))
   return undefined

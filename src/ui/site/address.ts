@@ -1,5 +1,5 @@
 // Addresses are query strings, which a static host serves under any path. The fragment belongs to shared clusters.
-import { pageNames, type Page } from "../state/page.ts"
+import { pageNames, type Page } from "../state/page-names.ts"
 
 /** What an address asks for. */
 export type Destination =

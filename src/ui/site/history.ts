@@ -5,7 +5,7 @@ import { library } from "../course/library.ts"
 import { openCourseHome, openSandbox } from "../course/navigate.ts"
 import { world } from "../engine/world.ts"
 import { grading } from "../course/grading-store.ts"
-import { isNewcomer, openFirstLesson, welcome } from "../controls/initial-content.ts"
+import { openFirstLesson, welcome } from "../controls/initial-content.ts"
 import { lessonStore } from "../state/lesson-store.ts"
 import { onPaneContent, paneContent } from "../course/pane-content.ts"
 import { quizWindow, setQuizOpen } from "../quiz/window-state.ts"
@@ -17,6 +17,7 @@ import { destinationOf, withDestination } from "./address.ts"
 import { currentEntry, type Entry, type EntryState } from "./entry.ts"
 import { openDestination } from "./open.ts"
 import { isLessonActivity } from "../saved-clusters/activity.ts"
+import { isNewcomer } from "../state/first-visit.ts"
 
 /** The entry written last; undefined while the address is being opened, whose entry is then replaced. */
 let written: Entry | undefined

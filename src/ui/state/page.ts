@@ -1,16 +1,9 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import { isEmbedded } from "./is-embedded.ts"
+import type { Page, PageName } from "./page-names.ts"
 
-/** The pages that take the whole window in place of the cluster. `site/pages.ts` has their components. */
-export const pageNames = ["course", "builder"] as const
-export type PageName = (typeof pageNames)[number]
-
-export interface Page {
-  readonly name: PageName
-  /** What the page shows, such as a path of the course. It is part of the address. */
-  readonly topic?: string | undefined
-}
+export { pageNames, type PageName } from "./page-names.ts"
 
 /** The page that is shown; undefined while the cluster is. */
 export const shownPage = createStore<Page | undefined>()(() => undefined)

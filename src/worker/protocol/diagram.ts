@@ -3,6 +3,7 @@ import type { NetworkFacts } from "./network.ts"
 import type { StageReport } from "../../teaching/why/request.ts"
 import type { Message } from "../../teaching/why/message.ts"
 import type { Seen } from "./knowledge.ts"
+import type { DiagramView } from "../../teaching/lessons/contract.ts"
 
 /** An object's status at a glance. */
 export type Look = "ready" | "starting" | "notReady" | "failed" | "unknown" | "terminating" | "completed"
@@ -20,6 +21,17 @@ export interface DiagramRequest {
   readonly action?: number | undefined
   /** A second branch to run in lockstep with the current one. */
   readonly otherBranch?: number | undefined
+}
+
+/** The parts that each view draws. */
+export const partsOf: Readonly<Record<DiagramView, DiagramRequest["parts"]>> = {
+  cluster: ["graph", "etcd"],
+  application: ["graph"],
+  pod: ["graph", "pod"],
+  "control-plane": ["etcd", "controlPlane"],
+  sequence: ["sequence"],
+  network: ["network"],
+  path: [],
 }
 
 /** The facts that the views draw. A frame carries only the parts that changed. */

@@ -15,7 +15,17 @@ import type { RequestsListed, RequestsQuery, RequestsStatus } from "./request-pa
 import type { Refused } from "./refusal.ts"
 import type { FailureImpactResponse, FailureImpactRequest } from "./failure-impact.ts"
 import type { TrafficInput, TrafficView } from "./traffic.ts"
-import type { Compared, Explained, Opened, FastForward, SaveResponse, Shared, Source, TimelineView } from "./time.ts"
+import type {
+  Compared,
+  Explained,
+  Opened,
+  FastForward,
+  SaveResponse,
+  Shared,
+  SavedBranch,
+  Source,
+  TimelineView,
+} from "./time.ts"
 import type { DiagramData, DiagramRequest, Look } from "./diagram.ts"
 import type { Knowledge, KnowledgeRequest, Seen } from "./knowledge.ts"
 
@@ -37,6 +47,8 @@ export type WorkerRequest =
       readonly topology: JsonObject
       readonly start?: FastForward
       readonly workers?: number
+      /** The world replays this cluster's inputs before it answers. */
+      readonly prepared?: PreparedCluster | undefined
       readonly snapshot?: SnapshotBytes | undefined
     }
   /**
@@ -175,7 +187,18 @@ export interface Booted {
   readonly isDefault?: true
   /** The moments that were saved with it, if any. */
   readonly moments?: readonly Moment[]
+  /** Set if the request had a prepared cluster. */
+  readonly isPrepared?: true
   readonly kinds: readonly KindFacts[]
+}
+
+/** A cluster that was simulated at build time: its inputs, and what the engine sent at their end. */
+export interface PreparedCluster {
+  readonly branch: SavedBranch
+  readonly booted: Booted
+  readonly frame: Frame
+  /** The site's file with a snapshot of that moment, if it has one. */
+  readonly snapshotPath?: string
 }
 
 export interface KindFacts {

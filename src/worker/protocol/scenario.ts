@@ -2,6 +2,7 @@ import type { Sitting } from "../../core/sim/recording.ts"
 import type { Micros } from "../../core/base/time.ts"
 import type { ExpressionResult } from "../../world/scenarios/evaluate-expression.ts"
 import type { ScenarioInput } from "../../world/scenarios/inputs.ts"
+import { valueMax } from "../../teaching/lessons/progress.ts"
 
 export type { ExpressionResult } from "../../world/scenarios/evaluate-expression.ts"
 export type { DiagnosisView } from "../../world/scenarios/diagnosis-view.ts"
@@ -47,3 +48,12 @@ export interface Evaluated {
 
 /** Which attempt at which scenario the start of an exam is. */
 export type ExamAttempt = Pick<Sitting, "scenario" | "attempt">
+
+/** The texts of the expressions that could be evaluated, as a lesson's progress stores them. */
+export const knownValues = (expressions: readonly string[], { values }: Evaluated): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    expressions.flatMap((expression, i) => {
+      const value = values[i]
+      return value && "text" in value ? [[expression, value.text.slice(0, valueMax)]] : []
+    }),
+  )

@@ -6,16 +6,13 @@ import { encodeSnapshot } from "../history/world-snapshot.ts"
 import { ObservedHistory } from "./observed-history.ts"
 import { newWorldOptions, openWorld } from "./open-world.ts"
 
-const eventsPerPoll = 200
-
 /** Runs a new cluster's first minute as a session would, and returns its snapshot. */
 export async function bootSnapshot(topology: Topology): Promise<SnapshotBytes> {
   const options = newWorldOptions(topology.seed, topology)
   const world = await openWorld(options, { workers: () => 1, openRemoteShards: () => [] })
   assert(!("error" in world), "a topology that was read is valid")
   const observed = new ObservedHistory(world.history, () => Promise.resolve())
-  while (await world.history.advance(headStart, eventsPerPoll)) observed.poll(false)
-  observed.poll(true)
+  await observed.runTo(headStart)
   const snapshot = observed.snapshot({ topology: world.topology, epochMicros })
   assert(snapshot, "a booted cluster has a snapshot")
   return encodeSnapshot(snapshot, () => Promise.resolve())

@@ -53,11 +53,15 @@ export class Dispatcher {
   }
 
   async #boot(
-    { seed, topology, start, workers, snapshot }: Extract<WorkerRequest, { type: "boot" }>,
+    { seed, topology, start, workers, snapshot, prepared }: Extract<WorkerRequest, { type: "boot" }>,
     before: Session | undefined,
   ): Promise<Session | undefined> {
     try {
-      const options = { ...newWorldOptions(seed, topology, { start, workers }), snapshot }
+      const options = {
+        ...newWorldOptions(seed, topology, { start, workers }),
+        ...(prepared && { branches: [prepared.branch], branch: prepared.branch.id, isPrepared: true }),
+        snapshot,
+      }
       return this.#replace(await Session.open(this.#env, options), before)
     } catch (error) {
       this.#env.respond({

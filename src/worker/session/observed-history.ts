@@ -21,6 +21,7 @@ import { ClusterObserver } from "../views/cluster-view.ts"
 
 /** The shortest wall time between two timeline updates. */
 const timelineMillis = 250
+const eventsPerTurn = 200
 
 /**
  * A simulation's history, together with the views and event logs that the page receives from it. When the user moves to
@@ -65,6 +66,16 @@ export class ObservedHistory {
    */
   poll(whole: boolean): { readonly interesting: boolean; readonly busy: boolean } {
     return this.view.poll(this.history.branch.inputs, whole)
+  }
+
+  /** Runs a world that no page is following yet, and ignores the pauses that its scenario requests on the way. */
+  async runTo(until: Micros): Promise<void> {
+    while (await this.history.advance(until, eventsPerTurn)) {
+      this.poll(false)
+      await this.#yieldToTasks()
+    }
+    this.poll(true)
+    this.scenarioRuns.pauses()
   }
 
   /** A snapshot of the current state, which must have been polled. Undefined if none can be taken now. */

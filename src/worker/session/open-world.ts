@@ -23,6 +23,8 @@ export interface WorldOptions {
   readonly branch: number | undefined
   /** The initial fast-forward. */
   readonly start: FastForward
+  /** Whether the initial fast-forward ends before the page is told of the world, which it is already showing. */
+  readonly isPrepared?: boolean
   /** Overrides the number of workers, to test that it does not affect the history. */
   readonly workers?: number | undefined
   /** Skips a part of the initial fast-forward, if it fits. */

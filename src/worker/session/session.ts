@@ -50,13 +50,15 @@ export class Session {
     }
     const observed = new ObservedHistory(world.history, () => new Promise(env.soon))
     if (world.snapshot) await observed.restore(world.snapshot)
+    if (options.isPrepared) await observed.runTo(options.start.until)
     env.respond({
       type: "booted",
       seed: options.seed,
       epochMicros: options.epochMicros,
       engine: engineId,
       ...(from ? { until: from.saved.now } : {}),
-      ...(world.snapshot ? { restoredAt: world.history.now } : {}),
+      ...(world.snapshot ? { restoredAt: world.snapshot.checkpoint.kernel.now } : {}),
+      ...(options.isPrepared && { isPrepared: true }),
       ...(from?.saved.moments && { moments: from.saved.moments }),
       ...(equalJson(world.topology, defaultTopology) && { isDefault: true }),
       kinds: kindFacts(),

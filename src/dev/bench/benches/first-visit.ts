@@ -1,52 +1,94 @@
-// What a new visitor waits for and downloads until the first lesson can be acted on.
-import { readFileSync } from "node:fs"
-import { join } from "node:path"
-import { gzipSync } from "node:zlib"
+// How long a new visitor on a 10 Mbit/s link waits for the first lesson's text, its picture and its simulation.
 import type { Browser } from "playwright"
+import type { WorkerResponse } from "../../../worker/protocol/protocol.ts"
 import type { Bench, Measurement } from "../bench.ts"
-import { buildOf, cpuSecondsOf, thisCheckout, withSite, lessonAction } from "../built-site.ts"
+import { buildOf, cpuSecondsOf, lessonAction, thisCheckout, withBrowser } from "../built-site.ts"
 import { median } from "../clusters.ts"
+import { withSlowServer } from "../slow-server.ts"
 
-interface Visit {
-  readonly millis: number
+/** In milliseconds since the navigation. */
+type Milestones = Record<"text" | "picture" | "usable", number>
+
+interface Visit extends Milestones {
   readonly cpuSeconds: number
-  readonly paths: readonly string[]
+  readonly kilobytes: number
 }
 
-async function visit(browser: Browser, url: string): Promise<Visit> {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 650 }, serviceWorkers: "block" })
-  const requests: { readonly path: string; readonly at: number }[] = []
-  page.on("request", (request) => requests.push({ path: new URL(request.url()).pathname, at: Date.now() }))
-  const cpuBefore = await cpuSecondsOf(browser)
-  await page.goto(url)
-  const whenReady = (selector: string): readonly [number, number] | null =>
-    document.querySelector(selector) && [performance.now(), Date.now()]
-  const [millis = 0, readyAt = 0] = (await (await page.waitForFunction(whenReady, lessonAction)).jsonValue()) ?? []
+declare const milestones: Promise<Milestones>
+
+const visitCount = 5
+
+/** Runs in the page before its own scripts. The button appears early, so it counts only once the engine runs the lesson. */
+function watchMilestones(button: string): void {
+  let isEngineReady = false
+  globalThis.Worker = class extends Worker {
+    constructor(...args: ConstructorParameters<typeof Worker>) {
+      super(...args)
+      this.addEventListener("message", ({ data }: MessageEvent<WorkerResponse>) => {
+        if (data.type === "frame" && data.scenarioRun && data.scenarioRun.status !== "setting") isEngineReady = true
+      })
+    }
+  }
+  const when = (holds: () => boolean): Promise<number> =>
+    new Promise((resolve) => {
+      const check = (): void =>
+        holds() ? void requestAnimationFrame(() => resolve(performance.now())) : void setTimeout(check, 10)
+      check()
+    })
+  const shows = (selector: string, text: string): boolean =>
+    [...document.querySelectorAll(selector)].some(({ textContent }) => textContent.includes(text))
+  const times = Promise.all([
+    when(() => shows("[data-lesson]", "Kubernetes")),
+    when(() => shows(".react-flow", "Running")),
+    when(() => isEngineReady && shows(button, "Delete Pod")),
+  ])
+  Object.assign(globalThis, { milestones: times.then(([text, picture, usable]) => ({ text, picture, usable })) })
+}
+
+async function visit(browser: Browser, url: string, bytesSent: () => number): Promise<Visit> {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 700 }, serviceWorkers: "block" })
+  await page.addInitScript(watchMilestones, lessonAction)
+  const [cpuBefore, bytesBefore] = [await cpuSecondsOf(browser), bytesSent()]
+  await page.goto(url, { waitUntil: "commit" })
+  const reached = await (await page.waitForFunction(() => milestones)).jsonValue()
+  const kilobytes = (bytesSent() - bytesBefore) / 1000
   const cpuSeconds = (await cpuSecondsOf(browser)) - cpuBefore
   await page.close()
-  return { millis, cpuSeconds, paths: requests.filter(({ at }) => at <= readyAt).map(({ path }) => path) }
+  return { ...reached, cpuSeconds, kilobytes }
 }
 
-const measure = (checkout: string): Promise<Measurement> =>
-  withSite(checkout, async (browser, url) => {
-    const visits = [await visit(browser, url), await visit(browser, url), await visit(browser, url)]
-    const gzippedKilobytes = (path: string): number =>
-      gzipSync(readFileSync(join(buildOf(checkout), path === "/" ? "index.html" : path))).length / 1000
-    return {
-      value: median(visits.map(({ millis }) => millis)),
-      beside: {
-        "CPU s": median(visits.map(({ cpuSeconds }) => cpuSeconds)),
-        requests: median(visits.map(({ paths }) => paths.length)),
-        "kB gzip": median(visits.map(({ paths }) => paths.reduce((sum, path) => sum + gzippedKilobytes(path), 0))),
-      },
-    }
-  })
+const visitsTo = (checkout: string): Promise<readonly Visit[]> =>
+  withSlowServer(buildOf(checkout), (url, bytesSent) =>
+    withBrowser(async (browser) => {
+      const visits: Visit[] = []
+      while (visits.length <= visitCount) visits.push(await visit(browser, url, bytesSent))
+      // The first visit also waits for the server to compress the files.
+      return visits.slice(1)
+    }),
+  )
 
-export const firstVisit: Bench = {
-  id: "first-lesson",
-  title: "First visit until the lesson can be acted on",
+/** The three benchmarks share their visits. */
+const visitsByCheckout = new Map<string, readonly Visit[]>()
+
+async function measure(milestone: keyof Milestones, checkout: string): Promise<Measurement> {
+  const visits = visitsByCheckout.get(checkout) ?? (await visitsTo(checkout))
+  visitsByCheckout.set(checkout, visits)
+  const typical = (figure: keyof Visit): number => median(visits.map((each) => each[figure]))
+  const beside = { "CPU s": typical("cpuSeconds"), "kB gzip": typical("kilobytes") }
+  return { value: typical(milestone), ...(milestone === "usable" && { beside }) }
+}
+
+const benchOf = (id: string, title: string, milestone: keyof Milestones, speedup: number): Bench => ({
+  id,
+  title,
   unit: "ms",
-  speedup: 1.5,
-  run: () => measure(thisCheckout),
-  runIn: measure,
-}
+  speedup,
+  run: () => measure(milestone, thisCheckout),
+  runIn: (checkout) => measure(milestone, checkout),
+})
+
+export const firstVisit: readonly Bench[] = [
+  benchOf("first-text", "First visit until the lesson's text", "text", 3),
+  benchOf("first-picture", "First visit until the diagram shows Pods", "picture", 3),
+  benchOf("first-lesson", "First visit until the lesson's simulation runs", "usable", 1 / 0.7),
+]

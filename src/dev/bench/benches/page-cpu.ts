@@ -39,8 +39,8 @@ const measure = ({ isFirstVisit, enter }: Situation, checkout: string): Promise<
   })
 
 const situations: readonly Situation[] = [
-  { id: "cpu-lesson", title: "The first lesson waits, with traffic", speedup: 3, isFirstVisit: true },
-  { id: "cpu-idle", title: "An idle sandbox", speedup: 2 },
+  { id: "cpu-lesson", title: "The first lesson waits, with traffic", speedup: 1, isFirstVisit: true },
+  { id: "cpu-idle", title: "An idle sandbox", speedup: 1 },
   {
     id: "cpu-paused",
     title: "A paused sandbox",

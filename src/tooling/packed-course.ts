@@ -1,0 +1,18 @@
+// The course's files repeat each other, so the package ships them as one compressed file. The installed CLI unpacks it.
+import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib"
+import type { SiteFiles } from "./site-files.ts"
+
+export const packedCourseName = "course.json.br"
+
+/** Whether a site's file belongs to its course. All such files are scripts. */
+export const isCourseFile = (path: string): boolean => /^(course|openings)\//.test(path)
+
+export function packCourse(site: SiteFiles): Buffer {
+  const texts = [...site].filter(([path]) => isCourseFile(path)).map(([path, content]) => [path, String(content)])
+  return brotliCompressSync(JSON.stringify(texts), { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } })
+}
+
+export function unpackCourse(packed: Buffer): SiteFiles {
+  const texts = JSON.parse(String(brotliDecompressSync(packed))) as readonly (readonly [string, string])[]
+  return new Map(texts.map(([path, text]) => [path, Buffer.from(text)]))
+}

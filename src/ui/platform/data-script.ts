@@ -1,0 +1,13 @@
+/** Loads a script that holds JSON (see `dataScript` in tooling/site-course.ts). Undefined if that fails. */
+export async function loadDataScript<T>(url: string): Promise<T | undefined> {
+  const script = document.createElement("script")
+  script.src = url
+  await new Promise((resolve) => {
+    script.addEventListener("load", resolve)
+    script.addEventListener("error", resolve)
+    document.head.append(script)
+  })
+  script.remove()
+  const { json } = script.dataset
+  return json === undefined ? undefined : (JSON.parse(json) as T)
+}

@@ -1,0 +1,47 @@
+import type { EngineHandle, WorkerResponse } from "../../worker/protocol/protocol.ts"
+
+/** The responses that still matter after their world has been replaced. */
+const outlastsWorld = ({ type }: WorkerResponse): boolean =>
+  /^(lesson\/|scenario\/|saved$|snapshot$|refused$)/.test(type)
+
+/**
+ * Answers the request for a prepared cluster at once, with what the engine answered at build time. The page shows that
+ * cluster and takes the user's actions, which the engine handles in order when it has reached the same state.
+ */
+export function withPreviews(engine: EngineHandle): EngineHandle {
+  const listeners = new Set<(response: WorkerResponse) => void>()
+  const notify = (response: WorkerResponse): void => listeners.forEach((listener) => listener(response))
+  /** The number of clusters that the page has been shown and the engine has yet to open. */
+  let awaited = 0
+  let heldFrame: Parameters<EngineHandle["requestFrame"]> | undefined
+  /** A preview would hide this failure, and an engine that did not load would never follow it up. */
+  let failure: WorkerResponse | undefined
+  engine.listen((response) => {
+    if (response.type === "failed" || response.type === "replaced") awaited = 0
+    if (response.type === "failed") failure = response
+    if (response.type === "booted") failure = undefined
+    if (awaited === 0 || outlastsWorld(response)) return notify(response)
+    if (response.type === "booted" && response.isPrepared) awaited--
+    if (awaited === 0 && heldFrame) engine.requestFrame(...heldFrame)
+  })
+  return {
+    ...engine,
+    send(request) {
+      engine.send(request)
+      if (request.type !== "boot" || !request.prepared || failure) return
+      awaited++
+      // The page tells worlds apart by the identity of this response.
+      notify({ ...request.prepared.booted })
+      notify(request.prepared.frame)
+    },
+    requestFrame(...request) {
+      heldFrame = request
+      if (awaited === 0) engine.requestFrame(...request)
+    },
+    listen(listener) {
+      listeners.add(listener)
+      if (failure) listener(failure)
+      return () => listeners.delete(listener)
+    },
+  }
+}
