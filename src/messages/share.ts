@@ -37,6 +37,7 @@ export const share = {
   saveHint: "Includes all branches. Drop the file onto this page to open it.",
   drop: "Drop manifests, a folder or a recording to open them",
   close: "Close",
+  loadingEngine: "Loading the simulator…",
   preparing: "Opening the recording…",
   running: "Replaying the recording: {{now}} of {{until}}…",
   stoodStill: "the simulation stopped responding during replay",

@@ -5,7 +5,7 @@ import type { ScenarioRunView, TaskListView } from "../../worker/protocol/scenar
 import { examResult, pace } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { downloadText, fileNameOf } from "../platform/download.ts"
-import { createCluster, saved } from "../saved-clusters/autosave.ts"
+import { openSandboxCluster } from "../saved-clusters/sandbox-cluster.ts"
 import { useSavedClusters } from "../saved-clusters/state.ts"
 import { Goals } from "../scenario/goals.tsx"
 import { Instructor } from "../scenario/instructor.tsx"
@@ -70,10 +70,7 @@ export function ExamPane({ exam }: { readonly exam: ExamView }): ReactNode {
   )
 }
 
-const leave = (): void =>
-  void saved()
-    .then(() => createCluster(1, {}))
-    .then(() => openCourseHome())
+const leave = (): void => void openSandboxCluster().then(() => openCourseHome())
 
 /** Asks first while the exam is running, and says how to come back. */
 function Leave({ isOver, canPause }: { readonly isOver: boolean; readonly canPause: boolean }): ReactNode {

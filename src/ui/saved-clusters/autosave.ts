@@ -275,6 +275,8 @@ function booted(until: Micros | undefined): void {
 }
 
 function opened(response: Opened): void {
+  // The replay of the previous cluster has ended just as the next one was requested, which has yet to boot.
+  if (pendingOpen && pendingOpen.id !== savedClusters.getState().id) return savedClusters.setState({ until: undefined })
   savedClusters.setState({ until: undefined, delays: response.delays })
   applySharedView(response.view)
   const isOtherEngine = response.engine !== world.getState().booted?.engine

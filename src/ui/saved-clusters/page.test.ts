@@ -380,3 +380,12 @@ test("the sandbox opens its own latest cluster that is free, and never a lesson'
     expect(page.sent("open")).toHaveLength(1)
   }
 })
+
+test("a cluster that is opened as the replay of another ends gets its own ID", async () => {
+  const page = await loadPage(savedCluster("first"))
+  await page.clusterStore.put(savedCluster("second"))
+  await page.respond(booted)
+  await page.openSavedCluster("second")
+  await page.respond(opened, booted, opened)
+  expect(page.state()).toMatchObject({ id: "second", openingId: undefined })
+})

@@ -10,7 +10,7 @@ import { savedClusters } from "./state.ts"
  * Opens the sandbox's most recent cluster that no other tab has open, or else a new one. It gives up once `isCurrent`
  * says that the user has opened something else.
  */
-export async function openSandboxCluster(isCurrent: () => boolean): Promise<void> {
+export async function openSandboxCluster(isCurrent = (): boolean => true): Promise<void> {
   await worldOpens()
   if (savedClusters.getState().isOpeningLink || (await isSandboxOpen())) return
   for (const { id } of (await clusterStore.all()).filter(isSandboxCluster)) {

@@ -51,6 +51,8 @@ interface SavedClustersState {
   readonly delays?: Delays | undefined
   /** Whether a lesson, drill or exam is waiting for its cluster to boot. */
   readonly isAwaitingStart: boolean
+  /** Whether the user has acted on a cluster that is shown before the engine has opened it. */
+  readonly isAwaitingEngine: boolean
   /** Whether the cluster of a link is about to replace the open one. */
   readonly isOpeningLink: boolean
   /** The ID of the cluster that is about to replace the open one. */
@@ -68,6 +70,7 @@ export const savedClusters = createStore<SavedClustersState>()(() => ({
   isEvictable: false,
   until: undefined,
   isAwaitingStart: false,
+  isAwaitingEngine: false,
   isOpeningLink: false,
   openingId: undefined,
   shared: undefined,

@@ -2,6 +2,7 @@ import { expect, test, vi } from "vitest"
 import type { EngineHandle, PreparedCluster, WorkerResponse } from "../../worker/protocol/protocol.ts"
 import { FakeEngine } from "../fixtures/fake-engine.ts"
 import { withPreviews } from "./with-previews.ts"
+import { savedClusters } from "./state.ts"
 
 const prepared = { booted: { type: "booted" }, frame: { type: "frame" } } as PreparedCluster
 const caughtUp = { type: "booted", isPrepared: true }
@@ -22,11 +23,13 @@ test("a prepared cluster is shown at once, and the engine continues it with the 
   const { engine, requestFrame, handle, received, respond, boot } = openPage()
   boot()
   expect(received.splice(0)).toEqual(["booted", "frame"])
-  handle.send({ type: "step" })
+  handle.send({ type: "run", run: "1", line: "ls", follow: false })
   handle.requestFrame([], undefined)
-  expect(engine.requests.map(({ type }) => type)).toEqual(["boot", "step"])
+  expect(engine.requests.map(({ type }) => type)).toEqual(["boot", "run"])
   expect(requestFrame).not.toHaveBeenCalled()
+  expect(savedClusters.getState().isAwaitingEngine).toBe(true)
   respond(caughtUp, { type: "frame" })
+  expect(savedClusters.getState().isAwaitingEngine).toBe(false)
   expect(requestFrame).toHaveBeenCalledOnce()
   expect(received).toEqual(["frame"])
 })

@@ -1,4 +1,8 @@
-import type { EngineHandle, WorkerResponse } from "../../worker/protocol/protocol.ts"
+import type { EngineHandle, WorkerRequest, WorkerResponse } from "../../worker/protocol/protocol.ts"
+import { savedClusters } from "./state.ts"
+
+/** The requests whose effect the user waits to see. */
+const actionRequests: ReadonlySet<WorkerRequest["type"]> = new Set(["act", "run", "until", "pace", "boot"])
 
 /** The responses that still matter after their world has been replaced. */
 const outlastsWorld = ({ type }: WorkerResponse): boolean =>
@@ -16,18 +20,24 @@ export function withPreviews(engine: EngineHandle): EngineHandle {
   let heldFrame: Parameters<EngineHandle["requestFrame"]> | undefined
   /** A preview would hide this failure, and an engine that did not load would never follow it up. */
   let failure: WorkerResponse | undefined
+  const stopWaiting = (): void => {
+    awaited = 0
+    savedClusters.setState({ isAwaitingEngine: false })
+  }
   engine.listen((response) => {
-    if (response.type === "failed" || response.type === "replaced") awaited = 0
+    if (response.type === "failed" || response.type === "replaced") stopWaiting()
     if (response.type === "failed") failure = response
     if (response.type === "booted") failure = undefined
     if (awaited === 0 || outlastsWorld(response)) return notify(response)
-    if (response.type === "booted" && response.isPrepared) awaited--
-    if (awaited === 0 && heldFrame) engine.requestFrame(...heldFrame)
+    if (response.type !== "booted" || !response.isPrepared || --awaited > 0) return
+    stopWaiting()
+    if (heldFrame) engine.requestFrame(...heldFrame)
   })
   return {
     ...engine,
     send(request) {
       engine.send(request)
+      if (awaited > 0 && actionRequests.has(request.type)) savedClusters.setState({ isAwaitingEngine: true })
       if (request.type !== "boot" || !request.prepared || failure) return
       awaited++
       // The page tells worlds apart by the identity of this response.

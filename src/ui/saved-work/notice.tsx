@@ -65,22 +65,24 @@ export function OpeningProgress() {
   const until = useSavedClusters((state) => state.until)
   const now = useWorld((state) => state.now)
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
+  const label = t(useSavedClusters((state) => state.isAwaitingEngine) ? "share>loadingEngine" : "share>preparing")
   // The recording of another engine is retimed first, so its length is not known at once.
   const isOpening =
-    useSavedClusters((state) => state.isOpeningLink || state.openingId !== undefined) || until !== undefined
+    useSavedClusters((state) => state.isAwaitingEngine || state.isOpeningLink || state.openingId !== undefined) ||
+    until !== undefined
   const late = useDelayedFlag(isOpening, delayMillis)
   if (!isOpening || !late) return null
   return (
     <div className="floating appear mt-1.5 px-3 py-1.5" data-testid="opening">
       <p className="text-small">
         {until === undefined
-          ? t("share>preparing")
+          ? label
           : t("share>running", { until: clockText(epoch, until), now: clockText(epoch, now) })}
       </p>
       <progress
         className="mt-1 h-1.5 w-64 max-w-full accent-accent"
         {...(until !== undefined && { max: Math.max(1, until), value: Math.min(now, until) })}
-        aria-label={t("share>preparing")}
+        aria-label={label}
       />
     </div>
   )

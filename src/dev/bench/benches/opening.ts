@@ -33,16 +33,16 @@ async function openLessons(page: Page, url: string): Promise<number> {
 
 const anotherLesson: Bench = {
   id: "another-lesson",
-  title: "Click on another lesson until it is set up",
+  title: "Click on another lesson until its first task shows",
   unit: "ms",
   aim: { atMost: 500 },
   async run() {
     const value = await withPage((page, _browser, url) => openLessons(page, url))
     const booting = await withPage(async (page, _browser, url) => {
-      await page.route("**/boot/index.js", (route) => route.abort())
+      await page.route(/boot\/index\.js|openings\//, (route) => route.abort())
       return openLessons(page, url)
     })
-    return { value, beside: { "without snapshots": booting } }
+    return { value, beside: { "without openings and snapshots": booting } }
   },
 }
 
