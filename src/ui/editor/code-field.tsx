@@ -149,6 +149,7 @@ function Underline({ mark: { column, endColumn, severity } }: { readonly mark: M
     <span
       aria-hidden="true"
       className={`pointer-events-none absolute border-b-2 border-dotted ${markColours[severity]}`}
+      data-severity={severity}
       style={{
         top: 0,
         height: rowPixels - 1,

@@ -13,12 +13,12 @@ import { KnowledgeBar } from "../knowledge/knowledge-bar.tsx"
 import { NoticesSlot } from "../widgets/slot.tsx"
 
 /** The diagram, with its banners and notices. */
-export function DiagramArea() {
+export function DiagramArea({ hasStorageNotice = true }: { readonly hasStorageNotice?: boolean }) {
   return (
     <div className="relative flex size-full flex-col" data-diagram-area>
       <div className="contents" data-outside-lecture>
         <HistoryBanner />
-        <SavedClusterNotice />
+        {hasStorageNotice && <SavedClusterNotice />}
       </div>
       <div className="relative min-h-0 flex-1">
         <Diagram />

@@ -7,6 +7,7 @@ import { listedTabs, paneOf } from "../state/panes.ts"
 import { useSettings } from "../state/settings.ts"
 import { MaximizeButton } from "../widgets/pane-bar.tsx"
 import { NoticesSlot } from "../widgets/slot.tsx"
+import { SavedClusterNotice } from "../saved-work/notice.tsx"
 import { DiagramArea } from "./diagram-area.tsx"
 import { TaskPane } from "./task-pane.tsx"
 import { TimeBar } from "./time-bar.tsx"
@@ -22,7 +23,7 @@ export function PhoneWorkspace({ hasDiagram = true }: { readonly hasDiagram?: bo
   const diagram = hasDiagram && (
     <div className="flex h-full flex-col" data-region="stage">
       <div className="min-h-0 flex-1">
-        <DiagramArea />
+        <DiagramArea hasStorageNotice={false} />
       </div>
       {shown === "diagram" && <BrowserResponses />}
       {arrangement === "sandbox" && <CaptionStrip />}
@@ -40,6 +41,8 @@ export function PhoneWorkspace({ hasDiagram = true }: { readonly hasDiagram?: bo
         </div>
       )}
       <div className="relative flex min-h-0 min-w-0 flex-1 flex-col">
+        {/* It concerns every tab. The layout without a diagram shows it itself. */}
+        {hasDiagram && <SavedClusterNotice />}
         <div className="min-h-0 flex-1">
           <Dock tabs={tabs} shown={shown} diagram={diagram}>
             {arrangement !== "sandbox" && <MaximizeButton pane={paneOf(shown)} />}

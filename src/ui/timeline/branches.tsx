@@ -36,7 +36,7 @@ export function Branches() {
           className={count > 1 ? "text-accent" : "text-muted"}
         />
         <span className="compact:sr-only">{t("branches>title")}</span>{" "}
-        <span className={count > 1 ? "max-w-56 truncate font-medium max-[1100px]:sr-only" : "sr-only"}>{name}</span>
+        <span className={count > 1 ? "max-w-56 truncate font-medium @max-[900px]:sr-only" : "sr-only"}>{name}</span>
         {count > 1 && <span className="text-tiny text-muted">{count}</span>}
       </button>
       {open && button && <BranchesWindow button={button} />}

@@ -19,35 +19,37 @@ export function Timeline({ playback, menus }: { readonly playback?: ReactNode; r
   const ready = useWorld(({ booted, failed }) => booted !== undefined && !failed)
   const skipping = useWorld((state) => state.skipping)
   return (
-    <section
-      aria-label={t("timeline>title")}
-      className="relative flex h-11 shrink-0 items-center gap-1 border-t border-line bg-surface px-2 compact:h-9 compact:gap-0 compact:px-1 max-[560px]:!h-auto max-[560px]:flex-wrap max-[560px]:pb-1"
-      data-testid="timeline"
-    >
-      {playback}
-      <Speed ready={ready} />
-      <button
-        type="button"
-        disabled={!ready || skipping}
-        title={t("help>press>interesting")}
-        aria-keyshortcuts="N"
-        className={barButton}
-        onClick={pageActions.interesting.run}
-        data-testid="next-interesting"
+    <div className="@container shrink-0">
+      <section
+        aria-label={t("timeline>title")}
+        className="relative flex h-11 shrink-0 items-center gap-1 border-t border-line bg-surface px-2 compact:h-9 compact:gap-0 compact:px-1 @max-[560px]:!h-auto @max-[560px]:flex-wrap @max-[560px]:pb-1"
+        data-testid="timeline"
       >
-        <SkipForward size={14} aria-hidden="true" className="text-muted compact:hidden" />
-        {t("timeline>next")}
-      </button>
-      <BarMenu menu={MoreMenu} disabled={!ready} data-testid="time-menu">
-        {t("timeline>more")}
-      </BarMenu>
-      <ActualSpeed />
-      <Track className="mx-3 h-full compact:mx-2 max-[560px]:order-first max-[560px]:mx-1 max-[560px]:h-9 max-[560px]:basis-[calc(100%-116px)]" />
-      <EventNumber />
-      <Elapsed />
-      {menus}
-      <Branches />
-    </section>
+        {playback}
+        <Speed ready={ready} />
+        <button
+          type="button"
+          disabled={!ready || skipping}
+          title={t("help>press>interesting")}
+          aria-keyshortcuts="N"
+          className={barButton}
+          onClick={pageActions.interesting.run}
+          data-testid="next-interesting"
+        >
+          <SkipForward size={14} aria-hidden="true" className="text-muted compact:hidden" />
+          {t("timeline>next")}
+        </button>
+        <BarMenu menu={MoreMenu} disabled={!ready} data-testid="time-menu">
+          {t("timeline>more")}
+        </BarMenu>
+        <ActualSpeed />
+        <Track className="mx-3 h-full compact:mx-2 @max-[560px]:order-first @max-[560px]:mx-1 @max-[560px]:h-9 @max-[560px]:basis-[calc(100%-116px)]" />
+        <EventNumber />
+        <Elapsed />
+        {menus}
+        <Branches />
+      </section>
+    </div>
   )
 }
 
@@ -59,7 +61,7 @@ function Speed({ ready }: { readonly ready: boolean }) {
   return (
     // On a narrow screen, hide the speed menu during slow motion. There is no room for both it and `UnusualSpeed`,
     // which shows its own speed.
-    <div className={`flex items-center ${follows ? "max-[560px]:hidden" : ""}`}>
+    <div className={`flex items-center ${follows ? "@max-[560px]:hidden" : ""}`}>
       <BarMenu menu={SpeedMenu} disabled={!ready} data-testid="speed-menu">
         {t("timeline>speed")}{" "}
         <span className="font-medium" data-testid="speed">
@@ -85,7 +87,7 @@ function ActualSpeed() {
   })
   if (words === "") return null
   return (
-    <span className="text-small text-muted max-[760px]:hidden">
+    <span className="text-small text-muted @max-[760px]:hidden">
       {words === "skipping" ? t("timeline>skipping") : t("timeline>reached", { speed: words })}
     </span>
   )
@@ -103,7 +105,7 @@ function EventNumber() {
   if (number === undefined) return null
   return (
     <span
-      className="font-mono text-small text-muted compact:hidden"
+      className="font-mono text-small text-muted compact:hidden @max-[800px]:hidden"
       title={t("timeline>eventHint")}
       data-testid="event-number"
     >
@@ -120,7 +122,7 @@ function Elapsed() {
   )
   return (
     <span
-      className="ml-auto px-1 text-right font-mono text-small tabular-nums compact:text-tiny max-[560px]:order-first max-[560px]:w-[100px]"
+      className="ml-auto px-1 text-right font-mono text-small tabular-nums compact:text-tiny @max-[560px]:order-first @max-[560px]:w-[100px]"
       title={t("timeline>elapsed")}
       data-testid="elapsed"
     >
