@@ -107,7 +107,7 @@ test("errors are reported at their line before and after applying, and the text 
   await expect(page.getByTestId("result")).toContainText("must be no more than 253")
   await expect(problem.filter({ hasText: "must be no more than 253" })).toHaveCount(1)
   await problem.first().click()
-  await press(monaco(page), "End", "y")
+  await press(monaco(page), "ArrowRight", "y")
   await expect(page.locator(".view-line", { hasText: "xy" })).toBeVisible()
 })
 

@@ -24,14 +24,12 @@ spec:
 `
 
 async function apply(page: Page, text: string): Promise<void> {
-  await focusAndPress(page.getByTestId("tab-editor"), "Enter")
   await pasteText(page, text)
   await press(page.getByTestId("editor-field"), "Control+Enter")
   await expect(page.getByTestId("editor")).toContainText("The simulation is paused.")
 }
 
 async function crashNode(page: Page): Promise<void> {
-  await focusAndPress(page.getByTestId("tab-diagram"), "Enter")
   await openMenuByKeyboard(page, "node-2")
   await focusAndPress(page.getByTestId("action-host/crash"), "Enter")
   await expect(diagramItem(page, "node-2")).toHaveAccessibleName(/The machine is off/)
@@ -58,7 +56,6 @@ test("by keyboard: undo a crash, repeat it with a 30 s toleration, compare both 
   await expect(page.getByTestId("course-1")).toHaveText(/^main: 3 → 2 ready for 5 minutes( 1?\d seconds?)?\.$/)
   await savePicture(page, "outcomes")
 
-  await focusAndPress(page.getByTestId("tab-diagram"), "Enter")
   await focusAndPress(diagramItem(page, "node-2"), "Enter", "w")
   await expect(page.getByTestId("sentence").last()).toContainText("You crashed the machine node-2.")
   await focusAndPress(page.getByTestId("sentence").last(), "Enter")

@@ -14,7 +14,7 @@ test("a node shell opens by keyboard, stops and starts the kubelet, and lists th
   await terminal.run("systemctl stop kubelet")
   await cluster.advanceUntil(nodeWithStatus(page, "node-2", "Unknown"), 30)
   await terminal.run("iptables-save | grep 'default/kubernetes:https cluster IP'")
-  await terminal.expectText(/-j KUBE-SVC-NPX46M4PTM/)
+  await terminal.expectText(/^-A KUBE-SVC-NPX46M4PTM/m)
   await terminal.run("systemctl start kubelet")
   await cluster.advanceUntil(nodeWithStatus(page, "node-2", "Ready"), 10)
 })

@@ -134,7 +134,10 @@ export async function clickControl(page: Page | FrameLocator, testId: string): P
   const menu = Object.entries(menus).find(([, items]) => items.test(testId))?.[0]
   if (menu !== undefined) await clickControl(page, menu)
   const control = page.getByTestId(testId)
-  await control.click()
+  // A submenu that the pointer opened would close when the pointer jumps into it, instead of moving there.
+  const isSubmenu = menu !== undefined && Object.hasOwn(menus, testId)
+  if (isSubmenu) await focusAndPress(control, "ArrowRight")
+  else await control.click()
   await flushFocusChanges(control.page())
 }
 

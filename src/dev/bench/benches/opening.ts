@@ -24,7 +24,7 @@ async function openLessons(page: Page, url: string): Promise<number> {
   await page.getByTestId("lesson-action").waitFor({ timeout: 60_000 })
   const times: number[] = []
   for (const id of lessons) {
-    await page.getByTestId("all-lessons").click()
+    await page.getByTestId("lessons").click()
     await page.getByTestId(`lesson-${id}`).waitFor()
     times.push(await page.evaluate(openedAfter, id))
   }
