@@ -170,12 +170,14 @@ function CardNode({ data: { place, isCurrent, isReached, failed } }: NodeProps<C
   return (
     <div
       title={`${kindText} ${name}`}
-      className={`flex size-full cursor-pointer flex-col items-center justify-center rounded-card border bg-raised px-1 text-tiny whitespace-nowrap ${border} ${ring}`}
+      className={`flex size-full cursor-pointer flex-col items-center justify-center rounded-card border bg-raised px-1 text-small whitespace-nowrap ${border} ${ring}`}
       data-testid={isCurrent ? "path-current" : undefined}
     >
       {kind === "pod" || kind === "process" ? (
         <>
-          <span className="max-w-full truncate text-small font-medium">{name || kindText}</span>
+          <span translate="no" className="max-w-full truncate text-small font-medium">
+            {name || kindText}
+          </span>
           <span className="text-muted">{kind === "pod" ? `${kindText} ${address}` : address}</span>
         </>
       ) : (

@@ -40,7 +40,7 @@ export function HopDetail({ path, index }: Props): ReactNode {
 function Rules({ rules, className }: { readonly rules: readonly string[]; readonly className: string }): ReactNode {
   if (rules.length === 0) return null
   return (
-    <ul translate="no" className={`font-mono text-tiny ${className}`}>
+    <ul translate="no" className={`font-mono text-small ${className}`}>
       {rules.map((rule, i) => (
         <li key={i} className="pl-[2ch] -indent-[2ch]">
           {rule.split(/( )/).map((word, j) => (
@@ -91,7 +91,7 @@ function Address({ before, after, field }: Rewrite & { readonly field: "source" 
   return (
     <>
       <dt className="text-muted">{t(`requestPath>${field}`)}</dt>
-      <dd translate="no" className="font-mono text-tiny leading-4">
+      <dd translate="no" className="font-mono text-small leading-4">
         {before[field]}
         {after[field] !== before[field] && (
           <>
@@ -124,7 +124,7 @@ export function HopList({ path, index, onChoose }: Props & { readonly onChoose: 
             {failed && <CircleX size={12} aria-hidden="true" className="text-failed" />}
             {t(`requestPath>hop>${kind}>title`, about)}
             <span className="text-muted">{t("requestPath>on", { host: place.host })}</span>
-            <span translate="no" className="ml-auto font-mono text-tiny text-muted">
+            <span translate="no" className="ml-auto font-mono text-small text-muted">
               {after.source} → {after.destination}
               {outer && <span className="block">{t("requestPath>inside", { ...outer })}</span>}
             </span>

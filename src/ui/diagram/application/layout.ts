@@ -13,6 +13,7 @@ import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { across, labelSize, type Wire } from "../layout/wire.ts"
 import type { Requests } from "../requests.ts"
+import { factText } from "../scene.ts"
 import { tabulate, type Table } from "./table.ts"
 
 export interface ApplicationFacts {
@@ -28,7 +29,7 @@ const detailedMax = 7
 const widthMax = 1400
 /** Without the padding of the cards. */
 const textWidthMin = { pod: 134, other: 94 }
-const podColumnWeight = 1.5
+const podColumnWeight = 1.35
 const offCentreMax = 40
 /** Between rows, by level of detail. */
 const rowGaps = [20, 14, 10, 6, 5]
@@ -84,7 +85,7 @@ function columnsOf({ pane, density }: Sheet, roles: readonly Role[]): readonly C
   const available = Math.min(pane.width, widthMax) - 2 * (density.margin + density.padX)
   const columnWidthMin = { pod: textWidthMin.pod + 2 * density.padX, other: textWidthMin.other + 2 * density.padX }
   const cardsWidth = columnWidthMin.pod + (roles.length - 1) * columnWidthMin.other
-  const gapMax = Math.min(64, Math.max(48, available / 20))
+  const gapMax = Math.min(64, Math.max(40, available / 17))
   const gap = Math.floor(Math.min(gapMax, Math.max(18, (available - cardsWidth) / Math.max(1, roles.length - 1))))
   const room = available - gap * (roles.length - 1)
   const other = Math.floor(Math.min(300, Math.max(columnWidthMin.other, room / (roles.length - 1 + podColumnWeight))))
@@ -137,7 +138,7 @@ function drawApplication(sheet: Sheet, facts: ApplicationFacts, table: Table): D
       sheet.place({ id: "omitted", frame: "none", rows: [detailRow(sheet, note)] }, { ...area, y }).height + density.gap
   }
   // Below the last row there is room for more Pods.
-  const reserved = sheet.reserve * podHeight(sheet)
+  const reserved = density.level < level.tight ? podHeight(sheet) : 0
   return {
     width,
     height: sheet.hold("height", y - density.gap + margin, reserved),
@@ -160,7 +161,11 @@ function placeRow(
   const { t, density } = sheet
   const cardOf = (appearance: Appearance, width: number): Card => {
     const { role, key: own } = appearance.object
-    if (role === "pod") return podCard(sheet, appearance, width, { showsNode: true })
+    if (role === "pod") {
+      const problem = factText(t, appearance.object.problem)
+      const first = objects.find((each) => each.role === "pod" && factText(t, each.problem) === problem)
+      return podCard(sheet, appearance, width, { showsNode: true, showsProblem: first?.key === own })
+    }
     const traffic = requests.byService.get(own)
     const isBrief =
       (table.rows.length > detailedMax || density.level === level.packed) &&
@@ -202,7 +207,7 @@ function placeRow(
   const height = sheet.hold(
     `${key} height`,
     needed,
-    hasSpareRoom ? sheet.reserve * (podHeight(sheet) + density.cardGap) : 0,
+    hasSpareRoom && density.level < level.tight ? sheet.reserve * (podHeight(sheet) + density.cardGap) : 0,
   )
   for (const [i, column] of columns.entries()) {
     // A new cell is centred in its row, and then stays unless the row grows a lot.

@@ -50,7 +50,7 @@ export function nodeOf(box: Box, { isHeading, isNamed, parent, selection, tabSto
     height,
     measured: { width, height },
     zIndex: subject === undefined ? 1 : 0,
-    selected: !isHeading && selection === (subject ?? id),
+    selected: !isHeading && box.frame !== "pod" && selection === (subject ?? id),
     ...(description !== undefined && !isButton && { ariaRole: "img", ariaLabel: description }),
     domAttributes: attributes,
     // React Flow gives every node the pointer; frames and labels must leave it to the pane.

@@ -12,7 +12,7 @@ import { present } from "../layout/content.ts"
 import type { Layout, Subject } from "../layout/layout.ts"
 import { groupId } from "../layout/sheet.ts"
 import { idsNamed, useExistingKeys, useNamedKeys } from "../named.ts"
-import type { Rect, Size } from "../rect.ts"
+import { boundsOf, type Rect, type Size } from "../rect.ts"
 import { OtherBranchContext } from "../scene.ts"
 import { useDiagramView } from "../../state/diagram-view.ts"
 import { BoxView, nodeOf, type BoxNode } from "./box-node.tsx"
@@ -135,7 +135,10 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
   const missing = useExistingKeys(namedKeys.filter((key) => rectsOf(key).length === 0))
   const highlightKeys = useHighlight(({ on }) => on)
   const highlighted = useMemo(() => highlightKeys.flatMap(rectsOf), [highlightKeys, rectsOf])
-  const notes = useNotes({ geometry, bounds, highlighted, rectsOf })
+  // A single callout may have its band above the content instead, and the camera then moves the content down.
+  const top = callouts.length === 1 ? Math.min(bounds.y, -bandHeight) : bounds.y
+  const noteBounds = useMemo(() => ({ ...bounds, y: top, height: bounds.height + bounds.y - top }), [bounds, top])
+  const notes = useNotes({ geometry, bounds: noteBounds, highlighted, rectsOf })
   const camera = useCamera({
     geometry,
     pane,
@@ -161,10 +164,13 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
     const margin = overflows ? 0 : panMargin
     const { x, y } = bounds
     return [
-      [x - margin, y - margin],
+      [x - margin, top - margin],
       [x + bounds.width + margin, y + bounds.height + margin],
     ]
-  }, [bounds, overflows])
+  }, [bounds, top, overflows])
+  // The Pod view has nothing from which a spotlight could set its Pod apart.
+  const podFrame = layout.boxes.find(({ frame }) => frame === "pod")?.rect
+  const exported = boundsOf([{ x: 0, y: 0, ...geometry }, ...notes.map(({ rect }) => rect)])
   // In an embed, and beside tables, the wheel and a finger scroll the page.
   const ownsWheel = !isEmbedded && heightHint === undefined
 
@@ -191,9 +197,15 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
         onMove={(event) => event && camera.onUserMove()}
       >
         <ViewportPortal>
-          <div data-export-bounds className="absolute" style={{ width: geometry.width, height: geometry.height }} />
+          <div
+            data-export-bounds
+            className="absolute"
+            style={{ left: exported?.x, top: exported?.y, width: exported?.width, height: exported?.height }}
+          />
           {busyWires.length > 0 && <RequestDots wires={busyWires} size={geometry} />}
-          {!isReadOnly && <Pointers notes={notes} bounds={bounds} highlighted={highlighted} />}
+          {!isReadOnly && (
+            <Pointers notes={notes} bounds={bounds} highlighted={highlighted.filter((rect) => rect !== podFrame)} />
+          )}
         </ViewportPortal>
         {children?.(geometry, layout)}
         <OverflowBars content={geometry} pane={pane} />

@@ -66,8 +66,11 @@ const tones: Readonly<Record<Tone, string>> = {
   label: "font-medium",
   plain: "",
   muted: "text-muted",
+  reference: "text-muted",
   problem: "font-medium text-problem",
 }
+
+const untranslated: ReadonlySet<Tone> = new Set(["name", "label", "reference"])
 
 const iconTones = { identity: "text-identity", muted: "text-muted", problem: "text-problem" } as const
 
@@ -93,7 +96,7 @@ export function SpanView({ span }: { readonly span: Span }): ReactNode {
         <span
           className={`truncate ${tones[span.tone]}`}
           style={{ fontSize: span.size }}
-          translate={span.tone === "name" || span.tone === "label" ? "no" : undefined}
+          translate={untranslated.has(span.tone) ? "no" : undefined}
         >
           {span.text}
           {span.rest && <span className="font-normal text-muted">{span.rest}</span>}{" "}

@@ -52,7 +52,7 @@ export function nodeHeading(sheet: Sheet, { host, node, isFirstOfZone, isRemoved
     : host.unobserved
       ? "knowledge>notListed"
       : "diagram>notRegistered"
-  const showsAge = sheet.showsDetail("control-plane", level.spacious)
+  const showsAge = sheet.showsDetail("agents", level.spacious) && sheet.shows("control-plane")
   const room = width - sheet.insetOf(frame)
   const name = phrase(text(host.name, "name", isTight ? density.body : density.body + 1))
   const state = phrase(
@@ -130,7 +130,7 @@ const statusTaint = /^node\.(cloudprovider\.)?kubernetes\.io\/(unreachable|not-r
 export function nodeFooter(sheet: Sheet, { host, node, allocation, isRemoved }: Worker, note = ""): Card {
   const { t, density } = sheet
   const disks = allocation?.disks ?? []
-  const showsEvicting = sheet.showsDetail("control-plane", level.spacious)
+  const showsEvicting = sheet.showsDetail("agents", level.spacious)
   const taints = (node?.taints ?? []).filter(
     ({ key, effect }) => !statusTaint.test(key) || (showsEvicting && effect === "NoExecute"),
   )

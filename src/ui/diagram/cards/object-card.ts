@@ -38,7 +38,7 @@ export function titleOf(
   return phrase(
     showsKind && text(kind, "muted", size),
     text(name, "name", size),
-    showsNamespace && namespace !== "default" && namespace !== "" && text(`· ${namespace}`, "muted", density.small),
+    showsNamespace && namespace !== "default" && namespace !== "" && text(`· ${namespace}`, "reference", density.small),
   )
 }
 
@@ -125,7 +125,9 @@ export function objectCard(sheet: Sheet, appearance: Appearance, options: Object
       showsDetail
         ? row(
             phrase(revisionBadge(sheet, object.revision)),
-            ...details.map((words) => phrase(text(words, "muted", density.small))),
+            ...details.map((words) =>
+              phrase(text(words, object.role === "service" ? "reference" : "muted", density.small)),
+            ),
           )
         : [],
       density.level < level.packed ? detailRow(sheet, note, "label") : [],

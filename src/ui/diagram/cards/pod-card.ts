@@ -55,7 +55,7 @@ export function podHeight(sheet: Sheet): number {
 
 interface PodCardOptions {
   readonly showsNode?: boolean
-  /** False where the group around it states the problem for all its Pods. */
+  /** False where its group or a sibling states the same problem. */
   readonly showsProblem?: boolean
 }
 
@@ -71,7 +71,10 @@ export function podCard(sheet: Sheet, appearance: Appearance, width: number, opt
   const hasIcon = width >= iconWidthMin && (tags.length === 0 || density.level < level.tight)
   const card: Card = {
     ...frame,
-    marks: problem === object.problem ? frame.marks : [...(frame.marks ?? []), "stale"],
+    marks:
+      problem === object.problem
+        ? frame.marks
+        : [...(frame.marks ?? []), object.look === "failed" ? "problem" : "stale"],
     lead: hasIcon ? lead : undefined,
     rows: [],
   }
@@ -84,14 +87,13 @@ export function podCard(sheet: Sheet, appearance: Appearance, width: number, opt
     ...card,
     rows: [
       ...titleRows(sheet, appearance, width - sheet.insetOf(card), showsNode),
-      factRow(sheet, object),
       isDetailSpare ? [] : detailRow(sheet, factText(t, detail)),
       problemRow(sheet, factText(t, problem)),
     ],
   }
 }
 
-/** The name and the status: on two lines, or on one where space is short. */
+/** The name, the status and the requested facts, on as few lines as the level of detail asks for. */
 function titleRows(sheet: Sheet, appearance: Appearance, room: number, showsNode: boolean): readonly Row[] {
   const { t, density } = sheet
   const { object, tags = [] } = appearance
@@ -106,18 +108,21 @@ function titleRows(sheet: Sheet, appearance: Appearance, room: number, showsNode
   const shape = atEnd(statusOf(sheet, look, ""))
   const restarts =
     pod !== undefined && pod.restarts > 0 && phrase(badge(t("pod>restarts", { count: pod.restarts }), "quiet"))
-  const node = showsNode && phrase(text(pod?.node ?? "", "label", density.small))
-  const version = phrase(revisionBadge(sheet, revision))
+  const node = showsNode && phrase(text(pod?.node ? `· ${pod.node}` : "", "reference", density.small))
+  const version = phrase(revision?.stage !== "current" && revisionBadge(sheet, revision))
+  const facts = factRow(sheet, object)
 
   if (density.level >= level.tight) {
     const isRoutine = look === "ready" || look === "unknown"
+    const withFacts = isRoutine && facts.length > 0 && fitting(withNames(...facts, restarts, version, shape))
+    if (withFacts) return [withFacts]
     const complete = isRoutine
       ? withNames(restarts, node, version, shape)
       : withNames(restarts, node, version, atEnd(state))
     const reduced = [...(isRoutine ? [] : withNames(atEnd(state))), ...withNames(shape)]
     const line = fitting(complete) ?? (density.level >= level.dense ? fitting(reduced) : undefined)
-    if (line) return [line]
-    if (density.level === level.packed) return [row(names.at(-1), shape)]
+    if (line) return [line, facts]
+    if (density.level === level.packed) return [row(names.at(-1), shape), facts]
   }
   const name = fitting(withNames())
   // A long name gets the whole first line.
@@ -125,8 +130,9 @@ function titleRows(sheet: Sheet, appearance: Appearance, room: number, showsNode
     return [
       row(namesOf(sheet, { ...appearance, tags: [] }).at(-1)),
       row(phrase(...tags), state, restarts, node, version),
+      facts,
     ]
-  const facts = row(state, restarts, node, atEnd(version))
-  const withKind = row(phrase(text(object.kind, "muted", density.small)), ...facts)
-  return [name, rowWidth(withKind) <= room ? withKind : facts]
+  const second = row(state, restarts, node, atEnd(version))
+  const withKind = row(phrase(text(object.kind, "muted", density.small)), ...second)
+  return [name, rowWidth(withKind) <= room ? withKind : second, facts]
 }

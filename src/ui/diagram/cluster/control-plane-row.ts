@@ -45,7 +45,9 @@ export function placeControlPlane(sheet: Sheet, facts: ClusterFacts, area: Area)
     advance(placeMachines(sheet, facts, planes, { ...area, y }))
   } else if (area.width < widthForOneRow) advance(placeMachines(sheet, facts, planes, area, { corner: externals }))
   else {
-    const isInRow = planes.length === 1
+    const isInRow =
+      planes.length === 1 &&
+      (externals.length <= 2 || sheet.pane.width >= widthForCloud || sheet.density.level >= level.tight)
     const width = isInRow ? lineWidth(widths, cardGap) : Math.max(0, ...widths.map((each) => each.width))
     const x = area.x + area.width - width
     const flat = isInRow ? [] : externals.map((card): Card => ({ ...card, isFlat: true }))
@@ -146,7 +148,7 @@ function placeMachine(sheet: Sheet, facts: ClusterFacts, host: HostView, area: A
     gap: density.cardGap + 1,
     parent: host.name,
     fills: true,
-    slack: density.level < level.tight ? 8 : 0,
+    slack: density.level < level.tight ? 4 : 0,
   }
   const cardsWidth = lineWidth(
     cards.map((card) => ({ width: sheet.naturalWidth(card) })),

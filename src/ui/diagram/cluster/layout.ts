@@ -1,10 +1,11 @@
-import { level } from "../layout/density.ts"
+import { densities, level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
+import { textWidth } from "../layout/text-width.ts"
 import { placeTiles } from "../overview/layout.ts"
 import type { Size } from "../rect.ts"
 import { placeControlPlane } from "./control-plane-row.ts"
-import type { ClusterFacts } from "./facts.ts"
+import { withRole, type ClusterFacts } from "./facts.ts"
 import { withTags } from "./membership.ts"
 import { placeNodes, workersOf } from "./node-grid.ts"
 import { channelId, clusterWires } from "./routes.ts"
@@ -17,8 +18,17 @@ const stretchMax = 12
 const extraGapMax = 10
 /** The height of the band between the nodes and the Services, by level of detail. */
 const channels = [36, 28, 24, 18, 16]
-/** With this width for each node, the names of most Pods fit whole. */
-const comfortableNodeWidth = 266
+/** What a node needs around the name of a Pod. */
+const nodeInset = 108
+const nameWidthRange = { min: 156, max: 220 }
+
+/** The width at which a row of nodes shows the names of their Pods whole. */
+function comfortableWidthOf(facts: ClusterFacts): number {
+  const names = withRole(facts, "pod").map(({ object }) => textWidth(object.name, densities[0].body))
+  const nodeWidth = nodeInset + Math.min(nameWidthRange.max, Math.max(nameWidthRange.min, ...names))
+  const count = workersOf(facts).length
+  return count <= 2 ? 3 * (nodeInset + nameWidthRange.min) : nodeWidth * (count === 4 ? 4 : 3)
+}
 
 /** What runs where: the control plane, workloads, nodes with their Pods, and the Services in front of them. */
 export function clusterSubject(facts: ClusterFacts): Subject {
@@ -28,7 +38,7 @@ export function clusterSubject(facts: ClusterFacts): Subject {
   const unready = graph.objects.filter(({ look }) => look !== "ready").length + graph.unscheduled
   const tagged = withTags(facts)
   return {
-    comfortableWidth: overview ? undefined : comfortableNodeWidth * (workersOf(facts).length === 4 ? 4 : 3),
+    comfortableWidth: overview ? undefined : comfortableWidthOf(facts),
     key: overview ? "overview" : "cards",
     firstLevel: overview ? level.tight : level.spacious,
     load:
@@ -50,11 +60,12 @@ function placeRows(sheet: Sheet, facts: ClusterFacts, extraGap: number): Size {
   const { margin, gap } = density
   const width = facts.overview ? pane.width : Math.min(pane.width, widthMax)
   const area = { x: margin, width: width - 2 * margin }
-  let y = margin
-  for (const place of [placeControlPlane, placeWorkloads]) {
-    const height = place(sheet, facts, { ...area, y })
-    if (height > 0) y += height + gap + extraGap
-  }
+  const after = (top: number, height: number): number => (height > 0 ? top + height + gap + extraGap : top)
+  let y = after(margin, placeControlPlane(sheet, facts, { ...area, y: margin }))
+  // The workloads and the tray stand beside a first row that has only a few external machines.
+  const left = Math.max(margin, ...sheet.boxes.map(({ rect }) => rect.x + rect.width + gap))
+  const second = left < width / 3 ? { x: left, y: margin, width: width - margin - left } : { ...area, y }
+  y = Math.max(y, after(second.y, placeWorkloads(sheet, facts, second)))
   // The place that is kept free for the tray has a counterweight below, so that the cards look centred.
   const counterweight = sheet.hold("counterweight", sheet.boxes.length === 0 ? y - margin : 0)
   const servicesHeight = sheet.measure((scratch) => placeServices(scratch, facts, { ...area, y: 0 }))

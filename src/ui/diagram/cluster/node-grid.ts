@@ -13,12 +13,13 @@ import { podsOn, type ClusterFacts } from "./facts.ts"
 import { hasTags, podServices } from "./membership.ts"
 import { podAreaId } from "./routes.ts"
 
+/** Nodes keep their arrangement at every level of detail. A pane that is about as high as wide stacks them sooner. */
+const widthsMin = { inHighPane: 240, inLowPane: 170 }
 /** By level of detail. */
-const widthsMin = [240, 176, 176, 176, 160]
 const paddings = [12, 10, 8, 7, 6]
 const sectionGaps = [10, 8, 6, 5, 5]
 /** The width from which Pods stand side by side. Long names need more. */
-const podWidths = [236, 220, 250, 170, 110]
+const podWidths = [236, 200, 230, 170, 110]
 /** Between Pods that stand side by side. */
 const podColumnGap = 6
 
@@ -57,11 +58,16 @@ function gutterOf(sheet: Sheet, facts: ClusterFacts): number {
 
 /** The worker nodes with their Pods. They share the height that `area` has to spare. Returns the height. */
 export function placeNodes(sheet: Sheet, facts: ClusterFacts, area: Rect): number {
-  const { gap, level: current } = sheet.density
+  const { gap } = sheet.density
   const workers = workersOf(facts)
   const gutter = gutterOf(sheet, facts)
   const longestName = Math.max(0, ...workers.map(({ host }) => textWidth(host.name, sheet.density.body, "bold")))
-  const widthMin = Math.max(widthsMin[current] ?? 0, gutter + 96, Math.min(200, longestName + 60))
+  const isHigh = sheet.pane.height > 0.8 * sheet.pane.width && workers.length <= 3
+  const widthMin = Math.max(
+    isHigh ? widthsMin.inHighPane : widthsMin.inLowPane,
+    gutter + 96,
+    Math.min(200, longestName + 60),
+  )
   const columnsMax = Math.max(1, Math.floor((area.width + gap) / (widthMin + gap)))
   const columns = columnsOf(workers.length, columnsMax)
   const rowCount = Math.ceil(workers.length / columns)

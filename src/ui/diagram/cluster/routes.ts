@@ -31,6 +31,8 @@ const servicesOf = (edges: readonly GraphEdge[]): readonly string[] => [...new S
 export function clusterWires(facts: ClusterFacts, { rects: boxes, boxes: all }: Sheet): readonly Wire[] {
   const { graph, appearances, requests, named } = facts
   const isTagged = hasTags(facts)
+  const keepsWires = (service: string): boolean =>
+    isNamed(named, service) || (requests.byService.size === 1 && requests.byService.has(service))
   const cards = all.map(({ rect }) => rect)
   const entries: readonly Omit<Wire, "points">[] = [
     ...graph.edges.filter(({ type }) => type === "routes"),
@@ -52,7 +54,7 @@ export function clusterWires(facts: ClusterFacts, { rects: boxes, boxes: all }: 
   })
   const toPods = endpointWires(graph, boxes, isTagged).map((wire) => ({
     ...wire,
-    isOnDemand: isTagged && !isNamed(named, wire.from),
+    isOnDemand: isTagged && !keepsWires(wire.from),
     colour: appearances.get(wire.from)?.colour,
     requests: requests.along(wire),
   }))

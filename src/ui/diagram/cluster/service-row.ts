@@ -13,7 +13,7 @@ import { label } from "./row-label.ts"
 
 /** With more Services than this, their cards drop ports and selectors when space is short. */
 const detailedMax = 3
-const serviceWidth = { detailed: 200, max: 320 }
+const serviceWidth = { detailed: 176, max: 320 }
 const routeWidth = 210
 const serviceGap = 10
 /** Between the columns, by level of detail. */
@@ -73,8 +73,8 @@ function placeServiceCards(sheet: Sheet, facts: ClusterFacts, area: Area): numbe
   const hasRoomForBuiltIn = all.length === 1 && density.level <= level.tight && !sheet.isPicked("services")
   const showsBuiltIn = hasRoomForBuiltIn || isNamed(facts.named, apiServerService)
   const { shown, omitted } = summarise(facts, showsBuiltIn ? all : all.filter((each) => rank(each) < 2))
-  const isBrief =
-    shown.length > Math.min(detailedMax, area.width / serviceWidth.detailed) || density.level === level.packed
+  const areMany = shown.length > Math.min(detailedMax, area.width / serviceWidth.detailed)
+  const isBrief = density.level >= (!areMany ? level.packed : sheet.isPicked("services") ? level.dense : level.snug)
   const showsKind = shown.length <= detailedMax || density.level === level.spacious
   const cards = shown.map((service) => {
     const traffic = requests.byService.size > 1 ? requests.byService.get(service.object.key) : undefined

@@ -2,8 +2,8 @@
 import type { Look } from "../../../worker/protocol/diagram.ts"
 import type { Seen } from "../../../worker/protocol/knowledge.ts"
 
-/** "name" is bold, "label" and "problem" are medium, and the others are regular. Names and labels are not translated. */
-export type Tone = "name" | "label" | "plain" | "muted" | "problem"
+/** "name" is bold, "label" and "problem" are medium, and the others are regular. A "reference" is a muted name. */
+export type Tone = "name" | "label" | "plain" | "muted" | "reference" | "problem"
 
 export type IconName =
   | "pod"

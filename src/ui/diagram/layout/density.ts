@@ -45,6 +45,7 @@ export const scales: readonly Scale[] = [
   { level: level.spacious, zoom: 1 },
   { level: level.snug, zoom: 1 },
   { level: level.tight, zoom: 1.3 },
+  { level: level.tight, zoom: 1.15 },
   { level: level.tight, zoom: 1 },
   { level: level.dense, zoom: 1 },
   { level: level.packed, zoom: 1 },

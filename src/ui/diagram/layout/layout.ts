@@ -82,15 +82,15 @@ export function layOut(subject: Subject, previous: Layout | undefined, viewport:
     }
     return undefined
   }
-  const usable = scales.filter(
-    (each) => each.level >= firstLevel && (each.zoom === 1 || pane.width / each.zoom >= comfortableWidth),
-  )
+  const isCurrent = (scale: Scale): boolean =>
+    previous?.key === key && scale.level === previous.level && scale.zoom === previous.zoom
+  const isWideEnough = ({ zoom }: Scale): boolean => zoom === 1 || pane.width / zoom >= comfortableWidth
+  const usable = scales.filter((scale) => isCurrent(scale) || (scale.level >= firstLevel && isWideEnough(scale)))
   const fresh = (from = 0): Layout | undefined => firstThatFits(usable.slice(from), 1)
   const overflowing = (): Layout => attempt(mostCompact, noMemory, 0)
 
-  const current = usable.findIndex((each) => each.level === previous?.level && each.zoom === previous.zoom)
-  if (previous?.key !== key || current < 0 || pane.height > previous.paneHeight + growthMax)
-    return fresh() ?? overflowing()
+  const current = usable.findIndex(isCurrent)
+  if (previous?.key !== key || pane.height > previous.paneHeight + growthMax) return fresh() ?? overflowing()
   const hasMoreSpace = load < previous.load || pane.height > previous.paneHeight
   // Detail returns only with room to spare, so that the view does not flip while one Pod replaces another.
   const roomier = hasMoreSpace ? firstThatFits(usable.slice(0, current), 2) : undefined

@@ -1,6 +1,6 @@
 // Breaks a card's rows into lines. The page draws exactly these lines, so a card's height is known without measuring.
 import { unreachable } from "../../../core/base/assert.ts"
-import type { BadgeSpan, Phrase, Row, Span, TextSpan } from "./content.ts"
+import type { BadgeSpan, Phrase, Row, Span, TextSpan, Tone } from "./content.ts"
 import { textSizeMin } from "./density.ts"
 import { textWidth } from "./text-width.ts"
 
@@ -10,6 +10,8 @@ export interface Line {
   /** Aligns a continued text with its start, after an icon. */
   readonly indent: number
 }
+
+const heavyTones: ReadonlySet<Tone> = new Set(["name", "label", "problem"])
 
 export const spanGap = 4
 export const phraseGap = 6
@@ -22,7 +24,7 @@ export function spanWidth(span: Span): number {
   switch (span.type) {
     case "text":
       return (
-        textWidth(span.text, span.size, span.tone === "plain" || span.tone === "muted" ? "regular" : "bold") +
+        textWidth(span.text, span.size, heavyTones.has(span.tone) ? "bold" : "regular") +
         textWidth(span.rest ?? "", span.size)
       )
     case "badge":

@@ -64,7 +64,7 @@ export function containerCard(sheet: Sheet, container: ContainerDetail, pod: str
   const mountText = ({ path, readOnly }: ContainerDetail["mounts"][number]): string =>
     path === "" ? t("views>pod>environment") : t(readOnly ? "views>pod>mountReadOnly" : "views>pod>mount", { path })
   const left = [
-    phrase(text(facts, "plain", density.small)),
+    phrase(text(facts, "reference", density.small)),
     ...probes.map((probe) => statusOf(sheet, probe.look, probe.words)),
   ]
   const right = mounts.map((mount, i): Phrase => ({

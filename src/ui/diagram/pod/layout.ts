@@ -1,8 +1,8 @@
 import type { PodDetail } from "../../../worker/protocol/diagram.ts"
 import type { Appearance } from "../cards/appearance.ts"
-import { detailRow, problemRow, statusOf, titleOf } from "../cards/object-card.ts"
+import { problemRow, statusOf, titleOf } from "../cards/object-card.ts"
 import { column, type Area } from "../layout/arrange.ts"
-import { icon, present, row, type Card } from "../layout/content.ts"
+import { icon, phrase, present, row, text, type Card } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
@@ -64,7 +64,7 @@ function headingOf(sheet: Sheet, { detail: { object, owner, containers, volumes 
         titleOf(sheet, object, { size: isTight ? 13 : 16 }),
         statusOf(sheet, object.look, factText(t, object.status)),
       ),
-      detailRow(sheet, facts.join(" · ")),
+      row(phrase(text(facts.join(" · "), "reference", density.small))),
       [...containers, ...volumes].some(({ problem }) => problem) ? [] : problemRow(sheet, factText(t, object.problem)),
     ],
   }

@@ -1,7 +1,6 @@
 // Kubernetes' messages, reduced to the few words that a card has room for. The inspector shows them whole.
 import type { Container, ContainerStatus } from "../../../core/api/kinds/core/pod/types.ts"
 import type { Fact } from "../../protocol/diagram.ts"
-import { shortImage } from "./replicas.ts"
 
 export const firstSentence = (message: string | undefined): string | undefined => message?.split(/\. | \(pod: /)[0]
 
@@ -14,7 +13,10 @@ const pullFaults = [
 ] as const
 
 /** Why a container is not running; undefined if it is fine or starting normally. */
-export function containerProblem({ name, image }: Container, status: ContainerStatus | undefined): Fact | undefined {
+export function containerProblem(
+  { name, image = "" }: Container,
+  status: ContainerStatus | undefined,
+): Fact | undefined {
   const { waiting, terminated } = status?.state ?? {}
   const { reason, message = "" } = waiting ?? {}
   const isCrashLooping = reason === "CrashLoopBackOff"
@@ -24,7 +26,7 @@ export function containerProblem({ name, image }: Container, status: ContainerSt
   if (exit && (isCrashLooping || exit.exitCode !== 0)) return { say: "exited", about: { name, code: exit.exitCode } }
   if (reason !== "ErrImagePull" && reason !== "ImagePullBackOff") return firstSentence(waiting?.message)
   const say = pullFaults.find(([pattern]) => pattern.test(message))?.[1] ?? "pullFailed"
-  return { say, about: { image: shortImage(image) } }
+  return { say, about: { image: image.replace(/(?<=@sha256:.{8}).+/, "…") } }
 }
 
 /** The scheduler's reasons, starting with the one that ruled out most nodes. Its later sentences are about preemption. */
