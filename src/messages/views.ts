@@ -354,8 +354,8 @@ export const views = {
     noSpace:
       "etcd has reached its quota and raised the NOSPACE alarm. Objects can be read but not written. Running Pods keep running.",
     noQuorum:
-      "etcd has lost quorum: {{available}} of {{size}} members available, {{quorum}} needed. Nothing can be written, so statuses and heartbeats are out of date. Running Pods keep running.",
-    down: "etcd is down. Nothing can be written, so statuses and heartbeats are out of date. Running Pods keep running.",
+      "etcd has lost quorum: {{available}} of {{size}} members available, {{quorum}} needed. Nothing can be written, so statuses are stale. Pods keep running.",
+    down: "etcd is down. Nothing can be written, so statuses are stale. Pods keep running.",
   },
   raft: {
     leader: "leader",

@@ -7,7 +7,7 @@ import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { sentences } from "../scene.ts"
 
-const entriesShown = 6
+const entriesShown = 5
 
 interface Raft {
   readonly members: readonly RaftMemberView[]

@@ -24,7 +24,7 @@ export interface ControlPlaneFacts extends Pick<ControlPlaneView, "members" | "l
   readonly registered: ReadonlySet<string>
 }
 
-const machineWidth = { min: 290, max: 480 }
+const machineWidth = { min: 272, max: 480 }
 const machineGap = 24
 /** Room for an arrow between two components. */
 const arrowGap = 18
@@ -89,7 +89,7 @@ function placeMachine(sheet: Sheet, facts: ControlPlaneFacts, host: HostView, ar
   const { t, density } = sheet
   const padding = density.level < level.tight ? 10 : 6
   const inner = { x: area.x + padding, width: area.width - 2 * padding }
-  const apiServerWidth = Math.max(density.level < level.tight ? 120 : 104, Math.floor(inner.width * 0.32))
+  const apiServerWidth = Math.max(density.level < level.tight ? 112 : 92, Math.floor(inner.width * 0.32))
   const widthOf = (name: string): number =>
     name === "etcd" ? inner.width : name === "kube-apiserver" ? apiServerWidth : inner.width - apiServerWidth - arrowGap
   const heightOf = (name: string): number => {
