@@ -1,4 +1,4 @@
-import { useEffect, type ComponentType } from "react"
+import { useDeferredValue, useEffect, type ComponentType } from "react"
 import { usePair } from "../engine/compared-branch.ts"
 import { useWorld } from "../engine/world.ts"
 import { lazyComponent } from "../lazy.tsx"
@@ -51,6 +51,8 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
   const canPair = second !== undefined && !isLarge && (view === "cluster" || view === "application")
   const isPair = canPair && wantsPair
   useDiagramRequest(view, isPair ? second.id : undefined)
+  // A lesson arrives with its cluster. This lets it paint its text and set up the stage before the first layout.
+  const hasCluster = useDeferredValue(useWorld(({ booted }) => booted !== undefined))
   const View = views[view]
   return (
     <section
@@ -70,7 +72,7 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
       >
         <Boundary key={view}>
           <KnowledgeGate>
-            {error ? <RenderError error={error} /> : isPair ? <SideBySide view={View} /> : <View />}
+            {error ? <RenderError error={error} /> : isPair ? <SideBySide view={View} /> : hasCluster && <View />}
           </KnowledgeGate>
         </Boundary>
       </div>

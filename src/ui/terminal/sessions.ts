@@ -137,6 +137,7 @@ function restoreOnce(): void {
   cluster = savedClusters.getState().id
   const shells = readTerminal(cluster)
   if (shells.length === 0) return
+  leftLine = shells.find(({ isShown }) => isShown)?.line
   for (const [i, tab] of restoreShells(shells).entries()) if (shells[i]) sessionOf(tab).restoreScrollback(shells[i])
 }
 
