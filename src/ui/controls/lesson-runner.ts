@@ -43,6 +43,7 @@ import { keepOpenFiles } from "../editor/files/actions.ts"
 import { lessonActivity } from "../saved-clusters/activity.ts"
 import { loadOpening } from "../course/openings.ts"
 import type { LessonRead } from "../../worker/protocol/lesson.ts"
+import { adoptReleasedText } from "../editor/keep-draft.ts"
 
 /** The speed for fast-forwarding while waiting for a goal. */
 export const goalWaitSpeed = 30
@@ -65,6 +66,8 @@ async function open(load: () => Promise<LessonOpening | LessonRead | undefined>,
   if (!isCurrent()) return
   if (latest && !progressStore.getState().journeys[latest.id]) return beginLesson(latest, isCurrent, start)
   await Promise.all([loadLibrary(), pageHasCluster()])
+  // Only the catalog says whether the progress may belong to an earlier version of the lesson.
+  if (start && isCurrent() && !library.getState().catalog) return closeLesson()
   const lesson = latest && !restart ? await versionInProgress(latest) : latest
   if (!isCurrent()) return
   if (lesson && progressStore.getState().journeys[lesson.id])
@@ -72,6 +75,7 @@ async function open(load: () => Promise<LessonOpening | LessonRead | undefined>,
   lessonStore.setState({ lesson, problems, preparing: false })
   if (!lesson || !latest) return
   creditUnaidedTasks(lesson)
+  if (isHere(lesson)) adoptReleasedText(lessonActivity(lesson.id))
   const lessonRecord = progressStore.getState().journeys[lesson.id]
   // After a quick reload, the lesson's cluster may have been saved without the lesson's setup. In that case, start
   // again.

@@ -47,9 +47,13 @@ test("each activity has its own text and tabs, and only the sandbox starts with 
   expect(page.texts()).toEqual(["dns"])
 })
 
-test("the text that a released version stored is the sandbox's", async () => {
+test("the text that a released version stored is the sandbox's, and the lesson in progress gets a copy", async () => {
   browser.localStorage.setItem("orrery.draft", "old")
   browser.localStorage.setItem("orrery.editor-tabs", JSON.stringify([{ path: "/a", text: "file", base: "" }]))
+  const page = await loadPage()
+  page.adoptReleasedText("lesson/pods")
+  expect(page.texts()).toEqual(["old", "file"])
+  page.setDraftText("changed in the lesson")
   expect((await loadPage()).texts()).toEqual(["old", "file"])
 })
 

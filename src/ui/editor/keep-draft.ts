@@ -2,8 +2,9 @@
 import sample from "../../../lessons/examples/web.yaml?raw"
 import { openActivity } from "../saved-clusters/activity.ts"
 import { sandboxActivity } from "../saved-clusters/cluster-store.ts"
+import { savedClusters } from "../saved-clusters/state.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
-import { draft, showBuffer } from "./draft.ts"
+import { draft, isPlaceholder, showBuffer } from "./draft.ts"
 import { storedActivities, StoredText, type EditorText } from "./stored-text.ts"
 import { tabsWithTask } from "./task.ts"
 import { reportSave } from "./unsaved-notice.ts"
@@ -79,4 +80,16 @@ export function updateEditorText(activity: string, update: (text: EditorText) =>
   }
   editor.text = update(editor.text)
   reportSave(editor.stored.save(editor.text))
+}
+
+/**
+ * Releases up to 0.3 stored one text, which is now the sandbox's, and no activity with a cluster. If the open cluster is
+ * one of theirs, this gives it to `activity` with a copy of that text.
+ */
+export function adoptReleasedText(activity: string): void {
+  if (savedClusters.getState().activity !== sandboxActivity) return
+  savedClusters.setState({ activity })
+  if (storedActivities().includes(activity)) return
+  const { scratch, tabs } = editorTextOf(sandboxActivity)
+  updateEditorText(activity, () => ({ scratch: isPlaceholder(scratch) ? "" : scratch, tabs }))
 }
