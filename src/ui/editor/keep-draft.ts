@@ -83,7 +83,7 @@ export function updateEditorText(activity: string, update: (text: EditorText) =>
 }
 
 /**
- * Releases up to 0.3 stored one text, which is now the sandbox's, and no activity with a cluster. If the open cluster is
+ * Releases up to 0.2.0 stored one text, which is now the sandbox's, and no activity with a cluster. If the open cluster is
  * one of theirs, this gives it to `activity` with a copy of that text.
  */
 export function adoptReleasedText(activity: string): void {

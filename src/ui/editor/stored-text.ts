@@ -14,7 +14,7 @@ const scratchKey = "draft"
 const tabsKey = "editor-tabs"
 const ownKey = "editor"
 
-/** The sandbox has the keys in which releases up to 0.3 stored their only text. */
+/** The sandbox has the keys in which releases up to 0.2.0 stored their only text. */
 const keyIn = (activity: string, key: string): string => (activity === sandboxActivity ? key : `${key}/${activity}`)
 
 /** The activities other than the sandbox that have stored a text. */

@@ -10,7 +10,7 @@ export interface SavedCluster {
   readonly saved: Saved
   /** When it was last saved, in milliseconds since 1970. */
   readonly keptAt: number
-  /** The activity whose text the editor shows with it. Releases up to 0.3 stored none, and had only one text. */
+  /** The activity whose text the editor shows with it. Releases up to 0.2.0 stored none, and had only one text. */
   readonly activity?: string | undefined
 }
 

@@ -79,6 +79,9 @@ const defaults: Settings = {
   branchesOpen: false,
 }
 
+/** Releases up to 0.2.0 also stored the sizes that the user had not changed. Only they have the size `lesson`. */
+const releasedDefaults: Settings["sizes"] = { reader: 500, panel: 400, dock: 220 }
+
 export const settings = createStore<Settings>()(() => ({ ...defaults, ...parseSettings(storage.getItem("settings")) }))
 
 /** The preferences, as they are stored. */
@@ -145,9 +148,6 @@ export function parseSettings(stored: string | null): Partial<Settings> {
     return {}
   }
 }
-
-/** Releases up to 0.2.0 also stored the sizes that the user had not changed. Only they have the size `lesson`. */
-const releasedDefaults: Settings["sizes"] = { reader: 500, panel: 400, dock: 220 }
 
 function parseSizes(stored: Readonly<Record<string, unknown>>): Settings["sizes"] {
   const chosen = sizedPanes.flatMap((pane) => {

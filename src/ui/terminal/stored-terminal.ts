@@ -12,7 +12,7 @@ export interface StoredShell extends Scrollback {
 }
 
 const key = "terminals"
-/** Releases up to 0.3 stored only the open cluster's terminal. */
+/** Releases up to 0.2.0 stored only the open cluster's terminal. */
 const releasedKey = "terminal"
 const clustersMax = 10
 /** The most characters for all clusters together. The editor needs room in sessionStorage too. */
