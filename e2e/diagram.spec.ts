@@ -2,7 +2,14 @@ import { existsSync, globSync, readFileSync } from "node:fs"
 import { expect, test, type Locator, type Page } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { focusAndPress, pressShortcut } from "./support/keyboard.ts"
-import { diagramItem, download, elapsedSeconds, expectAccessible, shareLink } from "./support/page.ts"
+import {
+  diagramItem,
+  download,
+  elapsedSeconds,
+  expectAccessible,
+  openSubmenuByKeyboard,
+  shareLink,
+} from "./support/page.ts"
 import { deployment, service, situations } from "./support/situations.ts"
 
 const view = (page: Page): Locator => page.getByTestId("diagram-view")
@@ -98,13 +105,14 @@ test("a view can be exported, presented, compared with another branch and shared
   const cluster = await EngineDriver.open(page)
   await situations.missingConfigMap(cluster)
   const exported = async (format: string): Promise<Buffer> => {
-    await page.getByTestId("diagram-options").click()
+    await openSubmenuByKeyboard(page, "diagram-options", "export")
     return readFileSync(await download(page.getByTestId(`export-${format}`)))
   }
   expect(String(await exported("svg"))).toMatch(/<text[^>]*>ConfigMap "settings" not found<\/text>/)
   expect((await exported("png")).toString("ascii", 1, 4)).toBe("PNG")
 
-  await page.getByTestId("present").click()
+  await page.getByTestId("diagram-options").click()
+  await page.getByTestId("presentation").click()
   await expect(page.getByTestId("play")).toBeHidden()
   await expect.poll(async () => (await view(page).boundingBox())?.width).toBe(1440)
   await pressShortcut(page, "Escape")
@@ -161,7 +169,7 @@ test("cards stay in place, and the user can pan, zoom and choose what they show"
   await page.getByTestId("fit").click()
   await expect.poll(() => node.boundingBox()).toEqual(opening)
 
-  await page.getByTestId("view-menu").click()
+  await page.getByTestId("diagram-options").click()
   const toggle = async (submenu: string, name: string): Promise<void> => {
     await focusAndPress(page.getByTestId(`display-${submenu}`), "ArrowRight")
     await focusAndPress(page.getByRole("menuitemcheckbox", { name }), "Enter")
@@ -170,8 +178,23 @@ test("cards stay in place, and the user can pan, zoom and choose what they show"
   await expectFacts(box(page, "pods/").first(), /IP\s+10\.244\./)
   await toggle("parts", "Control plane")
   await expect(diagramItem(page, "control-plane/etcd")).toBeHidden()
-  await page.getByTestId("whole-cluster").click()
+  await focusAndPress(page.getByRole("menuitemcheckbox", { name: "Whole cluster" }), "Enter")
   await expect(diagramItem(page, "control-plane/etcd")).toBeVisible()
+})
+
+test("of many Services only the one in focus has wires, and a Pod's name can be copied", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"])
+  const cluster = await EngineDriver.open(page)
+  await cluster.apply(["web", "cart", "db"].map((name) => deployment(name, 2) + service(name)).join(""))
+  await expect(box(page, "pods/").getByTestId("service-tag")).toHaveCount(6)
+  const wires = page.locator('[data-from^="services/"]')
+  await expect(wires).toHaveCount(0)
+  await diagramItem(page, "services/default/cart").focus()
+  await expect(wires).toHaveCount(2)
+
+  await box(page, "pods/default/web-").first().click({ button: "right" })
+  await page.getByTestId("copy-name").click()
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/^web-\w+-\w{5}$/)
 })
 
 test("on a phone a new Service comes into view", async ({ page }) => {

@@ -33,8 +33,8 @@ for (const [name, media] of sample(
       await expectAccessible(page)
       await dismiss(page)
     }
-    await page.getByTestId("tab-objects").click()
-    for (const opener of ["card-node-1", "machines", "packets", "namespaces", "view-menu", "fresh-cluster"]) {
+    for (const opener of ["card-node-1", "diagram-options", "filter", "main-menu", "fresh-cluster", "namespaces"]) {
+      if (opener === "namespaces") await clickControl(page, "menu-objects")
       if (opener.startsWith("card")) await page.getByTestId(opener).click({ button: "right" })
       else await clickControl(page, opener)
       await expect(page.locator("[role=menu], [role=dialog]").first()).toBeVisible()

@@ -37,12 +37,14 @@ interface Props extends Pick<Places, "bounds" | "highlighted"> {
 /** A lesson's spotlight and its notes, in the diagram's coordinates. */
 export function Pointers({ notes, bounds, highlighted }: Props): ReactNode {
   const action = useSuggestedAction()
+  // An action on all cards of a kind singles none of them out.
+  const isGeneral = action !== undefined && highlighted.length > 1
   return (
     <>
-      <Spotlight rects={highlighted} bounds={bounds} dims={!action} />
+      {!isGeneral && <Spotlight rects={highlighted} bounds={bounds} dims={!action} />}
       {notes.map((note, i) => (
         <div key={`${i} ${note.text}`} data-no-export={note.type === "action" || undefined}>
-          <LeaderLine note={note} />
+          {!(isGeneral && note.type === "action") && <LeaderLine note={note} />}
           {note.type === "action" ? <ActionButton note={note} title={action?.line} /> : <Callout note={note} />}
         </div>
       ))}

@@ -4,6 +4,7 @@ import { onFrame } from "../../engine/connection.ts"
 import { world } from "../../engine/world.ts"
 import { useFocus } from "../../state/diagram-focus.ts"
 import { useSettings } from "../../state/settings.ts"
+import { textWidth } from "../layout/text-width.ts"
 import { arrowheadOf, labelSize, pathOf, type Wire } from "../layout/wire.ts"
 import type { Size } from "../rect.ts"
 
@@ -49,6 +50,7 @@ export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): R
   if (!data) return null
   const { from, to, points, state, label, requests } = data.wire
   const colour = colourOf(data.wire)
+  const labelWidth = textWidth(label ?? "", labelSize)
   const [start = { x: 0, y: 0 }, next = start] = points
   return (
     <g
@@ -68,18 +70,19 @@ export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): R
       />
       <path d={arrowheadOf(points)} fill={colour} />
       {label && (
-        <text
-          x={(start.x + next.x) / 2}
-          y={(start.y + next.y) / 2 - 5}
-          textAnchor="middle"
-          fontSize={labelSize}
-          fill={state === "broken" ? colour : "var(--muted)"}
-          stroke="var(--canvas)"
-          strokeWidth="3"
-          paintOrder="stroke"
-        >
-          {label}
-        </text>
+        <g transform={`translate(${(start.x + next.x) / 2} ${(start.y + next.y) / 2 - 5})`}>
+          <rect
+            x={-labelWidth / 2}
+            y={2 - labelSize}
+            width={labelWidth}
+            height={labelSize}
+            rx="3"
+            fill="var(--surface)"
+          />
+          <text textAnchor="middle" fontSize={labelSize} fill={state === "broken" ? colour : "var(--muted)"}>
+            {label}
+          </text>
+        </g>
       )}
     </g>
   )

@@ -91,8 +91,9 @@ function placeServiceCards(sheet: Sheet, facts: ClusterFacts, area: Area): numbe
     ...cards,
     omitted > 0 && label(sheet, "more-services", t("views>more", { count: omitted })),
   )
-  const share = (area.width + serviceGap) / cards.length - serviceGap
-  const widthMax = Math.floor(Math.min(area.width, serviceWidth.max, Math.max(serviceWidth.detailed, share)))
+  const fitting = Math.floor((area.width + serviceGap) / (serviceWidth.detailed + serviceGap))
+  const perLine = Math.max(1, Math.min(cards.length, detailedMax, fitting))
+  const widthMax = Math.min(serviceWidth.max, Math.floor((area.width + serviceGap) / perLine - serviceGap))
   const items = cells.map((card) => ({
     card,
     width: Math.min(widthMax, sheet.holdLoosely(`${card.id} width`, sheet.naturalWidth(card), 6)),

@@ -60,8 +60,8 @@ function drawControlPlane(sheet: Sheet, facts: ControlPlaneFacts): Drawing {
   }
   // Below the machines, so that they stay in place when etcd loses its quorum. Replication passes above it.
   y += count > 2 ? 24 : 10
-  const note =
-    etcd.state === "healthy" ? etcdSummary(sheet, etcd, members) : quorumProblem(sheet, etcd, facts.registered.size > 0)
+  const summary = (etcd.size > 1 || members.length > 1 || sheet.shows("keys")) && etcdSummary(sheet, etcd, members)
+  const note = etcd.state === "healthy" ? summary : quorumProblem(sheet, etcd, facts.registered.size > 0)
   const noteHeight = note
     ? sheet.place(note, { ...area, y, width: Math.min(area.width, pane.width - 2 * margin) }).height
     : 0
