@@ -22,6 +22,7 @@ test("the page can show only what commands have shown, and reveals more on reque
   await page.getByTestId("outline").getByRole("button", { name: /web/ }).first().click()
   await expect(page.getByTestId("details").getByTestId("seen")).toHaveAttribute("data-stale", "true")
 
+  await page.getByTestId("close-drawer").click()
   await page.getByTestId("reveal-more").click()
   await expect(page.getByTestId("knowledge")).toHaveAttribute("data-level", "API")
   await page.getByTestId("reveal-more").click()

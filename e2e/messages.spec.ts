@@ -84,7 +84,7 @@ test("no text on any screen lies outside the message catalogue @content", async 
   await scanPopup("palette", "menu-palette")
   await scanPopup("fresh-nodes", "fresh-cluster")
   await scanPopup("share-link", "share-open")
-  for (const id of ["node-2", "control-plane/etcd", "services/default/kubernetes"]) {
+  for (const id of ["node-2", "control-plane/etcd", "services/default/nginx"]) {
     await diagramItem(page, id).click()
     await scan(id)
     await page.getByTestId("close-drawer").click()

@@ -7,6 +7,7 @@ import { browserStorage, fixturePath } from "./release-5dc9d231.ts"
 import { openWithStorage } from "./open-with-storage.ts"
 import { clickControl } from "../support/page.ts"
 import { openEditor } from "../support/editor.ts"
+import { dismiss } from "../support/keyboard.ts"
 
 async function expectProgress(page: Page): Promise<void> {
   await expect(page.getByTestId("scenario-no-endpoints")).toContainText("Passed · 10/10")
@@ -35,10 +36,8 @@ test("browser storage: the exam, lessons, a drill's result, editor tabs and clus
   await page.getByTestId("sandbox").click()
 
   await clickControl(page, "clusters")
-  await page
-    .getByTestId("kept")
-    .filter({ hasText: /seed 14\b/i })
-    .click()
+  await expect(page.getByTestId("kept").filter({ hasText: /seed 14\b/i })).toContainText("current")
+  await dismiss(page)
   await openEditor(page)
   const texts = { "mine.yaml": "größer", "values.yaml": "# not saved yet", Scratch: "# my scratch: 日本語" }
   const tabs = page.getByTestId("file-tabs")
