@@ -4,6 +4,7 @@ import type { LessonRecord } from "../course/progress.ts"
 import { PartView } from "./part-view.tsx"
 import { currentPart, hasOutcome, partsOf, statusOf, walkThrough, type Part } from "./parts.ts"
 import { Stepper } from "./stepper.tsx"
+import { useContinuedTo } from "./use-continued-to.ts"
 import { useLessonDiagram } from "./use-lesson-diagram.ts"
 import { useStepPage } from "./use-step-page.ts"
 import { useStepTools } from "./use-step-tools.ts"
@@ -19,7 +20,7 @@ interface Props {
 export function LessonView({ lesson, journey: record, isElsewhere }: Props): ReactNode {
   const parts = useMemo(() => partsOf(lesson), [lesson])
   const current = currentPart(parts, record.walk)
-  const [continuedTo, continueTo] = useState(current)
+  const [continuedTo, continueTo] = useContinuedTo(lesson, current)
   const [earlier, showEarlier] = useState<number>()
   const reached = parts.findIndex(
     (part, i) => i === current || (i >= continuedTo && hasOutcome(lesson, part, record.walk)),
