@@ -124,8 +124,8 @@ test("a view can be exported, presented, compared with another branch and shared
   await cluster.send({ type: "fork" })
   await page.getByTestId("side-by-side").click()
   await cluster.run("kubectl create configmap settings")
-  await expectFacts(page.getByTestId("branch-current"), "2/2 ready")
-  await expectFacts(page.getByTestId("branch-other"), "0/2 ready")
+  await expectFacts(page.getByTestId("branch-current"), "2/2")
+  await expectFacts(page.getByTestId("branch-other"), "0/2")
   await expectAccessible(page)
 
   const link = await shareLink(page)

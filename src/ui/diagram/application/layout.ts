@@ -70,7 +70,7 @@ export function applicationSubject(facts: ApplicationFacts): Subject {
   const { objects } = facts.graph
   return {
     key: table.columns.join(),
-    comfortableWidth: 120 + 250 * table.columns.length,
+    comfortableWidth: () => 100 + 220 * table.columns.length,
     load: objects.length + objects.filter(({ problem }) => problem).length,
     draw: (sheet) => drawApplication(sheet, facts, table),
   }

@@ -34,7 +34,7 @@ export function nodeHeading(sheet: Sheet, { host, node, isFirstOfZone, isRemoved
   const { t, density, display } = sheet
   const isTight = density.level >= level.tight
   // A command shows a node's status, but not its heartbeats.
-  const hasHeartbeat = node ? !node.seen : !host.unobserved
+  const hasHeartbeat = node ? !node.seen : !host.unobserved && !isRemoved
   const ring: Span = hasHeartbeat
     ? { type: "ring", node: host.name, size: ringSizes[density.level] ?? 0 }
     : icon("server", Math.min(20, ringSizes[density.level] ?? 0))

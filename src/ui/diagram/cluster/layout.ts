@@ -7,7 +7,7 @@ import type { Size } from "../rect.ts"
 import { placeControlPlane } from "./control-plane-row.ts"
 import { withRole, type ClusterFacts } from "./facts.ts"
 import { withTags } from "./membership.ts"
-import { placeNodes, workersOf } from "./node-grid.ts"
+import { placeNodes, prefersStack, workersOf } from "./node-grid.ts"
 import { channelId, clusterWires } from "./routes.ts"
 import { placeServices } from "./service-row.ts"
 import { placeWorkloads } from "./workload-row.ts"
@@ -22,11 +22,12 @@ const channels = [36, 28, 24, 18, 16]
 const nodeInset = 108
 const nameWidthRange = { min: 156, max: 220 }
 
-/** The width at which a row of nodes shows the names of their Pods whole. */
-function comfortableWidthOf(facts: ClusterFacts): number {
+/** The width at which the nodes show the names of their Pods whole. */
+function comfortableWidthOf(facts: ClusterFacts, pane: Size): number {
   const names = withRole(facts, "pod").map(({ object }) => textWidth(object.name, densities[0].body))
   const nodeWidth = nodeInset + Math.min(nameWidthRange.max, Math.max(nameWidthRange.min, ...names))
   const count = workersOf(facts).length
+  if (prefersStack(pane, count)) return 2 * nodeWidth
   return count <= 2 ? 3 * (nodeInset + nameWidthRange.min) : nodeWidth * (count === 4 ? 4 : 3)
 }
 
@@ -38,7 +39,7 @@ export function clusterSubject(facts: ClusterFacts): Subject {
   const unready = graph.objects.filter(({ look }) => look !== "ready").length + graph.unscheduled
   const tagged = withTags(facts)
   return {
-    comfortableWidth: overview ? undefined : comfortableWidthOf(facts),
+    comfortableWidth: (pane) => (overview ? Infinity : comfortableWidthOf(facts, pane)),
     key: overview ? "overview" : "cards",
     firstLevel: overview ? level.tight : level.spacious,
     load:

@@ -7,13 +7,13 @@ import { phrase, row, text, type Card } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
-import type { Rect } from "../rect.ts"
+import type { Rect, Size } from "../rect.ts"
 import { isNamed } from "../named.ts"
 import { podsOn, type ClusterFacts } from "./facts.ts"
 import { hasTags, podServices } from "./membership.ts"
 import { podAreaId } from "./routes.ts"
 
-/** Nodes keep their arrangement at every level of detail. A pane that is about as high as wide stacks them sooner. */
+/** Nodes keep their arrangement at every level of detail. */
 const widthsMin = { inHighPane: 240, inLowPane: 170 }
 /** By level of detail. */
 const paddings = [12, 10, 8, 7, 6]
@@ -56,13 +56,16 @@ function gutterOf(sheet: Sheet, facts: ClusterFacts): number {
   return hasTags(facts) ? 14 : podServices(facts).length > 1 ? 28 : 22
 }
 
+/** A few nodes fill a pane that is about as high as wide better from top to bottom. */
+export const prefersStack = ({ width, height }: Size, count: number): boolean => count <= 3 && height > 0.8 * width
+
 /** The worker nodes with their Pods. They share the height that `area` has to spare. Returns the height. */
 export function placeNodes(sheet: Sheet, facts: ClusterFacts, area: Rect): number {
   const { gap } = sheet.density
   const workers = workersOf(facts)
   const gutter = gutterOf(sheet, facts)
   const longestName = Math.max(0, ...workers.map(({ host }) => textWidth(host.name, sheet.density.body, "bold")))
-  const isHigh = sheet.pane.height > 0.8 * sheet.pane.width && workers.length <= 3
+  const isHigh = prefersStack(sheet.pane, workers.length)
   const widthMin = Math.max(
     isHigh ? widthsMin.inHighPane : widthsMin.inLowPane,
     gutter + 96,
@@ -162,7 +165,7 @@ function placePods(sheet: Sheet, facts: ClusterFacts, { host: { name }, isRemove
   const typical = Math.max(
     podWidths[current] ?? 0,
     needs[Math.floor(needs.length / 2)] ?? 0,
-    sheet.display.facts.length > 0 ? 160 : 0,
+    sheet.display.facts.length > 0 || pods.length <= 2 ? 160 : 0,
   )
   const fitting = Math.max(1, Math.floor((area.width + podColumnGap) / (typical + podColumnGap)))
   const preferred = current >= level.dense ? Math.min(fitting, Math.max(1, pods.length)) : fitting

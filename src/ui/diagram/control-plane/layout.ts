@@ -33,7 +33,7 @@ const controllers = ["kube-controller-manager", "kube-scheduler", "cloud-control
 /** The control plane's machines and components, with Raft and leader election. */
 export const controlPlaneSubject = (facts: ControlPlaneFacts): Subject => ({
   load: facts.hosts.length + Number(facts.etcd.state !== "healthy"),
-  comfortableWidth: 440 * Math.max(1, facts.etcd.size),
+  comfortableWidth: () => 100 + 340 * Math.max(1, facts.etcd.size),
   draw: (sheet) => drawControlPlane(sheet, facts),
 })
 

@@ -339,7 +339,8 @@ const nodesOnly = displayOf({ show: ["nodes"] })
 test("a small cluster grows with its pane", () => {
   const zoomIn = (pane: Size): number =>
     layOut(clusterSubject(factsOf(3, [web])), undefined, { t, display: nodesOnly, pane }).zoom
-  expect([besideSite, laptop, desktop].map(zoomIn)).toEqual([1, 1.15, 1.5])
+  const desktopBesideSite = { width: 880, height: 970 }
+  expect([besideSite, laptop, desktop, desktopBesideSite].map(zoomIn)).toEqual([1, 1.15, 1.5, 1.5])
 })
 
 test.each(Object.entries(panes))("three nodes stand in one row or one column at %s", (_, pane) => {

@@ -20,8 +20,8 @@ export interface Subject {
   readonly key?: string
   /** The most detail that the view has, if not all. */
   readonly firstLevel?: number
-  /** The view is enlarged only while it keeps this width. Without one, it never is. */
-  readonly comfortableWidth?: number | undefined
+  /** The view is enlarged only while it keeps this width. */
+  readonly comfortableWidth: (pane: Size) => number
 }
 
 export interface Layout extends Drawing, Scale {
@@ -54,7 +54,8 @@ const noMemory: Memory = new Map()
  */
 export function layOut(subject: Subject, previous: Layout | undefined, viewport: Viewport): Layout {
   const { pane, display } = viewport
-  const { load, firstLevel = level.spacious, comfortableWidth = Infinity } = subject
+  const { load, firstLevel = level.spacious } = subject
+  const comfortableWidth = subject.comfortableWidth(pane)
   const key = [subject.key, pane.width, display.parts, display.facts].join(" ")
   const attempt = ({ level: detail, zoom }: Scale, memory: Memory, reserve: number): Layout => {
     const room = { width: Math.floor(pane.width / zoom), height: Math.floor(pane.height / zoom) }

@@ -40,7 +40,7 @@ export function networkSubject({ rows, destinations }: NetworkFacts, selection: 
     sources.toSorted((a, b) => restrictions(b) - restrictions(a))[0]
   return {
     key: chosen?.key ?? "",
-    comfortableWidth: 520,
+    comfortableWidth: () => 520,
     load: destinations.length,
     draw: (sheet) =>
       chosen ? drawConnections(sheet, chosen, connectionsOf(chosen)) : { width: 0, height: 0, wires: [] },

@@ -39,7 +39,7 @@ export function podSubject(facts: PodFacts): Subject {
   const problems = [object, ...containers].filter(({ problem }) => problem).length
   return {
     key: facts.showsLinux ? `${object.key} linux` : object.key,
-    comfortableWidth: 800,
+    comfortableWidth: () => 800,
     load: containers.length + problems,
     draw: (sheet) => drawPod(sheet, facts),
   }

@@ -12,6 +12,9 @@ const pullFaults = [
   [/: not found$/, "imageNotFound"],
 ] as const
 
+/** Marks what it leaves out of a long path or a digest, because the mistake may be there. */
+const abbreviated = (image: string): string => image.replace(/^.{12,}\//, "…/").replace(/@.+/, "@…")
+
 /** Why a container is not running; undefined if it is fine or starting normally. */
 export function containerProblem(
   { name, image = "" }: Container,
@@ -26,7 +29,7 @@ export function containerProblem(
   if (exit && (isCrashLooping || exit.exitCode !== 0)) return { say: "exited", about: { name, code: exit.exitCode } }
   if (reason !== "ErrImagePull" && reason !== "ImagePullBackOff") return firstSentence(waiting?.message)
   const say = pullFaults.find(([pattern]) => pattern.test(message))?.[1] ?? "pullFailed"
-  return { say, about: { image: image.replace(/(?<=@sha256:.{8}).+/, "…") } }
+  return { say, about: { image: abbreviated(image) } }
 }
 
 /** The scheduler's reasons, starting with the one that ruled out most nodes. Its later sentences are about preemption. */
