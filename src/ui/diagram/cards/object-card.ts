@@ -107,11 +107,11 @@ export function objectCard(sheet: Sheet, appearance: Appearance, options: Object
   const { isBrief = false, showsKind = true, showsNamespace = true, note = "" } = options
   const isMinimal = isBrief && !object.missing && density.level >= level.snug
   const isAskedFor = object.role === "service" && display.facts.some((fact) => fact === "ports" || fact === "labels")
-  const showsDetail = !isMinimal || isAskedFor
   // A Service's ports and its selector each stay on one line where they can.
   const details = factText(t, object.detail).split(/(?<= ·) /)
   // The problem of a Service without endpoints says why it has none.
   const repeatsProblem = object.role === "service" && object.look === "failed" && object.problem !== undefined
+  const showsDetail = isAskedFor || !(isMinimal || (repeatsProblem && density.level >= level.tight))
   const state = repeatsProblem ? "" : isMinimal ? (object.count ?? "") : factText(t, object.status)
   return {
     ...objectFrame(appearance),

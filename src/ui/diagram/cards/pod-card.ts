@@ -102,7 +102,7 @@ function titleRows(sheet: Sheet, appearance: Appearance, room: number, showsNode
   const allowance = suffixAllowance(sheet, object)
   const fitting = (rows: readonly Row[]): Row | undefined =>
     rows.find((each) => rowWidth(each) + allowance <= room) ?? rows.find((each) => rowWidth(each) <= room)
-  const withNames = (...rest: Parameters<typeof row>): readonly Row[] =>
+  const withNames = (...rest: readonly (Phrase | false)[]): readonly Row[] =>
     names.slice(0, 2).map((name) => row(name, ...rest))
   const state = statusOf(sheet, look, factText(t, object.status))
   const shape = atEnd(statusOf(sheet, look, ""))
@@ -120,7 +120,8 @@ function titleRows(sheet: Sheet, appearance: Appearance, room: number, showsNode
       ? withNames(restarts, node, version, shape)
       : withNames(restarts, node, version, atEnd(state))
     const reduced = [...(isRoutine ? [] : withNames(atEnd(state))), ...withNames(shape)]
-    const line = fitting(complete) ?? (density.level >= level.dense ? fitting(reduced) : undefined)
+    const line =
+      fitting(complete) ?? (density.level >= level.dense || look === "starting" ? fitting(reduced) : undefined)
     if (line) return [line, facts]
     if (density.level === level.packed) return [row(names.at(-1), shape), facts]
   }

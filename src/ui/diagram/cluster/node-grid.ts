@@ -36,8 +36,8 @@ export function workersOf(facts: ClusterFacts): readonly Worker[] {
       isFirstOfZone: zones.size < zones.add(host.zone).size,
     }))
   for (const name of graph.removedMachines ?? []) {
-    const isWanted = podsOn(facts, name).length > 0 || isNamed(named, name)
-    if (!isWanted || hosts.some((host) => host.name === name)) continue
+    const isRelevant = podsOn(facts, name).length > 0 || isNamed(named, name)
+    if (!isRelevant || hosts.some((host) => host.name === name)) continue
     const next = workers.findIndex(({ host }) => host.name.localeCompare(name, "en", { numeric: true }) > 0)
     workers.splice(next < 0 ? workers.length : next, 0, {
       host: { name, role: "worker", zone: "", address: "", condition: "down", cut: false, processes: [] },

@@ -18,6 +18,8 @@ const unscheduledMax = 4
 const unplacedMax = 24
 const revisionsMax = 3
 const trayWidthMin = 240
+/** A narrower view is higher, and gives up a free row for the tray sooner. */
+const ownRowWidthMin = 700
 const trayLabelWidth = 68
 const trayId = "tray"
 
@@ -49,7 +51,10 @@ export function placeWorkloads(sheet: Sheet, facts: ClusterFacts, area: Area): n
   const isBeside = area.width - used >= trayWidthMin
   const tray = isBeside ? { x: area.x + used, y: lastY, width: area.width - used } : { ...area, y }
   const isReserved = sheet.hold("tray reserved", Math.min(1, sheet.reserve)) > 0 && !facts.overview
-  const emptyHeight = isReserved && (isBeside || sheet.density.level < level.tight) ? podHeight(sheet) + 6 : 0
+  const emptyHeight =
+    isReserved && (isBeside || sheet.density.level < (area.width < ownRowWidthMin ? level.tight : level.dense))
+      ? podHeight(sheet) + 6
+      : 0
   const name = `tray height ${isBeside}`
   const trayHeight = sheet.holdLoosely(name, Math.max(emptyHeight, placeTray(sheet, facts, tray)))
   return Math.max(bottom, trayHeight > 0 ? tray.y + trayHeight : 0) - area.y

@@ -43,7 +43,7 @@ export interface Viewport {
 
 /** How much height a view that the user must pan may spend on keeping its cards in place. */
 const wasteMax = 60
-/** A pane that grows by more than this, as when the terminal closes, is laid out anew. */
+/** A pane that grows by more than this, as when the terminal closes, is laid out again. */
 const growthMax = 60
 const mostCompact: Scale = { level: level.packed, zoom: 1 }
 const noMemory: Memory = new Map()
