@@ -50,13 +50,13 @@ export function SchedulingTable({ decision }: { readonly decision: SchedulingVie
       <thead>
         <tr>
           <th>{t("views>scheduling>node")}</th>
+          <th className="text-right">{t("views>scheduling>total")}</th>
           <th>{t("views>scheduling>filters")}</th>
           {plugins.map(({ name, weight }) => (
             <th key={name} translate="no" className="text-right text-small">
               <Term>{name}</Term> ×{weight}
             </th>
           ))}
-          <th className="text-right">{t("views>scheduling>total")}</th>
         </tr>
       </thead>
       <tbody>
@@ -65,6 +65,7 @@ export function SchedulingTable({ decision }: { readonly decision: SchedulingVie
             <th scope="row" translate="no" className="whitespace-nowrap">
               {name}
             </th>
+            <td className="text-right font-semibold">{total ?? "–"}</td>
             <td colSpan={rejection ? plugins.length + 1 : 1}>
               <Status look={rejection ? "failed" : "ready"}>
                 {rejection ? `${rejection.plugin}: ${rejection.reason}` : t("views>scheduling>passed")}
@@ -75,7 +76,6 @@ export function SchedulingTable({ decision }: { readonly decision: SchedulingVie
                 {score}
               </td>
             ))}
-            <td className="text-right font-semibold">{total ?? "–"}</td>
           </tr>
         ))}
       </tbody>

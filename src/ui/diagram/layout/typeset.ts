@@ -67,7 +67,7 @@ function spanHeight(span: Span): number {
 const sum = (widths: readonly number[], gap: number): number =>
   widths.reduce((total, width) => total + width + gap, widths.length > 0 ? -gap : 0)
 
-export const phraseWidth = ({ spans }: Phrase): number => sum(spans.map(spanWidth), spanGap)
+const phraseWidth = ({ spans }: Phrase): number => sum(spans.map(spanWidth), spanGap)
 
 export const rowWidth = (phrases: Row): number => sum(phrases.map(phraseWidth), phraseGap)
 
