@@ -66,14 +66,16 @@ test("skipping everything completes nothing, and Back and reload continue the in
 
   await page.getByTestId("matching-incident").click()
   await expect(page).toHaveURL(/\?scenario=incident-\w+-\d+$/)
-  await page.getByRole("button", { name: /hint/i }).first().waitFor()
+  await page.getByTestId("why-not").waitFor()
+  const title = await page.title()
   const [url, run] = [page.url(), await page.evaluate(() => history.state as unknown)]
   await page.goBack()
   await expect(page.getByTestId("earned")).toBeVisible()
   await expect(page.getByTestId("elsewhere")).toBeHidden()
   for (const comeBack of [() => page.goForward(), () => page.reload()]) {
     await comeBack()
-    await expect(page.getByTestId("scenario-pane")).toContainText("Alert")
+    await expect(page.getByTestId("scenario-pane")).toContainText("Messages")
+    await expect(page).toHaveTitle(title)
     expect([page.url(), await page.evaluate(() => history.state as unknown)]).toEqual([url, run])
   }
 

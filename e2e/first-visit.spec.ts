@@ -1,7 +1,7 @@
 import { expect, test, type Page, type Route } from "@playwright/test"
 import { clickInStep, openCourseHome, reachInStep, skipStep } from "./support/course.ts"
 import { skipSlowMotion } from "./support/engine-driver.ts"
-import { dismiss, flushFocusChanges, press, pressShortcut, tabTo } from "./support/keyboard.ts"
+import { dismiss, flushFocusChanges, focusAndPress, press, tabTo } from "./support/keyboard.ts"
 import { clickControl, runFromPalette, searchPalette } from "./support/page.ts"
 
 // Empty storage opens the introductory lesson. Lessons control the clock themselves, so these tests play on the wall clock.
@@ -64,13 +64,11 @@ test("the introductory lesson and the start of the next work by keyboard @long",
   const text = page.getByTestId("lesson-text")
   await page.goto("/")
   await pressButton(page, "Delete Pod")
-  await pressButton(page, "Speed up")
   await pressButton(page, "Continue")
   await tabTo(page.getByRole("radio", { name: "The shop stays up" }), tabPressesMax)
   await press(page.getByRole("radiogroup"), "ArrowDown", "Enter")
   await pressButton(page, "Delete all Pods")
   await expect(page.getByText("ERR_CONNECTION_REFUSED").first()).toBeVisible()
-  await pressButton(page, "Speed up")
   await expect(page.getByTestId("verdict-outage")).toHaveAttribute("data-verdict", "right")
   await pressButton(page, "Continue")
   await pressButton(page, "Open menu")
@@ -88,7 +86,6 @@ test("the introductory lesson and the start of the next work by keyboard @long",
   await expect(text).toContainText("Three Pods again")
   await pressButton(page, "Continue")
   await pressButton(page, "Release 2.0")
-  await pressButton(page, "Speed up")
   await pressButton(page, "Continue")
   await expect(page.getByTestId("earned")).toContainText("4 of 4")
   await expect(shop(page)).toContainText("v2.0")
@@ -111,7 +108,7 @@ test("an undo does not cancel a lesson's crash, and a rewind pauses until the ne
   await expect(page.getByTestId("command-toast")).toBeVisible()
   await skipStep(page)
   await expectCheckpoint(page, "before")
-  await pressShortcut(page, "z")
+  await focusAndPress(page.getByTestId("play"), "z")
   await expect(page.getByText(/^before delete pod/).first()).toBeVisible()
   await expectCheckpoint(page, "before")
   await clickInStep(page, "ahead")

@@ -74,7 +74,7 @@ test("panes resize by pointer and keyboard, and a reload restores their size wit
   const after = await width()
   await page.reload()
   await editor.waitFor()
-  expect(await width()).toBe(after)
+  expect(await width()).toBe(Math.round(after))
 })
 
 test("actions are captioned with reduced motion, and announced to screen readers @long", async ({ page }) => {

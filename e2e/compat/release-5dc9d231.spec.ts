@@ -36,7 +36,7 @@ test("browser storage: the exam, lessons, a drill's result, editor tabs and clus
   await page.getByTestId("sandbox").click()
 
   await clickControl(page, "clusters")
-  await expect(page.getByTestId("kept").filter({ hasText: /seed 14\b/i })).toContainText("current")
+  await expect(page.getByTestId("kept").filter({ hasText: "current" })).toContainText("seed 14")
   await dismiss(page)
   await openEditor(page)
   const texts = { "mine.yaml": "größer", "values.yaml": "# not saved yet", Scratch: "# my scratch: 日本語" }
