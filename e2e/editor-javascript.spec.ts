@@ -1,6 +1,6 @@
 import { expect, test } from "./support/fixtures.ts"
 
-test("the editor marks a program's syntax error, and only running it loads the interpreter", async ({
+test("the editor marks a program's syntax error, and only running it loads the interpreter @long", async ({
   page,
   cluster,
   terminal,

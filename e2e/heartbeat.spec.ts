@@ -79,7 +79,7 @@ test("a Node recovers when its machine restarts after a crash, or its partition 
   await cluster.advanceUntil(nodeWithStatus(page, "node-1", "Ready"), 20)
 })
 
-test("a control plane component can be stopped and started, and its failure impact tested", async ({
+test("a control plane component can be stopped and started, and its failure impact tested @long", async ({
   page,
   cluster,
 }) => {

@@ -29,7 +29,7 @@ test("the page can show only what commands have shown, and reveals more on reque
   await expect(page.getByTestId("knowledge")).toBeHidden()
 })
 
-test('"Why?" leads with the cause in plain words', async ({ page, cluster, terminal }) => {
+test('"Why?" leads with the cause in plain words @long', async ({ page, cluster, terminal }) => {
   await terminal.run("kubectl run web --image=nginx:nope")
   await cluster.advance(10)
   await showTool(page, "outline")

@@ -38,7 +38,7 @@ test("a machine is added to a zone, joins, is removed after a confirmation, and 
   expect(await positions()).toEqual(before)
 })
 
-test("a zone is added and removed by keyboard", async ({ page }) => {
+test("a zone is added and removed by keyboard @long", async ({ page }) => {
   await EngineDriver.open(page)
   const openMachinesMenu = (): Promise<void> => openSubmenuByKeyboard(page, "diagram-options", "machines")
   await openMachinesMenu()

@@ -3,7 +3,7 @@ import { focusAndPress } from "./support/keyboard.ts"
 import { nodeWithStatus, openMenuByKeyboard } from "./support/page.ts"
 import { Terminal } from "./support/terminal.ts"
 
-test("a node shell opens by keyboard, stops and starts the kubelet, and lists the Service rules", async ({
+test("a node shell opens by keyboard, stops and starts the kubelet, and lists the Service rules @long", async ({
   page,
   cluster,
 }) => {

@@ -62,7 +62,7 @@ async function recordCaptions(page: Page): Promise<() => Promise<readonly string
     (await recorded.jsonValue()).slice(0, 4).map((text) => /^(You ran kubectl apply|[^:]*)/.exec(text)?.[0] ?? "")
 }
 
-test("the event log stays scrolled to the newest entry when it is resized", async ({ page }) => {
+test("the event log stays scrolled to the newest entry when it is resized @long", async ({ page }) => {
   await EngineDriver.open(page)
   await showTool(page, "events")
   const distanceToEnd = (): Promise<number> =>

@@ -52,7 +52,7 @@ test("a reload keeps a command that IndexedDB never got, and the terminal; a lin
   await terminal.expectText(/namespace\/kept created\n.*get namespace kept.*\nnamespace\/kept\n\/tmp\n/)
 })
 
-test("a line typed as a link begins to open runs in the link's cluster", async ({ page, cluster, terminal }) => {
+test("a line typed as a link begins to open runs in the link's cluster @long", async ({ page, cluster, terminal }) => {
   await terminal.run("kubectl create namespace shared")
   const link = await shareLink(page)
   await holdReplay(page)

@@ -177,7 +177,7 @@ test("pasted lines run in order, output can be searched, and command history sur
   await terminal.expectText(/\$ kubectl get nodes$/)
 })
 
-test("a printed name opens its object, by pointer and by keyboard", async ({ page, terminal }) => {
+test("a printed name opens its object, by pointer and by keyboard @long", async ({ page, terminal }) => {
   await terminal.run("kubectl get nodes")
   await terminal.expectText(/node-3 +Ready/)
   const row = await page.locator(".xterm-rows > div", { hasText: /^node-2/ }).boundingBox()
@@ -192,7 +192,7 @@ test("a printed name opens its object, by pointer and by keyboard", async ({ pag
   await expect(page.getByTestId("details").getByRole("heading", { name: "node-3" })).toBeVisible()
 })
 
-test("kubectl edit offers a link to the editor, where Ctrl-Enter returns the text to kubectl", async ({
+test("kubectl edit offers a link to the editor, where Ctrl-Enter returns the text to kubectl @long", async ({
   page,
   cluster,
   terminal,
@@ -205,7 +205,7 @@ test("kubectl edit offers a link to the editor, where Ctrl-Enter returns the tex
   await terminal.waitForOutput(/Edit cancelled, no changes made\./)
 })
 
-test("commands run by buttons are listed beside the shells", async ({ page, cluster }) => {
+test("commands run by buttons are listed beside the shells @long", async ({ page, cluster }) => {
   await openMenuByKeyboard(page, "node-1")
   await page.getByTestId("command-cordon").click()
   const toast = page.getByTestId("command-toast")

@@ -89,7 +89,7 @@ test("by keyboard: seek, jump between markers, and create, rename, switch and de
   await dismiss(page)
 })
 
-test("Undo reverts a fault on a new branch", async ({ page }) => {
+test("Undo reverts a fault on a new branch @long", async ({ page }) => {
   await openMockEngine(page, "time")
   await openMenuByKeyboard(page, "node-1")
   await page.getByTestId("action-host/crash").click()

@@ -126,29 +126,31 @@ export class Controls {
       const stored = await this.#page.evaluate(() => localStorage.getItem("orrery.progress.v2") ?? "")
       return (JSON.parse(stored) as Progress).journeys[this.#lesson.id]?.walk.past[step] === "done"
     }
-    await this.#runUntil("the step is done", isDone)
+    // A run and an attack set their own pace, which Play would cancel.
+    await this.#runUntil("the step is done", isDone, type === "check")
   }
 
   /** Runs the simulation as fast as the step's buttons allow, and then at normal speed again. */
-  async #runUntil(what: string, holds: () => Promise<boolean>): Promise<void> {
+  async #runUntil(what: string, holds: () => Promise<boolean>, setsPace = true): Promise<void> {
     const deadline = Date.now() + timeout(90)
     let hasSpedUp = false
     for (let polls = 1; !(await holds()); polls++) {
       if (Date.now() > deadline) throw new Error(`Timed out waiting until ${what}`)
       // The page needs some time to show the effect of a press, and most commands need none.
-      if (polls % 4 === 0) {
+      if (setsPace && polls % 4 === 0) {
+        await this.#pressIfOffered(this.#control("following").getByTestId("run-on"))
         const { playing, skipping, speed } = await readClock(this.#page)
-        if (!playing && !skipping) await this.#pressIfOffered("play")
-        else if (speed <= 1) hasSpedUp = await this.#pressIfOffered("decide")
+        if (!playing && !skipping) await this.#pressIfOffered(this.#control("play"))
+        else if (speed <= 1) hasSpedUp = await this.#pressIfOffered(this.#control("decide"))
       }
       await delay(100)
     }
-    if (hasSpedUp && (await readClock(this.#page)).speed > 1) await this.#pressIfOffered("decide")
+    if (hasSpedUp && (await readClock(this.#page)).speed > 1) await this.#pressIfOffered(this.#control("decide"))
   }
 
   /** Finds and presses in one go, because a task can pass at any moment, which puts Continue in its buttons' place. */
-  #pressIfOffered(testId: string): Promise<boolean> {
-    return this.#control(testId).evaluateAll(([button]: HTMLElement[]) => {
+  #pressIfOffered(control: Locator): Promise<boolean> {
+    return control.evaluateAll(([button]: HTMLElement[]) => {
       button?.click()
       return button !== undefined
     })
