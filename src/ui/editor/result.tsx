@@ -30,7 +30,7 @@ export function Result() {
         <span className={`text-small font-medium ${exit === 0 ? "" : "text-failed"}`}>
           {t(exit === 0 ? "editor>result>done" : "editor>result>failed")}
         </span>
-        <code translate="no" className="min-w-0 flex-1 truncate text-tiny text-muted">
+        <code translate="no" className="min-w-0 flex-1 wrap-anywhere text-tiny text-muted">
           {line}
         </code>
         <button
@@ -48,7 +48,7 @@ export function Result() {
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={t("editor>result>title")}
-        className="max-h-28 overflow-y-auto px-3 pb-2 text-small leading-[17px] break-words whitespace-pre-wrap"
+        className="max-h-28 overflow-y-auto in-data-scroller:max-h-none px-3 pb-2 text-small leading-[17px] break-words whitespace-pre-wrap"
       >
         {stdout}
         {stderr !== "" && <span className="text-failed">{stderr}</span>}
