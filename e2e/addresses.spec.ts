@@ -76,7 +76,7 @@ test("skipping everything completes nothing, and Back and reload continue the in
     await comeBack()
     await expect(page.getByTestId("scenario-pane")).toContainText("Messages")
     await expect(page).toHaveTitle(title)
-    expect([page.url(), await page.evaluate(() => history.state as unknown)]).toEqual([url, run])
+    await expect.poll(() => page.evaluate(() => [location.href, history.state as unknown])).toEqual([url, run])
   }
 
   await openCourseHome(page)

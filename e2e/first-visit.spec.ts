@@ -109,7 +109,7 @@ test("an undo does not cancel a lesson's crash, and a rewind pauses until the ne
   await skipStep(page)
   await expectCheckpoint(page, "before")
   await focusAndPress(page.getByTestId("play"), "z")
-  await expect(page.getByText(/^before delete pod/).first()).toBeVisible()
+  await expect(page.getByTestId("fork-toast")).toContainText("New branch: before delete pod")
   await expectCheckpoint(page, "before")
   await clickInStep(page, "ahead")
   await expect(page.getByTestId("lesson-text")).toContainText(/[1-9]\d* requests failed/)

@@ -102,7 +102,8 @@ export class Controls {
     else await block.getByRole("textbox").press("Control+s")
     await flushFocusChanges(this.#page)
     const end = {
-      run: this.#page.locator("[data-testid=terminal][data-mode=ready]"),
+      // A phone may replace the terminal with the result.
+      run: this.#page.locator("body:not(:has([data-testid=terminal]:not([data-mode=ready])))"),
       apply: block.locator("[data-testid=result][data-exit]"),
       save: block.getByLabel("Saved"),
     }[use]

@@ -31,8 +31,10 @@ const rules: Readonly<Record<string, Rule>> = {
       diagramTexts.filter(({ isNamed }) => isNamed),
     ),
   "named card": ({ namedCards }) => obstructed(namedCards),
-  terminal: ({ terminalRows }, { usedTerminal }) =>
-    when(usedTerminal && terminalRows < terminalRowsMin, `shows ${terminalRows} rows`),
+  terminal: ({ terminalRows }, { usedTerminal, isPhone, phase }) => {
+    const hasMadeWayForResult = isPhone && phase === "done" && terminalRows === 0
+    return when(usedTerminal && !hasMadeWayForResult && terminalRows < terminalRowsMin, `shows ${terminalRows} rows`)
+  },
   task: ({ taskStatement, taskControls, scrollAreas }, { phase }) => [
     // Later, the learner may have scrolled to a hint or a manifest.
     ...(phase === "opened" ? obstructed(taskStatement) : []),

@@ -27,7 +27,7 @@ it("splits a URL into target and path", () => {
   expect(parseTarget("web:8080", "/health")).toEqual({ target: "web:8080", path: "/health" })
 })
 
-test("offers a web server rather than a database", () => {
+it("offers a web server rather than a database", () => {
   const ready = { kind: "Service", namespace: "default", look: "ready" } as const
   const services = [
     { ...ready, name: "cache", summary: "10.96.0.2:6379" },
