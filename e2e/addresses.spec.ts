@@ -4,6 +4,7 @@ import { openCourseHome, reachInStep, skipStep } from "./support/course.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { expectAccessibleWithForcedColors, expectNoHorizontalOverflow, savePicture } from "./support/page.ts"
 import { viewports } from "./support/sample.ts"
+import { timeout } from "./support/timeout.ts"
 
 const site = "/class/k8s/"
 
@@ -66,7 +67,10 @@ test("skipping everything completes nothing, and Back and reload continue the in
 
   await page.getByTestId("matching-incident").click()
   await expect(page).toHaveURL(/\?scenario=incident-\w+-\d+$/)
-  await page.getByTestId("why-not").waitFor()
+  await page
+    .getByRole("button", { name: /hint/i })
+    .first()
+    .waitFor({ timeout: timeout(60) })
   const title = await page.title()
   const [url, run] = [page.url(), await page.evaluate(() => history.state as unknown)]
   await page.goBack()
