@@ -37,9 +37,13 @@ const directions = [
   })),
   {
     name: "shared-files-of-ui",
-    comment: "Any folder of src/ui/ may import the files beside it, so those import only the two lowest layers",
+    comment:
+      "Any folder of src/ui/ may import the files beside it, so those import only the two lowest layers and the button",
     from: { path: "^src/ui/[^/]+$", pathNot: test },
-    to: { path: "^src/ui/[^/]+/", pathNot: folders(layers["src/ui"].slice(0, 2), "src/ui") },
+    to: {
+      path: "^src/ui/[^/]+/",
+      pathNot: [folders(layers["src/ui"].slice(0, 2), "src/ui"), "^src/ui/widgets/button.tsx$"],
+    },
   },
   {
     name: "only-apiserver-imports-etcd",

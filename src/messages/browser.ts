@@ -8,7 +8,8 @@ export const browser = {
   forward: "Forward",
   reload: "Reload",
   options: "Browser options",
-  visits: "One visit a second, by the Pod that answered",
+  visits: "Recent visits, and which server answered",
+  noAnswer: "No answer",
   autoRefresh: "Auto-refresh",
   autoRefreshHint: "Reload the page every second, and show which Pod answered each time",
   open: "Open",
@@ -43,7 +44,7 @@ export const browser = {
   hint: {
     hostsFile: "The internet is not simulated. If this is the host of an Ingress, point it at the ingress controller:",
     localhost:
-      "localhost is your laptop. Unlike Docker Desktop, this cluster publishes no Services there. Use kubectl port-forward, or open a Service's node port:",
+      "localhost is your laptop, and no program or container is listening on this port. To reach a Service, use kubectl port-forward, or:",
     noController:
       "An Ingress needs an ingress controller, and this cluster has no IngressClass. Set the Ingress's ingressClassName to nginx, and install that controller:",
   },

@@ -72,9 +72,9 @@ export const lesson = {
     title: "What happened",
     yours: "Your answer",
     truth: "Result",
-    right: "Correct",
-    near: "Almost",
-    wrong: "Not quite",
+    right: "Your prediction was right",
+    near: "Your prediction was close",
+    wrong: "Not what you predicted",
   },
   check: {
     title: "Your turn",

@@ -87,6 +87,7 @@ export type StepDirection = Direction<Template>
 
 /** The page that a step opens in the Browser pane. */
 export interface StepPage {
+  /** Empty if the step closes the pane. */
   readonly url: Template
   readonly autoRefresh: boolean
 }

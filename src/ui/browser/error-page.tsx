@@ -32,7 +32,9 @@ export function ErrorPage({ url, error }: { readonly url: string; readonly error
   const t = useText()
   const host = hostOf(url)
   const resources = useWorld((state) => state.resources)
-  const hint = hintFor(url, error, (kind) => [...resources.values()].some((each) => each.kind === kind))
+  // The hints are about setting up an address. One that has answered before is set up.
+  const hasAnswered = useWorld(({ browser }) => browser.visits.some((visit) => visit.url === url && visit.origin))
+  const hint = !hasAnswered && hintFor(url, error, (kind) => [...resources.values()].some((each) => each.kind === kind))
   const isCertificate = errorCodes[error].startsWith("ERR_CERT_")
   const Icon = isCertificate ? ShieldAlert : Unplug
   return (

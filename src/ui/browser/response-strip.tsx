@@ -20,7 +20,8 @@ function colorOf(version: string): string | undefined {
 
 const siteOf = (visit: Visit | undefined): string | undefined => visit?.url.split("/", 3).join("/")
 
-const laneOf = (visit: Visit): string => `${serverOf(visit) ?? resultText(visit)} ${versionOf(visit)}`
+const laneOf = (visit: Visit): string =>
+  `${serverOf(visit) ?? (typeof visit.result === "string" ? "" : visit.result)} ${versionOf(visit)}`
 
 /** The latest visits to the current site that fit into the columns and lanes. */
 function fitting(visits: readonly Visit[]): readonly Visit[] {
@@ -44,16 +45,22 @@ export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] })
           return (
             <li key={lane} className="flex h-4 items-center gap-1.5">
               {/* Pods of one workload differ at the end of their names, so the start is cut. */}
-              <span dir="rtl" className="w-39 shrink-0 truncate text-left text-muted">
-                <bdi translate="no">{serverOf(first) ?? resultText(first)}</bdi>
+              <span dir="rtl" className="min-w-0 flex-1 truncate text-left text-muted">
+                {first.origin ? (
+                  <bdi translate="no">{serverOf(first)}</bdi>
+                ) : (
+                  <bdi className="text-failed">
+                    {typeof first.result === "string" ? t("browser>noAnswer") : first.result}
+                  </bdi>
+                )}
               </span>
-              <span className="w-7 shrink-0 truncate font-medium">{versionOf(first)}</span>
+              <span className="max-w-14 shrink-0 truncate font-medium">{versionOf(first)}</span>
               <span className="sr-only">
                 {t("browser>laneSummary", { count: own.length, failed: own.filter(hasFailed).length })}
               </span>
               <span
                 aria-hidden="true"
-                className="grid h-2.5 max-w-96 flex-1 gap-px bg-hover"
+                className="grid h-2.5 w-2/5 shrink-0 gap-px bg-hover"
                 style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}
               >
                 {own.map((visit) => (

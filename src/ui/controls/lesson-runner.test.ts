@@ -13,7 +13,7 @@ import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
 import { settings } from "../state/settings.ts"
 import { closeLesson, lessonStore } from "../state/lesson-store.ts"
 import { progressStore, setLessonRecord } from "../course/progress.ts"
-import { skipStep, openLesson, resumeLesson } from "./lesson-runner.ts"
+import { skipStep, openLesson, resumeLesson, submitPrediction } from "./lesson-runner.ts"
 import { readProgress } from "../../teaching/lessons/progress.ts"
 import { readLibrary } from "../../teaching/lessons/read/library.ts"
 import { readArchive } from "../../tooling/archive/store.ts"
@@ -145,6 +145,14 @@ test("a goal is evaluated whichever pane is open, and failing it pauses the simu
   expect(requests).toHaveLength(1)
   world.setState({ scenarioRun: runWith("replaced", "passed") })
   expect(progressStore.getState().journeys["first-minutes"]?.walk.past).toEqual({ 2: "done" })
+})
+
+test("the simulation pauses before the mark that sets off something to watch", async () => {
+  setLessonRecord("first-minutes", { walk: { ...toFirstCheck, open: 6, past: { 2: "done" } } })
+  await answered(openLesson("10-first-minutes"))
+  submitPrediction(lessonStore.getState().lesson!, 5, "b")
+  await expect.poll(() => requests).toContainEqual({ type: "play", input: { type: "play/mark", name: "before" } })
+  expect(requests[0]).toEqual({ type: "pace", playing: false, speed: 1 })
 })
 
 test("saved progress stays readable even with very long values", async () => {

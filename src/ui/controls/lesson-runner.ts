@@ -385,13 +385,13 @@ function subscribeOnce(): void {
 }
 
 /**
- * Resumes the simulation after the learner acts in a `check` step, since the lesson paused it for reading or rewinding.
- * If the step has a time limit and the action is a read-only kubectl command, the simulation runs for only one second.
+ * Resumes the simulation after the learner acts, since the lesson paused it for reading or rewinding. It runs for only
+ * one second before something to watch, and for a read-only kubectl command in a step with a time limit.
  */
 function resumeAfter({ about }: EventLogLine, step: Step | undefined): void {
-  if (isTimed(step) && /^kubectl (?:get|describe|explain|logs|events|top)\b/.test(String(about["line"] ?? "")))
-    void until("false", seconds(1), 1)
-  else if (step?.type === "check" || step?.type === "attack") pace(true, 1)
+  const onlyReads = /^kubectl (?:get|describe|explain|logs|events|top)\b/.test(String(about["line"] ?? ""))
+  if (step?.type === "run" || (isTimed(step) && onlyReads)) void until("false", seconds(1), 1)
+  else pace(true, 1)
 }
 
 const isTimed = (step: Step | undefined): boolean =>
@@ -458,6 +458,8 @@ async function advance(lesson: Lesson, [walk, effects]: Transition): Promise<voi
   const isNewStep = walk.open > lessonRecordOf(lesson).walk.open
   setLessonRecord(lesson.id, isNewStep ? { walk, checkpoint: checkpointNow() } : { walk })
   creditUnaidedTasks(lesson)
+  // What the learner is asked to watch must not happen while they are still reading.
+  if (isNewStep && Object.keys(walk.past).length > 0 && currentStep(lesson)?.type === "run") pace(false, 1)
   const { attempts } = lessonRecordOf(lesson)
   for (const effect of effects) {
     await applyEffect(lesson, effect)

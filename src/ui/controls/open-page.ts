@@ -6,9 +6,9 @@ import type { PageToOpen, WebAddress } from "../../worker/protocol/browser.ts"
 import type { HostView } from "../../worker/protocol/protocol.ts"
 import type { Commandable } from "../commands.ts"
 import { act } from "../engine/connection.ts"
-import { world } from "../engine/world.ts"
+import { inHistory, world } from "../engine/world.ts"
 import type { Action } from "../widgets/action.ts"
-import { revealTab, settings, showTab } from "../state/settings.ts"
+import { closePane, revealTab, settings, showTab } from "../state/settings.ts"
 import { isGuided } from "../state/panes.ts"
 
 export function openUrl(url: string): void {
@@ -28,6 +28,12 @@ export function openPage({ url, autoRefresh = false }: PageToOpen): void {
   revealBrowser()
   act({ type: "browser/open", url })
   if (autoRefresh !== world.getState().browser.autoRefresh) act({ type: "browser/auto-refresh", on: autoRefresh })
+}
+
+export function closeBrowser(): void {
+  closePane("browser")
+  if (world.getState().browser.autoRefresh && !inHistory(world.getState()))
+    act({ type: "browser/auto-refresh", on: false })
 }
 
 export function urlOf({ scheme, host, port, path }: WebAddress, hosts: Iterable<HostView>): string | undefined {

@@ -7,10 +7,12 @@ import { Hint } from "./hint.tsx"
 import { useShowsHint } from "./use-shows-hint.ts"
 import { useText } from "../text.ts"
 import { useDiagramView } from "../state/diagram-view.ts"
+import { isGuided } from "../state/panes.ts"
 
 /** The latest notable event, a hint while the cluster is empty, or else how to read the view. A low pane leaves the space to the view. */
 export function Caption() {
   const t = useText()
+  const hasLegend = !useSettings(isGuided)
   const view = useDiagramView((state) => state.view)
   const line = useCaption()
   const showsHint = useShowsHint()
@@ -30,7 +32,7 @@ export function Caption() {
           <CaptionText line={line} />
         </p>
       ) : (
-        <p className="truncate text-small text-muted">{t(`views>legend>${view}`)}</p>
+        hasLegend && <p className="truncate text-small text-muted">{t(`views>legend>${view}`)}</p>
       )}
     </div>
   )

@@ -31,7 +31,7 @@ export function CommandToast() {
   if (!last || dismissedId === id || (compact && !ended)) return null
   return (
     <output
-      className={`floating appear pointer-events-auto mt-1.5 flex max-w-full items-center gap-2 py-0.5 pr-1 pl-3 ${failed ? "" : "sm:max-w-[min(100%,560px)]"}`}
+      className={`floating appear pointer-events-auto flex max-w-full items-center gap-2 py-0.5 pr-1 pl-3 ${failed ? "" : "sm:max-w-[min(100%,560px)]"}`}
       data-testid="command-toast"
       data-exit={last.finished?.exit}
     >

@@ -13,12 +13,12 @@ import { KnowledgeBar } from "../knowledge/knowledge-bar.tsx"
 import { NoticesSlot } from "../widgets/slot.tsx"
 
 /** The diagram, with its banners and notices. */
-export function DiagramArea({ hasStorageNotice = true }: { readonly hasStorageNotice?: boolean }) {
+export function DiagramArea({ hasNotice = true }: { readonly hasNotice?: boolean }) {
   return (
     <div className="relative flex size-full flex-col" data-diagram-area>
       <div className="contents" data-outside-lecture>
         <HistoryBanner />
-        {hasStorageNotice && <SavedClusterNotice />}
+        {hasNotice && <SavedClusterNotice />}
       </div>
       <div className="relative min-h-0 flex-1">
         <Diagram />
@@ -31,7 +31,7 @@ export function DiagramArea({ hasStorageNotice = true }: { readonly hasStorageNo
       <div className="contents" data-outside-lecture>
         <KnowledgeBar />
       </div>
-      <NoticesSlot.Content fallbackClassName="notices inset-x-2 bottom-0.5">
+      <NoticesSlot.Content fallbackClassName="notices inset-x-0 bottom-0 items-center! px-2 has-[.floating]:bg-canvas">
         <div className="contents" data-notices data-no-export>
           <OpeningProgress />
           <div className="contents" data-outside-lecture>

@@ -118,7 +118,7 @@ export function Refusal() {
     <div
       role="alert"
       key={refused.number}
-      className="floating appear pointer-events-auto mt-1.5 flex max-w-full items-center gap-2 py-1 pr-1 pl-3"
+      className="floating appear pointer-events-auto flex max-w-full items-center gap-2 py-1 pr-1 pl-3"
       data-testid="refused"
     >
       <p className="min-w-0 break-words">

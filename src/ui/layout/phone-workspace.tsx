@@ -7,10 +7,10 @@ import { listedTabs, paneOf } from "../state/panes.ts"
 import { useSettings } from "../state/settings.ts"
 import { MaximizeButton } from "../widgets/pane-bar.tsx"
 import { NoticesSlot } from "../widgets/slot.tsx"
-import { SavedClusterNotice } from "../saved-work/notice.tsx"
 import { DiagramArea } from "./diagram-area.tsx"
 import { TaskPane } from "./task-pane.tsx"
 import { TimeBar } from "./time-bar.tsx"
+import { SavedClusterNotice } from "../saved-work/notice.tsx"
 
 /** The task, pinned above one surface. A phone on its side has them next to each other. */
 export function PhoneWorkspace({ hasDiagram = true }: { readonly hasDiagram?: boolean }): ReactNode {
@@ -23,7 +23,7 @@ export function PhoneWorkspace({ hasDiagram = true }: { readonly hasDiagram?: bo
   const diagram = hasDiagram && (
     <div className="flex h-full flex-col" data-region="stage">
       <div className="min-h-0 flex-1">
-        <DiagramArea hasStorageNotice={false} />
+        <DiagramArea hasNotice={false} />
       </div>
       {shown === "diagram" && <BrowserResponses />}
       {arrangement === "sandbox" && <CaptionStrip />}
@@ -41,7 +41,6 @@ export function PhoneWorkspace({ hasDiagram = true }: { readonly hasDiagram?: bo
         </div>
       )}
       <div className="relative flex min-h-0 min-w-0 flex-1 flex-col">
-        {/* It concerns every tab. The layout without a diagram shows it itself. */}
         {hasDiagram && <SavedClusterNotice />}
         <div className="min-h-0 flex-1">
           <Dock tabs={tabs} shown={shown} diagram={diagram}>

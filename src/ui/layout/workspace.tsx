@@ -27,6 +27,8 @@ function ThreeRegions(): ReactNode {
   )
   const dock = useIsOpen("dock") && (
     <div className="h-full" data-region="terminal">
+      {/* Notices lie on the empty part of the bar, where they hide neither a card nor a line of output. */}
+      {!isPresenting && <NoticesSlot.Place className="notices right-25 left-1/3 h-8.5 justify-end" />}
       <TabbedPane name="dock" />
     </div>
   )
@@ -51,7 +53,6 @@ function ThreeRegions(): ReactNode {
               <Split size="dock" at="bottom" side={dock}>
                 <Stage />
               </Split>
-              {dock && !isPresenting && <NoticesSlot.Place className="notices inset-x-2 bottom-1" />}
             </div>
             <TimeBar />
           </div>

@@ -3,7 +3,7 @@ import { urlOfTyped } from "../../core/base/url.ts"
 import type { Lesson } from "../../teaching/lessons/contract.ts"
 import { filledIn } from "../../teaching/lessons/expressions.ts"
 import type { LessonState } from "../../teaching/lessons/lesson-state.ts"
-import { openPage, revealBrowser } from "../controls/open-page.ts"
+import { closeBrowser, openPage, revealBrowser } from "../controls/open-page.ts"
 import { inHistory, useWorld, world } from "../engine/world.ts"
 import { useSavedClusters } from "../saved-clusters/state.ts"
 
@@ -21,6 +21,10 @@ export function useStepPage({ steps }: Lesson, { open, values }: LessonState, is
   const autoRefresh = page?.autoRefresh
   const hasMachines = useWorld(({ hosts }) => hosts.size > 0)
   const isReady = useSavedClusters(({ until }) => until === undefined) && hasMachines && !isElsewhere
+  const closes = page?.url.length === 0
+  useEffect(() => {
+    if (closes && isReady) closeBrowser()
+  }, [closes, isReady])
   const handled = useRef(index)
   useEffect(() => {
     if (!isReady || url === undefined) return

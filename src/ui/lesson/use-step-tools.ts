@@ -27,7 +27,7 @@ function needsOf(steps: readonly Step[]): Needs {
   const surfaces = [
     editor && "editor",
     isTyped && !hasManifest && "terminal",
-    (links.includes("view:browser") || steps.some((step) => step.browser)) && "browser",
+    (links.includes("view:browser") || steps.some((step) => step.browser?.url.length)) && "browser",
   ] as const
   return {
     terminal: isTyped || code.some(({ language }) => language === "console"),

@@ -15,11 +15,11 @@ export function ForkToast() {
   if (!fresh) return null
   return (
     <output
-      className="floating appear pointer-events-auto mt-1.5 flex max-w-full items-center gap-2 py-1 pr-1 pl-3"
+      className="floating appear pointer-events-auto flex max-w-full items-center gap-2 py-px pr-1 pl-3"
       data-testid="fork-toast"
     >
       <GitBranch size={15} aria-hidden="true" className="shrink-0 text-accent" />
-      <span className="min-w-0">
+      <span className="min-w-0 truncate">
         <strong className="font-semibold">{t("branches>began", { name: fresh.name })}</strong>{" "}
         {parent && t("branches>stays", { name: parent.name })}
       </span>

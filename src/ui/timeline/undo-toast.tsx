@@ -7,6 +7,8 @@ import { isEmbedded } from "../state/is-embedded.ts"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
 import { newUndoable, undo } from "../controls/undo.ts"
+import { useSettings } from "../state/settings.ts"
+import { isGuided } from "../state/panes.ts"
 
 const shownMillis = 12_000
 
@@ -17,11 +19,11 @@ const shownMillis = 12_000
 export function UndoToast() {
   const line = useRecentUndoable()
   // Of the commands ("terminal/line"), only `kubectl apply` gets this toast. In an embed no command gets it, because
-  // the command may come from the host page's author rather than the reader.
-  if (!line || (line.say === "terminal/line" && (isEmbedded || !isApply(line)))) return null
+  // the command may come from the host page's author rather than the reader. A lesson restarts a step instead.
+  if (useSettings(isGuided) || !line || (line.say === "terminal/line" && (isEmbedded || !isApply(line)))) return null
   return (
     <output
-      className="floating appear pointer-events-auto mt-1.5 flex max-w-full items-center gap-2 py-px pr-1 pl-3"
+      className="floating appear pointer-events-auto flex max-w-full items-center gap-2 py-px pr-1 pl-3"
       data-testid="undo-toast"
     >
       <span className="min-w-0 truncate" title={lineText(line)}>

@@ -8,8 +8,9 @@ export const isBrowserDirective = (node: Node): node is NodeOf<"leafDirective"> 
   node.type === "leafDirective" && node.name === "browser"
 
 export function readPage(node: NodeOf<"leafDirective">, source: Markdown, report: ReportProblem): StepPage {
-  const { url: given, "auto-refresh": autoRefresh, ...unknown } = node.attributes ?? {}
+  const { url: given, "auto-refresh": autoRefresh, close, ...unknown } = node.attributes ?? {}
   for (const name of Object.keys(unknown)) report(lineOf(node), "is unknown; browser takes url, auto-refresh", name)
+  if (close !== undefined && given === undefined) return { url: [], autoRefresh: false }
   const url = templateOf(given ?? "", source)
   if (url.every((part) => typeof part === "string") && urlOfTyped(given ?? "") === undefined)
     report(lineOf(node), "must be an address such as http://node-1:30080", "url")
