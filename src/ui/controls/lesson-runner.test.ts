@@ -132,7 +132,10 @@ test("a lesson's bookmark in time (a mark) that was lost when the page closed is
   expect(requests).toEqual([])
   world.setState({ scenarioRun: { goals: [], marks: [] } as unknown as ScenarioRunView })
   world.setState({ now: minutes(2) })
-  expect(requests).toEqual([{ type: "play", input: { type: "play/mark", name: "before" } }])
+  expect(requests).toEqual([
+    { type: "play", input: { type: "play/mark", name: "before" } },
+    { type: "pace", playing: false, speed: 1 },
+  ])
 })
 
 test("a goal is evaluated whichever pane is open, and failing it pauses the simulation unless the lesson pane is hidden", async () => {

@@ -43,7 +43,8 @@ export function CodeField({
   fits = false,
   onChange,
 }: Props): ReactNode {
-  const wrapping = fits ? "whitespace-pre-wrap wrap-anywhere" : "whitespace-pre"
+  // Wrapping at spaces would move a long key to the margin, and so misstate its indentation.
+  const wrapping = fits ? "whitespace-pre-wrap break-all" : "whitespace-pre"
   return (
     <div
       className="h-full overflow-auto bg-canvas font-mono text-small leading-[18px] [font-variant-ligatures:none]"

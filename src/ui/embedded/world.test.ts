@@ -16,7 +16,7 @@ test("shows the editor with the error if a manifest is too large or is refused",
     settings.setState({ sheet: "events" })
     draft.setState({ refused: undefined })
     void applyText(manifest)
-    await expect.poll(() => settings.getState()).toMatchObject({ panel: "editor" })
+    await expect.poll(() => settings.getState()).toMatchObject({ sheet: "editor" })
     expect(draft.getState().refused).toBeDefined()
   }
   expect(engine.requests.filter(({ type }) => type === "run")).toEqual([])
@@ -30,7 +30,7 @@ test("shows the editor with the error if a manifest is too large or is refused",
     id: (engine.requests.at(-1) as Extract<WorkerRequest, { type: "check" }>).id,
     documents: [],
   })
-  await expect.poll(() => settings.getState()).toMatchObject({ panel: "editor" })
+  await expect.poll(() => settings.getState()).toMatchObject({ sheet: "editor" })
 })
 
 test("applies manifests from the host page one at a time", async () => {

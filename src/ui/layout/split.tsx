@@ -11,7 +11,7 @@ const isArrangedFor = (arrangement: Arrangement): boolean => settings.getState()
 /** In pixels. */
 const usualSizes: Readonly<Record<SizedPane, () => number>> = {
   // The left column, and its narrower form beside an editor of full height (`files`), in a project or an exam.
-  reader: () => clamp(320, innerWidth * 0.32, 580),
+  reader: () => clamp(isArrangedFor("sandbox") ? 380 : 320, innerWidth * 0.32, 580),
   brief: () => clamp(300, innerWidth * 0.25, 480),
   files: () => clamp(300, innerWidth * 0.3, 600),
   browser: () => clamp(240, innerWidth * (isArrangedFor("project") ? 0.18 : 0.25), 500),

@@ -10,6 +10,8 @@ import { useText } from "../text.ts"
 import { Button } from "../widgets/button.tsx"
 import { splitArguments } from "./arguments.ts"
 
+const hangColumnsMax = 16
+
 interface Props {
   readonly language: string
   readonly text: string
@@ -66,13 +68,18 @@ function CopyButton({ text }: Pick<Props, "text">): ReactNode {
   )
 }
 
+function hangOf(line: string): CSSProperties {
+  const columns = Math.min(Math.max(0, line.search(/\S/)) + 2, hangColumnsMax)
+  return { paddingLeft: `${columns}ch`, textIndent: `-${columns}ch` }
+}
+
 /**
  * Lines that wrap between arguments, and inside one only if it is wider than the column. The continuation of a line is
  * indented, so that it does not look like another command.
  */
 const WrappedLines = ({ text }: Pick<Props, "text">): ReactNode =>
   text.split(/(?<=\n)/).map((line, i) => (
-    <span key={i} className="block pl-[2ch] -indent-[2ch]">
+    <span key={i} className="block" style={hangOf(line)}>
       {splitArguments(line).map((part, j) =>
         j % 2 === 0 ? (
           part

@@ -15,6 +15,8 @@ import { ReadingArea } from "./reading-area.tsx"
 import { OneStep } from "./step.tsx"
 import { IconMenu } from "../widgets/bar-button.tsx"
 import { lazyComponent } from "../lazy.tsx"
+import { useSettings } from "../state/settings.ts"
+import { isTabShown } from "../state/panes.ts"
 
 const StepMenu = lazyComponent(async () => (await import("./step-menu.tsx")).StepMenu)
 
@@ -39,6 +41,7 @@ const column = "grid min-w-0 grid-cols-1 gap-3 compact:gap-2"
 export function PartView({ lesson, record, part, previous, isFinished, isDisabled, onMove }: Props): ReactNode {
   const t = useText()
   const { walk } = record
+  const sharesColumn = useSettings((panes) => panes.arrangement === "lesson" && isTabShown(panes, "editor"))
   const isEnding = part.tasks.length === 0
   const isSolved =
     isFinished &&
@@ -71,7 +74,11 @@ export function PartView({ lesson, record, part, previous, isFinished, isDisable
             {render(part.text)}
           </div>
           {!isEnding && (
-            <div className={`task-band ${column} pt-4 pb-1 compact:pt-2`} data-task>
+            <div
+              className={`task-band ${column} pt-4 pb-1 compact:pt-2`}
+              ref={sharesColumn && !isFinished ? scrollIntoView : undefined}
+              data-task
+            >
               {render(part.tasks)}
               {isFinished ? (
                 <div ref={scrollIntoView} className={`${column} empty:hidden`} aria-live="polite">

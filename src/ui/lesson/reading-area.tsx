@@ -16,7 +16,7 @@ export function ReadingArea({ children }: { readonly children: ReactNode }): Rea
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={before || after ? 0 : undefined}
         className="relative scroll-pb-12 overflow-y-auto -outline-offset-2 [scrollbar-width:thin] motion-safe:scroll-smooth"
-        data-scroller
+        data-scroller={before ? "scrolled" : ""}
       >
         {children}
       </div>

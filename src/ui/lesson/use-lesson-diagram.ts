@@ -5,7 +5,7 @@ import { filledIn } from "../../teaching/lessons/expressions.ts"
 import { useDirectionSource } from "../diagram/direction.ts"
 import { highlight, noHighlight } from "../diagram/highlight.ts"
 import { showView } from "../state/diagram-view.ts"
-import { settings } from "../state/settings.ts"
+import { setSelection, settings } from "../state/settings.ts"
 import type { LessonRecord } from "../course/progress.ts"
 
 /** Lets the current step direct the diagram, unless the open cluster is not the lesson's (`isElsewhere`). */
@@ -19,6 +19,9 @@ export function useLessonDiagram(lesson: Lesson, record: LessonRecord, isElsewhe
   useEffect(() => {
     if (viewSource.view === "pod" && spotlight?.startsWith("pods/")) settings.setState({ selection: spotlight })
   }, [viewSource, spotlight])
+  // In another view, that selection would look like something that the step points at.
+  const isPodView = viewSource.view === "pod"
+  useEffect(() => (isPodView ? () => setSelection(undefined) : undefined), [isPodView])
 }
 
 /**

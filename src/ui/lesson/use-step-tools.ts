@@ -23,7 +23,8 @@ function needsOf(steps: readonly Step[]): Needs {
   const hasManifest = code.some(({ language, text }) => isManifest(language, filledIn(text, new Map())))
   const hasButton = steps.some((step) => step.type === "spotlight" && step.wish !== undefined)
   const isTyped = steps.some(({ type }) => type === "check") && !hasButton
-  const editor = links.includes("view:editor")
+  // The editor takes half of the column. With text to read before the task, it waits for a click on its link.
+  const editor = links.includes("view:editor") && !steps.some(({ type }) => type === "words")
   const surfaces = [
     editor && "editor",
     isTyped && !hasManifest && "terminal",

@@ -245,7 +245,8 @@ describe("opening", () => {
         { ...opened, view },
         { ...opened, view: { panel: "other", selection: "a".repeat(400), hiddenNamespaces: ["b", "c".repeat(100)] } },
       )
-      expect(page.settings.getState()).toMatchObject(view)
+      expect(page.settings.getState()).toMatchObject({ selection: "Pod/a", hiddenNamespaces: ["a"] })
+      expect(page.settings.getState().openTabs.at(-1)).toBe(panel)
     }
   })
 

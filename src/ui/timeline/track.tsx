@@ -232,7 +232,7 @@ function Background({ span, pixels }: { readonly span: Micros; readonly pixels: 
       {ticksOf(span, pixels).map((at) => (
         <span
           key={at}
-          className="absolute bottom-0 -translate-x-1/2 text-tiny leading-[13px] whitespace-nowrap text-muted compact:hidden"
+          className="absolute bottom-px -translate-x-1/2 text-tiny leading-[13px] whitespace-nowrap text-muted compact:hidden"
           style={{ left: `${positionOf(at, span) * 100}%` }}
           hidden={positionOf(at, span) > 0.97}
         >

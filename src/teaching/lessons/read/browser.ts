@@ -9,7 +9,8 @@ export const isBrowserDirective = (node: Node): node is NodeOf<"leafDirective"> 
 
 export function readPage(node: NodeOf<"leafDirective">, source: Markdown, report: ReportProblem): StepPage {
   const { url: given, "auto-refresh": autoRefresh, close, ...unknown } = node.attributes ?? {}
-  for (const name of Object.keys(unknown)) report(lineOf(node), "is unknown; browser takes url, auto-refresh", name)
+  for (const name of Object.keys(unknown))
+    report(lineOf(node), "is unknown; browser takes url, auto-refresh, close", name)
   if (close !== undefined && given === undefined) return { url: [], autoRefresh: false }
   const url = templateOf(given ?? "", source)
   if (url.every((part) => typeof part === "string") && urlOfTyped(given ?? "") === undefined)
