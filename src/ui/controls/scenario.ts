@@ -39,6 +39,7 @@ import { wasEndedByHand } from "../course/grading-caveat.ts"
 import { activityOpens, examActivity, openActivity, scenarioActivity } from "../saved-clusters/activity.ts"
 import { sandboxActivity } from "../saved-clusters/cluster-store.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
+import { keepOpenFiles } from "../editor/files/actions.ts"
 
 /** The speed for running a scenario to its end. */
 export const fastForwardSpeed = 100
@@ -214,6 +215,7 @@ export async function runAgain(seed?: number): Promise<void> {
   // `lastSetup` is missing after a reload, or if the cluster was opened from a link. In that case, recover the scenario
   // from the cluster's recording.
   const last = scenarioStore.getState().lastSetup ?? (await exportScenario())?.setup
+  keepOpenFiles()
   if (last) await startRun({ ...last, seed: seed ?? last.seed }, openActivity.getState())
 }
 

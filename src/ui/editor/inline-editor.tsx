@@ -8,10 +8,20 @@ import { useText } from "../text.ts"
 import { Button } from "../widgets/button.tsx"
 import { FocusEscapeHint } from "../widgets/focus-escape-hint.tsx"
 import { ApplyButton } from "./apply-button.tsx"
-import { activeDraft, applyDraft, createDraft, draft, DraftContext, setDraftText, type DraftStore } from "./draft.ts"
+import {
+  activeDraft,
+  applyDraft,
+  createDraft,
+  draft,
+  DraftContext,
+  isScenario,
+  replaceDraft,
+  setDraftText,
+  type DraftStore,
+} from "./draft.ts"
 import { EditorFrame } from "./editor-frame.tsx"
 import { openFile } from "./files/actions.ts"
-import { withCopy } from "./files/copies.ts"
+import { scratchPath, withCopy } from "./files/copies.ts"
 import { resolvePath } from "./files/paths.ts"
 import { writeFile } from "./files/write-file.ts"
 import { useKeptText } from "./kept-text.ts"
@@ -20,19 +30,24 @@ import { PlainEditor } from "./plain-editor.tsx"
 import { Problems } from "./problems.tsx"
 import { Result } from "./result.tsx"
 import { useLargeEditor } from "./use-large-editor.ts"
+import { settings, showTab } from "../state/settings.ts"
+import { isTabShown } from "../state/panes.ts"
+import { isEmbedded } from "../state/is-embedded.ts"
 
 interface Props {
   /** The author's text. */
   readonly original: string
+  /** That text before its values were filled in, which can differ in another attempt. */
+  readonly source: string
   /** The name of its file in the home directory, if it has one. */
   readonly file: string | undefined
 }
 
 /** A manifest or file that is edited where it stands in a text. The learner's version is kept with the activity. */
-export function InlineEditor({ original, file }: Props): ReactNode {
+export function InlineEditor({ original, source, file }: Props): ReactNode {
   const t = useText()
   const problemsId = useId()
-  const key = `manifest/${hashString(original)}`
+  const key = `manifest/${hashString(`${file ?? ""} ${source}`)}`
   const [kept, keep] = useKeptText(key)
   const [beforeReset, setBeforeReset] = useKeptText(`${key}/before-reset`)
   const text = kept ?? original
@@ -42,16 +57,27 @@ export function InlineEditor({ original, file }: Props): ReactNode {
   const onLaptop = useStore(laptopFiles, (files) => files.get(path ?? ""))
   const [written, setWritten] = useState(text)
 
+  const keepCopy = (replaced: string): void =>
+    draft.setState(({ tabs }) => ({ tabs: withCopy(tabs, path ?? scratchPath, replaced) }))
+  const handOver = (): void => {
+    if (!draft.getState().task) replaceDraft(text)
+  }
   const save = async (): Promise<void> => {
-    if (path === undefined) return
+    // A later step may go on with this manifest in the Editor pane.
+    if (path === undefined) return isTabShown(settings.getState(), "editor") && !isEmbedded ? undefined : handOver()
     // The file may hold work from the terminal or the Editor pane.
-    if (onLaptop !== undefined && onLaptop !== written && onLaptop !== text)
-      draft.setState(({ tabs }) => ({ tabs: withCopy(tabs, path, onLaptop) }))
+    if (onLaptop !== undefined && onLaptop !== written && onLaptop !== text) keepCopy(onLaptop)
     setWritten(text)
     if (await writeFile(path, text)) openFile(path, text)
   }
-  const apply = (): void => void save().then(() => applyDraft(store))
+  const apply = (): void => {
+    if (!isScenario(store.getState())) return void save().then(() => applyDraft(store))
+    // Running a scenario leaves the lesson, so it is run from the Editor pane.
+    handOver()
+    showTab("editor")
+  }
   const reset = (): void => {
+    if (beforeReset !== undefined && beforeReset !== text) keepCopy(beforeReset)
     setBeforeReset(text)
     keep(undefined)
   }

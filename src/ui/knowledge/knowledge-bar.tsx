@@ -23,7 +23,7 @@ export function KnowledgeBar(): ReactNode {
       data-level={level}
     >
       <EyeOff size={14} aria-hidden="true" className="shrink-0" />
-      <span className="min-w-0 flex-1">{t(`knowledge>showing>${level}`)}</span>
+      <span className="min-w-0">{t(`knowledge>showing>${level}`)}</span>
       {canReveal && (
         <button
           type="button"

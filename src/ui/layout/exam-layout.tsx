@@ -28,6 +28,8 @@ import { PhoneWorkspace } from "./phone-workspace.tsx"
 import { Split } from "./split.tsx"
 import { TaskPane } from "./task-pane.tsx"
 
+const tools = ["terminal", "editor", "browser"] as const
+
 /** The page without its stage: the terminal has the full height, with the editor and the browser beside it. */
 export function ExamLayout({ exam }: { readonly exam: ExamView }): ReactNode {
   const t = useText()
@@ -52,7 +54,11 @@ export function ExamLayout({ exam }: { readonly exam: ExamView }): ReactNode {
       </HeaderBar>
       <SavedClusterNotice />
       <div inert={isReplaying} className="flex min-h-0 flex-1 flex-col">
-        {isPhone ? <PhoneWorkspace hasDiagram={false} /> : <Columns hasEvents={hasEvents} />}
+        {isPhone ? (
+          <PhoneWorkspace only={hasEvents ? [...tools, "events"] : tools} />
+        ) : (
+          <Columns hasEvents={hasEvents} />
+        )}
       </div>
       <div className="notices inset-x-3 bottom-12">
         <OpeningProgress />
@@ -78,7 +84,7 @@ function Columns({ hasEvents }: { readonly hasEvents: boolean }): ReactNode {
       <BrowserTab />
     </Pane>
   )
-  const tools = editor ? (
+  const side = editor ? (
     <Split size="editor" at="bottom" side={browser}>
       {editor}
     </Split>
@@ -88,7 +94,7 @@ function Columns({ hasEvents }: { readonly hasEvents: boolean }): ReactNode {
   return (
     <main className="min-h-0 flex-1">
       <Split size="brief" at="left" side={<TaskPane />}>
-        <Split size="files" at="right" side={tools}>
+        <Split size="files" at="right" side={side}>
           <Pane name="dock">
             <Dock
               tabs={hasEvents ? ["terminal", "events"] : ["terminal"]}

@@ -3,7 +3,7 @@ import { BrowserResponses } from "../browser/index.tsx"
 import { CaptionStrip } from "../diagram/caption.tsx"
 import { Dock } from "../dock/dock.tsx"
 import { useWorld } from "../engine/world.ts"
-import { listedTabs, paneOf } from "../state/panes.ts"
+import { listedTabs, paneOf, type Tab } from "../state/panes.ts"
 import { useSettings } from "../state/settings.ts"
 import { MaximizeButton } from "../widgets/pane-bar.tsx"
 import { NoticesSlot } from "../widgets/slot.tsx"
@@ -12,13 +12,16 @@ import { TaskPane } from "./task-pane.tsx"
 import { TimeBar } from "./time-bar.tsx"
 import { SavedClusterNotice } from "../saved-work/notice.tsx"
 
-/** The task, pinned above one surface. A phone on its side has them next to each other. */
-export function PhoneWorkspace({ hasDiagram = true }: { readonly hasDiagram?: boolean }): ReactNode {
+/** The task, pinned above one surface. An exam offers `only` some tools, and no diagram. */
+export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): ReactNode {
+  const hasDiagram = only === undefined
   const panes = useSettings((state) => state)
   const { arrangement, maximized, sheet } = panes
   // The reason for a failure is shown on the diagram.
   const hasFailed = useWorld(({ failed }) => failed !== undefined)
-  const tabs = hasDiagram ? (["diagram", ...listedTabs(panes)] as const) : listedTabs(panes)
+  const tabs = hasDiagram
+    ? (["diagram", ...listedTabs(panes)] as const)
+    : listedTabs(panes).filter((tab) => only.includes(tab))
   const shown = tabs.find((tab) => tab === sheet && !hasFailed) ?? tabs[0] ?? "terminal"
   const diagram = hasDiagram && (
     <div className="flex h-full flex-col" data-region="stage">

@@ -1,5 +1,5 @@
 import { Copy, SquareTerminal } from "lucide-react"
-import { useEffect, useState, type ReactNode } from "react"
+import { useEffect, useState, type CSSProperties, type ReactNode } from "react"
 import { isManifest } from "../../teaching/lessons/expressions.ts"
 import { InlineEditor } from "../editor/inline-editor.tsx"
 import { showShellOn } from "../engine/terminal-tabs.ts"
@@ -15,6 +15,8 @@ const hangColumnsMax = 16
 interface Props {
   readonly language: string
   readonly text: string
+  /** The text before its values were filled in. */
+  readonly source?: string
   readonly host: string | undefined
   readonly file: string | undefined
   /** Whether the lines are inserted as one command, so that none runs before Enter. */
@@ -25,14 +27,14 @@ interface Props {
 const loadTerminal = (): Promise<typeof TypeIn> => import("../terminal/type-in.ts")
 
 /** A manifest or named file is edited in place, a command is inserted into the terminal, and other code is copied. */
-export function Code({ language, text, host, file, isScript = false }: Props): ReactNode {
+export function Code({ language, text, source = text, host, file, isScript = false }: Props): ReactNode {
   const t = useText()
   // A review on the course home has no cluster.
   const hasCluster = usePage() === undefined
   const isCommand = language === "console"
   useEffect(() => void (isCommand && loadTerminal()), [isCommand])
   if (hasCluster && !isCommand && (file !== undefined || isManifest(language, text)))
-    return <InlineEditor original={file === undefined ? text : `${text}\n`} file={file} />
+    return <InlineEditor original={file === undefined ? text : `${text}\n`} source={source} file={file} />
   const insert = (): void => {
     showShellOn(host)
     void loadTerminal().then(({ typeInTerminal }) => typeInTerminal(text, isScript))

@@ -61,6 +61,7 @@ export function useStepTools({ steps }: Lesson, part: Part, isFinished: boolean)
     if (terminal && (dockTab === undefined || !isFinished)) revealTab("terminal")
     if (editor) revealTab("editor")
     if (timeline) settings.setState({ timelineOpen: true })
-    if ((!isFinished || hasCallout) && !draft.getState().task) settings.setState({ sheet: surface })
+    if ((!isFinished || hasCallout) && !draft.getState().task)
+      settings.setState({ sheet: surface, maximized: undefined })
   }, [part, isFinished, terminal, editor, timeline, surface, hasCallout])
 }

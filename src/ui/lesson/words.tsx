@@ -60,7 +60,15 @@ function OneBlock({ block, values }: { readonly block: Block; readonly values: V
         </blockquote>
       )
     case "code":
-      return <Code language={block.language} text={filledIn(block.text, values)} host={block.host} file={block.file} />
+      return (
+        <Code
+          language={block.language}
+          text={filledIn(block.text, values)}
+          source={JSON.stringify(block.text)}
+          host={block.host}
+          file={block.file}
+        />
+      )
     case "table":
       return <Table rows={block.rows} values={values} />
     default:

@@ -330,7 +330,7 @@ function applySharedView(view: JsonObject): void {
     settings.setState({ hiddenNamespaces: hiddenNamespaces.slice(0, 100) })
   if (typeof selection === "string" && selection.length < 400) setSelection(selection)
   const tab = sharedTabs.find((each) => each === panel)
-  if (tab) revealTab(tab)
+  if (tab && (tab !== "details" || typeof selection === "string")) revealTab(tab)
   showView(view["diagram"])
   if (plays === true) showTab("lesson")
 }

@@ -35,8 +35,14 @@ test("::browser belongs to the next step", () => {
 
 test.each([
   ['::browser{url="two words"}', "must be an address"],
-  ['::browser{url="node-1" refresh}', "browser takes url, auto-refresh"],
+  ['::browser{url="node-1" refresh}', "browser takes url, auto-refresh, close"],
   ["[x](browser:javascript:x)", "invalid link"],
 ])("rejects %s", (body, message) => {
   expect(JSON.stringify(read(body))).toContain(message)
+})
+
+test("::browser{close} needs no address", () => {
+  const result = read("::browser{close}\n\nBack to the cluster.")
+  const [first] = "problems" in result ? result.problems : result.steps
+  expect(first).toMatchObject({ type: "words", browser: { url: [], autoRefresh: false } })
 })
