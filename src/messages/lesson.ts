@@ -96,7 +96,7 @@ export const lesson = {
     nextHint: "Next hint",
     hintTitle: "Hint {{number}}",
     editor: "Open editor",
-    still: "Paused until you make a change",
+    still: "Paused until you act",
     terminal: "Open terminal",
     play: "Resume",
     faster: "Speed up",
@@ -104,7 +104,7 @@ export const lesson = {
   },
   checklist: {
     title: "Requirements",
-    count: "{{met}} of {{all}} met. Work on them in any order.",
+    count: "{{met}} of {{all}} met, in any order",
     met: "Met",
     open: "Not met yet",
     failed: "The time limit has passed",

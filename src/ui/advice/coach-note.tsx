@@ -28,6 +28,7 @@ export function CoachNote({ place }: { readonly place: string }) {
         <div
           className={`flex items-start gap-2 border-line bg-canvas py-1.5 pr-1 pl-3 text-body ${place === "task" ? "rounded-lg border" : "border-t"}`}
           data-testid="coach"
+          key={note.text}
           ref={place === "task" ? scrollIntoView : undefined}
         >
           <Lightbulb size={14} aria-hidden="true" className="mt-1 shrink-0 text-accent" />

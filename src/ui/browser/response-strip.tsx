@@ -4,6 +4,7 @@ import { hashString } from "../../core/base/hash.ts"
 import type { Visit } from "../../worker/protocol/browser.ts"
 import { useText } from "../text.ts"
 import { hasFailed, resultText, serverOf, versionOf } from "./visit-text.ts"
+import { useWorld } from "../engine/world.ts"
 
 const columns = 30
 const lanesMax = 7
@@ -34,6 +35,11 @@ function fitting(visits: readonly Visit[]): readonly Visit[] {
 /** Recent responses from left to right, with a lane for each Pod and a colour for each version. */
 export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] }): ReactNode {
   const t = useText()
+  const pods = useWorld((state) => state.pods)
+  // Where only listed objects are known, a Pod that is absent may still exist.
+  const knowsAll = useWorld(({ knowledge, exam }) => knowledge !== "Commands" && !exam)
+  const isGone = ({ origin }: Visit): boolean =>
+    knowsAll && origin?.pod?.includes("/") === true && !pods.has(`pods/${origin.pod}`)
   const shown = fitting(visits)
   const lanes = [...groupBy(shown, laneOf)].toSorted(([a], [b]) => a.localeCompare(b))
   return (
@@ -47,7 +53,9 @@ export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] })
               {/* Pods of one workload differ at the end of their names, so the start is cut. */}
               <span dir="rtl" className="min-w-0 flex-1 truncate text-left text-muted">
                 {first.origin ? (
-                  <bdi translate="no">{serverOf(first)}</bdi>
+                  <bdi translate="no" className={isGone(first) ? "line-through" : "text-text"}>
+                    {serverOf(first)}
+                  </bdi>
                 ) : (
                   <bdi className="text-failed">
                     {typeof first.result === "string" ? t("browser>noAnswer") : first.result}

@@ -68,3 +68,16 @@ test("an import keeps the furthest place, the best result and the latest recap",
 test.each(["", "[]", '{"version":2}'])("%j is not a progress file", (text) => {
   expect(readProgress(text)).toHaveProperty("error")
 })
+
+test.each([{}, { here: { ...notStarted, cluster: "open" } }])(
+  "the open lesson survives a simultaneous write by another tab (%#)",
+  async (stale) => {
+    const { savedClusters } = await import("../saved-clusters/state.ts")
+    savedClusters.setState({ id: "open" })
+    setLessonRecord("here", { cluster: "open", walk: { ...notStarted.walk, open: 3 } })
+    store(key, JSON.stringify({ ...noProgress, journeys: { ...stale, there: notStarted } }))
+    expect(JSON.parse(stored.get(key) ?? "")).toMatchObject({
+      journeys: { there: notStarted, here: { walk: { open: 3 } } },
+    })
+  },
+)

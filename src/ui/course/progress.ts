@@ -74,7 +74,14 @@ export const progressStore = createStore<Progress>()(() => loaded)
 progressStore.subscribe((state) => state !== loaded && save(state))
 storage.onOtherTab(key, () => {
   loaded = load()
-  progressStore.setState(loaded, true)
+  // When two tabs write at the same moment, the later write lacks the earlier one. Each tab restores its own lesson.
+  const lost = Object.entries(progressStore.getState().journeys).filter(([lesson, { cluster, walk }]) => {
+    const theirs = loaded.journeys[lesson]
+    const isOwn = cluster !== "" && cluster === savedClusters.getState().id
+    return isOwn && (!theirs || (theirs.cluster === cluster && theirs.walk.open < walk.open))
+  })
+  const journeys = { ...loaded.journeys, ...Object.fromEntries(lost) }
+  progressStore.setState(lost.length > 0 ? { ...loaded, journeys } : loaded, true)
 })
 
 export const useProgress = <T>(select: (state: Progress) => T): T => useStore(progressStore, select)

@@ -18,8 +18,11 @@ export function useSuggestedAction(): Highlight["action"] {
     ({ whyQuestion }) =>
       typeof whyQuestion === "object" && whyQuestion.question.type === "object" && whyQuestion.question.key === key,
   )
+  const isDown = useWorld(({ hosts }) => hosts.get(key)?.condition === "down")
   const isMenuOpen = useFocus(({ menu }) => menu !== undefined)
-  return (action?.line === undefined ? isExplained || isMenuOpen : isDeleted || isRunning) ? undefined : action
+  return (action?.line === undefined ? isExplained || isMenuOpen || isDown : isDeleted || isRunning)
+    ? undefined
+    : action
 }
 
 /** Runs the command, or else explains the object or opens the menu. `opener` gets the focus back from the menu. */

@@ -17,7 +17,8 @@ export function CommandToast() {
   const t = useText()
   const compact = useCompact()
   const last = useCommands().findLast(({ line }) => !line.startsWith(applyCommand))
-  const [dismissedId, setDismissedId] = useState(0)
+  // A change of layout mounts the toast again, which must not bring back an old command.
+  const [dismissedId, setDismissedId] = useState(last?.finished ? last.id : 0)
   const id = last?.id ?? 0
   const failed = last?.finished !== undefined && last.finished.exit !== 0
   const ended = last?.finished !== undefined

@@ -2,7 +2,7 @@ import { GitBranch, PenLine } from "lucide-react"
 import { useStore } from "zustand"
 import { reveal } from "../editor/reveal.ts"
 import { pace } from "../engine/connection.ts"
-import { inHistory, useWorld } from "../engine/world.ts"
+import { useWorld } from "../engine/world.ts"
 import { showTab } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { toPresent } from "../controls/scrub.ts"
@@ -10,6 +10,7 @@ import { speedText, traceSpeedMin } from "../state/speed.ts"
 import { useDelayedFlag } from "../platform/use-delayed-flag.ts"
 import { Press, Strip } from "../widgets/strip.tsx"
 import type { Session } from "./session.ts"
+import { useHistory } from "../timeline/history.tsx"
 
 /** The notice that a command is waiting on a paused or slow simulation appears only after this delay. */
 const delayMillis = 400
@@ -31,7 +32,7 @@ export function StatusNotice({ session }: { readonly session: Session }) {
   const isPaused = useWorld((state) => !state.playing && !state.skipping)
   const slow = useWorld(({ playing, speed }) => playing && speed < traceSpeedMin)
   const speed = useWorld((state) => state.speed)
-  const history = useWorld(inHistory)
+  const history = useHistory()
   const hung = useWorld(({ hosts }) => session.host !== undefined && hosts.get(session.host)?.condition === "hung")
   const waits = useDelayedFlag(mode.type === "running" && (isPaused || slow), delayMillis)
   if (isHeld) return <Strip data-testid="terminal-edge" text={t("terminal>held")} />
