@@ -5,7 +5,7 @@ import { described, dictionary, list, type Shape, type Shaped } from "../../../c
 import { topologyShape } from "../../../world/cluster/topology.ts"
 import { preserveShape } from "../../../world/scenarios/preserve/rules.ts"
 import { directionShape } from "../../../world/scenarios/script/direction.ts"
-import { testShape } from "../../../world/scenarios/script/fields.ts"
+import { namedValuesShape, testShape } from "../../../world/scenarios/script/fields.ts"
 import { diagramViews } from "../contract.ts"
 
 const name = text({
@@ -21,6 +21,7 @@ const asWritten = (shape: Shape<unknown>): Shape<Json> => ({ ...shape, parse: (v
 
 const goal = record({
   id: described("The id that a :::check, :::requirement or :::attack refers to", name),
+  let: optional(namedValuesShape),
   expect: optional(expression("The condition to meet")),
   test: optional(asWritten(testShape)),
   mode: optional(
@@ -67,6 +68,7 @@ export const frontMatterShape = record({
       dictionary(oneOf("real", "simplified", "not simulated"), { name: /^[\w ,'-]{1,60}$/, max: 20 }),
     ),
   ),
+  let: optional(namedValuesShape),
   goal: optional(goal),
   goals: optional(list(goal, { max: 30 })),
   hints: optional(described("Hints for the last goal, revealed one at a time", list(feedbackText, { max: 10 }))),

@@ -40,6 +40,7 @@ export function readScript(
   }
   const script = {
     ...rest,
+    ...(head.let && { let: { ...(spec["let"] as JsonObject | undefined), ...head.let } }),
     lesson: head.id,
     title: head.title,
     marks: steps.flatMap((step) => (step.type === "mark" || step.type === "attack" ? [step.id] : [])),
@@ -91,6 +92,7 @@ const inScenario = (files: Files, { path, message }: FieldProblem): Problem => (
 
 /** Maps a path in the script to a front matter field; undefined if the path belongs to the scenario file. */
 function frontMatterFieldOf(head: FrontMatter, path: string): string | undefined {
+  if (Object.keys(head.let ?? {}).some((name) => path === `let.${name}`)) return path
   const [, index = "", field = ""] = /^goals\[(\d+)\](.*)$/.exec(path) ?? []
   if (index === "" || Number(index) >= goalsOf(head).length) return undefined
   return `${head.goal ? (index === "0" ? "goal" : `goals[${Number(index) - 1}]`) : `goals[${index}]`}${field}`

@@ -76,10 +76,10 @@ const permissionsIn = derived((policy: Policy) =>
 const grantsIn = (policy: Policy, user: Identity, namespace: string): ReturnType<typeof grantsOf> =>
   namespace === "*" ? allGrantsOf(policy, user) : grantsOf(policy, user, namespace)
 
-/** `target` is like "secrets", "deployments.apps" or "pods/log". */
-function actionOn(target: string, verb: string): Action {
+/** `target` is like "secrets", "deployments.apps" or "pods/log", and `verbs` like "get,list". */
+export function actionsOn(target: string, verbs: string): readonly Action[] {
   const [, resource = "", apiGroup = "", subresource = ""] = /^([^./]*)\.?([^/]*)\/?(.*)$/.exec(target) ?? []
-  return resourceAction({ verb, resource, apiGroup, subresource })
+  return verbs.split(",").map((verb) => resourceAction({ verb: verb.trim(), resource, apiGroup, subresource }))
 }
 
 function addedPermissions(policy: Policy, user: Identity, namespace: string): readonly string[] {
@@ -95,9 +95,12 @@ export const accessFunctions: Vocabulary<EvalContext>["functions"] = {
     takes: ["string", "string", "string", "string", "string"],
     optional: 2,
     gives: "bool",
-    run(evalContext, user = "", verb = "", target = "", namespace = "default", name = "") {
-      const action = { ...actionOn(asText(target), asText(verb)), namespace: asText(namespace), name: asText(name) }
-      return findGrant(policyIn(evalContext), userNamed(asText(user)), action) !== undefined
+    run(evalContext, user = "", verbs = "", target = "", namespace = "default", name = "") {
+      const [policy, identity] = [policyIn(evalContext), userNamed(asText(user))]
+      const where = { namespace: asText(namespace), name: asText(name) }
+      return actionsOn(asText(target), asText(verbs)).every((action) =>
+        findGrant(policy, identity, { ...action, ...where }),
+      )
     },
   },
   canAny: {
@@ -106,9 +109,7 @@ export const accessFunctions: Vocabulary<EvalContext>["functions"] = {
     gives: "bool",
     run(evalContext, user = "", verbs = "", target = "", namespace = "default") {
       const rules = rulesOf(grantsIn(policyIn(evalContext), userNamed(asText(user)), asText(namespace)))
-      const actions = asText(verbs)
-        .split(",")
-        .map((verb) => actionOn(asText(target), verb.trim()))
+      const actions = actionsOn(asText(target), asText(verbs))
       return rules.some((rule) => actions.some((action) => ruleAllows({ ...rule, resourceNames: [] }, action)))
     },
   },

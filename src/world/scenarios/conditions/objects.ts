@@ -71,7 +71,7 @@ export function selected(objects: readonly ApiObject[], selector: string): reado
 
 const statusColumn = podKind.columns.find(({ name }) => name === "Status")
 
-const condition = (object: JsonObject, type: string): string =>
+export const condition = (object: JsonObject, type: string): string =>
   textAt(
     listAt(object, "status", "conditions").find((each) => each["type"] === type),
     "status",

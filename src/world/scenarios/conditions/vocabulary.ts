@@ -4,7 +4,7 @@ import { tolerationSeconds } from "../../../kubernetes/apiserver/admission/defau
 import { asText, type Vocabulary, type VocabularyFunction } from "../../../core/cel/compile.ts"
 import { NoValue } from "../../../core/cel/values.ts"
 import { listOf, type RecordType, type Type } from "../../../core/cel/types.ts"
-import type { Json } from "../../../core/base/json.ts"
+import { isObject, type Json } from "../../../core/base/json.ts"
 import { memoised } from "../../../core/base/memo.ts"
 import { parseQuantity } from "../../../core/base/quantity.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
@@ -13,6 +13,7 @@ import { monitorGrace } from "../../../kubernetes/controllers/node-lifecycle/hea
 import { backoffMax } from "../../../kubernetes/kubelet/kuberuntime/backoff.ts"
 import { leaseDurationSeconds as nodeLeaseSeconds } from "../../../kubernetes/kubelet/node-status/lease-loop.ts"
 import {
+  condition,
   endpointsOf,
   endpointsType,
   etcdDown,
@@ -127,6 +128,30 @@ const functions: Vocabulary<EvalContext>["functions"] = {
     gives: listOf(podFacts.type),
     run: (evalContext, selector = "", namespace = "default") =>
       select(evalContext, "pods", asText(selector), asText(namespace)).map((pod) => podFacts.of(pod, 0)),
+  },
+  readyPods: {
+    takes: ["string", "string"],
+    optional: 2,
+    gives: listOf(podFacts.type),
+    run: (evalContext, selector = "", namespace = "default") =>
+      select(evalContext, "pods", asText(selector), asText(namespace))
+        .map((pod) => podFacts.of(pod, 0))
+        .filter(({ ready, terminating }) => ready && !terminating),
+  },
+  pod: {
+    takes: ["string", "string"],
+    optional: 1,
+    gives: podFacts.type,
+    run: fromEtcd((store, now, name = "", namespace = "default") => {
+      const pod = store.object(kinds.pods, name, namespace)
+      return pod ? podFacts.of(pod, now) : new NoValue(`there is no Pod ${name}`)
+    }),
+  },
+  hasCondition: {
+    takes: ["dyn", "string"],
+    gives: "bool",
+    run: (_, object = null, type = "") =>
+      isObject(object) ? condition(object, asText(type)) === "True" : new NoValue("hasCondition() takes an object"),
   },
   nodes: {
     takes: [],

@@ -7,8 +7,8 @@ import { formatRfc1123, formatTime, instant, parseInstant, type Instant } from "
 import { listAt, numberAt, textAt, valueAt } from "../../../core/base/json-path.ts"
 import { equalJson, isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { derived, memoised } from "../../../core/base/memo.ts"
-import { asText, type Vocabulary } from "../../../core/cel/compile.ts"
-import { listOf } from "../../../core/cel/types.ts"
+import { asText, type Vocabulary, type VocabularyFunction } from "../../../core/cel/compile.ts"
+import { listOf, type RecordType } from "../../../core/cel/types.ts"
 import { NoValue } from "../../../core/cel/values.ts"
 import { effectiveTag } from "../../../core/api/images/digests.ts"
 import { digestOf, parseReference } from "../../../core/api/images/reference.ts"
@@ -30,6 +30,7 @@ type WorkloadFacts = {
   readonly rolledOut: boolean
   readonly pods: readonly JsonObject[]
   readonly containers: readonly JsonObject[]
+  readonly podSpec: Json
   readonly object: JsonObject
 }
 
@@ -53,6 +54,7 @@ export function workloadFacts(store: EtcdReader, workload: ApiObject): WorkloadF
     rolledOut: isObserved && [updated, ready, pods.length].every((count) => count === replicas),
     pods,
     containers: listAt(object, "spec", "template", "spec", "containers"),
+    podSpec: valueAt(object, ["spec", "template", "spec"]) ?? null,
     object,
   }
 }
@@ -113,35 +115,50 @@ function identityOf(image: string): string {
 /** Whether two references name the same image, as `nginx:1.27`, `docker.io/library/nginx:1.27` and its digest do. */
 export const isSameImage = (a: string, b: string): boolean => a === b || identityOf(a) === identityOf(b)
 
+const workloadType: RecordType = {
+  name: "workload",
+  fields: {
+    replicas: "int",
+    ready: "int",
+    rolledOut: "bool",
+    pods: listOf(podFacts.type),
+    containers: listOf("dyn"),
+    podSpec: "dyn",
+    object: "dyn",
+  },
+}
+
+function findWorkload(
+  { reader: { store } }: EvalContext,
+  kindName: Json = "",
+  name: Json = "",
+  namespace: Json = "default",
+): WorkloadFacts | NoValue {
+  if (!store) return new NoValue(etcdDown)
+  const kind = kindOf(store, asText(kindName))
+  if (kind instanceof NoValue) return kind
+  if (!workloadKinds.includes(kind.kind)) return new NoValue(`workload() takes a ${workloadKinds.join(", ")}`)
+  const workload = store.object(kind, asText(name), asText(namespace))
+  return workload ? workloadFacts(store, workload) : new NoValue(`there is no ${kind.kind} ${asText(name)}`)
+}
+
+const workloadOfKind = (kind: string): VocabularyFunction<EvalContext> => ({
+  takes: ["string", "string"],
+  optional: 1,
+  gives: workloadType,
+  run: (evalContext, ...args) => findWorkload(evalContext, kind, ...args),
+})
+
 export const workloadFunctions: Vocabulary<EvalContext>["functions"] = {
   sameImage: {
     takes: ["string", "string"],
     gives: "bool",
     run: (_, a = "", b = "") => isSameImage(asText(a), asText(b)),
   },
-  workload: {
-    takes: ["string", "string", "string"],
-    optional: 1,
-    gives: {
-      name: "workload",
-      fields: {
-        replicas: "int",
-        ready: "int",
-        rolledOut: "bool",
-        pods: listOf(podFacts.type),
-        containers: listOf("dyn"),
-        object: "dyn",
-      },
-    },
-    run({ reader: { store } }, kindName = "", name = "", namespace = "default") {
-      if (!store) return new NoValue(etcdDown)
-      const kind = kindOf(store, asText(kindName))
-      if (kind instanceof NoValue) return kind
-      if (!workloadKinds.includes(kind.kind)) return new NoValue(`workload() takes a ${workloadKinds.join(", ")}`)
-      const workload = store.object(kind, asText(name), asText(namespace))
-      return workload ? workloadFacts(store, workload) : new NoValue(`there is no ${kind.kind} ${asText(name)}`)
-    },
-  },
+  workload: { takes: ["string", "string", "string"], optional: 1, gives: workloadType, run: findWorkload },
+  deployment: workloadOfKind("Deployment"),
+  statefulSet: workloadOfKind("StatefulSet"),
+  daemonSet: workloadOfKind("DaemonSet"),
   violations: {
     takes: ["dyn", "string"],
     gives: listOf("string"),

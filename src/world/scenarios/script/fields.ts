@@ -196,10 +196,17 @@ export const testShape = described(
   list(testStep, { min: 1, max: 20 }),
 )
 
+/** The schema of a `let` outside a test. */
+export const namedValuesShape = described(
+  "Names for expressions, such as {web: deployment('web')}. Each is evaluated where it is used, and may use earlier ones",
+  dictionary(expression, { name: param, max: 20 }),
+)
+
 const reason = record({ when: expression, say: prose })
 
 const goal = record({
   name,
+  let: optional(namedValuesShape),
   mode: optional(oneOf("Eventually", "Always", "Never", "AtEnd")),
   expect: optional(expression),
   test: optional(testShape),
@@ -223,6 +230,7 @@ const hint = record({
 
 const check = record({
   text: described("What is checked, in words. Shown after grading", prose),
+  let: optional(namedValuesShape),
   expect: optional(expression),
   test: optional(testShape),
   points: optional(integerShape(0, 1_000)),
@@ -234,6 +242,7 @@ const task = record({
   domain: optional(described("The subject area. The result adds up the points of each", text({ max: 200 }))),
   text: described('Each line is a paragraph, or a list item if it starts with "- ". Backticks mark code', prose),
   links: optional(described("Pages of documentation that the learner may open", list(linkShape, { max: 5 }))),
+  let: optional(namedValuesShape),
   checks: list(check, { min: 1, max: 6 }),
   preserve: optional(preserveShape),
   explanation: optional(described("Shown above the solution", prose)),
@@ -271,6 +280,7 @@ export const scriptFields = {
       max: 20,
     }),
   ),
+  let: optional(namedValuesShape),
   addons: optional(described("Installed before the manifests", list(oneOf(...addonNames), { max: addonNames.length }))),
   manifests: optional(list(manifest, { max: 50 })),
   traffic: optional(
@@ -298,6 +308,7 @@ export const script = record({ ...scriptFields, lesson: optional(name) })
 export type Script = Shaped<typeof script>
 export type StepSpec = Shaped<typeof step>
 export type GoalSpec = Shaped<typeof goal>
+export type TaskSpec = Shaped<typeof task>
 export type TestStepSpec = Shaped<typeof testStep>
 export type FaultSpec = Shaped<typeof fault>
 export type TargetSpec = Shaped<typeof target>

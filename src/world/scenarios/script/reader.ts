@@ -2,7 +2,7 @@ import { compile, type Expression } from "../../../core/cel/compile.ts"
 import { ExpressionError } from "../../../core/cel/syntax.ts"
 import { template, type Template } from "../../../core/cel/template.ts"
 import { fits, type Type } from "../../../core/cel/types.ts"
-import type { Problem } from "../../../core/base/shape/shape.ts"
+import { fieldAt, type Problem } from "../../../core/base/shape/shape.ts"
 import type { EvalContext } from "../conditions/eval-context.ts"
 import { vocabularyOf } from "../conditions/vocabulary.ts"
 import type { Manifest } from "./fields.ts"
@@ -10,6 +10,8 @@ import type { Manifest } from "./fields.ts"
 /** An expression, with the path of its field in the script. */
 export type Condition = Expression<EvalContext> & { readonly path: string }
 export type TextTemplate = Template<EvalContext>
+
+type NamedValues = Readonly<Record<string, string>>
 
 /** Validates the parts of a script that its schema cannot, and collects the problems. */
 export class ScriptReader {
@@ -23,8 +25,29 @@ export class ScriptReader {
     this.vocabulary = vocabularyOf(params, marks)
   }
 
-  addVariable(name: string, type: Type): void {
-    this.vocabulary = { ...this.vocabulary, variables: { ...this.vocabulary.variables, [name]: type } }
+  /** Declares a variable, which hides an earlier one of its name. With a `definition`, it stands for that expression. */
+  addVariable(name: string, type: Type, definition?: Condition): void {
+    const named = new Map(this.vocabulary.named)
+    if (definition) named.set(name, definition)
+    else named.delete(name)
+    this.vocabulary = { ...this.vocabulary, named, variables: { ...this.vocabulary.variables, [name]: type } }
+  }
+
+  /** Declares the values of the `let` at `path`. Each may use those before it. */
+  addNamedValues(values: NamedValues | undefined, path: string): void {
+    for (const [name, text] of Object.entries(values ?? {})) {
+      const definition = this.expression(text, fieldAt(path, name), "dyn")
+      this.addVariable(name, definition.type, definition)
+    }
+  }
+
+  /** Reads the part of the script at `path`, whose `let` is visible only inside it. */
+  withNamedValues<T>(values: NamedValues | undefined, path: string, read: () => T): T {
+    const outer = this.vocabulary
+    this.addNamedValues(values, `${path}.let`)
+    const part = read()
+    this.vocabulary = outer
+    return part
   }
 
   problem(path: string, message: string): void {
@@ -46,7 +69,7 @@ export class ScriptReader {
         ? read.message
         : `must evaluate to ${expected === "bool" ? "true or false" : "a list"}`,
     )
-    return { path, type: expected, uses: new Set(), run: () => ({ value: false }), text: () => "", evidence: () => "" }
+    return { ...this.expression("false", path, "bool"), type: expected }
   }
 
   template(text: string, path: string): TextTemplate {

@@ -110,6 +110,7 @@ function scenarioOf(reader: ScriptReader, text: Script): Scenario {
       parts.map(({ name }) => name),
     )
   const params = readParams(reader, text, markAndStepNames)
+  reader.addNamedValues(text.let, "let")
   const taskList = readTaskList(reader, text)
   if (text.diagnosis && !markAndStepNames.includes(text.diagnosis.began))
     reader.problem("diagnosis.began", `there is no step named ${text.diagnosis.began}`)
@@ -204,7 +205,7 @@ function readGoal(reader: ScriptReader, goal: GoalSpec, markAndStepNames: readon
   for (const field of ["test", "preserve"] as const)
     if (goal[field] && (mode === "Always" || mode === "Never"))
       reader.problem(`${path}.${field}`, "requires the mode Eventually or AtEnd")
-  return {
+  return reader.withNamedValues(goal.let, path, () => ({
     name,
     mode,
     within,
@@ -217,7 +218,7 @@ function readGoal(reader: ScriptReader, goal: GoalSpec, markAndStepNames: readon
       when: reader.condition(when, `${path}.unless[${i}].when`),
       say: reader.template(say, `${path}.unless[${i}].say`),
     })),
-  }
+  }))
 }
 
 function typeOf(value: Json): Type {

@@ -1,5 +1,5 @@
 import { minutes, type Micros } from "../../../core/base/time.ts"
-import type { Script, ShellCommand } from "./fields.ts"
+import type { Script, ShellCommand, TaskSpec } from "./fields.ts"
 import type { Goal } from "./goal.ts"
 import type { ScriptReader } from "./reader.ts"
 import { readExpectation } from "./test.ts"
@@ -34,32 +34,36 @@ export function readTaskList(reader: ScriptReader, script: Script): TaskList | u
   for (const field of ["goals", "hints", "stopWhen"] as const)
     if (script[field]) reader.problem(field, "cannot be combined with tasks")
   if (script.minutes === undefined) reader.problem("tasks", "require minutes, the time limit")
-  const tasks = script.tasks.map(
-    ({ domain = "", explanation = "", solution = [], checks, preserve, ...task }, i): Task => ({
-      ...task,
-      domain,
-      explanation,
-      solution,
-      checks: checks.map(({ text, points = 1, ...check }, j) => ({
-        text,
-        goal: {
-          name: `${task.name}-${j + 1}`,
-          mode: "AtEnd",
-          ...readExpectation(reader, check, `tasks[${i}].checks[${j}]`),
-          preserve,
-          within: undefined,
-          since: undefined,
-          stable: 0 as Micros,
-          points,
-          unless: [],
-        },
-      })),
-    }),
-  )
   return {
-    tasks,
+    tasks: script.tasks.map((task, i) => readTask(reader, task, `tasks[${i}]`)),
     timeLimit: minutes(script.minutes ?? 0),
     passPercent: script.passPercent ?? 100,
     name: script.taskSet,
+  }
+}
+
+function readTask(reader: ScriptReader, spec: TaskSpec, path: string): Task {
+  const { domain = "", explanation = "", solution = [], checks, preserve, let: values, ...task } = spec
+  const readCheck = ({ text, points = 1, ...check }: TaskSpec["checks"][number], i: number): Task["checks"][number] => {
+    const checkPath = `${path}.checks[${i}]`
+    const goal: Goal = {
+      name: `${task.name}-${i + 1}`,
+      mode: "AtEnd",
+      ...reader.withNamedValues(check.let, checkPath, () => readExpectation(reader, check, checkPath)),
+      preserve,
+      within: undefined,
+      since: undefined,
+      stable: 0 as Micros,
+      points,
+      unless: [],
+    }
+    return { text, goal }
+  }
+  return {
+    ...task,
+    domain,
+    explanation,
+    solution,
+    checks: reader.withNamedValues(values, path, () => checks.map(readCheck)),
   }
 }
