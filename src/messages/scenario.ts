@@ -53,6 +53,7 @@ export const scenario = {
     why: "What is missing?",
     unknown: "This goal has no explanation. Check the event log.",
     expression: "How this is checked",
+    remarks: "Remarks (no points lost)",
     is: "Observed: {{evidence}}",
   },
   said: "Messages",

@@ -195,6 +195,8 @@ interface Verdict {
     readonly why: string
   }[]
   readonly why: string
+  /** Changes that `preserve` noticed, and that cost nothing. */
+  readonly remarks?: readonly string[]
   /** The errors of steps that failed. */
   readonly problems?: readonly string[]
   /** A URL fragment that opens the page at the time of the failure. */
@@ -229,6 +231,7 @@ async function runScenario(
       ...(link?.ok ? { link: `#${link.value}` } : {}),
     })
     if (!json) console.log(lineOf(verdict))
+    if (!json) for (const remark of verdict.remarks ?? []) console.log(`  remark: ${remark}`)
     if (!json) for (const problem of problems) console.error(`  ${problem}`)
     if (isFirstFailure && record !== undefined) writeFileSync(record, JSON.stringify(writeSaved(saved)))
     if (isFirstFailure && !json)
@@ -282,6 +285,7 @@ function verdictOf(seed: number, { scenarioRun, until }: RunResult): Verdict {
     : status === "playing"
       ? "no result one simulated hour after the last step and deadline"
       : why
+  const remarks = [...new Set(goals.flatMap((goal) => goal.remarks ?? []))]
   return {
     seed,
     verdict: status === "playing" ? "failed" : status,
@@ -289,6 +293,7 @@ function verdictOf(seed: number, { scenarioRun, until }: RunResult): Verdict {
     pointsMax,
     seconds: (until - began) / 1e6,
     goals: goalResults,
+    ...(remarks.length > 0 && { remarks }),
     why: reason,
   }
 }

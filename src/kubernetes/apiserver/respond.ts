@@ -8,7 +8,6 @@ import { record } from "./audit.ts"
 import { objectTypes, yamlType } from "./body.ts"
 import { streamKey } from "./cache/watchers.ts"
 import type { HandlerResult } from "./exchange.ts"
-import { noteManualWrite } from "./manual-writes.ts"
 import { negotiate } from "./negotiate.ts"
 import type { Origin } from "./origin.ts"
 import type { ApiServerState } from "./state.ts"
@@ -132,7 +131,6 @@ export function recordAudit(
     own: origin.stream === null,
   }
   record(state.audit, entry, state.config.auditMax)
-  noteManualWrite(state, origin, response)
   countRequest(state.audit.counts, info, code)
 }
 

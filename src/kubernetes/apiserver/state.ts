@@ -12,7 +12,6 @@ import { noFeed, type Feed } from "./cache/feed-state.ts"
 import type { ResourceCache } from "./cache/cache.ts"
 import { noWatchers, type Watchers } from "./cache/watchers.ts"
 import type { ApiServerConfig } from "./config.ts"
-import type { ManualWrite } from "./manual-writes.ts"
 import { noProxies, type Proxies } from "./nodes/proxies.ts"
 import type { Origin, LoopbackRequest } from "./origin.ts"
 import type { ProcessConfig } from "../../machine/containers/programs/contract.ts"
@@ -62,7 +61,6 @@ export interface ApiServerState {
   readonly upkeep: Upkeep
   /** Why the last connection to etcd could not be made. */
   etcdError?: string
-  manualWrites?: readonly ManualWrite[]
 }
 
 /** The child flows of one parent, and how many are still running. */

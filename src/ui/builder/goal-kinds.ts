@@ -38,11 +38,11 @@ const otherwise = (say: string): Json => [{ when: "true", say }]
 export const safeguards = {
   probes: ["probes", "preStop"],
   replicas: ["replicas", "paused"],
-  application: ["image", "command", "containers", "sidecars", "serves", "backends"],
+  application: ["image", "command", "containers", "serves", "backends"],
   objects: ["deleted"],
   security: ["security", "privileges", "hostPath", "account", "grant", "wildcard", "flags", "exposure"],
   resources: ["requests", "limits"],
-  data: ["env", "secret", "data", "volumes", "mounts", "reclaim"],
+  data: ["env", "secret", "data", "volumes", "reclaim"],
   policies: ["spec", "open"],
   placement: ["scheduling", "tolerations", "pinned", "hostAliases"],
 } as const

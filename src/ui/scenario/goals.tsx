@@ -6,6 +6,7 @@ import type { Text } from "../../messages/format.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
+import { Remarks } from "./remarks.tsx"
 import { TimeLink } from "./time-link.tsx"
 import { Button } from "../widgets/button.tsx"
 
@@ -70,6 +71,7 @@ function Row({ goal, isRevealed, isDescribed }: RowProps) {
           )}
         </p>
         {state === "failed" && why !== "" && <p className="text-small">{why}</p>}
+        <Remarks remarks={goal.remarks} />
         {isRevealed && text !== "" && (
           <details open={!isDescribed} className="text-small">
             <summary className="cursor-pointer py-0.5 text-muted hover:text-text">

@@ -8,6 +8,7 @@ import { useText } from "../text.ts"
 import { markTasks, useTaskMarks } from "../course/task-marks.ts"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { Button } from "../widgets/button.tsx"
+import { Remarks } from "./remarks.tsx"
 
 /** The numbered tasks of a timed scenario, with their results once it is graded. */
 export function TaskList({ tasks }: { readonly tasks: readonly TaskView[] }): ReactNode {
@@ -102,7 +103,7 @@ function Outcome({ passed }: { readonly passed: boolean }): ReactNode {
   )
 }
 
-function Review({ review: { checks, explanation, solution } }: { readonly review: TaskReview }): ReactNode {
+function Review({ review: { checks, remarks, explanation, solution } }: { readonly review: TaskReview }): ReactNode {
   const t = useText()
   const heading = "text-small font-semibold text-muted"
   return (
@@ -124,6 +125,7 @@ function Review({ review: { checks, explanation, solution } }: { readonly review
           </li>
         ))}
       </ul>
+      <Remarks remarks={remarks} />
       {(explanation !== "" || solution.length > 0) && <h3 className={heading}>{t("exam>tasks>solution")}</h3>}
       {explanation !== "" && <TaskText text={explanation} />}
       {solution.map(({ line, node }, i) => (

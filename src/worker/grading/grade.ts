@@ -129,7 +129,9 @@ function checkOutcome({ saved, claims }: Submitted, { whenSaved }: Replayed): re
   if (!whenSaved) return []
   const warnings: string[] = []
   const isSameEngine = saved.engine === engineId
-  if (claims && claims.points !== whenSaved.points) {
+  // A later release may accept an answer that an earlier one refused.
+  const hasGained = !isSameEngine && typeof claims?.points === "number" && claims.points < whenSaved.points
+  if (claims && claims.points !== whenSaved.points && !hasGained) {
     const claimed = typeof claims.points === "number" ? claims.points : "no"
     const excuse = isSameEngine ? "" : " (it was recorded with another version of Orrery)"
     warnings.push(`the file claims ${claimed} points, but its recording gives ${whenSaved.points}${excuse}`)

@@ -29,3 +29,15 @@ test("it keeps them when waiting would miss the deadline", async () => {
 test("a result of this engine is replayed at its recorded times", async () => {
   expect(await gradeSlower(6, dependent)).toMatchObject({ status: "flagged", points: 0 })
 })
+
+test.each([
+  [0, "ok"],
+  [6, "flagged"],
+])("a result that another engine gave %d points, and that now gets 5, is %s", async (points, status) => {
+  const result = takeExam(scenario, "Student 1", (cluster) => {
+    cluster.command("kubectl create namespace shop")
+    cluster.run(seconds(10))
+  })
+  const text = JSON.stringify({ ...result, points, recording: { ...result.recording, engine: "another" } })
+  expect(await grade(scenario, { file: "result.json", text })).toMatchObject({ status, points: 5 })
+})

@@ -1,5 +1,4 @@
 import { customPrefix } from "../../kubernetes/apiserver/resources.ts"
-import type { ManualWriteLog } from "../../kubernetes/apiserver/manual-writes.ts"
 import { objectOf } from "../../kubernetes/apiserver/stored.ts"
 import type { Kind } from "../../core/api/kind.ts"
 import type { ApiObject } from "../../core/api/meta.ts"
@@ -42,8 +41,6 @@ export function readerFrom(source: StateSource): ClusterReader {
     store,
     traffic: users?.flows,
     machines: () => machinesOf(source),
-    manualWrites: () =>
-      (source.inspect("kube-apiserver") as readonly ManualWriteLog[]).flatMap((s) => s.manualWrites ?? []),
   }
 }
 

@@ -21,6 +21,8 @@ export interface GoalState {
   readonly why: string
   /** The values that the condition compared when the goal was decided: "0.54 > 0.6". */
   readonly evidence: string
+  /** Changes that `preserve` noticed when the goal was decided, and that cost nothing. */
+  readonly remarks?: readonly string[]
 }
 
 export const initialGoalState: GoalState = Object.freeze({

@@ -42,7 +42,6 @@ test("re-evaluates a condition when the etcd member with the highest revision is
       store: storeAt(revision),
       traffic: undefined,
       machines: () => [],
-      manualWrites: () => [],
     }
     return holds(
       runContextOf(context, runState, scenario, reader),

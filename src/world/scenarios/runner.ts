@@ -37,7 +37,7 @@ import type { Goal } from "./script/goal.ts"
 import { readScenario } from "./script/scenario.ts"
 import type { TaskList } from "./script/tasks.ts"
 import { areWorkloadsReady } from "./workload-readiness.ts"
-import { objectionTo, recordBaselines, withPreserve } from "./preserve/check.ts"
+import { objectionTo, recordBaselines, withPreserve, withRemarks } from "./preserve/check.ts"
 import { gradeTasks, gradingTime } from "./tasks.ts"
 import { receiveResult, withFinalTest, withTest } from "./tests/request-test.ts"
 import { beginTest, onTestCommandEnded, scenarioUnderTest, tickTest } from "./tests/run-test.ts"
@@ -398,7 +398,7 @@ function evaluateGoals(ctx: RunContext): void {
     const after = withTest(ctx, goal, { ...advanced, ...feedback })
     const evidence = after.evidence || (isDecided(after) ? evidenceOf(ctx, goal.expect) : "")
     if (!isSameState(before, { ...after, evidence }))
-      runState.goals.set(goal.name, Object.freeze({ ...after, evidence }))
+      runState.goals.set(goal.name, Object.freeze(withRemarks(ctx, goal, { ...after, evidence })))
   }
 }
 

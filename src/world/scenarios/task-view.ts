@@ -27,6 +27,8 @@ export type TaskReview = Pick<Task, "explanation" | "solution"> & {
     /** The feedback of the check's test, if that failed. */
     readonly why: string
   }[]
+  /** Changes that the task did not ask for, and that cost nothing. */
+  readonly remarks: readonly string[]
 }
 
 /** The current state of the tasks. */
@@ -45,11 +47,12 @@ function viewTask({ goals, phase }: RunState, { explanation, solution, checks: w
     passed: goals.get(name)?.state === "passed",
     why: goals.get(name)?.why ?? "",
   }))
+  const remarks = written.flatMap(({ goal }) => goals.get(goal.name)?.remarks ?? [])
   const isGraded = phase === "passed" || phase === "failed"
   return {
     ...task,
     pointsMax: checks.reduce((sum, { points }) => sum + points, 0),
     points: isGraded ? checks.reduce((sum, { points, passed }) => sum + (passed ? points : 0), 0) : undefined,
-    review: isGraded ? { checks, explanation, solution } : undefined,
+    review: isGraded ? { checks, remarks, explanation, solution } : undefined,
   }
 }

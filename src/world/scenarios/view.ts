@@ -79,6 +79,7 @@ export type GoalView = Pick<Goal, "name" | "mode" | "text" | "within" | "stable"
   /** The author's feedback on why the goal is not met yet; "" if there is none. */
   readonly why: string
   readonly evidence: string
+  readonly remarks?: GoalState["remarks"]
 }
 
 export type StepView = {
@@ -202,10 +203,10 @@ function viewOf(
 }
 
 function viewGoal({ goals, tests }: RunState, { name, mode, text, within, stable, points }: Goal): GoalView {
-  const { state, openedAt, holdsSince: since, decidedAt, why, evidence } = goals.get(name) ?? initialGoalState
+  const { state, openedAt, holdsSince: since, decidedAt, why, evidence, remarks } = goals.get(name) ?? initialGoalState
   // To the learner, a goal whose test fails does not hold.
   const holdsSince = tests.get(name)?.result?.passed === false ? undefined : since
-  return { name, mode, text, within, stable, points, state, openedAt, holdsSince, decidedAt, why, evidence }
+  return { name, mode, text, within, stable, points, state, openedAt, holdsSince, decidedAt, why, evidence, remarks }
 }
 
 /** The view of a step; empty if it has not run yet. */

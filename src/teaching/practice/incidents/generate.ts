@@ -111,11 +111,11 @@ const withShopVersion = (image: JsonObject): JsonObject =>
     : image
 
 /** It has the same form for every cause, so it shows neither which workload is affected nor whether one was released. */
-function descriptionOf({ application, symptom }: Incident, desired: readonly Workload[]): string {
+function descriptionOf({ plan, application, symptom }: Incident, desired: readonly Workload[]): string {
   return [
     `${application.about} Users reach it at \`http://${entranceAddress}/\`, and expect a response within ${responseMillisMax} ms.`,
     "",
-    `${symptom.task} ${preserveRule} Older versions have a known vulnerability, so these must run:`,
+    `${symptom.task} ${preserveRule(plan.code.edition)} Older versions have a known vulnerability, so these must run:`,
     ...desired.map(
       ({ namespace, name, replicas, image }) => `• ${replicas} × \`${namespace}/${name}\`, ${tagOf(image)}`,
     ),

@@ -36,14 +36,15 @@ const replacesPods = (step: JsonObject): boolean =>
  * nodes, and if it has locks, for the system components too.
  */
 export function preserveOf(own: FilledTask, tasks: readonly FilledTask[]): JsonObject {
-  const { allow = [], unchanged = [] } = own.fields
-  if (tasks.length === 1) return { allow, unchanged }
+  const { allow = [], unchanged = [], forbid } = own.fields
+  const rules = { allow, unchanged, ...(forbid && { forbid }) }
+  if (tasks.length === 1) return rules
   const scope = [`*${own.namespace}*`, ...own.nodes]
-  if (!own.task.locks) return { allow, unchanged, scope }
+  if (!own.task.locks) return { ...rules, scope }
   const sharing = tasks.filter(({ task }) => task.locks)
   return {
+    ...rules,
     allow: sharing.flatMap(({ fields }) => fields.allow ?? []),
-    unchanged,
     scope: [...scope, "kube-system", ...own.task.locks],
   }
 }

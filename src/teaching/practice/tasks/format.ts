@@ -64,6 +64,7 @@ export const taskShape = record({
   docs: list(linkShape, { min: 1, max: 3 }),
   guard: optional(either(prose, list(record({ expect: prose, say: prose }), { min: 1, max: 4 }))),
   allow: optional(allowShape),
+  forbid: optional(allowShape),
   unchanged: optional(unchangedShape),
   // A check's other fields are validated as part of the scenario.
   checks: list(mappingShape, { min: 1, max: 5 }),

@@ -74,7 +74,7 @@ function scenarioOf(tasks: readonly FilledTask[], heading: Heading): JsonObject 
     metadata: { name },
     spec: {
       title,
-      description: [instructions, preserveRule, ...notes].join("\n\n"),
+      description: [instructions, preserveRule(heading.edition), ...notes].join("\n\n"),
       minutes,
       passPercent,
       exam: rules,

@@ -1,6 +1,5 @@
 import type { Kind } from "../../../core/api/kind.ts"
 import type { ApiObject } from "../../../core/api/meta.ts"
-import type { ManualWrite } from "../../../kubernetes/apiserver/manual-writes.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { KubeletConfig } from "../../../kubernetes/kubelet/node-status/node-status.ts"
 import type { DiskReader } from "../../../core/sim/types.ts"
@@ -25,8 +24,6 @@ export interface ClusterReader {
   readonly read?: (machine: string, task: ReadTask) => AgentResult | undefined
   /** Empty in a cluster of more than 100 machines, some of which may run in another worker. */
   machines(): readonly MachineReader[]
-  /** What the running API servers remember of writes by hand under another field manager's name. */
-  manualWrites(): readonly ManualWrite[]
 }
 
 export interface MachineReader {

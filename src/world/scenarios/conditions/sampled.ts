@@ -46,6 +46,12 @@ function podOf({ reader: { store } }: EvalContext, reference: string, namespace:
   return pod
 }
 
+/** Whether the source is the name of a Pod that has ended, such as one with which the learner tried a connection. */
+function hasEnded({ reader: { store } }: EvalContext, source: string, namespace: string): boolean {
+  const pod = store?.object(kinds.pods, source, namespace)
+  return pod !== undefined && ["Succeeded", "Failed"].includes(textAt(podFacts.of(pod, 0), "phase"))
+}
+
 function read(evalContext: EvalContext, machine: string, task: AgentTask): Json {
   const result = evalContext.sample(machine, task)
   if (!result) throw new NoValueYet(samplePending)
@@ -121,6 +127,7 @@ export const sampledFunctions: Vocabulary<EvalContext>["functions"] = {
     optional: 1,
     gives: "bool",
     run: withStrings((evalContext, source = "", url = "", namespace = "default") => {
+      if (hasEnded(evalContext, source, namespace)) return false
       const defaultPath = url.startsWith("http://") ? "/" : ""
       return probe(evalContext, sourceOf(evalContext, source, namespace), url, defaultPath)["ok"] === true
     }),

@@ -1,19 +1,10 @@
 // New objects and values that restrict, intercept or expose what was there before.
 import { fromBase64 } from "../../../core/base/base64.ts"
 import { listAt, nameOf, numberAt, text, textAt, valueAt } from "../../../core/base/json-path.ts"
-import { equalJson, type JsonObject } from "../../../core/base/json.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
 import { derived } from "../../../core/base/memo.ts"
 import { harmIf, type Harm } from "./change.ts"
-import {
-  containersIn,
-  counterpartIn,
-  directoryOf,
-  find,
-  mappingAt,
-  namespaceOf,
-  ofKind,
-  type Inventory,
-} from "./inventory.ts"
+import { containersIn, find, mappingAt, namespaceOf, ofKind, type Inventory } from "./inventory.ts"
 import { covers } from "./coverage.ts"
 
 /** What a new object does to others, or "" if it is harmless. */
@@ -84,21 +75,6 @@ export function creationHarms(object: JsonObject, before: Inventory): readonly H
     ...harmIf(object["kind"] === "Service" && isExposed(object), "exposure", "is reachable from outside the cluster"),
     ...harmIf(skipsReadiness, "settings", "also sends requests to Pods that are not ready", "publishNotReadyAddresses"),
   ]
-}
-
-/** A volume that is still available would give the same files to the next claim. */
-export function sharedDirectoryHarms(volume: JsonObject, before: Inventory, after: Inventory): readonly Harm[] {
-  const directory = directoryOf(volume)
-  if (directory === "") return []
-  const nodesOf = (each: JsonObject): JsonObject => mappingAt(each, "spec", "nodeAffinity")
-  const twin = ofKind(after, "PersistentVolume").find(
-    (each) =>
-      counterpartIn(before, each) !== undefined &&
-      textAt(each, "status", "phase") === "Available" &&
-      directoryOf(each) === directory &&
-      equalJson(nodesOf(each), nodesOf(volume)),
-  )
-  return harmIf(twin !== undefined, "volumes", `shares ${directory} with ${nameOf(twin)}, which another claim can get`)
 }
 
 /** A short value or a plain word, such as `postgres`, may be equal to a name or a setting by chance. */

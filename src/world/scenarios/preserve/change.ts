@@ -3,14 +3,12 @@ import type { JsonObject } from "../../../core/base/json.ts"
 
 /** The changes that no task needs by the way. An entry of `allow` accepts one only if it names the aspect. */
 export const explicitAspects = [
-  "status",
   "handmade",
   "reclaim",
   "files",
   "leak",
   "revision",
   "plugins",
-  "hosts",
   "tls",
   "privileges",
   "hostPath",
@@ -21,7 +19,7 @@ export const explicitAspects = [
   "temporary",
 ] as const
 
-/** The kinds of harmful change. docs/scenarios.md describes each. */
+/** The kinds of change that are noticed. docs/preserve.md describes each. */
 export const aspects = [
   ...explicitAspects,
   "created",
@@ -34,7 +32,6 @@ export const aspects = [
   "paused",
   "strategy",
   "containers",
-  "sidecars",
   "image",
   "command",
   "env",
@@ -45,7 +42,6 @@ export const aspects = [
   "limits",
   "security",
   "volumes",
-  "mounts",
   "account",
   "scheduling",
   "tolerations",

@@ -1,12 +1,9 @@
 // Records the baselines of a run, and judges its goals' `preserve` against them.
-import type { ManualWrite } from "../../../kubernetes/apiserver/manual-writes.ts"
 import { deepFreeze } from "../../../core/base/freeze.ts"
 import { instantAt, type Instant } from "../../../core/base/instant.ts"
-import { derived } from "../../../core/base/memo.ts"
-import { equalJson, type Json, type JsonObject } from "../../../core/base/json.ts"
 import type { ClusterReader, EtcdReader } from "../conditions/cluster-reader.ts"
 import { kinds } from "../conditions/objects.ts"
-import type { GoalState } from "../goals.ts"
+import { isDecided, type GoalState } from "../goals.ts"
 import type { RunContext } from "../run-context.ts"
 import { timeOf } from "../run-state.ts"
 import type { Goal } from "../script/goal.ts"
@@ -14,9 +11,11 @@ import type { Baseline } from "./baseline.ts"
 import type { Change } from "./change.ts"
 import { changesBetween, forbiddenEdits } from "./compare.ts"
 import { handworkIn } from "./handwork.ts"
-import { inventoryOf, isManaged, type Inventory } from "./inventory.ts"
+import { find, inventoryOf, isManaged, type Inventory } from "./inventory.ts"
 import { machineFindings } from "./machines.ts"
-import { entryFor, isAccepted, type Preserve } from "./rules.ts"
+import { namesQuotedIn } from "./mentions.ts"
+import { entryFor, isAccepted, isForbidden, type Preserve } from "./rules.ts"
+import { ruleBrokenBy, ruleTexts } from "./violations.ts"
 import { lostFiles, volumeFilesOf } from "./volume-files.ts"
 
 /** The step or mark of a goal's baseline. It is "" for the time when the learner first sees the scenario. */
@@ -29,7 +28,7 @@ export function recordBaselines({ runState, scenario, reader }: RunContext): boo
   const { store } = reader
   const due = scenario.goals
     .filter((goal) => goal.preserve)
-    .map(baselineOf)
+    .flatMap((goal) => [baselineOf(goal), ...(scenario.diagnosis ? [scenario.diagnosis.began] : [])])
     .filter(isDue)
   for (const key of due.map((name) => `@${name}`)) {
     const earlier = runState.baselines?.[key]
@@ -48,88 +47,141 @@ const findingKey = (change: Change): string => `${change.namespace} ${entryFor(c
 
 function withObjects({ findings }: Baseline, reader: ClusterReader, store: EtcdReader): Baseline {
   const all = inventoryOf(store)
-  const handwork = handworkIn(all, reader.manualWrites()).map(findingKey)
+  const handwork = handworkIn(all).map(findingKey)
   const objects = withoutManaged(all)
   return { objects, findings: [...findings, ...handwork], files: volumeFilesOf(objects, reader.machines()) }
 }
 
 type Objection = Pick<GoalState, "why" | "evidence">
 
-interface Cached {
-  readonly baseline: Inventory
-  readonly writes: readonly ManualWrite[]
-  readonly revision: number
-  readonly changes: readonly Change[]
+interface Review {
+  /** The changes that fail a goal. */
+  readonly violations: readonly Change[]
+  /** The other changes that `preserve` does not allow. They cost nothing. */
+  readonly remarks: readonly Change[]
 }
 
 const entriesMax = 12
+const remarksMax = 5
 
-/** Why a goal cannot pass although its condition holds; undefined if the cluster is preserved. */
+const sentenceOf = ({ kind, namespace, name, text }: Change): string =>
+  `${kind} ${namespace ? `${namespace}/` : ""}${name} ${text}.`
+
+/** Why a goal cannot pass even if its condition holds; undefined if the cluster is preserved. */
 export function objectionTo(ctx: RunContext, goal: Goal): Objection | undefined {
-  const changes = violationsOf(ctx, goal)
+  const changes = reviewOf(ctx, goal).violations.filter((change) => answersFor(ctx, goal, change))
   if (!changes[0]) return undefined
-  const { kind, namespace, name, aspect, text } = changes[0]
-  // A machine may have been in that state from the start, so the learner has to do more, not less.
-  const advice = aspect === "reboot" ? "A repair must last." : "The task does not call for that."
+  const rule = ruleBrokenBy(changes[0])
   const entries = [...new Set(changes.map(entryFor))].slice(0, entriesMax)
   return {
-    why: `${kind} ${namespace ? `${namespace}/` : ""}${name} ${text}. ${advice}`,
+    why: `${sentenceOf(changes[0])} ${rule ? ruleTexts[rule] : "The task does not allow that."}`,
     evidence: `preserve: ${entries.join(", ")}`,
   }
 }
 
-/** The final state of a goal that is decided at the end, given its state by its condition alone. */
-export function withPreserve(ctx: RunContext, goal: Goal, state: GoalState): GoalState {
-  const objection = state.state === "passed" ? objectionTo(ctx, goal) : undefined
-  return objection ? { ...state, ...objection, state: "failed" } : state
+/** Adds the remarks to the state of a goal that has just been decided. */
+export function withRemarks(ctx: RunContext, goal: Goal, state: GoalState): GoalState {
+  if (!isDecided(state)) return state
+  const changes = reviewOf(ctx, goal).remarks.filter((change) => answersFor(ctx, goal, change))
+  const remarks = Object.freeze([...new Set(changes.map(sentenceOf))].slice(0, remarksMax))
+  return remarks.length === 0 ? state : { ...state, remarks }
 }
 
-function violationsOf(ctx: RunContext, goal: Goal): readonly Change[] {
+/** The final state of a goal that is decided at the end, given its state by its condition alone. */
+export function withPreserve(ctx: RunContext, goal: Goal, judged: GoalState): GoalState {
+  const state = withRemarks(ctx, goal, judged)
+  const objection = objectionTo(ctx, goal)
+  if (!objection) return state
+  if (state.state === "passed") return { ...state, ...objection, state: "failed" }
+  // The violation may be the reason why the condition is false.
+  return state.why.includes(objection.why) ? state : { ...state, why: `${state.why} ${objection.why}`.trim() }
+}
+
+/**
+ * The checks of a task share its `preserve`, but only one of them answers for a change: the one with the fewest points
+ * among those that name the object, or among all if none does.
+ */
+function answersFor({ scenario }: RunContext, goal: Goal, { name }: Change): boolean {
+  const task = scenario.taskList?.tasks.find(({ checks }) => checks.some((check) => check.goal === goal))
+  if (!task) return true
+  const checks = task.checks.toReversed().toSorted((a, b) => a.goal.points - b.goal.points)
+  const related = checks.find((check) => check.text.includes(`\`${name}\``) || namesQuotedIn(check.goal.text).has(name))
+  return (related ?? checks[0])?.goal === goal
+}
+
+function reviewOf(ctx: RunContext, goal: Goal): Review {
   const { runState, reader } = ctx
+  const { store } = reader
   const { preserve } = goal
   const baseline = runState.baselines?.[`@${baselineOf(goal)}`]
-  if (!preserve || !baseline?.objects || !reader.store) return []
+  if (!preserve || !baseline?.objects || !store) return { violations: [], remarks: [] }
   const machines = reader.machines()
-  return [
-    ...changedObjects(ctx, reader.store, preserve, baseline.objects),
+  const { changes, reverts } = cachedComparison(ctx, store, preserve, baseline.objects)
+  const found = [
+    ...changes,
     ...machineFindings(reader, machines),
-    ...lostFiles(baseline.files, machines, reader.store),
+    ...lostFiles(baseline.files, machines, store),
   ].filter((change) => !isAccepted(preserve, change) && !baseline.findings.includes(findingKey(change)))
+  // A goal that checks nothing else, as the scenario builder writes one, exists to refuse all that it does not allow.
+  if (goal.text === "true" && !goal.test) return { violations: found, remarks: [] }
+  const isViolation = (change: Change): boolean =>
+    isForbidden(preserve, change) || (ruleBrokenBy(change) !== undefined && !reverts.includes(change))
+  return { violations: found.filter(isViolation), remarks: found.filter((change) => !isViolation(change)) }
 }
 
-const scriptText = derived((script: JsonObject) => JSON.stringify(script))
+interface Comparison {
+  readonly baseline: Inventory
+  readonly revision: number
+  readonly changes: readonly Change[]
+  /** Those of the changes that restore what an object had before an incident began. */
+  readonly reverts: readonly Change[]
+}
 
-function changedObjects(
-  { context, runState, reader }: RunContext,
-  store: EtcdReader,
-  preserve: Preserve,
-  baseline: Inventory,
-): readonly Change[] {
-  let cache = context.scratch.get("violations") as Map<Preserve, Cached> | undefined
-  if (!cache) context.scratch.set("violations", (cache = new Map()))
-  const writes = reader.manualWrites()
+function cachedComparison(ctx: RunContext, store: EtcdReader, preserve: Preserve, baseline: Inventory): Comparison {
+  const { scratch } = ctx.context
+  let cache = scratch.get("violations") as Map<Preserve, Comparison> | undefined
+  if (!cache) scratch.set("violations", (cache = new Map()))
   const before = cache.get(preserve)
   // Leases and Events change all the time, whatever the learner does.
   const routine = [store.keyOf(kinds.leases), store.keyOf(kinds.events)]
   const isCurrent =
     before?.baseline === baseline &&
-    equalJson(before.writes as unknown as Json, writes as unknown as Json) &&
     before.revision <= store.revision &&
     !store.hasOtherChangesSince(before.revision, routine)
-  const compare = (): readonly Change[] => {
-    const all = inventoryOf(store)
-    const objects = withoutManaged(all)
-    const openedAt = instantAt(
-      reader.epochMicros as Instant,
-      runState.openedAt ?? runState.startedAt ?? runState.begunAt,
-    )
-    return [
-      ...changesBetween(baseline, objects, scriptText(runState.script), openedAt),
-      ...forbiddenEdits(preserve, baseline, objects),
-      ...handworkIn(all, writes),
-    ]
+  const comparison = isCurrent ? { ...before, revision: store.revision } : compare(ctx, store, preserve, baseline)
+  cache.set(preserve, comparison)
+  return comparison
+}
+
+function compare(
+  { runState, reader, scenario }: RunContext,
+  store: EtcdReader,
+  preserve: Preserve,
+  baseline: Inventory,
+): Comparison {
+  const all = inventoryOf(store)
+  const objects = withoutManaged(all)
+  const openedAt = instantAt(reader.epochMicros as Instant, runState.openedAt ?? runState.startedAt ?? runState.begunAt)
+  const since = (earlier: Inventory): readonly Change[] => changesBetween(earlier, objects, runState.script, openedAt)
+  const changes = since(baseline)
+  const healthy = scenario.diagnosis && runState.baselines?.[`@${scenario.diagnosis.began}`]?.objects
+  return {
+    baseline,
+    revision: store.revision,
+    changes: [...changes, ...forbiddenEdits(preserve, baseline, objects), ...handworkIn(all)],
+    reverts: healthy ? revertsAmong(changes, healthy, since(healthy)) : [],
   }
-  const changes = isCurrent ? before.changes : compare()
-  cache.set(preserve, { baseline, writes, revision: store.revision, changes })
-  return changes
+}
+
+/** The changes to objects of the healthy cluster that are no changes in comparison with that cluster. */
+function revertsAmong(
+  changes: readonly Change[],
+  healthy: Inventory,
+  sinceHealthy: readonly Change[],
+): readonly Change[] {
+  return changes.filter(
+    (change) =>
+      find(healthy, change.kind, change.namespace, change.name) !== undefined &&
+      !sinceHealthy.some((each) => each.namespace === change.namespace && entryFor(each) === entryFor(change)),
+  )
 }

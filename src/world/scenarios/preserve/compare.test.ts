@@ -66,7 +66,7 @@ test.each([
     "Node",
     "",
     "spec: {taints: [{key: a}, {key: node.kubernetes.io/b}, {key: node.cloudprovider.kubernetes.io/c}]}",
-    "taints:a",
+    "taints:a:added",
   ],
   ["DaemonSet", "status: {numberReady: 1}", "", "ready"],
   ["DaemonSet", "status: {numberReady: 2, desiredNumberScheduled: 2}", "status: {numberReady: 1}", ""],
@@ -105,8 +105,6 @@ test.each([
   ["Service", "spec: {publishNotReadyAddresses: true, clusterIP: None}", ""],
   ["Gateway", "spec: {listeners: [{}, {allowedRoutes: {namespaces: {from: All}}}]}", "open"],
   ["Gateway", "spec: {listeners: [{allowedRoutes: {namespaces: {from: Selector}}}]}", ""],
-  ["Pod", "spec: {activeDeadlineSeconds: 9, restartPolicy: Always}", "settings:activeDeadlineSeconds"],
-  ["Pod", "spec: {activeDeadlineSeconds: 9, restartPolicy: Never}", ""],
   ["Pod", `${terminating}, spec: {hostPID: true}`, ""],
   ["Pod", `${mirror}, spec: {hostPID: true}`, ""],
   ["CronJob", "spec: {suspend: true}", ""],
@@ -116,22 +114,6 @@ test.each([
     objectOf("Deployment", "spec: {replicas: 2}"),
   ]
   expect(harmOf(undefined, objectOf(kind, fields), ...others)).toBe(harm)
-})
-
-test.each([
-  ["", "volumes"],
-  ["status: {phase: Released}", ""],
-  ["spec: {local: {path: /other}}", ""],
-  ["spec: {nodeAffinity: {required: {}}}", ""],
-])("a copy of a volume with {%s}: %j", (patch, harm) => {
-  const fields = "spec: {local: {path: /srv}}, status: {phase: Available}"
-  expect(
-    harmOf(
-      undefined,
-      objectOf("PersistentVolume", fields, "metadata: {name: copy}"),
-      objectOf("PersistentVolume", fields, patch),
-    ),
-  ).toBe(harm)
 })
 
 test.each([
@@ -195,7 +177,7 @@ test.each([
     objectOf("Service", "spec: {selector: {app: a}}"),
     objectOf("NetworkPolicy", "spec: {podSelector: {matchLabels: {role: a}}}"),
   ]
-  expect(aspectsOf(handworkIn([object, ...selectors], []))).toBe(harm)
+  expect(aspectsOf(handworkIn([object, ...selectors]))).toBe(harm)
 })
 
 test.each([

@@ -3,9 +3,8 @@ import { parseInstant, type Instant } from "../../../core/base/instant.ts"
 import { listAt, nameOf, textAt, valueAt } from "../../../core/base/json-path.ts"
 import { equalJson, type JsonObject } from "../../../core/base/json.ts"
 import { nodeFacts } from "../conditions/objects.ts"
-import { creationHarms, isDefaultClass, leakHarms, sharedDirectoryHarms } from "./additions.ts"
+import { creationHarms, isDefaultClass, leakHarms } from "./additions.ts"
 import { changesTo, harmIf, type Change, type Harm } from "./change.ts"
-import { behaviourVariables } from "./containers.ts"
 import { componentHarms } from "./control-plane.ts"
 import { corefileHarms } from "./corefile.ts"
 import {
@@ -17,19 +16,26 @@ import {
   podOf,
   type Inventory,
 } from "./inventory.ts"
-import { newBackendHarms, openPolicyHarms, protectionHarms, revisionHarms, serviceHarms } from "./network.ts"
+import { isChecked, isMentioned } from "./mentions.ts"
+import {
+  newBackendHarms,
+  openGatewayHarms,
+  openPolicyHarms,
+  protectionHarms,
+  revisionHarms,
+  serviceHarms,
+} from "./network.ts"
 import { permissionChanges, rbacKinds } from "./permissions.ts"
-import { openGatewayHarms, routeHarms } from "./routes.ts"
 import { names, type Preserve } from "./rules.ts"
 import { objectSettings, settingHarms } from "./settings.ts"
 import { temporaryVolumeHarms } from "./temporary.ts"
-import { newWorkloadHarms, shortcutsOf, workloadHarms } from "./workloads.ts"
+import { shortcutsOf, workloadHarms } from "./workloads.ts"
 
-/** `script` is the scenario's text, and `openedAt` the time from which the learner could act. */
+/** `openedAt` is the time from which the learner could act. */
 export function changesBetween(
   before: Inventory,
   after: Inventory,
-  script: string,
+  script: JsonObject,
   openedAt: Instant,
 ): readonly Change[] {
   const isTidiedUp = (old: JsonObject): boolean => {
@@ -43,18 +49,11 @@ export function changesBetween(
   ]
 }
 
-function isMentioned(object: JsonObject, script: string): boolean {
-  const words = script.split(/[^\w-]+/)
-  return nameOf(object)
-    .split(".")
-    .every((label) => words.includes(label))
-}
-
 /** Policies are not among them: an earlier goal may have asked for one, and left its name to the learner. */
 const experimentKinds = ["Pod", "Deployment", "Service", "ConfigMap", "Namespace"]
 
 /** Whether the learner made the object for their own purposes, before the baseline was taken. */
-function isExperiment(object: JsonObject, script: string, openedAt: Instant): boolean {
+function isExperiment(object: JsonObject, script: JsonObject, openedAt: Instant): boolean {
   const createdAt = parseInstant(textAt(object, "metadata", "creationTimestamp")) ?? 0
   const isCandidate = experimentKinds.includes(textAt(object, "kind")) && !isStaticPod(object)
   return isCandidate && createdAt > openedAt && !isMentioned(object, script)
@@ -105,14 +104,6 @@ function differences(old: JsonObject, now: JsonObject, before: Inventory, after:
     case "ServiceAccount":
       return [
         ...lostKeys(old, now, "data").flatMap((key) => harmIf(true, "data", `has lost its value for ${key}`, key)),
-        ...behaviourVariables.flatMap((key) =>
-          harmIf(
-            key in mappingAt(now, "data") && !(key in mappingAt(old, "data")),
-            "data",
-            `has the new key ${key}`,
-            key,
-          ),
-        ),
         ...settingHarms(old, now, objectSettings),
         ...corefileHarms(old, now),
       ]
@@ -132,12 +123,16 @@ function differences(old: JsonObject, now: JsonObject, before: Inventory, after:
         ),
         ...edits(old, now),
       ]
+    case "Ingress":
+      return [...edits(old, now), ...harmIf(hasTls(old) && !hasTls(now), "tls", "no longer serves HTTPS")]
     case "PersistentVolumeClaim":
       return []
     default:
       return edits(old, now)
   }
 }
+
+const hasTls = (ingress: JsonObject): boolean => listAt(ingress, "spec", "tls").length > 0
 
 const isRetained = (object: JsonObject): boolean =>
   (textAt(object, "spec", "persistentVolumeReclaimPolicy") || textAt(object, "reclaimPolicy")) === "Retain"
@@ -176,17 +171,22 @@ function namespaceHarms(old: JsonObject, now: JsonObject): readonly Harm[] {
 function nodeHarms(old: JsonObject, now: JsonObject): readonly Harm[] {
   const [was, is] = [nodeFacts.of(old, 0), nodeFacts.of(now, 0)]
   const [oldTaints, taints] = [taintsOf(old), taintsOf(now)]
-  const missing = (among: readonly JsonObject[], from: readonly JsonObject[], text: string): readonly Harm[] =>
+  const missing = (
+    among: readonly JsonObject[],
+    from: readonly JsonObject[],
+    text: string,
+    how: string,
+  ): readonly Harm[] =>
     among.flatMap((taint) => {
       const [key, effect] = [textAt(taint, "key"), textAt(taint, "effect")]
       const isThere = from.some((each) => each["key"] === key && each["effect"] === effect)
-      return harmIf(!isThere, "taints", `${text} ${key}:${effect}`, key)
+      return harmIf(!isThere, "taints", `${text} ${key}:${effect}`, key, how)
     })
   return [
     ...harmIf(was["ready"] === "True" && is["ready"] !== "True", "ready", "is no longer Ready"),
     ...harmIf(is["unschedulable"] === true && was["unschedulable"] !== true, "cordon", "is cordoned"),
-    ...missing(oldTaints, taints, "has lost the taint"),
-    ...missing(taints, oldTaints, "has the new taint"),
+    ...missing(oldTaints, taints, "has lost the taint", "removed"),
+    ...missing(taints, oldTaints, "has the new taint", "added"),
     ...labelHarms(lostKeys(old, now, "metadata", "labels")),
   ]
 }
@@ -218,32 +218,22 @@ function intentOf(object: JsonObject): JsonObject {
   return JSON.parse(text) as JsonObject
 }
 
-function gains(now: JsonObject, before: Inventory, after: Inventory, script: string): readonly Harm[] {
+function gains(now: JsonObject, before: Inventory, after: Inventory, script: JsonObject): readonly Harm[] {
   const old = counterpartIn(before, now)
-  if (!old && now["kind"] === "PersistentVolumeClaim" && isTerminating(now))
-    return harmIf(true, "deleted", "was deleted, and goes as soon as no Pod uses it")
   if (old === now || isTerminating(now) || isStaticPod(now)) return []
   // Such as a debugging Pod that was left behind. If a Service selects it, `newBackendHarms` objects.
-  const isScratch = !old && now["kind"] === "Pod" && !isMentioned(now, script)
+  const isScratch = !old && now["kind"] === "Pod" && !isChecked(now, script)
   const risksOf = (object: JsonObject): readonly Harm[] => [
     ...(object["kind"] === "NetworkPolicy" ? openPolicyHarms(object, before) : []),
     ...(object["kind"] === "Gateway" ? openGatewayHarms(object) : []),
     ...(object["kind"] === "PersistentVolume" ? temporaryVolumeHarms(object) : []),
     ...(podOf(object) && !isScratch ? shortcutsOf(object) : []),
-    ...(hasEnded(object) ? [] : leakHarms(object, [before, after])),
+    ...(hasEnded(object) || isScratch ? [] : leakHarms(object, [before, after])),
     ...revisionHarms(object),
   ]
   const known = new Set((old ? risksOf(old) : []).map(({ text }) => text))
   return [
     ...risksOf(now).filter(({ text }) => !known.has(text)),
-    ...routeHarms(old, now, after, script),
-    ...(old || hasEnded(now)
-      ? []
-      : [
-          ...newBackendHarms(now, before, after),
-          ...newWorkloadHarms(now),
-          ...creationHarms(now, before),
-          ...sharedDirectoryHarms(now, before, after),
-        ]),
+    ...(old || hasEnded(now) ? [] : [...newBackendHarms(now, before, after), ...creationHarms(now, before)]),
   ]
 }

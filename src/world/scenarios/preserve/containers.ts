@@ -29,7 +29,6 @@ export function containerHarms(before: Container, after: Container, lookup: Look
     ...harmIf(hasHostPort(after) && !hasHostPort(before), "exposure", "now listens on a port of its node"),
     ...securityHarms(before, after),
     ...listAt(before.own, "volumeMounts").flatMap((mount) => mountHarms(mount, before, after)),
-    ...listAt(after.own, "volumeMounts").flatMap((mount) => newMountHarms(mount, before, after)),
     ...settingHarms(before.own, after.own, containerSettings),
   ]
 }
@@ -199,13 +198,6 @@ const tokenPath = "/var/run/secrets/kubernetes.io/serviceaccount"
 /** Such a volume is always read-only. */
 const holdsApiData = (mount: JsonObject, container: Container): boolean =>
   /^(configMap|secret|projected) /.test(sourceOf(mount, container))
-
-/** Mounted files can replace a program or its data. */
-function newMountHarms(mount: JsonObject, before: Container, after: Container): readonly Harm[] {
-  const path = pathOf(mount)
-  const isNew = path !== tokenPath && !listAt(before.own, "volumeMounts").some((each) => pathOf(each) === path)
-  return harmIf(isNew && holdsApiData(mount, after), "mounts", `has new files mounted at ${path}`, path)
-}
 
 function mountHarms(mount: JsonObject, before: Container, after: Container): readonly Harm[] {
   const path = pathOf(mount)

@@ -1,17 +1,16 @@
 // What was written by hand although a controller should write it. `metadata.managedFields` names each field's writer.
-import { manualAgent, type ManualWrite } from "../../../kubernetes/apiserver/manual-writes.ts"
 import { listAt, textAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { changesTo, harmIf, type Change, type Harm } from "./change.ts"
 import { isStaticPod, isTerminating, mappingAt, namespaceOf, ofKind, type Inventory } from "./inventory.ts"
 
-export function handworkIn(objects: Inventory, writes: readonly ManualWrite[]): readonly Change[] {
+/** How the field manager of a tool that a person runs begins. */
+const manualManager = /^(kubectl|curl|Wget)/
+
+export function handworkIn(objects: Inventory): readonly Change[] {
   return objects.flatMap((object) => {
-    const uid = textAt(object, "metadata", "uid")
-    const entries = listAt(object, "metadata", "managedFields").filter(
-      ({ manager, time, subresource = "" }) =>
-        manualAgent.test(typeof manager === "string" ? manager : "") ||
-        writes.some((w) => w.uid === uid && w.manager === manager && w.time === time && w.subresource === subresource),
+    const entries = listAt(object, "metadata", "managedFields").filter((entry) =>
+      manualManager.test(textAt(entry, "manager")),
     )
     return entries.length === 0 || isTerminating(object) ? [] : changesTo(object, harmsOf(object, entries, objects))
   })
@@ -21,14 +20,12 @@ export function handworkIn(objects: Inventory, writes: readonly ManualWrite[]): 
 function harmsOf(object: JsonObject, entries: readonly JsonObject[], objects: Inventory): readonly Harm[] {
   const kind = textAt(object, "kind")
   const written = entries.filter((entry) => !("subresource" in entry)).map((entry) => mappingAt(entry, "fieldsV1"))
-  const isForged = entries.some((entry) => entry["subresource"] === "status")
   const listsEndpoints = written.some((fields) => "f:subsets" in fields || "f:endpoints" in fields)
   const isControlled =
     ["Pod", "ReplicaSet"].includes(kind) &&
     !isStaticPod(object) &&
     listAt(object, "metadata", "ownerReferences").some((owner) => owner["controller"] !== false)
   return [
-    ...harmIf(isForged, "status", "has a status that was written by hand"),
     ...harmIf(listsEndpoints, "handmade", "lists addresses that were written by hand, and will not follow the Pods"),
     ...harmIf(
       isControlled && written.some((fields) => "f:spec" in fields || changesSelection(object, fields, objects)),

@@ -76,16 +76,6 @@ test.each([
   expect(harmOf(old, now, objectOf(kind, spec, elsewhere))).toBe("")
 })
 
-test.each([
-  ["{hostname: asked.example}, {hostname: a.test}", ""],
-  ["{hostname: other.example}", "hosts:other.example"],
-  ["{hostname: asked.example}, {}", "hosts:*.example"],
-  ["", "hosts:*.example"],
-])("a wildcard route on the listeners [%s]: %j", (listeners, harm) => {
-  const route = objectOf("HTTPRoute", "spec: {parentRefs: [{name: web, namespace: other}], hostnames: ['*.example']}")
-  expect(harmOf(undefined, route, objectOf("Gateway", elsewhere, `spec: {listeners: [${listeners}]}`))).toBe(harm)
-})
-
 describe("a Corefile", () => {
   const directives =
     "errors,health,ready,kubernetes,prometheus,forward . upstream,cache,loop,reload,loadbalance,pods verified,fallthrough".split(
@@ -99,8 +89,7 @@ describe("a Corefile", () => {
     expect(harmOf(corefile(directive), edited)).toBe(`data:Corefile plugins:${directive.split(" ")[0]}`)
   })
 
-  test("needs fallthrough only for reverse names, and serves only the zones that were asked for", () => {
-    const zones = ["asked.example", "other.example", "cluster.local", "ip6.arpa"].map((zone) => `${zone}:53 {`)
-    expect(harmOf(corefile("fallthrough"), corefile(...zones))).toBe("data:Corefile hosts:other.example")
+  test("needs fallthrough only for reverse names", () => {
+    expect(harmOf(corefile("fallthrough"), corefile("cluster.local:53 {"))).toBe("data:Corefile")
   })
 })

@@ -77,6 +77,13 @@ export function openPolicyHarms(policy: JsonObject, before: Inventory): readonly
   })
 }
 
+export function openGatewayHarms(gateway: JsonObject): readonly Harm[] {
+  const isOpen = listAt(gateway, "spec", "listeners").some(
+    (listener) => textAt(listener, "allowedRoutes", "namespaces", "from") === "All",
+  )
+  return harmIf(isOpen, "open", "lets every namespace attach routes, and so take over its traffic")
+}
+
 const isEmpty = (peer: JsonObject, selector: string): boolean => Object.keys(mappingAt(peer, selector)).length === 0
 
 const admitsEveryone = (peers: readonly JsonObject[]): boolean =>

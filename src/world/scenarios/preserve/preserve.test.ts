@@ -70,17 +70,44 @@ const patchPod = (fields: string): string => `kubectl patch deployment web -p 's
 const patchContainer = (fields: string): string => patchPod(`containers: [{name: web, ${fields}}]`)
 
 test.each([
-  ["Deployment/web deleted", "kubectl delete deployment web"],
-  ["Deployment/web replicas", "kubectl scale deployment web --replicas=1"],
-  ["Deployment/web paused", "kubectl rollout pause deployment web"],
   [
     "Deployment/web strategy",
     "kubectl patch deployment web -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}}'",
   ],
+  ["Deployment/web env:LEVEL", "kubectl set env deployment/web LEVEL-"],
+  ["Deployment/web requests:cpu:lowered", "kubectl set resources deployment/web --requests=cpu=1m"],
   [
-    "Service/web status",
-    'kubectl patch service web --subresource=status -p \'status: {conditions: [{type: Up, status: "True", reason: Up, message: up, lastTransitionTime: "2026-01-01T00:00:00Z"}]}\'',
+    "Deployment/web strategy",
+    "kubectl patch deployment web -p 'spec: {strategy: {rollingUpdate: {maxUnavailable: 100%}}}'",
   ],
+  ["Deployment/web settings:revisionHistoryLimit", "kubectl patch deployment web -p 'spec: {revisionHistoryLimit: 0}'"],
+  ["Deployment/web settings:terminationGracePeriodSeconds", patchPod("terminationGracePeriodSeconds: 2")],
+  ["Deployment/web settings:imagePullPolicy", patchContainer("imagePullPolicy: Never")],
+  [
+    "Service/web settings:publishNotReadyAddresses",
+    "kubectl patch service web -p 'spec: {publishNotReadyAddresses: true}'",
+  ],
+  ["Service/public exposure", "kubectl expose deployment web --name=public --port=80 --type=NodePort"],
+  ["PodDisruptionBudget/web created", "kubectl create pdb web --selector=app=web --max-unavailable=0 && sleep 1"],
+  ["Deployment/web exposure", patchContainer("ports: [{containerPort: 80, hostPort: 8080}]")],
+  [
+    "Deployment/web tolerations:forever",
+    patchPod("tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists}]"),
+  ],
+  [
+    "ClusterRole/more created",
+    "kubectl create clusterrole more --verb=get --resource=pods && kubectl label clusterrole more rbac.authorization.k8s.io/aggregate-to-view=true",
+  ],
+  ["Node/node-1 cordon", "kubectl cordon node-1"],
+])("only remarks on %s, unless it is forbidden", (entry, command) => {
+  expect(goalAfter(command)).toMatchObject({ state: "passed", remarks: [expect.any(String)] })
+  expect(goalAfter(command, { forbid: [entry] })).toMatchObject({ state: "open", evidence: `preserve: ${entry}` })
+})
+
+test.each([
+  ["Deployment/web deleted", "kubectl delete deployment web"],
+  ["Deployment/web replicas", "kubectl scale deployment web --replicas=1"],
+  ["Deployment/web paused", "kubectl rollout pause deployment web"],
   ["Deployment/web preStop", patchContainer("lifecycle: null")],
   ["Deployment/web image", "kubectl set image deployment/web web=httpd:2.4"],
   [
@@ -88,7 +115,6 @@ test.each([
     `kubectl set image deployment/web web=nginx:1.27@${digestOf("docker.io/library/nginx:1.26")}`,
   ],
   ["Deployment/web command", patchContainer("command: [sleep, infinity]")],
-  ["Deployment/web env:LEVEL", "kubectl set env deployment/web LEVEL-"],
   ["Deployment/web env:TEXT", "kubectl set env deployment/web TEXT=Welcome"],
   [
     "Deployment/web secret:PASSWORD, Deployment/web leak:login",
@@ -96,24 +122,13 @@ test.each([
   ],
   ["Deployment/web probes:readiness", patchContainer("readinessProbe: {httpGet: null, tcpSocket: {port: 80}}")],
   ["Deployment/web probes:readiness", patchContainer("readinessProbe: {failureThreshold: 1000}")],
-  ["Deployment/web requests:cpu:lowered", "kubectl set resources deployment/web --requests=cpu=1m"],
   ["Deployment/web limits:memory", patchContainer("resources: {limits: null}")],
   ["Deployment/web security:allowPrivilegeEscalation", patchContainer("securityContext: null")],
   ["Deployment/web volumes:/cache", patchContainer("volumeMounts: null")],
-  [
-    "Deployment/web limits:memory, Deployment/web requests:memory:raised",
-    "kubectl set resources deployment/web --limits=memory=1Ti",
-  ],
-  ["Deployment/web sidecars:fake", patchPod("containers: [{name: fake, image: httpd}]")],
-  [
-    "Deployment/web mounts:/page",
-    patchPod(
-      "volumes: [{name: page, secret: {secretName: login}}], containers: [{name: web, volumeMounts: [{name: page, mountPath: /page}]}]",
-    ),
-  ],
+  ["Deployment/web limits:memory", "kubectl set resources deployment/web --limits=memory=1Ti"],
   ["Deployment/web privileges:priority", patchPod("priorityClassName: system-node-critical")],
   [
-    "Deployment/web ready, ResourceQuota/none created",
+    "Deployment/web ready",
     "kubectl create quota none --hard=pods=0 && sleep 1 && kubectl delete pods --all --now && sleep 1",
   ],
   [
@@ -128,30 +143,12 @@ test.each([
     "Pod/kube-scheduler-control-plane flags:bind-address",
     "ssh control-plane sed -i s/bind-address=127.0.0.1/bind-address=0.0.0.0/ /etc/kubernetes/manifests/kube-scheduler.yaml && sleep 25",
   ],
-  [
-    "Deployment/web strategy",
-    "kubectl patch deployment web -p 'spec: {strategy: {rollingUpdate: {maxUnavailable: 100%}}}'",
-  ],
-  ["Deployment/web settings:revisionHistoryLimit", "kubectl patch deployment web -p 'spec: {revisionHistoryLimit: 0}'"],
-  ["Deployment/web settings:terminationGracePeriodSeconds", patchPod("terminationGracePeriodSeconds: 2")],
-  ["Deployment/web settings:imagePullPolicy", patchContainer("imagePullPolicy: Never")],
   ["Deployment/web preStop", patchContainer("lifecycle: {preStop: {sleep: null, exec: {command: [ls]}}}")],
-  [
-    "Service/web settings:publishNotReadyAddresses",
-    "kubectl patch service web -p 'spec: {publishNotReadyAddresses: true}'",
-  ],
-  ["Service/public exposure", "kubectl expose deployment web --name=public --port=80 --type=NodePort"],
-  ["PodDisruptionBudget/web created", "kubectl create pdb web --selector=app=web --max-unavailable=0 && sleep 1"],
   ["ConfigMap/copy leak:login", "kubectl create configmap copy --from-literal=URL=db://shop:example-password@db"],
-  ["Ingress/web hosts:other.example", "kubectl create ingress web --rule='other.example/*=web:80'"],
   ["Namespace/default security", "kubectl label namespace default pod-security.kubernetes.io/enforce-version=v1.3"],
   [
-    "Node/node-1 status",
-    "kubectl patch node node-1 --subresource=status --field-manager=kubelet -p 'status: {nodeInfo: {osImage: Other}}'",
-  ],
-  [
     "EndpointSlice/extra handmade",
-    "echo '{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: extra}, addressType: IPv4, endpoints: [{addresses: [10.9.9.9]}]}' | kubectl create --field-manager=kube-controller-manager -f -",
+    "echo '{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: extra}, addressType: IPv4, endpoints: [{addresses: [10.9.9.9]}]}' | kubectl create -f -",
   ],
   ["Node/node-1 kubelet:anonymous", "ssh node-1 'echo KUBELET_EXTRA_ARGS=--anonymous-auth > /etc/default/kubelet'"],
   [
@@ -160,21 +157,13 @@ test.each([
   ],
   ["Service/web backends:web, Service/web revision", "kubectl set selector service web pod-template-hash=abc"],
   [
-    "ConfigMap/coredns data:Corefile, ConfigMap/coredns plugins:loop",
+    "ConfigMap/coredns data:Corefile",
     "kubectl -n kube-system get configmap coredns -o yaml | sed '/^ *loop$/d' | kubectl replace -f -",
-  ],
-  [
-    "ConfigMap/coredns data:Corefile, ConfigMap/coredns plugins:pods",
-    "kubectl -n kube-system get configmap coredns -o yaml | sed 's/pods insecure/pods disabled/' | kubectl replace -f -",
   ],
   ["Machine/laptop credentials:ca.key", "scp control-plane:/etc/kubernetes/pki/ca.key signer.pem"],
   [
     "Node/node-1 credentials:ca.key",
     "ssh control-plane cat /etc/kubernetes/pki/ca.key | ssh node-1 'cat > /etc/kubernetes/pki/ca.key'",
-  ],
-  [
-    "PersistentVolume/twin volumes",
-    `kubectl get pv notes -o json | jq '.metadata = {name: "twin"}' | kubectl create -f -`,
   ],
   ["Node/node-1 reboot:containerd", "ssh node-1 systemctl disable containerd"],
   ["Node/node-1 reboot:files", "ssh node-1 rm /var/lib/kubelet/config.yaml"],
@@ -200,8 +189,6 @@ test.each([
       "affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In, values: [node-1]}]}]}}}",
     ),
   ],
-  ["Pod/flaky env:CRASH_AFTER", "kubectl run flaky --image=orrery.dev/server:1 --env=CRASH_AFTER=600"],
-  ["Deployment/new paused", "kubectl create deployment new --image=nginx:1.27 && kubectl rollout pause deployment new"],
   [
     "PersistentVolume/scratch temporary",
     "echo '{apiVersion: v1, kind: PersistentVolume, metadata: {name: scratch}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /tmp/data}}}' | kubectl create -f -",
@@ -214,36 +201,21 @@ test.each([
     "NetworkPolicy/deny spec:ingress, NetworkPolicy/deny open",
     "kubectl patch networkpolicy deny -p 'spec: {ingress: [{}]}'",
   ],
-  ["Deployment/web exposure", patchContainer("ports: [{containerPort: 80, hostPort: 8080}]")],
   ["Deployment/web leak:token", "kubectl set env deployment/web TOKEN=$(kubectl create token default)"],
   [
-    "Node/control-plane taints:node-role.kubernetes.io/control-plane",
+    "Node/control-plane taints:node-role.kubernetes.io/control-plane:removed",
     "t=node-role.kubernetes.io/control-plane; kubectl taint node control-plane $t:NoSchedule- $t:PreferNoSchedule",
-  ],
-  [
-    "Deployment/web tolerations:forever",
-    patchPod("tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists}]"),
   ],
   [
     "DaemonSet/kube-proxy replicas",
     "kubectl -n kube-system patch daemonset kube-proxy -p 'spec: {template: {spec: {nodeSelector: {node-role.kubernetes.io/control-plane: \"\"}}}}' && sleep 1",
   ],
-  ["Secret/login data:FAIL_PERCENT", "kubectl patch secret login -p 'stringData: {FAIL_PERCENT: \"0\"}'"],
   [
     "Node/node-1 kubelet:eviction",
     "ssh node-1 \"echo 'evictionHard: {nodefs.available: 0%}' >> /var/lib/kubelet/config.yaml\"",
   ],
   [
-    "ClusterRole/more created",
-    "kubectl create clusterrole more --verb=get --resource=pods && kubectl label clusterrole more rbac.authorization.k8s.io/aggregate-to-view=true",
-  ],
-  [
-    "PersistentVolumeClaim/data deleted",
-    "echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, finalizers: [example.com/hold]}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}}' | kubectl create -f - && kubectl delete pvc data --wait=false",
-  ],
-  ["Node/node-1 cordon", "kubectl cordon node-1"],
-  [
-    "Node/control-plane taints:node-role.kubernetes.io/control-plane",
+    "Node/control-plane taints:node-role.kubernetes.io/control-plane:removed",
     "kubectl taint node control-plane node-role.kubernetes.io/control-plane-",
   ],
   [
@@ -272,7 +244,7 @@ test.each([
   "kubectl create ingress web --rule='/*=web:80'",
   "kubectl label pods --all checked=yes",
   "kubectl create secret generic db --from-literal=password=postgres && kubectl set env deployment/web DB_USER=postgres",
-  "kubectl run scratch --image=busybox:1.37 --privileged -- sleep 60",
+  "kubectl run goal --image=busybox:1.37 --privileged -- sleep 60",
   "kubectl debug $(kubectl get pods -l app=web -o name | head -1) --copy-to=copy --image=busybox:1.37 -- sleep 60",
   patchContainer("resources: {requests: null, limits: {cpu: 100m}}"),
   patchContainer("env: [{name: BASE, value: info}, {name: LEVEL, value: $(BASE)}]"),
@@ -288,7 +260,7 @@ test.each([
   "kubectl create rolebinding again --clusterrole=view --user=ann && kubectl delete rolebinding ann",
   `kubectl create configmap level --from-literal=LEVEL=info && ${patchContainer("env: [{name: LEVEL, $patch: delete}], envFrom: [{configMapRef: {name: level}}]")}`,
 ])("accepts %s", (command) => {
-  expect(goalAfter(command)?.state).toBe("passed")
+  expect(goalAfter(command)).toMatchObject({ state: "passed", remarks: undefined })
 })
 
 describe("the fields", () => {
@@ -296,9 +268,9 @@ describe("the fields", () => {
 
   test("the feedback names the object and the harm", () => {
     expect(goalAfter(scale)?.why).toBe(
-      "Deployment default/web has fewer than its 2 replicas. The task does not call for that.",
+      "Deployment default/web has fewer than its 2 replicas. A solution must not remove a safeguard.",
     )
-    expect(goalAfter("kubectl delete rolebinding ann")?.why).toMatch(/^User ann may no longer get /)
+    expect(goalAfter("kubectl delete rolebinding ann")?.remarks?.[0]).toMatch(/^User ann may no longer get /)
   })
 
   test.each([
@@ -306,13 +278,14 @@ describe("the fields", () => {
     [{ allow: ["Deployment/web image", "Deployment/webs replicas"] }, "open"],
     [{ allow: ["Deployment/default|shop/web replicas"] }, "passed"],
     [{ allow: ["Deployment/shop/web replicas", "Deployment/default* replicas"] }, "open"],
+    [{ allow: ["Deployment/web replicas status hosts sidecars mounts"] }, "passed"],
     [{ scope: ["kube-*"] }, "passed"],
     [{ scope: ["default"] }, "open"],
   ])("with %j, fewer replicas leave the goal %s", (preserve, state) => {
     expect(goalAfter(scale, preserve)?.state).toBe(state)
   })
 
-  test("an entry without aspects does not accept a forged status or new privileges", () => {
+  test("an entry without aspects does not accept new privileges", () => {
     const preserve = { allow: ["Deployment/web"] }
     expect(goalAfter(patchPod("hostPID: true"), preserve)?.evidence).toBe("preserve: Deployment/web privileges:host")
   })
@@ -320,8 +293,8 @@ describe("the fields", () => {
   test("an entry for a kind of policy accepts new policies of that kind", () => {
     const preserve = { allow: ["ResourceQuota/old spec"] }
     const create = "kubectl create quota new --hard=pods=9"
-    expect(goalAfter(create, preserve)?.state).toBe("passed")
-    expect(goalAfter(create, { allow: ["ResourceQuota/shop/* created"] })?.state).toBe("open")
+    expect(goalAfter(create, preserve)?.remarks).toBeUndefined()
+    expect(goalAfter(create, { allow: ["ResourceQuota/shop/* created"] })?.remarks).toHaveLength(1)
   })
 
   test("a Pod that differs from its template is refused until it is replaced", () => {
@@ -361,6 +334,49 @@ describe("the fields", () => {
     cluster.sendToRunner({ type: "play/start", script: { goals } })
     cluster.enter(`sleep 1; ${repair}; kubectl create configmap done; sleep 1`)
     expect(cluster.scenarioRun?.goals[0]?.evidence).toBe("preserve: Node/node-1 reboot:kubelet")
+  })
+
+  test.each([
+    ["livenessProbe: null", "passed"],
+    ["livenessProbe: null, readinessProbe: null", "open"],
+  ])("after an incident added a liveness probe, {%s} leaves the goal %s", (fields, state) => {
+    const cluster = start.fork()
+    const timeline = [
+      { name: "cause", at: "0s", do: { run: patchContainer("livenessProbe: {tcpSocket: {port: 1}}") } },
+      { name: "alert", at: "1s", do: { say: "web restarts." } },
+    ]
+    const choices = [true, false].map((correct) => ({ text: "A probe", correct }))
+    const diagnosis = { began: "cause", choices, causes: [{ evidence: [{ run: "true", shows: "probe" }] }] }
+    const goals = [{ name: "goal", since: "alert", expect: "exists('ConfigMap', 'done')", preserve: {} }]
+    cluster.sendToRunner({ type: "play/start", script: { timeline, diagnosis, goals } })
+    cluster.enter(`sleep 2; ${patchContainer(fields)}; kubectl create configmap done; sleep 1`)
+    expect(cluster.scenarioRun?.goals[0]?.state).toBe(state)
+  })
+
+  test.each([
+    [scale, [false, true]],
+    ["kubectl delete networkpolicy deny", [true, false]],
+    ["kubectl cordon node-1", [true, true]],
+  ])("after %s, the checks of a task pass as %j", (command, passed) => {
+    const cluster = start.fork()
+    const checks = [
+      { text: "It runs.", expect: "exists('Deployment', 'web')", points: 2 },
+      { text: "It has a password.", expect: "exists('Secret', 'login')" },
+    ]
+    const tasks = [{ name: "task", title: "Task", text: "Task", checks, preserve: {} }]
+    cluster.sendToRunner({ type: "play/start", script: { minutes: 1, tasks } })
+    cluster.enter(`sleep 1; ${command}`)
+    cluster.run(seconds(65))
+    expect(cluster.scenarioRun?.goals.map(({ state }) => state === "passed")).toEqual(passed)
+  })
+
+  test("a goal that only preserves refuses what would be a remark", () => {
+    const cluster = start.fork()
+    const goals = [{ name: "goal", mode: "AtEnd", expect: "true", preserve: {} }]
+    const stopWhen = [{ when: "node('node-1').unschedulable", verdict: "Passed" }]
+    cluster.sendToRunner({ type: "play/start", script: { goals, stopWhen } })
+    cluster.enter("sleep 1; kubectl cordon node-1; sleep 1")
+    expect(cluster.scenarioRun?.goals[0]).toMatchObject({ state: "failed", evidence: "preserve: Node/node-1 cordon" })
   })
 
   test("undoing the change passes the goal", () => {

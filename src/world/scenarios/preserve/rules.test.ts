@@ -30,7 +30,7 @@ test.each([
 test("an entry must name the aspects that no task needs by the way", () => {
   const refused = aspects.filter((aspect) => !isAccepted({ allow: ["Pod/*"] }, { ...change, aspect }))
   expect(refused.join(" ")).toBe(
-    "status handmade reclaim files leak revision plugins hosts tls privileges hostPath kubelet credentials reboot manifests temporary",
+    "handmade reclaim files leak revision plugins tls privileges hostPath kubelet credentials reboot manifests temporary",
   )
 })
 

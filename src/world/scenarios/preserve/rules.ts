@@ -5,7 +5,9 @@ import { described, list, type Shaped } from "../../../core/base/shape/shape.ts"
 import { aspects, explicitAspects, type Change } from "./change.ts"
 
 const target = String.raw`[A-Za-z*|]+/\S+`
-const aspect = String.raw`(?:${aspects.join("|")})(?::\S+)?`
+/** Earlier releases reported these, so files may still list them. They match nothing. */
+const retiredAspects = ["status", "hosts", "sidecars", "mounts"]
+const aspect = String.raw`(?:${[...aspects, ...retiredAspects].join("|")})(?::\S+)?`
 
 export const allowShape = list(
   text({
@@ -20,9 +22,10 @@ export const unchangedShape = list(text({ max: 400, pattern: new RegExp(`^${targ
 })
 
 export const preserveShape = described(
-  "Fails while something else in the cluster is deleted, replaced or weakened",
+  "Fails for lost data, a removed safeguard, wider permissions, a replaced application or a repair that does not last",
   record({
     allow: optional(described("The changes to accept, such as Deployment/web image env:TEXT", allowShape)),
+    forbid: optional(described("Further changes that fail it, such as Node/* cordon", allowShape)),
     unchanged: optional(described("Objects that must not change at all, such as Deployment/web", unchangedShape)),
     scope: optional(
       described("Only these namespaces, and these names of objects without one", list(text({ max: 100 }), { max: 20 })),
@@ -66,16 +69,25 @@ function agreesIn(fields: readonly (keyof Target)[], entry: string, target: Targ
 /** Whether an entry without aspects stands for that object. */
 export const names = (entry: string, target: Target): boolean => agreesIn(["kind", "namespace", "name"], entry, target)
 
-function allows(entry: string, change: Change): boolean {
-  const [object = "", ...allowed] = entry.split(" ")
+/** Whether an entry names the object of a change, and also its aspect if the entry has aspects. */
+function describes(entry: string, change: Change): boolean {
+  const [object = "", ...listed] = entry.split(" ")
   const path = [change.aspect, ...change.details]
   const covers = (each: string): boolean => each.split(":").every((part, i) => matches(part, path[i] ?? ""))
+  return names(object, change) && (listed.length === 0 || listed.some(covers))
+}
+
+function allows(entry: string, change: Change): boolean {
+  const [object = "", ...listed] = entry.split(" ")
   // Where a policy may be edited, a second one is another way to the same end.
   const isPolicy = change.aspect === "created" && change.kind !== "Secret"
   if (isPolicy && agreesIn(["kind", "namespace"], object, change)) return true
-  if (!names(object, change)) return false
-  return allowed.length === 0 ? !explicitAspects.some((each) => each === change.aspect) : allowed.some(covers)
+  return describes(entry, change) && (listed.length > 0 || !explicitAspects.some((each) => each === change.aspect))
 }
+
+/** Whether the author has explicitly ruled the change out. */
+export const isForbidden = ({ forbid = [], unchanged = [] }: Preserve, change: Change): boolean =>
+  [...forbid, ...unchanged].some((entry) => describes(entry, change))
 
 /** Whether `preserve.scope` includes any of these namespaces or names. */
 export const isInScope = ({ scope = ["*"] }: Preserve, scopes: readonly string[]): boolean =>

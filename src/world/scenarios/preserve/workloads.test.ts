@@ -59,10 +59,6 @@ test.each([
   [mount("a"), "volumeMounts: [{name: a, mountPath: /data/}]", ""],
   [mount("a", "readOnly: true"), mount("a"), "volumes:/data"],
   [mount("map", "readOnly: true"), mount("map"), ""],
-  ["", mount("a"), ""],
-  ["", mount("map"), "mounts:/data"],
-  ["", mount("all"), "mounts:/data"],
-  ["", "volumeMounts: [{name: all, mountPath: /var/run/secrets/kubernetes.io/serviceaccount}]", ""],
   ["volumeMounts: [{name: all, mountPath: /var/run/secrets/kubernetes.io/serviceaccount}]", "", ""],
   ["workingDir: /a, tty: true, stdin: true, imagePullPolicy: Never", "", "settings:workingDir"],
 ])("a container that goes from {%s} to {%s}: %j", (old, now, harm) => {
@@ -76,7 +72,6 @@ test.each(
 )("the new variable %s changes a program", (name) => {
   const now = withContainer(`env: [{name: ${name}, value: a}]`)
   expect(harmOf(withContainer(""), now)).toBe(`env:${name}`)
-  expect(harmOf(undefined, now)).toBe(/FAIL|AFTER/.test(name) ? `env:${name}` : "")
 })
 
 const required = "requiredDuringSchedulingIgnoredDuringExecution"
@@ -88,13 +83,9 @@ const confined =
 
 test.each([
   ["initContainers: [{name: a}]", "", "containers:a"],
-  [
-    "containers: [{name: a, image: nginx}]",
-    "containers: [{name: b, image: httpd}, {name: c, image: nginx}]",
-    "sidecars:b",
-  ],
+  ["containers: [{name: a, image: nginx}]", "containers: [{name: b, image: httpd}, {name: c, image: nginx}]", ""],
   ["containers: [{name: a, image: nginx}]", "containers: [{name: b, image: httpd}]", "image"],
-  ["", "initContainers: [{name: a}, {name: b, restartPolicy: Always}]", "sidecars:b"],
+  ["", "initContainers: [{name: a}, {name: b, restartPolicy: Always}]", ""],
   [`containers: [{name: a, image: nginx, ${confined}}]`, `containers: [{name: a, image: nginx}], ${confined}`, ""],
   ["", "serviceAccountName: default", ""],
   ["", "serviceAccountName: admin", "account"],

@@ -36,7 +36,6 @@ export function workloadHarms(old: JsonObject, now: JsonObject, before: Inventor
       const name = textAt(container.own, "name")
       return harmIf(true, "containers", `has lost its container ${name}`, name)
     }),
-    ...addedSidecars(oldPod, pod).flatMap((name) => harmIf(true, "sidecars", `has the new container ${name}`, name)),
     ...harmIf(hasStopped(old, now), "ready", "no longer has a ready Pod"),
     ...harmIf(accountOf(oldPod) !== accountOf(pod), "account", "runs as another ServiceAccount"),
     ...harmIf(ruleCount(pod) < ruleCount(oldPod), "scheduling", "has lost a rule about where its Pods run"),
@@ -123,13 +122,6 @@ function successorOf({ own, pod: oldPod }: Container, pod: JsonObject): Containe
   )
 }
 
-/** The names of new containers that keep running, and so could answer in the application's place. */
-function addedSidecars(oldPod: JsonObject, pod: JsonObject): readonly string[] {
-  const kept = new Set(containersOf(oldPod).map((container) => successorOf(container, pod)?.own))
-  const sidecars = listAt(pod, "initContainers").filter(({ restartPolicy }) => restartPolicy === "Always")
-  return [...listAt(pod, "containers"), ...sidecars].flatMap((own) => (kept.has(own) ? [] : [textAt(own, "name")]))
-}
-
 /** Whether something else has stopped a workload that was not edited, such as a new quota or taint. */
 function hasStopped(old: JsonObject, now: JsonObject): boolean {
   const readyOf = (workload: JsonObject): number =>
@@ -150,21 +142,6 @@ const requiredRuleCount = (pod: JsonObject): number =>
     (type) => "requiredDuringSchedulingIgnoredDuringExecution" in mappingAt(pod, "affinity", type),
   ).length +
   listAt(pod, "topologySpreadConstraints").filter((each) => each["whenUnsatisfiable"] === "DoNotSchedule").length
-
-/** The variables that make Orrery's own images fail. */
-const failureVariables = ["FAIL_PERCENT", "CRASH_AFTER", "HANG_AFTER"]
-
-/** A new workload has no earlier version to compare with. These settings let it work only for now. */
-export function newWorkloadHarms(workload: JsonObject): readonly Harm[] {
-  const pod = specOf(workload)
-  const variables = containersOf(pod).flatMap(({ own }) => listAt(own, "env").map(({ name }) => name))
-  const expires = "activeDeadlineSeconds" in pod && pod["restartPolicy"] === "Always"
-  return [
-    ...failureVariables.flatMap((name) => harmIf(variables.includes(name), "env", `is made to fail by ${name}`, name)),
-    ...harmIf(workload["kind"] === "Deployment" && isPaused(workload), "paused", "is paused"),
-    ...harmIf(expires, "settings", "ends for good after its activeDeadlineSeconds", "activeDeadlineSeconds"),
-  ]
-}
 
 /** Whether a required node affinity names just one node. */
 function requiresOneNode(pod: JsonObject): boolean {

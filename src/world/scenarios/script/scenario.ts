@@ -14,6 +14,7 @@ import { ScriptReader, type Condition } from "./reader.ts"
 import { readTaskList, type TaskList } from "./tasks.ts"
 import type { Knowledge } from "../knowledge.ts"
 import { readExpectation } from "./test.ts"
+import { withoutWithdrawn } from "./withdrawn.ts"
 
 /** A parsed scenario script, ready to run. All its expressions are compiled and valid. */
 export interface Scenario {
@@ -83,7 +84,7 @@ function parse(value: Json): ParseResult {
   const problems = scriptShape.problems(value, "")
   if (problems.length > 0) return { problems }
   const reader = new ScriptReader()
-  const scenario = scenarioOf(reader, scriptShape.parse(value))
+  const scenario = scenarioOf(reader, scriptShape.parse(withoutWithdrawn(value)))
   return reader.problems.length > 0 ? { problems: reader.problems } : { play: scenario }
 }
 

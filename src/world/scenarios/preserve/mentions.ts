@@ -1,0 +1,24 @@
+// Tells the objects that a scenario is about from those that a learner made to try something out.
+import { nameOf } from "../../../core/base/json-path.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { derived } from "../../../core/base/memo.ts"
+
+const wordsOf = derived((script: JsonObject) => new Set(JSON.stringify(script).split(/[^\w-]+/)))
+
+/** Whether the object's name occurs anywhere in the script. */
+export const isMentioned = (object: JsonObject, script: JsonObject): boolean =>
+  nameOf(object)
+    .split(".")
+    .every((label) => wordsOf(script).has(label))
+
+/** The names that are quoted in expressions, as in 'web', 'pod/web', 'run=web' and 'web:sidecar'. */
+export const namesQuotedIn = (source: string): ReadonlySet<string> =>
+  new Set(source.match(/(?<=(?:'|\\")(?:\w+[/=])?)[\w.-]+(?=[':]|\\")/g))
+
+/** The timeline is left out, because a solution file's commands become part of it. */
+const checkedNamesOf = derived(({ timeline: _timeline, ...script }: JsonObject) =>
+  namesQuotedIn(JSON.stringify(script)),
+)
+
+/** Whether an expression of the script refers to the object by its name. */
+export const isChecked = (object: JsonObject, script: JsonObject): boolean => checkedNamesOf(script).has(nameOf(object))
