@@ -14,16 +14,18 @@ import { CliError } from "./errors.ts"
 import { builtinLessons, filesIn, lessonIdsIn } from "./lesson-folders.ts"
 import { manifestProblems } from "./manifests.ts"
 import { lessonProblemText } from "./site/course.ts"
+import { seconds } from "../core/base/time.ts"
 
 export interface CheckOptions {
   readonly seeds: number
   /** The attempt files to run; all of them by default. */
   readonly only?: readonly string[] | undefined
+  readonly pauseSeconds?: number | undefined
   readonly verbose?: boolean | undefined
 }
 
 /** Checks the lesson in a folder and prints the results. Returns the exit code. */
-export function checkLesson(folder: string, { seeds, only, verbose }: CheckOptions): number {
+export function checkLesson(folder: string, { seeds, only, verbose, pauseSeconds = 0 }: CheckOptions): number {
   const files = filesIn(folder)
   const lesson = readLesson(files)
   const { attempts: all, problems } = attemptsIn(files)
@@ -62,7 +64,9 @@ export function checkLesson(folder: string, { seeds, only, verbose }: CheckOptio
   if (!all.some(isSolution) && lesson.steps.some((step) => goalsIn(step).length > 0))
     warn("nothing shows that the lesson can be solved; put a solve.txt beside it", "")
   console.log(`${lesson.title} (${basename(folder)})`)
-  const attempts = all.filter(({ file }) => only?.includes(file) ?? true)
+  const attempts = all
+    .filter(({ file }) => only?.includes(file) ?? true)
+    .map((attempt) => ({ ...attempt, pause: seconds(pauseSeconds) }))
   const seedList = Array.from({ length: seeds }, (_, i) => i + 1)
   const bySeed = [
     ...runAttempts(lesson, attempts, seedList, { warn, warnOfScript, ...(verbose && { log: console.log }) }),

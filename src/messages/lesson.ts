@@ -66,7 +66,8 @@ export const lesson = {
     stop: "Stop here",
     arrived: "{{time}} later",
     passed: "Skipped.",
-    late: "The expected event did not occur within {{time}}. The cluster may have changed. Rewind to a checkpoint, or skip this step.",
+    missed:
+      "What this step was meant to show did not happen. The cluster may have been changed, or an earlier task skipped. Rewind to undo your latest changes, or skip this step.",
   },
   explain: {
     title: "What happened",

@@ -13,9 +13,10 @@ import { preview } from "../site/preview.ts"
  */
 const previewPort = "4180"
 const seedsMax = 1_000
+const pauseSecondsMax = 3_600
 const usage = `Usage: orrery lesson new DIR
        orrery lesson preview DIR [--port PORT]
-       orrery lesson check [DIR] [--seeds N] [--only FILE] [--verbose]`
+       orrery lesson check [DIR] [--seeds N] [--only FILE] [--pause N] [--verbose]`
 
 /** `orrery lesson`: creates, previews or checks lessons. */
 export const lessonCommand: Command = {
@@ -30,7 +31,8 @@ export const lessonCommand: Command = {
                must pass, doing nothing must not, and each wrong answer must get its feedback
   --seeds N    Number of seeds to check (default: 5)
   --only FILE  Run only this attempt, such as solve.txt; can be repeated
-  --verbose    Print each command, its output and the values in the text
+  --pause N    Let N simulated seconds pass before each question and task, as a slow reader would
+  --verbose    Print each command, its output, the values in the text and the panels
 
 Exits with 1 if a check fails, and with 2 if a file is invalid.`,
   run: (args) => reportingErrors("lesson", () => runLesson(args)),
@@ -43,11 +45,13 @@ function runLesson(args: readonly string[]): number | Promise<number> {
     options: {
       seeds: { type: "string", default: "5" },
       only: { type: "string", multiple: true },
+      pause: { type: "string", default: "0" },
       port: { type: "string" },
       verbose: { type: "boolean" },
     },
   })
   const seeds = integerFlag("seeds", values.seeds, 1, seedsMax)
+  const pauseSeconds = integerFlag("pause", values.pause, 0, pauseSecondsMax)
   const [verb, name, extra] = positionals
   if (verb === "new" && name !== undefined && extra === undefined) return createLesson(name)
   if (verb === "preview" && name !== undefined && extra === undefined) {
@@ -59,7 +63,7 @@ function runLesson(args: readonly string[]): number | Promise<number> {
   const directory = name ?? builtinLessons
   const folders = existsSync(join(directory, "lesson.md")) ? [directory] : lessonFoldersIn(directory)
   if (folders.length === 0) throw new CliError(`no lesson.md found in ${directory} or its subdirectories`)
-  return Math.max(...folders.map((folder) => checkLesson(folder, { ...values, seeds })))
+  return Math.max(...folders.map((folder) => checkLesson(folder, { ...values, seeds, pauseSeconds })))
 }
 
 /** Copies the lesson template to a new directory. */

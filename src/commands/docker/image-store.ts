@@ -1,7 +1,7 @@
 // The laptop's images and build cache, on its disk.
 import type { ImageContent, Layer } from "../../machine/containers/images/content-types.ts"
 import { imageIdOf } from "../../machine/containers/images/content.ts"
-import type { Disk } from "../../core/sim/types.ts"
+import type { Disk, ReadableDisk } from "../../core/sim/types.ts"
 
 export interface LocalImage {
   readonly id: string
@@ -26,7 +26,7 @@ const imagesKey = "docker/images"
 const cacheKey = "docker/build-cache"
 
 /** The most recently added first. */
-export const localImages = (disk: Disk): readonly LocalImage[] =>
+export const localImages = (disk: ReadableDisk): readonly LocalImage[] =>
   (disk.read(imagesKey) as readonly LocalImage[] | undefined) ?? []
 
 /** Adds an image, or names to an image that is there. Returns false if the store is full. */

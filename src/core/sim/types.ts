@@ -108,6 +108,8 @@ export interface Disk {
   sync(done: Body): void
 }
 
+export type ReadableDisk = Pick<Disk, "read" | "entries">
+
 /**
  * A host's process as /proc shows it, or a service of the host's init system (a {@link Unit}), whose process may have
  * exited.

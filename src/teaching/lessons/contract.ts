@@ -1,6 +1,7 @@
 import type { JsonObject } from "../../core/base/json.ts"
 import type { ExamPool, IncidentPool } from "../practice/assigned.ts"
 import type { Direction } from "../../world/scenarios/direction.ts"
+import type { Panel } from "./panels/contract.ts"
 
 /** The contents of a lesson's files by relative path: "lesson.md", "start/shop.yaml". Images are `data:` URLs. */
 export type Files = Readonly<Record<string, string>>
@@ -98,6 +99,8 @@ export type Step = {
   readonly view?: DiagramView
   readonly diagram?: StepDirection
   readonly browser?: StepPage
+  /** The ids of the panels that are shown from this step on. */
+  readonly panels?: readonly string[]
 } & (
   | { readonly type: "words"; readonly blocks: readonly Block[] }
   /** A named point in time that the learner can rewind to. */
@@ -108,6 +111,8 @@ export type Step = {
       readonly type: "run"
       readonly id?: string
       readonly until: Expression
+      /** What must be true at the end of the run for the text after it to be true. */
+      readonly expect?: Expression
       readonly speed: number
       readonly blocks: readonly Block[]
     }
@@ -195,6 +200,7 @@ export interface Lesson {
   readonly view?: DiagramView | undefined
   /** What the diagram draws at the start. */
   readonly diagram?: Direction | undefined
+  readonly panels?: Readonly<Record<string, Panel>> | undefined
   readonly cluster: JsonObject
   /** The diagram elements to highlight; the rest is dimmed. */
   readonly focus: readonly string[]

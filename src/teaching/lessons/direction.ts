@@ -2,6 +2,7 @@ import { mapDirection, type Direction } from "../../world/scenarios/direction.ts
 import type { Lesson } from "./contract.ts"
 import { filledIn } from "./expressions.ts"
 import type { LessonState } from "./lesson-state.ts"
+import type { Panel } from "./panels/contract.ts"
 
 /** The index of the first step of the current part: the steps after the last completed or skipped one. */
 export const partStart = ({ past }: Pick<LessonState, "past">): number =>
@@ -9,10 +10,13 @@ export const partStart = ({ past }: Pick<LessonState, "past">): number =>
 
 /**
  * What the lesson asks of the diagram at the learner's position. A field stays in effect until a later step changes it,
- * except the camera and callouts, which end with their part.
+ * except the camera and callouts, which count only from the step `start` on.
  */
-export function directionAt(lesson: Pick<Lesson, "diagram" | "steps">, state: LessonState): Direction {
-  const start = partStart(state)
+export function directionAt(
+  lesson: Pick<Lesson, "diagram" | "steps">,
+  state: LessonState,
+  start = partStart(state),
+): Direction {
   const lasting = (direction: Direction): Direction => ({ ...direction, camera: undefined, callouts: undefined })
   let current: Direction = start === 0 ? (lesson.diagram ?? {}) : lasting(lesson.diagram ?? {})
   for (const [index, { diagram }] of lesson.steps.slice(0, state.open).entries()) {
@@ -23,4 +27,10 @@ export function directionAt(lesson: Pick<Lesson, "diagram" | "steps">, state: Le
     current = { ...current, ...(index < start ? lasting(next) : { ...next, callouts }) }
   }
   return current
+}
+
+/** The panels that are shown at the learner's position. */
+export function panelsAt({ panels, steps }: Pick<Lesson, "panels" | "steps">, { open }: LessonState): readonly Panel[] {
+  const ids = steps.slice(0, open).findLast((step) => step.panels)?.panels ?? []
+  return ids.flatMap((id) => panels?.[id] ?? [])
 }

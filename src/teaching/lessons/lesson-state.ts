@@ -141,10 +141,14 @@ function advance(lesson: Lesson, state: LessonState): Transition {
   return [{ ...state, open }, effects]
 }
 
-/** Whether a step is hidden because it explains a goal that the learner skipped. */
-export const isHidden = ({ steps }: Lesson, { past }: LessonState, step: Step): boolean =>
-  step.type === "explain" &&
-  steps.some((each, i) => each.type === "check" && each.goal === step.for && past[i] === "skipped")
+/** Whether a step is hidden because it explains a goal or a run that the learner skipped. */
+export function isHidden({ steps }: Lesson, { past }: LessonState, step: Step): boolean {
+  if (step.type !== "explain") return false
+  const previous = steps.slice(0, steps.indexOf(step)).findLastIndex(waits)
+  const isExplained = (each: Step, index: number): boolean =>
+    each.type === "check" ? each.goal === step.for : each.type === "run" && index === previous
+  return steps.some((each, index) => past[index] === "skipped" && isExplained(each, index))
+}
 
 export type Verdict = "right" | "near" | "wrong"
 

@@ -11,7 +11,7 @@ export const taskIdOf = (step: Step): string | undefined =>
   step.type === "check" ? step.goal : step.type === "attack" ? step.id : undefined
 
 /** Whether the task hands over its solution: as code in its own text, or as a button. */
-function isGuided({ steps }: Steps, task: number): boolean {
+export function isGuided({ steps }: Steps, task: number): boolean {
   const part = steps.slice(steps.slice(0, task).findLastIndex(waits) + 1, task)
   const hasButton = part.some((step) => step.type === "spotlight" && step.wish !== undefined)
   return hasButton || (steps[task] as Step).blocks.some(({ type }) => type === "code")

@@ -44,11 +44,12 @@ import { lessonActivity } from "../saved-clusters/activity.ts"
 import { loadOpening } from "../course/openings.ts"
 import type { LessonRead } from "../../worker/protocol/lesson.ts"
 import { adoptReleasedText } from "../editor/keep-draft.ts"
+import { hasHappened, startMarks } from "../../teaching/lessons/runs.ts"
 
 /** The speed for fast-forwarding while waiting for a goal. */
 export const goalWaitSpeed = 30
 /** The most simulated time that a `run` step waits for its condition to become true. */
-export const watchTimeout = minutes(30)
+const watchTimeout = minutes(30)
 
 /** Resumes a lesson or starts it. `restart` always starts from the beginning, in a new cluster. */
 export function openLesson(folder: string, restart = false): Promise<void> {
@@ -232,18 +233,37 @@ export function submitPrediction(lesson: Lesson, step: number, answer: string): 
 export async function watch(lesson: Lesson, step: number, speed?: number): Promise<void> {
   const lessonStep = lesson.steps[step]
   if (lessonStep?.type !== "run") return
+  setStartMarks(lesson)
   const from = lessonStore.getState().watched?.from ?? world.getState().now
-  lessonStore.setState({ watched: { step, from, late: false } })
+  lessonStore.setState({ watched: { step, from, isMissed: false } })
   const { restarts } = lessonStore.getState()
   const reached = await until(lessonStep.until, watchTimeout, speed)
+  const expected = reached?.holds ? await evaluate([lessonStep.expect ?? "true"]) : undefined
   if (lessonStore.getState().lesson !== lesson || lessonStore.getState().restarts !== restarts) return
   // Another cluster was opened, so stop watching.
   if (!reached) return lessonStore.setState({ watched: undefined })
   if (!reached.holds)
-    return lessonStore.setState({ watched: { step, from, late: world.getState().now - from >= watchTimeout } })
+    return lessonStore.setState({ watched: { step, from, isMissed: world.getState().now - from >= watchTimeout } })
+  if (!hasHappened(expected?.values[0], world.getState().scenarioRun?.steps ?? [], from))
+    return lessonStore.setState({ watched: { step, from, isMissed: true } })
   lessonStore.setState({ watched: undefined })
   setLessonRecord(lesson.id, { lasted: { ...lessonRecordOf(lesson).lasted, [step]: world.getState().now - from } })
   await advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "done"))
+}
+
+const heldMarks = (lesson: Lesson): readonly string[] =>
+  startMarks(lesson, waiting(lesson, lessonRecordOf(lesson).walk))
+
+function setStartMarks(lesson: Lesson): void {
+  const known = world.getState().scenarioRun?.marks ?? []
+  for (const mark of heldMarks(lesson))
+    if (!known.some(({ name }) => name === mark)) sendToScenario({ type: "play/mark", name: mark })
+}
+
+/** A run ends with the clock paused, for its explanation. The task after it needs a live cluster, unless it is timed. */
+export function resumeForTask(lesson: Lesson): void {
+  const [step, state] = [currentStep(lesson), world.getState()]
+  if (step?.type === "check" && !isTimed(step) && !state.playing && !inHistory(state)) pace(true, 1)
 }
 
 /** Starts an attack: the scenario's faults wait for its mark. */
@@ -344,7 +364,7 @@ function setLostMarks(lesson: Lesson): void {
     sendToScenario({ type: "play/update", script: lesson.script })
     setLessonRecord(lesson.id, { script: scriptId(lesson) })
   }
-  const known = new Set(scenarioRun.marks.map(({ name }) => name))
+  const known = new Set([...scenarioRun.marks.map(({ name }) => name), ...heldMarks(lesson)])
   for (const step of lesson.steps.slice(0, lessonRecordOf(lesson).walk.open))
     if (step.type === "mark" && !known.has(step.id)) sendToScenario({ type: "play/mark", name: step.id })
   const [walk, effects] = resume(lesson, lessonRecordOf(lesson).walk)
@@ -456,7 +476,9 @@ const lessonRecordOf = (lesson: Lesson): LessonRecord => progressStore.getState(
 async function advance(lesson: Lesson, [walk, effects]: Transition): Promise<void> {
   if (Object.keys(walk.past).length > 0) lessonStore.setState({ isWelcome: false })
   const isNewStep = walk.open > lessonRecordOf(lesson).walk.open
-  setLessonRecord(lesson.id, isNewStep ? { walk, checkpoint: checkpointNow() } : { walk })
+  // A run that went wrong is retried from before its prediction, which undoes what the learner changed meanwhile.
+  const testsPrediction = currentStep(lesson)?.type === "predict" && lesson.steps[walk.open - 1]?.type === "run"
+  setLessonRecord(lesson.id, isNewStep && !testsPrediction ? { walk, checkpoint: checkpointNow() } : { walk })
   creditUnaidedTasks(lesson)
   // What the learner is asked to watch must not happen while they are still reading.
   if (isNewStep && Object.keys(walk.past).length > 0 && currentStep(lesson)?.type === "run") pace(false, 1)
@@ -474,7 +496,7 @@ async function advance(lesson: Lesson, [walk, effects]: Transition): Promise<voi
 async function applyEffect(lesson: Lesson, effect: Effect): Promise<void> {
   switch (effect.type) {
     case "mark":
-      return sendToScenario({ type: "play/mark", name: effect.id })
+      return heldMarks(lesson).includes(effect.id) ? undefined : sendToScenario({ type: "play/mark", name: effect.id })
     case "answer":
       return sendToScenario({ type: "play/answer", id: effect.id, answer: effect.guess })
     case "ask": {

@@ -84,8 +84,9 @@ export function trackCaptions(): () => void {
     booted = state.booted
     const lines = linesUpToNow(state)
     const wentBack = (lines.at(-1)?.id ?? 0) < before.lastId
-    // What happened during a fast-forward gets no caption.
-    if (state.skipping) captions.setState({ ...noCaptions, lastId: lines.at(-1)?.id ?? 0 }, true)
+    // What happened during a fast-forward gets no caption. Nor does what the learner is to diagnose.
+    if (state.skipping || !currentDisplay().showsCauses)
+      captions.setState({ ...noCaptions, lastId: lines.at(-1)?.id ?? 0 }, true)
     else
       captions.setState(
         nextCaptions(

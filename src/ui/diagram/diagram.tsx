@@ -15,9 +15,11 @@ import { Boundary, RenderError } from "../widgets/boundary.tsx"
 import { useDiagramView } from "../state/diagram-view.ts"
 import type { DiagramView } from "../../teaching/lessons/contract.ts"
 import { KnowledgeGate } from "../knowledge/knowledge-bar.tsx"
+import { useShownPanels } from "./panels/shown.ts"
 
 const loading = { placeholder: "views>loading" } as const
 const Menu = lazyComponent(async () => (await import("./menu.tsx")).Menu)
+const Panels = lazyComponent(async () => (await import("./panels/panels.tsx")).Panels)
 const SideBySide = lazyComponent(async () => (await import("./side-by-side.tsx")).SideBySide, loading)
 
 const views: Readonly<Record<DiagramView, ComponentType>> = {
@@ -36,7 +38,10 @@ const views: Readonly<Record<DiagramView, ComponentType>> = {
   }),
 }
 
-/** The toolbar, the selected view and the caption. */
+/** These leave no room for a lesson's panels. */
+const wideViews: readonly DiagramView[] = ["sequence", "network", "path"]
+
+/** The toolbar, the selected view, a lesson's panels and the caption. */
 export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }) {
   const t = useText()
   useEffect(trackPlacement, [])
@@ -53,6 +58,7 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
   useDiagramRequest(view, isPair ? second.id : undefined)
   // A lesson arrives with its cluster. This lets it paint its text and set up the stage before the first layout.
   const hasCluster = useDeferredValue(useWorld(({ booted }) => booted !== undefined))
+  const panels = useShownPanels()
   const View = views[view]
   return (
     <section
@@ -62,19 +68,27 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
       {hasToolbar && <Toolbar canPair={canPair} />}
       <p className="sr-only">{t("diagram>hint")}</p>
       {view === "cluster" && <OrphanedNodes />}
-      <div
-        id="diagram-view"
-        role="tabpanel"
-        aria-label={t(`views>name>${view}`)}
-        className="relative isolate min-h-0 flex-1"
-        data-testid="diagram-view"
-        data-view={view}
-      >
-        <Boundary key={view}>
-          <KnowledgeGate>
-            {error ? <RenderError error={error} /> : isPair ? <SideBySide view={View} /> : hasCluster && <View />}
-          </KnowledgeGate>
-        </Boundary>
+      <div className="flex min-h-0 flex-1 flex-col @min-[760px]/diagram:flex-row">
+        <div
+          id="diagram-view"
+          role="tabpanel"
+          aria-label={t(`views>name>${view}`)}
+          className="relative isolate min-h-0 min-w-0 flex-1"
+          data-testid="diagram-view"
+          data-view={view}
+        >
+          <Boundary key={view}>
+            <KnowledgeGate>
+              {error ? <RenderError error={error} /> : isPair ? <SideBySide view={View} /> : hasCluster && <View />}
+            </KnowledgeGate>
+          </Boundary>
+        </div>
+        {panels.length > 0 && !isPair && !wideViews.includes(view) && (
+          // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must take the focus
+          <section className="stage-panels" tabIndex={0} aria-label={t("views>panel>title")}>
+            <Panels panels={panels} />
+          </section>
+        )}
       </div>
       <Caption />
       {hasMenu && <Menu />}

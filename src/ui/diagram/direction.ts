@@ -21,6 +21,7 @@ export interface Display {
   readonly facts: readonly CardFact[]
   readonly messages: MessageLevel
   readonly wording: Wording
+  readonly showsCauses: boolean
   readonly include: readonly string[]
   readonly camera: readonly string[]
   readonly callouts: readonly Callout[]
@@ -36,6 +37,7 @@ export function displayOf(...directions: readonly (Direction | undefined)[]): Di
     facts: field("facts") ?? [],
     messages: field("messages") ?? "all",
     wording: field("wording") ?? "api",
+    showsCauses: field("causes") !== "hidden",
     include: field("include") ?? [],
     camera: field("camera") ?? [],
     callouts: field("callouts") ?? [],

@@ -36,10 +36,22 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
   const action = useDiagramView((state) => state.action)
   const withoutPods = useIsLarge() && view === "cluster"
   const include = useDirection(useShallow(({ display }) => display.include))
+  const withImages = useDirection(({ display }) => display.facts.includes("images"))
+  const withoutCauses = useDirection(({ display }) => !display.showsCauses)
   useEffect(
     () =>
-      requestDiagram({ parts: partsOf[view], hiddenNamespaces, include, withoutPods, selection, action, otherBranch }),
-    [view, hiddenNamespaces, include, withoutPods, selection, action, otherBranch],
+      requestDiagram({
+        parts: partsOf[view],
+        hiddenNamespaces,
+        include,
+        withoutPods,
+        withImages,
+        withoutCauses,
+        selection,
+        action,
+        otherBranch,
+      }),
+    [view, hiddenNamespaces, include, withoutPods, withImages, withoutCauses, selection, action, otherBranch],
   )
 }
 

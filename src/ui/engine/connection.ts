@@ -9,7 +9,7 @@ import type {
   ScenarioRead,
   ScenarioWritten,
 } from "../../worker/protocol/lesson.ts"
-import type { ExamAttempt, Evaluated, ScenarioInput, Reached } from "../../worker/protocol/scenario.ts"
+import type { ExamAttempt, Evaluated, PanelsRead, ScenarioInput, Reached } from "../../worker/protocol/scenario.ts"
 import type {
   Action,
   WorkerResponse,
@@ -43,6 +43,7 @@ import type { DiagramRequest } from "../../worker/protocol/diagram.ts"
 import { laptopFiles, updateFiles } from "./laptop-files.ts"
 import type { Moment, Replayed } from "../../worker/protocol/lecture.ts"
 import type { Knowledge } from "../../worker/protocol/knowledge.ts"
+import type { Panel } from "../../teaching/lessons/panels/contract.ts"
 
 /**
  * The page's connection to the simulation engine in the worker. The engine sends frames, which are the changes since
@@ -238,6 +239,10 @@ export const askCoach = async (question: CoachQuestion): Promise<Coached | undef
 export const peek = async (line: string): Promise<Peeked | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "peek", id, line }))
 
+/** Returns what a lesson's panels show now, without affecting the world. */
+export const readPanels = async (panels: readonly Panel[]): Promise<PanelsRead | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "panels", id, panels }))
+
 /** Evaluates expressions at the current time, without affecting the world. */
 export const evaluate = async (expressions: readonly string[]): Promise<Evaluated | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "evaluate", id, expressions }))
@@ -362,6 +367,7 @@ function onMessage(response: WorkerResponse): void {
     case "scenario/solution":
     case "reached":
     case "evaluated":
+    case "panels":
     case "result":
     case "saved":
       return pendingRequests.receive(response)

@@ -10,7 +10,7 @@ import type {
   ScenarioWritten,
 } from "../../worker/protocol/lesson.ts"
 import type { Replayed } from "../../worker/protocol/lecture.ts"
-import type { Evaluated, Reached } from "../../worker/protocol/scenario.ts"
+import type { Evaluated, PanelsRead, Reached } from "../../worker/protocol/scenario.ts"
 import type {
   Checked,
   Completed,
@@ -62,6 +62,7 @@ interface Replies {
   readonly replay: Replayed
   readonly until: Reached
   readonly evaluate: Evaluated
+  readonly panels: PanelsRead
   readonly result: ResultResponse
   readonly save: SaveResponse
   readonly "lesson/list": Listed

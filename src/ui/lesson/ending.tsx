@@ -4,7 +4,7 @@ import { lessonAssignment } from "../../teaching/lessons/assignments.ts"
 import { isCompleted } from "../../teaching/lessons/completion.ts"
 import type { Assignment, Lesson } from "../../teaching/lessons/contract.ts"
 import { verdictIn } from "../../teaching/lessons/lesson-state.ts"
-import { isUnaided } from "../../teaching/lessons/unaided.ts"
+import { isGuided, isUnaided } from "../../teaching/lessons/unaided.ts"
 import { assignmentsIn, lessonsIn, useLibrary } from "../course/library.ts"
 import { competencyNames, lessonAfter } from "../course/overview.ts"
 import { useChosenPath } from "../course/chosen-path.ts"
@@ -34,7 +34,7 @@ export function Earned({ lesson, record }: Props): ReactNode {
   const names = competencyNames(lesson.exam ?? []).join(", ")
   const figures = [
     { label: t("lesson>ending>tasks"), count: done, all: tasks.length },
-    { label: t("lesson>ending>unaided"), count: unaided, all: unaided === 0 ? 0 : tasks.length },
+    { label: t("lesson>ending>unaided"), count: unaided, all: tasks.filter((task) => !isGuided(lesson, task)).length },
     { label: t("lesson>ending>predictions"), count: right, all: questions.length },
   ].filter(({ all }) => all > 0)
   return (

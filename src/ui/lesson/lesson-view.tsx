@@ -8,6 +8,7 @@ import { useContinuedTo } from "./use-continued-to.ts"
 import { useLessonDiagram } from "./use-lesson-diagram.ts"
 import { useStepPage } from "./use-step-page.ts"
 import { useStepTools } from "./use-step-tools.ts"
+import { resumeForTask } from "../controls/lesson-runner.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -28,13 +29,15 @@ export function LessonView({ lesson, journey: record, isElsewhere }: Props): Rea
   const shown = earlier ?? reached
   const onStage = parts[reached] as Part
   const walk = useMemo(() => walkThrough(onStage, record.walk), [onStage, record.walk])
-  useLessonDiagram(lesson, { ...record, walk }, isElsewhere)
+  useLessonDiagram(lesson, { ...record, walk }, onStage, isElsewhere)
   useStepPage(lesson, walk, isElsewhere)
   useStepTools(lesson, onStage, reached < current)
 
   const show = (index: number): void => {
     showEarlier(index < reached ? index : undefined)
-    if (index > reached) continueTo(index)
+    if (index <= reached) return
+    continueTo(index)
+    if (index === current && !isElsewhere) resumeForTask(lesson)
   }
   return (
     <>

@@ -38,7 +38,7 @@ export function StepMenu({ lesson, record, isOpenTask, onPrevious, ...props }: P
   return (
     <Menu {...props} className="w-72">
       {onPrevious && <Item id="previous-step" icon={ArrowLeft} name={t("lesson>previousStep")} run={onPrevious} />}
-      {/* The next steps discuss what a run shows, so it offers Skip by itself, after a timeout. */}
+      {/* The next steps discuss what a run shows, so it offers Skip by itself, if its event did not happen. */}
       {index !== undefined && step?.type !== "run" && (
         <Item
           id="leave-out"

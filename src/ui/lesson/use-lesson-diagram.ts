@@ -1,17 +1,23 @@
 import { useEffect, useMemo } from "react"
 import type { Lesson } from "../../teaching/lessons/contract.ts"
-import { directionAt, partStart } from "../../teaching/lessons/direction.ts"
+import { directionAt, panelsAt, partStart } from "../../teaching/lessons/direction.ts"
 import { filledIn } from "../../teaching/lessons/expressions.ts"
 import { useDirectionSource } from "../diagram/direction.ts"
 import { highlight, noHighlight } from "../diagram/highlight.ts"
 import { showView } from "../state/diagram-view.ts"
 import { setSelection, settings } from "../state/settings.ts"
 import type { LessonRecord } from "../course/progress.ts"
+import { usePanelSource } from "../diagram/panels/shown.ts"
+import type { Part } from "./parts.ts"
 
 /** Lets the current step direct the diagram, unless the open cluster is not the lesson's (`isElsewhere`). */
-export function useLessonDiagram(lesson: Lesson, record: LessonRecord, isElsewhere: boolean): void {
+export function useLessonDiagram(lesson: Lesson, record: LessonRecord, part: Part, isElsewhere: boolean): void {
   const spotlight = useSpotlight(lesson, record, isElsewhere)
-  useDirectionSource("lesson", isElsewhere ? undefined : directionAt(lesson, record.walk))
+  const { walk } = record
+  // The callouts of an explanation end when the learner continues.
+  const start = Math.max(partStart(walk), part.text[0] ?? part.tasks[0] ?? 0)
+  useDirectionSource("lesson", isElsewhere ? undefined : directionAt(lesson, walk, start))
+  usePanelSource(useMemo(() => (isElsewhere ? [] : panelsAt(lesson, walk)), [lesson, walk, isElsewhere]))
   // Switch to the diagram view that the latest opened step names, or else to the lesson's default view. The switch
   // happens once per such step, so the reader can then choose another view.
   const viewSource = lesson.steps.slice(0, record.walk.open).findLast((step) => step.view) ?? lesson

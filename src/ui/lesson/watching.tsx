@@ -1,4 +1,5 @@
-import { Eye, FastForward, Play, Square } from "lucide-react"
+import { Eye, FastForward, Play, Square, Undo2 } from "lucide-react"
+import type { ReactNode } from "react"
 import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
 import { pace } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
@@ -7,7 +8,7 @@ import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { Card } from "../widgets/card.tsx"
 import { useLessonStore } from "../state/lesson-store.ts"
-import { skipStep, watchTimeout, watch } from "../controls/lesson-runner.ts"
+import { skipStep, restartStep, watch } from "../controls/lesson-runner.ts"
 import { Blocks, type Values } from "./words.tsx"
 import { Button } from "../widgets/button.tsx"
 import { TaskActions } from "./task-actions.tsx"
@@ -42,7 +43,7 @@ export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
           {lasted === undefined ? t("lesson>run>passed") : t("lesson>run>arrived", { time: spanText(t, lasted) })}
         </p>
       )}
-      {waits && watched && running && (
+      {waits && watched && !watched.isMissed && running && (
         <>
           <ElapsedTime from={watched.from} speed={skipping ? undefined : run.speed} />
           <TaskActions>
@@ -53,36 +54,43 @@ export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
           </TaskActions>
         </>
       )}
-      {waits && !(watched && running) && (
-        <>
-          {watched?.late && (
-            <p role="alert" className="text-body">
-              {t("lesson>run>late", { time: spanText(t, watchTimeout) })}
-            </p>
-          )}
-          <TaskActions>
-            <Button
-              icon={Play}
-              variant="primary"
-              disappears
-              disabled={isReplaying}
-              onClick={() => void watch(lesson, step, run.speed)}
-              data-testid="watch"
-            >
-              {t("lesson>run>start")}
-            </Button>
-            {/* The next steps discuss what happens here, so skipping is offered only after a timeout. */}
-            {watched?.late ? (
-              <Button onClick={() => skipStep(lesson, step)} data-testid="leave-out">
-                {t("lesson>skip")}
-              </Button>
-            ) : (
-              <SkipAhead lesson={lesson} step={step} disabled={isReplaying} />
-            )}
-          </TaskActions>
-        </>
+      {waits && watched?.isMissed && <Missed lesson={lesson} step={step} />}
+      {waits && !watched?.isMissed && !(watched && running) && (
+        <TaskActions>
+          <Button
+            icon={Play}
+            variant="primary"
+            disappears
+            disabled={isReplaying}
+            onClick={() => void watch(lesson, step, run.speed)}
+            data-testid="watch"
+          >
+            {t("lesson>run>start")}
+          </Button>
+          <SkipAhead lesson={lesson} step={step} disabled={isReplaying} />
+        </TaskActions>
       )}
     </Card>
+  )
+}
+
+/** The next steps discuss what a run shows, so skipping it is offered only here. */
+function Missed({ lesson, step }: Pick<Props, "lesson" | "step">): ReactNode {
+  const t = useText()
+  return (
+    <>
+      <p role="alert" data-testid="missed">
+        {t("lesson>run>missed")}
+      </p>
+      <TaskActions>
+        <Button icon={Undo2} variant="primary" disappears onClick={() => restartStep(lesson)} data-testid="try-again">
+          {t("lesson>check>back")}
+        </Button>
+        <Button onClick={() => skipStep(lesson, step)} data-testid="leave-out">
+          {t("lesson>skip")}
+        </Button>
+      </TaskActions>
+    </>
   )
 }
 

@@ -21,9 +21,9 @@ export interface LessonState {
   readonly hasUnseenGoal: boolean
   /**
    * The step that is running the simulation until a condition is true (a `run` step): its index, its start time, and
-   * whether it has timed out (`late`).
+   * whether it has ended without its event.
    */
-  readonly watched: { readonly step: number; readonly from: Micros; readonly late: boolean } | undefined
+  readonly watched: { readonly step: number; readonly from: Micros; readonly isMissed: boolean } | undefined
 }
 
 export const lessonStore = createStore<LessonState>()(() => ({

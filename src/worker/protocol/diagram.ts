@@ -16,6 +16,10 @@ export interface DiagramRequest {
   readonly include?: readonly string[] | undefined
   /** The overview draws Pods from their own views, so its graph has none. */
   readonly withoutPods?: boolean | undefined
+  /** Whether the graph lists the images that machines hold. */
+  readonly withImages?: boolean | undefined
+  /** Whether objects have only their status, and no `problem`. */
+  readonly withoutCauses?: boolean | undefined
   readonly selection?: string | undefined
   /** The input whose messages the Sequence view shows; by default the latest change. */
   readonly action?: number | undefined
@@ -64,6 +68,9 @@ type FactName =
   | "scaledToZero"
   | "workloadHasNoPods"
   | "noReadyEndpoints"
+  | "closedPort"
+  | "utilization"
+  | "noMetrics"
   | "externalIpPending"
   | "apiServer"
   | "notFound"
@@ -160,8 +167,15 @@ export interface GraphObject {
     readonly labels: string
     readonly ports: string
     readonly requests: string
+    readonly limits: string
+    readonly priority: string
     readonly owner: string
+    readonly images: string
+    /** The start of the digest of each image that runs. */
+    readonly digests: string
   }
+  /** Amounts that are drawn as bars, such as the use of a quota. */
+  readonly gauges?: readonly { readonly name: string; readonly percent: number; readonly text: string }[]
   /** A Service's cluster IP and ports, as `kubectl get` prints them. */
   readonly address?: string
 }
@@ -180,7 +194,29 @@ export interface GraphEdge {
   readonly state: "active" | "inactive" | "broken"
 }
 
+/** An image that a machine holds: in a node's cache, in Docker's store, or pushed to the registry. */
+export interface HeldImage {
+  readonly name: string
+  /** Its first digits. */
+  readonly digest: string
+}
+
+/** A container that Docker runs on the laptop. */
+export interface DockerContainer {
+  readonly name: string
+  readonly image: string
+  readonly look: Look
+  /** As `docker ps` begins it: "Up", "Exited (137)". */
+  readonly status: string
+  /** "localhost:8080 → 80". */
+  readonly ports: readonly string[]
+}
+
 export interface ObjectGraph {
+  /** By machine. Those of the cluster's own components are left out. */
+  readonly images?: Readonly<Record<string, readonly HeldImage[]>> | undefined
+  /** Oldest first. */
+  readonly dockerContainers?: readonly DockerContainer[] | undefined
   /** The worker machines that no longer exist. Pods can still be bound to their Nodes. */
   readonly removedMachines?: readonly string[]
   /** Oldest first, so that a new object does not displace the others. */

@@ -3,6 +3,7 @@ import type { Micros } from "../../core/base/time.ts"
 import type { ExpressionResult } from "../../world/scenarios/evaluate-expression.ts"
 import type { ScenarioInput } from "../../world/scenarios/inputs.ts"
 import { valueMax } from "../../teaching/lessons/progress.ts"
+import type { Panel, PanelContent } from "../../teaching/lessons/panels/contract.ts"
 
 export type { ExpressionResult } from "../../world/scenarios/evaluate-expression.ts"
 export type { DiagnosisView } from "../../world/scenarios/diagnosis-view.ts"
@@ -27,6 +28,15 @@ export type ScenarioRequest =
     }
   /** Evaluates expressions at the current time. Answered by {@link Evaluated}, and not recorded. */
   | { readonly type: "evaluate"; readonly id: number; readonly expressions: readonly string[] }
+  /** Answered by {@link PanelsRead}, and not recorded. */
+  | { readonly type: "panels"; readonly id: number; readonly panels: readonly Panel[] }
+
+export interface PanelsRead {
+  readonly type: "panels"
+  readonly id: number
+  /** In the order of the request's panels. */
+  readonly contents: readonly PanelContent[]
+}
 
 /**
  * An `until` request ended: its expression became true, it timed out, or the user paused. An invalid expression never

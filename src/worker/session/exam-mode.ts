@@ -64,6 +64,7 @@ const requiredFeature: Readonly<Record<Exclude<WorldRequest["type"], "play" | "a
   replay: "instructor",
   until: "instructor",
   evaluate: "instructor",
+  panels: "instructor",
 }
 
 /** Whether a student may make this request. */

@@ -10,9 +10,10 @@ import { completeAt } from "./completion.ts"
 import { peekAt } from "./read-only-command.ts"
 import type { RequestOf } from "./request-categories.ts"
 import type { SessionState } from "./session-state.ts"
+import { panelContent } from "../../teaching/lessons/panels/content.ts"
 
 type Query = RequestOf<
-  "evaluate" | "complete" | "check" | "coach" | "peek" | "compare" | "requests" | "replay" | "why" | "survey"
+  "evaluate" | "panels" | "complete" | "check" | "coach" | "peek" | "compare" | "requests" | "replay" | "why" | "survey"
 >
 
 /** Answers questions about a session's world without changing it. */
@@ -32,6 +33,10 @@ export class Queries {
     switch (request.type) {
       case "evaluate":
         return env.respond(observed.scenarioRuns.evaluate(request))
+      case "panels": {
+        const contents = request.panels.map((panel) => panelContent(panel, kernel, topology))
+        return env.respond({ type: "panels", id, contents })
+      }
       case "complete": {
         const terminal = terminalAt(request.host, kernel.hosts, topology)
         return env.respond({ type: "completed", id, ...completeAt(kernel, terminal, request) })

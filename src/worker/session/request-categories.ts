@@ -17,6 +17,7 @@ export const readOnlyRequests: readonly WorkerRequest["type"][] = [
   "coach",
   "complete",
   "evaluate",
+  "panels",
   "requests",
 ]
 /** Requests from a terminal. */

@@ -11,6 +11,8 @@ import { OtherBranch } from "./other-branch.ts"
 import { viewPodDetail } from "./pod-detail.ts"
 import { SequenceTracer } from "./sequence-view.ts"
 import { viewDegradations } from "./degradations.ts"
+import { viewDockerContainers, viewImages } from "./images.ts"
+import { runtimeFacts } from "../../teaching/why/not/runtime-facts.ts"
 
 /** While time runs, the views are recomputed at most this often, and less often in a large cluster. */
 const intervalMillis = 90
@@ -86,13 +88,21 @@ export class DiagramFeed {
     const { kernel } = history.local
     if (!parts.includes("sequence")) this.#sequence.close()
     const degradations = this.#showsMachines ? viewDegradations(kernel) : {}
-    const removedMachines = removedWorkers(kernel)
-    const changed = this.#isNew("machines", [degradations, removedMachines]) || objectsChanged
+    const machines = {
+      removedMachines: removedWorkers(kernel),
+      dockerContainers: viewDockerContainers(kernel),
+      images: graphOptions.withImages && this.#showsMachines ? viewImages(kernel) : undefined,
+    }
+    const changed = this.#isNew("machines", [degradations, machines]) || objectsChanged
+    const runtime = changed && this.#showsMachines && !graphOptions.withoutPods ? runtimeFacts(kernel) : undefined
     return {
       ...(objectsChanged && { desiredPods: desiredPods(this.#objects, hiddenNamespaces) }),
       ...(parts.includes("graph") &&
         changed && {
-          graph: { ...viewGraph(this.#objects, hiddenNamespaces, degradations, graphOptions), removedMachines },
+          graph: {
+            ...viewGraph(this.#objects, hiddenNamespaces, degradations, { ...graphOptions, runtime }),
+            ...machines,
+          },
         }),
       ...(parts.includes("pod") &&
         changed && { pod: viewPodDetail(this.#objects, selection, hiddenNamespaces, degradations) }),

@@ -74,6 +74,10 @@ export class HeadlessCluster {
     return new HeadlessCluster(this.#topology, { moment: this.#world.checkpoint(), lines: this.#lines })
   }
 
+  get topology(): Topology {
+    return this.#topology
+  }
+
   get now(): Micros {
     return this.#world.now
   }

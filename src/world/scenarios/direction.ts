@@ -12,6 +12,7 @@ export const diagramParts = [
   "users",
   "control-plane",
   "external",
+  "docker",
   "config",
   "storage",
   "rbac",
@@ -22,7 +23,18 @@ export const diagramParts = [
 export type DiagramPart = (typeof diagramParts)[number]
 
 /** What cards can show in addition to their name and status. */
-export const cardFacts = ["ips", "labels", "ports", "requests", "owners"] as const
+export const cardFacts = [
+  "ips",
+  "labels",
+  "ports",
+  "requests",
+  "limits",
+  "priority",
+  "owners",
+  "images",
+  "digests",
+  "processes",
+] as const
 export type CardFact = (typeof cardFacts)[number]
 
 /** Which messages between components are drawn, from fewest to most. */
@@ -32,6 +44,10 @@ export type MessageLevel = (typeof messageLevels)[number]
 /** Whether a message is labelled "create Pod" or "POST pods". */
 export const wordings = ["plain", "api"] as const
 export type Wording = (typeof wordings)[number]
+
+/** Whether cards and captions say why something is broken, or leave that for the learner to find. */
+export const causeLevels = ["shown", "hidden"] as const
+export type CauseLevel = (typeof causeLevels)[number]
 
 /** A short note that points at a card. */
 export type Callout<Text = string> = {
@@ -45,6 +61,7 @@ export type Direction<Text = string> = {
   readonly facts?: readonly CardFact[] | undefined
   readonly messages?: MessageLevel | undefined
   readonly wording?: Wording | undefined
+  readonly causes?: CauseLevel | undefined
   /** Prefixes of the keys of objects that are drawn although their namespace is hidden. */
   readonly include?: readonly string[] | undefined
   /** The cards to bring into view. Empty for the whole diagram. */
@@ -53,7 +70,7 @@ export type Direction<Text = string> = {
 }
 
 /** The fields that can be written as attributes, of a lesson's directive or of the embed's element. */
-export const directionAttributes = ["show", "facts", "messages", "wording", "include", "camera"] as const
+export const directionAttributes = ["show", "facts", "messages", "wording", "causes", "include", "camera"] as const
 
 export const calloutLengthMax = 120
 
@@ -79,6 +96,7 @@ export function readDirection(
     facts: choices("facts", cardFacts),
     messages: choices("messages", messageLevels)?.[0],
     wording: choices("wording", wordings)?.[0],
+    causes: choices("causes", causeLevels)?.[0],
     include: words("include"),
     camera: words("camera"),
   }

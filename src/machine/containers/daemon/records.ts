@@ -1,7 +1,7 @@
 // The daemon's containers, on the laptop's disk. Each is a Pod of one container to the runtime, with its ID as the UID.
 import { prefixEnd } from "../../../core/base/table.ts"
 import type { PortMapping } from "../../net/host-network.ts"
-import type { Disk } from "../../../core/sim/types.ts"
+import type { Disk, ReadableDisk } from "../../../core/sim/types.ts"
 import { podIn, type RuntimeContainer } from "../runtime/records.ts"
 import type { ContainerSpec } from "./protocol.ts"
 
@@ -29,7 +29,7 @@ export interface LocalContainer extends ContainerRecord {
 
 export const containerKey = (id: string): string => `docker/containers/${id}`
 
-export function containerIn(disk: Disk, id: string): LocalContainer | undefined {
+export function containerIn(disk: ReadableDisk, id: string): LocalContainer | undefined {
   const record = disk.read(containerKey(id)) as ContainerRecord | undefined
   const { containers, sandboxes } = podIn(disk, id, "docker")
   const [runtime] = containers
@@ -37,7 +37,7 @@ export function containerIn(disk: Disk, id: string): LocalContainer | undefined 
 }
 
 /** Newest first. */
-export const containersIn = (disk: Disk): readonly LocalContainer[] =>
+export const containersIn = (disk: ReadableDisk): readonly LocalContainer[] =>
   Array.from(disk.entries(containerKey(""), prefixEnd(containerKey(""))))
     .flatMap(([, record]) => containerIn(disk, (record as ContainerRecord).id) ?? [])
     .toSorted((a, b) => b.runtime.createdAt - a.runtime.createdAt)

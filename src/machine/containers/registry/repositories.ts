@@ -1,6 +1,6 @@
 // The images that were pushed, on the registry's disk. A manifest never changes; a tag points to one of them.
 import { prefixEnd } from "../../../core/base/table.ts"
-import type { Disk } from "../../../core/sim/types.ts"
+import type { Disk, ReadableDisk } from "../../../core/sim/types.ts"
 import { isLoopbackHost } from "../images/absent.ts"
 import type { ImageContent } from "../images/content-types.ts"
 import { baseLayerDigest, downloadBytes, layersOf, manifestDigestOf } from "../images/content.ts"
@@ -14,7 +14,8 @@ export const manifestsMax = 200
 
 const manifestsRoot = "manifests/"
 const manifestKey = (repository: string, digest: string): string => `${manifestsRoot}${repository}@${digest}`
-const tagKey = ({ repository, tag }: Reference): string => `tags/${repository}:${tag}`
+const tagsRoot = "tags/"
+const tagKey = ({ repository, tag }: Reference): string => `${tagsRoot}${repository}:${tag}`
 const reservedKey = (repository: string): string => `reserved/${repository}`
 
 const valuesBelow = (disk: Disk, prefix: string): readonly ImageContent[] =>
@@ -22,6 +23,13 @@ const valuesBelow = (disk: Disk, prefix: string): readonly ImageContent[] =>
 
 const manifestsOf = (disk: Disk, repository: string): readonly ImageContent[] =>
   valuesBelow(disk, manifestKey(repository, ""))
+
+/** The full name of each tag that was pushed, with the digest that it points to. */
+export const pushedTags = (disk: ReadableDisk): readonly (readonly [name: string, digest: string])[] =>
+  Array.from(disk.entries(tagsRoot, prefixEnd(tagsRoot)), ([key, digest]) => [
+    key.slice(tagsRoot.length),
+    digest as string,
+  ])
 
 export const reserve = (disk: Disk, repository: string): void => disk.write(reservedKey(repository), true)
 

@@ -3,7 +3,7 @@ import type { ImageContent } from "../images/content-types.ts"
 import type { DeclaredImage } from "../images/declared.ts"
 import { memoised } from "../../../core/base/memo.ts"
 import type { Micros } from "../../../core/base/time.ts"
-import type { ActorId, Disk } from "../../../core/sim/types.ts"
+import type { ActorId, Disk, ReadableDisk } from "../../../core/sim/types.ts"
 import type { ResourceList } from "../../../core/api/rules/resources.ts"
 import type { User } from "../../shell/permissions.ts"
 
@@ -136,7 +136,7 @@ export const imageKey = (full: string, runtime: RuntimeName): string => `${store
 export const podIn = (disk: Pick<Disk, "read">, uid: string, runtime = kubeletRuntime(disk)): RuntimePod =>
   (disk.read(podKey(uid, runtime)) as RuntimePod | undefined) ?? noRuntimePod
 
-const entriesBelow = <Value>(disk: Disk, prefix: string): readonly (readonly [string, Value])[] =>
+const entriesBelow = <Value>(disk: ReadableDisk, prefix: string): readonly (readonly [string, Value])[] =>
   Array.from(disk.entries(prefix, `${prefix}~`), ([key, value]) => [key.slice(prefix.length), value as Value])
 
 /** All Pods that the runtime has a record of, by UID. */
@@ -163,6 +163,6 @@ export const processIn = (disk: Disk, uid: string, id: string): ActorId | undefi
 
 /** All images of the runtime, by their full names. */
 export const imagesIn = (
-  disk: Disk,
+  disk: ReadableDisk,
   runtime = kubeletRuntime(disk),
 ): readonly (readonly [full: string, image: StoredImage])[] => entriesBelow(disk, imageKey("", runtime))

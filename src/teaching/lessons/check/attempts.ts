@@ -1,5 +1,5 @@
 import type { JsonObject } from "../../../core/base/json.ts"
-import { minutes } from "../../../core/base/time.ts"
+import { minutes, type Micros } from "../../../core/base/time.ts"
 import { boot, type HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
 import { readTopology } from "../../../world/cluster/topology.ts"
 import type { Files, Lesson, Problem } from "../contract.ts"
@@ -14,6 +14,8 @@ export interface Attempt {
   /** "" for doing nothing. */
   readonly file: string
   readonly actions: readonly Action[]
+  /** How long the learner reads before each question and task. */
+  readonly pause?: Micros | undefined
 }
 
 /** Whether the attempt must complete the lesson. */
@@ -69,7 +71,7 @@ function setUp(booted: HeadlessCluster, script: JsonObject, seed: number): Headl
 
 function run(lesson: Lesson, cluster: HeadlessCluster, attempt: Attempt, observer: Observer): string {
   observer.log?.(`--- ${attempt.file || "doing nothing"}`)
-  const learner = new Learner(lesson, cluster, attempt.actions, observer)
+  const learner = new Learner(lesson, cluster, attempt.actions, observer, attempt.pause)
   for (const action of attempt.actions) learner.do(action)
   if (isSolution(attempt)) learner.wait(solutionTimeout)
   // Waiting cannot complete the lesson after a mistake in an earlier task.

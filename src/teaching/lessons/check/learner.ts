@@ -23,9 +23,11 @@ import {
   type Transition,
 } from "../lesson-state.ts"
 import type { Action } from "./actions.ts"
-import { directionAt } from "../direction.ts"
+import { directionAt, panelsAt } from "../direction.ts"
 import { isInCluster } from "./highlights.ts"
 import { buttonCommand, shownCommands } from "./shown-code.ts"
+import { hasHappened } from "../runs.ts"
+import { panelContent } from "../panels/content.ts"
 
 const runTimeout = minutes(30)
 /** Long enough for the slowest common process: evicting the Pods of a dead node. */
@@ -52,6 +54,7 @@ export interface Observer {
 export class Learner {
   readonly #lesson: Lesson
   readonly #observer: Observer
+  readonly #readingPause: Micros | undefined
   readonly #answers: ReadonlyMap<string, string>
   readonly #marks = new Map<string, HeadlessCluster>()
   /** Whether each name that the lesson has highlighted was ever in the cluster. */
@@ -59,8 +62,15 @@ export class Learner {
   #stage: HeadlessCluster
   #walk: LessonState = { open: 0, past: {}, guesses: {}, values: {} }
 
-  /** Answers among the `actions` are given when the lesson asks for them. */
-  constructor(lesson: Lesson, cluster: HeadlessCluster, actions: readonly Action[], observer: Observer) {
+  /** Answers among the `actions` are given when the lesson asks for them. `pause` passes before each question and task. */
+  constructor(
+    lesson: Lesson,
+    cluster: HeadlessCluster,
+    actions: readonly Action[],
+    observer: Observer,
+    pause?: Micros,
+  ) {
+    this.#readingPause = pause
     this.#lesson = lesson
     this.#observer = observer
     this.#answers = new Map(actions.flatMap((action) => (action.type === "answer" ? [[action.id, action.choice]] : [])))
@@ -174,8 +184,9 @@ export class Learner {
     const start = Math.max(-1, ...Object.keys(this.#walk.past).map(Number)) + 1
     for (const [position, step] of [...this.#lesson.steps.entries()].slice(start)) {
       if ((step.type === "check" && step.goal === until) || (step.type === "attack" && step.id === until)) return ""
-      if (step.type === "check" && groupAt(this.#lesson, position)[0] === position && this.#hasPassed)
-        return `goal ${step.goal} passes before its task is done`
+      const opensTask = step.type === "check" && groupAt(this.#lesson, position)[0] === position
+      if (opensTask) this.#pause()
+      if (opensTask && this.#hasPassed) return `goal ${step.goal} passes before its task is done`
       const before = this.#lesson.steps[position - 1]
       const button = before ? buttonCommand(before, step, this.#valuesOf(position - 1)) : []
       for (const shown of [...button, ...shownCommands(this.#lesson, step, this.#valuesOf(position))]) {
@@ -207,12 +218,36 @@ export class Learner {
   #leaveStep(): void {
     const position = this.#position ?? -1
     const step = this.#lesson.steps[position]
-    if (step?.type === "run" && !this.#runUntil(step.until))
-      throw new CheckFailure(`${step.until} is still false after 30 minutes`)
+    if (step?.type === "run") this.#watch(step)
+    if (step?.type === "predict") this.#pause()
+    this.#logPanels()
     for (const { name } of this.#goals) this.#observer.log?.(`goal ${name} passed`)
     const answer = step?.type === "predict" ? this.#answers.get(step.id) : undefined
     if (answer !== undefined) this.#advance(guess(this.#lesson, this.#walk, position, answer))
     else this.#advance(finishStep(this.#lesson, this.#walk, position, step?.type === "predict" ? "skipped" : "done"))
+  }
+
+  #watch({ until, expect = "true" }: Extract<Step, { type: "run" }>): void {
+    const from = this.#stage.now
+    if (!this.#runUntil(until)) throw new CheckFailure(`${until} is still false after 30 minutes`)
+    if (!hasHappened(this.#stage.evaluate(expect), [], from)) throw new CheckFailure(`${expect} is false after its run`)
+  }
+
+  /** The page stops the clock before a run, and in a task with a time limit. Anywhere else it runs while a person reads. */
+  #pause(): void {
+    const pause = this.#readingPause
+    if (pause && this.#goals.every(({ within }) => within === undefined)) this.#stage.run(pause)
+  }
+
+  #logPanels(): void {
+    const { log } = this.#observer
+    if (!log) return
+    for (const panel of panelsAt(this.#lesson, this.#walk)) {
+      const content = panelContent(panel, this.#stage.kernel, this.#stage.topology)
+      const lines =
+        content.type === "error" ? [`error: ${content.message}`] : content.rows.map((row) => row.join(" | "))
+      log([`panel "${panel.title}":`, ...lines].join("\n  "))
+    }
   }
 
   /** Runs until the current goals are decided, and returns whether they passed. At an attack, it starts that first. */

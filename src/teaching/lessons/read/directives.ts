@@ -3,6 +3,7 @@ import { isBrowserDirective, readPage } from "./browser.ts"
 import { isDirection, withDirective } from "./direction.ts"
 import { templateOf, type Markdown, type Node, type NodeOf } from "./markdown.ts"
 import { blocksOf, lineOf, inlinesOf, type ReportProblem } from "./blocks.ts"
+import { isPanelsDirective, readPanelIds } from "./panels.ts"
 
 /** A step with its starting line in the file. */
 export type LocatedStep = Step & { readonly line: number }
@@ -43,7 +44,7 @@ interface DirectiveSpec {
 const directives: Readonly<Record<string, DirectiveSpec>> = {
   mark: { needs: ["id"], takes: [], read: ({ text, blocks }) => ({ type: "mark", id: text("id"), blocks }) },
   predict: { needs: ["id"], takes: ["answer", "measure", "unit", "order"], hasList: true, read: readPrediction },
-  run: { needs: ["until"], takes: ["speed", "id"], read: readRun },
+  run: { needs: ["until"], takes: ["speed", "id", "expect"], read: readRun },
   explain: { needs: ["for"], takes: [], read: ({ text, blocks }) => ({ type: "explain", for: text("for"), blocks }) },
   spotlight: { needs: ["on"], takes: ["asks", "line"], read: readSpotlight },
   check: {
@@ -64,11 +65,12 @@ const directives: Readonly<Record<string, DirectiveSpec>> = {
 /** The steps and hints of a document, in order. Markdown between directives becomes text steps. */
 export function stepsIn(source: Markdown, report: ReportProblem): readonly (LocatedStep | Hint)[] {
   const steps: (LocatedStep | Hint)[] = []
-  let pending: { readonly fields: Pick<Step, "diagram" | "browser">; readonly line: number } | undefined
+  let pending: { readonly fields: Pick<Step, "diagram" | "browser" | "panels">; readonly line: number } | undefined
   for (const node of source.root.children) {
     const line = lineOf(node)
     const fields = pending?.fields
     if (isBrowserDirective(node)) pending = { fields: { ...fields, browser: readPage(node, source, report) }, line }
+    else if (isPanelsDirective(node)) pending = { fields: { ...fields, panels: readPanelIds(node, report) }, line }
     else if (isDirection(node))
       pending = { fields: { ...fields, diagram: withDirective(fields?.diagram, node, source, report) }, line }
     else
@@ -77,7 +79,8 @@ export function stepsIn(source: Markdown, report: ReportProblem): readonly (Loca
         if (step.type !== "hint") pending = undefined
       }
   }
-  if (pending) report(pending.line, "::browser, ::diagram and ::callout must come before the step that they belong to")
+  if (pending)
+    report(pending.line, "::panels, ::browser, ::diagram and ::callout must come before the step that they belong to")
   return steps
 }
 
@@ -146,8 +149,15 @@ function speedOf({ text, report, line }: DirectiveContext): number {
 
 function readRun(context: DirectiveContext): Step {
   const { text, blocks } = context
-  const id = text("id")
-  return { type: "run", ...(id === "" ? {} : { id }), until: text("until"), speed: speedOf(context), blocks }
+  const [id, expect] = [text("id"), text("expect")]
+  return {
+    type: "run",
+    ...(id && { id }),
+    ...(expect && { expect }),
+    until: text("until"),
+    speed: speedOf(context),
+    blocks,
+  }
 }
 
 const itemsIn = (children: readonly Node[]): readonly NodeOf<"listItem">[] =>

@@ -7,6 +7,7 @@ import { preserveShape } from "../../../world/scenarios/preserve/rules.ts"
 import { directionShape } from "../../../world/scenarios/script/direction.ts"
 import { namedValuesShape, testShape } from "../../../world/scenarios/script/fields.ts"
 import { diagramViews } from "../contract.ts"
+import { panelsShape } from "./panels.ts"
 
 const name = text({
   max: 60,
@@ -49,6 +50,7 @@ export const frontMatterShape = record({
   ),
   view: optional(described("The diagram view that the lesson starts with", oneOf(...diagramViews))),
   diagram: optional(described("What the diagram draws at the start", directionShape)),
+  panels: optional(panelsShape),
   needs: optional(described("Lessons that should come before", list(name, { max: 10 }))),
   minutes: described("The estimated duration", integerShape(1, 600)),
   cluster: optional(described("The cluster's topology: {nodes: 3, zones: 3}", topologyShape)),

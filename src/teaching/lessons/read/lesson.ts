@@ -39,14 +39,17 @@ export function readLesson(files: Files, language = ""): Lesson | { readonly pro
   const steps = assembleSteps(located, read, report)
   const scripted = readScript(files, file, read, steps)
   if ("problems" in scripted) return { problems: [...problems, ...scripted.problems].slice(0, problemsMax) }
-  for (const { expression, line, isCondition } of [
+  for (const { expression, line, condition } of [
     ...(source.values as readonly LocatedExpression[]),
     ...located.flatMap(conditionsOf),
+    ...Object.entries(read.head.panels ?? {}).flatMap(([id, { rows }]): LocatedExpression[] =>
+      rows === undefined ? [] : [{ expression: rows, line: read.lineOf(`panels.${id}.rows`) }],
+    ),
   ]) {
     const compiled = compile(expression, scripted.play.vocabulary)
     if (compiled instanceof ExpressionError) report(line, `${compiled.message}, in ${expression}`)
-    else if (isCondition && !fits(compiled.type, "bool"))
-      report(line, `must be true or false, not ${expression}`, "until")
+    else if (condition && !fits(compiled.type, "bool"))
+      report(line, `must be true or false, not ${expression}`, condition)
   }
   return problems.length > 0
     ? { problems: problems.slice(0, problemsMax) }
@@ -56,13 +59,18 @@ export function readLesson(files: Files, language = ""): Lesson | { readonly pro
 interface LocatedExpression {
   readonly expression: Expression
   readonly line: number
-  /** Whether it is the `until` condition of a run step, and so must be boolean. */
-  readonly isCondition?: true
+  /** The attribute of a run step that it stands in. It must then be boolean. */
+  readonly condition?: "until" | "expect"
 }
 
 /** The expressions of a step other than those embedded in its text. */
 function conditionsOf(step: ReturnType<typeof stepsIn>[number]): readonly LocatedExpression[] {
-  if (step.type === "run") return [{ expression: step.until, line: step.line, isCondition: true }]
+  if (step.type === "run")
+    return (["until", "expect"] as const).map((condition) => ({
+      expression: step[condition] ?? "true",
+      line: step.line,
+      condition,
+    }))
   return step.type === "predict" && typeof step.truth !== "string"
     ? [{ expression: step.truth.value, line: step.line }]
     : []
@@ -77,6 +85,7 @@ const lessonOf = (
     exam,
     view,
     diagram,
+    panels,
     needs = [],
     minutes,
     cluster = {},
@@ -93,6 +102,7 @@ const lessonOf = (
   exam,
   view,
   diagram,
+  panels,
   needs,
   minutes,
   cluster: { profile: firstProfile, ...cluster },

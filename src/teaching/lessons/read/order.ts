@@ -26,6 +26,9 @@ export function assembleSteps(
   for (const step of found)
     if (step.type === "hint" && step.for !== "" && !goals.some(({ id }) => id === step.for))
       report(step.line, `${step.for} is not a goal in the front matter`, "for")
+  for (const { panels = [], line } of steps)
+    for (const id of panels)
+      if (!Object.hasOwn(head.panels ?? {}, id)) report(line, `${id} is not a panel in the front matter`, "show")
   steps.forEach((step, i) => checkStep(step, steps.slice(0, i), steps.slice(i + 1), goals, report))
   const lastHints = (head.hints ?? []).map((hint): readonly Block[] => [{ type: "paragraph", words: [hint] }])
   return steps.map(({ line, ...step }) =>

@@ -47,7 +47,10 @@ function identityColours({ objects }: ObjectGraph): ReadonlyMap<string, string> 
   return colours
 }
 
-function describe(t: Text, { kind, name, namespace, status, detail, problem, pod, revision }: GraphObject): string {
+function describe(
+  t: Text,
+  { kind, name, namespace, status, detail, problem, pod, revision, gauges = [] }: GraphObject,
+): string {
   return sentences(
     t(namespace ? "views>object>namespaced" : "views>object>global", {
       kind,
@@ -58,6 +61,7 @@ function describe(t: Text, { kind, name, namespace, status, detail, problem, pod
     pod?.node && t("views>object>onNode", { node: pod.node }),
     pod && pod.restarts > 0 && t("pod>restarts", { count: pod.restarts }),
     revision && t(`views>revision>${revision.stage}`, { number: revision.number }),
+    ...gauges.map((gauge) => `${gauge.name} ${gauge.text}`),
     factText(t, detail),
     factText(t, problem),
     pod?.standIn && t("pod>standIn"),

@@ -1,6 +1,6 @@
 // The cards of machines outside the cluster, and of the control plane's machines and components.
 import type { MessageKey, Text } from "../../../messages/format.ts"
-import type { EtcdView } from "../../../worker/protocol/diagram.ts"
+import type { EtcdView, HeldImage } from "../../../worker/protocol/diagram.ts"
 import type { HostView, ProcessView } from "../../../worker/protocol/protocol.ts"
 import { atEnd, badge, icon, phrase, present, row, status, text } from "../layout/content.ts"
 import type { Card, IconName, Mark, Phrase, Row } from "../layout/content.ts"
@@ -10,6 +10,7 @@ import { machineSentences, machineStates } from "../machine-text.ts"
 import { agents, processCondition, processLook } from "../process-status.ts"
 import { sentences } from "../scene.ts"
 import { detailRow, problemRow } from "./object-card.ts"
+import { imageRow } from "./image-row.ts"
 
 export const isHealthy = ({ condition, cut }: HostView): boolean => condition === "up" && !cut
 
@@ -58,6 +59,17 @@ export function balancerCard(sheet: Sheet, host: HostView | undefined): Card | u
   }
   const card = externalCard(sheet, host, note())
   return card && (!host.haproxy || up < count) ? { ...card, marks: ["problem"] } : card
+}
+
+export const isServing = (host: HostView): boolean =>
+  isHealthy(host) && host.processes.every(({ condition }) => condition === "running" || condition === "starting")
+
+/** The registry, with the images that were pushed to it. */
+export function registryCard(sheet: Sheet, host: HostView, images: readonly HeldImage[] = []): Card | undefined {
+  const isDown = isHealthy(host) && !isServing(host)
+  const card = externalCard(sheet, host, ...present(isDown && sheet.t("views>activity>registryDown")))
+  const pushed = images.length > 0 ? imageRow(sheet, "", images).map((each) => [each]) : []
+  return card && { ...card, marks: isDown ? ["problem", "dashed"] : [], rows: [...card.rows, ...pushed] }
 }
 
 /** The cloud provider, with the state of its API and its number of load balancers. */

@@ -1,5 +1,5 @@
 // The parts of a worker's group, above and below its Pods.
-import type { Allocation, ObjectGraph } from "../../../worker/protocol/diagram.ts"
+import type { Allocation, HeldImage, ObjectGraph } from "../../../worker/protocol/diagram.ts"
 import type { HostView, NodeView } from "../../../worker/protocol/protocol.ts"
 import { statusMessage } from "../../widgets/shape.tsx"
 import { atEnd, badge, icon, phrase, present, row, status, text } from "../layout/content.ts"
@@ -12,11 +12,13 @@ import { agents, processCondition, processLook } from "../process-status.ts"
 import { shortTaintText } from "../taints.ts"
 import { machineFault } from "./machine-cards.ts"
 import { seenSpan } from "./object-card.ts"
+import { imageRow } from "./image-row.ts"
 
 export interface Worker {
   readonly host: HostView
   readonly node: NodeView | undefined
   readonly allocation: ObjectGraph["allocation"][string] | undefined
+  readonly images?: readonly HeldImage[] | undefined
   /** Its heading has the button that adds a node to the zone. */
   readonly isFirstOfZone: boolean
   /** The machine no longer exists, and `host` only stands in for it. */
@@ -127,7 +129,7 @@ const disksShownMax = 2
 const statusTaint = /^node\.(cloudprovider\.)?kubernetes\.io\/(unreachable|not-ready|unschedulable|shutdown)$/
 
 /** The machine's real state, what that means for its Pods (`note`), the node's taints and disks, and its agents. */
-export function nodeFooter(sheet: Sheet, { host, node, allocation, isRemoved }: Worker, note = ""): Card {
+export function nodeFooter(sheet: Sheet, { host, node, allocation, images, isRemoved }: Worker, note = ""): Card {
   const { t, density } = sheet
   const disks = allocation?.disks ?? []
   const showsEvicting = sheet.showsDetail("agents", level.spacious)
@@ -165,6 +167,7 @@ export function nodeFooter(sheet: Sheet, { host, node, allocation, isRemoved }: 
         phrase(text(note, "problem", density.small)),
         ...flags.map((flag) => phrase(badge(flag, "flag"))),
       ),
+      imageRow(sheet, t("views>images>cache"), images),
       states,
     ],
   }

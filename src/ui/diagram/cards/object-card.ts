@@ -67,27 +67,39 @@ export const seenSpan = (t: Text, seen: Seen): Span => ({
 /** When the object was seen, if only commands reveal it, and the facts that the lesson or the user has asked for. */
 export function factRow({ t, display, density }: Sheet, { pod, address, facts, seen }: GraphObject): Row {
   const clusterIp = /^[\d.]+/.exec(address ?? "")?.[0]
-  const values: Readonly<Record<CardFact, string | false | undefined>> = {
+  const values: Readonly<Record<Exclude<CardFact, "processes">, string | false | undefined>> = {
     ips: pod ? pod.ip || (!seen && t("views>card>noIp")) : clusterIp,
     ports: facts?.ports,
     labels: facts?.labels,
     requests: facts && (facts.requests || t("views>card>noRequests")),
+    limits: facts?.limits,
+    priority: facts?.priority,
     owners: facts?.owner,
+    images: facts?.images,
+    digests: facts?.digests,
   }
   return row(
     seen && phrase(seenSpan(t, seen)),
-    ...display.facts.map((fact) => {
-      const value = values[fact]
-      return (
-        value &&
-        phrase(
-          fact !== "labels" && text(t(`views>card>name>${fact}`), "muted", density.small),
-          text(value, "label", density.small),
+    ...display.facts
+      .filter((fact) => fact !== "processes")
+      .map((fact) => {
+        const value = values[fact]
+        return (
+          value &&
+          phrase(
+            fact !== "labels" && text(t(`views>card>name>${fact}`), "muted", density.small),
+            text(value, "label", density.small),
+          )
         )
-      )
-    }),
+      }),
   )
 }
+
+const gaugeRows = ({ density }: Sheet, { gauges = [] }: GraphObject): readonly Row[] =>
+  gauges.flatMap(({ name, percent, text: amounts }): readonly Row[] => [
+    row(phrase(text(name, "reference", density.small)), atEnd(phrase(text(amounts, "label", density.small)))),
+    [{ spans: [{ type: "bar", percent, hint: `${name} ${amounts}` }], align: "fill" }],
+  ])
 
 export interface ObjectCardOptions {
   /** One of many: as space runs out it shrinks to its name and count. */
@@ -122,6 +134,7 @@ export function objectCard(sheet: Sheet, appearance: Appearance, options: Object
         atEnd(statusOf(sheet, object.look, state)),
       ),
       factRow(sheet, object),
+      ...gaugeRows(sheet, object),
       showsDetail
         ? row(
             phrase(revisionBadge(sheet, object.revision)),

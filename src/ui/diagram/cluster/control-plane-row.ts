@@ -3,6 +3,8 @@ import { statusMessage } from "../../widgets/shape.tsx"
 import {
   balancerCard,
   cloudCard,
+  isServing,
+  registryCard,
   componentCard,
   describeControlPlane,
   externalCard,
@@ -20,6 +22,7 @@ import { sentences } from "../scene.ts"
 import { taintText } from "../taints.ts"
 import { podsOn, type ClusterFacts } from "./facts.ts"
 import { podAreaId } from "./routes.ts"
+import { placeLaptop, showsDocker } from "./laptop.ts"
 
 /** In a narrower pane, an idle cloud gives way. */
 const widthForCloud = 1150
@@ -40,7 +43,12 @@ export function placeControlPlane(sheet: Sheet, facts: ClusterFacts, area: Area)
   let y = area.y
   const advance = (height: number): void => void (y += height > 0 ? height + Math.min(gap, 6) : 0)
 
-  if (planes.length === 0 || (area.width < widthForOneRow && planes.length > 1)) {
+  if (showsDocker(sheet, facts)) {
+    const width = Math.min(area.width / 2, Math.max(0, ...widths.map((each) => each.width)))
+    const laptop = placeLaptop(sheet, facts, { ...area, width: area.width - (width > 0 ? width + gap : 0) })
+    advance(Math.max(laptop, column(sheet, externals, { x: area.x + area.width - width, y, width }, cardGap)))
+    advance(placeMachines(sheet, facts, planes, { ...area, y }))
+  } else if (planes.length === 0 || (area.width < widthForOneRow && planes.length > 1)) {
     advance(flow(sheet, externals, area, { gap: cardGap }))
     advance(placeMachines(sheet, facts, planes, { ...area, y }))
   } else if (area.width < widthForOneRow) advance(placeMachines(sheet, facts, planes, area, { corner: externals }))
@@ -90,13 +98,17 @@ function externalCards(sheet: Sheet, facts: ClusterFacts): readonly Card[] {
   const isCrowded = sheet.shows("control-plane") && sheet.pane.width < widthForRegistry
   const machines = hosts.filter(
     (host) =>
-      host.role === "laptop" ||
+      (host.role === "laptop" && !showsDocker(sheet, facts)) ||
       host.role === "load-balancer" ||
-      (host.role === "registry" && (!isCrowded || !isHealthy(host) || isNamed(named, host.name))),
+      (host.role === "registry" && (!isCrowded || !isServing(host) || isNamed(named, host.name))),
   )
   const cloud = hidesCloud(sheet, facts) ? undefined : hosts.find(({ role }) => role === "cloud")
   return present(
-    ...machines.map((host) => (host.role === "load-balancer" ? balancerCard : externalCard)(sheet, host)),
+    ...machines.map((host) =>
+      host.role === "registry"
+        ? registryCard(sheet, host, facts.graph.images?.[host.name])
+        : (host.role === "load-balancer" ? balancerCard : externalCard)(sheet, host),
+    ),
     cloudCard(sheet, cloud),
   )
 }

@@ -33,6 +33,7 @@ export function workersOf(facts: ClusterFacts): readonly Worker[] {
       host,
       node: nodes.get(host.name),
       allocation: graph.allocation[host.name],
+      images: graph.images?.[host.name],
       isFirstOfZone: zones.size < zones.add(host.zone).size,
     }))
   for (const name of graph.removedMachines ?? []) {

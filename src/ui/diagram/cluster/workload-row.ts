@@ -173,7 +173,11 @@ function placeTray(sheet: Sheet, facts: ClusterFacts, area: Area): number {
   const { t } = sheet
   if (facts.overview) return placeOverviewTray(sheet, facts.overview.unscheduled, area)
   const machines = new Set([...facts.hosts, ...workersOf(facts).map(({ host }) => host)].map(({ name }) => name))
-  const pods = withRole(facts, "pod").filter(({ object: { pod } }) => pod && !machines.has(pod.node))
+  // As in the scheduler's queue, the highest priority comes first.
+  const priorityOf = ({ object }: Appearance): number => Number(object.facts?.priority ?? 0)
+  const pods = withRole(facts, "pod")
+    .filter(({ object: { pod } }) => pod && !machines.has(pod.node))
+    .toSorted((a, b) => priorityOf(b) - priorityOf(a))
   if (pods.length === 0) return 0
   const [padding, gap] = [3, 4]
   const inner = { x: area.x + trayLabelWidth, y: area.y + padding, width: area.width - trayLabelWidth - padding }
@@ -190,7 +194,12 @@ function placeTray(sheet: Sheet, facts: ClusterFacts, area: Area): number {
     width,
   }))
   const columns = Array.from({ length: count }, (_, i) => i * (width + gap))
-  let podsHeight = slots(sheet, items, inner, { name: trayId, parent: trayId, columns, gap })
+  let podsHeight = slots(sheet, items, inner, {
+    name: `${trayId} ${Math.max(...pods.map(priorityOf))}`,
+    parent: trayId,
+    columns,
+    gap,
+  })
   const right = Math.max(...shown.map(({ object }) => sheet.rects.get(object.key)?.x ?? 0)) + width
   if (sharedProblem !== "") {
     const card: Card = { id: "tray-problem", frame: "none", rows: [problemRow(sheet, sharedProblem)] }

@@ -1,7 +1,7 @@
-import { useMemo, useState, type ReactNode } from "react"
+import { useMemo, type ReactNode } from "react"
 import { ViewportPortal } from "reactflow"
 import type { PodDetail } from "../../../worker/protocol/diagram.ts"
-import { settings } from "../../state/settings.ts"
+import { settings, useSettings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import { Canvas } from "../canvas/canvas.tsx"
 import { useAppearances } from "../cards/appearance.ts"
@@ -9,12 +9,20 @@ import { Empty } from "../empty.tsx"
 import type { Rect } from "../rect.ts"
 import { useGraph, useScene } from "../scene.ts"
 import { chooserId, linuxSwitchId, podSubject } from "./layout.ts"
+import { chooseDisplay, useDisplay } from "../direction.ts"
+import { useHighlight } from "../highlight.ts"
 
 /** The inside of the selected Pod. */
 export function PodView(): ReactNode {
   const t = useText()
   const detail = useScene(({ diagram }) => diagram.pod)
+  const [named = ""] = useHighlight(({ on }) => on)
+  const isSelected = useSettings(({ selection }) => selection === named)
+  const exists = useGraph().objects.some(({ key }) => key === named)
   if (detail === undefined) return null
+  // Another Pod in its place would be taken for the one that the lesson names.
+  if (isSelected && named.startsWith("pods/") && !exists && detail?.object.key !== named)
+    return <Empty text={t("views>pod>absent", { name: named.slice(named.lastIndexOf("/") + 1) })} />
   return detail === null ? <Empty text={t("views>pod>empty")} /> : <Pod detail={detail} />
 }
 
@@ -22,7 +30,10 @@ function Pod({ detail }: { readonly detail: PodDetail }): ReactNode {
   const graph = useGraph()
   const appearances = useAppearances(graph)
   const { key } = detail.object
-  const [showsLinux, setShowsLinux] = useState(false)
+  const { facts } = useDisplay()
+  const showsLinux = facts.includes("processes")
+  const setShowsLinux = (isOn: boolean): void =>
+    chooseDisplay({ facts: isOn ? [...facts, "processes"] : facts.filter((fact) => fact !== "processes") })
   const subject = useMemo(() => {
     const selecting = graph.edges.filter(({ type, to }) => type === "selects" && to === key)
     const services = selecting.flatMap(({ from }) => appearances.get(from)?.object.name ?? [])

@@ -14,7 +14,7 @@ export interface Reference {
 
 /** The content of an object's box and its edges. Edges from owners are added for every kind. */
 export interface Description extends Partial<
-  Pick<GraphObject, "look" | "count" | "detail" | "problem" | "revision" | "pod" | "address" | "facts">
+  Pick<GraphObject, "look" | "count" | "detail" | "problem" | "revision" | "pod" | "address" | "facts" | "gauges">
 > {
   readonly status: GraphObject["status"]
   readonly references?: readonly Reference[]

@@ -1,4 +1,5 @@
-import type { ApiObject } from "../../../core/api/meta.ts"
+import type { IService } from "kubernetes-models/v1"
+import type { ApiObject, Served } from "../../../core/api/meta.ts"
 import { isCustom } from "../../../world/cluster/etcd-keys.ts"
 import type { DiagramRequest, GraphEdge, GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
 import type { ObjectTracker } from "../object-changes.ts"
@@ -6,8 +7,10 @@ import { allocationOf } from "./allocation.ts"
 import type { GraphKind, Reference } from "./contract.ts"
 import { customResource } from "./kinds/custom-resource.ts"
 import { graphKindOf } from "./kinds/index.ts"
-import { ObjectIndex, pluralOf } from "./object-index.ts"
+import { ObjectIndex, pluralOf, podKey } from "./object-index.ts"
 import type { Degradations } from "../degradations.ts"
+import { closedPortFault } from "./closed-port.ts"
+import type { RuntimeFacts } from "../../../teaching/why/not/runtime-facts.ts"
 
 /** The Cluster view draws up to 200 Pods, plus the control plane's mirror Pods. */
 export const podsMax = 220
@@ -19,12 +22,17 @@ interface Described {
   readonly references: readonly Reference[]
 }
 
+interface GraphOptions extends Pick<DiagramRequest, "include" | "withoutPods" | "withoutCauses"> {
+  /** What only the machines know. */
+  readonly runtime?: RuntimeFacts | undefined
+}
+
 /** The objects of the visible namespaces, and the references between them. */
 export function viewGraph(
   objects: ObjectTracker,
   hiddenNamespaces: readonly string[],
   degradations: Degradations = {},
-  { include = [], withoutPods = false }: Pick<DiagramRequest, "include" | "withoutPods"> = {},
+  { include = [], withoutPods = false, withoutCauses = false, runtime }: GraphOptions = {},
 ): ObjectGraph {
   const index = new ObjectIndex(objects.all)
   const isVisible = (key: string, namespace = ""): boolean =>
@@ -42,6 +50,8 @@ export function viewGraph(
   const described = keys
     .flatMap((key) => describeObject(key, objects, index) ?? [])
     .map((each): Described => {
+      if (withoutCauses) return { ...each, object: { ...each.object, problem: undefined } }
+      if (runtime && each.object.role === "service") return withClosedPort(each, index, runtime)
       const [first] = degradations[index.all.get(each.object.key)?.metadata.uid ?? ""] ?? []
       return first ? { ...each, object: { ...each.object, detail: { say: first.kind } } } : each
     })
@@ -54,6 +64,13 @@ export function viewGraph(
     omitted: visible.length - keys.length,
     unscheduled: index.pods.filter(({ spec }) => !spec?.nodeName).length,
   }
+}
+
+function withClosedPort({ object, references }: Described, index: ObjectIndex, runtime: RuntimeFacts): Described {
+  const ready = new Set(references.filter(({ inactive }) => !inactive).map(({ key }) => key))
+  const endpoints = index.podsIn(object.namespace).filter((pod) => ready.has(podKey(pod)))
+  const problem = closedPortFault(index.all.get(object.key) as Served<IService>, endpoints, runtime)
+  return { object: problem ? { ...object, look: "failed", problem } : object, references }
 }
 
 export const drawnKindOf = (key: string): GraphKind | undefined =>

@@ -22,3 +22,6 @@ export const conditionMessage = (
 
 /** "nginx:1.27" for "docker.io/library/nginx:1.27@sha256:…". */
 export const shortImage = (image = ""): string => image.replace(/@.*/, "").replace(/.*\//, "")
+
+/** The first digits of the digest in a reference; "" if it has none. */
+export const shortDigest = (reference = ""): string => /sha256:(\w{6})/.exec(reference)?.[1] ?? ""

@@ -1,7 +1,7 @@
 import { optional, record } from "../../../core/base/shape/record.ts"
 import { oneOf, text } from "../../../core/base/shape/scalars.ts"
 import { described, list } from "../../../core/base/shape/shape.ts"
-import { calloutLengthMax, cardFacts, diagramParts, messageLevels, wordings } from "../direction.ts"
+import { calloutLengthMax, cardFacts, causeLevels, diagramParts, messageLevels, wordings } from "../direction.ts"
 
 const key = text({ max: 300 })
 
@@ -11,6 +11,7 @@ export const directionShape = record({
   facts: optional(described("What cards show besides name and status", list(oneOf(...cardFacts), { max: 10 }))),
   messages: optional(described("Which messages between components are drawn", oneOf(...messageLevels))),
   wording: optional(described("Whether messages are labelled in plain words or the API's", oneOf(...wordings))),
+  causes: optional(described("Whether cards and captions say why something is broken", oneOf(...causeLevels))),
   include: optional(
     described("Objects of hidden namespaces to draw, by the start of their key", list(key, { max: 10 })),
   ),

@@ -15,6 +15,7 @@ import { clusterRole, clusterRoleBinding, role, roleBinding, serviceAccount } fr
 import { replicaSet, replicationController } from "./replica-set.ts"
 import { service } from "./service.ts"
 import { statefulSet } from "./stateful-set.ts"
+import { resourceQuota } from "./resource-quota.ts"
 
 const kinds: readonly GraphKind[] = [
   clusterRole,
@@ -36,6 +37,7 @@ const kinds: readonly GraphKind[] = [
   referenceGrant,
   replicaSet,
   replicationController,
+  resourceQuota,
   role,
   roleBinding,
   secret,

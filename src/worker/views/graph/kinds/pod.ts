@@ -11,7 +11,7 @@ import type { GraphKind } from "../contract.ts"
 import { containerProblem, firstSentence, schedulingFault } from "../faults.ts"
 import type { ObjectIndex } from "../object-index.ts"
 import { missingDependency, podDependencies, type Dependency } from "../pod-dependencies.ts"
-import { conditionMessage } from "../replicas.ts"
+import { conditionMessage, shortDigest, shortImage } from "../replicas.ts"
 import { podRevision } from "../pod-revision.ts"
 import { unreachableProblem } from "../unreachable.ts"
 
@@ -68,14 +68,19 @@ const generatedLabel =
 
 function factsOf(object: Pod): NonNullable<GraphObject["facts"]> {
   const { labels = {}, ownerReferences = [] } = object.metadata
+  const { containers, priority = 0 } = object.spec
   const owner = ownerReferences.find(({ controller }) => controller)
   const own = Object.entries(labels).filter(([name]) => !generatedLabel.test(name))
   return {
     labels: own.map(([name, value]) => `${name}=${value}`).join(", "),
-    ports: object.spec.containers
-      .flatMap(({ ports = [] }) => ports.map(({ containerPort }) => containerPort))
-      .join(", "),
+    ports: containers.flatMap(({ ports = [] }) => ports.map(({ containerPort }) => containerPort)).join(", "),
     requests: requestedAmounts(object),
+    limits: containers
+      .flatMap(({ resources }) => Object.entries(resources?.limits ?? {}).map((limit) => limit.join(" ")))
+      .join(", "),
+    priority: String(priority),
+    images: containers.map(({ image }) => shortImage(image)).join(", "),
+    digests: containers.flatMap((each) => shortDigest(statusOf(object, each)?.imageID) || []).join(", "),
     owner: owner ? `${owner.kind} ${owner.name}` : "",
   }
 }

@@ -1,0 +1,70 @@
+import type { Json } from "../../../core/base/json.ts"
+import type { Kernel } from "../../../core/sim/kernel.ts"
+import { readerOfKernel } from "../../../world/cluster/cluster-reader.ts"
+import type { Topology } from "../../../world/cluster/topology.ts"
+import { tryCommands } from "../../../world/cluster/try-commands.ts"
+import { evaluateExpression } from "../../../world/scenarios/evaluate-expression.ts"
+import type { RunnerState } from "../../../world/scenarios/run-state.ts"
+import type { Cell, Panel, PanelContent } from "./contract.ts"
+
+const rowsMax = 40
+const cellLengthMax = 300
+
+const failure = (message: string): PanelContent => ({ type: "error", message: message.slice(0, cellLengthMax) })
+
+/** What a panel shows now. Reading it does not change the cluster. */
+export function panelContent(panel: Panel, kernel: Kernel, topology: Topology): PanelContent {
+  const { run = "", rows, tries, host, columns } = panel
+  if (rows !== undefined) return evaluatedRows(rows, kernel)
+
+  const commands = (tries ? Object.values(tries) : [run]).map((line) => ({ line, host }))
+  const results = tryCommands(kernel, topology, commands)
+  if (!results) return failure("This cluster is too large to copy, so a panel cannot run commands in it.")
+  if (tries)
+    return limited(
+      "table",
+      Object.keys(tries).map((label, i) => [label, results[i]?.exit === 0]),
+    )
+
+  const { output = "", exit } = results[0] ?? {}
+  const lines = output.split("\n").filter((line) => line.trim() !== "")
+  if (exit === undefined) return failure("No answer.")
+  // A command that fails silently, as grep does, has found nothing.
+  if (exit !== 0 && lines.length > 0) return failure(lines.at(-1) ?? "")
+  if (!columns)
+    return limited(
+      "text",
+      lines.map((line) => [line]),
+    )
+  return limited(
+    "table",
+    lines.map((line) => cellsIn(line, columns.length)),
+  )
+}
+
+/** Tabs and runs of spaces separate cells. The last one takes the rest of the line. */
+function cellsIn(line: string, count: number): readonly string[] {
+  const cells = line.trim().split(/ *\t *| {2,}/)
+  return [...cells.slice(0, count - 1), cells.slice(count - 1).join(" ")]
+}
+
+function evaluatedRows(expression: string, kernel: Kernel): PanelContent {
+  const runner = kernel.inspect("director")[0] as RunnerState | undefined
+  const result = evaluateExpression(expression, runner, readerOfKernel(kernel))
+  if ("error" in result) return failure(result.error)
+  const { value } = result
+  if (!Array.isArray(value) || !value.every(Array.isArray)) return failure("rows must give a list of lists.")
+  return limited("table", value)
+}
+
+function cellOf(value: Json): Cell {
+  if (typeof value === "boolean") return value
+  const text = typeof value === "string" ? value : JSON.stringify(value)
+  return text.length > cellLengthMax ? `${text.slice(0, cellLengthMax)}…` : text
+}
+
+const limited = (type: "text" | "table", rows: readonly (readonly Json[])[]): PanelContent => ({
+  type,
+  rows: rows.slice(0, rowsMax).map((row) => row.map(cellOf)),
+  omitted: Math.max(0, rows.length - rowsMax),
+})

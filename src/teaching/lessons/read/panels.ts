@@ -1,0 +1,41 @@
+import { optional, record } from "../../../core/base/shape/record.ts"
+import { text } from "../../../core/base/shape/scalars.ts"
+import { described, dictionary, list } from "../../../core/base/shape/shape.ts"
+import { panelsShownMax } from "../panels/contract.ts"
+import { lineOf, type ReportProblem } from "./blocks.ts"
+import type { Node, NodeOf } from "./markdown.ts"
+
+const code = text({ max: 2_000 })
+const label = text({ max: 80 })
+
+const panelShape = record(
+  {
+    title: label,
+    run: optional(described("A command whose output is shown", code)),
+    rows: optional(described("A list of rows, each a list of cells, in CEL", code)),
+    tries: optional(
+      described("Commands by their labels; shows which succeed", dictionary(code, { name: /^.{1,80}$/, max: 10 })),
+    ),
+    host: optional(described("The machine that the commands run on; by default the laptop", label)),
+    columns: optional(described("The table's headings", list(label, { min: 1, max: 8 }))),
+    empty: optional(described("What the panel says while it has nothing to show", label)),
+  },
+  { one: ["run", "rows", "tries"] },
+)
+
+export const panelsShape = described(
+  "Live tables and output that ::panels shows beside the diagram, by id",
+  dictionary(panelShape, { name: /^[a-z][-a-z0-9]{0,59}$/, max: 20 }),
+)
+
+/** Like `::diagram`, `::panels` belongs to the next step. */
+export const isPanelsDirective = (node: Node): node is NodeOf<"leafDirective"> =>
+  node.type === "leafDirective" && node.name === "panels"
+
+export function readPanelIds(node: NodeOf<"leafDirective">, report: ReportProblem): readonly string[] {
+  const { show, ...unknown } = node.attributes ?? {}
+  for (const name of Object.keys(unknown)) report(lineOf(node), "is unknown; panels takes show", name)
+  const ids = [...new Set((show ?? "").split(/[\s,]+/).filter(Boolean))]
+  if (ids.length > panelsShownMax) report(lineOf(node), `can name at most ${panelsShownMax} panels`, "show")
+  return ids
+}
