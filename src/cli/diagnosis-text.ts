@@ -1,7 +1,8 @@
 import { viewHosts } from "../worker/observers/host-view.ts"
+import { diagnoseGoal } from "../worker/session/goal-feedback/diagnose-goal.ts"
 import type { HeadlessCluster } from "../world/cluster/headless-cluster.ts"
 import { openCatalogue } from "../messages/catalogue.ts"
-import { findingsText } from "../messages/explanation-text.ts"
+import { causesText, findingsText } from "../messages/explanation-text.ts"
 import { diagnose } from "../teaching/why/not/diagnose.ts"
 import { clusterSnapshot } from "../teaching/why/not/snapshot.ts"
 
@@ -12,4 +13,12 @@ import { clusterSnapshot } from "../teaching/why/not/snapshot.ts"
 export function diagnosisText({ kernel }: HeadlessCluster, key: string): string {
   openCatalogue()
   return findingsText(diagnose(key, clusterSnapshot(kernel, viewHosts(kernel))))
+}
+
+/** Why a goal is not met: its author's message, what its evaluation finds, and what "Why?" adds. */
+export function goalFeedbackText(cluster: HeadlessCluster, goal: string): string {
+  const { causes } = diagnoseGoal(cluster.kernel, goal)
+  if (causes.length === 0) return cluster.feedbackOn(goal)
+  openCatalogue()
+  return `${cluster.feedbackOn(goal)} ${causesText(causes)}`
 }

@@ -91,7 +91,6 @@ export const lesson = {
     holds: "Passing · must hold for {{time}} more",
     unbroken: "Passing so far, based on reported status",
     left: "{{time}} left",
-    why: "{{why}}",
     whyUnknown: "Look for clues in the diagram and the event log.",
     hint: "Show hint",
     nextHint: "Next hint",

@@ -19,6 +19,8 @@ import {
   type ScenarioFile,
 } from "../../world/cluster/scenario-file.ts"
 import { BatchRunner, type RunResult } from "../../world/cluster/batch-runner.ts"
+import type { HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
+import { goalFeedbackText } from "../diagnosis-text.ts"
 import { studentScript } from "../../world/scenarios/student-copy.ts"
 import type { Saved } from "../../core/sim/recording.ts"
 import type { Command } from "../command.ts"
@@ -213,7 +215,7 @@ async function runScenario(
   let commonWarnings: readonly Problem[] | undefined
   if (!json) console.log(`${"SEED".padEnd(11)}${"VERDICT".padEnd(9)}${"POINTS".padEnd(9)}${"TIME".padEnd(10)}WHY`)
   for (let seed = first; seed < first + seeds; seed++) {
-    const result = runner.run(studentScript(script), seed)
+    const result = runExplained(runner, studentScript(script), seed)
     // Keep only the warnings that occur with every seed. The others are due to chance, not to a mistake in the file.
     commonWarnings = (commonWarnings ?? result.warnings).filter(({ path }) =>
       result.warnings.some((each) => each.path === path),
@@ -251,6 +253,23 @@ async function runScenario(
   else console.log(`${scenario.name}: ${passed} of ${seeds} passed`)
   if (record !== undefined && passed === seeds) console.error(`No run failed, so ${record} was not written.`)
   return verdicts.some(({ verdict }) => verdict === "broken") ? 2 : passed === seeds ? 0 : 1
+}
+
+/** Runs a script, and gives each unmet goal its whole feedback. "Why?" is asked when the goal fails, while the cause is there. */
+function runExplained(runner: BatchRunner, script: Opened["script"], seed: number): RunResult {
+  const feedback = new Map<string, string>()
+  let last: HeadlessCluster | undefined
+  const result = runner.run(script, seed, (cluster) => {
+    last = cluster
+    for (const { name, state } of cluster.scenarioRun?.goals ?? [])
+      if (state === "failed" && !feedback.has(name)) feedback.set(name, goalFeedbackText(cluster, name))
+  })
+  const goals = result.scenarioRun.goals.map((goal) =>
+    last && goal.state !== "passed"
+      ? { ...goal, why: feedback.get(goal.name) ?? goalFeedbackText(last, goal.name) }
+      : goal,
+  )
+  return { ...result, scenarioRun: { ...result.scenarioRun, goals } }
 }
 
 function warningLines(warnings: readonly Problem[], scenario: string, solution: string | undefined): readonly string[] {

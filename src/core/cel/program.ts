@@ -39,8 +39,6 @@ export interface Program<S> {
 const fuelPerStep = 4
 const stepsPerCall = 5
 
-export const outOfFuel = "it takes too many steps"
-
 /** Evaluates against one state, with one budget of fuel. */
 export class Evaluation<S> {
   readonly #state: S
@@ -57,7 +55,7 @@ export class Evaluation<S> {
   /** The value of a node of the program, or its error. `bound` has the variables of the macros around the node. */
   valueOf(program: Program<S>, node: Node = program.root, bound?: Bindings): Value | NoValue {
     try {
-      return evaluate({ text: program.source, node, library: lenientLibrary }, bound, this.#spend, {
+      return evaluate({ text: program.source, node, library: lenientLibrary }, bound, this.spend, {
         lenient: true,
         types: program.types,
         variable: (name) => this.#variable(program, name),
@@ -69,9 +67,10 @@ export class Evaluation<S> {
     }
   }
 
-  readonly #spend = (steps: number): void => {
+  /** Throws once the fuel is used up. */
+  readonly spend = (steps: number): void => {
     this.#fuel -= steps * fuelPerStep
-    if (this.#fuel < 0) throw new NoValue(outOfFuel)
+    if (this.#fuel < 0) throw new NoValue("it takes too many steps")
   }
 
   #variable({ uses, vocabulary }: Program<S>, name: string): Value | undefined {
@@ -93,11 +92,11 @@ export class Evaluation<S> {
   #call({ functions }: Vocabulary<S>, name: string, args: readonly Value[]): Value | undefined {
     const declared = Object.hasOwn(functions, name) ? functions[name] : undefined
     if (!declared) return undefined
-    this.#spend(stepsPerCall)
+    this.spend(stepsPerCall)
     const result = declared.run(this.#state, ...args.map(toJson))
     if (result instanceof NoValue) throw result
     const value = fromJson(result, declared.gives)
-    this.#spend(sizeOf(value))
+    this.spend(sizeOf(value))
     return value
   }
 }

@@ -9,7 +9,15 @@ import type {
   ScenarioRead,
   ScenarioWritten,
 } from "../../worker/protocol/lesson.ts"
-import type { ExamAttempt, Evaluated, PanelsRead, ScenarioInput, Reached } from "../../worker/protocol/scenario.ts"
+import type {
+  ExamAttempt,
+  Diagnosed,
+  Evaluated,
+  GoalQuestion,
+  PanelsRead,
+  ScenarioInput,
+  Reached,
+} from "../../worker/protocol/scenario.ts"
 import type {
   Action,
   WorkerResponse,
@@ -235,6 +243,10 @@ export const check = async (text: string, files?: Files): Promise<Checked | unde
 export const askCoach = async (question: CoachQuestion): Promise<Coached | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "coach", id, ...question }))
 
+/** Asks why a goal is not met. */
+export const diagnoseGoal = async (question: GoalQuestion): Promise<Diagnosed | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "diagnose", id, ...question }))
+
 /** Returns what a read-only kubectl command would print now, without affecting the world. */
 export const peek = async (line: string): Promise<Peeked | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "peek", id, line }))
@@ -350,6 +362,7 @@ function onMessage(response: WorkerResponse): void {
       return pendingRequests.receive(response)
     case "checked":
     case "coached":
+    case "diagnosed":
     case "peeked":
     case "completed":
     case "compared":

@@ -10,7 +10,7 @@ import type {
   ScenarioWritten,
 } from "../../worker/protocol/lesson.ts"
 import type { Replayed } from "../../worker/protocol/lecture.ts"
-import type { Evaluated, PanelsRead, Reached } from "../../worker/protocol/scenario.ts"
+import type { Diagnosed, Evaluated, PanelsRead, Reached } from "../../worker/protocol/scenario.ts"
 import type {
   Checked,
   Completed,
@@ -61,6 +61,7 @@ interface Replies {
   readonly requests: RequestsListed
   readonly replay: Replayed
   readonly until: Reached
+  readonly diagnose: Diagnosed
   readonly evaluate: Evaluated
   readonly panels: PanelsRead
   readonly result: ResultResponse

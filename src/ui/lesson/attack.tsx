@@ -14,6 +14,7 @@ import { Blocks, Words } from "./words.tsx"
 import { Button } from "../widgets/button.tsx"
 import { TaskActions } from "./task-actions.tsx"
 import { TaskStatusSlot } from "../widgets/slot.tsx"
+import { GoalFeedback } from "../why/goal-feedback.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -55,7 +56,11 @@ export function AttackCard({ lesson, step, attack, record, waits }: Props): Reac
             <GoalIcon state={state} label={t(`lesson>attack>${state}`)} />
             <span className="min-w-0">
               <Words words={words} values={values} />
-              {state === "failed" && <span className="block text-small text-muted">{why}</span>}
+              {state === "failed" && (
+                <span className="block text-small text-muted">
+                  <GoalFeedback goal={id} why={why} />
+                </span>
+              )}
             </span>
           </li>
         ))}

@@ -1,5 +1,5 @@
 import { ChevronDown, ListChecks } from "lucide-react"
-import { useId, useState, type ReactNode } from "react"
+import { Activity, useId, useState, type ReactNode } from "react"
 import type { Lesson } from "../../teaching/lessons/contract.ts"
 import { groupAt } from "../../teaching/lessons/lesson-state.ts"
 import { useWorld } from "../engine/world.ts"
@@ -10,7 +10,7 @@ import { HintButton, Hints } from "./hints.tsx"
 import type { LessonRecord } from "../course/progress.ts"
 import { Blocks } from "./words.tsx"
 import { Button, ButtonRow } from "../widgets/button.tsx"
-import { Reason } from "./goal-check.tsx"
+import { TaskFeedback } from "./task-feedback.tsx"
 import { PaceButton, TaskActions } from "./task-actions.tsx"
 import { TaskStatusSlot } from "../widgets/slot.tsx"
 
@@ -53,7 +53,7 @@ export function Checklist({ lesson, step, record, waits }: Props): ReactNode {
               <Blocks blocks={check.blocks} values={values} />
               <Hints hints={check.hints} opened={opened} values={values} />
               {waits && !isMet && (
-                <Feedback why={goal?.why ?? ""}>
+                <Feedback lesson={lesson} step={index} goal={check.goal}>
                   <HintButton lesson={lesson} id={check.goal} hints={check.hints} opened={opened} />
                 </Feedback>
               )}
@@ -105,19 +105,24 @@ function Row({ id, title, state, isFirst, children }: RowProps): ReactNode {
         <ChevronDown size={14} aria-hidden="true" className={`mt-1 text-muted ${isExpanded ? "rotate-180" : ""}`} />
       </button>
       <div id={details} className={isExpanded ? "grid grid-cols-1 gap-2 pb-2.5 pl-6" : "hidden"}>
-        {children}
+        {/* A collapsed row keeps its state, but asks for no feedback. */}
+        <Activity mode={isExpanded ? "visible" : "hidden"}>{children}</Activity>
       </div>
     </li>
   )
 }
 
-/** What is still missing is shown on request, because it can give the solution away. */
-function Feedback({ why, children }: { readonly why: string; readonly children: ReactNode }): ReactNode {
+interface FeedbackProps extends Pick<Props, "lesson" | "step"> {
+  readonly goal: string
+  readonly children: ReactNode
+}
+
+function Feedback({ children, ...task }: FeedbackProps): ReactNode {
   const t = useText()
   const [isShown, setIsShown] = useState(false)
   return (
     <>
-      {isShown && <Reason text={why || t("lesson>check>whyUnknown")} />}
+      <TaskFeedback {...task} isAsked={isShown} />
       <ButtonRow>
         {!isShown && (
           <Button variant="secondary" disappears onClick={() => setIsShown(true)} data-testid="check">

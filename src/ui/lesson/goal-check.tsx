@@ -1,11 +1,9 @@
 import { Flag, RotateCcw } from "lucide-react"
-import { useStore } from "zustand"
-import { useState, type ReactNode } from "react"
+import { useState } from "react"
 import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
-import type { Text } from "../../messages/format.ts"
 import { follow } from "../engine/connection.ts"
-import { inHistory, useWorld } from "../engine/world.ts"
+import { useWorld } from "../engine/world.ts"
 import { emitHostEvent } from "../state/host-events.ts"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
@@ -13,15 +11,11 @@ import { Card } from "../widgets/card.tsx"
 import { rewind } from "../controls/lesson-runner.ts"
 import { Blocks, type Values } from "./words.tsx"
 import { Button } from "../widgets/button.tsx"
-import { useSettings } from "../state/settings.ts"
-import { isGuided } from "../state/panes.ts"
-import { coachStore } from "../coach/store.ts"
 import { useSuggestedAction } from "../diagram/suggested-action.ts"
-import { scrollIntoView } from "../platform/scroll.ts"
 import { TaskStatusSlot } from "../widgets/slot.tsx"
-import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { HintButton, Hints } from "./hints.tsx"
 import { PaceButton, TaskActions } from "./task-actions.tsx"
+import { TaskFeedback } from "./task-feedback.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -35,7 +29,7 @@ interface Props {
 
 type Goal = ScenarioRunView["goals"][number]
 
-/** A goal for the learner, with its live status. The reason why it is not met yet is shown on request. */
+/** A goal for the learner, with its live status. */
 export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }: Props) {
   const t = useText()
   const [showsReason, setShowsReason] = useState(false)
@@ -43,15 +37,9 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
   const running = useWorld(({ playing, skipping }) => playing || skipping)
   // A task that is one click needs no other button until that click.
   const isOneClick = useSuggestedAction() !== undefined && goal?.holdsSince === undefined
-  const isCoachHere = useSettings(isGuided)
-  const advice = useStore(coachStore, ({ note }) => note?.text)
-  const isPast = useWorld(inHistory)
   const isSlowMotion = useWorld(({ following, playing }) => following.on && playing)
   const failed = goal?.state === "failed"
   const mark = lesson.steps.slice(0, step).findLast((each) => each.type === "mark")?.id
-  const reason = whyNot(t, goal, isPast)
-  // In slow motion, the reason is from before the learner's change: goals are evaluated on the cluster's clock.
-  const hasReason = failed ? goal.why !== "" : showsReason && !isSlowMotion && goal?.holdsSince === undefined
   const ask = (): void => {
     if (isSlowMotion) follow(false)
     setShowsReason(true)
@@ -64,7 +52,8 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
       </div>
       <Hints hints={check.hints} opened={hints} values={values} />
       {skipped && <p className="text-body text-muted">{t("lesson>run>passed")}</p>}
-      {waits && hasReason && !(isCoachHere && advice?.includes(reason)) && <Reason text={reason} />}
+      {/* In slow motion, the reason is from before the learner's change: goals are evaluated on the cluster's clock. */}
+      {waits && <TaskFeedback lesson={lesson} step={step} goal={check.goal} isAsked={showsReason && !isSlowMotion} />}
       {waits && (
         <>
           <TaskStatusSlot.Content>
@@ -96,23 +85,6 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
     </Card>
   )
 }
-
-/** Why a goal is not met yet, in the author's words if there are any. */
-function whyNot(t: Text, goal: Goal | undefined, isPast: boolean): string {
-  if (goal === undefined || goal.state === "waiting") return t(isPast ? "lesson>check>rewound" : "lesson>check>early")
-  return goal.why === "" ? t("lesson>check>whyUnknown") : t("lesson>check>why", { why: goal.why })
-}
-
-/** What is still missing. */
-export const Reason = ({ text }: { readonly text: string }): ReactNode => (
-  <output
-    ref={scrollIntoView}
-    className="appear rounded-lg border border-l-3 border-line border-l-not-ready bg-canvas px-3 py-2"
-    data-testid="why-not"
-  >
-    <TextWithCode text={text} />
-  </output>
-)
 
 /** The goal's status, updated with the cluster's clock. */
 function GoalStatus({ goal, isSlowMotion }: { readonly goal: Goal; readonly isSlowMotion: boolean }) {

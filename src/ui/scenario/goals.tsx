@@ -9,6 +9,7 @@ import { spanText } from "../time.ts"
 import { Remarks } from "./remarks.tsx"
 import { TimeLink } from "./time-link.tsx"
 import { Button } from "../widgets/button.tsx"
+import { GoalFeedback } from "../why/goal-feedback.tsx"
 
 type Goal = ScenarioRunView["goals"][number]
 
@@ -70,7 +71,11 @@ function Row({ goal, isRevealed, isDescribed }: RowProps) {
             </>
           )}
         </p>
-        {state === "failed" && why !== "" && <p className="text-small">{why}</p>}
+        {state === "failed" && (
+          <p className="text-small">
+            <GoalFeedback goal={name} why={why} />
+          </p>
+        )}
         <Remarks remarks={goal.remarks} />
         {isRevealed && text !== "" && (
           <details open={!isDescribed} className="text-small">
@@ -93,7 +98,9 @@ function Row({ goal, isRevealed, isDescribed }: RowProps) {
           </Button>
         )}
         {state === "open" && showsReason && goal.holdsSince === undefined && (
-          <output className="appear mt-1 block text-small">{why === "" ? t("scenario>goals>unknown") : why}</output>
+          <output className="appear mt-1 block text-small">
+            <GoalFeedback goal={name} why={why} otherwise={t("scenario>goals>unknown")} />
+          </output>
         )}
       </div>
     </li>

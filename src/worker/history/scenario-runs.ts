@@ -14,7 +14,7 @@ import type { ActorId, Body } from "../../core/sim/types.ts"
 import { linesOfScenarioRun, type TimedMessage } from "../../teaching/why/lines/scenarios.ts"
 import type { Evaluated, ScenarioInput, ScenarioRequest, Reached } from "../protocol/scenario.ts"
 
-const runnerStateIn = (kernel: Kernel): RunnerState | undefined =>
+export const runnerStateIn = (kernel: Kernel): RunnerState | undefined =>
   kernel.inspect("director")[0] as RunnerState | undefined
 
 /** Evaluates a scenario's CEL expression in the simulation's current state. */

@@ -8,7 +8,7 @@ import type { BrowserInput, BrowserTab, WebAddress } from "./browser.ts"
 import type { Coached, CoachRequest } from "./coach.ts"
 import type { LectureRequest, Moment, Replayed } from "./lecture.ts"
 import type { LessonResponse, LessonRequest } from "./lesson.ts"
-import type { Evaluated, PanelsRead, ScenarioRequest, ScenarioRunView, Reached } from "./scenario.ts"
+import type { Diagnosed, Evaluated, PanelsRead, ScenarioRequest, ScenarioRunView, Reached } from "./scenario.ts"
 import type { ExamView, ResultResponse } from "./grading.ts"
 import type { SnapshotBytes, SnapshotWritten } from "./snapshot.ts"
 import type { RequestsListed, RequestsQuery, RequestsStatus } from "./request-path.ts"
@@ -617,6 +617,7 @@ export type WorkerResponse =
   | Shared
   | Reached
   | Evaluated
+  | Diagnosed
   | PanelsRead
   | LessonResponse
 

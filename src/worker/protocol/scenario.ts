@@ -2,6 +2,7 @@ import type { Sitting } from "../../core/sim/recording.ts"
 import type { Micros } from "../../core/base/time.ts"
 import type { ExpressionResult } from "../../world/scenarios/evaluate-expression.ts"
 import type { ScenarioInput } from "../../world/scenarios/inputs.ts"
+import type { Reason } from "../../teaching/why/contract.ts"
 import { valueMax } from "../../teaching/lessons/progress.ts"
 import type { Panel, PanelContent } from "../../teaching/lessons/panels/contract.ts"
 
@@ -30,6 +31,33 @@ export type ScenarioRequest =
   | { readonly type: "evaluate"; readonly id: number; readonly expressions: readonly string[] }
   /** Answered by {@link PanelsRead}, and not recorded. */
   | { readonly type: "panels"; readonly id: number; readonly panels: readonly Panel[] }
+  /** Asks why a goal is not met. Answered by {@link Diagnosed}, and not recorded. */
+  | ({ readonly type: "diagnose"; readonly id: number } & GoalQuestion)
+
+export interface GoalQuestion {
+  readonly goal: string
+  /** The goals of a lesson's earlier tasks. What the learner did before they passed is no attempt at this one. */
+  readonly after?: readonly string[]
+  /** The commands and manifests in the lesson's text. Entering them unchanged is no attempt either. */
+  readonly given?: readonly string[]
+}
+
+export interface GoalDiagnosis {
+  /** What the check tried, found and expected. Backticks mark code. */
+  readonly text: string
+  /** What "Why?" finds about the objects and requests involved. */
+  readonly causes: readonly Reason[]
+}
+
+/** As much of a diagnosis as the learner may see. Until an attempt has settled, that is at most the symptom. */
+export interface GoalReport extends GoalDiagnosis {
+  readonly stage: "unattempted" | "settling" | "settled"
+}
+
+export interface Diagnosed extends GoalReport {
+  readonly type: "diagnosed"
+  readonly id: number
+}
 
 export interface PanelsRead {
   readonly type: "panels"

@@ -41,6 +41,8 @@ const requiredFeature: Readonly<Record<Exclude<WorldRequest["type"], "play" | "a
   check: "none",
   // Answered without advice (see coaching.ts).
   coach: "none",
+  // Answered only after the end (see goal-feedback.ts).
+  diagnose: "none",
   save: "none",
   share: "none",
   record: "none",

@@ -7,22 +7,36 @@ import type { RequestsQuery } from "../protocol/request-path.ts"
 import { checkText } from "./check-manifest.ts"
 import { coach, isAssessed } from "./coaching.ts"
 import { completeAt } from "./completion.ts"
+import { GoalFeedback } from "./goal-feedback/goal-feedback.ts"
 import { peekAt } from "./read-only-command.ts"
 import type { RequestOf } from "./request-categories.ts"
 import type { SessionState } from "./session-state.ts"
 import { panelContent } from "../../teaching/lessons/panels/content.ts"
 
 type Query = RequestOf<
-  "evaluate" | "panels" | "complete" | "check" | "coach" | "peek" | "compare" | "requests" | "replay" | "why" | "survey"
+  | "evaluate"
+  | "diagnose"
+  | "panels"
+  | "complete"
+  | "check"
+  | "coach"
+  | "peek"
+  | "compare"
+  | "requests"
+  | "replay"
+  | "why"
+  | "survey"
 >
 
 /** Answers questions about a session's world without changing it. */
 export class Queries {
   readonly #state: SessionState
+  readonly #goalFeedback: GoalFeedback
   #queue: Promise<unknown> = Promise.resolve()
 
   constructor(state: SessionState) {
     this.#state = state
+    this.#goalFeedback = new GoalFeedback(state)
   }
 
   answer(request: Query): void | Promise<void> {
@@ -59,6 +73,10 @@ export class Queries {
       case "replay":
         return this.#inBackground(async () =>
           env.respond({ type: "replayed", id, ...(await replayBranch(history, request.branch, request.until, soon)) }),
+        )
+      case "diagnose":
+        return this.#inBackground(async () =>
+          env.respond({ type: "diagnosed", id, ...(await this.#goalFeedback.report(request)) }),
         )
       case "why":
         return this.#inBackground(() => this.#explain(request))

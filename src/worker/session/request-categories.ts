@@ -16,6 +16,7 @@ export const readOnlyRequests: readonly WorkerRequest["type"][] = [
   "check",
   "coach",
   "complete",
+  "diagnose",
   "evaluate",
   "panels",
   "requests",

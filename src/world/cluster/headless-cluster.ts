@@ -2,6 +2,7 @@ import type { Problem } from "../../core/base/shape/shape.ts"
 import { nextOnGrid, seconds, type Micros } from "../../core/base/time.ts"
 import { evaluateExpression, type ExpressionResult } from "../scenarios/evaluate-expression.ts"
 import type { ClusterReader } from "../scenarios/conditions/cluster-reader.ts"
+import { findingOf } from "../scenarios/findings/goal-finding.ts"
 import type { RunnerState } from "../scenarios/run-state.ts"
 import type { ScenarioInput } from "../scenarios/inputs.ts"
 import { viewScenarioRun, type ScenarioRunView } from "../scenarios/view.ts"
@@ -117,6 +118,13 @@ export class HeadlessCluster {
   /** Evaluates a CEL expression against the current state. */
   evaluate(expression: string): ExpressionResult {
     return evaluateExpression(expression, this.#runnerState, this.reader)
+  }
+
+  /** Why a goal is not met: its author's message, and what its evaluation finds. */
+  feedbackOn(goal: string): string {
+    const runState = this.#runnerState?.runState
+    const finding = runState && findingOf(runState, this.reader, goal)
+    return `${runState?.goals.get(goal)?.why ?? ""} ${finding?.text ?? ""}`.trim()
   }
 
   run(time: Micros): void {

@@ -1,4 +1,5 @@
 import { plus, type Micros } from "../../core/base/time.ts"
+import type { Finding } from "./findings/contract.ts"
 import type { Goal } from "./script/goal.ts"
 
 /** The state of a goal. Frozen. */
@@ -21,6 +22,8 @@ export interface GoalState {
   readonly why: string
   /** The values that the condition compared when the goal was decided: "0.54 > 0.6". */
   readonly evidence: string
+  /** Set when the goal fails, if its evaluation can say why. */
+  readonly finding?: Finding
   /** Changes that `preserve` noticed when the goal was decided, and that cost nothing. */
   readonly remarks?: readonly string[]
 }

@@ -170,6 +170,8 @@ export function evalContextOf(runState: RunState, reader: ClusterReader, sample:
     params,
     traffic: flow,
     sample,
+    openedAt: runState.openedAt,
+    isCopy: runState.testRun !== undefined,
     newPod: runState.testRun?.pod,
   }
 }

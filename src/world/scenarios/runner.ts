@@ -12,6 +12,7 @@ import { expireSamples, receiveReply } from "./agent-client.ts"
 import type { AgentReply } from "./agent-protocol.ts"
 import type { ClusterReader } from "./conditions/cluster-reader.ts"
 import { valueIn } from "./conditions/vocabulary.ts"
+import { withFinding } from "./findings/goal-finding.ts"
 import { dueSteps, runStep } from "./timeline.ts"
 import { isDecided, isSameState, finalizeGoal, advanceGoal, opened, initialGoalState, type GoalState } from "./goals.ts"
 import {
@@ -398,7 +399,10 @@ function evaluateGoals(ctx: RunContext): void {
     const after = withTest(ctx, goal, { ...advanced, ...feedback })
     const evidence = after.evidence || (isDecided(after) ? evidenceOf(ctx, goal.expect) : "")
     if (!isSameState(before, { ...after, evidence }))
-      runState.goals.set(goal.name, Object.freeze(withRemarks(ctx, goal, { ...after, evidence })))
+      runState.goals.set(
+        goal.name,
+        Object.freeze(withFinding(ctx, goal, withRemarks(ctx, goal, { ...after, evidence }))),
+      )
   }
 }
 
@@ -450,7 +454,7 @@ function finish(ctx: RunContext, verdict: "Passed" | "Failed"): void {
       withPreserve(ctx, goal, { ...judged, evidence: evidenceOf(ctx, goal.expect) }),
     )
     if (!final) return void (runState.ending = verdict)
-    runState.goals.set(goal.name, Object.freeze(final))
+    runState.goals.set(goal.name, Object.freeze(withFinding(ctx, goal, final)))
   }
   delete runState.ending
   const failed = scenario.goals.find(({ name }) => runState.goals.get(name)?.state === "failed")

@@ -1,5 +1,6 @@
 // Grades the tasks of a timed scenario. No check is evaluated before that, so a long exam costs no more than its cluster.
 import { plus, seconds, type Micros } from "../../core/base/time.ts"
+import { withFinding } from "./findings/goal-finding.ts"
 import { isDecided, finalizeGoal, initialGoalState } from "./goals.ts"
 import { withPreserve } from "./preserve/check.ts"
 import { endRun, evaluate, evidenceOf, isPending, type RunContext } from "./run-context.ts"
@@ -40,7 +41,7 @@ export function gradeTasks(ctx: RunContext, list: TaskList): void {
     if (final)
       runState.goals.set(
         goal.name,
-        Object.freeze({ ...final, evidence: final.evidence || evidenceOf(ctx, goal.expect) }),
+        Object.freeze({ ...withFinding(ctx, goal, final), evidence: final.evidence || evidenceOf(ctx, goal.expect) }),
       )
   }
   if (!scenario.goals.every(({ name }) => isDecided(stateOf(name)))) return

@@ -95,8 +95,8 @@ export class Learner {
   get status(): string {
     const open = this.#goals.filter(({ state }) => state !== "passed")
     const lines = (open.length > 0 ? open : this.#goals).map(
-      ({ name, state, why, evidence }) =>
-        `goal ${name} is ${state}: ${why || "no feedback applies"}${evidence.startsWith("test[") ? ` (${evidence})` : ""}`,
+      ({ name, state, evidence }) =>
+        `goal ${name} is ${state}: ${this.#stage.feedbackOn(name) || "no feedback applies"}${evidence.startsWith("test[") ? ` (${evidence})` : ""}`,
     )
     return lines.join("; ") || "no task is left"
   }
@@ -165,7 +165,7 @@ export class Learner {
       case "fault":
         return this.#startFault(action.fault)
       case "expect":
-        return this.#goals.some(({ why }) => why.includes(action.message)) ? "" : this.status
+        return this.#goals.some(({ name }) => this.#stage.feedbackOn(name).includes(action.message)) ? "" : this.status
       default:
         return unreachable(action)
     }

@@ -112,7 +112,7 @@ export function upstreamProblems(pod: Pod, upstream: Upstream, ctx: DiagnosisCon
   ]
 }
 
-function resolverProblems(pod: Pod, ctx: DiagnosisContext): readonly Reason[] {
+export function resolverProblems(pod: Pod, ctx: DiagnosisContext): readonly Reason[] {
   const { dnsPolicy = "ClusterFirst", hostNetwork, dnsConfig } = pod.spec
   const dns = serviceAt(ctx, dnsService)
   const usesClusterDns =
@@ -148,7 +148,12 @@ export function clusterDnsProblems(ctx: DiagnosisContext): readonly Reason[] {
 }
 
 /** What stops connections from a Pod to a Service's ready endpoints: its node's rules and routes, and NetworkPolicies. */
-function pathProblems(pod: Pod, service: Service, port: number | undefined, ctx: DiagnosisContext): readonly Reason[] {
+export function pathProblems(
+  pod: Pod,
+  service: Service,
+  port: number | undefined,
+  ctx: DiagnosisContext,
+): readonly Reason[] {
   const { nodeName: node } = pod.spec
   const endpoints = selectedBy(ctx, service).filter(isServing)
   const ports = service.spec?.ports ?? []

@@ -41,7 +41,7 @@ const areSame = (a: readonly object[], b: readonly object[]): boolean =>
   a.length === b.length && a.every((each, i) => each === b[i])
 
 /** The user that `kubectl --as` would impersonate. */
-function userNamed(name: string): Identity {
+export function userNamed(name: string): Identity {
   const account = accountOfUser(name)
   return account ? accountUser(account.namespace, account.name) : { name, groups: ["system:authenticated"] }
 }
@@ -90,6 +90,25 @@ function addedPermissions(policy: Policy, user: Identity, namespace: string): re
   return [...new Set(rulesOf(added).flatMap(breakDown).filter(hasEffect).map(permissionText))].sort()
 }
 
+export const permissionsOf = (evalContext: EvalContext, user: string, namespace: string): readonly string[] =>
+  permissionsIn(policyIn(evalContext))(namespace)(user)
+
+/** The bindings that give a user any of the verbs on any object of a resource. */
+export function bindingsThatAllow(
+  evalContext: EvalContext,
+  user: string,
+  verbs: string,
+  target: string,
+  namespace: string,
+): readonly Binding[] {
+  const actions = actionsOn(target, verbs)
+  const allows = (rule: PolicyRule): boolean =>
+    actions.some((action) => ruleAllows({ ...rule, resourceNames: [] }, action))
+  return grantsIn(policyIn(evalContext), userNamed(user), namespace)
+    .filter((grant) => rulesOf([grant]).some(allows))
+    .map(({ binding }) => binding)
+}
+
 export const accessFunctions: Vocabulary<EvalContext>["functions"] = {
   can: {
     takes: ["string", "string", "string", "string", "string"],
@@ -107,18 +126,14 @@ export const accessFunctions: Vocabulary<EvalContext>["functions"] = {
     takes: ["string", "string", "string", "string"],
     optional: 1,
     gives: "bool",
-    run(evalContext, user = "", verbs = "", target = "", namespace = "default") {
-      const rules = rulesOf(grantsIn(policyIn(evalContext), userNamed(asText(user)), asText(namespace)))
-      const actions = actionsOn(asText(target), asText(verbs))
-      return rules.some((rule) => actions.some((action) => ruleAllows({ ...rule, resourceNames: [] }, action)))
-    },
+    run: (evalContext, user = "", verbs = "", target = "", namespace = "default") =>
+      bindingsThatAllow(evalContext, asText(user), asText(verbs), asText(target), asText(namespace)).length > 0,
   },
   permissions: {
     takes: ["string", "string"],
     optional: 1,
     gives: listOf("string"),
-    run: (evalContext, name = "", namespace = "default") =>
-      permissionsIn(policyIn(evalContext))(asText(namespace))(asText(name)),
+    run: (evalContext, name = "", namespace = "default") => permissionsOf(evalContext, asText(name), asText(namespace)),
   },
   selects: {
     takes: ["dyn", "dyn"],

@@ -33,7 +33,7 @@ export interface MachineReader {
   readonly kubelet: { readonly machine: KubeletConfig; readonly running: KubeletConfig | undefined } | undefined
 }
 
-export type FlowCounters = Pick<FlowState, "sent" | "answered" | "failed" | "latencies" | "history" | "now">
+export type FlowCounters = Pick<FlowState, "target" | "sent" | "answered" | "failed" | "latencies" | "history" | "now">
 
 export interface EtcdReader {
   /** Increases with every write. */

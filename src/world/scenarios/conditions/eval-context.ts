@@ -8,6 +8,10 @@ export interface EvalContext {
   readonly reader: ClusterReader
   /** When the scenario's clock started. */
   readonly startedAt: Micros
+  /** When the learner was let in, if that was later. */
+  readonly openedAt?: Micros | undefined
+  /** Whether this is the copy of the cluster in which a test runs. */
+  readonly isCopy?: boolean
   /** When the timeline step or the mark (a named checkpoint) of that name was reached; undefined if it has not been. */
   readonly timeOf: (name: string) => Micros | undefined
   readonly answerTo: (id: string) => string | undefined

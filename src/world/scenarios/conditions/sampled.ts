@@ -59,6 +59,35 @@ function read(evalContext: EvalContext, machine: string, task: AgentTask): Json 
   return result.value
 }
 
+/** The Pod that a source stands for. Undefined for a machine, and if there is none. */
+export function findSourcePod(evalContext: EvalContext, source: string, namespace: string): JsonObject | undefined {
+  const { newPod } = evalContext
+  if (source === "laptop") return undefined
+  if (source === "new" && newPod) return findSourcePod(evalContext, newPod.name, newPod.namespace)
+  try {
+    return podOf(evalContext, source.replace(/^pod\/|:.*/g, ""), namespace)
+  } catch (error) {
+    if (error instanceof NoValue) return undefined
+    throw error
+  }
+}
+
+export function targetOf(url: string): {
+  readonly host: string
+  readonly port: number
+  readonly path: string | undefined
+} {
+  const [, host, port = "80", path] = /^(?:http:\/\/)?([\w.-]+)(?::(\d{1,5}))?(\/.*)?$/.exec(url) ?? []
+  if (host === undefined) throw new NoValue(`cannot probe ${url}: use HOST:PORT or an http:// URL`)
+  return { host, port: Number(port), path }
+}
+
+/** The result of a GET for a URL, or of opening a connection to HOST:PORT. */
+export function responseTo(evalContext: EvalContext, source: string, url: string, namespace: string): JsonObject {
+  if (hasEnded(evalContext, source, namespace)) return { ok: false, error: "the Pod has ended" }
+  return probe(evalContext, sourceOf(evalContext, source, namespace), url, url.startsWith("http://") ? "/" : "")
+}
+
 function probe(
   evalContext: EvalContext,
   { machine, ...from }: Source,
@@ -66,13 +95,12 @@ function probe(
   defaultPath: string,
   hostHeader = "",
 ): JsonObject {
-  const [, host, port = "80", path = defaultPath] = /^(?:http:\/\/)?([\w.-]+)(?::(\d{1,5}))?(\/.*)?$/.exec(url) ?? []
-  if (host === undefined) throw new NoValue(`cannot probe ${url}: use HOST:PORT or an http:// URL`)
+  const { host, port, path = defaultPath } = targetOf(url)
   return read(evalContext, machine, {
     type: "probe",
     ...from,
     host,
-    port: Number(port),
+    port,
     path,
     hostHeader: hostHeader || host,
   }) as JsonObject
@@ -126,10 +154,9 @@ export const sampledFunctions: Vocabulary<EvalContext>["functions"] = {
     takes: ["string", "string", "string"],
     optional: 1,
     gives: "bool",
-    run: withStrings((evalContext, source = "", url = "", namespace = "default") => {
-      if (hasEnded(evalContext, source, namespace)) return false
-      const defaultPath = url.startsWith("http://") ? "/" : ""
-      return probe(evalContext, sourceOf(evalContext, source, namespace), url, defaultPath)["ok"] === true
-    }),
+    run: withStrings(
+      (evalContext, source = "", url = "", namespace = "default") =>
+        responseTo(evalContext, source, url, namespace)["ok"] === true,
+    ),
   },
 }

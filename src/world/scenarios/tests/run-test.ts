@@ -13,6 +13,8 @@ import { hostNamed, sample } from "../agent-client.ts"
 import { kinds, podFacts } from "../conditions/objects.ts"
 import { valueIn } from "../conditions/vocabulary.ts"
 import { beginFault, syncPodFaults } from "../fault-injection.ts"
+import { passiveContext } from "../findings/goal-finding.ts"
+import { testFinding } from "../findings/test-finding.ts"
 import {
   evaluate,
   evidenceOf,
@@ -93,9 +95,11 @@ export function tickTest(ctx: RunContext, testRun: TestRun): boolean {
   }
   // A new context, because the operation may have set `output`.
   const say = operation.say && textOf(runContextOf(context, runState, scenario, reader), operation.say)
+  const finding = testFinding(passiveContext(ctx), testOf(scenario, testRun), testRun)
   return exit({
     passed: false,
-    feedback: progress.feedback ?? say ?? "The cluster does not behave as the task requires.",
+    ...(finding && { finding }),
+    feedback: progress.feedback ?? say ?? (finding ? "" : "The cluster does not behave as the task requires."),
     evidence: `test[${operation.step}]: ${progress.evidence}`,
   })
 }

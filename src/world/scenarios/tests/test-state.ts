@@ -1,4 +1,5 @@
 import type { Micros } from "../../../core/base/time.ts"
+import type { Finding } from "../findings/contract.ts"
 
 /** The body of the fork timer. Only the copy of the cluster receives it. */
 export interface BeginTest {
@@ -17,6 +18,7 @@ export type TestResult = {
   readonly passed: boolean
   readonly feedback: string
   readonly evidence: string
+  readonly finding?: Finding
   /** The simulated time that the test took. */
   readonly duration: Micros
 }

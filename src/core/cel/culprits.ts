@@ -1,0 +1,90 @@
+// Finds the parts of a condition that are responsible for its result.
+import type { Term } from "./term.ts"
+
+/** A part of a condition that cannot be taken apart further, and lacks the value that it should have. */
+export interface Culprit<S> {
+  readonly term: Term<S>
+  readonly wanted: boolean
+  /** Whether the condition could also be met in another way than by changing this part. */
+  readonly hasAlternative?: boolean
+  /** If any item of a list could have met this part and none came closer than another: that list, and the part for each. */
+  readonly among?: { readonly list: Term<S>; readonly terms: readonly Term<S>[] }
+}
+
+/** The culprits in their written order. Empty if the condition has the wanted value. */
+export function culpritsOf<S>(term: Term<S>, wanted: boolean): readonly Culprit<S>[] {
+  if (term.value === wanted) return []
+  const { type } = term.node
+  if (type === "not") return term.operands.flatMap((operand) => culpritsOf(operand, !wanted))
+  if (type === "both" || type === "either") {
+    const parts = chainOf(term, type)
+    return (type === "both") === wanted
+      ? parts.flatMap((part) => culpritsOf(part, wanted))
+      : ofAlternatives(parts, wanted)
+  }
+  const isQuantifier = term.method === "all" || term.method === "exists"
+  const bodies = isQuantifier ? (term.cases ?? []).map(({ body }) => body) : []
+  const [list] = term.operands
+  const first = bodies.find(({ value }) => value !== wanted)
+  if (!first || !list) return [{ term, wanted }]
+  const needsEvery = (term.method === "all") === wanted
+  return needsEvery || (bodies.length === 1 && list.node.type === "list")
+    ? culpritsOf(first, wanted)
+    : ofClosest(list, bodies, wanted)
+}
+
+/** The operands of `a && b && c`, or of the same with `||`. */
+const chainOf = <S>(term: Term<S>, type: "both" | "either"): readonly Term<S>[] =>
+  term.node.type === type ? term.operands.flatMap((operand) => chainOf(operand, type)) : [term]
+
+/** How many of the first requirements of a condition are met. */
+const progressOf = <S>(term: Term<S>, wanted: boolean): number =>
+  chainOf(term, wanted ? "both" : "either").findIndex(({ value }) => value !== wanted)
+
+function closestOf<S>(terms: readonly Term<S>[], wanted: boolean): readonly Term<S>[] {
+  const progress = terms.map((term) => progressOf(term, wanted))
+  const most = progress.reduce((a, b) => Math.max(a, b), 0)
+  return terms.filter((_, i) => progress[i] === most)
+}
+
+/** In `p.name != 'a' || p.ready`, the first part only says what the rest applies to. */
+function isPremise<S>({ node, function: called }: Term<S>, wanted: boolean): boolean {
+  if (node.type === "operator") return node.operator === (wanted ? "!=" : "==")
+  return wanted ? node.type === "not" : called === "has" || called === "exists"
+}
+
+/** Prefers the alternatives that were attempted: those that have a value, and come closest. */
+function ofAlternatives<S>(parts: readonly Term<S>[], wanted: boolean): readonly Culprit<S>[] {
+  const options = parts.filter((part, i) => i === parts.length - 1 || !isPremise(part, wanted))
+  const evaluated = options.filter(({ error }) => !error)
+  const closest = closestOf(evaluated.length > 0 ? evaluated : options, wanted)
+  if (closest.length === 1) return closest.flatMap((part) => culpritsOf(part, wanted))
+  return closest
+    .flatMap((part) => culpritsOf(part, wanted).slice(0, 1))
+    .map((each) => ({ ...each, hasAlternative: true }))
+}
+
+const comparedMax = 30
+
+function ofClosest<S>(list: Term<S>, bodies: readonly Term<S>[], wanted: boolean): readonly Culprit<S>[] {
+  const closest = closestOf(bodies, wanted).slice(0, comparedMax)
+  const [first] = closest
+  if (first && progressOf(first, wanted) > 0) return culpritsOf(first, wanted)
+  const firsts = closest.flatMap((body) => culpritsOf(body, wanted).slice(0, 1))
+  const culprit = firsts.find(({ term }) => !term.error) ?? firsts[0]
+  if (!culprit) return []
+  if (bodies.length === 1 && culprit.among) return [culprit]
+  const alike = firsts.filter(({ term }) => term.node === culprit.term.node)
+  return [{ ...culprit, among: { list, terms: alike.flatMap(({ term, among }) => among?.terms ?? [term]) } }]
+}
+
+/** The innermost part from which a term's error comes. */
+export function originOfError<S>(term: Term<S>): Term<S> {
+  // The receiver of `sets.contains(a, b)` is a namespace, which has no value either.
+  const parts = [
+    ...term.operands.filter(({ node }) => node.type !== "name"),
+    ...(term.cases ?? []).map(({ body }) => body),
+  ]
+  const inner = parts.find(({ error }) => error)
+  return inner ? originOfError(inner) : term
+}

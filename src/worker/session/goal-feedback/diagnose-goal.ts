@@ -1,0 +1,23 @@
+import type { Kernel } from "../../../core/sim/kernel.ts"
+import { causesBehind } from "../../../teaching/why/not/leads.ts"
+import { apiSnapshot, clusterSnapshot } from "../../../teaching/why/not/snapshot.ts"
+import { readerOfKernel } from "../../../world/cluster/cluster-reader.ts"
+import type { Finding } from "../../../world/scenarios/findings/contract.ts"
+import { findingOf } from "../../../world/scenarios/findings/goal-finding.ts"
+import { runnerStateIn } from "../../history/scenario-runs.ts"
+import { viewHosts } from "../../observers/host-view.ts"
+import type { Knowledge } from "../../protocol/knowledge.ts"
+import type { GoalDiagnosis } from "../../protocol/scenario.ts"
+
+export function findingIn(kernel: Kernel, goal: string): Finding | undefined {
+  const runState = runnerStateIn(kernel)?.runState
+  return runState && findingOf(runState, readerOfKernel(kernel), goal)
+}
+
+/** A goal's finding, and what "Why?" adds to it at that level of knowledge. */
+export function diagnoseGoal(kernel: Kernel, goal: string, knowledge: Knowledge = "Everything"): GoalDiagnosis {
+  const { text = "", leads = [] } = findingIn(kernel, goal) ?? {}
+  if (leads.length === 0 || knowledge === "Commands") return { text, causes: [] }
+  const snapshot = knowledge === "API" ? apiSnapshot(kernel) : clusterSnapshot(kernel, viewHosts(kernel))
+  return { text, causes: causesBehind(leads, snapshot) }
+}

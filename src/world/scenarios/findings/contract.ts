@@ -1,0 +1,48 @@
+import type { Term } from "../../../core/cel/term.ts"
+import type { EvalContext } from "../conditions/eval-context.ts"
+
+/** Why a check is not met, from its own evaluation. Backticks mark code. Frozen. */
+export type Finding = {
+  /** What was tried, what was found and what was expected. */
+  readonly text: string
+  /** The part of that which anyone can see, and which gives no cause away. It may be "". */
+  readonly symptom: string
+  readonly leads: readonly Lead[]
+}
+
+/** Something that did not work, and that "Why?" may be able to explain. Keys are like "pods/default/web". */
+export type Lead =
+  | { readonly type: "object"; readonly key: string }
+  | { readonly type: "control-plane" }
+  /** `from` is the key of a Pod, or "" for a machine. */
+  | {
+      readonly type: "request"
+      readonly from: string
+      readonly namespace: string
+      readonly host: string
+      readonly port: number
+      readonly hostHeader?: string
+    }
+  | {
+      readonly type: "access"
+      readonly user: string
+      readonly verb: string
+      readonly target: string
+      readonly namespace: string
+    }
+
+/** What there is to say about one part of a condition. */
+export interface Statement {
+  /** A sentence without its full stop. */
+  readonly found: string
+  /** What follows "but should": "be 3". */
+  readonly should?: string | undefined
+  /** Set instead of `should` if the expected value cannot be put into words. */
+  readonly isRejected?: boolean
+  /** Further whole sentences, such as a near miss. */
+  readonly details?: readonly string[]
+  readonly isSymptom?: boolean
+  readonly leads?: readonly Lead[]
+}
+
+export type Part = Term<EvalContext>

@@ -1,0 +1,39 @@
+// The finding of a goal. Making one changes nothing in the simulation, and none is made for an open goal until it is asked for.
+import { deepFreeze } from "../../../core/base/freeze.ts"
+import type { ClusterReader } from "../conditions/cluster-reader.ts"
+import type { EvalContext } from "../conditions/eval-context.ts"
+import type { GoalState } from "../goals.ts"
+import type { RunContext } from "../run-context.ts"
+import { evalContextOf, sampleKey, type RunState } from "../run-state.ts"
+import type { Goal } from "../script/goal.ts"
+import { readScenario } from "../script/scenario.ts"
+import type { Finding } from "./contract.ts"
+import { findingFrom, statementsOn } from "./explain.ts"
+
+type Run = Pick<RunContext, "runState" | "reader">
+
+/** A context that has the results of the files, logs and probes that the runner is reading, and starts no others. */
+export const passiveContext = ({ runState, reader }: Run): EvalContext =>
+  evalContextOf(runState, reader, (machine, task) => runState.samples.get(sampleKey(machine, task))?.result)
+
+function currentFinding(run: Run, { name, expect, mode }: Goal): Finding | undefined {
+  return (
+    findingFrom(statementsOn(passiveContext(run), expect, mode !== "Never")) ??
+    run.runState.tests.get(name)?.result?.finding
+  )
+}
+
+/** A goal that has just failed keeps its finding, because the cluster goes on changing. */
+export function withFinding(run: Run, goal: Goal, state: GoalState): GoalState {
+  const finding = state.state === "failed" ? currentFinding(run, goal) : undefined
+  return finding ? { ...state, finding: deepFreeze(finding) } : state
+}
+
+/** Why the goal of that name has failed, or is not met yet. */
+export function findingOf(runState: RunState, reader: ClusterReader, name: string): Finding | undefined {
+  const state = runState.goals.get(name)
+  if (state?.state !== "open") return state?.finding
+  const read = readScenario(runState.script)
+  const goal = "play" in read ? read.play.goals.find((each) => each.name === name) : undefined
+  return goal && currentFinding({ runState, reader }, goal)
+}

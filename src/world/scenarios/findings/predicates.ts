@@ -1,0 +1,156 @@
+// Statements about the functions and fields that are true or false by themselves.
+import { listAt, textAt, valueAt } from "../../../core/base/json-path.ts"
+import { accessFunctions, bindingsThatAllow, permissionsOf } from "../conditions/access.ts"
+import type { EvalContext } from "../conditions/eval-context.ts"
+import { emptyList, errorStatement, lookupOf, missingField } from "./absence.ts"
+import { setStatement, valueStatement } from "./comparisons.ts"
+import type { Part, Statement } from "./contract.ts"
+import { leadsTo } from "./leads.ts"
+import { missingObject, objectsOf } from "./near-misses.ts"
+import {
+  accessOf,
+  kindName,
+  nounOf,
+  objectOf,
+  placeOf,
+  shown,
+  stringArguments,
+  titleOf,
+  topicOf,
+  userText,
+} from "./places.ts"
+import { podNotReady, workloadReadiness } from "./readiness.ts"
+import { requestOutcome } from "./requests.ts"
+import { capitalized, code, inNamespace, labelsText, lastLines, listed } from "./wording.ts"
+
+export function predicateStatement(ctx: EvalContext, term: Part, wanted: boolean): Statement | undefined {
+  const [first, second, third] = term.operands
+  const lookup = lookupOf(term)
+  if (lookup) return wanted ? missingObject(ctx, ...lookup) : leftover(ctx, ...lookup)
+  if (!first) return undefined
+  if (accessOf(term)) return flagStatement(ctx, term, first, wanted)
+  switch (term.function || term.method) {
+    case "all":
+    case "exists":
+      return first.items.length === 0 ? emptyList(ctx, first) : valueStatement(ctx, first, undefined)
+    case "has":
+    case "hasValue":
+      if (!wanted) return valueStatement(ctx, first, "not be set")
+      return first.error ? errorStatement(ctx, first) : missingField(ctx, first)
+    case "orValue":
+      return valueStatement(ctx, term, `be ${code(String(wanted))}`)
+    case "reaches":
+      return reachability(ctx, term, wanted)
+    case "can":
+    case "canAny":
+      return permissionStatement(ctx, term, wanted)
+    case "hasCondition":
+      return conditionStatement(ctx, term, first)
+    case "runsLike":
+      return second && wanted ? scheduleStatement(first, second) : undefined
+    case "selects":
+      return second && selectorStatement(first, second, wanted)
+    case "contains":
+    case "equivalent":
+      return (third && wanted ? setStatement(term) : undefined) ?? valueStatement(ctx, term, undefined)
+    default:
+      return valueStatement(ctx, term, undefined)
+  }
+}
+
+function leftover(ctx: EvalContext, kind: string, name: string, namespace: string): Statement {
+  const object = objectsOf(ctx, kind, namespace).find(({ metadata }) => metadata.name === name)
+  const title = `${kindName(kind)} ${code(name)}`
+  return object?.metadata.deletionTimestamp
+    ? { found: `${title} is still being deleted`, isSymptom: true, leads: leadsTo(ctx, object) }
+    : { found: `${title} exists${inNamespace(object?.metadata.namespace ?? "")}`, should: "not" }
+}
+
+const reachability = (ctx: EvalContext, call: Part, wanted: boolean): Statement => ({
+  ...requestOutcome(ctx, call),
+  should: wanted ? undefined : "fail",
+})
+
+function flagStatement(ctx: EvalContext, flag: Part, whole: Part, wanted: boolean): Statement | undefined {
+  const [object, place] = [objectOf(whole), placeOf(whole)]
+  if (whole.function === "http") return reachability(ctx, whole, wanted)
+  if (whole.function === "file" && place && !wanted) return { found: `${topicOf(place)} exists`, should: "not" }
+  const is = (state: string): Statement => ({ found: `${titleOf(object ?? {})} is ${wanted ? "not " : ""}${state}` })
+  switch (object && accessOf(flag)?.key) {
+    case "rolledOut":
+      return wanted ? workloadReadiness(ctx, object ?? {}) : is("fully rolled out")
+    case "ready":
+      return wanted ? podNotReady(ctx, object ?? {}) : { ...is("ready"), should: "not be" }
+    case "terminating":
+      return is("terminating")
+    case "unschedulable":
+      return is("cordoned")
+    default:
+      return valueStatement(ctx, flag, `be ${code(String(wanted))}`)
+  }
+}
+
+function permissionStatement(ctx: EvalContext, call: Part, wanted: boolean): Statement {
+  const [user = "", all = "", target = "", namespace = "default", name = ""] = stringArguments(call)
+  const isAllowed = (verb: string): boolean =>
+    accessFunctions[call.function]?.run(ctx, user, verb, target, namespace, name) === true
+  const verbs = all
+    .split(",")
+    .map((verb) => verb.trim())
+    .filter((verb) => isAllowed(verb) !== wanted)
+  const action = `${listed(verbs, wanted ? "or" : "and")} ${code(target)}${name && ` named ${code(name)}`}${inNamespace(namespace)}`
+  const who = capitalized(userText(user))
+  if (wanted)
+    return {
+      found: `${who} is not allowed to ${action}`,
+      details: grantedText(ctx, user, namespace),
+      leads: [{ type: "access", user, verb: verbs[0] ?? "", target, namespace }],
+    }
+  const bindings = bindingsThatAllow(ctx, user, verbs.join(","), target, namespace)
+  return {
+    found: `${who} is allowed to ${action}`,
+    should: "not be",
+    details: bindings.length > 0 ? [`That comes from ${listed(bindings.map(titleOf))}.`] : [],
+  }
+}
+
+function grantedText(ctx: EvalContext, user: string, namespace: string): readonly string[] {
+  const granted = permissionsOf(ctx, user, namespace).map((each) => code(each))
+  return [
+    granted.length > 0
+      ? `Its bindings allow ${listed(granted)}.`
+      : "No binding of its own gives it a permission there.",
+  ]
+}
+
+function conditionStatement(ctx: EvalContext, call: Part, owner: Part): Statement | undefined {
+  const [object, type = ""] = [objectOf(owner), stringArguments(call)[1]]
+  if (!object) return undefined
+  const condition = listAt(object, "status", "conditions").find((each) => each["type"] === type)
+  const message = textAt(condition, "message")
+  return {
+    found: `The condition ${code(type)} of ${titleOf(object)} is ${condition ? code(textAt(condition, "status")) : "not set"}`,
+    details: message === "" ? [] : [`It reports ${lastLines(message)}.`],
+    isSymptom: true,
+    leads: leadsTo(ctx, object),
+  }
+}
+
+function scheduleStatement(owner: Part, schedule: Part): Statement | undefined {
+  const cronJob = objectOf(owner)
+  if (!cronJob) return undefined
+  if (valueAt(cronJob, ["spec", "suspend"]) === true) return { found: `${titleOf(cronJob)} is suspended` }
+  const zone = textAt(cronJob, "spec", "timeZone")
+  return {
+    found: `${titleOf(cronJob)} has the schedule ${code(textAt(cronJob, "spec", "schedule"))}${zone && ` in ${zone}`}`,
+    should: `run at the same times as ${shown(schedule)} in UTC`,
+  }
+}
+
+function selectorStatement(selector: Part, labels: Part, wanted: boolean): Statement | undefined {
+  const [place, labelled] = [placeOf(selector), placeOf(labels)]
+  const text = labelsText(labels.json)
+  const target =
+    text === "empty" ? "an object without labels" : `the labels ${text}${labelled ? ` (${nounOf(labelled)})` : ""}`
+  return place && { found: `${topicOf(place)} is ${shown(selector)}`, should: `${wanted ? "" : "not "}match ${target}` }
+}

@@ -1,0 +1,105 @@
+// The finding of a test that has failed: what it tried in the copy of the cluster, and what came of it.
+import { formatDuration } from "../../../core/base/duration.ts"
+import { textAt } from "../../../core/base/json-path.ts"
+import { seconds } from "../../../core/base/time.ts"
+import type { EvalContext } from "../conditions/eval-context.ts"
+import { valueIn } from "../conditions/vocabulary.ts"
+import { workloadFacts } from "../conditions/workloads.ts"
+import type { Disruption, Operation, Test } from "../script/test.ts"
+import type { TestRun } from "../tests/test-state.ts"
+import type { Finding, Statement } from "./contract.ts"
+import { findingFrom, statementsOn } from "./explain.ts"
+import { objectsOf } from "./near-misses.ts"
+import { workloadReadiness } from "./readiness.ts"
+import { code, lastLines } from "./wording.ts"
+
+type Command = Extract<Operation, { readonly type: "run" }>
+
+export function testFinding(ctx: EvalContext, test: Test, testRun: TestRun): Finding | undefined {
+  const finding = findingFrom(failuresOf(ctx, test.slice(testRun.index), testRun))
+  if (!finding) return undefined
+  const done = test.slice(0, testRun.index + 1)
+  const waited = done.findLast(({ type }) => type === "wait")
+  const actions = done.flatMap((operation) => actionText(ctx, operation) ?? [])
+  // Without these words, a learner would look for the result in their own cluster.
+  const action = actions.at(-1) ?? (waited?.type === "wait" ? `waited for ${formatDuration(waited.time)}` : undefined)
+  const tried = action === undefined ? "" : `In a copy of the cluster, the check ${action}. `
+  return { ...finding, text: tried + finding.text, symptom: "" }
+}
+
+/** A condition that gets no more time than this describes the cluster as it is, and does not wait for it to change. */
+const immediate = seconds(3)
+
+function failuresOf(ctx: EvalContext, [failed, ...later]: Test, { exit, working }: TestRun): readonly Statement[] {
+  if (failed?.type === "run") return commandFailure(ctx, failed, exit)
+  if (failed?.type === "let") return statementsOn(ctx, failed.value)
+  if (failed?.type === "survives")
+    return unreadyWorkloads(ctx, (kind, namespace, name) =>
+      working.some(({ title }) => title === `${kind} ${namespace}/${name}`),
+    )
+  if (failed?.type !== "expect") return []
+  const end = later.findIndex((each) => each.type !== "expect" || each.within > immediate)
+  const conditions = [failed, ...(end < 0 ? later : later.slice(0, end))]
+  return conditions.flatMap((each) => (each.type === "expect" ? statementsOn(ctx, each.condition) : []))
+}
+
+function unreadyWorkloads(
+  ctx: EvalContext,
+  isInvolved: (kind: string, namespace: string, name: string) => boolean,
+): readonly Statement[] {
+  const { store } = ctx.reader
+  return ["Deployment", "StatefulSet", "DaemonSet"]
+    .flatMap((kind) => objectsOf(ctx, kind))
+    .filter(({ kind, metadata }) => isInvolved(kind, metadata.namespace ?? "", metadata.name))
+    .flatMap((workload) =>
+      store && !workloadFacts(store, workload).rolledOut ? (workloadReadiness(ctx, workload) ?? []) : [],
+    )
+}
+
+function commandFailure(ctx: EvalContext, command: Command, exit: number | undefined): readonly Statement[] {
+  const output = exit === undefined ? "" : textAt(ctx.params, "output").trim()
+  const line = lineOf(ctx, command)
+  if (command.fails && exit === 0) return isReadable(line) ? [{ found: "That succeeded", should: "fail" }] : []
+  const words = line.split(/[^\w.-]+/)
+  const stuck = unreadyWorkloads(
+    ctx,
+    (_, namespace, name) =>
+      words.includes("rollout") && words.includes(name) && ["default", ...words].includes(namespace),
+  )
+  if (stuck.length > 0) return stuck
+  if (exit === undefined) return [{ found: "That did not finish" }]
+  // What a script has printed may come from an earlier command than the one that failed.
+  const error = output.split("\n").findLast((each) => errorPattern.test(each))
+  if (error !== undefined) return [{ found: `That failed with ${lastLines(error)}` }]
+  return isReadable(line)
+    ? [{ found: output === "" ? "That failed" : `That failed, and printed ${lastLines(output)}` }]
+    : []
+}
+
+const errorPattern =
+  /\b(error|fatal|failed|forbidden|denied|refused|invalid|unauthorized|cannot|can't|unable|not found|no such|timed out)\b|^(curl|wget):/i
+
+const lineOf = (ctx: EvalContext, { line }: Command): string => line.text(ctx, valueIn(ctx)).trim()
+
+/** Whether a learner can take a command in at a glance. */
+const isReadable = (line: string): boolean => line.length <= 150 && !/[\n|;]|[$<]\(|^(test|\[|grep|!) /.test(line)
+
+const disruptions: Readonly<Record<Disruption, string>> = {
+  NewPods: "replaced the Pods",
+  Reboot: "rebooted the machines",
+  Time: "let a few minutes pass",
+}
+
+function actionText(ctx: EvalContext, operation: Operation): string | undefined {
+  if (operation.type === "survives") return disruptions[operation.disruption]
+  if (operation.type === "fault") return `injected the fault ${code(operation.kind)}`
+  if (operation.type === "traffic") return "sent a stream of requests"
+  if (operation.type !== "run") return undefined
+  const line = lineOf(ctx, operation)
+  const where = operation.node
+    ? ` on ${code(operation.node.text(ctx, valueIn(ctx)))}`
+    : operation.isInPod
+      ? " in a new Pod"
+      : ""
+  return `ran ${isReadable(line) ? code(line) : "a test script"}${where}`
+}
