@@ -5,7 +5,7 @@ import { check } from "./check.ts"
 import { fromJson, toJson } from "./json.ts"
 import { display, lenientLibrary } from "./lenient.ts"
 import { Evaluation, type Program, type Variables, type Vocabulary } from "./program.ts"
-import { ExpressionError, parse, type Node } from "./syntax.ts"
+import { ExpressionError, nodesMax, parse, type Node } from "./syntax.ts"
 import type { Type } from "./types.ts"
 import { NoValue } from "./values.ts"
 
@@ -42,8 +42,12 @@ export function compile<S>(text: string, vocabulary: Vocabulary<S>): Expression<
   const { type, types, uses: direct, errors } = check(text, root, declarations)
   if (errors[0]) return errors[0]
   const comparisons = comparisonsIn(root)
-  const indirect = [...direct].flatMap((name) => [...(vocabulary.named?.get(name)?.uses ?? [])])
-  const program: Program<S> = { source: text, root, types, vocabulary, uses: new Set([...direct, ...indirect]) }
+  const definitions = [...direct].flatMap((name) => vocabulary.named?.get(name) ?? [])
+  const size = types.size + Math.max(0, ...definitions.map((each) => each.size))
+  if (definitions.length > 0 && size > nodesMax)
+    return new ExpressionError(`an expression has at most ${nodesMax} parts, with the named values that it uses`, 0)
+  const indirect = definitions.flatMap(({ uses }) => [...uses])
+  const program: Program<S> = { source: text, root, types, size, vocabulary, uses: new Set([...direct, ...indirect]) }
 
   return {
     ...program,

@@ -59,7 +59,8 @@ function ofAlternatives<S>(parts: readonly Term<S>[], wanted: boolean): readonly
   const evaluated = options.filter(({ error }) => !error)
   const closest = closestOf(evaluated.length > 0 ? evaluated : options, wanted)
   if (closest.length === 1) return closest.flatMap((part) => culpritsOf(part, wanted))
-  return closest
+  return parts
+    .filter((part) => closest.includes(part) || !options.includes(part))
     .flatMap((part) => culpritsOf(part, wanted).slice(0, 1))
     .map((each) => ({ ...each, hasAlternative: true }))
 }

@@ -27,6 +27,8 @@ export interface Program<S> {
   readonly source: string
   readonly root: Node
   readonly types: ReadonlyMap<Node, Type>
+  /** The number of its nodes, and of those in the longest chain of named values below it. This bounds the stack. */
+  readonly size: number
   readonly vocabulary: Vocabulary<S>
   /** The vocabulary variables and functions that it uses, also through named values. */
   readonly uses: ReadonlySet<string>

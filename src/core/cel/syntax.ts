@@ -39,7 +39,7 @@ const levels = [
 ] as const
 
 const charactersMax = 2_000
-const nodesMax = 500
+export const nodesMax = 500
 const depthMax = 40
 
 interface Token {

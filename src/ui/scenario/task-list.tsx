@@ -6,6 +6,7 @@ import { useSavedClusters } from "../saved-clusters/state.ts"
 import { Code } from "../lesson/code.tsx"
 import { useText } from "../text.ts"
 import { markTasks, useTaskMarks } from "../course/task-marks.ts"
+import { GoalFeedback } from "../why/goal-feedback.tsx"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { Button } from "../widgets/button.tsx"
 import { Remarks } from "./remarks.tsx"
@@ -110,14 +111,14 @@ function Review({ review: { checks, remarks, explanation, solution } }: { readon
     <>
       <h3 className={heading}>{t("exam>tasks>checks")}</h3>
       <ul className="grid gap-1.5">
-        {checks.map(({ text, points, passed, why }, i) => (
+        {checks.map(({ goal, text, points, passed, why }, i) => (
           <li key={i} className="flex items-start gap-2 [&>svg]:mt-0.75">
             <Outcome passed={passed} />
             <span className="flex-1">
               <TextWithCode text={text} />
-              {why !== "" && (
+              {!passed && (
                 <span className="block text-muted">
-                  <TextWithCode text={why} />
+                  <GoalFeedback goal={goal} why={why} />
                 </span>
               )}
             </span>

@@ -21,6 +21,8 @@ export type TaskView = Pick<Task, "name" | "title" | "domain" | "text" | "links"
 
 export type TaskReview = Pick<Task, "explanation" | "solution"> & {
   readonly checks: readonly {
+    /** The name of the goal that stands for the check. */
+    readonly goal: string
     readonly text: string
     readonly points: number
     readonly passed: boolean
@@ -42,6 +44,7 @@ export const viewTaskList = (runState: RunState, list: TaskList): TaskListView =
 
 function viewTask({ goals, phase }: RunState, { explanation, solution, checks: written, ...task }: Task): TaskView {
   const checks = written.map(({ text, goal: { name, points } }) => ({
+    goal: name,
     text,
     points,
     passed: goals.get(name)?.state === "passed",

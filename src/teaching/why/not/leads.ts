@@ -52,7 +52,6 @@ function follow(lead: Lead, ctx: DiagnosisContext): readonly Reason[] {
 /** The notes that point at a mistake. The others are often true of a healthy application too. */
 const tellingNotes: ReadonlySet<string> = new Set([
   "not/paused",
-  "note/ingress-rules",
   "note/local-policy",
   "note/loopback",
   "note/mixed-images",
@@ -66,10 +65,19 @@ function objectCauses(key: string, ctx: DiagnosisContext): readonly Reason[] {
   const { causes, blockers, notes } = diagnose(key, ctx)
   const roots = causes.length > 0 ? causes : blockers
   const hasCrashed = roots.some(({ say }) => say === "not/ended" || say === "not/init")
-  return [...roots, ...notes.filter(({ say }) => tellingNotes.has(say) || (hasCrashed && say === "note/log"))]
+  return [
+    ...roots,
+    ...notes.filter(
+      ({ say }) =>
+        tellingNotes.has(say) ||
+        (hasCrashed && say === "note/log") ||
+        (roots.length === 0 && say === "note/ingress-rules"),
+    ),
+  ]
 }
 
 const httpRoutes = `httproutes.${gatewayGroup}`
+const apiServerPort = 6443
 const nodePortMin = 30_000
 
 function requestCauses(request: Request, ctx: DiagnosisContext): readonly Reason[] {
@@ -78,6 +86,8 @@ function requestCauses(request: Request, ctx: DiagnosisContext): readonly Reason
   const isNode = ctx
     .list("nodes")
     .some((node) => listAt(node, "status", "addresses").some(({ address }) => address === host))
+  if (isNode && port === apiServerPort)
+    return [...controlPlaneOutages(ctx), ...objectCauses(`pods/kube-system/kube-apiserver-${host}`, ctx)]
   if (isNode) return port >= nodePortMin ? nodePortCauses(port, ctx) : port === 80 ? routingCauses(request, ctx) : []
   const service = serviceBehind(request, ctx)
   if (!service) {

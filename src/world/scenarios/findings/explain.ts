@@ -77,13 +77,17 @@ function noItemFits(
   const field = (place.path === "" ? item.path : item.path.slice(place.path.length))
     .replaceAll(/\[.*?\]/g, "")
     .replace(/^\./, "")
-  const what =
+  const name = field === "" ? String(key).replace("regarding", "subject") : code(field)
+  const should = expectation(comparison)
+  if (should === undefined) return undefined
+  const items = `${place.path === "" ? "" : "the entries in "}${nounOf(place)}`
+  const demand =
     typeof key === "number" && field === ""
-      ? "one"
-      : `the ${field === "" ? String(key).replace("regarding", "subject") : code(field)} of one`
+      ? `One of ${items} should ${should}`
+      : `For one of ${items}, the ${name} should ${should}`
   const values = terms.flatMap((term) => comparisonOf({ term, wanted })?.actual ?? []).map(shown)
   return {
-    found: `Among ${place.path === "" ? "" : "the entries in "}${nounOf(place)}, ${what} should ${expectation(comparison)}. Found: ${listed(values)}`,
+    found: `${demand}. Found: ${listed(values)}`,
     leads: comparisonStatement(ctx, comparison)?.leads ?? [],
   }
 }

@@ -164,7 +164,7 @@ function fieldPlace(whole: Part, outer: Place, field: string): Place {
 /** The parts with a place that a value is computed from. */
 export function inputsOf(part: Part): readonly Part[] {
   if (placeOf(part)) return [part]
-  return (part.method === "map" ? part.items : part.operands).flatMap(inputsOf)
+  return (part.method === "map" && part.cases ? part.items : part.operands).flatMap(inputsOf)
 }
 
 /** The call of one of these functions that a value is taken from. */

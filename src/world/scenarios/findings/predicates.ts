@@ -1,5 +1,6 @@
 // Statements about the functions and fields that are true or false by themselves.
 import { listAt, textAt, valueAt } from "../../../core/base/json-path.ts"
+import { lenientLibrary } from "../../../core/cel/lenient.ts"
 import { accessFunctions, bindingsThatAllow, permissionsOf } from "../conditions/access.ts"
 import type { EvalContext } from "../conditions/eval-context.ts"
 import { emptyList, errorStatement, lookupOf, missingField } from "./absence.ts"
@@ -48,6 +49,8 @@ export function predicateStatement(ctx: EvalContext, term: Part, wanted: boolean
       return conditionStatement(ctx, term, first)
     case "runsLike":
       return second && wanted ? scheduleStatement(first, second) : undefined
+    case "matches":
+      return (second && !wanted ? unwantedMatch(first, second) : undefined) ?? valueStatement(ctx, term, undefined)
     case "selects":
       return second && selectorStatement(first, second, wanted)
     case "contains":
@@ -56,6 +59,15 @@ export function predicateStatement(ctx: EvalContext, term: Part, wanted: boolean
     default:
       return valueStatement(ctx, term, undefined)
   }
+}
+
+function unwantedMatch(text: Part, pattern: Part): Statement | undefined {
+  const place = placeOf(text)
+  // The evaluation has already paid for this search.
+  const match = lenientLibrary["find"]?.([text.value ?? "", pattern.value ?? ""], () => {})
+  return place && typeof match === "string" && match.trim() !== ""
+    ? { found: `${topicOf(place)} contains ${code(match)}`, should: "not" }
+    : undefined
 }
 
 function leftover(ctx: EvalContext, kind: string, name: string, namespace: string): Statement {

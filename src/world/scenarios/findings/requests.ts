@@ -6,6 +6,7 @@ import { kinds } from "../conditions/objects.ts"
 import { findSourcePod, responseTo, targetOf } from "../conditions/sampled.ts"
 import type { Lead, Part, Statement } from "./contract.ts"
 import { missingObject } from "./near-misses.ts"
+import { policiesBetween } from "./policies.ts"
 import { sourceText, stringArguments, titleOf } from "./places.ts"
 import { code, counted, inNamespace, labelsText } from "./wording.ts"
 
@@ -35,12 +36,13 @@ export function requestOutcome(ctx: EvalContext, call: Part): Statement & { read
   const body = pageText(textAt(response, "body"))
   return {
     found: `A request from ${from} to ${target} ${outcome}`,
-    details: isOk
-      ? []
-      : [
-          ...(body === "" ? [] : [`The response says ${code(body)}.`]),
-          ...missingService(ctx, host, namespace, outcome),
-        ],
+    details:
+      isOk || outcome === "timed out"
+        ? policiesBetween(ctx, pod, host, isOk)
+        : [
+            ...(body === "" ? [] : [`The response says ${code(body)}.`]),
+            ...missingService(ctx, host, namespace, outcome),
+          ],
     isSymptom: true,
     isOk,
     leads: isOk ? [] : [lead],
@@ -52,6 +54,7 @@ export const pageText = (body: string): string =>
   body
     .slice(0, 20_000)
     .replaceAll(/<(head|style|script)\b[^]*?<\/\1>|<[^<>]*>/g, " ")
+    .replaceAll(/\s+/g, " ")
     .trim()
 
 const unresolved = "failed, because the name could not be resolved"

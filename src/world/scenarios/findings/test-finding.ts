@@ -7,7 +7,7 @@ import { valueIn } from "../conditions/vocabulary.ts"
 import { workloadFacts } from "../conditions/workloads.ts"
 import type { Disruption, Operation, Test } from "../script/test.ts"
 import type { TestRun } from "../tests/test-state.ts"
-import type { Finding, Statement } from "./contract.ts"
+import type { Finding, Lead, Statement } from "./contract.ts"
 import { findingFrom, statementsOn } from "./explain.ts"
 import { objectsOf } from "./near-misses.ts"
 import { workloadReadiness } from "./readiness.ts"
@@ -67,17 +67,32 @@ function commandFailure(ctx: EvalContext, command: Command, exit: number | undef
       words.includes("rollout") && words.includes(name) && ["default", ...words].includes(namespace),
   )
   if (stuck.length > 0) return stuck
-  if (exit === undefined) return [{ found: "That did not finish" }]
-  // What a script has printed may come from an earlier command than the one that failed.
-  const error = output.split("\n").findLast((each) => errorPattern.test(each))
-  if (error !== undefined) return [{ found: `That failed with ${lastLines(error)}` }]
-  return isReadable(line)
-    ? [{ found: output === "" ? "That failed" : `That failed, and printed ${lastLines(output)}` }]
-    : []
+  const leads = commandLeads(ctx, command, line)
+  if (exit === undefined) return [{ found: "That did not finish", leads }]
+  // A script that judges its own results may well have expected the errors that it printed.
+  const judgesItself = /(^|\s)(!|\|\||if|exit|grep|diff|test|\[)\s/.test(line)
+  const error = output
+    .split("\n")
+    .slice(-3)
+    .findLast((each) => errorPattern.test(each))
+  if (error !== undefined && (isReadable(line) || !judgesItself))
+    return [{ found: `That failed with ${lastLines(error)}`, leads }]
+  if (!isReadable(line)) return []
+  return [
+    { found: output === "" || judgesItself ? "That failed" : `That failed, and printed ${lastLines(output)}`, leads },
+  ]
+}
+
+/** The parts of the cluster that a command depends on. */
+function commandLeads({ newPod }: EvalContext, { isInPod }: Command, line: string): readonly Lead[] {
+  if (/\b(nslookup|dig) /.test(line)) return [{ type: "object", key: "services/kube-system/kube-dns" }]
+  const [, host, port = "80"] = /\bhttp:\/\/([\w.-]+)(?::(\d+))?/.exec(line) ?? []
+  if (host === undefined) return line.includes("kubectl") ? [{ type: "control-plane" }] : []
+  return [{ type: "request", from: "", namespace: isInPod ? (newPod?.namespace ?? "") : "", host, port: Number(port) }]
 }
 
 const errorPattern =
-  /\b(error|fatal|failed|forbidden|denied|refused|invalid|unauthorized|cannot|can't|unable|not found|no such|timed out)\b|^(curl|wget):/i
+  /\b(error|fatal|failed|forbidden|denied|refused|invalid|unauthorized|cannot|can't|unable(?! to find image)|not found|no such|timed out)\b|^(curl|wget):/i
 
 const lineOf = (ctx: EvalContext, { line }: Command): string => line.text(ctx, valueIn(ctx)).trim()
 

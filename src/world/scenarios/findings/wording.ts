@@ -6,14 +6,17 @@ const listedMax = 6
 
 /** One line of code. A long text is cut short. */
 export function code(text: string, max = quoteMax): string {
-  const line = text.replaceAll("`", "'").replaceAll(/\s+/g, " ").trim()
+  const line = text
+    .replaceAll("`", "'")
+    .trim()
+    .replaceAll(/\s+/g, (space) => (space.includes("\n") ? " ↵ " : " "))
   if (line === "") return "empty"
   return `\`${line.length > max ? `${line.slice(0, max)}…` : line}\``
 }
 
 /** The end of an output or a log, where its error is. */
 export const lastLines = (text: string, count = 2): string =>
-  code(text.trim().split("\n").slice(-count).join(" "), 2 * quoteMax)
+  code(text.trim().split("\n").slice(-count).join("\n"), 2 * quoteMax)
 
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
@@ -36,7 +39,7 @@ function flowYaml(json: Json): string {
     return `{${Object.entries(json)
       .map(([key, value]) => `${key}: ${flowYaml(value ?? null)}`)
       .join(", ")}}`
-  return typeof json === "object" && json ? `[${json.map(flowYaml).join(", ")}]` : String(json)
+  return typeof json === "object" && json ? `[${json.map(flowYaml).join(", ")}]` : String(json) || '""'
 }
 
 export function valueText(json: Json): string {
@@ -49,9 +52,12 @@ export function valueText(json: Json): string {
 export const inNamespace = (namespace: string): string =>
   namespace === "" || namespace === "*" ? "" : ` in the namespace ${code(namespace)}`
 
+const generatedLabel = /^(topology\.kubernetes\.io\/|pod-template-hash$|controller-revision-hash$)/
+
 export const labelsText = (labels: Json | undefined): string =>
   code(
     Object.entries(isObject(labels) ? labels : {})
+      .filter(([key]) => !generatedLabel.test(key))
       .map(([key, value]) => `${key}=${flowYaml(value ?? "")}`)
       .join(","),
   )
