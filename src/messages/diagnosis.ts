@@ -186,7 +186,7 @@ const causes = {
   "cause/evicted": "{{name}} was evicted, because its node was short of {{resource}}.",
   "cause/no-room": "The Pod requests more {{resource}} than is unreserved on {{node}}.",
   "cause/cordoned": "{{node}} is cordoned, so the scheduler places no Pod there.",
-  "cause/taint": "The Pod does not tolerate the taints of {{node}}: {{taints}}.",
+  "cause/taint": "The Pod does not tolerate at least one of the taints of {{node}}: {{taints}}.",
   "cause/volume-zone": "The Pod's volume is in another zone, or on another node, than {{node}}.",
   "cause/node-selector": "The Pod's node selector or node affinity does not match the labels of {{node}}.",
   "cause/anti-affinity": "A Pod anti-affinity rule keeps the Pod off {{node}}.",
