@@ -59,6 +59,7 @@ export class Learner {
   readonly #marks = new Map<string, HeadlessCluster>()
   /** Whether each name that the lesson has highlighted was ever in the cluster. */
   readonly #highlights = new Map<string, boolean>()
+  #pausedAt: number | undefined
   #stage: HeadlessCluster
   #walk: LessonState = { open: 0, past: {}, guesses: {}, values: {} }
 
@@ -110,7 +111,10 @@ export class Learner {
   }
 
   do(action: Action): void {
-    if (!["follow", "wait", "answer"].includes(action.type)) this.#readOn()
+    if (!["follow", "wait", "answer"].includes(action.type)) {
+      this.#readOn()
+      this.#pause()
+    }
     const problem = this.#try(action)
     if (problem !== "") throw new CheckFailure(`line ${action.line}, ${action.text}: ${problem}`)
   }
@@ -235,7 +239,8 @@ export class Learner {
 
   /** The page stops the clock before a run, and in a task with a time limit. Anywhere else it runs while a person reads. */
   #pause(): void {
-    const pause = this.#readingPause
+    const pause = this.#pausedAt === this.#position ? undefined : this.#readingPause
+    this.#pausedAt = this.#position
     if (pause && this.#goals.every(({ within }) => within === undefined)) this.#stage.run(pause)
   }
 
