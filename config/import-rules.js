@@ -122,7 +122,7 @@ const directions = [
       path: "^src/",
       pathNot: [
         folders(["teaching/practice", "core/base"]),
-        "^src/(core/api/yaml|core/sim/random|machine/shell/quote|world/scenarios/preserve/rules)\\.ts$",
+        "^src/(core/api/yaml|core/sim/random|machine/shell/quote|world/scenarios/(direction|preserve/rules))\\.ts$",
       ],
     },
   },

@@ -6,10 +6,18 @@ import { loadBank } from "../../src/cli/tasks/bank.ts"
 import { readScenarioFile } from "../../src/world/cluster/scenario-file.ts"
 import { exams } from "../../src/messages/exams.ts"
 import { latestEdition as edition } from "../../src/teaching/practice/editions.ts"
-import { drawnSelections, nameOf, parseName } from "../../src/teaching/practice/tasks/code.ts"
+import {
+  drawnSelections,
+  guidedNameOf,
+  nameOf,
+  parseGuidedName,
+  parseName,
+} from "../../src/teaching/practice/tasks/code.ts"
 import { domainsOf, examNames, tracks, trackTitles } from "../../src/teaching/practice/tasks/curriculum.ts"
 import { drawTasks } from "../../src/teaching/practice/tasks/draw.ts"
 import { generateTaskSet } from "../../src/teaching/practice/tasks/generate.ts"
+import { generateGuidedTask } from "../../src/teaching/practice/tasks/guided.ts"
+import { leastFamiliar } from "../../src/teaching/practice/tasks/schedule.ts"
 import { variantsOf } from "./task-variants.ts"
 
 const bank = loadBank()
@@ -55,7 +63,7 @@ describe("the task bank", () => {
           task.id,
         ).not.toHaveProperty("problems")
       const answers = variants.map(({ tasks }) =>
-        JSON.stringify(tasks.map(({ fields }) => [fields.solution, fields.checks, fields.explanation])),
+        JSON.stringify(tasks.map(({ fields }) => [fields.solution, fields.let, fields.checks, fields.explanation])),
       )
       expect(new Set(answers).size, task.id).toBeGreaterThan(1)
     }
@@ -81,6 +89,24 @@ describe.each(examNames)("a generated %s exam", (exam) => {
   test("is a valid scenario", () => {
     const { scenario } = generateTaskSet(bank, { kind: "exam", exam, edition, seed: 1 })
     expect(readScenarioFile(scenario, () => undefined)).not.toHaveProperty("problems")
+  })
+
+  test("repeats at most two tasks of the learner's first one", () => {
+    const met = draws[0]!.map(({ task }) => task.id)
+    const attempts = met.map((task) => ({ task, passed: true, endedAt: 0 }))
+    const next = drawTasks(bank, leastFamiliar(bank, { kind: "exam", exam, edition, seed: 0 }, attempts))
+    expect(next.filter(({ task }) => met.includes(task.id)).length).toBeLessThanOrEqual(2)
+  })
+
+  test("has tasks that keep their text when they are reopened for practice", () => {
+    const set = { kind: "exam", exam, edition, seed: 1 } as const
+    for (const [i, { fields, nodes }] of generateTaskSet(bank, set).tasks.entries()) {
+      const code = parseGuidedName(guidedNameOf({ set, number: i + 1 }))!
+      const text = nodes.reduce((each, node, j) => each.replaceAll(node, `node-${3 + j}`), fields.text.trimEnd())
+      expect(readScenarioFile(generateGuidedTask(bank, code), () => undefined)).toMatchObject({
+        scenario: { script: { practice: true, tasks: [{ text }] } },
+      })
+    }
   })
 
   test("stays the same when a later edition adds tasks", () => {

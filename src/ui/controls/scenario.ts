@@ -32,7 +32,7 @@ import { assignedResultName, assignedSeedOf } from "../course/assigned-drill.ts"
 import { openCourseHome, openSandbox } from "../course/navigate.ts"
 import { studentStore } from "../course/student.ts"
 import { neutralNameOf } from "../course/page-link.ts"
-import { isTaskSetName, recordTaskSet, taskSetFile } from "../practice/task-sets.ts"
+import { isTaskSetName, recordPractice, recordTaskSet, taskSetFile } from "../practice/task-sets.ts"
 import { creditUnaided } from "../course/credit.ts"
 import { beginLoad, closeLesson } from "../state/lesson-store.ts"
 import { wasEndedByHand } from "../course/grading-caveat.ts"
@@ -158,13 +158,14 @@ async function readIncident(name: string): Promise<ScenarioSource | undefined> {
   return generated && readFile(generated.file, generated.files)
 }
 
-/** Shows the introduction of an exam, a test or a practice session from the task bank. */
+/** Shows the introduction of a timed set from the task bank, or starts a practice task. */
 async function chooseTaskSet(name: string): Promise<void> {
   const isCurrent = beginLoad()
   const read = await readTaskSet(name)
   if (!isCurrent()) return
   closeLesson()
-  if (read) scenarioStore.setState({ chosen: read, broken: undefined })
+  if (read?.scenario.script["practice"]) await runScenario(read.scenario)
+  else if (read) scenarioStore.setState({ chosen: read, broken: undefined })
 }
 
 async function readTaskSet(name: string): Promise<ScenarioSource | undefined> {
@@ -248,7 +249,7 @@ export function injectFault(fault: JsonObject): void {
 
 export const recover = (step: string): void => sendToScenario({ type: "play/recover", cue: step })
 
-async function startRun(
+export async function startRun(
   setup: ScenarioSetup,
   activity: string,
   speed = 1,
@@ -316,11 +317,27 @@ export function watchRun(): void {
     if (was) reportToHost(now, was)
     // Record the result, but not during a replay (`until` is set), because an opened link may hold another user's run.
     if (was && was.status !== now.status && savedClusters.getState().until === undefined) void recordResult(now)
+    if (was && now.taskList?.isPractice && savedClusters.getState().until === undefined) followPractice(now, was)
     // Pause when the run ends. After a timed exam (one with a `taskList`) the cluster keeps running, so that the model
     // solutions can be tried.
     if (was && now.endedAt !== undefined && was.endedAt === undefined)
       pace(now.taskList !== undefined && state.playing, 1)
   })
+}
+
+/** Submits the tasks, and skips the time in which the cluster settles. */
+export function submitTasks(): void {
+  sendToScenario({ type: "play/submit" })
+  pace(true, fastForwardSpeed)
+}
+
+const lastDecision = ({ goals }: ScenarioRunView): number | undefined =>
+  goals.every(({ decidedAt }) => decidedAt !== undefined) ? goals[0]?.decidedAt : undefined
+
+function followPractice(now: ScenarioRunView, was: ScenarioRunView): void {
+  const isChecked = lastDecision(now) !== undefined && lastDecision(now) !== lastDecision(was)
+  if (isChecked) pace(world.getState().playing, 1)
+  if (isChecked || now.taskList?.isSolutionOpen !== was.taskList?.isSolutionOpen) recordPractice(now)
 }
 
 async function recordResult(run: ScenarioRunView): Promise<void> {

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from "react"
 import { world } from "../engine/world.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
-import { scenarioStore } from "./scenario-store.ts"
+import { isStartPageShown, scenarioStore } from "./scenario-store.ts"
 import { lessonStore } from "../state/lesson-store.ts"
 import { progressStore } from "./progress.ts"
 
@@ -26,6 +26,13 @@ export function paneContent(): PaneContent {
   const isRunning = scenario.isInstructorOpen || (scenarioRun !== undefined && !isLessonCluster())
   const isLeft = scenario.leftClusterId === savedClusters.getState().id
   return isChosen || scenario.preparing || (isRunning && !isLeft) ? "scenario" : undefined
+}
+
+/** Whether the scenario that is running, or being prepared, is a task for practice. */
+export function isPractice(): boolean {
+  const { preparing, lastSetup } = scenarioStore.getState()
+  if (isStartPageShown()) return false
+  return (preparing ? lastSetup?.script["practice"] : world.getState().scenarioRun?.taskList?.isPractice) === true
 }
 
 /** Calls the listener whenever the pane's content may have changed. */

@@ -136,7 +136,7 @@ function TimedTasks({ run, list }: { readonly run: ScenarioRunView; readonly lis
         </p>
       </details>
       <Messages run={run} />
-      <TaskList tasks={list.tasks} />
+      <TaskList list={list} />
     </div>
   )
 }

@@ -28,6 +28,9 @@ function scriptIn(cluster: SavedCluster): JsonObject {
   return isObject(script) ? script : {}
 }
 
+/** Daily practice, or a task that was reopened from an exam. */
+const isOwnPractice = (script: JsonObject): boolean => "practice" in script && "taskSet" in script
+
 export async function collectWork(): Promise<Work> {
   await saved()
   const all = (await clusterStore.all()).map((cluster) => ({ cluster, script: scriptIn(cluster) }))
@@ -40,7 +43,10 @@ export async function collectWork(): Promise<Work> {
     return { id, record, clusters: own.map(({ cluster }) => cluster) }
   })
   const runs = all.filter(
-    ({ script }) => !("lesson" in script) && ("goals" in script || "tasks" in script || "stopWhen" in script),
+    ({ script }) =>
+      !("lesson" in script) &&
+      !isOwnPractice(script) &&
+      ("goals" in script || "tasks" in script || "stopWhen" in script),
   )
   return { lessons, runs: runs.map(({ cluster }) => cluster) }
 }

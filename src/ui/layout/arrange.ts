@@ -1,5 +1,5 @@
 import { isRequirement } from "../../teaching/lessons/lesson-state.ts"
-import { onPaneContent, paneContent } from "../course/pane-content.ts"
+import { isPractice, onPaneContent, paneContent } from "../course/pane-content.ts"
 import { scenarioStore } from "../course/scenario-store.ts"
 import { diagramView } from "../state/diagram-view.ts"
 import { lessonStore } from "../state/lesson-store.ts"
@@ -10,6 +10,7 @@ function currentArrangement(): Arrangement {
   const content = paneContent()
   if (content === "exam") return content
   if (content === undefined || !settings.getState().lessonOpen) return "sandbox"
+  if (content === "scenario" && isPractice()) return "practice"
   return content === "lesson" && lessonStore.getState().lesson?.steps.some(isRequirement) ? "project" : content
 }
 

@@ -4,7 +4,8 @@ import { byEdition } from "./editions.ts"
 
 export { drawExam } from "../../teaching/practice/tasks/assigned.ts"
 export { generateTaskSet } from "../../teaching/practice/tasks/generate.ts"
-export { chooseSession } from "../../teaching/practice/tasks/schedule.ts"
+export { generateGuidedTask } from "../../teaching/practice/tasks/guided.ts"
+export { chooseSession, leastFamiliar } from "../../teaching/practice/tasks/schedule.ts"
 
 /** The latest edition. */
 export const bank: Bank = readBank(

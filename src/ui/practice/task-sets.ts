@@ -4,10 +4,10 @@ import { latestEdition } from "../../teaching/practice/editions.ts"
 import {
   drawnSelections,
   nameOf,
+  parseGuidedName,
   parseName,
   prefixOf,
   type Selection,
-  type TaskSetCode,
 } from "../../teaching/practice/tasks/code.ts"
 import { trackTitled, type Track } from "../../teaching/practice/tasks/curriculum.ts"
 import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
@@ -19,24 +19,22 @@ export const todaysPractice = "practice-today"
 /** The name that asks for a new exam or test, such as "ckad-new". */
 export const newSetName = (selection: Selection): string => `${prefixOf(selection)}-new`
 
-export const isTaskSetName = (name: string): boolean => name === todaysPractice || codeIn(name) !== undefined
+const selectionIn = (name: string): Selection | undefined => drawnSelections.find((each) => newSetName(each) === name)
 
-const randomSeed = (): number => Math.floor(Math.random() * 1_000_000)
-
-function codeIn(name: string): TaskSetCode | undefined {
-  const selection = drawnSelections.find((each) => newSetName(each) === name)
-  return selection ? { ...selection, edition: latestEdition, seed: randomSeed() } : parseName(name)
-}
+export const isTaskSetName = (name: string): boolean =>
+  name === todaysPractice || (selectionIn(name) ?? parseName(name) ?? parseGuidedName(name)) !== undefined
 
 /** The scenario file of the task set with that name. Throws if it names a task that does not exist. */
 export async function taskSetFile(name: string): Promise<string> {
-  const { bank, bankOf, chooseSession, generateTaskSet } = await import("./bank.ts")
-  const code = codeIn(name)
+  const { bank, bankOf, chooseSession, generateGuidedTask, generateTaskSet, leastFamiliar } = await import("./bank.ts")
+  const [code, guided, selection] = [parseName(name), parseGuidedName(name), selectionIn(name)]
   if (code) return generateTaskSet(await bankOf(code.edition), code).scenario
-  const seed = randomSeed()
-  const learner = { attempts: attemptsIn(progressStore.getState().scenarios), tracks: startedTracks() }
-  const ids = chooseSession(bank, learner, Date.now(), seed).map(({ id }) => id)
-  return generateTaskSet(bank, { kind: "practice", ids, edition: latestEdition, seed }).scenario
+  if (guided) return generateGuidedTask(await bankOf(guided.set.edition), guided)
+  const fresh = { edition: latestEdition, seed: Math.floor(Math.random() * 1_000_000) }
+  const attempts = attemptsIn(progressStore.getState().scenarios)
+  if (selection) return generateTaskSet(bank, leastFamiliar(bank, { ...selection, ...fresh }, attempts)).scenario
+  const ids = chooseSession(bank, { attempts, tracks: startedTracks() }, Date.now(), fresh.seed).map(({ id }) => id)
+  return generateGuidedTask(bank, { set: { kind: "practice", ids, ...fresh }, number: 1 })
 }
 
 function startedTracks(): readonly Track[] {
@@ -48,6 +46,7 @@ function startedTracks(): readonly Track[] {
 
 /** Records the result of a graded task set and of each of its tasks. False if the run is not one. */
 export function recordTaskSet({ taskList, status, points, pointsMax }: ScenarioRunView): boolean {
+  if (taskList?.isPractice) return taskList.name !== undefined
   const code = parseName(taskList?.name ?? "")
   if (!code || !taskList) return false
   const endedAt = Date.now()
@@ -56,4 +55,16 @@ export function recordTaskSet({ taskList, status, points, pointsMax }: ScenarioR
   for (const { name: task, points: got = 0, pointsMax: most } of taskList.tasks)
     addScenarioResult(attemptName(task, code.seed), { passed: got === most, points: got, pointsMax: most, endedAt })
   return true
+}
+
+/**
+ * Records how far a task of daily practice has got. Once its solution was opened it counts as failed, so that it comes
+ * back soon. A task that was reopened from an exam is not recorded, because the results showed its solution.
+ */
+export function recordPractice({ taskList, status, points, pointsMax }: ScenarioRunView): void {
+  const { set } = parseGuidedName(taskList?.name ?? "") ?? {}
+  const task = taskList?.tasks[0]
+  if (set?.kind !== "practice" || !task) return
+  const result = taskList.isSolutionOpen ? { passed: false, points: 0 } : { passed: status === "passed", points }
+  addScenarioResult(attemptName(task.name, set.seed), { ...result, pointsMax, endedAt: Date.now() })
 }

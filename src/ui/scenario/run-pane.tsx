@@ -66,7 +66,7 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
       {taskList && (
         <div>
           {status === "playing" && <TaskClock list={taskList} />}
-          <TaskList tasks={taskList.tasks} />
+          <TaskList list={taskList} />
         </div>
       )}
       <div className="task-band -mx-(--gutter) grid grid-cols-1 gap-3 py-4 empty:hidden">

@@ -1,18 +1,12 @@
 import { useState, type ReactNode } from "react"
 import type { TaskListView } from "../../worker/protocol/scenario.ts"
 import type { Micros } from "../../core/base/time.ts"
-import { pace, sendToScenario } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { occasionOf } from "../course/exam-occasion.ts"
 import { useText } from "../text.ts"
 import { elapsedText } from "../time.ts"
-import { fastForwardSpeed } from "../controls/scenario.ts"
+import { submitTasks } from "../controls/scenario.ts"
 import { Button, ButtonRow } from "../widgets/button.tsx"
-
-function submit(): void {
-  sendToScenario({ type: "play/submit" })
-  pace(true, fastForwardSpeed)
-}
 
 /** The time left in a timed scenario, and the button that ends it early. Stays in view while the tasks scroll. */
 export function TaskClock({ list: { name, deadline, submittedAt } }: { readonly list: TaskListView }): ReactNode {
@@ -45,7 +39,7 @@ export function TaskClock({ list: { name, deadline, submittedAt } }: { readonly 
         <>
           <p className="text-small">{t("exam>tasks>confirm")}</p>
           <ButtonRow>
-            <Button variant="primary" disappears onClick={submit}>
+            <Button variant="primary" disappears onClick={submitTasks}>
               {t("exam>tasks>submit")}
             </Button>
             <Button disappears onClick={() => setConfirming(false)}>

@@ -1,30 +1,34 @@
-import { CircleCheck, CircleX, Flag } from "lucide-react"
+import { Flag, Repeat } from "lucide-react"
 import { useEffect, useRef, type ReactNode } from "react"
-import { splitAtFences } from "../../core/base/fenced-text.ts"
-import type { TaskReview, TaskView } from "../../worker/protocol/scenario.ts"
+import type { TaskListView, TaskReview, TaskView } from "../../worker/protocol/scenario.ts"
 import { useSavedClusters } from "../saved-clusters/state.ts"
-import { Code } from "../lesson/code.tsx"
 import { useText } from "../text.ts"
 import { markTasks, useTaskMarks } from "../course/task-marks.ts"
-import { GoalFeedback } from "../why/goal-feedback.tsx"
-import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { Button } from "../widgets/button.tsx"
-import { Remarks } from "./remarks.tsx"
+import { reopenTask } from "../controls/practice.ts"
+import { isEmbedded } from "../state/is-embedded.ts"
+import { CheckResults, hasSolution, Outcome, Solution, TaskLinks, TaskText } from "./task-parts.tsx"
 
 /** The numbered tasks of a timed scenario, with their results once it is graded. */
-export function TaskList({ tasks }: { readonly tasks: readonly TaskView[] }): ReactNode {
+export function TaskList({ list }: { readonly list: TaskListView }): ReactNode {
   return (
     <ol className="grid grid-cols-1 border-t border-line" data-testid="tasks">
-      {tasks.map((task, i) => (
-        <TaskRow key={task.name} task={task} number={i + 1} />
+      {list.tasks.map((task, i) => (
+        <TaskRow key={task.name} task={task} number={i + 1} onReopen={() => void reopenTask(list, task.name)} />
       ))}
     </ol>
   )
 }
 
-function TaskRow({ task, number }: { readonly task: TaskView; readonly number: number }): ReactNode {
+interface RowProps {
+  readonly task: TaskView
+  readonly number: number
+  readonly onReopen: () => void
+}
+
+function TaskRow({ task, number, onReopen }: RowProps): ReactNode {
   const t = useText()
-  const { name, title, domain, text, links = [], points, pointsMax, review } = task
+  const { name, title, domain, text, points, pointsMax, review } = task
   const cluster = useSavedClusters(({ id }) => id)
   const { flagged, open } = useTaskMarks(cluster)
   const isFlagged = flagged.includes(name)
@@ -58,80 +62,34 @@ function TaskRow({ task, number }: { readonly task: TaskView; readonly number: n
         <div className="grid grid-cols-1 gap-2.5 pb-3">
           {domain !== "" && <p className="text-small text-muted">{domain}</p>}
           <TaskText text={text} />
-          {links.map((link) => (
-            <a key={link} href={link} target="_blank" rel="noreferrer" className="text-small text-accent underline">
-              {link.replace(/^https:\/\/|\/$/g, "").replace(/\/.*\//, "/…/")}
-            </a>
-          ))}
+          <TaskLinks task={task} />
           {points === undefined && (
             <Button icon={Flag} className="-ml-2 justify-self-start" onClick={toggleFlag}>
               {t(isFlagged ? "exam>tasks>unflag" : "exam>tasks>flag")}
             </Button>
           )}
-          {review && <Review review={review} />}
+          {review && <Review review={review} onReopen={onReopen} />}
         </div>
       </details>
     </li>
   )
 }
 
-/** Outside fenced code blocks, each line is a paragraph, or an item of a list if it starts with "- ". */
-const TaskText = ({ text }: { readonly text: string }): ReactNode => (
-  <div className="grid grid-cols-1 gap-1.5">
-    {splitAtFences(text).map(({ text: part, language }, i) =>
-      language === undefined ? (
-        <Paragraphs key={i} text={part} />
-      ) : (
-        <Code key={i} language={language} text={part} host={undefined} file={undefined} />
-      ),
-    )}
-  </div>
-)
-
-const Paragraphs = ({ text }: { readonly text: string }): ReactNode =>
-  text.split("\n").map((line, i) => (
-    <p key={i} className={line.startsWith("- ") ? "ml-4.5 list-item list-disc" : "empty:hidden"}>
-      <TextWithCode text={line.replace(/^- /, "")} />
-    </p>
-  ))
-
-function Outcome({ passed }: { readonly passed: boolean }): ReactNode {
-  const t = useText()
-  return passed ? (
-    <CircleCheck size={15} className="shrink-0 text-ready" aria-label={t("exam>tasks>met")} />
-  ) : (
-    <CircleX size={15} className="shrink-0 text-failed" aria-label={t("exam>tasks>missed")} />
-  )
-}
-
-function Review({ review: { checks, remarks, explanation, solution } }: { readonly review: TaskReview }): ReactNode {
+function Review({ review, onReopen }: { readonly review: TaskReview; readonly onReopen: () => void }): ReactNode {
   const t = useText()
   const heading = "text-small font-semibold text-muted"
   return (
     <>
       <h3 className={heading}>{t("exam>tasks>checks")}</h3>
-      <ul className="grid gap-1.5">
-        {checks.map(({ goal, text, points, passed, why }, i) => (
-          <li key={i} className="flex items-start gap-2 [&>svg]:mt-0.75">
-            <Outcome passed={passed} />
-            <span className="flex-1">
-              <TextWithCode text={text} />
-              {!passed && (
-                <span className="block text-muted">
-                  <GoalFeedback goal={goal} why={why} />
-                </span>
-              )}
-            </span>
-            <span className="shrink-0 text-muted tabular-nums">{`${passed ? points : 0}/${points}`}</span>
-          </li>
-        ))}
-      </ul>
-      <Remarks remarks={remarks} />
-      {(explanation !== "" || solution.length > 0) && <h3 className={heading}>{t("exam>tasks>solution")}</h3>}
-      {explanation !== "" && <TaskText text={explanation} />}
-      {solution.map(({ line, node }, i) => (
-        <Code key={i} language="console" text={line.trimEnd()} host={node} file={undefined} isScript />
-      ))}
+      <CheckResults review={review} hasPoints />
+      {/* The page that embeds an exam would take the practice for another result of it. */}
+      {!isEmbedded && review.checks.some(({ passed }) => !passed) && (
+        <Button variant="primary" icon={Repeat} className="justify-self-start" onClick={onReopen}>
+          {t("practice>reopen")}
+        </Button>
+      )}
+      {hasSolution(review) && <h3 className={heading}>{t("exam>tasks>solution")}</h3>}
+      <Solution review={review} />
     </>
   )
 }

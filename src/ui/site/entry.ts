@@ -2,7 +2,7 @@
 import { textAt } from "../../core/base/json-path.ts"
 import { translateMessage } from "../../messages/format.ts"
 import { codeInName, parseCode, scenarioNameOf } from "../../teaching/practice/incidents/code.ts"
-import { parseName } from "../../teaching/practice/tasks/code.ts"
+import { parseGuidedName, parseName } from "../../teaching/practice/tasks/code.ts"
 import { assignmentsIn, drillsIn, lessonsIn, library } from "../course/library.ts"
 import { targetOf, type Linked } from "../course/page-link.ts"
 import { world } from "../engine/world.ts"
@@ -85,7 +85,8 @@ function scenarioEntry(): Entry {
   if (broken) return { kind: "scenario", query: "", title: broken.file }
   if (preparing && lastSetup) {
     const title = textAt(lastSetup.script, "title")
-    return { kind: "scenario", query: scenarioQuery(lastSetup.name, title), title }
+    const name = lastSetup.script["practice"] ? textAt(lastSetup.script, "taskSet") : ""
+    return { kind: "scenario", query: scenarioQuery(name || lastSetup.name, title), title }
   }
   const code = parseCode(run?.incident ?? "")
   const title = run?.title ?? translateMessage("scenario>direct>title")
@@ -96,7 +97,7 @@ function scenarioEntry(): Entry {
 
 function scenarioQuery(name: string, title: string): string {
   const isDrawn = assignmentsIn(library.getState()).some((each) => "pool" in each && each.id === name)
-  if (isDrawn || (codeInName(name) ?? parseName(name))) return queryOf({ path: "", name })
+  if (isDrawn || (codeInName(name) ?? parseName(name) ?? parseGuidedName(name))) return queryOf({ path: "", name })
   const drills = drillsIn(library.getState())
   const drill = drills.findLast((each) => each.name === name) ?? drills.find((each) => each.title === title)
   return drill ? queryOf(drill) : ""

@@ -24,7 +24,7 @@ export const tabs = (Object.keys(tabPanes) as Tab[]).filter((tab) => !isLive || 
 export const paneOf = (tab: Tab | "diagram"): PaneName => (tab === "diagram" ? tab : tabPanes[tab])
 
 /** What the user is doing, as far as it decides which tools are open at first. */
-export type Arrangement = "lesson" | "project" | "scenario" | "exam" | "sandbox"
+export type Arrangement = "lesson" | "project" | "practice" | "scenario" | "exam" | "sandbox"
 
 export interface Panes {
   readonly arrangement: Arrangement
@@ -40,6 +40,7 @@ const initialTabs: Readonly<Record<Arrangement, readonly Tab[]>> = {
   lesson: [],
   project: ["editor", "terminal"],
   scenario: ["events", "traffic", "terminal"],
+  practice: ["terminal"],
   exam: ["terminal"],
   sandbox: ["editor", "events", "traffic", "terminal"],
 }
@@ -47,13 +48,13 @@ const initialTabs: Readonly<Record<Arrangement, readonly Tab[]>> = {
 export const initialPanes = (arrangement: Arrangement): Panes => ({
   arrangement,
   openTabs: initialTabs[arrangement],
-  sheet: arrangement === "exam" ? "terminal" : "diagram",
+  sheet: arrangement === "exam" || arrangement === "practice" ? "terminal" : "diagram",
   maximized: undefined,
   timelineOpen: arrangement === "sandbox",
 })
 
-/** Whether a lesson decides which controls are shown. */
-export const isGuided = ({ arrangement }: Panes): boolean => arrangement === "lesson" || arrangement === "project"
+/** Whether the page shows few controls, and all feedback under the task. */
+export const isGuided = ({ arrangement }: Panes): boolean => ["lesson", "project", "practice"].includes(arrangement)
 
 /** Undefined if the pane is closed. */
 export const shownTab = ({ openTabs }: Panes, pane: PaneName): Tab | undefined =>

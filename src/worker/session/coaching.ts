@@ -17,7 +17,7 @@ interface SessionState {
 
 /** Whether the learner is being assessed: in an exam, a set of timed tasks or an incident. */
 export const isAssessed = (isExam: boolean, run: ScenarioRunView | undefined): boolean =>
-  isExam || run?.taskList !== undefined || run?.asksCause === true || run?.incident !== undefined
+  isExam || run?.taskList?.isPractice === false || run?.asksCause === true || run?.incident !== undefined
 
 /** Asks the coach. In a drill, and below the highest level of knowledge, it is not shown the cluster. */
 export function coach(

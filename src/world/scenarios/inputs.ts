@@ -40,6 +40,9 @@ export type ScenarioInput =
   /** Ends the run and its active faults. */
   | { readonly type: "play/end" }
 
+/** The index with which `play/hint` opens the solution of a practice task. No script has that many hints. */
+export const solutionHint = 50
+
 declare module "../../core/sim/types.ts" {
   interface Messages {
     scenarioInputs: ScenarioInput

@@ -39,7 +39,7 @@ import { readScenario } from "./script/scenario.ts"
 import type { TaskList } from "./script/tasks.ts"
 import { areWorkloadsReady } from "./workload-readiness.ts"
 import { objectionTo, recordBaselines, withPreserve, withRemarks } from "./preserve/check.ts"
-import { gradeTasks, gradingTime } from "./tasks.ts"
+import { gradeTasks, gradingTime, submitTasks } from "./tasks.ts"
 import { receiveResult, withFinalTest, withTest } from "./tests/request-test.ts"
 import { beginTest, onTestCommandEnded, scenarioUnderTest, tickTest } from "./tests/run-test.ts"
 import type { BeginTest } from "./tests/test-state.ts"
@@ -171,8 +171,7 @@ function onInput(ctx: RunContext, input: ScenarioInput): void {
       if (!runState.hints.includes(input.hint)) runState.hints = Object.freeze([...runState.hints, input.hint])
       return
     case "play/submit":
-      if (ctx.scenario.taskList && runState.phase === "playing") runState.submittedAt ??= context.now
-      return
+      return submitTasks(ctx)
     case "play/reveal":
       return void (runState.revealed = true)
     case "play/fault":

@@ -1,21 +1,24 @@
 import type { Micros } from "../../core/base/time.ts"
+import { solutionHint } from "./inputs.ts"
 import type { RunState } from "./run-state.ts"
 import type { Task, TaskList } from "./script/tasks.ts"
 import { deadlineOf } from "./tasks.ts"
 
 /** The learner's view of a timed scenario. */
-export type TaskListView = Pick<TaskList, "name"> & {
+export type TaskListView = Pick<TaskList, "name" | "isPractice"> & {
   readonly tasks: readonly TaskView[]
   readonly deadline: Micros
   readonly submittedAt: Micros | undefined
   readonly passPercent: number
+  /** Whether the learner has asked for the solution of a practice task. */
+  readonly isSolutionOpen: boolean
 }
 
 export type TaskView = Pick<Task, "name" | "title" | "domain" | "text" | "links"> & {
   readonly pointsMax: number
   /** Undefined until the task is graded. */
   readonly points: number | undefined
-  /** Undefined until the run has ended, and in an exam that does not allow solutions. */
+  /** Undefined until the run has ended, except in practice. Also undefined in an exam that does not allow solutions. */
   readonly review: TaskReview | undefined
 }
 
@@ -35,14 +38,20 @@ export type TaskReview = Pick<Task, "explanation" | "solution"> & {
 
 /** The current state of the tasks. */
 export const viewTaskList = (runState: RunState, list: TaskList): TaskListView => ({
-  tasks: list.tasks.map((task) => viewTask(runState, task)),
+  tasks: list.tasks.map((task) => viewTask(runState, task, list.isPractice)),
   deadline: deadlineOf(runState, list),
   submittedAt: runState.submittedAt,
+  isPractice: list.isPractice,
+  isSolutionOpen: runState.hints.includes(solutionHint),
   passPercent: list.passPercent,
   ...(list.name !== undefined && { name: list.name }),
 })
 
-function viewTask({ goals, phase }: RunState, { explanation, solution, checks: written, ...task }: Task): TaskView {
+function viewTask(
+  { goals, phase }: RunState,
+  { explanation, solution, checks: written, ...task }: Task,
+  isPractice: boolean,
+): TaskView {
   const checks = written.map(({ text, goal: { name, points } }) => ({
     goal: name,
     text,
@@ -56,6 +65,6 @@ function viewTask({ goals, phase }: RunState, { explanation, solution, checks: w
     ...task,
     pointsMax: checks.reduce((sum, { points }) => sum + points, 0),
     points: isGraded ? checks.reduce((sum, { points, passed }) => sum + (passed ? points : 0), 0) : undefined,
-    review: isGraded ? { checks, remarks, explanation, solution } : undefined,
+    review: isGraded || isPractice ? { checks, remarks, explanation, solution } : undefined,
   }
 }

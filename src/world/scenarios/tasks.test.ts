@@ -44,8 +44,27 @@ test("an early submission is graded after the cluster has settled, and can miss 
   expect(cluster.scenarioRun).toMatchObject({ status: "failed", taskList: { tasks: [{ points: 0 }, { points: 1 }] } })
 })
 
+test("a practice task can be checked again until it passes", () => {
+  const practice = cluster.fork()
+  const checks = [{ text: "It has an answer.", test: [{ run: "cat answer", say: "There is none." }] }]
+  const script = { minutes: 10, practice: true, tasks: [{ ...tasks[1], checks }] }
+  const check = (): void => {
+    practice.run(seconds(1))
+    practice.sendToRunner({ type: "play/submit" })
+    practice.run(seconds(35))
+  }
+  practice.sendToRunner({ type: "play/start", script })
+  check()
+  expect(practice.scenarioRun).toMatchObject({ status: "playing", goals: [{ state: "failed" }] })
+  practice.enter("touch answer")
+  check()
+  expect(practice.scenarioRun).toMatchObject({ status: "passed", points: 1 })
+})
+
 test.each<[JsonObject, string]>([
   [{ tasks }, "tasks"],
+  [{ minutes: 1, tasks, practice: true }, "practice"],
+  [{ minutes: 1, tasks: tasks.slice(1), practice: true, exam: {} }, "practice"],
   [{ passPercent: 50 }, "passPercent"],
   [{ minutes: 1, tasks, goals: [] }, "goals"],
   [{ minutes: 1, tasks: [...tasks, ...tasks.slice(1)] }, "tasks[2].name"],

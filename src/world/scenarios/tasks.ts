@@ -27,6 +27,17 @@ export function gradingTime(runState: RunState, list: TaskList): Micros {
   return Math.min(deadlineOf(runState, list), submittedAt + settlingTime) as Micros
 }
 
+/** Begins the grading. In practice, it forgets the results of the previous submission. */
+export function submitTasks({ runState, scenario: { taskList, goals }, context }: RunContext): void {
+  if (!taskList || runState.phase !== "playing" || runState.submittedAt !== undefined) return
+  runState.submittedAt = context.now
+  if (!taskList.isPractice) return
+  for (const { name } of goals) {
+    runState.goals.delete(name)
+    runState.tests.delete(name)
+  }
+}
+
 /** Decides the checks that can be decided now, and ends the run once all are. */
 export function gradeTasks(ctx: RunContext, list: TaskList): void {
   const { runState, scenario, context } = ctx
@@ -48,7 +59,9 @@ export function gradeTasks(ctx: RunContext, list: TaskList): void {
   const failed = scenario.goals.filter(({ name }) => stateOf(name).state === "failed")
   const [lost, total] = [pointsOf(failed), pointsOf(scenario.goals)]
   const isPassed = 100 * (total - lost) >= list.passPercent * total
-  endRun(ctx, isPassed ? "passed" : "failed", isPassed ? "" : (failed[0]?.name ?? ""))
+  const mayRetry = list.isPractice && context.now < deadlineOf(runState, list)
+  if (!isPassed && mayRetry) delete runState.submittedAt
+  else endRun(ctx, isPassed ? "passed" : "failed", isPassed ? "" : (failed[0]?.name ?? ""))
 }
 
 const pointsOf = (goals: RunContext["scenario"]["goals"]): number => goals.reduce((sum, { points }) => sum + points, 0)

@@ -67,6 +67,8 @@ export const causeShape = record({
   repair: script,
   restartRepairs: optional(booleanShape),
   allow: optional(allowShape),
+  forbid: optional(allowShape),
+  let: optional(mappingShape),
   keep: optional(requirements),
   test: optional(steps),
   shortcuts: optional(list(script, { max: 5 })),

@@ -36,15 +36,21 @@ export function goalOf(incident: Incident, desired: readonly Workload[], minutes
     ...causes.flatMap(({ keep = [] }) => keep),
   ]
   const expect = requirements.map((each) => `(${each.expect})`).join(" && ")
+  const values = causes.flatMap((cause) => Object.entries(cause.let ?? {}))
+  const forbid = causes.flatMap((cause) => cause.forbid ?? [])
   return {
     name: "resolved",
     since: "alert",
     within: `${minutes}m`,
     stable: "10s",
     points: 10,
+    ...(values.length > 0 && { let: Object.fromEntries(values) }),
     expect,
     unless: requirements.map((each) => ({ when: `!(${each.expect})`, say: each.say })),
-    preserve: { allow: [...causes, ...distractors].flatMap(({ allow = [] }) => allow) },
+    preserve: {
+      allow: [...causes, ...distractors].flatMap(({ allow = [] }) => allow),
+      ...(forbid.length > 0 && { forbid }),
+    },
     test: [
       // First, so that the other steps try what new Pods get from their template, ConfigMaps and Secrets.
       survivesRollout(target, expect),

@@ -1,6 +1,6 @@
 // Adds to a task's own checks what all tasks require.
 import { listAt, textAt } from "../../../core/base/json-path.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
+import { isObject, type JsonObject } from "../../../core/base/json.ts"
 import type { FilledTask } from "./fill.ts"
 
 export function checksOf({ fields }: FilledTask): readonly JsonObject[] {
@@ -12,7 +12,9 @@ export function checksOf({ fields }: FilledTask): readonly JsonObject[] {
     const expect = allOf([condition, textAt(check, "expect")])
     const lasting = allOf([...explained.map((each) => each.expect), expect])
     const own = listAt(check, "test")
-    const needsNewPods = readsPods.test(lasting) && !own.some(replacesPods)
+    const needsNewPods =
+      readsPods.test(withValuesUsed(lasting, { ...fields.let, ...(isObject(check["let"]) && check["let"]) })) &&
+      !own.some(replacesPods)
     const newPodSteps = needsNewPods ? [{ survives: "NewPods", expect: lasting }] : []
     const test = [...guardSteps, ...newPodSteps, ...own]
     return { ...check, ...(expect === "" ? {} : { expect }), ...(test.length === 0 ? {} : { test }) }
@@ -24,6 +26,13 @@ const allOf = (conditions: readonly string[]): string =>
     .filter((each) => each !== "")
     .map((each) => `(${each})`)
     .join(" && ")
+
+/** An expression, followed by the named values that it uses, also through each other. */
+const withValuesUsed = (expression: string, values: JsonObject): string =>
+  Object.keys(values).reduceRight(
+    (text, name) => (text.split(/\W+/).includes(name) ? `${text} ${textAt(values, name)}` : text),
+    expression,
+  )
 
 /** A condition that a change to a running Pod, or a reference to its address, can satisfy. */
 const readsPods = /\b(http|reaches|env|endpoints)\(|\bfile\((p\.name|'app=)/

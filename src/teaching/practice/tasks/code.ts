@@ -46,3 +46,19 @@ export function parseName(name: string): TaskSetCode | undefined {
   const isInRange = edition <= latestEdition && seed <= seedMax && ids.length <= practiceTasksMax
   return selection && isInRange ? { ...selection, edition, seed } : undefined
 }
+
+/** One task of a set, taken alone and with help. */
+export interface GuidedCode {
+  readonly set: TaskSetCode
+  /** Its place in the set, from 1. */
+  readonly number: number
+}
+
+/** The name that links use: "task-5-ckad-b48213". */
+export const guidedNameOf = ({ set, number }: GuidedCode): string => `task-${number}-${nameOf(set)}`
+
+export function parseGuidedName(name: string): GuidedCode | undefined {
+  const [, number, setName = ""] = /^task-([1-9]\d?)-(.+)$/.exec(name) ?? []
+  const set = parseName(setName)
+  return set && { set, number: Number(number) }
+}

@@ -21,8 +21,9 @@ const namespaces =
 const applications = `billing booking catalog checkout courier gallery invoices ledger mailer orders payroll pricing
   profiles ratings reports search shipping tickets tracker wallet`.split(/\s+/)
 
-export function fillTasks(drawn: readonly DrawnTask[], seed: number): readonly FilledTask[] {
-  const unused = [...new Picker(seed, "tasks/namespaces").shuffled(namespaces)]
+/** `skipped` is the number of tasks before these in their set, so that they keep their namespaces without them. */
+export function fillTasks(drawn: readonly DrawnTask[], seed: number, skipped = 0): readonly FilledTask[] {
+  const unused = new Picker(seed, "tasks/namespaces").shuffled(namespaces).slice(0, namespaces.length - skipped)
   let nodeCount = sharedNodeCount
   return drawn.map((each) => {
     const { task } = each

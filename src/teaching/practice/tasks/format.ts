@@ -62,6 +62,9 @@ export const taskShape = record({
   setup: optional(commands),
   text: prose,
   docs: list(linkShape, { min: 1, max: 3 }),
+  hint: optional(prose),
+  // Validated as part of the scenario.
+  let: optional(mappingShape),
   guard: optional(either(prose, list(record({ expect: prose, say: prose }), { min: 1, max: 4 }))),
   allow: optional(allowShape),
   forbid: optional(allowShape),

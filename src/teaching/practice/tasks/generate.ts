@@ -64,7 +64,7 @@ export function writeTaskSet(tasks: readonly FilledTask[], heading: Heading): Pi
   return { scenario: yamlOf(scenarioOf(tasks, heading)), solution: yamlOf({ timeline: solutionOf(tasks) }) }
 }
 
-const yamlOf = (value: JsonObject): string => dump(value, { lineWidth: -1, noRefs: true })
+export const yamlOf = (value: JsonObject): string => dump(value, { lineWidth: -1, noRefs: true })
 
 function scenarioOf(tasks: readonly FilledTask[], heading: Heading): JsonObject {
   const { name, title, notes, minutes, passPercent, rules, taskSet, hasAnswers } = heading
@@ -97,7 +97,7 @@ const instructions =
 const disclaimer =
   "The tasks are Orrery's own. The exam is not affiliated with or endorsed by the CNCF or the Linux Foundation, and its score does not predict yours."
 
-function clusterOf(tasks: readonly FilledTask[], edition: number): JsonObject {
+export function clusterOf(tasks: readonly FilledTask[], edition: number): JsonObject {
   return {
     profile: profileOfEdition(edition),
     zones: 1,
@@ -107,7 +107,7 @@ function clusterOf(tasks: readonly FilledTask[], edition: number): JsonObject {
   }
 }
 
-function taskOf(filled: FilledTask, tasks: readonly FilledTask[]): JsonObject {
+export function taskOf(filled: FilledTask, tasks: readonly FilledTask[]): JsonObject {
   const { task, domain, namespace, fields } = filled
   const { title, host, text, docs, checks } = fields
   const weights = checks.map((check) => numberAt(check, "points") || 1)
@@ -122,6 +122,7 @@ function taskOf(filled: FilledTask, tasks: readonly FilledTask[]): JsonObject {
       text.trimEnd(),
     ].join("\n"),
     links: docs,
+    ...(fields.let && { let: fields.let }),
     checks: checksOf(filled).map((check, i) => ({ ...check, points: points[i] as number })),
     preserve: preserveOf(filled, tasks),
   }

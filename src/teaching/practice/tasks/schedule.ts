@@ -3,6 +3,8 @@ import { createEmptyCard, fsrs, Rating, type Card } from "ts-fsrs"
 import type { Attempt } from "./attempts.ts"
 import { fitsWith, type Bank, type BankTask } from "./bank.ts"
 import type { Track } from "./curriculum.ts"
+import type { TaskSetCode } from "./code.ts"
+import { drawTasks } from "./draw.ts"
 import { Picker } from "../picker.ts"
 
 /** Without short-term steps, a failed task comes back after a day and not within minutes. */
@@ -55,4 +57,22 @@ export function chooseSession(bank: Bank, learner: Learner, now: number, seed: n
     minutes += task.minutes
   }
   return session
+}
+
+const comparedSeeds = 500
+
+/**
+ * Among the seeds from the code's on, the one whose tasks the learner has attempted least often. The seed is chosen
+ * instead of the tasks, so that a code draws the same tasks for everyone.
+ */
+export function leastFamiliar(bank: Bank, code: TaskSetCode, attempts: readonly Attempt[]): TaskSetCode {
+  const counts = new Map<string, number>()
+  for (const { task } of attempts) counts.set(task, (counts.get(task) ?? 0) + 1)
+  let best = { code, repeats: Infinity }
+  for (let i = 0; i < comparedSeeds && best.repeats > 0; i++) {
+    const candidate = { ...code, seed: code.seed + i }
+    const repeats = drawTasks(bank, candidate).reduce((sum, { task }) => sum + (counts.get(task.id) ?? 0), 0)
+    if (repeats < best.repeats) best = { code: candidate, repeats }
+  }
+  return best.code
 }

@@ -23,15 +23,15 @@ function stepOf(name: string, after: readonly string[], lines: readonly string[]
   return { name, ...trigger, reveal: "Never", do: { run: { shell: name, line } } }
 }
 
-/** No task breaks anything until the healthy objects of all tasks are ready. */
-export function setupOf(tasks: readonly FilledTask[]): readonly JsonObject[] {
+/** No task breaks anything until the healthy objects of all tasks are ready. `lastLines` run at the end. */
+export function setupOf(tasks: readonly FilledTask[], lastLines: readonly string[] = []): readonly JsonObject[] {
   const steps = (phase: string): readonly string[] => tasks.map(({ namespace }) => `${phase}-${namespace}`)
   return [
     stepOf("cluster", [], prepareCluster(tasks)),
     ...tasks.map((task) => stepOf(`create-${task.namespace}`, ["cluster"], create(task))),
     stepOf("created", steps("create"), []),
     ...tasks.map((task) => stepOf(`setup-${task.namespace}`, ["created"], change(task))),
-    stepOf("done", steps("setup"), [`rm ${markers}/*.conf`]),
+    stepOf("done", steps("setup"), [`rm ${markers}/*.conf`, ...lastLines]),
   ]
 }
 

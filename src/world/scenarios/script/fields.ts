@@ -294,6 +294,9 @@ export const scriptFields = {
   taskSet: optional(
     described("Set by the task bank: the name under which the page records the result", text({ max: 500 })),
   ),
+  practice: optional(
+    described("With one task: the learner can check it repeatedly, and open hints and the solution", booleanShape),
+  ),
   passPercent: optional(
     described("With tasks: the share of the points needed to pass. Default 100", integerShape(1, 100)),
   ),

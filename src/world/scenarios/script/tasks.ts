@@ -21,23 +21,29 @@ export interface TaskList {
   readonly tasks: readonly Task[]
   readonly timeLimit: Micros
   readonly passPercent: number
+  /** Whether the learner can go on after a submission that fails. */
+  readonly isPractice: boolean
   /** The name of a set that was generated from the task bank. */
   readonly name?: string | undefined
 }
 
 /** Each check becomes an `AtEnd` goal named TASK-NUMBER. Undefined for a scenario without tasks. */
 export function readTaskList(reader: ScriptReader, script: Script): TaskList | undefined {
+  const { practice: isPractice = false } = script
+  if (isPractice && script.tasks?.length !== 1) reader.problem("practice", "requires exactly one task")
+  if (isPractice && script.exam) reader.problem("practice", "cannot be combined with exam")
   if (!script.tasks) {
     if (script.passPercent !== undefined) reader.problem("passPercent", "requires tasks")
     return undefined
   }
   for (const field of ["goals", "hints", "stopWhen"] as const)
-    if (script[field]) reader.problem(field, "cannot be combined with tasks")
+    if (script[field] && !(isPractice && field === "hints")) reader.problem(field, "cannot be combined with tasks")
   if (script.minutes === undefined) reader.problem("tasks", "require minutes, the time limit")
   return {
     tasks: script.tasks.map((task, i) => readTask(reader, task, `tasks[${i}]`)),
     timeLimit: minutes(script.minutes ?? 0),
     passPercent: script.passPercent ?? 100,
+    isPractice,
     name: script.taskSet,
   }
 }
