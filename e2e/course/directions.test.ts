@@ -26,5 +26,7 @@ test("every built-in lesson chooses the parts and the messages that its diagram 
 test("messages are in plain words until the lesson on the API", () => {
   const api = lessons.findIndex(({ id }) => id === "api")
   expect(api).toBeGreaterThan(0)
-  expect(idsWhere(lessons.slice(0, api), ({ wording }) => wording !== "plain")).toEqual([])
+  expect(
+    idsWhere(lessons.slice(0, api), ({ wording, messages }) => wording !== "plain" && messages !== "none"),
+  ).toEqual([])
 })

@@ -43,6 +43,7 @@ export interface ClusterAttributes {
   readonly facts?: string
   readonly messages?: string
   readonly wording?: string
+  readonly causes?: string
   readonly include?: string
   readonly camera?: string
   /** One `CARD: text` on each line. */

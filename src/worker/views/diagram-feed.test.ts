@@ -225,3 +225,35 @@ test("a container that its CPU limit holds back is marked until the limit is rai
   await run(`kubectl patch pod busy --subresource=resize -p '${patch}'`, 15)
   expect(object("pods/default/busy")?.detail).toEqual({ say: "noOwner" })
 })
+
+test("a Service whose target port is closed says so, unless causes are hidden", async () => {
+  const { run, look, object } = await openCluster({ nodes: 1 })
+  await run(`sleep 8; ${createWeb}; for p in 80 81; do kubectl expose deploy web --name=to-$p --port=$p; done`, 30)
+  expect(object("services/default/to-80")).toMatchObject({ look: "ready", problem: undefined })
+  expect(object("services/default/to-81")?.problem).toEqual({
+    say: "closedPort",
+    about: { target: 81, listening: "80" },
+  })
+  await look({ withoutCauses: true })
+  expect(object("services/default/to-81")).toMatchObject({ look: "ready", problem: undefined })
+})
+
+test("an image has the same digest on the laptop, in the registry, in a node's cache and on its Pod", async () => {
+  const { run, diagram, object } = await openCluster({ nodes: 1 }, { ...everything, withImages: true })
+  const image = "registry.internal/site:1"
+  await run(`echo FROM nginx:1.27 | docker build -t ${image} - && docker push ${image}`, 30)
+  await run(`kubectl run site --image=${image}; docker run -d --name local -p 8080:80 ${image}`, 20)
+  const held = [{ name: "site:1", digest: object("pods/default/site")?.facts?.digests }]
+  expect(diagram.graph?.images).toMatchObject({ laptop: held, registry: held, "node-1": held })
+  expect(diagram.graph?.dockerContainers).toMatchObject([
+    { name: "local", status: "Up", ports: ["localhost:8080 → 80"] },
+  ])
+  await run("docker kill local", 2)
+  expect(diagram.graph?.dockerContainers).toMatchObject([{ status: "Exited (137)", look: "failed", ports: [] }])
+})
+
+test("a quota shows how much of each limit is used", async () => {
+  const { run, object } = await openCluster({ nodes: 1 })
+  await run(`sleep 8; kubectl create quota team --hard=pods=8; ${createWeb}`)
+  expect(object("resourcequotas/default/team")?.gauges).toEqual([{ name: "pods", percent: 25, text: "2/8" }])
+})
