@@ -14,7 +14,7 @@ export const action = {
   "host/restart.hint": "Boots the machine and starts its services",
   "host/reimage": "Re-image the machine",
   "host/reimage.hint":
-    "Erases the disk and installs the original image, which runs kubeadm join if the cluster was set up automatically. That takes about a minute, because the old Node must turn NotReady first",
+    "Erases the disk and installs the original image. In a cluster that was set up automatically, it rejoins after about a minute",
   "link/partition": "Disconnect the network",
   "link/partition.hint": "Creates a partition that drops all traffic to and from the machine",
   "link/heal": "Reconnect the network",

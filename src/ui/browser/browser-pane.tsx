@@ -1,5 +1,5 @@
 import { GitBranch } from "lucide-react"
-import type { ReactNode } from "react"
+import type { ComponentProps, ReactNode } from "react"
 import { pace } from "../engine/connection.ts"
 import { inHistory, useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
@@ -21,19 +21,26 @@ export function BrowserPane(): ReactNode {
       <AddressBar tab={tab} />
       <TimeNotice isWaiting={tab.loading !== undefined} />
       <div className="flex min-h-0 flex-1 flex-col" aria-busy={tab.loading !== undefined}>
-        {!page ? (
-          <StartPage />
-        ) : typeof page.visit.result === "string" ? (
-          <ErrorPage url={page.visit.url} error={page.visit.result} />
-        ) : (
-          <PageView page={page} />
-        )}
+        {page ? <PageContent page={page} /> : <StartPage />}
       </div>
       {page && <ResponseBar page={page} />}
       {autoRefresh && <ResponseStrip visits={visits} />}
     </section>
   )
 }
+
+/** The top of the open page, without controls. */
+export function PagePreview(): ReactNode {
+  const page = useWorld(({ browser }) => browser.page)
+  return page && <PageContent page={page} />
+}
+
+const PageContent = ({ page }: ComponentProps<typeof PageView>): ReactNode =>
+  typeof page.visit.result === "string" ? (
+    <ErrorPage url={page.visit.url} error={page.visit.result} />
+  ) : (
+    <PageView page={page} />
+  )
 
 function TimeNotice({ isWaiting }: { readonly isWaiting: boolean }): ReactNode {
   const t = useText()

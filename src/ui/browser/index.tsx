@@ -1,3 +1,4 @@
+import type { ReactNode } from "react"
 import { lazyComponent } from "../lazy.tsx"
 import { useWorld } from "../engine/world.ts"
 
@@ -11,6 +12,26 @@ const ResponseStrip = lazyComponent(async () => (await import("./response-strip.
   silent: true,
   heavy: true,
 })
+
+const PagePreview = lazyComponent(async () => (await import("./browser-pane.tsx")).PagePreview, {
+  silent: true,
+  heavy: true,
+})
+
+/** A phone has no room for a watched site beside the diagram. It shows the top of it below, if its stage is high enough. */
+export function BrowserPreview(): ReactNode {
+  const isWatched = useWorld(({ browser }) => browser.autoRefresh)
+  return (
+    isWatched && (
+      <div
+        inert
+        className="hidden h-28 shrink-0 flex-col overflow-hidden border-t border-line [@container(height>440px)]:flex"
+      >
+        <PagePreview />
+      </div>
+    )
+  )
+}
 
 /** While the Browser pane is out of view, the responses to its auto-refresh show below the diagram. */
 export function BrowserResponses() {

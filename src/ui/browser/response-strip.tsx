@@ -39,7 +39,7 @@ export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] })
   // Where only listed objects are known, a Pod that is absent may still exist.
   const knowsAll = useWorld(({ knowledge, exam }) => knowledge !== "Commands" && !exam)
   const isGone = ({ origin }: Visit): boolean =>
-    knowsAll && origin?.pod?.includes("/") === true && !pods.has(`pods/${origin.pod}`)
+    knowsAll && origin?.machine !== "laptop" && origin?.pod?.includes("/") === true && !pods.has(`pods/${origin.pod}`)
   const shown = fitting(visits)
   const lanes = [...groupBy(shown, laneOf)].toSorted(([a], [b]) => a.localeCompare(b))
   return (

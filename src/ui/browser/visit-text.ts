@@ -11,7 +11,8 @@ export const serverOf = ({ origin }: Visit): string | undefined => origin?.pod?.
 
 /** The tag of the image that answered, or the start of its digest. */
 export function versionOf({ origin }: Visit): string {
-  if (origin?.image === undefined) return ""
+  // Docker runs an image by its ID, which says nothing of a version.
+  if (origin?.image === undefined || origin.machine === "laptop") return ""
   const [name = "", digest] = origin.image.split("@sha256:")
   return /:([^:/]+)$/.exec(name)?.[1] ?? digest?.slice(0, 7) ?? "latest"
 }

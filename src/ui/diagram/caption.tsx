@@ -27,7 +27,7 @@ export function Caption() {
         <p
           key={line.id}
           data-testid="caption"
-          className="appear line-clamp-2 text-small leading-[14px] in-data-presenting:text-[15px] in-data-presenting:leading-[18px]"
+          className="appear line-clamp-1 text-small in-data-presenting:line-clamp-2 in-data-presenting:text-[15px] in-data-presenting:leading-[18px]"
         >
           <CaptionText line={line} />
         </p>
@@ -58,8 +58,11 @@ export function CaptionStrip({ hasHint = true }: { readonly hasHint?: boolean })
   )
 }
 
+/** The runtime's own error fills several lines. The card states the fault, and the inspector has that text. */
+const withoutMessage = (line: EventLogLine): EventLogLine => ({ ...line, about: { ...line.about, message: "" } })
+
 function CaptionText({ line }: { readonly line: EventLogLine }) {
-  const { who, what } = formatLine(line)
+  const { who, what } = formatLine(line.say === "pod/waiting" ? withoutMessage(line) : line)
   if (line.say === "play/said") return String(line.about["text"])
   return (
     <>

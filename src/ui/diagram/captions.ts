@@ -33,6 +33,10 @@ const isStep = ({ say, about }: EventLogLine): boolean =>
 /** The lesson or scenario reports its own goals. */
 const isAboutGoal = ({ say }: EventLogLine): boolean => say.startsWith("play/goal-")
 
+/** A Pod reaches the phase Running even if its container cannot start, and the kubelet's Events repeat raw errors. */
+const isNoise = ({ say, about }: EventLogLine): boolean =>
+  say === "pod/running" || (say === "event/warning" && about["reason"] === "Failed")
+
 /** System Pods come and go with their machines, which have captions of their own. */
 const isAboutSystem = ({ subject }: EventLogLine): boolean => subject.split("/")[1] === "kube-system"
 
@@ -54,7 +58,7 @@ export function nextCaptions(
       line.id > captions.lastId &&
       !isAboutGoal(line) &&
       (parts.includes("services") || !line.say.startsWith("service/")) &&
-      (following ? line.interesting || isStep(line) : line.interesting && !isAboutSystem(line)),
+      (following ? line.interesting || isStep(line) : line.interesting && !isAboutSystem(line) && !isNoise(line)),
   )
   let { shown, since, waiting } = captions
   for (const line of fresh) {

@@ -23,6 +23,7 @@ export interface Display {
   readonly wording: Wording
   readonly showsCauses: boolean
   readonly include: readonly string[]
+  readonly exclude: readonly string[]
   readonly camera: readonly string[]
   readonly callouts: readonly Callout[]
 }
@@ -39,6 +40,7 @@ export function displayOf(...directions: readonly (Direction | undefined)[]): Di
     wording: field("wording") ?? "api",
     showsCauses: field("causes") !== "hidden",
     include: field("include") ?? [],
+    exclude: field("exclude") ?? [],
     camera: field("camera") ?? [],
     callouts: field("callouts") ?? [],
   }
@@ -56,7 +58,12 @@ interface DirectionState {
 function stateOf(bySource: DirectionState["bySource"], isWhole: boolean): DirectionState {
   const directed = displayOf(...sources.map((source) => bySource[source]))
   const isPartial = directed.parts.length < diagramParts.length
-  return { bySource, isWhole, isPartial, display: isWhole ? { ...directed, parts: diagramParts } : directed }
+  return {
+    bySource,
+    isWhole,
+    isPartial,
+    display: isWhole ? { ...directed, parts: diagramParts, exclude: [] } : directed,
+  }
 }
 
 const directionStore = createStore<DirectionState>()(() => stateOf({}, false))

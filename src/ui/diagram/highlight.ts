@@ -7,6 +7,8 @@ export interface Highlight {
   readonly on: readonly string[]
   /** A button on the first of them. Without a kubectl command (`line`), it opens "Why?" or the card's menu. */
   readonly action: { readonly label: string; readonly line: string | undefined } | undefined
+  /** When its command last succeeded. */
+  readonly ranAt?: number | undefined
 }
 
 export const noHighlight: Highlight = { on: [], action: undefined }

@@ -31,7 +31,8 @@ export function useIsLarge(): boolean {
 
 /** Tells the engine which facts to compute for the visible view. */
 export function useDiagramRequest(view: DiagramView, otherBranch: number | undefined): void {
-  const hiddenNamespaces = useSettings((state) => state.hiddenNamespaces)
+  const excluded = useDirection(({ display }) => display.exclude)
+  const hiddenNamespaces = useSettings(useShallow((state) => [...state.hiddenNamespaces, ...excluded]))
   const selection = useSettings((state) => state.selection)
   const action = useDiagramView((state) => state.action)
   const withoutPods = useIsLarge() && view === "cluster"

@@ -5,14 +5,19 @@ import { useSettings } from "../state/settings.ts"
 import { askObject } from "../controls/ask-why.ts"
 import { openMenuAt, useFocus } from "../state/diagram-focus.ts"
 import { useHighlight, type Highlight } from "./highlight.ts"
+import { minutes } from "../../core/base/time.ts"
+
+/** A button that came back while the cluster is still reacting would look like a failed click. */
+const reactionTime = minutes(1)
 
 /** The action that a lesson suggests, until it is done. If its command fails, it is suggested again. */
 export function useSuggestedAction(): Highlight["action"] {
-  const { on, action } = useHighlight((state) => state)
+  const { on, action, ranAt = Infinity } = useHighlight((state) => state)
   const [key = ""] = on
   const isDeleted = useWorld(
     ({ pods }) => key.startsWith("pods/") && (pods.get(key)?.look ?? "terminating") === "terminating",
   )
+  const hasJustRun = useWorld(({ now }) => now >= ranAt && now < ranAt + reactionTime)
   const isRunning = useCommands().some(({ line, finished }) => line === action?.line && !finished)
   const isExplained = useSettings(
     ({ whyQuestion }) =>
@@ -20,14 +25,20 @@ export function useSuggestedAction(): Highlight["action"] {
   )
   const isDown = useWorld(({ hosts }) => hosts.get(key)?.condition === "down")
   const isMenuOpen = useFocus(({ menu }) => menu !== undefined)
-  return (action?.line === undefined ? isExplained || isMenuOpen || isDown : isDeleted || isRunning)
+  return (action?.line === undefined ? isExplained || isMenuOpen || isDown : isDeleted || isRunning || hasJustRun)
     ? undefined
     : action
 }
 
+async function runCommand(line: string): Promise<void> {
+  const result = await runLine(line)
+  if (result?.exit === 0 && highlight.getState().action?.line === line)
+    highlight.setState({ ranAt: world.getState().now })
+}
+
 /** Runs the command, or else explains the object or opens the menu. `opener` gets the focus back from the menu. */
 export function runSuggestedAction({ on: [key = ""], action }: Highlight, opener?: HTMLElement): void {
-  if (action?.line !== undefined) void runLine(action.line)
+  if (action?.line !== undefined) void runCommand(action.line)
   else if (subjectOf(key, world.getState().hosts).type === "object") askObject(key)
   else openMenuAt(key, opener)
 }

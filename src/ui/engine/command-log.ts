@@ -3,6 +3,7 @@ import { createStore } from "zustand/vanilla"
 import { run } from "./connection.ts"
 import type { CommandResult } from "./pending-requests.ts"
 import { world, worldOpens } from "./world.ts"
+import { currentDisplay } from "../diagram/direction.ts"
 
 /** A kubectl command that ran on the laptop, and its result. */
 export interface LoggedCommand {
@@ -34,7 +35,8 @@ export async function runLine(line: string, stdin?: string): Promise<CommandResu
     commands: [...commands, { id, line, stdinLines, finished: undefined }].slice(-commandsMax),
   }))
   if (!world.getState().booted) await worldOpens()
-  const finished = await run(line, stdin)
+  // Without messages to watch, slow motion looks like a stall.
+  const finished = await run(line, stdin, { follow: currentDisplay().messages !== "none" })
   log.setState(({ commands }) => ({
     commands: finished
       ? commands.map((each) => (each.id === id ? { ...each, finished } : each))

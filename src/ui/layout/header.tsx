@@ -1,5 +1,6 @@
 import { Menu } from "lucide-react"
 import type { ReactNode } from "react"
+import { useShallow } from "zustand/react/shallow"
 import { pageActions, tabIcons } from "../controls/page-actions.ts"
 import { openCourseHome } from "../course/navigate.ts"
 import { useWorld } from "../engine/world.ts"
@@ -7,7 +8,7 @@ import { lazyComponent } from "../lazy.tsx"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { isLive } from "../state/is-live.ts"
 import { pageQuery } from "../state/page.ts"
-import { isGuided, isTabShown, type Tab } from "../state/panes.ts"
+import { isGuided, isTabShown, type Panes, type Tab } from "../state/panes.ts"
 import { showTab, toggleTab, useSettings } from "../state/settings.ts"
 import { useCompact, useIsPhone } from "../state/use-compact.ts"
 import { useText } from "../text.ts"
@@ -27,11 +28,17 @@ export const HeaderBar = ({ children }: { readonly children: ReactNode }): React
   </header>
 )
 
+function offeredTools(panes: Panes): readonly Tab[] {
+  if (!isGuided(panes)) return ["editor", "terminal", "browser", "objects"]
+  if (panes.arrangement === "project") return ["editor", "terminal", "browser"]
+  return panes.closedTabs.filter((tab) => tab === "terminal")
+}
+
 /** Where the user is, and the few controls that apply everywhere. A lesson leaves the tools to the menu. */
 export function Header({ children }: { readonly children?: ReactNode }): ReactNode {
   const t = useText()
   const isSandbox = useSettings(({ arrangement }) => arrangement === "sandbox")
-  const isLesson = useSettings(isGuided)
+  const tools = useSettings(useShallow(offeredTools))
   const compact = useCompact()
   const isReady = useWorld(({ booted }) => booted !== undefined)
   return (
@@ -48,9 +55,9 @@ export function Header({ children }: { readonly children?: ReactNode }): ReactNo
       <TitleSlot.Place className="flex min-w-0 items-center" />
       <ProgressSlot.Place className="mr-auto shrink-0 px-4 compact:px-0" />
       {!isLive && <UnusualSpeed />}
-      {!isLesson && !compact && (
+      {tools.length > 0 && !compact && (
         <div className="mr-2 flex gap-1 border-r border-line pr-3">
-          {(["editor", "terminal", "browser", "objects"] as const).map((tab) => (
+          {tools.map((tab) => (
             <ToolToggle key={tab} tab={tab} />
           ))}
         </div>

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import { BrowserResponses } from "../browser/index.tsx"
+import { BrowserPreview, BrowserResponses } from "../browser/index.tsx"
 import { CaptionStrip } from "../diagram/caption.tsx"
 import { Dock } from "../dock/dock.tsx"
 import { useWorld } from "../engine/world.ts"
@@ -24,10 +24,11 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
     : listedTabs(panes).filter((tab) => only.includes(tab))
   const shown = tabs.find((tab) => tab === sheet && !hasFailed) ?? tabs[0] ?? "terminal"
   const diagram = hasDiagram && (
-    <div className="flex h-full flex-col" data-region="stage">
+    <div className="flex h-full flex-col [container-type:size]" data-region="stage">
       <div className="min-h-0 flex-1">
         <DiagramArea hasNotice={false} />
       </div>
+      {shown === "diagram" && <BrowserPreview />}
       {shown === "diagram" && <BrowserResponses />}
       {arrangement === "sandbox" && <CaptionStrip />}
     </div>
@@ -37,7 +38,7 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
       {arrangement !== "sandbox" && (
         <div
           hidden={maximized !== undefined && maximized !== "task"}
-          className={`grid ${shown === "diagram" ? "max-h-[54%] has-data-[testid=manifest]:max-h-[68%]" : "max-h-[50%]"} shrink-0 grid-cols-1 grid-rows-1 border-b border-line wide-low:max-h-none! wide-low:w-[44%] wide-low:border-r`}
+          className={`grid ${shown === "diagram" ? "max-h-[54%] has-data-[testid=manifest]:max-h-[68%]" : "max-h-[50%]"} has-data-[testid=guess]:max-h-[76%] shrink-0 grid-cols-1 grid-rows-1 border-b border-line wide-low:max-h-none! wide-low:w-[44%] wide-low:border-r`}
           data-region="task"
         >
           <TaskPane />

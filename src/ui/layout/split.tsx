@@ -2,25 +2,32 @@ import { useLayoutEffect, useRef, type ReactNode } from "react"
 import { Group, Panel, Separator, usePanelRef } from "react-resizable-panels"
 import { resizePane, settings, useSettings, type SizedPane } from "../state/settings.ts"
 import { useText } from "../text.ts"
-import type { Arrangement } from "../state/panes.ts"
+import { shownTab, type Arrangement } from "../state/panes.ts"
 
 const clamp = (min: number, value: number, max: number): number => Math.round(Math.min(max, Math.max(min, value)))
 
 const isArrangedFor = (arrangement: Arrangement): boolean => settings.getState().arrangement === arrangement
 
+/** The share of the window's height that a tool below a task gets. */
+function sharedHeight(): number {
+  const hasBoth = (["editor", "drawer"] as const).every((pane) => shownTab(settings.getState(), pane) !== undefined)
+  return hasBoth && !isArrangedFor("project") ? 0.35 : 0.52
+}
+
 /** In pixels. */
 const usualSizes: Readonly<Record<SizedPane, () => number>> = {
   // The left column, and its narrower form beside an editor of full height (`files`), in a project or an exam.
-  reader: () => clamp(isArrangedFor("sandbox") ? 380 : 320, innerWidth * 0.32, 580),
+  reader: () => clamp(320, innerWidth * 0.32, 580),
+  sandbox: () => clamp(380, innerWidth * 0.32, 580),
   brief: () => clamp(300, innerWidth * 0.25, 480),
   files: () => clamp(300, innerWidth * 0.3, 600),
   browser: () => clamp(240, innerWidth * (isArrangedFor("project") ? 0.18 : 0.25), 500),
-  // The drawer.
-  panel: () => clamp(320, innerWidth * 0.27, 460),
+  // The inspector's drawer, below a task or the editor.
+  panel: () => innerHeight * (isArrangedFor("sandbox") ? 0.62 : sharedHeight()),
   // On a laptop, ten rows of the terminal, and more for troubleshooting.
   dock: () => clamp(160, innerHeight * (isArrangedFor("scenario") ? 0.4 : 0.32), 400),
   // The editor below a task.
-  editor: () => innerHeight * 0.52,
+  editor: () => innerHeight * sharedHeight(),
 }
 
 const pixelsOf = (size: SizedPane): number => settings.getState().sizes[size] ?? usualSizes[size]()
@@ -40,7 +47,7 @@ export function Split({ size, at, side, children }: Props): ReactNode {
   const t = useText()
   const panel = usePanelRef()
   const group = useRef<HTMLDivElement>(null)
-  const arrangement = useSettings((state) => state.arrangement)
+  const pixels = useSettings(() => pixelsOf(size))
   const hasSide = Boolean(side)
   // The library works in shares of the group, whose own size changes with the window and with the panes around it.
   useLayoutEffect(() => {
@@ -55,7 +62,7 @@ export function Split({ size, at, side, children }: Props): ReactNode {
       cancelAnimationFrame(frame)
       observer.disconnect()
     }
-  }, [hasSide, size, panel, arrangement])
+  }, [hasSide, size, panel, pixels])
   const isVertical = at === "bottom"
   const minSize = isVertical ? 96 : 200
   const sidePanel = side && (
@@ -63,7 +70,7 @@ export function Split({ size, at, side, children }: Props): ReactNode {
       id={`${size}-side`}
       panelRef={panel}
       groupResizeBehavior="preserve-pixel-size"
-      defaultSize={pixelsOf(size)}
+      defaultSize={pixels}
       minSize={minSize}
       style={clipped}
     >

@@ -6,7 +6,7 @@ import { useSettings } from "../state/settings.ts"
 import { useIsPhone, useIsWide } from "../state/use-compact.ts"
 import { NoticesSlot } from "../widgets/slot.tsx"
 import { DiagramArea } from "./diagram-area.tsx"
-import { Drawer } from "./drawer.tsx"
+import { useText } from "../text.ts"
 import { Pane, TabbedPane, useIsOpen } from "./pane.tsx"
 import { PhoneWorkspace } from "./phone-workspace.tsx"
 import { Split } from "./split.tsx"
@@ -16,8 +16,9 @@ import { TimeBar } from "./time-bar.tsx"
 /** Everything below the header. */
 export const Workspace = (): ReactNode => (useIsPhone() ? <PhoneWorkspace /> : <ThreeRegions />)
 
-/** The task and the editor on the left; on the right, the stage above the terminal. */
+/** The task, the editor and the inspector on the left; on the right, the stage above the terminal. */
 function ThreeRegions(): ReactNode {
+  const t = useText()
   const arrangement = useSettings((state) => state.arrangement)
   const isPresenting = useDiagramView(({ presenting }) => presenting)
   const editor = useIsOpen("editor") && (
@@ -39,14 +40,27 @@ function ThreeRegions(): ReactNode {
       <TaskPane />
     </Split>
   )
-  const column = (task || editor) && (
+  // At the foot of the left column, the inspector neither covers nor moves anything on the stage.
+  const drawer = useIsOpen("drawer") && (
+    <aside aria-label={t("panel>title")} className="h-full">
+      <TabbedPane name="drawer" />
+    </aside>
+  )
+  const above = task || editor
+  const column = (above || drawer) && (
     <div className="h-full" data-region="task">
-      {task || editor}
+      {above ? (
+        <Split size="panel" at="bottom" side={drawer}>
+          {above}
+        </Split>
+      ) : (
+        drawer
+      )}
     </div>
   )
   return (
     <main className="min-h-0 flex-1">
-      <Split size={isEditorBeside ? "brief" : "reader"} at="left" side={column}>
+      <Split size={isEditorBeside ? "brief" : task ? "reader" : "sandbox"} at="left" side={column}>
         <Split size="files" at="left" side={isEditorBeside && editor}>
           <div className="flex h-full flex-col">
             <div className="relative min-h-0 flex-1">
@@ -63,7 +77,6 @@ function ThreeRegions(): ReactNode {
 }
 
 function Stage(): ReactNode {
-  const hasDrawer = useIsOpen("drawer")
   const browser = useIsOpen("browser") && (
     <Pane name="browser">
       <BrowserTab />
@@ -76,7 +89,6 @@ function Stage(): ReactNode {
           <DiagramArea />
         </Pane>
       </Split>
-      {hasDrawer && <Drawer />}
     </div>
   )
 }

@@ -53,7 +53,7 @@ function useSpotlight(lesson: Lesson, { walk }: LessonRecord, isElsewhere: boole
   }, [lesson, walk, isElsewhere])
   useEffect(() => {
     highlight.setState(shown)
-    return () => highlight.setState(noHighlight)
+    return () => highlight.setState(noHighlight, true)
   }, [shown])
   return shown.on[0]
 }

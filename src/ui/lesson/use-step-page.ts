@@ -3,13 +3,13 @@ import { urlOfTyped } from "../../core/base/url.ts"
 import type { Lesson } from "../../teaching/lessons/contract.ts"
 import { filledIn } from "../../teaching/lessons/expressions.ts"
 import type { LessonState } from "../../teaching/lessons/lesson-state.ts"
-import { closeBrowser, openPage, revealBrowser } from "../controls/open-page.ts"
+import { closeBrowser, openPage, retryFailedPage, revealBrowser } from "../controls/open-page.ts"
 import { inHistory, useWorld, world } from "../engine/world.ts"
 import { useSavedClusters } from "../saved-clusters/state.ts"
 
 /**
  * Opens the page of the latest step with a `::browser` directive, once. A learner who returns to the lesson keeps the
- * page that they have open, and is shown it again if it is one to keep watching.
+ * page that they have open.
  */
 export function useStepPage({ steps }: Lesson, { open, values }: LessonState, isElsewhere: boolean): void {
   const index = steps.slice(0, open).findLastIndex((step) => step.browser)
@@ -25,13 +25,19 @@ export function useStepPage({ steps }: Lesson, { open, values }: LessonState, is
   useEffect(() => {
     if (closes && isReady) closeBrowser()
   }, [closes, isReady])
+  // An old error page would contradict the goal that has just been met.
+  const passedCount = useWorld(({ scenarioRun }) => scenarioRun?.goals.filter(({ state }) => state === "passed").length)
+  useEffect(() => {
+    if (passedCount && isReady) retryFailedPage()
+  }, [passedCount, isReady])
+
   const handled = useRef(index)
   useEffect(() => {
     if (!isReady || url === undefined) return
     const state = world.getState()
     const isBlank = !state.browser.page && state.browser.loading === undefined && !inHistory(state)
     if (handled.current !== index || isBlank) openPage({ url, autoRefresh })
-    else if (autoRefresh) revealBrowser()
+    else revealBrowser()
     handled.current = index
   }, [index, url, autoRefresh, isReady])
 }

@@ -28,7 +28,8 @@ function needsOf(steps: readonly Step[]): Needs {
   const surfaces = [
     editor && "editor",
     isTyped && !hasManifest && "terminal",
-    (links.includes("view:browser") || steps.some((step) => step.browser?.url.length)) && "browser",
+    // A site that refreshes by itself is shown below the diagram.
+    steps.some(({ browser }) => browser?.url.length && !browser.autoRefresh) && "browser",
   ] as const
   return {
     terminal: isTyped || code.some(({ language }) => language === "console"),

@@ -30,6 +30,8 @@ export interface Panes {
   readonly arrangement: Arrangement
   /** In the order in which they were last shown. Each pane shows the last of its own. */
   readonly openTabs: readonly Tab[]
+  /** The tools that have been closed at some time. A lesson's header offers the way back to them. */
+  readonly closedTabs: readonly Tab[]
   /** What a phone or an embed shows, which have room for one tool. */
   readonly sheet: Tab | "diagram"
   readonly maximized: PaneName | undefined
@@ -48,6 +50,7 @@ const initialTabs: Readonly<Record<Arrangement, readonly Tab[]>> = {
 export const initialPanes = (arrangement: Arrangement): Panes => ({
   arrangement,
   openTabs: initialTabs[arrangement],
+  closedTabs: [],
   sheet: arrangement === "exam" || arrangement === "practice" ? "terminal" : "diagram",
   maximized: undefined,
   timelineOpen: arrangement === "sandbox",
@@ -72,6 +75,7 @@ export const withTab = (panes: Panes, tab: Tab): Panes => ({
 export const withoutPane = (panes: Panes, pane: PaneName): Panes => ({
   ...panes,
   openTabs: panes.openTabs.filter((tab) => paneOf(tab) !== pane),
+  closedTabs: [...new Set([...panes.closedTabs, ...panes.openTabs.filter((tab) => paneOf(tab) === pane)])],
   sheet: paneOf(panes.sheet) === pane ? "diagram" : panes.sheet,
   maximized: panes.maximized === pane ? undefined : panes.maximized,
 })

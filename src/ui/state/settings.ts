@@ -19,7 +19,7 @@ export type Theme = "system" | "light" | "dark"
 export const themes: readonly Theme[] = ["system", "light", "dark"]
 
 /** The sizes that the user can set. `layout/split.tsx` describes them. */
-const sizedPanes = ["reader", "brief", "files", "browser", "panel", "dock", "editor"] as const
+const sizedPanes = ["reader", "sandbox", "brief", "files", "browser", "panel", "dock", "editor"] as const
 export type SizedPane = (typeof sizedPanes)[number]
 
 /** The user's view state. Preferences are stored, but the selection is not. */

@@ -44,6 +44,7 @@ export interface ClusterAttributes {
   readonly messages?: string
   readonly wording?: string
   readonly causes?: string
+  readonly exclude?: string
   readonly include?: string
   readonly camera?: string
   /** One `CARD: text` on each line. */

@@ -64,13 +64,24 @@ export type Direction<Text = string> = {
   readonly causes?: CauseLevel | undefined
   /** Prefixes of the keys of objects that are drawn although their namespace is hidden. */
   readonly include?: readonly string[] | undefined
+  /** Namespaces that are not drawn. */
+  readonly exclude?: readonly string[] | undefined
   /** The cards to bring into view. Empty for the whole diagram. */
   readonly camera?: readonly Text[] | undefined
   readonly callouts?: readonly Callout<Text>[] | undefined
 }
 
 /** The fields that can be written as attributes, of a lesson's directive or of the embed's element. */
-export const directionAttributes = ["show", "facts", "messages", "wording", "causes", "include", "camera"] as const
+export const directionAttributes = [
+  "show",
+  "facts",
+  "messages",
+  "wording",
+  "causes",
+  "include",
+  "exclude",
+  "camera",
+] as const
 
 export const calloutLengthMax = 120
 
@@ -98,6 +109,7 @@ export function readDirection(
     wording: choices("wording", wordings)?.[0],
     causes: choices("causes", causeLevels)?.[0],
     include: words("include"),
+    exclude: words("exclude"),
     camera: words("camera"),
   }
   return Object.fromEntries(Object.entries(direction).filter(([, value]) => value !== undefined))

@@ -15,6 +15,14 @@ interface Places {
   readonly rectsOf: (key: string) => readonly Rect[]
 }
 
+/** Where a card has the button of its menu. */
+const menuCorner = ({ x, y, width, height }: Rect): Rect => ({
+  x: x + width - 36,
+  y,
+  width: 24,
+  height: Math.min(height, 34),
+})
+
 /** A lesson's suggested action and its callouts, each in a free place. */
 export function useNotes({ geometry, bounds, highlighted, rectsOf }: Places): readonly PlacedNote[] {
   const { callouts } = useDisplay()
@@ -23,7 +31,9 @@ export function useNotes({ geometry, bounds, highlighted, rectsOf }: Places): re
     const noteOn = (type: Note["type"], text: string, [target]: readonly Rect[]): Note[] =>
       target ? [{ type, text, target }] : []
     const all = [
-      ...(action ? noteOn("action", action.label, highlighted) : []),
+      ...(action
+        ? noteOn("action", action.label, action.line === undefined ? highlighted.map(menuCorner) : highlighted)
+        : []),
       ...callouts.flatMap(({ card, text }) => noteOn("callout", text, rectsOf(card))),
     ]
     return placeNotes(all, geometry, bounds)

@@ -35,7 +35,7 @@ function namesOf({ density }: Sheet, { object, tags = [] }: Appearance): readonl
 /** What a sibling with wider letters in its suffix needs in addition. Leaving it free makes their cards alike. */
 function suffixAllowance({ density }: Sheet, object: GraphObject): number {
   const [, hash, suffix] = nameParts(object)
-  return hash === "" ? 0 : Math.max(0, textWidth("-m0000", density.body) - textWidth(suffix, density.body))
+  return hash === "" ? 0 : Math.max(0, textWidth("-mmm00", density.body) - textWidth(suffix, density.body))
 }
 
 /** The width of a Pod's card with its shortest name and the shape of its status on one line. */

@@ -30,6 +30,7 @@ export function Toolbar({ canPair }: { readonly canPair: boolean }) {
   const isWhole = useDirection((state) => state.isWhole)
   const isCameraMoved = useFocus((state) => state.isCameraMoved)
   const isSearching = useSettings(({ search }) => search !== "")
+  const isProject = useSettings(({ arrangement }) => arrangement === "project") && !presenting
   const hasAllTools = useSettings((state) => !isGuided(state) || state.maximized === "diagram") && !presenting
   return (
     <PaneBar data-diagram-toolbar>
@@ -67,7 +68,7 @@ export function Toolbar({ canPair }: { readonly canPair: boolean }) {
       {presenting && <PresentationControls />}
       {hasAllTools && <NamespaceFilter testId="filter" />}
       <IconMenu menu={OptionsMenu} label={t("views>tools>options")} data-testid="diagram-options" />
-      {hasAllTools && <PaneButtons pane="diagram" isClosable={false} />}
+      {(hasAllTools || isProject) && <PaneButtons pane="diagram" isClosable={false} />}
     </PaneBar>
   )
 }

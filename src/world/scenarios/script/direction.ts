@@ -15,6 +15,7 @@ export const directionShape = record({
   include: optional(
     described("Objects of hidden namespaces to draw, by the start of their key", list(key, { max: 10 })),
   ),
+  exclude: optional(described("Namespaces that are not drawn", list(key, { max: 10 }))),
   camera: optional(described("The cards to bring into view", list(key, { max: 10 }))),
   callouts: optional(
     described("Short notes on cards", list(record({ card: key, text: text({ max: calloutLengthMax }) }), { max: 5 })),
