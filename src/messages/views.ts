@@ -154,7 +154,7 @@ export const views = {
     scaledToZero: "{{kind}} {{name}} is scaled to 0",
     workloadHasNoPods: "{{kind}} {{name}} has no Pods",
     closedPort: "Sends to port {{target}}, but its Pods listen on {{listening}}",
-    utilization: "{{resource}} at {{used}}%, target {{wanted}}%",
+    utilization: "{{resource}} at {{used}}%, target {{desired}}%",
     noMetrics: "Cannot scale: {{cause}}",
     noReadyEndpoints: "No ready endpoints",
     apiServer: "API server {{address}}",

@@ -14,12 +14,12 @@ export const horizontalPodAutoscaler: GraphKind<Served<IHorizontalPodAutoscaler>
     const { kind, name } = spec.scaleTargetRef
     const target = spec.metrics?.[0]?.resource
     const current = status?.currentMetrics?.find((metric) => metric.resource?.name === target?.name)?.resource?.current
-    const [used, wanted] = [current?.averageUtilization, target?.target.averageUtilization]
+    const [used, desired] = [current?.averageUtilization, target?.target.averageUtilization]
     const inactive = conditionMessage(status?.conditions, "ScalingActive", "False")
     return {
       detail:
-        target && used !== undefined && wanted !== undefined
-          ? { say: "utilization", about: { resource: target.name, used, wanted } }
+        target && used !== undefined && desired !== undefined
+          ? { say: "utilization", about: { resource: target.name, used, desired } }
           : undefined,
       status: { say: "scales", about: { min: spec.minReplicas ?? 1, max: spec.maxReplicas } },
       problem: inactive?.includes("unable to compute")
