@@ -4,7 +4,7 @@ import { subjectOf } from "../state/selection.ts"
 import { useSettings } from "../state/settings.ts"
 import { askObject } from "../controls/ask-why.ts"
 import { openMenuAt, useFocus } from "../state/diagram-focus.ts"
-import { useHighlight, type Highlight } from "./highlight.ts"
+import { highlight, useHighlight, type Highlight } from "./highlight.ts"
 import { minutes } from "../../core/base/time.ts"
 
 /** A button that came back while the cluster is still reacting would look like a failed click. */
@@ -30,6 +30,9 @@ export function useSuggestedAction(): Highlight["action"] {
     : action
 }
 
+export const isMenuAction = ({ on: [key = ""], action }: Highlight): boolean =>
+  action?.line === undefined && subjectOf(key, world.getState().hosts).type !== "object"
+
 async function runCommand(line: string): Promise<void> {
   const result = await runLine(line)
   if (result?.exit === 0 && highlight.getState().action?.line === line)
@@ -37,8 +40,9 @@ async function runCommand(line: string): Promise<void> {
 }
 
 /** Runs the command, or else explains the object or opens the menu. `opener` gets the focus back from the menu. */
-export function runSuggestedAction({ on: [key = ""], action }: Highlight, opener?: HTMLElement): void {
+export function runSuggestedAction({ on, action }: Highlight, opener?: HTMLElement): void {
+  const [key = ""] = on
   if (action?.line !== undefined) void runCommand(action.line)
-  else if (subjectOf(key, world.getState().hosts).type === "object") askObject(key)
-  else openMenuAt(key, opener)
+  else if (isMenuAction({ on, action })) openMenuAt(key, opener)
+  else askObject(key)
 }

@@ -6,6 +6,8 @@ import { useCompact } from "../state/use-compact.ts"
 import { useText } from "../text.ts"
 import { UndoCommand } from "../timeline/undo-toast.tsx"
 import { openCommands } from "../engine/terminal-tabs.ts"
+import { isGuided } from "../state/panes.ts"
+import { useSettings } from "../state/settings.ts"
 
 const shownMillis = 6_000
 
@@ -16,6 +18,7 @@ const shownMillis = 6_000
 export function CommandToast() {
   const t = useText()
   const compact = useCompact()
+  const isLesson = useSettings(isGuided)
   const last = useCommands().findLast(({ line }) => !line.startsWith(applyCommand))
   // A change of layout mounts the toast again, which must not bring back an old command.
   const [dismissedId, setDismissedId] = useState(last?.finished ? last.id : 0)
@@ -28,8 +31,8 @@ export function CommandToast() {
     return () => clearTimeout(timer)
   }, [id, ended, failed])
   // In the compact layout, show the toast only after the command ends. Before that, it would cover the diagram, which
-  // is showing the command's effects.
-  if (!last || dismissedId === id || (compact && !ended)) return null
+  // is showing the command's effects. A lesson reports a success itself.
+  if (!last || dismissedId === id || (compact && !(isLesson ? failed : ended))) return null
   return (
     <output
       className={`floating appear pointer-events-auto flex max-w-full items-center gap-2 py-0.5 pr-1 pl-3 ${failed ? "" : "sm:max-w-[min(100%,560px)]"}`}

@@ -23,7 +23,7 @@ const usualSizes: Readonly<Record<SizedPane, () => number>> = {
   files: () => clamp(300, innerWidth * 0.3, 600),
   browser: () => clamp(240, innerWidth * (isArrangedFor("project") ? 0.18 : 0.25), 500),
   // The inspector's drawer, below a task or the editor.
-  panel: () => innerHeight * (isArrangedFor("sandbox") ? 0.62 : sharedHeight()),
+  panel: () => innerHeight * (isArrangedFor("sandbox") ? 0.58 : sharedHeight()),
   // On a laptop, ten rows of the terminal, and more for troubleshooting.
   dock: () => clamp(160, innerHeight * (isArrangedFor("scenario") ? 0.4 : 0.32), 400),
   // The editor below a task.

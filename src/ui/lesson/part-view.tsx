@@ -41,7 +41,9 @@ const column = "grid min-w-0 grid-cols-1 gap-3 compact:gap-2"
 export function PartView({ lesson, record, part, previous, isFinished, isDisabled, onMove }: Props): ReactNode {
   const t = useText()
   const { walk } = record
-  const sharesColumn = useSettings((panes) => panes.arrangement === "lesson" && isTabShown(panes, "editor"))
+  const sharesColumn = useSettings(
+    (panes) => isTabShown(panes, "details") || (panes.arrangement === "lesson" && isTabShown(panes, "editor")),
+  )
   const isEnding = part.tasks.length === 0
   const isSolved =
     isFinished &&

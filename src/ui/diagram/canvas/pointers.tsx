@@ -1,8 +1,8 @@
 import { useMemo, type ReactNode } from "react"
 import { useDisplay } from "../direction.ts"
-import { highlight } from "../highlight.ts"
+import { highlight, useHighlight } from "../highlight.ts"
 import { centre, nearestPoint, type Rect } from "../rect.ts"
-import { runSuggestedAction, useSuggestedAction } from "../suggested-action.ts"
+import { isMenuAction, runSuggestedAction, useSuggestedAction } from "../suggested-action.ts"
 import type { Geometry } from "./geometry.ts"
 import { calloutLineHeight, placeNotes, type Note, type PlacedNote } from "./notes.ts"
 import { Spotlight } from "./spotlight.tsx"
@@ -15,29 +15,21 @@ interface Places {
   readonly rectsOf: (key: string) => readonly Rect[]
 }
 
-/** Where a card has the button of its menu. */
-const menuCorner = ({ x, y, width, height }: Rect): Rect => ({
-  x: x + width - 36,
-  y,
-  width: 24,
-  height: Math.min(height, 34),
-})
-
 /** A lesson's suggested action and its callouts, each in a free place. */
 export function useNotes({ geometry, bounds, highlighted, rectsOf }: Places): readonly PlacedNote[] {
   const { callouts } = useDisplay()
   const action = useSuggestedAction()
+  const opensMenu = useHighlight(isMenuAction)
   return useMemo(() => {
     const noteOn = (type: Note["type"], text: string, [target]: readonly Rect[]): Note[] =>
       target ? [{ type, text, target }] : []
     const all = [
-      ...(action
-        ? noteOn("action", action.label, action.line === undefined ? highlighted.map(menuCorner) : highlighted)
-        : []),
+      // A card already has a button for its menu, and a second one beside it would only confuse.
+      ...(action && !opensMenu ? noteOn("action", action.label, highlighted) : []),
       ...callouts.flatMap(({ card, text }) => noteOn("callout", text, rectsOf(card))),
     ]
     return placeNotes(all, geometry, bounds)
-  }, [action, callouts, highlighted, rectsOf, geometry, bounds])
+  }, [action, opensMenu, callouts, highlighted, rectsOf, geometry, bounds])
 }
 
 interface Props extends Pick<Places, "bounds" | "highlighted"> {
@@ -46,7 +38,7 @@ interface Props extends Pick<Places, "bounds" | "highlighted"> {
 
 /** A lesson's spotlight and its notes, in the diagram's coordinates. */
 export function Pointers({ notes, bounds, highlighted }: Props): ReactNode {
-  const action = useSuggestedAction()
+  const action = useHighlight((state) => state.action)
   // An action on all cards of a kind singles none of them out.
   const isGeneral = action !== undefined && highlighted.length > 1
   return (
