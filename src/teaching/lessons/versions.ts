@@ -17,7 +17,7 @@ export const scriptId = ({ script }: Lesson): string => fingerprint(JSON.stringi
 
 /** The fingerprint of what a lesson's cluster is created with: its topology, its first objects and its scenario. */
 export function setupId({ cluster, script }: Lesson): string {
-  const { goals: _goals, marks: _marks, title: _title, ...setup } = script
+  const { goals: _goals, let: _let, marks: _marks, title: _title, ...setup } = script
   return fingerprint(JSON.stringify([cluster, setup]), 1)
 }
 

@@ -21,8 +21,14 @@ export async function loadLesson(folder: string): Promise<LessonRead | undefined
  */
 export async function versionInProgress(latest: Lesson): Promise<Lesson | undefined> {
   const record = progressStore.getState().journeys[latest.id]
-  const isArchived = lessonsIn(library.getState()).findLast(({ id }) => id === latest.id)?.isArchived
-  if (!record || record.walk.open === 0 || !isArchived || wasBegunOn(latest, record)) return latest
+  if (!record || record.walk.open === 0 || wasBegunOn(latest, record)) return latest
+  const released = await releasedVersions(latest)
+  return released && versionFor(record, latest, released)
+}
+
+/** The released versions of a lesson, oldest first. Undefined if they cannot be loaded. */
+export async function releasedVersions(latest: Lesson): Promise<readonly Lesson[] | undefined> {
+  if (!lessonsIn(library.getState()).findLast(({ id }) => id === latest.id)?.isArchived) return []
   const archive = await archiveOf(latest.id)
   if (!archive) return undefined
   const released: Lesson[] = []
@@ -31,5 +37,5 @@ export async function versionInProgress(latest: Lesson): Promise<Lesson | undefi
     if (!lesson) return undefined
     released.push({ ...lesson, release })
   }
-  return versionFor(record, latest, released)
+  return released
 }

@@ -3,7 +3,7 @@ import { fingerprint } from "../../../core/base/hash.ts"
 import { micros } from "../../../core/base/time.ts"
 import type { LessonRecord } from "../../../teaching/lessons/progress.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
-import { decodeAttempt, encodeAttempt } from "./attempt.ts"
+import { decodeAttempt, encodeAttempt, resumeAttempt } from "./attempt.ts"
 
 const script = { description: Array.from({ length: 1_000 }, (_, i) => fingerprint(`${i}`, 1)).join() }
 const record: LessonRecord = {
@@ -30,7 +30,7 @@ test("a state leaves out the script, and each smaller one keeps the student's pl
   const states = encodeAttempt({ record, saved }, script)
   expect(states[0]).toMatch(/^[\w+/=]{1,1000}$/)
   expect(states.map((state) => decodeAttempt(state, script))).toEqual([
-    { record, saved },
+    { record, saved, script },
     { record },
     { record: { ...record, walk: { ...record.walk, values: {} } } },
   ])
@@ -40,4 +40,17 @@ test("the cluster of another script is left out, and a damaged state is empty", 
   const [state = ""] = encodeAttempt({ record, saved }, script)
   expect(decodeAttempt(state, { description: "changed" })).toEqual({ record })
   for (const damaged of ["", "%", state.slice(0, 40)]) expect(decodeAttempt(damaged, script)).toEqual({})
+})
+
+test("an attempt at a released version continues with that version's script", async () => {
+  const [state = ""] = encodeAttempt({ saved }, script)
+  const released = (): Promise<readonly (typeof script)[]> => Promise.resolve([{ description: "older" }, script])
+  expect(await resumeAttempt(state, { description: "changed" }, released)).toEqual({ saved, script })
+})
+
+test("the released versions are not loaded for a new attempt, or for one at the current version", async () => {
+  const [state = ""] = encodeAttempt({ saved }, script)
+  const released = (): Promise<never> => Promise.reject(new Error("loaded"))
+  expect(await resumeAttempt("", script, released)).toEqual({})
+  expect(await resumeAttempt(state, script, released)).toEqual({ saved, script })
 })

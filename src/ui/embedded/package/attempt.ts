@@ -12,6 +12,11 @@ export interface Attempt {
   readonly saved?: Saved | undefined
 }
 
+export interface ResumedAttempt extends Attempt {
+  /** The version of the script that the state was written for. */
+  readonly script?: JsonObject | undefined
+}
+
 /** Stands for the assignment's script, which the package has, and which is most of a recording. */
 const scriptMarker = "assignment"
 
@@ -39,19 +44,31 @@ export function encodeAttempt({ record, saved }: Attempt, script: JsonObject): r
   return [full, { record }, { record: { ...record, walk: { ...record.walk, values: {} } } }].map(encode)
 }
 
-/** What is readable of a state. A cluster is left out if the package's script has changed since. */
-export function decodeAttempt(state: string, script: JsonObject): Attempt {
+/** What is readable of a state. Its cluster is left out unless it was begun with one of these versions of the script. */
+export function decodeAttempt(state: string, ...scripts: readonly JsonObject[]): ResumedAttempt {
   try {
     const value = JSON.parse(strFromU8(inflateSync(strToU8(atob(state), true)))) as Json
     if (!isObject(value)) return {}
     const read = readProgress(JSON.stringify({ version: 2, journeys: { lesson: value["record"] } }))
+    const script = scripts.find((each) => idOf(each) === value["script"])
     // The engine validates the recording when it opens it.
-    const saved = value["script"] === idOf(script) ? (value["saved"] as unknown as Saved | undefined) : undefined
+    const saved = value["saved"] as unknown as Saved | undefined
     return {
       record: "progress" in read ? read.progress.journeys["lesson"] : undefined,
-      saved: saved && replaceScript(saved, scriptMarker, script),
+      saved: script && saved && replaceScript(saved, scriptMarker, script),
+      script,
     }
   } catch {
     return {}
   }
+}
+
+/** Like `decodeAttempt`, but looks among the `released` versions if the script has changed. They are loaded only then. */
+export async function resumeAttempt(
+  state: string,
+  script: JsonObject,
+  released: () => Promise<readonly JsonObject[]>,
+): Promise<ResumedAttempt> {
+  const attempt = decodeAttempt(state, script)
+  return attempt.script || state === "" ? attempt : decodeAttempt(state, ...(await released()))
 }

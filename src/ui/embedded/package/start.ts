@@ -10,15 +10,16 @@ import type { Saved } from "../../../worker/protocol/time.ts"
 import { openLesson } from "../../controls/lesson-runner.ts"
 import { readAssigned, runScenario, watchRun } from "../../controls/scenario.ts"
 import { library, loadLibrary } from "../../course/library.ts"
-import { loadLesson, versionInProgress } from "../../course/load-lesson.ts"
+import { loadLesson, releasedVersions, versionInProgress } from "../../course/load-lesson.ts"
 import { progressStore, setLessonRecord } from "../../course/progress.ts"
 import { titleIn } from "../../course/scenario-store.ts"
 import { setStudent } from "../../course/student.ts"
 import { openSource, pace, save } from "../../engine/connection.ts"
 import { inHistory, world } from "../../engine/world.ts"
+import { loadArchive } from "../../grading/archive.ts"
 import { scheduleSaves } from "../../saved-clusters/schedule-saves.ts"
 import { savedClusters } from "../../saved-clusters/state.ts"
-import { decodeAttempt, encodeAttempt, type Attempt } from "./attempt.ts"
+import { decodeAttempt, encodeAttempt, resumeAttempt, type Attempt } from "./attempt.ts"
 import { lessonStore } from "../../state/lesson-store.ts"
 
 let hasStarted = false
@@ -58,7 +59,9 @@ async function startLesson(host: PackageHost, { key }: LessonAssignment, isFirst
   const lesson = latest && (await versionInProgress(latest))
   if (latest && !lesson) return false
   if (lesson) {
-    const { saved } = decodeAttempt(host.suspended(), lesson.script)
+    const { saved } = await resumeAttempt(host.suspended(), lesson.script, async () =>
+      ((await releasedVersions(lesson)) ?? []).map(({ script }) => script),
+    )
     // A restart moves on to the latest version.
     const lessonNow = (): Lesson => lessonStore.getState().lesson ?? lesson
     if (record && saved) openRecording(saved, record.cluster)
@@ -95,16 +98,20 @@ async function startScenario(
 ): Promise<boolean> {
   const scenario = (await readAssigned(assignment))?.scenario
   if (!scenario) return false
+  const { saved, script } = await resumeAttempt(isFirst ? host.suspended() : "", scenario.script, async () => {
+    const archive = await loadArchive(scenario.name).catch(() => undefined)
+    return (archive?.released ?? []).map((each) => each.scenario.script)
+  })
+  // An attempt ends on the version that it began on, and a restart moves on to the latest.
+  const titles = [titleIn(scenario), titleIn({ ...scenario, script: script ?? scenario.script })]
+  const scriptNow = (): JsonObject =>
+    saved && script && savedClusters.getState().id === assignment.id ? script : scenario.script
   const runNow = (): ScenarioRunView | undefined => {
     const { scenarioRun: run } = world.getState()
-    return run?.title === titleIn(scenario) && run.status !== "setting" ? run : undefined
+    return run && titles.includes(run.title) && run.status !== "setting" ? run : undefined
   }
   if (isFirst) {
-    const suspendSoon = suspendOnChanges(
-      host,
-      () => scenario.script,
-      () => runNow() && {},
-    )
+    const suspendSoon = suspendOnChanges(host, scriptNow, () => runNow() && {})
     world.subscribe((state, before) => {
       const run = runNow()
       if (!run || run === before.scenarioRun || inHistory(state) || isReplaying()) return
@@ -113,7 +120,6 @@ async function startScenario(
       if (status !== before.scenarioRun?.status) suspendSoon()
     })
   }
-  const { saved } = isFirst ? decodeAttempt(host.suspended(), scenario.script) : {}
   if (!saved && isFirst && host.suspended() !== "")
     savedClusters.setState({ notice: { say: "runMissing", values: {} } })
   if (!saved) await runScenario(scenario)
