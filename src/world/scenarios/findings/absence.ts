@@ -101,7 +101,6 @@ export function emptyList(ctx: EvalContext, converted: Part): Statement | undefi
       return { found: `No Pod${inNamespace(namespace)} is ready`, isSymptom: true }
     return nothingSelected(ctx, kind, selector, namespace)
   }
-  if (list.function === "events") return { found: `There is no ${code(stringArguments(list)[0] ?? "")} Event` }
   const [place, owner] = [placeOf(list), first && objectOf(first)]
   if (!place) return undefined
   if (place.path === "" && owner)

@@ -56,6 +56,7 @@ export function comparisonOf({ term, wanted }: Culprit<EvalContext>): Comparison
   const [left, right, more] = term.operands
   if (!left || !right || more || !isRelation(relation)) return undefined
   const swapped = inputsOf(left).length === 0 && inputsOf(right).length > 0 && relations[relation][2]
+  if (swapped === undefined) return undefined
   return swapped
     ? { actual: right, expected: left, relation: swapped, wanted }
     : { actual: left, expected: right, relation, wanted }
@@ -176,12 +177,19 @@ export function valueStatement(ctx: EvalContext, part: Part, should: string | un
   if (outcome && !outcome.isOk) return outcome
   const filePlace = file && isObject(file.json) && !file.json["exists"] && placeOf(file)
   if (filePlace) return { found: `${topicOf(filePlace)} does not exist`, leads: sourceLeads(ctx, part) }
+  const empty = part.method === "map" && part.items.length === 0 ? emptyList(ctx, part) : undefined
+  if (empty) return empty
   const inputs = inputsOf(part).filter((input) => !input.error && !objectOf(input) && !input.items.some(objectOf))
   const facts = [...new Set(inputs.flatMap((input) => factOf(input) ?? []))].slice(0, inputsMax)
   if (facts.length === 0) return undefined
+  // What a test has printed means nothing to the learner, unless it can be set against what was expected.
+  if (inputs.every((input) => unconverted(input).node.type === "name") && (inputs[0] !== part || should === undefined))
+    return undefined
   const leads = inputs.slice(0, 1).flatMap((input) => stateLeads(ctx, input))
   const found = facts.join(". ")
-  return inputs[0] === part && should !== undefined ? { found, should, leads } : { found, isRejected: true, leads }
+  return inputs[0] === part && should !== undefined
+    ? { found, should, leads }
+    : { found, rejected: facts.length, leads }
 }
 
 function factOf(part: Part): string | undefined {
@@ -190,7 +198,7 @@ function factOf(part: Part): string | undefined {
   if (!place) return undefined
   const topic = topicOf(place)
   if (typeof json !== "string")
-    return `${topic} ${place.path === "" && Array.isArray(json) ? "are" : "is"} ${shown(part)}`
+    return `${topic} ${place.path === "" && Array.isArray(json) && !callBehind(part, "yaml") ? "are" : "is"} ${shown(part)}`
   if (json.trim() === "") return `${topic} is empty`
   if (callBehind(part, "logs")) return `${topic} ends with ${lastLines(json)}`
   if (callBehind(part, "http")) return `${topic} says ${code(pageText(json))}`

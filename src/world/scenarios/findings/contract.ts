@@ -37,8 +37,8 @@ export interface Statement {
   readonly found: string
   /** What follows "but should": "be 3". */
   readonly should?: string | undefined
-  /** Set instead of `should` if the expected value cannot be put into words. */
-  readonly isRejected?: boolean
+  /** Set instead of `should` if what is expected cannot be put into words: the number of values that `found` names. */
+  readonly rejected?: number
   /** Further whole sentences, such as a near miss. */
   readonly details?: readonly string[]
   readonly isSymptom?: boolean

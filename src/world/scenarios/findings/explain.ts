@@ -1,17 +1,17 @@
 // Explains in plain English why a condition does not hold. It says nothing about a part that it cannot put into words.
 import { fuelMax } from "../../../core/cel/compile.ts"
-import { culpritsOf, type Culprit } from "../../../core/cel/culprits.ts"
+import { culpritsOf, originOfError, type Culprit } from "../../../core/cel/culprits.ts"
 import { Evaluation } from "../../../core/cel/program.ts"
 import { Term } from "../../../core/cel/term.ts"
 import { NoValue } from "../../../core/cel/values.ts"
 import type { EvalContext } from "../conditions/eval-context.ts"
 import { valueIn } from "../conditions/vocabulary.ts"
 import type { Condition } from "../script/reader.ts"
-import { errorStatement } from "./absence.ts"
+import { errorStatement, lookupOf } from "./absence.ts"
 import { comparisonOf, comparisonStatement, countedBy, expectation, isTooLow, type Comparison } from "./comparisons.ts"
 import type { Finding, Part, Statement } from "./contract.ts"
 import { missingObject } from "./near-misses.ts"
-import { accessOf, callBehind, nounOf, placeOf, shown, stringArguments, unconverted } from "./places.ts"
+import { accessOf, callBehind, inputsOf, nounOf, placeOf, shown, stringArguments, unconverted } from "./places.ts"
 import { predicateStatement } from "./predicates.ts"
 import { code, listed } from "./wording.ts"
 
@@ -33,6 +33,7 @@ export function statementsOn(ctx: EvalContext, condition: Condition, wanted = tr
 }
 
 function statementsOf(ctx: EvalContext, culprit: Culprit<EvalContext>): readonly Statement[] {
+  if (readsHistory(culprit.term) && !lookupOf(originOfError(culprit.term))) return []
   const comparison = comparisonOf(culprit)
   const statement = statementOf(ctx, culprit, comparison)
   const own = statement ? [culprit.hasAlternative ? withoutExpectation(statement) : statement] : []
@@ -41,6 +42,14 @@ function statementsOf(ctx: EvalContext, culprit: Culprit<EvalContext>): readonly
     : culprit.term.method === "exists" && culprit.term.operands[0]
   return sought ? [...own, ...whyFilteredOut(ctx, sought)] : own
 }
+
+/** A check reads these to learn how the cluster came to its state. They are nothing that a learner should set. */
+const historyFields = /managedFields|metadata\.(uid|generation|creationTimestamp)|renewTime/
+
+const readsHistory = (part: Part): boolean =>
+  inputsOf(part).some(
+    (input) => callBehind(input, "events") !== undefined || historyFields.test(placeOf(input)?.path ?? ""),
+  )
 
 function statementOf(
   ctx: EvalContext,
@@ -57,7 +66,7 @@ function statementOf(
   return (among && noItemFits(ctx, among, comparison)) ?? comparisonStatement(ctx, comparison)
 }
 
-const withoutExpectation = (statement: Statement): Statement => ({ ...statement, should: undefined, isRejected: false })
+const withoutExpectation = (statement: Statement): Statement => ({ ...statement, should: undefined, rejected: 0 })
 
 /** No single item is at fault if any of them could have had the value. */
 function noItemFits(
@@ -72,12 +81,12 @@ function noItemFits(
   const seeksPod =
     list.function === "pods" && selector === "" && item.path === "" && key === "name" && relation === "==" && wanted
   if (seeksPod && typeof expected.json === "string") return missingObject(ctx, "Pod", expected.json, namespace)
-  const isIdentity = ["name", "key", "type", "kind", "regarding"].includes(String(key))
+  const isIdentity = ["name", "key", "type", "kind"].includes(String(key))
   if (terms.length === 1 && !isIdentity) return undefined
   const field = (place.path === "" ? item.path : item.path.slice(place.path.length))
     .replaceAll(/\[.*?\]/g, "")
     .replace(/^\./, "")
-  const name = field === "" ? String(key).replace("regarding", "subject") : code(field)
+  const name = field === "" ? String(key) : code(field)
   const should = expectation(comparison)
   if (should === undefined) return undefined
   const items = `${place.path === "" ? "" : "the entries in "}${nounOf(place)}`
@@ -105,9 +114,10 @@ function whyFilteredOut(ctx: EvalContext, list: Part): readonly Statement[] {
     }))
 }
 
-function sentencesOf({ found, should, isRejected, details = [] }: Statement): readonly string[] {
-  const verdict =
-    should === undefined ? (isRejected ? ", which the check does not accept" : "") : `, but should ${should}`
+const rejections = ["", ", which the check does not accept", ". The check does not accept this combination"]
+
+function sentencesOf({ found, should, rejected = 0, details = [] }: Statement): readonly string[] {
+  const verdict = should === undefined ? rejections[Math.min(rejected, 2)] : `, but should ${should}`
   return [`${found}${verdict}.`, ...details]
 }
 

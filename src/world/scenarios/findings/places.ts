@@ -104,7 +104,6 @@ const shorthands: Readonly<Record<string, string>> = {
   ip: "the IP of",
   leader: "the leader of",
   members: "the number of members of",
-  message: "the message of",
   name: "the name of",
   node: "the node of",
   p50: "the median response time of",
@@ -113,7 +112,6 @@ const shorthands: Readonly<Record<string, string>> = {
   pods: "the Pods of",
   ready: "the readiness of",
   reason: "the status of",
-  regarding: "the subject of",
   replicas: "the desired number of replicas of",
   restarts: "the restart count of",
   taints: "the taints of",
@@ -164,7 +162,7 @@ function fieldPlace(whole: Part, outer: Place, field: string): Place {
 /** The parts with a place that a value is computed from. */
 export function inputsOf(part: Part): readonly Part[] {
   if (placeOf(part)) return [part]
-  return (part.method === "map" && part.cases ? part.items : part.operands).flatMap(inputsOf)
+  return (part.method === "map" && part.cases?.length ? part.items : part.operands).flatMap(inputsOf)
 }
 
 /** The call of one of these functions that a value is taken from. */

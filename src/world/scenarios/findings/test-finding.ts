@@ -77,10 +77,8 @@ function commandFailure(ctx: EvalContext, command: Command, exit: number | undef
     .findLast((each) => errorPattern.test(each))
   if (error !== undefined && (isReadable(line) || !judgesItself))
     return [{ found: `That failed with ${lastLines(error)}`, leads }]
-  if (!isReadable(line)) return []
-  return [
-    { found: output === "" || judgesItself ? "That failed" : `That failed, and printed ${lastLines(output)}`, leads },
-  ]
+  if (!isReadable(line) || judgesItself) return []
+  return [{ found: output === "" ? "That failed" : `That failed, and printed ${lastLines(output)}`, leads }]
 }
 
 /** The parts of the cluster that a command depends on. */
