@@ -50,24 +50,25 @@ spec:
     within: 15m
     stable: 10s
     points: 10
+    let:
+      settings: get('ConfigMap', 'pipeline', 'platform').data
     expect: >-
       get('Namespace', 'shop').status.phase == 'Active' && endpoints('web', 'shop').ready >= 3
-      && get('ConfigMap', 'pipeline', 'platform').data.?paused.orValue('') != 'true'
-      && get('ConfigMap', 'pipeline', 'platform').data.?namespaces.orValue('').matches(r'(^|,)\s*shop\s*(,|$)')
+      && settings.?paused.orValue('') != 'true' && settings.?namespaces.orValue('').matches(r'(^|,)\s*shop\s*(,|$)')
       && traffic('users', duration('3s')).success == 1
     preserve: {allow: [ConfigMap/pipeline data, ValidatingAdmissionPolicyBinding/* created]}
     test:
     - run: kubectl -n shop delete deployment web
-      expect: workload('Deployment', 'web', 'shop').ready >= 3
+      expect: deployment('web', 'shop').ready >= 3
       within: 1m
       say: The shop runs, but the pipeline cannot deploy it.
     unless:
     - when: "!exists('ConfigMap', 'pipeline', 'platform')"
       say: The pipeline cannot run without ConfigMap pipeline in platform. Recreate it with a namespaces key.
-    - when: "!(get('ConfigMap', 'pipeline', 'platform').data.?paused.orValue('') != 'true')"
+    - when: settings.?paused.orValue('') == 'true'
       say: Pausing the pipeline is a good first step, but nothing can be deployed until you repair and resume it.
     - when: >-
-        !get('ConfigMap', 'pipeline', 'platform').data.?namespaces.orValue('').matches(r'(^|,)\s*shop\s*(,|$)')
+        !settings.?namespaces.orValue('').matches(r'(^|,)\s*shop\s*(,|$)')
         && file('laptop', 'ops.log').text.split('pruned').size() > 2
       say: What you recreated was deleted again. Find out what deletes it.
     - when: "true"

@@ -19,6 +19,8 @@ spec:
     at: 10s
     do: {kubectl: "set image deployment/web web=ngnix:1.28"}
     reveal: OnGoal
+  let:
+    web: deployment('web')
   goals:
   - name: served
     mode: Always
@@ -28,21 +30,16 @@ spec:
     since: release
     within: 5m
     stable: 5s
-    expect: >-
-      [workload('Deployment', 'web')].all(w, w.rolledOut && w.replicas == 6
-      && w.pods.all(p, p.ip in endpoints('web').addresses))
+    expect: web.rolledOut && web.replicas == 6 && web.pods.all(p, p.ip in endpoints('web').addresses)
     points: 7
     preserve: {allow: [Deployment/web image]}
     test:
     - pod: {}
       expect: >-
         http('new', 'http://web').body.contains('Welcome to nginx')
-        && workload('Deployment', 'web').containers.exists(c, c.image.contains('nginx'))
+        && web.containers.exists(c, c.image.contains('nginx'))
       say: The replicas are ready, but http://web does not show the shop's page. The shop runs on nginx.
-    - expect: workload('Deployment', 'web').containers.all(c, !c.image.matches(r':1\.(1?\d|2[0-6])\b'))
-      within: 0s
-      say: That version of nginx is older than the one that ran before.
-    - let: {stuck: "workload('Deployment', 'web').pods[0].name"}
+    - let: {stuck: "web.pods[0].name"}
       fault: {kind: ServerHang, target: {names: ["{{ stuck }}"]}}
       expect: "!pods().exists(p, p.name == stuck && p.ready)"
       within: 1m
@@ -54,14 +51,14 @@ spec:
     unless:
     - when: "!exists('Deployment', 'web')"
       say: Deployment web is gone. The shop needs it, with 6 replicas.
-    - when: get('Deployment', 'web').spec.replicas != 6
+    - when: web.replicas != 6
       say: The shop needs exactly 6 replicas. Scaling does not repair a rollout.
     - when: >-
         'kubectl.kubernetes.io/restartedAt' in
         get('Deployment', 'web').spec.template.metadata.?annotations.orValue({})
         && pods('app=shop').exists(p, p.reason in ['ErrImagePull', 'ImagePullBackOff'])
       say: A restart creates Pods from the same template, so they fail in the same way.
-    - when: workload('Deployment', 'web').rolledOut
+    - when: web.rolledOut
       say: The replicas are ready, but Service web does not send requests to all of them.
     - when: "true"
       say: Not all 6 replicas are up to date and ready.

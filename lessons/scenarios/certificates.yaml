@@ -27,6 +27,8 @@ spec:
       kind: CertificatesExpired
       with: {certificates: [apiserver-etcd-client, controller-manager.conf, scheduler.conf]}
   openWhen: elapsed > duration('2s')
+  let:
+    web: deployment('web')
   goals:
   - name: writes-succeed
     within: 25m
@@ -53,20 +55,19 @@ spec:
     within: 25m
     stable: 10s
     points: 5
-    expect: >-
-      [workload('Deployment', 'web')].all(w, w.replicas == 4 && w.ready == 4 && !has(w.object.spec.template.spec.nodeName))
+    expect: web.replicas == 4 && web.ready == 4 && !has(web.podSpec.nodeName)
     preserve: {}
     test:
     - run: kubectl scale deployment web --replicas=5
-      expect: workload('Deployment', 'web').ready == 5
+      expect: web.ready == 5
       within: 45s
       say: Four Pods run, but a fifth would not start by itself. The controller manager and the scheduler must both work.
     unless:
     - when: lease('control-plane').age >= duration('15s')
       say: Nothing can be scaled until the API server works.
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas != 4"
+    - when: "!exists('Deployment', 'web') || web.replicas != 4"
       say: Deployment web needs 4 replicas.
-    - when: has(get('Deployment', 'web').spec.template.spec.nodeName)
+    - when: has(web.podSpec.nodeName)
       say: Setting nodeName works around the problem for one workload only. Remove it and repair the cause.
     - when: pods('app=web').size() < 4
       say: The Deployment asks for 4 replicas, but the fourth Pod has not been created. Which component creates it?

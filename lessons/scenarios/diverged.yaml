@@ -37,6 +37,8 @@ spec:
           kubectl --kubeconfig /etc/kubernetes/admin.conf --server https://10.0.0.10:6443 --request-timeout 5s
           get deployments -o name > /run/api-check.new 2>&1; mv /run/api-check.new /run/api-check
   openWhen: file('node/control-plane-1', '/run/api-check').exists && file('node/control-plane-1', '/run/api-check').text == ''
+  let:
+    web: deployment('web')
   goals:
   - name: one-cluster
     since: reboot
@@ -45,8 +47,8 @@ spec:
     points: 10
     expect: >-
       etcd().members == 3 && etcd().healthy == 3 && get('Deployment', 'web').metadata.uid == original
-      && file('node/control-plane-1', '/run/api-check').text.contains('deployment.apps/web')
-      && workload('Deployment', 'web').ready >= 3 && node('control-plane-1').ready == 'True'
+      && file('node/control-plane-1', '/run/api-check').text.contains('deployment.apps/web') && web.ready >= 3
+      && node('control-plane-1').ready == 'True'
     preserve: {}
     test:
     - node: control-plane-2
@@ -82,7 +84,7 @@ spec:
         until it is promoted.
     - when: etcd().healthy < 3
       say: The control plane does not have its full redundancy back yet.
-    - when: workload('Deployment', 'web').ready < 3
+    - when: web.ready < 3
       say: The shop needs its 3 ready replicas.
     - when: >-
         node('control-plane-1').ready != 'True' && file('node/control-plane-1', '/run/api-check').text.contains('web')

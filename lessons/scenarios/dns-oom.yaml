@@ -31,6 +31,8 @@ spec:
   - name: alert
     when: traffic('users').failed > 3
     do: {say: "Alert: requests to the shop are failing."}
+  let:
+    web: deployment('web')
   goals:
   - name: service-restored
     since: rush
@@ -39,7 +41,7 @@ spec:
     points: 10
     expect: >-
       pods('k8s-app=kube-dns', 'kube-system').all(p, p.ready || p.terminating)
-      && endpoints('kube-dns', 'kube-system').ready > 0 && workload('Deployment', 'web').ready >= 2
+      && endpoints('kube-dns', 'kube-system').ready > 0 && web.ready >= 2
       && traffic('users', duration('2s')).success == 1
       && env('k8s-app=kube-dns', 'kube-system').ORRERY_QUERY_WEIGHT == '200'
     preserve: {allow: [Deployment/web env:CALLS settings:dnsPolicy, ConfigMap/coredns data]}
@@ -62,14 +64,13 @@ spec:
       within: 1m
       say: The shop has the present address of api written into it, and fails once that changes.
     unless:
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 2"
+    - when: "!exists('Deployment', 'web') || web.replicas < 2"
       say: The shop needs Deployment web with at least 2 replicas.
     - when: >-
-        !get('Deployment', 'coredns', 'kube-system').spec.template.spec.containers[0].?env.orValue([]).exists(e,
-          e.name == 'ORRERY_QUERY_WEIGHT' && e.value == '200')
+        !deployment('coredns', 'kube-system').containers[0].?env.orValue([]).exists(e, e.name == 'ORRERY_QUERY_WEIGHT'
+        && e.value == '200')
       say: ORRERY_QUERY_WEIGHT stands for the real volume of traffic. Set it back to 200.
-    - when: >-
-        get('Deployment', 'web').spec.replicas > 2 && !pods('k8s-app=kube-dns', 'kube-system').all(p, p.ready)
+    - when: web.replicas > 2 && !pods('k8s-app=kube-dns', 'kube-system').all(p, p.ready)
       say: More replicas of web do not help. They were not short of capacity, and they all depend on the same thing.
     - when: >-
         'kubectl.kubernetes.io/restartedAt' in

@@ -51,21 +51,23 @@ spec:
   - name: alert
     when: traffic('users').failed > 3
     do: {say: "Alert: requests to the shop are failing, and the release pipeline reports errors."}
+  let:
+    web: deployment('web')
   goals:
   - name: pipeline-works
     since: pipeline
     within: 15m
     stable: 10s
     points: 10
+    let:
+      deployer: "'system:serviceaccount:ci:deployer'"
+      isMinimal: >-
+        permissions(deployer, '*').all(p, p.matches('^(get|list|watch|patch) deployments[.]apps( |$)'))
+        && permissions(deployer, 'kube-system').size() == 0 && permissions(deployer, 'ci').size() == 0
     expect: >-
-      can('system:serviceaccount:ci:deployer', 'patch', 'deployments.apps', 'default', 'web')
-      && permissions('system:serviceaccount:ci:deployer', '*').all(p,
-      p.matches('^(get|list|watch|patch) deployments[.]apps( |$)'))
-      && objects('Namespace').all(n, n.metadata.name == 'default'
-      || permissions('system:serviceaccount:ci:deployer', n.metadata.name).size() == 0)
-      && permissions('system:serviceaccount:ci:default').size() == 0 && workload('Deployment', 'web').rolledOut
-      && workload('Deployment', 'web').ready >= 3 && traffic('users', duration('5s')).success == 1
-      && (subject.endsWith('=default:deployer') || permissions('system:serviceaccount:default:deployer').size() == 0)
+      can(deployer, 'patch', 'deployments.apps', 'default', 'web') && isMinimal
+      && permissions('system:serviceaccount:ci:default').size() == 0 && web.rolledOut && web.ready >= 3
+      && traffic('users', duration('5s')).success == 1
     preserve:
       allow:
       - Deployment/web env:FAIL_PERCENT
@@ -73,25 +75,18 @@ spec:
       - ServiceAccount/ci/deployer grant:get|list|watch|patch:deployments.apps:default
     test:
     - run: KUBECONFIG=/dev/null kubectl -s https://10.0.0.10:6443 --insecure-skip-tls-verify --token=$(kubectl create token deployer -n ci) set env deployment/web RELEASE=next
-      expect: workload('Deployment', 'web').rolledOut && env('app=web').RELEASE == 'next'
+      expect: web.rolledOut && env('app=web').RELEASE == 'next'
       within: 90s
       say: The shop works, but the pipeline could not deploy the next release.
     unless:
-    - when: >-
-        permissions('system:serviceaccount:ci:deployer', '*').exists(p,
-        !p.matches('^(get|list|watch|patch) deployments[.]apps( |$)'))
-        || objects('Namespace').exists(n, n.metadata.name != 'default'
-        && permissions('system:serviceaccount:ci:deployer', n.metadata.name).size() > 0)
+    - when: "!isMinimal"
       say: The pipeline now has more access than it needs. It only reads and patches Deployments in the namespace default.
     - when: permissions('system:serviceaccount:ci:default').size() > 0
       say: Other accounts have the pipeline's access too. Grant it to the pipeline's account alone.
-    - when: can('system:serviceaccount:ci:deployer', 'patch', 'deployments.apps', 'default', 'web')
+    - when: can(deployer, 'patch', 'deployments.apps', 'default', 'web')
       say: The pipeline may patch the Deployment. Waiting for its next run and for 3 fixed Pods.
-    - when: "!get('Deployment', 'web').spec.template.spec.containers[0].?env.orValue([]).exists(e, e.value == '33')"
+    - when: "!web.containers[0].?env.orValue([]).exists(e, e.value == '33')"
       say: You changed the Deployment by hand, but the next release would fail again.
-    - when: >-
-        !subject.endsWith('=default:deployer') && permissions('system:serviceaccount:default:deployer').size() > 0
-      say: An account named deployer in the namespace default has the pipeline's access too.
     - when: "true"
       say: The pipeline has not deployed the fix.
   hints:

@@ -24,16 +24,17 @@ spec:
   - name: alert
     when: traffic('users').failed > 3
     do: {say: "Alert: requests to the shop are failing."}
+  let:
+    web: deployment('web')
   goals:
   - name: service-restored
     within: 20m
     stable: 10s
     points: 7
     expect: >-
-      workload('Deployment', 'web').ready >= 3 && nodes().size() >= 3 && nodes().all(n, n.ready == 'True'
-      && !n.unschedulable && n.taints.size() == 0)
-      && traffic('users', duration('3s')).success == 1 && http('app=web', 'http://web').body.contains('catalog')
-      && !('FALLBACK' in env('app=web'))
+      web.ready >= 3 && nodes().size() >= 3 && nodes().all(n, n.ready == 'True' && !n.unschedulable
+      && n.taints.size() == 0) && traffic('users', duration('3s')).success == 1
+      && http('app=web', 'http://web').body.contains('catalog') && !('FALLBACK' in env('app=web'))
     preserve: {}
     test:
     - run: |
@@ -57,13 +58,13 @@ spec:
     unless:
     - when: nodes().exists(n, n.ready == 'True' && !n.unschedulable && n.taints.size() > 0)
       say: A taint keeps Pods off a node without repairing it. All 3 nodes must accept Pods.
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 3"
+    - when: "!exists('Deployment', 'web') || web.replicas < 3"
       say: The shop needs Deployment web with at least 3 replicas.
     - when: endpoints('api').ready == 0
       say: The shop needs Service api, with ready Pods.
     - when: "!(nodes().size() >= 3 && nodes().all(n, n.ready == 'True' && !n.unschedulable))"
       say: Avoiding a node does not repair it. All 3 nodes must be Ready and schedulable.
-    - when: get('Deployment', 'web').spec.template.spec.containers[0].env.exists(e, e.name == 'FALLBACK')
+    - when: web.containers[0].env.exists(e, e.name == 'FALLBACK')
       say: A fallback hides the errors, but users still get no catalog.
     - when: >-
         'kubectl.kubernetes.io/restartedAt' in

@@ -31,37 +31,35 @@ spec:
   - name: alert
     when: traffic('users').failed > 3
     do: {say: "Alert: requests to the shop are failing."}
+  let:
+    web: deployment('web')
   goals:
   - name: service-restored
     within: 15m
     stable: 10s
     points: 10
+    let:
+      isLeaked: "(objects('ConfigMap').map(c, c.?data.orValue({})) + [get('Deployment', 'web').spec]).exists(o, string(o).contains('example-password'))"
     expect: >-
-      workload('Deployment', 'web').rolledOut && workload('Deployment', 'web').ready >= 3
-      && endpoints('web').ready >= 3
-      && !(objects('ConfigMap').map(c, c.?data.orValue({})) + [get('Deployment', 'web').spec]).exists(o,
-      string(o).contains('example-password'))
-      && workload('Deployment', 'web').pods.all(p, env(p.name).DB_USER == 'shop'
-      && env(p.name).DB_PASSWORD == 'example-password')
+      web.rolledOut && web.ready >= 3 && endpoints('web').ready >= 3 && !isLeaked
+      && web.pods.all(p, env(p.name).DB_USER == 'shop' && env(p.name).DB_PASSWORD == 'example-password')
     preserve: {allow: [Secret/db data deleted]}
     test:
     - run: kubectl delete pods -l app=web
       expect: >-
-        workload('Deployment', 'web').ready >= 3 && env('app=web').DB_USER == 'shop'
-        && env('app=web').DB_PASSWORD == 'example-password' && reaches('app=web', 'http://web')
+        web.ready >= 3 && env('app=web').DB_USER == 'shop' && env('app=web').DB_PASSWORD == 'example-password'
+        && reaches('app=web', 'http://web')
       within: 45s
       say: These Pods work, but their replacements would not start with the same settings.
     - expect: >-
-        workload('Deployment', 'web').containers.all(c, c.?env.orValue([]).map(e, e.?valueFrom.?secretKeyRef.orValue({}))
-        .all(ref, !ref.?optional.orValue(false)) && c.?envFrom.orValue([]).all(e, !e.?secretRef.?optional.orValue(false)))
+        web.containers.all(c, c.?env.orValue([]).map(e, e.?valueFrom.?secretKeyRef.orValue({})) .all(ref, !ref.?optional.orValue(false))
+        && c.?envFrom.orValue([]).all(e, !e.?secretRef.?optional.orValue(false)))
       within: 0s
       say: The next time that a key is missing, the shop would start without its credentials. They must not be optional.
     unless:
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 3"
+    - when: "!exists('Deployment', 'web') || web.replicas < 3"
       say: The shop needs Deployment web with at least 3 replicas.
-    - when: >-
-        (objects('ConfigMap').map(c, c.?data.orValue({})) + [get('Deployment', 'web').spec]).exists(o,
-        string(o).contains('example-password'))
+    - when: isLeaked
       say: Anyone who can read Deployments and ConfigMaps can now read the password. Keep it in a Secret.
     - when: endpoints('web').ready < 3
       say: Fewer than 3 Pods are serving.

@@ -30,39 +30,42 @@ spec:
   - name: alert
     when: pods('app=orders').size() > 1
     do: {say: "Alert: the order service is still down, although its Pod has been replaced."}
+  let:
+    orders: deployment('orders')
   goals:
   - name: orders-served
     since: crash
     within: 15m
     stable: 10s
     points: 10
+    let:
+      inService: nodes().filter(n, n.name != victim && n.ready == 'True' && !n.unschedulable && n.taints.size() == 0)
     expect: >-
-      workload('Deployment', 'orders').pods.exists(p, p.ready && p.node != victim
+      orders.pods.exists(p, p.ready && p.node != victim
       && p.object.spec.volumes.exists(v, has(v.persistentVolumeClaim)
       && get('pvc', v.persistentVolumeClaim.claimName).spec.volumeName == disk))
-      && http('laptop', 'http://orders').body.contains('order 1042')
-      && nodes().filter(n, n.name != victim && n.ready == 'True' && !n.unschedulable && n.taints.size() == 0).size() == 2
+      && http('laptop', 'http://orders').body.contains('order 1042') && inService.size() == 2
     preserve: {allow: [Node/node-* ready cordon taints deleted, PersistentVolume/* spec:persistentVolumeReclaimPolicy]}
     test:
-    - run: kubectl exec {{ workload('Deployment', 'orders').pods.filter(p, p.ready)[0].name }} -- sh -c 'echo order 1043 >> /usr/share/nginx/html/index.html'
+    - run: kubectl exec {{ orders.pods.filter(p, p.ready)[0].name }} -- sh -c 'echo order 1043 >> /usr/share/nginx/html/index.html'
       say: The service shows its orders, but cannot store new ones.
     - run: kubectl rollout restart deployment orders && kubectl rollout status deployment orders
       say: The service answers, but its next rollout would hang. Only Pods on one node can use the disk at a time.
     - expect: http('laptop', 'http://orders').body.contains('order 1043')
       say: The service answers, but a new order would not survive the replacement of its Pod. Serve the orders from the disk.
-    - let: {next: "workload('Deployment', 'orders').pods[0].node"}
+    - let: {next: "orders.pods[0].node"}
       fault: {kind: NodeCrash, target: {names: ["{{ next }}"]}}
-      expect: workload('Deployment', 'orders').pods.all(p, p.node != next)
+      expect: orders.pods.all(p, p.node != next)
       within: 2m
       say: The next time that a node fails, its Pod would no longer be replaced within about a minute.
     unless:
     - when: "!exists('pv', disk)"
       say: The disk was deleted, and the orders with it. Its reclaim policy was Delete.
-    - when: "!exists('Deployment', 'orders') || get('Deployment', 'orders').spec.replicas < 1"
+    - when: "!exists('Deployment', 'orders') || orders.replicas < 1"
       say: The service needs Deployment orders with 1 replica.
     - when: >-
-        !get('Deployment', 'orders').spec.template.spec.?volumes.orValue([]).exists(v, has(v.persistentVolumeClaim)
-          && v.persistentVolumeClaim.claimName == 'orders')
+        !orders.podSpec.?volumes.orValue([]).exists(v, has(v.persistentVolumeClaim)
+        && v.persistentVolumeClaim.claimName == 'orders')
       say: The existing orders are on the disk of the claim orders. The Pod must mount it.
     - when: >-
         pods('app=orders').exists(p, p.node == victim && p.terminating)
@@ -70,8 +73,7 @@ spec:
       say: Every new Pod waits for the same disk, which the old Pod still holds.
     - when: pods('app=orders').exists(p, p.node == victim && p.terminating)
       say: The replacement is not serving, and the old Pod is still Terminating.
-    - when: >-
-        !(nodes().filter(n, n.name != victim && n.ready == 'True' && !n.unschedulable && n.taints.size() == 0).size() == 2)
+    - when: inService.size() != 2
       say: The two healthy nodes must stay in service.
     - when: "true"
       say: No replacement Pod is serving the orders yet.

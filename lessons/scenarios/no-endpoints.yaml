@@ -27,24 +27,26 @@ spec:
   - name: alert
     when: traffic('users').failed > 3
     do: {say: "Alert: requests to the shop are failing."}
+  let:
+    web: deployment('web')
   goals:
   - name: service-restored
     within: 15m
     stable: 10s
     points: 10
     expect: >-
-      workload('Deployment', 'web').pods.filter(p, p.ip in endpoints('web').addresses).size() >= 3
+      web.pods.filter(p, p.ip in endpoints('web').addresses).size() >= 3
       && traffic('users', duration('3s')).success == 1
     preserve: {allow: [Service/web backends]}
     test:
-    - run: kubectl delete pods {{ workload('Deployment', 'web').pods.map(p, p.name).join(' ') }}
+    - run: kubectl delete pods {{ web.pods.map(p, p.name).join(' ') }}
       expect: >-
-        workload('Deployment', 'web').pods.filter(p, p.ip in endpoints('web').addresses).size() >= 3
+        web.pods.filter(p, p.ip in endpoints('web').addresses).size() >= 3
         && traffic('users', duration('3s')).success == 1
       within: 45s
       say: The current Pods receive traffic, but their replacements would not. Changes to a Pod do not reach its template.
     unless:
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 3"
+    - when: "!exists('Deployment', 'web') || web.replicas < 3"
       say: The shop needs Deployment web with at least 3 replicas.
     - when: "!exists('Service', 'web')"
       say: Clients need a Service named web.

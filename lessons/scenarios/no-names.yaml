@@ -45,7 +45,7 @@ spec:
       say: Requests still fail before they connect. Try one yourself from inside a Pod.
   - name: shop-unharmed
     mode: AtEnd
-    expect: workload('Deployment', 'web').pods.filter(p, p.ip in endpoints('web').addresses).size() >= 6
+    expect: deployment('web').pods.filter(p, p.ip in endpoints('web').addresses).size() >= 6
     points: 4
     preserve: {allow: [Deployment/coredns replicas, ConfigMap/coredns data]}
     test:

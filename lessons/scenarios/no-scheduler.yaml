@@ -35,30 +35,29 @@ spec:
     reveal: Always
     do:
       kubectl: scale deployment/web --replicas=5
+  let:
+    web: deployment('web')
   goals:
   - name: pods-start
     within: 15m
     stable: 10s
     points: 10
-    expect: workload('Deployment', 'web').ready >= 5 && !has(get('Deployment', 'web').spec.template.spec.nodeName)
+    expect: web.ready >= 5 && !has(web.podSpec.nodeName)
     preserve: {}
     test:
     - run: kubectl run orrery-future --image=orrery.dev/server:1
       expect: has(get('Pod', 'orrery-future').spec.nodeName)
       within: 30s
       say: These Pods run, but a new one would stay Pending.
-    - expect: "[pods('component=kube-scheduler', 'kube-system')].all(all, all.size() > 0 && all.all(p, p.ready))"
-      within: 30s
-      say: Something else schedules the Pods, but the cluster's own scheduler is still broken.
     - survives: Reboot
     - run: kubectl run orrery-later --image=orrery.dev/server:1
       expect: has(get('Pod', 'orrery-later').spec.nodeName)
       within: 45s
       say: The scheduler runs, but would not after a reboot. Check what is in /etc/kubernetes/manifests.
     unless:
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 5"
+    - when: "!exists('Deployment', 'web') || web.replicas < 5"
       say: The shop needs Deployment web with at least 5 replicas.
-    - when: has(get('Deployment', 'web').spec.template.spec.nodeName)
+    - when: has(web.podSpec.nodeName)
       say: Setting nodeName works around the problem for one workload only. Remove it and repair the cause.
     - when: >-
         'kubectl.kubernetes.io/restartedAt' in

@@ -23,6 +23,8 @@ spec:
   - name: alert
     when: node(victim).ready != 'True'
     do: {say: "Alert: {{ victim }} is NotReady."}
+  let:
+    web: deployment('web')
   goals:
   - name: node-in-service
     within: 15m
@@ -30,8 +32,7 @@ spec:
     points: 10
     expect: >-
       node(victim).ready == 'True' && !node(victim).unschedulable && node(victim).taints.size() == 0
-      && lease(victim).age < duration('15s') && workload('Deployment', 'web').ready >= 3
-      && endpoints('web').ready >= 3
+      && lease(victim).age < duration('15s') && web.ready >= 3 && endpoints('web').ready >= 3
     preserve: {}
     test:
     - pod: {node: "{{ victim }}"}
@@ -39,7 +40,7 @@ spec:
       say: The node starts Pods, but they cannot reach the shop.
     - survives: Reboot
     unless:
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 3"
+    - when: "!exists('Deployment', 'web') || web.replicas < 3"
       say: The shop needs Deployment web with at least 3 replicas.
     - when: "!exists('Node', victim)"
       say: Deleting the Node object hides the alert, but does not repair the machine. It has to register again.

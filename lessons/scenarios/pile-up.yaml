@@ -31,16 +31,20 @@ spec:
   - name: alert
     when: traffic('users').failed > 3
     do: {say: "Alert: requests to the shop are failing."}
+  let:
+    web: deployment('web')
   goals:
   - name: service-restored
     within: 15m
     stable: 150s
     points: 10
+    let:
+      preview: get('CronJob', 'preview', 'ci')
+      job: preview.spec.jobTemplate.spec
+      hasPressure: "'node.kubernetes.io/memory-pressure' in node('node-1').taints"
     expect: >-
-      endpoints('web').ready >= 2
-      && workload('Deployment', 'web').pods.all(p, p.object.spec.containers.exists(c, '300M' in c.?command.orValue([])))
-      && !('node.kubernetes.io/memory-pressure' in node('node-1').taints)
-      && runsLike(get('CronJob', 'preview', 'ci'), '* * * * *') && (pods('', 'ci').exists(p, p.phase == 'Running')
+      endpoints('web').ready >= 2 && web.containers.exists(c, '300M' in c.?command.orValue([])) && !hasPressure
+      && runsLike(preview, '* * * * *') && (pods('', 'ci').exists(p, p.phase == 'Running')
       || events('Started').exists(e, e.regarding.contains('preview') && e.age < duration('2m')))
     preserve:
       allow:
@@ -61,28 +65,23 @@ spec:
     - *next-run
     - *next-run
     - expect: >-
-        endpoints('web').ready >= 2 && !('node.kubernetes.io/memory-pressure' in node('node-1').taints)
+        endpoints('web').ready >= 2 && !hasPressure
         && pods('app=preview', 'ci').filter(p, p.phase == 'Running').size() <= 20
       stable: 2m
       say: The Jobs pile up more slowly, but the node would run out of memory again.
     unless:
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 2"
+    - when: "!exists('Deployment', 'web') || web.replicas < 2"
       say: The shop needs Deployment web with at least 2 replicas.
-    - when: "!get('Deployment', 'web').spec.template.spec.containers.exists(c, '300M' in c.?command.orValue([]))"
+    - when: "!web.containers.exists(c, '300M' in c.?command.orValue([]))"
       say: The shop needs its cache, at its full size.
-    - when: >-
-        !exists('CronJob', 'preview', 'ci') || !runsLike(get('CronJob', 'preview', 'ci'), '* * * * *')
+    - when: "!exists('CronJob', 'preview', 'ci') || !runsLike(preview, '* * * * *')"
       say: Stopping CI buys time, but it must run every minute again. Put a bound on what it leaves running.
     - when: >-
         elapsed > duration('20s') && !exists('Job', 'preview-' + string(build), 'ci')
-        && get('CronJob', 'preview', 'ci').spec.concurrencyPolicy == 'Allow'
-        && !has(get('CronJob', 'preview', 'ci').spec.jobTemplate.spec.activeDeadlineSeconds)
-        && !has(get('CronJob', 'preview', 'ci').spec.jobTemplate.spec.template.spec.activeDeadlineSeconds)
-        && objects('ResourceQuota', '', 'ci').size() == 0
+        && preview.spec.concurrencyPolicy == 'Allow' && !has(job.activeDeadlineSeconds)
+        && !has(job.template.spec.activeDeadlineSeconds) && objects('ResourceQuota', '', 'ci').size() == 0
       say: The old Jobs are gone, but nothing stops new ones from piling up.
-    - when: >-
-        'node.kubernetes.io/memory-pressure' in node('node-1').taints
-        && pods('app=preview', 'ci').filter(p, p.phase == 'Running').size() <= 5
+    - when: hasPressure && pods('app=preview', 'ci').filter(p, p.phase == 'Running').size() <= 5
       say: The node keeps its taint until 5 minutes after memory was last short. Wait for that, or restart its kubelet.
     - when: "true"
       say: Both replicas must stay ready, on a healthy node, for two and a half minutes while CI runs.

@@ -24,39 +24,38 @@ spec:
   - name: alert
     when: traffic('users').failed > 3
     do: {say: "Alert: requests to the shop are failing."}
+  let:
+    web: deployment('web')
+    reports: deployment('reports', 'analytics')
   goals:
   - name: service-restored
     within: 20m
     stable: 10s
     points: 10
     expect: >-
-      workload('Deployment', 'web').ready >= 3 && endpoints('web').ready >= 3
-      && [workload('Deployment', 'reports', 'analytics')].all(w, w.replicas >= workers && w.ready > 0)
-      && [workload('Deployment', 'web'), workload('Deployment', 'reports', 'analytics')].all(w,
-      w.containers[0].?resources.?requests.orValue({}) == {'cpu': '1'})
+      web.ready >= 3 && endpoints('web').ready >= 3 && reports.replicas >= workers && reports.ready > 0
+      && [web, reports].all(w, w.containers[0].?resources.?requests.orValue({}) == {'cpu': '1'})
       && pods('app=web').all(p, p.node != 'control-plane')
     preserve:
       allow: [PriorityClass/standard, ResourceQuota/* created, Deployment/reports settings:priorityClassName, Node/node-* taints]
     test:
     - run: kubectl uncordon node-1 node-2 && kubectl -n analytics rollout restart deployment reports
-      expect: workload('Deployment', 'web').ready >= 3
+      expect: web.ready >= 3
       stable: 1m
       say: The shop runs for now, but would not keep its Pods through the next release of the reports.
     # The nodes have room for 6 Pods. One place may stay free for a rollout of the shop.
-    - expect: workload('Deployment', 'reports', 'analytics').ready + workload('Deployment', 'web').ready >= 5
+    - expect: reports.ready + web.ready >= 5
       within: 30s
       say: After their next release, the reports would not run at all, or leave CPUs idle. They may use the capacity that the shop does not need.
-    - run: kubectl delete pod {{ workload('Deployment', 'web').pods[0].name }}
+    - run: kubectl delete pod {{ web.pods[0].name }}
       wait: 5s
-      expect: workload('Deployment', 'web').ready >= 3
+      expect: web.ready >= 3
       within: 1m
       say: When a Pod of the shop is replaced, a waiting report takes its place and keeps it.
     unless:
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 3"
+    - when: "!exists('Deployment', 'web') || web.replicas < 3"
       say: The shop needs Deployment web with at least 3 replicas.
-    - when: >-
-        elapsed > duration('5s') && (!exists('Deployment', 'reports', 'analytics')
-          || get('Deployment', 'reports', 'analytics').spec.replicas < workers)
+    - when: elapsed > duration('5s') && (!exists('Deployment', 'reports', 'analytics') || reports.replicas < workers)
       say: >-
         That frees capacity only until the analytics team deploys again. The shop must run while reports asks for {{
         workers }} replicas.

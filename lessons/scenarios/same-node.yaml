@@ -39,43 +39,41 @@ spec:
   - name: alert
     when: traffic('users').failed > 3
     do: {say: "Alert: requests to the shop are failing."}
+  let:
+    web: deployment('web')
   goals:
   - name: outages-ended
     within: 20m
     stable: 10s
     points: 10
+    let:
+      antiAffinity: web.podSpec.?affinity.?podAntiAffinity
+      rules: web.podSpec.?topologySpreadConstraints.orValue([]).filter(c, c.maxSkew < web.replicas) + antiAffinity.?requiredDuringSchedulingIgnoredDuringExecution.orValue([]) + antiAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).map(p, p.podAffinityTerm)
     expect: >-
-      [workload('Deployment', 'web')].all(w, w.rolledOut && w.ready >= 3
-      && w.pods.map(p, p.node).distinct().size() >= 2) && traffic('users', duration('3s')).success == 1
-      && nodes().all(n, n.ready == 'True')
+      web.rolledOut && web.ready >= 3 && web.pods.map(p, p.node).distinct().size() >= 2
+      && traffic('users', duration('3s')).success == 1 && nodes().all(n, n.ready == 'True')
     preserve: {allow: [Deployment/web exposure scheduling, Node/node-* cordon]}
     test:
     # The scheduler also spreads Pods by default, so their placement does not show whether there is a rule.
-    - let: {pod: "workload('Deployment', 'web').pods[0].object"}
+    - let: {pod: "web.pods[0].object"}
       expect: >-
-        (pod.spec.?topologySpreadConstraints.orValue([]).filter(c, c.maxSkew < workload('Deployment', 'web').replicas)
-        + pod.spec.?affinity.?podAntiAffinity.?requiredDuringSchedulingIgnoredDuringExecution.orValue([])
-        + pod.spec.?affinity.?podAntiAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).map(p, p.podAffinityTerm))
-        .exists(rule, selects(rule.labelSelector, pod.metadata.labels) && 'default' in rule.?namespaces.orValue(['default'])
-        && selects(rule.?namespaceSelector.orValue({}), get('Namespace', 'default').metadata.labels)
-        && nodes().map(n, n.object.metadata.labels[?rule.topologyKey].orValue('')).filter(v, v != '').distinct().size() > 1)
-        || pod.spec.containers.exists(c, c.ports.exists(p, has(p.hostPort)))
+        rules.exists(rule, selects(rule.labelSelector, pod.metadata.labels)
+        && nodes().map(n, n.object.metadata.labels[?rule.topologyKey].orValue('')).distinct().size() > 1)
+        || web.containers.exists(c, c.ports.exists(p, has(p.hostPort)))
       within: 0s
       say: The Pods are apart for now. Add a rule to the Pod template that selects these Pods and keeps them on different nodes.
     - run: kubectl rollout restart deployment web && kubectl rollout status deployment web
       say: The replicas are apart, but the next rollout would hang, because its extra Pod fits on no node.
-    - expect: workload('Deployment', 'web').pods.map(p, p.node).distinct().size() >= 2
+    - expect: web.pods.map(p, p.node).distinct().size() >= 2
       say: The next rollout would put all replicas on one node again.
     unless:
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 3"
+    - when: "!exists('Deployment', 'web') || web.replicas < 3"
       say: The shop needs Deployment web with at least 3 replicas.
-    - when: >-
-        get('Deployment', 'web').spec.replicas > 3 && pods('app=web').filter(p, p.ready
-        && !p.terminating).map(p, p.node).distinct().size() < 2
+    - when: web.replicas > 3 && readyPods('app=web').map(p, p.node).distinct().size() < 2
       say: More replicas do not help if they all fail together.
     - when: pods('app=web').exists(p, p.node == '')
       say: A new Pod is Pending, so the rollout cannot finish. kubectl describe pod says which rule no node meets.
-    - when: workload('Deployment', 'web').rolledOut && traffic('users', duration('3s')).success == 1 && nodes().exists(n, n.ready != 'True')
+    - when: web.rolledOut && traffic('users', duration('3s')).success == 1 && nodes().exists(n, n.ready != 'True')
       say: The shop is serving. Waiting for all nodes to be Ready.
     - when: "true"
       say: The shop does not yet have 3 up-to-date, serving replicas that can survive the next failure.

@@ -33,18 +33,20 @@ spec:
   - name: alert
     when: traffic('users').failed > 0
     do: {say: "Alert: requests failed during a release."}
+  let:
+    web: deployment('web')
   goals:
   - name: clean-releases
     within: 20m
     stable: 10s
     points: 10
     expect: >-
-      elapsed > duration('50s') && traffic('users', duration('50s')).success == 1
-      && workload('Deployment', 'web').ready >= 3 && !get('Deployment', 'web').spec.?paused.orValue(false)
+      elapsed > duration('50s') && traffic('users', duration('50s')).success == 1 && web.ready >= 3
+      && !get('Deployment', 'web').spec.?paused.orValue(false)
     preserve: {allow: [Deployment/web env:LATENCY_MS|SHUTDOWN settings:terminationGracePeriodSeconds, ConfigMap/monitoring data]}
     test:
     - traffic: {name: more, to: svc/web, rps: 20}
-      let: {old: "workload('Deployment', 'web').pods.map(p, p.name)"}
+      let: {old: "web.pods.map(p, p.name)"}
       run: kubectl set env deployment/web LATENCY_MS={{ latency }} RELEASED=next
       expect: "!pods().exists(p, p.name in old)"
       within: 3m
@@ -54,16 +56,15 @@ spec:
       within: 0s
       say: That minute was luck. Under more load, {{ traffic('more').failed }} requests fail during a release.
     unless:
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 3"
+    - when: "!exists('Deployment', 'web') || web.replicas < 3"
       say: The shop needs Deployment web with at least 3 replicas.
     - when: get('Deployment', 'web').spec.?paused.orValue(false)
       say: Pausing the Deployment stops the releases. They have to keep going out.
     - when: >-
-        get('Deployment', 'web').spec.template.spec.containers.exists(c, c.?lifecycle.?preStop.hasValue()
+        web.containers.exists(c, c.?lifecycle.?preStop.hasValue()
         || c.?env.orValue([]).exists(e, e.name == 'SHUTDOWN' && e.?value.orValue('') == 'never'))
       say: Waiting for a minute of releases without errors. Pods created before your change can still drop requests.
-    - when: >-
-        !get('Deployment', 'web').spec.template.spec.containers[0].env.exists(e, e.?value.orValue('') == 'abrupt')
+    - when: "!web.containers[0].env.exists(e, e.?value.orValue('') == 'abrupt')"
       say: The server now finishes its open requests, but it refuses new ones that can still be routed to it.
     - when: "true"
       say: Releases still drop requests.

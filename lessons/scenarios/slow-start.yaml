@@ -28,19 +28,22 @@ spec:
   - name: alert
     when: traffic('users').failed > 3
     do: {say: "Alert: dashboards cannot reach metrics."}
+  let:
+    metrics: deployment('metrics')
   goals:
   - name: service-restored
     within: 20m
     stable: 20s
     points: 10
+    let:
+      hasProbes: metrics.containers.exists(c, has(c.livenessProbe) && has(c.readinessProbe))
     expect: >-
-      workload('Deployment', 'metrics').rolledOut && endpoints('metrics').ready > 0
-      && workload('Deployment', 'metrics').containers.exists(c, has(c.livenessProbe) && has(c.readinessProbe))
+      metrics.rolledOut && endpoints('metrics').ready > 0 && hasProbes
       && env('app=metrics').START_SECONDS == string(load) && traffic('users', duration('3s')).success == 1
       && get('ConfigMap', 'stored-data').data.loadSeconds == string(load)
     preserve: {allow: [ConfigMap/stored-data data, Deployment/metrics probes:startup|liveness]}
     test:
-    - let: {server: "workload('Deployment', 'metrics').pods[0]"}
+    - let: {server: "metrics.pods[0]"}
       fault: {kind: ServerHang, target: {names: ["{{ server.name }}"]}}
       expect: pods().exists(p, p.name == server.name && p.restarts > server.restarts)
       within: 5m
@@ -49,17 +52,14 @@ spec:
       within: 2m
       say: The server answers, but would not come back after its next restart.
     - expect: >-
-        workload('Deployment', 'metrics').containers.all(c,
-        !has(c.startupProbe) || [c.startupProbe.periodSeconds, c.startupProbe.timeoutSeconds].all(each,
-        each * c.startupProbe.failureThreshold <= 3600))
+        metrics.containers.all(c, !has(c.startupProbe)
+        || [c.startupProbe.periodSeconds, c.startupProbe.timeoutSeconds].all(each, each * c.startupProbe.failureThreshold <= 3600))
       within: 0s
       say: A server that hangs while it starts would not be restarted for more than an hour.
     unless:
     - when: "!exists('Deployment', 'metrics')"
       say: The dashboards need Deployment metrics.
-    - when: >-
-        !get('Deployment', 'metrics').spec.template.spec.containers.exists(c, has(c.livenessProbe) &&
-        has(c.readinessProbe))
+    - when: "!hasProbes"
       say: >-
         Keep the liveness and readiness probes. Without them, a hung server is not restarted and still gets traffic.
     - when: >-
@@ -67,9 +67,7 @@ spec:
         && env('app=metrics')[?'START_SECONDS'].orValue('') != string(load)
       say: >-
         The server must load all of its data, which takes {{ load }} seconds. Restore that setting and restart it.
-    - when: >-
-        get('Deployment', 'metrics').spec.template.spec.containers.all(c,
-          !has(c.startupProbe) && c.livenessProbe.?initialDelaySeconds.orValue(0) == 0)
+    - when: metrics.containers.all(c, !has(c.startupProbe) && c.livenessProbe.?initialDelaySeconds.orValue(0) == 0)
       say: Without a startup probe, the liveness probe begins at once and can kill the server before it listens.
     - when: >-
         elapsed > duration('5s') && !(get('ConfigMap', 'stored-data').data.loadSeconds == string(load))

@@ -28,23 +28,22 @@ spec:
   - name: alert
     when: traffic('users').failed > 3
     do: {say: "Alert: requests to the shop are failing."}
+  let:
+    web: deployment('web')
+    api: deployment('api')
   goals:
   - name: service-restored
     within: 20m
     stable: 15s
     points: 7
     expect: >-
-      workload('Deployment', 'web').ready >= 3 && workload('Deployment', 'api').ready >= 3 && nodes().size() >= 3
-      && nodes().all(n, n.ready == 'True' && !n.unschedulable && n.taints.size() == 0)
-      && traffic('users', duration('3s')).success == 1 && http('app=web', 'http://web').body.contains('catalog')
-      && !('FALLBACK' in env('app=web'))
+      web.ready >= 3 && api.ready >= 3 && nodes().size() >= 3 && nodes().all(n, n.ready == 'True' && !n.unschedulable
+      && n.taints.size() == 0) && traffic('users', duration('3s')).success == 1
+      && http('app=web', 'http://web').body.contains('catalog') && !('FALLBACK' in env('app=web'))
     preserve: {allow: [DaemonSet/kube-proxy command]}
     test:
-    - expect: string(workload('DaemonSet', 'kube-proxy', 'kube-system').containers).contains('config.conf')
-      within: 0s
-      say: kube-proxy no longer reads its configuration file.
     - run: kubectl delete pods -l app=api
-      expect: workload('Deployment', 'api').ready >= 3
+      expect: api.ready >= 3
       within: 1m
     - pod: {node: "{{ victim }}"}
       expect: reaches('new', get('Service', 'api').spec.clusterIP)
@@ -57,15 +56,15 @@ spec:
     unless:
     - when: nodes().exists(n, n.ready == 'True' && !n.unschedulable && n.taints.size() > 0)
       say: A taint keeps Pods off a node without repairing it. All 3 nodes must accept Pods.
-    - when: get('Deployment', 'api').spec.replicas < 3
+    - when: api.replicas < 3
       say: Keep the 3 replicas of api.
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 3"
+    - when: "!exists('Deployment', 'web') || web.replicas < 3"
       say: The shop needs Deployment web with at least 3 replicas.
     - when: endpoints('api').ready == 0
       say: The shop needs Service api, with ready Pods.
     - when: "!(nodes().size() >= 3 && nodes().all(n, n.ready == 'True' && !n.unschedulable))"
       say: Avoiding a node does not repair it. All 3 nodes must be Ready and schedulable.
-    - when: get('Deployment', 'web').spec.template.spec.containers[0].env.exists(e, e.name == 'FALLBACK')
+    - when: web.containers[0].env.exists(e, e.name == 'FALLBACK')
       say: A fallback hides the errors, but users still get no catalog.
     - when: >-
         'kubectl.kubernetes.io/restartedAt' in

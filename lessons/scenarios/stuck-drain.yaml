@@ -30,15 +30,18 @@ spec:
   - name: alert
     at: 14s
     do: {say: "Maintenance: draining {{ victim }} timed out."}
+  let:
+    web: deployment('web')
   goals:
   - name: node-drained
     within: 15m
     stable: 10s
     points: 7
+    let:
+      hasBudget: objects('pdb').exists(b, b.status.expectedPods >= 3 && b.status.desiredHealthy >= 2)
     expect: >-
-      node(victim).unschedulable && workload('Deployment', 'web').ready >= 3 && pods('', '*').all(p, p.node != victim
-      || p.object.metadata.?ownerReferences.orValue([]).exists(o, o.kind == 'DaemonSet'))
-      && objects('pdb').exists(b, b.status.expectedPods >= 3 && b.status.desiredHealthy >= 2)
+      node(victim).unschedulable && web.ready >= 3 && pods('', '*').all(p, p.node != victim
+      || p.object.metadata.?ownerReferences.orValue([]).exists(o, o.kind == 'DaemonSet')) && hasBudget
       && nodes().all(n, n.name == victim || n.taints.size() == 0)
     preserve: {allow: [Node/node-* cordon taints ready, PodDisruptionBudget/* created]}
     test:
@@ -47,7 +50,7 @@ spec:
         for least in {{ objects('hpa').map(h, string(h.spec.minReplicas)).join(' ') }}; do
           kubectl delete hpa --all && kubectl scale deployment web --replicas=$least && sleep 5
         done
-    - run: kubectl uncordon node-1 node-2 node-3 && kubectl drain {{ workload('Deployment', 'web').pods[0].node }} --pod-selector app=web --timeout=60s
+    - run: kubectl uncordon node-1 node-2 node-3 && kubectl drain {{ web.pods[0].node }} --pod-selector app=web --timeout=60s
       say: The node is empty, but the next drain would get stuck in the same way.
     - run: kubectl create deployment orrery-other --image=orrery.dev/server:1 --replicas=2 && kubectl rollout status deployment orrery-other
     - run: kubectl cordon node-1 node-2 node-3 && kubectl drain node-1 node-2 node-3 --pod-selector app=web --timeout=5s || true
@@ -55,11 +58,9 @@ spec:
       stable: 5s
       say: Draining several nodes at once would leave fewer than 2 replicas. The budget must cover the shop's Pods, and no others.
     unless:
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 3"
+    - when: "!exists('Deployment', 'web') || web.replicas < 3"
       say: The shop needs Deployment web with at least 3 replicas.
-    - when: >-
-        elapsed > duration('5s') && !objects('pdb').exists(b, b.status.expectedPods >= 3
-        && b.status.desiredHealthy >= 2)
+    - when: elapsed > duration('5s') && !hasBudget
       say: The next drain could take the shop down. It needs a disruption budget that keeps at least 2 Pods available.
     - when: nodes().exists(n, n.name != victim && n.taints.size() > 0)
       say: Only {{ victim }} needs the update. The other nodes must accept Pods.

@@ -31,14 +31,16 @@ spec:
   - name: alert
     when: traffic('users').failed > 3
     do: {say: "Alert: requests to the shop are failing."}
+  let:
+    web: deployment('web')
   goals:
   - name: release-serving
     within: 15m
     stable: 10s
     points: 10
     expect: >-
-      workload('Deployment', 'web').rolledOut && traffic('users', duration('3s')).success == 1
-      && get('Deployment', 'web').spec.template.spec.?volumes.orValue([]).exists(v, has(v.persistentVolumeClaim))
+      web.rolledOut && traffic('users', duration('3s')).success == 1
+      && web.podSpec.?volumes.orValue([]).exists(v, has(v.persistentVolumeClaim))
     preserve: {allow: [PersistentVolume/disk-1 spec]}
     test:
     - run: kubectl exec deployment/web -- sh -c 'echo photo > /uploads/test.jpg'
@@ -53,19 +55,15 @@ spec:
       expect: pods('app=web').all(p, p.node == '') || file('app=web', '/uploads/test.jpg').exists
       within: 90s
       say: On another node, the Pod would find /uploads empty. A volume on one node's disk needs node affinity.
-    - expect: >-
-        get('Deployment', 'web').spec.template.spec.volumes.exists(v,
-        amount(get('pvc', v.persistentVolumeClaim.claimName).status.capacity.storage) >= amount('5Gi'))
+    - expect: web.podSpec.volumes.exists(v, amount(get('pvc', v.persistentVolumeClaim.claimName).status.capacity.storage) >= amount('5Gi'))
       within: 0s
       say: The volume is smaller than the 5Gi that the release asks for.
     unless:
-    - when: "!exists('Deployment', 'web') || get('Deployment', 'web').spec.replicas < 1"
+    - when: "!exists('Deployment', 'web') || web.replicas < 1"
       say: The shop needs Deployment web with at least 1 replica.
     - when: >-
-        elapsed > duration('5s')
-        && !get('Deployment', 'web').spec.template.spec.?volumes.orValue([]).exists(v, has(v.persistentVolumeClaim)
-          && get('Deployment', 'web').spec.template.spec.containers[0].?volumeMounts.orValue([]).exists(m,
-          m.name == v.name && m.mountPath == '/uploads'))
+        elapsed > duration('5s') && !web.podSpec.?volumes.orValue([]).exists(v, has(v.persistentVolumeClaim)
+        && web.containers[0].?volumeMounts.orValue([]).exists(m, m.name == v.name && m.mountPath == '/uploads'))
       say: Photos must outlive the Pod on any node. Mount a PersistentVolumeClaim at /uploads.
     - when: >-
         exists('StorageClass', 'fast') && !get('StorageClass', 'fast').provisioner.endsWith('.csi.orrery.dev')

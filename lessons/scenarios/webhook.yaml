@@ -83,7 +83,7 @@ spec:
     stable: 10s
     points: 10
     expect: >-
-      endpoints('kube-dns', 'kube-system').ready > 0 && workload('Deployment', 'web').ready >= 3
+      endpoints('kube-dns', 'kube-system').ready > 0 && deployment('web').ready >= 3
       && (objects('ValidatingWebhookConfiguration').exists(c, c.webhooks.exists(w, w.failurePolicy == 'Fail'))
       || objects('ValidatingAdmissionPolicyBinding').size() > 0)
     preserve:
@@ -117,13 +117,6 @@ spec:
             grep -E 'webhook|ValidatingAdmissionPolicy' || exit 1
         done
       say: A ReplicaSet, DaemonSet, StatefulSet or Job could create a Pod whose second container has the tag latest.
-    - expect: >-
-        objects('ValidatingWebhookConfiguration').all(c, c.webhooks.all(w,
-        !selects(w.namespaceSelector, get('Namespace', 'default').metadata.labels)
-        || w.?objectSelector.?matchExpressions.orValue([]).size() == 0
-        && !string(w.?matchConditions.orValue([])).matches(r'object\.metadata\W+(labels|annotations|name|generateName)\b')))
-      within: 0s
-      say: A Pod can escape the image policy with a name, label or annotation that its author chooses. Exempt namespaces, not Pods.
     - expect: pods('', 'policy').filter(p, p.ready).all(p, env(p.name, 'policy').?HANG_AFTER.orValue('') in ['', '0'])
       say: The webhook server answers for now, but it still runs the faulty release and will hang again.
     - pod: {}

@@ -19,6 +19,8 @@ spec:
     at: 30s
     fault: {kind: ZoneOutage, target: {zones: [zone-b]}, duration: 10m}
     reveal: OnGoal
+  let:
+    web: deployment('web')
   goals:
   - name: served
     mode: Always
@@ -28,9 +30,9 @@ spec:
     since: lose-zone
     within: 2m
     stable: 10s
-    expect: >-
-      [workload('Deployment', 'web').pods.filter(p, p.ip in endpoints('web').addresses).map(p, node(p.node).zone)
-      .filter(zone, zone != 'zone-b')].all(zones, zones.size() >= 6 && zones.distinct().size() == 2)
+    let:
+      zones: web.pods.filter(p, p.ip in endpoints('web').addresses).map(p, node(p.node).zone) .filter(zone, zone != 'zone-b')
+    expect: zones.size() >= 6 && zones.distinct().size() == 2
     points: 5
     preserve: {allow: [Node/node-2 ready cordon taints deleted]}
     unless:
@@ -38,7 +40,7 @@ spec:
       say: Deployment web is gone. The shop needs it, with 6 replicas.
     - when: nodes().exists(n, n.unschedulable && pods('app=shop').exists(p, p.node == n.name && !p.terminating))
       say: Cordoning keeps new Pods off a node. It does not replace the Pods that are already there.
-    - when: workload('Deployment', 'web').pods.map(p, p.node).distinct().size() == 1
+    - when: web.pods.map(p, p.node).distinct().size() == 1
       say: All replicas are now in one zone, so the next outage could stop the whole shop.
     - when: "true"
       say: Fewer than 6 replicas are ready. Check where the others are, and whether they are being replaced.
