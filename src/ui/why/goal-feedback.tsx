@@ -26,7 +26,7 @@ export function FeedbackText({
   const t = useText()
   const found = report?.stage === "settling" ? t("why>goal>settling") : (report?.text ?? "")
   const causes = causesText(report?.causes ?? [])
-  const paragraphs = [why, found].filter((text) => text !== "")
+  const paragraphs = [report?.why ?? why, found].filter((text) => text !== "")
   return (
     <span className="grid grid-cols-1 gap-1 wrap-anywhere" data-testid="goal-feedback" data-stage={report?.stage}>
       {report && paragraphs.length === 0 && otherwise}

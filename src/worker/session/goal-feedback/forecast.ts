@@ -1,18 +1,26 @@
 // Runs a copy of the cluster ahead, to tell a right answer that needs time from a wrong one.
 import { minutes, plus, seconds, type Micros } from "../../../core/base/time.ts"
 import { Kernel } from "../../../core/sim/kernel.ts"
+import type { TestRecord } from "../../../world/scenarios/tests/test-state.ts"
 import { runnerStateIn } from "../../history/scenario-runs.ts"
 import type { GoalDiagnosis } from "../../protocol/scenario.ts"
 import { diagnoseGoal } from "./diagnose-goal.ts"
 
 /** What becomes of a goal if the learner does nothing more. */
-export type Forecast = { readonly progressesAt: Micros } | { readonly diagnosis: GoalDiagnosis }
+export type Forecast =
+  /** By then it has passed, or its first test has begun. */
+  | { readonly progressesAt: Micros }
+  /** `retest` is the latest test that ended in the copy. */
+  | { readonly diagnosis: GoalDiagnosis; readonly retest: TestRecord | undefined }
 
 /** Longer than a kubelet's longest back-off, and than the eviction of a dead node's Pods. */
 const horizon = minutes(6)
 /** A busy cluster is not followed that far. */
 const eventsMax = 100_000
 const eventsPerSlice = 2_000
+
+export const latestTest = (kernel: Kernel, goal: string): TestRecord | undefined =>
+  runnerStateIn(kernel)?.runState?.tests.get(goal)
 
 /** `pause` lets other work run between the slices. Undefined for a cluster that runs in two workers. */
 export async function forecast(
@@ -22,17 +30,18 @@ export async function forecast(
 ): Promise<Forecast | undefined> {
   if (kernel.setup.owns) return undefined
   const copy = new Kernel({ ...kernel.setup, unhashed: true }, kernel.checkpoint())
-  const end = plus(copy.now, horizon)
-  const testBefore = runnerStateIn(copy)?.runState?.tests.get(goal)
-  for (let events = 0; copy.now < end && events < eventsMax;) {
+  const start = copy.now
+  const wasTested = latestTest(copy, goal) !== undefined
+  let retest: TestRecord | undefined
+  for (let events = 0; copy.now < start + horizon && events < eventsMax;) {
     events += copy.run(plus(copy.now, seconds(5)), eventsPerSlice)
     copy.takeOutputs()
-    const { goals, tests } = runnerStateIn(copy)?.runState ?? {}
-    const [state, test] = [goals?.get(goal), tests?.get(goal)]
-    // The budget may not last for the goal's first test. Once that begins, the learner's change has taken effect.
-    if (state?.state === "passed" || (test && !testBefore)) return { progressesAt: copy.now }
-    if (state?.state !== "open") break
+    const state = runnerStateIn(copy)?.runState?.goals.get(goal)?.state
+    const test = latestTest(copy, goal)
+    if (state === "passed" || test?.result?.passed || (test && !wasTested)) return { progressesAt: copy.now }
+    if (test?.result && test.at >= start) retest = test
+    if (state !== "open") break
     await pause()
   }
-  return { diagnosis: diagnoseGoal(copy, goal) }
+  return { diagnosis: diagnoseGoal(copy, goal), retest }
 }

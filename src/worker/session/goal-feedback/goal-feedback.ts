@@ -2,12 +2,11 @@
 import { seconds } from "../../../core/base/time.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import type { GoalView } from "../../../world/scenarios/view.ts"
-import { runnerStateIn } from "../../history/scenario-runs.ts"
 import type { GoalDiagnosis, GoalQuestion, GoalReport, ScenarioRunView } from "../../protocol/scenario.ts"
 import type { SessionState } from "../session-state.ts"
 import { latestAttempt } from "./attempts.ts"
 import { diagnoseGoal, findingIn } from "./diagnose-goal.ts"
-import { forecast, type Forecast } from "./forecast.ts"
+import { forecast, latestTest, type Forecast } from "./forecast.ts"
 
 /** A learner who enters several commands in a row is not interrupted, and costs no forecast. */
 const settlingMin = seconds(3)
@@ -39,15 +38,15 @@ export class GoalFeedback {
     if (run.asksCause) return symptom()
     const isOver =
       goal.state === "failed" && (run.isOfLesson || run.taskList !== undefined || run.endedAt !== undefined)
-    if (isOver) return { stage: "settled", ...this.#diagnose(run, goal) }
+    const settled = (): GoalReport => ({ stage: "settled", ...this.#diagnose(run, goal) })
+    if (isOver) return settled()
     const start = taskStart(run, goal, question)
     const attempt = latestAttempt(
       history.receivedInputs.filter(({ at }) => at >= start),
       question.given ?? [],
     )
     if (!attempt) return goal.why === "" ? symptom() : silence
-    const hasSettled = goal.state === "failed" || (await this.#hasSettled(attempt, goal))
-    return hasSettled ? { stage: "settled", ...this.#diagnose(run, goal) } : settling
+    return goal.state === "failed" ? settled() : this.#onceSettled(attempt, goal, settled)
   }
 
   #diagnose({ hides, taskList }: ScenarioRunView, { name }: GoalView): GoalDiagnosis {
@@ -56,18 +55,24 @@ export class GoalFeedback {
     return diagnoseGoal(history.local.kernel, name, hides && knowledge.level === "Everything" ? "API" : knowledge.level)
   }
 
-  /** Whether waiting would neither meet the goal nor change what is wrong. */
-  async #hasSettled(attempt: Input, { name, holdsSince }: GoalView): Promise<boolean> {
-    const { now, local } = this.#state.history
-    const testedAt = runnerStateIn(local.kernel)?.runState?.tests.get(name)?.at ?? Infinity
-    if (now < attempt.at + settlingMin || holdsSince !== undefined || testedAt < attempt.at) return false
+  /** An attempt has settled once waiting would neither meet the goal nor change what is wrong. */
+  async #onceSettled(attempt: Input, { name, holdsSince }: GoalView, settled: () => GoalReport): Promise<GoalReport> {
+    const { history } = this.#state
+    if (history.now < attempt.at + settlingMin || holdsSince !== undefined) return settling
     const outcome = await this.#forecast(attempt, name)
-    if (outcome && "progressesAt" in outcome) return now > outcome.progressesAt
-    if (now >= attempt.at + settlingMax) return true
-    return (
-      outcome !== undefined &&
-      gistOf(outcome.diagnosis) === gistOf(diagnoseGoal(this.#state.history.local.kernel, name))
-    )
+    const { now, local } = history
+    if (outcome && "progressesAt" in outcome) return now > outcome.progressesAt ? settled() : settling
+    if ((latestTest(local.kernel, name)?.at ?? Infinity) < attempt.at) {
+      // After a change of a file, the runner's next test can be minutes away. The copy has already run it.
+      const result = outcome?.retest?.result
+      return result
+        ? { stage: "settled", why: result.feedback, text: result.finding?.text ?? "", causes: [] }
+        : settling
+    }
+    const isLate = now >= attempt.at + settlingMax
+    return isLate || (outcome && gistOf(outcome.diagnosis) === gistOf(diagnoseGoal(local.kernel, name)))
+      ? settled()
+      : settling
   }
 
   async #forecast(attempt: Input, goal: string): Promise<Forecast | undefined> {

@@ -1,0 +1,38 @@
+// An instructor should be able to read a built-in goal and copy it.
+import { assert, expect, test } from "vitest"
+import { builtinLessons, filesIn, lessonFoldersIn } from "../../src/cli/lesson-folders.ts"
+import { listAt } from "../../src/core/base/json-path.ts"
+import { isObject, type JsonObject } from "../../src/core/base/json.ts"
+import { parse, type Node } from "../../src/core/cel/syntax.ts"
+import { readLesson } from "../../src/teaching/lessons/read/lesson.ts"
+import { builtinScenarios } from "../../src/tooling/archive/scenarios.ts"
+
+function expressionsIn(part: JsonObject): readonly string[] {
+  const own = [part["expect"], part["when"], ...Object.values(isObject(part["let"]) ? part["let"] : {})]
+  const inner = ["goals", "test", "unless"].flatMap((field) => listAt(part, field)).flatMap(expressionsIn)
+  return [...own.filter((each) => typeof each === "string"), ...inner]
+}
+
+const lessons = lessonFoldersIn(builtinLessons).map((folder) => {
+  const lesson = readLesson(filesIn(folder))
+  assert("script" in lesson, folder)
+  return lesson
+})
+const expressions = [...lessons, ...builtinScenarios()].flatMap(({ script }) => expressionsIn(script))
+
+function loopsOverOneItem(part: unknown): boolean {
+  if (typeof part !== "object" || part === null) return false
+  const node = part as Node
+  const list = node.type === "call" && ["all", "exists", "map"].includes(node.name) ? node.on : undefined
+  return (list?.type === "list" && list.items.length === 1) || Object.values(part).some(loopsOverOneItem)
+}
+
+test("no expression of a goal is longer than 300 characters", () => {
+  expect(expressions.length).toBeGreaterThan(lessons.length)
+  expect(expressions.filter(({ length }) => length > 300)).toEqual([])
+})
+
+test("no goal uses a list of one item in place of let", () => {
+  expect(loopsOverOneItem(parse("a && [b].all(x, x)"))).toBe(true)
+  expect(expressions.filter((text) => loopsOverOneItem(parse(text)))).toEqual([])
+})

@@ -1,0 +1,78 @@
+import { assert, expect, test } from "vitest"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { seconds } from "../../../core/base/time.ts"
+import { FakePage } from "../../fixtures/page.ts"
+import type { WorkerRequest } from "../../protocol/protocol.ts"
+import type { GoalReport } from "../../protocol/scenario.ts"
+
+const broken: JsonObject = {
+  timeline: [{ name: "deploy", at: "0s", do: { kubectl: "create deployment web --image=nginx:typo" } }],
+  goals: [
+    { name: "goal", expect: "deployment('web').rolledOut && deployment('web').containers[0].image == 'nginx:1.27'" },
+  ],
+}
+
+const until = (at: number): WorkerRequest => ({ type: "seek", at: seconds(at), beyond: true })
+const run = (line: string): WorkerRequest => ({ type: "run", run: line, line, follow: false })
+
+async function reportAfter(page: FakePage, ...requests: readonly WorkerRequest[]): Promise<GoalReport> {
+  page.send(...requests, { type: "frame", watch: [] })
+  await page.advance()
+  page.send({ type: "diagnose", id: 1, goal: "goal" })
+  await page.advance()
+  const report = page.last("diagnosed")
+  assert(report)
+  return report
+}
+
+async function started(script: JsonObject, exam: { readonly student?: string } = {}): Promise<FakePage> {
+  const page = await new FakePage(1).boot(1, { profile: 3, nodes: 1 })
+  await reportAfter(page, { type: "play", input: { type: "play/start", script, ...exam } }, until(80))
+  return page
+}
+
+const mistake = run("kubectl set image deployment/web nginx=nginx:127")
+
+test("gives only the symptom before an attempt, and the diagnosis once a wrong one has settled", async () => {
+  const page = await started(broken)
+  expect(await reportAfter(page, run("kubectl describe pods"), until(90))).toMatchObject({
+    stage: "unattempted",
+    text: "Deployment `web` has 0 of 1 Pod ready.",
+    causes: [],
+  })
+  expect(await reportAfter(page, mistake, until(91))).toMatchObject({ stage: "settling", text: "" })
+  const report = await reportAfter(page, until(97))
+  expect(report).toMatchObject({ stage: "settled", causes: [{ say: "cause/no-such-image" }] })
+  expect(report.text).toContain("`image` is `nginx:127`, but should be `nginx:1.27`")
+})
+
+test("says nothing while a right answer takes minutes to work", async () => {
+  const page = await started({ goals: [{ name: "goal", expect: "hasCondition(get('Job', 'slow'), 'Complete')" }] })
+  const answer = run("kubectl create job slow --image=busybox:1.37 -- sleep 200")
+  expect(await reportAfter(page, answer, until(85))).toMatchObject({ stage: "settling", text: "" })
+  expect(await reportAfter(page, until(250))).toMatchObject({ stage: "settling", text: "" })
+})
+
+test("reports on a changed file without waiting for the runner's next test", async () => {
+  const steps = [
+    { run: "cat answer", say: "No answer." },
+    { expect: "output.trim() == '42'", within: "0s", say: "Wrong answer." },
+  ]
+  const page = await started({ goals: [{ name: "goal", test: steps }] })
+  await reportAfter(page, until(240))
+  expect(await reportAfter(page, run("echo 41 > answer"), until(244))).toMatchObject({
+    stage: "settled",
+    why: "Wrong answer.",
+  })
+})
+
+test('leaves "Why?" out where the learner sees only what commands print', async () => {
+  const page = await started({ ...broken, knowledge: "Commands" })
+  expect(await reportAfter(page, mistake, until(110))).toMatchObject({ stage: "settled", causes: [] })
+})
+
+test("says nothing in a running exam", async () => {
+  const page = await started({ ...broken, exam: { allow: ["why", "rewind"] } }, { student: "Ada" })
+  expect(await reportAfter(page, mistake, until(110))).toMatchObject({ stage: "unattempted", text: "", causes: [] })
+  expect(page.last("frame")?.now).toBe(seconds(110))
+})
