@@ -38,6 +38,8 @@ const reasons = {
     "The host {{host}} in {{origin}} does not resolve: Service {{service}} is in the namespace {{other}}, not in {{namespace}}.",
   "not/upstream-port": "The address in {{origin}} has port {{port}}, but Service {{service}} has only: {{ports}}.",
   "not/service-port": "Service {{name}} has no port {{port}}, only: {{ports}}.",
+  "not/pod-port": "No program in {{name}} listens on port {{port}}.",
+  "not/pod-port_others": "{{name}} does not listen on port {{port}}, only on: {{ports}}.",
   "not/no-node-port": "No Service has the node port {{port}}.",
   "not/no-node-port_others": "No Service has the node port {{port}}. The node ports in use are: {{others}}.",
   "not/dns-down": "Cluster DNS has no ready CoreDNS Pod, so the names of Services do not resolve.",

@@ -65,6 +65,13 @@ function ofAlternatives<S>(parts: readonly Term<S>[], wanted: boolean): readonly
     .map((each) => ({ ...each, hasAlternative: true }))
 }
 
+/** For `list.filter(x, condition)`: what keeps out the dropped item that comes closest. */
+export function culpritsOfFilter<S>(filter: Term<S>): readonly Culprit<S>[] {
+  const [list] = filter.operands
+  const dropped = (filter.cases ?? []).map(({ body }) => body).filter(({ value }) => value !== true)
+  return list ? ofClosest(list, dropped, true) : []
+}
+
 const comparedMax = 30
 
 function ofClosest<S>(list: Term<S>, bodies: readonly Term<S>[], wanted: boolean): readonly Culprit<S>[] {

@@ -92,6 +92,8 @@ export class Term<S> {
     const { node, value = null, method, cases } = this
     if (node.type === "list" && node.items.every(({ type }) => type !== "optional")) return this.operands
     if (node.type === "operator" && isList(value)) return this.operands.flatMap(({ items }) => items)
+    const [optional, fallback] = method === "orValue" ? this.operands : []
+    if (fallback && optional?.json === null) return fallback.items
     if (cases && method === "map") return cases.map(({ body }) => body)
     if (cases && method === "filter") return cases.filter(({ body }) => body.value === true).map(({ item }) => item)
     const values = isList(value) ? value.items : isFields(value) ? [...value].map(([key]) => key) : []

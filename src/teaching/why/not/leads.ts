@@ -7,11 +7,13 @@ import { actionsOn, userNamed } from "../../../world/scenarios/conditions/access
 import type { Lead } from "../../../world/scenarios/findings/contract.ts"
 import type { Reason } from "../contract.ts"
 import { contextOf } from "./blockers.ts"
+import { causesOf } from "./causes.ts"
 import { diagnose } from "./diagnose.ts"
 import { keyOf, reason, type DiagnosisContext } from "./diagnosis.ts"
 import { whyForbidden } from "./forbidden.ts"
 import { controlPlaneOutages } from "./node-health.ts"
-import { podKey, podsIn, serviceAt, serviceKey, type Service } from "./pods.ts"
+import { brokenTunnels, missingRoutes } from "./node-network.ts"
+import { isServing, podKey, podsIn, serviceAt, serviceKey, type Service } from "./pods.ts"
 import type { ClusterSnapshot } from "./snapshot.ts"
 import { pathProblems, resolverProblems } from "./upstreams.ts"
 
@@ -61,19 +63,47 @@ const tellingNotes: ReadonlySet<string> = new Set([
   "note/shadowed",
 ])
 
-function objectCauses(key: string, ctx: DiagnosisContext): readonly Reason[] {
-  const { causes, blockers, notes } = diagnose(key, ctx)
-  const roots = causes.length > 0 ? causes : blockers
-  const hasCrashed = roots.some(({ say }) => say === "not/ended" || say === "not/init")
+/** Reasons that are a program's own behaviour, which its log or a server that it calls may explain. */
+const programFailures: ReadonlySet<string> = new Set(["not/ended", "not/init", "cause/probe-unhealthy"])
+
+/**
+ * What the object's Pods call can be broken for other reasons, such as a later task. So that counts only if it explains
+ * a failing program, or a failed request (`isServer`) for which the object itself shows no reason.
+ */
+function objectCauses(key: string, ctx: DiagnosisContext, isServer = false): readonly Reason[] {
+  const { blockers, notes } = diagnose(key, ctx)
+  const rootsOf = (reasons: readonly Reason[]): readonly Reason[] => {
+    const causes = causesOf(reasons, notes, ctx)
+    return (causes.length > 0 ? causes : reasons).filter(({ say }) => say !== "not/starting")
+  }
+  const own = rootsOf([...ctx.blockersOf(key), ...blockers.filter(({ say }) => say.startsWith("not/autoscaler"))])
+  const isFailing = own.some(({ say }) => programFailures.has(say))
+  const log = isFailing ? notes.filter(({ say }) => say === "note/log") : []
+  const looksFurther = isFailing ? log.length === 0 : isServer && own.length === 0
+  const roots = [...own, ...log, ...(looksFurther ? rootsOf(blockers) : [])]
   return [
     ...roots,
-    ...notes.filter(
-      ({ say }) =>
-        tellingNotes.has(say) ||
-        (hasCrashed && say === "note/log") ||
-        (roots.length === 0 && say === "note/ingress-rules"),
-    ),
+    ...notes.filter(({ say }) => tellingNotes.has(say) || (roots.length === 0 && say === "note/ingress-rules")),
   ]
+}
+
+const serverCauses = (key: string, ctx: DiagnosisContext): readonly Reason[] => objectCauses(key, ctx, true)
+
+/** Why a request that is sent straight to a Pod fails. */
+function podCauses(server: Pod, port: number, client: Pod | undefined, ctx: DiagnosisContext): readonly Reason[] {
+  const ports = isServing(server) ? ctx.runtime?.listeningPorts(server, "TCP") : undefined
+  if (ports && !ports.includes(port) && !ctx.runtime?.loopbackPorts(server).includes(port)) {
+    const about = {
+      name: server.metadata.name,
+      port,
+      ports: ports.join(", "),
+      context: ports.length > 0 ? "others" : "",
+    }
+    return [reason("not/pod-port", about, podKey(server))]
+  }
+  const node = client?.spec.nodeName
+  const path = node === undefined ? [] : [...missingRoutes(node, [server], ctx), ...brokenTunnels(node, [server], ctx)]
+  return [...path, ...serverCauses(podKey(server), ctx)]
 }
 
 const httpRoutes = `httproutes.${gatewayGroup}`
@@ -92,7 +122,7 @@ function requestCauses(request: Request, ctx: DiagnosisContext): readonly Reason
   const service = serviceBehind(request, ctx)
   if (!service) {
     const server = host === "localhost" ? client : podsIn(ctx).find(({ status }) => status.podIP === host)
-    return server ? objectCauses(podKey(server), ctx) : []
+    return server ? podCauses(server, port, client, ctx) : []
   }
   const { metadata, spec = {} } = service
   const ports = (spec.ports ?? []).map((each) => each.port)
@@ -104,7 +134,7 @@ function requestCauses(request: Request, ctx: DiagnosisContext): readonly Reason
       .list(`gateways.${gatewayGroup}`)
       .some((gateway) => listAt(gateway, "status", "addresses").some(({ value }) => value === host))
   return [
-    ...objectCauses(serviceKey(service), ctx),
+    ...serverCauses(serviceKey(service), ctx),
     ...(client && /[a-z]/.test(host) ? resolverProblems(client, ctx) : []),
     ...(client ? pathProblems(client, service, port, ctx) : []),
     ...(isRouter ? routingCauses(request, ctx) : []),
@@ -125,7 +155,7 @@ function nodePortCauses(port: number, ctx: DiagnosisContext): readonly Reason[] 
     (service.spec?.ports ?? []).flatMap(({ nodePort }) => (nodePort ? [{ service, nodePort }] : [])),
   )
   const owner = used.find(({ nodePort }) => nodePort === port)
-  if (owner) return objectCauses(serviceKey(owner.service), ctx)
+  if (owner) return serverCauses(serviceKey(owner.service), ctx)
   const others = used.map(({ service, nodePort }) => `${nodePort} (${service.metadata.name})`).join(", ")
   return [reason("not/no-node-port", { port, others, context: others && "others" }, "")]
 }
@@ -141,5 +171,5 @@ function routingCauses({ hostHeader }: Request, ctx: DiagnosisContext): readonly
   ]
   return routes
     .filter(({ route }) => routes.length === 1 || JSON.stringify(route["spec"]).includes(`"${hostHeader}"`))
-    .flatMap(({ key }) => objectCauses(key, ctx))
+    .flatMap(({ key }) => serverCauses(key, ctx))
 }

@@ -1,5 +1,5 @@
 // When a learner is told why a goal is not met, and how much, is decided only here.
-import { seconds } from "../../../core/base/time.ts"
+import { never, seconds } from "../../../core/base/time.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import type { GoalView } from "../../../world/scenarios/view.ts"
 import type { GoalDiagnosis, GoalQuestion, GoalReport, ScenarioRunView } from "../../protocol/scenario.ts"
@@ -12,6 +12,9 @@ import { forecast, latestTest, type Forecast } from "./forecast.ts"
 const settlingMin = seconds(3)
 /** An attempt that will not succeed is explained after this time, even if its symptoms are still changing. */
 const settlingMax = seconds(20)
+
+/** "Why?" describes the present, which says little about a goal that failed longer ago than this. */
+const causeAgeMax = seconds(30)
 
 const silence: GoalReport = { stage: "unattempted", text: "", causes: [] }
 const settling: GoalReport = { ...silence, stage: "settling" }
@@ -49,9 +52,10 @@ export class GoalFeedback {
     return goal.state === "failed" ? settled() : this.#onceSettled(attempt, goal, settled)
   }
 
-  #diagnose({ hides, taskList }: ScenarioRunView, { name }: GoalView): GoalDiagnosis {
+  #diagnose({ hides, taskList }: ScenarioRunView, { name, decidedAt = never }: GoalView): GoalDiagnosis {
     const { history, knowledge } = this.#state
     if (taskList) return diagnoseGoal(history.local.kernel, name)
+    if (history.now - decidedAt > causeAgeMax) return { ...diagnoseGoal(history.local.kernel, name), causes: [] }
     return diagnoseGoal(history.local.kernel, name, hides && knowledge.level === "Everything" ? "API" : knowledge.level)
   }
 

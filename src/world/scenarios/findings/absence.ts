@@ -67,12 +67,12 @@ export function missingField(ctx: EvalContext, field: Part): Statement | undefin
   const place = placeOf(field)
   const access = accessOf(field)
   if (!place || !access) return undefined
+  if (place.object?.["kind"] === "Pod" && ["spec.nodeName", "status.podIP"].includes(place.path))
+    return podNotReady(ctx, place.object)
   return {
     found: `${topicOf(place)} is not set`,
     details: otherKeys(access.whole, String(access.key)),
-    leads: /^(status|spec\.(nodeName|volumeName))/.test(place.path)
-      ? leadsTo(ctx, place.object)
-      : sourceLeads(ctx, field),
+    leads: /^(status|spec\.volumeName)/.test(place.path) ? leadsTo(ctx, place.object) : sourceLeads(ctx, field),
   }
 }
 

@@ -1,4 +1,5 @@
 // Statements about a value that differs from the expected one.
+import { nameOf } from "../../../core/base/json-path.ts"
 import { equalJson, isObject } from "../../../core/base/json.ts"
 import type { Culprit } from "../../../core/cel/culprits.ts"
 import type { EvalContext } from "../conditions/eval-context.ts"
@@ -10,6 +11,7 @@ import {
   accessOf,
   callBehind,
   inputsOf,
+  isNarrowed,
   nounOf,
   objectOf,
   placeOf,
@@ -21,7 +23,7 @@ import {
 } from "./places.ts"
 import { serviceReadiness, workloadReadiness } from "./readiness.ts"
 import { pageText, requestOutcome, trafficOutcome } from "./requests.ts"
-import { capitalized, code, itemsOf, lastLines, listed, valueText } from "./wording.ts"
+import { capitalized, code, itemsOf, lastLines, listed, quoteMax, valueText } from "./wording.ts"
 
 /** What should hold between the value that a condition reads and the one that it expects. */
 export interface Comparison {
@@ -71,20 +73,24 @@ export function expectation({ expected, relation, wanted }: Comparison): string 
   return `${verb} ${shown(expected)}${place ? ` (${nounOf(place)})` : ""}`
 }
 
-/** Whether a number is lower than it should be. */
-export const isTooLow = ({ actual, expected, relation, wanted }: Comparison): boolean =>
-  Number(actual.json) < Number(expected.json) ||
-  relation === (wanted ? ">" : "<=") ||
-  (actual.json === 0 && expected.json === 0)
+const isEmptyList = ({ node }: Part): boolean => node.type === "list" && node.items.length === 0
 
-/** The list that a part counts. */
-export const countedBy = (part: Part): Part | undefined =>
-  (part.method || part.function) === "size" ? part.operands[0] : undefined
+/** Whether a number is lower than it should be, or a list shorter. */
+export function isTooLow({ actual, expected, relation, wanted }: Comparison): boolean {
+  if (isEmptyList(expected)) return actual.items.length === 0
+  return Number(actual.json) < Number(expected.json) || relation === (wanted ? ">" : "<=") || actual.json === 0
+}
+
+/** The list whose length is compared, as in `list.size() > 2` and `list == []`. */
+export function countedBy({ actual, expected }: Comparison): Part | undefined {
+  if (isEmptyList(expected)) return actual
+  return (actual.method || actual.function) === "size" ? actual.operands[0] : undefined
+}
 
 export function comparisonStatement(ctx: EvalContext, comparison: Comparison): Statement | undefined {
   const { actual, expected, relation, wanted } = comparison
   const should = expectation(comparison)
-  const list = countedBy(actual)
+  const list = countedBy(comparison)
   const { whole, key } = accessOf(list ?? actual) ?? {}
   const having = should?.replace(/\bbe\b/, "have")
   if (whole?.function === "endpoints" && (key === "ready" || list)) {
@@ -110,11 +116,8 @@ export function comparisonStatement(ctx: EvalContext, comparison: Comparison): S
   const isAnswer =
     callBehind(actual, "file")?.operands[0]?.json === "laptop" &&
     (relation !== "contains" || expected.node.type !== "value")
-  return valueStatement(
-    ctx,
-    actual,
-    isAnswer ? undefined : shown(actual) === shown(expected) && should?.startsWith("not") ? "not be" : should,
-  )
+  if (isAnswer) return valueStatement(ctx, actual, undefined)
+  return valueStatement(ctx, actual, shown(actual) === shown(expected) && should?.startsWith("not") ? "not be" : should)
 }
 
 const stringOf = ({ json }: Part): string => (typeof json === "string" ? json : "")
@@ -140,22 +143,21 @@ function trafficStatement(
 function countStatement(ctx: EvalContext, list: Part, comparison: Comparison): Statement | undefined {
   const { items } = list
   const [source, level] = list.operands
-  const should = expectation(comparison)
+  const should = isEmptyList(comparison.expected) ? "be 0" : expectation(comparison)
   if (list.function === "violations" && source && level && items.length > 0)
     return {
       found: `${capitalized(placeOf(source)?.owner ?? "the Pod")} does not meet the Pod Security level ${shown(level)}: ${listed(items.map(shown))}`,
     }
-  const empty = items.length === 0 ? emptyList(ctx, list) : undefined
+  if (items.length === 0) return emptyList(ctx, list)
   const place = placeOf(list)
-  if (empty || !place) return empty ?? valueStatement(ctx, list, undefined)
+  if (!place) return valueStatement(ctx, list, undefined)
   const names = items.map((item) => titleOrValue(item))
-  const isNarrowed = list.method === "filter" && source?.items.length !== items.length
   const counted = place.path === "" ? place.owner.replace(/^the /, "") : `entries in ${nounOf(place)}`
   const selection = callBehind(list, "pods", "readyPods")
   const [selector = "", namespace = "default"] = selection ? stringArguments(selection) : []
   const owners = selector === "" ? [place.object] : workloadsFor(ctx, selector, namespace)
   return {
-    found: `The number of ${counted}${isNarrowed ? " that match the check" : ""} is ${items.length}`,
+    found: `The number of ${counted}${isNarrowed(list) ? " that match the check" : ""} is ${items.length}`,
     should,
     details: isTooLow(comparison) ? [] : [`Found: ${listed(names)}.`],
     isSymptom: selection !== undefined,
@@ -182,20 +184,28 @@ export function valueStatement(ctx: EvalContext, part: Part, should: string | un
   const inputs = inputsOf(part).filter((input) => !input.error && !objectOf(input) && !input.items.some(objectOf))
   const facts = [...new Set(inputs.flatMap((input) => factOf(input) ?? []))].slice(0, inputsMax)
   if (facts.length === 0) return undefined
-  // What a test has printed means nothing to the learner, unless it can be set against what was expected.
-  if (inputs.every((input) => unconverted(input).node.type === "name") && (inputs[0] !== part || should === undefined))
-    return undefined
   const leads = inputs.slice(0, 1).flatMap((input) => stateLeads(ctx, input))
   const found = facts.join(". ")
-  return inputs[0] === part && should !== undefined
-    ? { found, should, leads }
-    : { found, rejected: facts.length, leads }
+  if (inputs[0] === part && should !== undefined) return { found, should, leads }
+  return inputs.some(isOpaque) ? undefined : { found, rejected: facts.length, leads }
+}
+
+/** A test's output, or a piece of a long text, means nothing unless it can be set against what was expected. */
+function isOpaque(part: Part): boolean {
+  const { node, json } = unconverted(part)
+  return node.type === "name" || (typeof json === "string" && json.length > quoteMax)
 }
 
 function factOf(part: Part): string | undefined {
   const place = placeOf(part)
   const { json } = unconverted(part)
-  if (!place) return undefined
+  // "The name of Pod a is a" says nothing.
+  if (
+    !place ||
+    isNarrowed(part) ||
+    (place.object && accessOf(part)?.key === "name" && ["", "metadata.name"].includes(place.path))
+  )
+    return undefined
   const topic = topicOf(place)
   if (typeof json !== "string")
     return `${topic} ${place.path === "" && Array.isArray(json) && !callBehind(part, "yaml") ? "are" : "is"} ${shown(part)}`
@@ -211,6 +221,7 @@ function factOf(part: Part): string | undefined {
 function stateLeads(ctx: EvalContext, part: Part): readonly Lead[] {
   const { path = "", object } = placeOf(part) ?? {}
   if (!object) return sourceLeads(ctx, part)
+  if (callBehind(part, "lease")) return [{ type: "object", key: `nodes/${nameOf(object)}` }]
   return /^($|status|spec\.(replicas|nodeName|volumeName))/.test(path) ? leadsTo(ctx, object) : []
 }
 

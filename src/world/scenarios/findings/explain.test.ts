@@ -58,6 +58,11 @@ test.each([
     "web.replicas * 2 == 8",
     "The desired number of replicas of Deployment `web` is 3, which the check does not accept.",
   ],
+  [
+    "web.containers[0].ports.filter(p, p.containerPort == 81) != []",
+    "For one of the entries in `ports` of container `web` of Deployment `web`, the `containerPort` should be 81. Found: 80.",
+  ],
+  ["nodes().filter(n, n.unschedulable) != []", "Node `node-1` is not cordoned."],
 ])("explains %s", (condition, expected) => {
   expect(feedback({ expect: condition })).toBe(expected)
 })

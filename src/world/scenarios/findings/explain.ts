@@ -1,6 +1,6 @@
 // Explains in plain English why a condition does not hold. It says nothing about a part that it cannot put into words.
 import { fuelMax } from "../../../core/cel/compile.ts"
-import { culpritsOf, originOfError, type Culprit } from "../../../core/cel/culprits.ts"
+import { culpritsOf, culpritsOfFilter, originOfError, type Culprit } from "../../../core/cel/culprits.ts"
 import { Evaluation } from "../../../core/cel/program.ts"
 import { Term } from "../../../core/cel/term.ts"
 import { NoValue } from "../../../core/cel/values.ts"
@@ -11,7 +11,17 @@ import { errorStatement, lookupOf } from "./absence.ts"
 import { comparisonOf, comparisonStatement, countedBy, expectation, isTooLow, type Comparison } from "./comparisons.ts"
 import type { Finding, Part, Statement } from "./contract.ts"
 import { missingObject } from "./near-misses.ts"
-import { accessOf, callBehind, inputsOf, nounOf, placeOf, shown, stringArguments, unconverted } from "./places.ts"
+import {
+  accessOf,
+  callBehind,
+  inputsOf,
+  nounOf,
+  objectOf,
+  placeOf,
+  shown,
+  stringArguments,
+  unconverted,
+} from "./places.ts"
 import { predicateStatement } from "./predicates.ts"
 import { code, listed } from "./wording.ts"
 
@@ -37,14 +47,22 @@ function statementsOf(ctx: EvalContext, culprit: Culprit<EvalContext>): readonly
   const comparison = comparisonOf(culprit)
   const statement = statementOf(ctx, culprit, comparison)
   const own = statement ? [culprit.hasAlternative ? withoutExpectation(statement) : statement] : []
-  const sought = comparison
-    ? isTooLow(comparison) && countedBy(comparison.actual)
-    : culprit.term.method === "exists" && culprit.term.operands[0]
-  return sought ? [...own, ...whyFilteredOut(ctx, sought)] : own
+  const sought = tooShortList(culprit, comparison)
+  return sought && !culprit.hasAlternative ? [...own, ...whyFilteredOut(ctx, sought)] : own
+}
+
+/** The list that has too few items for a part to hold. */
+function tooShortList({ term }: Culprit<EvalContext>, comparison: Comparison | undefined): Part | undefined {
+  if (term.error) {
+    const access = accessOf(originOfError(term))
+    return access?.key === 0 ? access.whole : undefined
+  }
+  if (comparison) return isTooLow(comparison) ? countedBy(comparison) : undefined
+  return term.method === "exists" ? term.operands[0] : undefined
 }
 
 /** A check reads these to learn how the cluster came to its state. They are nothing that a learner should set. */
-const historyFields = /managedFields|metadata\.(uid|generation|creationTimestamp)|renewTime/
+const historyFields = /managedFields|metadata\.(uid|generation|creationTimestamp|ownerReferences$)|renewTime/
 
 const readsHistory = (part: Part): boolean =>
   inputsOf(part).some(
@@ -63,26 +81,32 @@ function statementOf(
     return statement && isUnset ? { ...statement, should: expectation(comparison) } : statement
   }
   if (!comparison) return predicateStatement(ctx, term, wanted)
-  return (among && noItemFits(ctx, among, comparison)) ?? comparisonStatement(ctx, comparison)
+  if (!among || isAboutOneItem(among, comparison)) return comparisonStatement(ctx, comparison)
+  return culprit.hasAlternative ? undefined : noItemFits(ctx, among, comparison)
 }
 
 const withoutExpectation = (statement: Statement): Statement => ({ ...statement, should: undefined, rejected: 0 })
 
+type Candidates = NonNullable<Culprit<EvalContext>["among"]>
+
+/** The only object or container is the one that is meant. The only mount or variable may be there for another purpose. */
+function isAboutOneItem({ list, terms }: Candidates, { actual }: Comparison): boolean {
+  const key = accessOf(unconverted(actual))?.key
+  if (key === undefined || !placeOf(list) || callBehind(actual, "http", "file", "logs", "env")) return true
+  return terms.length === 1 && key !== "name" && /^$|containers$/.test(placeOf(list)?.path ?? "")
+}
+
 /** No single item is at fault if any of them could have had the value. */
-function noItemFits(
-  ctx: EvalContext,
-  { list, terms }: NonNullable<Culprit<EvalContext>["among"]>,
-  comparison: Comparison,
-): Statement | undefined {
+function noItemFits(ctx: EvalContext, { list, terms }: Candidates, comparison: Comparison): Statement | undefined {
   const { actual, expected, relation, wanted } = comparison
   const [place, item, key] = [placeOf(list), placeOf(actual), accessOf(unconverted(actual))?.key]
-  if (!place || !item || key === undefined || callBehind(actual, "http", "file", "logs", "env")) return undefined
+  if (!place || !item) return undefined
   const [selector = "", namespace = "default"] = stringArguments(list)
   const seeksPod =
     list.function === "pods" && selector === "" && item.path === "" && key === "name" && relation === "==" && wanted
   if (seeksPod && typeof expected.json === "string") return missingObject(ctx, "Pod", expected.json, namespace)
-  const isIdentity = ["name", "key", "type", "kind"].includes(String(key))
-  if (terms.length === 1 && !isIdentity) return undefined
+  const isSelection = key === "name" && list.items.some(objectOf)
+  if (isSelection && relation === "==" && wanted) return { found: `${shown(expected)} is not among ${nounOf(place)}` }
   const field = (place.path === "" ? item.path : item.path.slice(place.path.length))
     .replaceAll(/\[.*?\]/g, "")
     .replace(/^\./, "")
@@ -101,17 +125,18 @@ function noItemFits(
   }
 }
 
-/** Describes the item that a filter has dropped for the fewest reasons. It may be right as it is, so nothing is expected of it. */
+/** Describes the item that came closest to passing a filter. */
 function whyFilteredOut(ctx: EvalContext, list: Part): readonly Statement[] {
-  const dropped = list.method === "filter" ? (list.cases ?? []).map(({ body }) => culpritsOf(body, true)) : []
-  const [[culprit] = []] = dropped.filter(({ length }) => length > 0).toSorted((a, b) => a.length - b.length)
-  if (!culprit) return []
-  return statementsOf(ctx, culprit)
-    .slice(0, 1)
-    .map(({ should, ...statement }) => ({
-      ...statement,
-      found: should ? `${statement.found}, and would have to ${should} to match` : statement.found,
-    }))
+  const [source] = list.operands
+  if (!source || !["filter", "map"].includes(list.method)) return []
+  const [culprit] = list.method === "filter" ? culpritsOfFilter(list) : []
+  if (!culprit) return whyFilteredOut(ctx, source)
+  if (list.items.length === 0) return statementsOf(ctx, culprit)
+  // Others have passed, and this one may be right as it is.
+  return statementsOf(ctx, { term: culprit.term, wanted: culprit.wanted }).map(({ should, ...statement }) => ({
+    ...statement,
+    found: should ? `${statement.found}, and would have to ${should} to match` : statement.found,
+  }))
 }
 
 const rejections = ["", ", which the check does not accept", ". The check does not accept this combination"]

@@ -5,7 +5,7 @@ import { builtinRegistry } from "../../../core/api/kinds/index.ts"
 import { display } from "../../../core/cel/lenient.ts"
 import { isA } from "../../../core/cel/library/conversions.ts"
 import type { Part } from "./contract.ts"
-import { capitalized, code, valueText } from "./wording.ts"
+import { capitalized, code, inNamespace, valueText } from "./wording.ts"
 
 /** A thing, such as "Deployment `web`", and optionally the path of a field in it. */
 export interface Place {
@@ -40,6 +40,9 @@ const conversions = new Set(
 )
 
 export function unconverted(part: Part): Part {
+  const [optional, fallback] = part.method === "orValue" ? part.operands : []
+  if (fallback && optional?.json === null && placeOf(fallback) && unconverted(fallback).json !== null)
+    return unconverted(fallback)
   const inner = conversions.has(part.function || part.method) ? part.operands[0] : undefined
   return inner ? unconverted(inner) : part
 }
@@ -89,7 +92,7 @@ const results: Readonly<Record<string, (...args: readonly string[]) => string>> 
   logs: (source) => `the log of ${sourceText(source)}`,
   env: (source) => `the environment of ${sourceText(source)}`,
   http: (_, url) => `the response from ${code(url)}`,
-  permissions: (user) => `the permissions of ${userText(user)}`,
+  permissions: (user, namespace = "default") => `the permissions of ${userText(user)}${inNamespace(namespace)}`,
   traffic: () => "the requests",
   nextRuns: () => "the CronJob's next runs",
 }
@@ -147,6 +150,7 @@ function itemPlace({ json }: Part, list: Part, outer: Place, index: number): Pla
   if (isContainer && outer.object && name !== "")
     return { ...outer, owner: `container ${code(name)} of ${titleOf(outer.object)}`, path: "" }
   if (list.function === "yaml") return outer
+  if (isObject(list.json)) return { ...outer, owner: `a key in ${nounOf(outer)}`, path: "" }
   if (outer.path === "") return { ...outer, owner: `one of ${outer.owner}` }
   return { ...outer, path: `${outer.path}[${name || index}]` }
 }
@@ -171,3 +175,7 @@ export function callBehind(part: Part, ...functions: readonly string[]): Part | 
   const [first] = part.operands
   return first && callBehind(first, ...functions)
 }
+
+/** Whether a list is only a part of the one that its place names. */
+export const isNarrowed = ({ method, operands: [whole], items }: Part): boolean =>
+  method === "filter" && whole !== undefined && (whole.items.length > items.length || isNarrowed(whole))

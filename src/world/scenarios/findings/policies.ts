@@ -19,7 +19,8 @@ export function policiesBetween(
 ): readonly string[] {
   const policies = objectsOf(ctx, "NetworkPolicy")
   const client = from as ApiObject | undefined
-  if (!client || policies.length === 0) return []
+  const areEnforced = objectsOf(ctx, "DaemonSet", "kube-system").some(({ metadata }) => metadata.name === "kindnet")
+  if (!client || policies.length === 0 || !areEnforced) return []
   const server = serverAt(ctx, host, client.metadata.namespace)
   const describe = (pod: ApiObject | undefined, direction: "Ingress" | "Egress"): readonly string[] =>
     policies

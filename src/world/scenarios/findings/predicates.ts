@@ -1,4 +1,5 @@
 // Statements about the functions and fields that are true or false by themselves.
+import { mirrorAnnotation } from "../../../core/api/kinds/core/pod/annotations.ts"
 import { listAt, textAt, valueAt } from "../../../core/base/json-path.ts"
 import { lenientLibrary } from "../../../core/cel/lenient.ts"
 import { accessFunctions, bindingsThatAllow, permissionsOf } from "../conditions/access.ts"
@@ -73,6 +74,8 @@ function unwantedMatch(text: Part, pattern: Part): Statement | undefined {
 function leftover(ctx: EvalContext, kind: string, name: string, namespace: string): Statement {
   const object = objectsOf(ctx, kind, namespace).find(({ metadata }) => metadata.name === name)
   const title = `${kindName(kind)} ${code(name)}`
+  if (object?.metadata.annotations?.[mirrorAnnotation] !== undefined)
+    return { found: `The static ${title} still exists`, isSymptom: true }
   return object?.metadata.deletionTimestamp
     ? { found: `${title} is still being deleted`, isSymptom: true, leads: leadsTo(ctx, object) }
     : { found: `${title} exists${inNamespace(object?.metadata.namespace ?? "")}`, should: "not" }
@@ -94,7 +97,7 @@ function flagStatement(ctx: EvalContext, flag: Part, whole: Part, wanted: boolea
     case "ready":
       return wanted ? podNotReady(ctx, object ?? {}) : { ...is("ready"), should: "not be" }
     case "terminating":
-      return is("terminating")
+      return wanted ? undefined : is("terminating")
     case "unschedulable":
       return is("cordoned")
     default:

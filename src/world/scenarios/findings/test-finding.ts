@@ -5,6 +5,7 @@ import { seconds } from "../../../core/base/time.ts"
 import type { EvalContext } from "../conditions/eval-context.ts"
 import { valueIn } from "../conditions/vocabulary.ts"
 import { workloadFacts } from "../conditions/workloads.ts"
+import type { Condition } from "../script/reader.ts"
 import type { Disruption, Operation, Test } from "../script/test.ts"
 import type { TestRun } from "../tests/test-state.ts"
 import type { Finding, Lead, Statement } from "./contract.ts"
@@ -20,7 +21,7 @@ export function testFinding(ctx: EvalContext, test: Test, testRun: TestRun): Fin
   if (!finding) return undefined
   const done = test.slice(0, testRun.index + 1)
   const waited = done.findLast(({ type }) => type === "wait")
-  const actions = done.flatMap((operation) => actionText(ctx, operation) ?? [])
+  const actions = done.flatMap((operation) => actionText(ctx, operation, testRun.line ?? "") ?? [])
   // Without these words, a learner would look for the result in their own cluster.
   const action = actions.at(-1) ?? (waited?.type === "wait" ? `waited for ${formatDuration(waited.time)}` : undefined)
   const tried = action === undefined ? "" : `In a copy of the cluster, the check ${action}. `
@@ -30,8 +31,12 @@ export function testFinding(ctx: EvalContext, test: Test, testRun: TestRun): Fin
 /** A condition that gets no more time than this describes the cluster as it is, and does not wait for it to change. */
 const immediate = seconds(3)
 
-function failuresOf(ctx: EvalContext, [failed, ...later]: Test, { exit, working }: TestRun): readonly Statement[] {
-  if (failed?.type === "run") return commandFailure(ctx, failed, exit)
+function failuresOf(
+  ctx: EvalContext,
+  [failed, ...later]: Test,
+  { exit, working, line = "" }: TestRun,
+): readonly Statement[] {
+  if (failed?.type === "run") return commandFailure(ctx, failed, line, exit)
   if (failed?.type === "let") return statementsOn(ctx, failed.value)
   if (failed?.type === "survives")
     return unreadyWorkloads(ctx, (kind, namespace, name) =>
@@ -40,7 +45,11 @@ function failuresOf(ctx: EvalContext, [failed, ...later]: Test, { exit, working 
   if (failed?.type !== "expect") return []
   const end = later.findIndex((each) => each.type !== "expect" || each.within > immediate)
   const conditions = [failed, ...(end < 0 ? later : later.slice(0, end))]
-  return conditions.flatMap((each) => (each.type === "expect" ? statementsOn(ctx, each.condition) : []))
+  // Only its author can say what the output of a long script means.
+  const isExplained = ({ uses }: Condition): boolean => !uses.has("output") || isReadable(line) || !failed.say
+  return conditions.flatMap((each) =>
+    each.type === "expect" && isExplained(each.condition) ? statementsOn(ctx, each.condition) : [],
+  )
 }
 
 function unreadyWorkloads(
@@ -56,9 +65,13 @@ function unreadyWorkloads(
     )
 }
 
-function commandFailure(ctx: EvalContext, command: Command, exit: number | undefined): readonly Statement[] {
+function commandFailure(
+  ctx: EvalContext,
+  command: Command,
+  line: string,
+  exit: number | undefined,
+): readonly Statement[] {
   const output = exit === undefined ? "" : textAt(ctx.params, "output").trim()
-  const line = lineOf(ctx, command)
   if (command.fails && exit === 0) return isReadable(line) ? [{ found: "That succeeded", should: "fail" }] : []
   const words = line.split(/[^\w.-]+/)
   const stuck = unreadyWorkloads(
@@ -92,10 +105,9 @@ function commandLeads({ newPod }: EvalContext, { isInPod }: Command, line: strin
 const errorPattern =
   /\b(error|fatal|failed|forbidden|denied|refused|invalid|unauthorized|cannot|can't|unable(?! to find image)|not found|no such|timed out)\b|^(curl|wget):/i
 
-const lineOf = (ctx: EvalContext, { line }: Command): string => line.text(ctx, valueIn(ctx)).trim()
-
 /** Whether a learner can take a command in at a glance. */
-const isReadable = (line: string): boolean => line.length <= 150 && !/[\n|;]|[$<]\(|^(test|\[|grep|!) /.test(line)
+const isReadable = (line: string): boolean =>
+  line.length <= 150 && !/[\n|;]|[$<]\(|^(test|\[|grep|timeout|!) /.test(line.trim())
 
 const disruptions: Readonly<Record<Disruption, string>> = {
   NewPods: "replaced the Pods",
@@ -103,12 +115,11 @@ const disruptions: Readonly<Record<Disruption, string>> = {
   Time: "let a few minutes pass",
 }
 
-function actionText(ctx: EvalContext, operation: Operation): string | undefined {
+function actionText(ctx: EvalContext, operation: Operation, line: string): string | undefined {
   if (operation.type === "survives") return disruptions[operation.disruption]
   if (operation.type === "fault") return `injected the fault ${code(operation.kind)}`
   if (operation.type === "traffic") return "sent a stream of requests"
   if (operation.type !== "run") return undefined
-  const line = lineOf(ctx, operation)
   const where = operation.node
     ? ` on ${code(operation.node.text(ctx, valueIn(ctx)))}`
     : operation.isInPod

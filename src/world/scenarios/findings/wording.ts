@@ -1,7 +1,7 @@
 // Values and lists in the sentences of a finding.
 import { isObject, type Json } from "../../../core/base/json.ts"
 
-const quoteMax = 160
+export const quoteMax = 160
 const listedMax = 6
 
 /** One line of code. A long text is cut short. */
@@ -46,7 +46,7 @@ export function valueText(json: Json): string {
   if (json === null) return "not set"
   if (typeof json === "number") return String(Number(json.toFixed(3)))
   if (typeof json === "string" && /^[^\n]+\n$/.test(json)) return `${code(json)} with a newline at the end`
-  return Array.isArray(json) && json.length === 0 ? "empty" : code(flowYaml(json))
+  return json === "" || (Array.isArray(json) && json.length === 0) ? "empty" : code(flowYaml(json))
 }
 
 export const inNamespace = (namespace: string): string =>

@@ -126,8 +126,10 @@ function start(ctx: RunContext, testRun: TestRun, operation: Operation): void {
   for (const key of runState.samples.keys()) runState.samples.delete(key)
   if (operation.type === "fault") beginFault(ctx, nameOf(testRun.index), operation)
   else if (operation.type === "traffic") sendTraffic(ctx, operation.input)
-  else if (operation.type === "run") startLine(ctx, testRun, lineOf(ctx, testRun, operation), machineOf(ctx, operation))
-  else if (operation.type === "survives") {
+  else if (operation.type === "run") {
+    testRun.line = textOf(ctx, operation.line)
+    startLine(ctx, testRun, lineOf(testRun, operation), machineOf(ctx, operation))
+  } else if (operation.type === "survives") {
     testRun.working = deepFreeze(workingNow(ctx, testRun))
     disrupt(ctx, nameOf(testRun.index), operation.disruption, testRun.working)
   } else if (operation.type === "pod") {
@@ -143,10 +145,9 @@ function workingNow({ reader, scenario }: RunContext, { goal }: TestRun): readon
 
 const machineOf = (ctx: RunContext, { node }: Of<"run">): string => (node ? textOf(ctx, node) : "laptop")
 
-function lineOf(ctx: RunContext, { pod }: TestRun, { line, isInPod }: Of<"run">): string {
-  const text = textOf(ctx, line)
-  if (!isInPod || !pod) return text
-  return `kubectl exec -n ${singleQuoted(pod.namespace)} ${pod.name} -- sh -c ${singleQuoted(text)}`
+function lineOf({ pod, line = "" }: TestRun, { isInPod }: Of<"run">): string {
+  if (!isInPod || !pod) return line
+  return `kubectl exec -n ${singleQuoted(pod.namespace)} ${pod.name} -- sh -c ${singleQuoted(line)}`
 }
 
 function startLine(ctx: RunContext, testRun: TestRun, line: string, machine: string): void {

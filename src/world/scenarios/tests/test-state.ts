@@ -55,6 +55,8 @@ export interface TestRun {
   /** The index of the current operation, and when it began. */
   index: number
   since: Micros | undefined
+  /** The latest command of a `run` step, with its values filled in. */
+  line?: string
   /** The exit code of the operation's command, once it has ended. */
   exit: number | undefined
   /** Since when the operation's condition has held. */
