@@ -45,7 +45,7 @@ spec:
       run: kubeadm certs check-expiration
       expect: "!output.contains('<invalid>') && !output.contains('MISSING')"
       within: 0s
-      say: Some certificates are still expired, or missing. kubeadm certs check-expiration lists them.
+      say: Some certificates are still expired, or missing. `kubeadm certs check-expiration` lists them.
     unless:
     - when: "file('laptop', '.kube/config').text.contains('insecure-skip-tls-verify: true')"
       say: kubectl on the laptop no longer verifies the API server's certificate. Restore its certificate authority.

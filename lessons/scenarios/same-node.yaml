@@ -72,7 +72,7 @@ spec:
     - when: web.replicas > 3 && readyPods('app=web').map(p, p.node).distinct().size() < 2
       say: More replicas do not help if they all fail together.
     - when: pods('app=web').exists(p, p.node == '')
-      say: A new Pod is Pending, so the rollout cannot finish. kubectl describe pod says which rule no node meets.
+      say: A new Pod is Pending, so the rollout cannot finish. `kubectl describe pod` says which rule no node meets.
     - when: web.rolledOut && traffic('users', duration('3s')).success == 1 && nodes().exists(n, n.ready != 'True')
       say: The shop is serving. Waiting for all nodes to be Ready.
     - when: "true"

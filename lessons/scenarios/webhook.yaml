@@ -142,7 +142,7 @@ spec:
     - when: endpoints('kube-dns', 'kube-system').ready == 0
       say: CoreDNS has no ready Pods.
     - when: "true"
-      say: The shop needs 3 ready Pods. After many failures a ReplicaSet waits minutes to retry; kubectl rollout restart skips that.
+      say: The shop needs 3 ready Pods. After many failures a ReplicaSet waits minutes to retry; `kubectl rollout restart` skips that.
   hints:
   - {goal: recovered, after: 30s, text: "No Pod is Pending, so none was stored. Run kubectl get events -n kube-system."}
   - goal: recovered

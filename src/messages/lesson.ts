@@ -83,6 +83,7 @@ export const lesson = {
     passed: "Completed in {{time}}",
     failed: "The time limit has passed on this branch. Rewind, then make your change.",
     open: "Not done yet",
+    settling: "Waiting for the cluster…",
     waits: "This check has not started yet",
     early: "This check has not started yet. Make your changes, then resume the simulation.",
     rewound: "You rewound to before this task began. Return to the present to work on it.",

@@ -1,5 +1,5 @@
 import { Flag, RotateCcw } from "lucide-react"
-import { useState } from "react"
+import { useState, type ReactNode } from "react"
 import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
 import { follow } from "../engine/connection.ts"
@@ -33,6 +33,7 @@ type Goal = ScenarioRunView["goals"][number]
 export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }: Props) {
   const t = useText()
   const [showsReason, setShowsReason] = useState(false)
+  const [isSettling, setIsSettling] = useState(false)
   const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find(({ name }) => name === check.goal))
   const running = useWorld(({ playing, skipping }) => playing || skipping)
   // A task that is one click needs no other button until that click.
@@ -53,11 +54,19 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
       <Hints hints={check.hints} opened={hints} values={values} />
       {skipped && <p className="text-body text-muted">{t("lesson>run>passed")}</p>}
       {/* In slow motion, the reason is from before the learner's change: goals are evaluated on the cluster's clock. */}
-      {waits && <TaskFeedback lesson={lesson} step={step} goal={check.goal} isAsked={showsReason && !isSlowMotion} />}
+      {waits && (
+        <TaskFeedback
+          lesson={lesson}
+          step={step}
+          goal={check.goal}
+          isAsked={showsReason && !isSlowMotion}
+          onSettling={setIsSettling}
+        />
+      )}
       {waits && (
         <>
           <TaskStatusSlot.Content>
-            {goal && <GoalStatus goal={goal} isSlowMotion={isSlowMotion} />}
+            {goal && <GoalStatus goal={goal} isSlowMotion={isSlowMotion} isSettling={isSettling} />}
             {!running && !failed && ` · ${t("lesson>check>still")}`}
           </TaskStatusSlot.Content>
           <TaskActions>
@@ -86,8 +95,14 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
   )
 }
 
+interface StatusProps {
+  readonly goal: Goal
+  readonly isSlowMotion: boolean
+  readonly isSettling: boolean
+}
+
 /** The goal's status, updated with the cluster's clock. */
-function GoalStatus({ goal, isSlowMotion }: { readonly goal: Goal; readonly isSlowMotion: boolean }) {
+function GoalStatus({ goal, isSlowMotion, isSettling }: StatusProps): ReactNode {
   const { state, openedAt, holdsSince, decidedAt, within, stable } = goal
   const t = useText()
   const now = useWorld((world) => Math.floor(world.now / 1_000_000) * 1_000_000)
@@ -105,7 +120,7 @@ function GoalStatus({ goal, isSlowMotion }: { readonly goal: Goal; readonly isSl
         : ` · ${t("lesson>check>left", { time: spanText(t, Math.max(0, openedAt + within - now)) })}`
     if (holdsSince !== undefined && now - holdsSince > stable) return t("lesson>check>unbroken") + left
     return holdsSince === undefined
-      ? t("lesson>check>open") + left
+      ? t(isSettling ? "lesson>check>settling" : "lesson>check>open") + left
       : t("lesson>check>holds", { time: spanText(t, Math.min(stable, holdsSince + stable - now)) })
   }
   return (

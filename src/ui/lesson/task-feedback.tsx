@@ -17,10 +17,12 @@ interface Props {
   readonly goal: string
   /** Whether the learner has pressed Check. */
   readonly isAsked: boolean
+  /** Told whether the learner's latest change is still taking effect. */
+  readonly onSettling?: (isSettling: boolean) => void
 }
 
 /** What is still missing in a task. It appears on request, and by itself once an attempt has settled. */
-export function TaskFeedback({ lesson, step, goal: name, isAsked }: Props): ReactNode {
+export function TaskFeedback({ lesson, step, goal: name, isAsked, onSettling }: Props): ReactNode {
   const t = useText()
   const [hasActed, setHasActed] = useState(false)
   useEffect(() => onInput(() => setHasActed(true)), [])
@@ -31,6 +33,8 @@ export function TaskFeedback({ lesson, step, goal: name, isAsked }: Props): Reac
   const isUnmet = state === "failed" || (state === "open" && holdsSince === undefined)
   const isWanted = isUnmet && (isAsked || state === "failed" || (hasActed && !isPast))
   const report = useGoalReport(questionAt(lesson, step, name, values), isWanted)
+  const isSettling = report?.stage === "settling"
+  useEffect(() => onSettling?.(isSettling), [onSettling, isSettling])
   if (state === "waiting") return isAsked && <Note>{t(isPast ? "lesson>check>rewound" : "lesson>check>early")}</Note>
   const hasNews = report?.stage === "settled" && (why !== "" || report.text !== "")
   if (!isUnmet || !(isAsked || hasNews)) return null

@@ -171,6 +171,7 @@ export function evalContextOf(runState: RunState, reader: ClusterReader, sample:
     traffic: flow,
     sample,
     openedAt: runState.openedAt,
+    script: runState.script,
     isCopy: runState.testRun !== undefined,
     newPod: runState.testRun?.pod,
   }

@@ -1,5 +1,5 @@
 // Runs a copy of the cluster ahead, to tell a right answer that needs time from a wrong one.
-import { minutes, plus, seconds, type Micros } from "../../../core/base/time.ts"
+import { plus, seconds, type Micros } from "../../../core/base/time.ts"
 import { Kernel } from "../../../core/sim/kernel.ts"
 import type { TestRecord } from "../../../world/scenarios/tests/test-state.ts"
 import { runnerStateIn } from "../../history/scenario-runs.ts"
@@ -13,9 +13,7 @@ export type Forecast =
   /** `retest` is the latest test that ended in the copy. */
   | { readonly diagnosis: GoalDiagnosis; readonly retest: TestRecord | undefined }
 
-/** Longer than a kubelet's longest back-off, and than the eviction of a dead node's Pods. */
-const horizon = minutes(6)
-/** A busy cluster is not followed that far. */
+/** A busy cluster is not followed to the horizon. */
 const eventsMax = 100_000
 const eventsPerSlice = 2_000
 
@@ -26,6 +24,7 @@ export const latestTest = (kernel: Kernel, goal: string): TestRecord | undefined
 export async function forecast(
   kernel: Kernel,
   goal: string,
+  horizon: Micros,
   pause: () => Promise<void>,
 ): Promise<Forecast | undefined> {
   if (kernel.setup.owns) return undefined

@@ -1,5 +1,5 @@
 // When a learner is told why a goal is not met, and how much, is decided only here.
-import { never, seconds } from "../../../core/base/time.ts"
+import { minutes, never, seconds, type Micros } from "../../../core/base/time.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import type { GoalView } from "../../../world/scenarios/view.ts"
 import type { GoalDiagnosis, GoalQuestion, GoalReport, ScenarioRunView } from "../../protocol/scenario.ts"
@@ -15,6 +15,11 @@ const settlingMax = seconds(20)
 
 /** "Why?" describes the present, which says little about a goal that failed longer ago than this. */
 const causeAgeMax = seconds(30)
+
+/** Longer than a kubelet's longest back-off, and than the eviction of a dead node's Pods. */
+const attemptHorizon = minutes(6)
+/** Enough for a rollout. */
+const givenHorizon = seconds(45)
 
 const silence: GoalReport = { stage: "unattempted", text: "", causes: [] }
 const settling: GoalReport = { ...silence, stage: "settling" }
@@ -44,10 +49,9 @@ export class GoalFeedback {
     const settled = (): GoalReport => ({ stage: "settled", ...this.#diagnose(run, goal) })
     if (isOver) return settled()
     const start = taskStart(run, goal, question)
-    const attempt = latestAttempt(
-      history.receivedInputs.filter(({ at }) => at >= start),
-      question.given ?? [],
-    )
+    const inputs = history.receivedInputs.filter(({ at }) => at >= start)
+    const attempt = latestAttempt(inputs, question.given ?? [])
+    if (!attempt && (await this.#isTakingEffect(latestAttempt(inputs, []), goal))) return settling
     if (!attempt) return goal.why === "" ? symptom() : silence
     return goal.state === "failed" ? settled() : this.#onceSettled(attempt, goal, settled)
   }
@@ -59,11 +63,20 @@ export class GoalFeedback {
     return diagnoseGoal(history.local.kernel, name, hides && knowledge.level === "Everything" ? "API" : knowledge.level)
   }
 
+  /** Whether a command that the lesson gave is about to meet the goal. */
+  async #isTakingEffect(change: Input | undefined, { name }: GoalView): Promise<boolean> {
+    const { history } = this.#state
+    if (!change) return false
+    if (history.now < change.at + settlingMin) return true
+    const outcome = await this.#forecast(change, name, givenHorizon)
+    return outcome !== undefined && "progressesAt" in outcome && history.now <= outcome.progressesAt
+  }
+
   /** An attempt has settled once waiting would neither meet the goal nor change what is wrong. */
   async #onceSettled(attempt: Input, { name, holdsSince }: GoalView, settled: () => GoalReport): Promise<GoalReport> {
     const { history } = this.#state
     if (history.now < attempt.at + settlingMin || holdsSince !== undefined) return settling
-    const outcome = await this.#forecast(attempt, name)
+    const outcome = await this.#forecast(attempt, name, attemptHorizon)
     const { now, local } = history
     if (outcome && "progressesAt" in outcome) return now > outcome.progressesAt ? settled() : settling
     if ((latestTest(local.kernel, name)?.at ?? Infinity) < attempt.at) {
@@ -79,11 +92,11 @@ export class GoalFeedback {
       : settling
   }
 
-  async #forecast(attempt: Input, goal: string): Promise<Forecast | undefined> {
+  async #forecast(attempt: Input, goal: string, horizon: Micros): Promise<Forecast | undefined> {
     const { history, soon } = this.#state
     const known = this.#forecasts.get(attempt) ?? new Map<string, Forecast | undefined>()
     this.#forecasts.set(attempt, known)
-    if (!known.has(goal)) known.set(goal, await forecast(history.local.kernel, goal, soon))
+    if (!known.has(goal)) known.set(goal, await forecast(history.local.kernel, goal, horizon, soon))
     return known.get(goal)
   }
 }

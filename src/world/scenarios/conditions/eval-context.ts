@@ -1,4 +1,4 @@
-import type { Json } from "../../../core/base/json.ts"
+import type { Json, JsonObject } from "../../../core/base/json.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { AgentResult, AgentTask } from "../agent-protocol.ts"
 import type { ClusterReader } from "./cluster-reader.ts"
@@ -10,6 +10,8 @@ export interface EvalContext {
   readonly startedAt: Micros
   /** When the learner was let in, if that was later. */
   readonly openedAt?: Micros | undefined
+  /** The script of the run. */
+  readonly script?: JsonObject
   /** Whether this is the copy of the cluster in which a test runs. */
   readonly isCopy?: boolean
   /** When the timeline step or the mark (a named checkpoint) of that name was reached; undefined if it has not been. */

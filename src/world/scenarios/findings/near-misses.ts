@@ -7,6 +7,7 @@ import { isNear } from "../../../core/base/spelling.ts"
 import { NoValue } from "../../../core/cel/values.ts"
 import type { EvalContext } from "../conditions/eval-context.ts"
 import { kindOf, kinds, selected } from "../conditions/objects.ts"
+import { isChecked } from "../preserve/mentions.ts"
 import type { Statement } from "./contract.ts"
 import { leadsTo } from "./leads.ts"
 import { labelled, titleOf } from "./places.ts"
@@ -55,8 +56,9 @@ export function missingObject(ctx: EvalContext, kindName: string, name: string, 
   const relatives = (families.find((family) => family.includes(kind.kind)) ?? []).flatMap((each) =>
     objectsOf(ctx, each, namespace),
   )
+  // An object that a check names belongs to another task.
   const others = objectsOf(ctx, kindName, namespace)
-    .filter((object) => hasNoOwner(object) && isNew(ctx, object))
+    .filter((object) => hasNoOwner(object) && isNew(ctx, object) && !(ctx.script && isChecked(object, ctx.script)))
     .map(({ metadata }) => metadata.name)
   // `web-1` is a sibling of `web-2`, and no misspelling of it.
   const stem = (text: string): string => text.replace(/\d+$/, "")
