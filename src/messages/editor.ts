@@ -40,6 +40,8 @@ export const editor = {
     title: "kubectl apply",
     done: "Applied",
     failed: "Apply reported errors",
+    showOutput: "Show output",
+    hideOutput: "Hide output",
     dismiss: "Hide result",
   },
 } as const

@@ -3,7 +3,7 @@ export const help = {
   open: "Help and shortcuts",
   manual: "Manual",
   explained: "Details in the manual",
-  gap: "Part of this is not simulated.",
+  gap: "Part of this is not simulated",
   real: "What is simulated",
   licenses: "Licences",
   version: "Orrery {{version}}",

@@ -1,14 +1,11 @@
-import { CircleDashed, Lightbulb, X } from "lucide-react"
+import { Lightbulb, X } from "lucide-react"
 import { useStore } from "zustand"
-import { topicOfOutput } from "../../core/base/manual-topics.ts"
 import type { Text } from "../../messages/format.ts"
 import type { Fix } from "../../worker/protocol/coach.ts"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
-import { ManualLink } from "../widgets/manual-link.tsx"
-import { Strip } from "../widgets/strip.tsx"
 import { forget } from "../coach/ask.ts"
 import { coachStore } from "../coach/store.ts"
 import { isGuided } from "../state/panes.ts"
@@ -19,7 +16,6 @@ export function CoachNote({ place }: { readonly place: string }) {
   const t = useText()
   const isOn = useSettings(({ coach }) => coach)
   const note = useStore(coachStore, (state) => state.note)
-  const gap = useStore(coachStore, (state) => state.gap)
   const isOwn = note?.place === place || (note?.place === undefined && place !== "editor")
   const isHere = useSettings(isGuided) ? place === "task" : isOwn && place !== "task"
   return (
@@ -43,11 +39,6 @@ export function CoachNote({ place }: { readonly place: string }) {
           </div>
           <IconButton icon={X} label={t("coach>dismiss")} className="!size-6 shrink-0" onClick={forget} />
         </div>
-      )}
-      {isOn && gap?.place === place && (
-        <Strip data-testid="gap" sign={<CircleDashed size={13} aria-hidden="true" />} text={t("help>gap")}>
-          <ManualLink topic={topicOfOutput(gap.line, gap.command)}>{t("help>explained")}</ManualLink>
-        </Strip>
       )}
     </div>
   )

@@ -60,6 +60,9 @@ async function ask(place: string | undefined, command: CommandReport | undefined
   const keepsNote = about === "ended" && coachStore.getState().note !== undefined && (command !== undefined || !advice)
   const wasRunning = command?.phase === "running" || command?.phase === "waiting"
   if (asked !== action || keepsNote || (wasRunning && endedAtMillis !== endedBefore)) return
+  // The editor's list of problems shows the same hints.
+  const { marks } = activeDraft.getState().store.getState()
+  if (place === "editor" && advice && marks.some(({ hint }) => hint === advice.text)) return
   about = command?.phase ?? "past"
   coachStore.setState({ note: advice && { ...advice, place, host: command?.host } })
 }

@@ -40,6 +40,7 @@ import { progressStore, setLessonRecord, notStarted, type LessonRecord } from ".
 import { lessonsIn, library, loadLibrary } from "../course/library.ts"
 import { loadLesson, versionInProgress } from "../course/load-lesson.ts"
 import { keepOpenFiles } from "../editor/files/actions.ts"
+import { resetManifests } from "../editor/kept-text.ts"
 import { lessonActivity } from "../saved-clusters/activity.ts"
 import { loadOpening } from "../course/openings.ts"
 import type { LessonRead } from "../../worker/protocol/lesson.ts"
@@ -192,6 +193,7 @@ async function beginLesson(lesson: Lesson, isCurrent: () => boolean, prepared?: 
   const attempts = (progressStore.getState().journeys[lesson.id]?.attempts ?? 0) + 1
   lessonStore.setState({ lesson, preparing: true })
   keepOpenFiles()
+  resetManifests()
   if (!prepared) await pageHasCluster()
   if (!isCurrent()) return
   const start = { type: "play/start", script: lesson.script, seed: attempts } as const

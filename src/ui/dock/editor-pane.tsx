@@ -13,6 +13,7 @@ import {
   restorePreviousText,
   draft,
   hasNoObjects,
+  isOnlySaved,
   isScenario,
   isUnaided,
   restorableText,
@@ -75,7 +76,7 @@ export function Editor() {
       <div className="flex min-h-0 flex-1 flex-col @min-[560px]:flex-row">
         {hasTree && <FileTree />}
         <div className="flex min-h-0 min-w-0 flex-1 flex-col">
-          <FileTabs />
+          <FileTabs showsLoneTab={hasTree} />
           <FilePrompts />
           <LimitNotice />
           <div className="min-h-0 flex-1">
@@ -88,7 +89,7 @@ export function Editor() {
             )}
           </div>
           {hasAids && <Problems id={problemsId} hasSummary={isSandbox} />}
-          <Result />
+          <Result hasProblemList={hasAids} />
         </div>
       </div>
       <CoachNote place="editor" />
@@ -98,11 +99,12 @@ export function Editor() {
 
 /**
  * If a terminal command such as `kubectl edit` is waiting for the text, hands the text to it. Otherwise runs the text
- * if it is a scenario, or applies it.
+ * if it is a scenario, saves it if it is no manifest, or applies it.
  */
 function submit(): void {
   if (draft.getState().task) saveTask()
   else if (isScenario(draft.getState())) void import("../scenario/run-draft.ts").then(({ runDraft }) => runDraft())
+  else if (isOnlySaved(draft.getState())) saveFile()
   else void applyDraft()
 }
 

@@ -46,7 +46,14 @@ export interface Draft {
    */
   readonly task: Task | undefined
   /** The result of the last Apply, and the text that it used. Shown until dismissed. */
-  readonly applied: { readonly text: string; readonly finished: CommandResult } | undefined
+  readonly applied: Applied | undefined
+}
+
+interface Applied {
+  readonly text: string
+  readonly finished: CommandResult
+  /** Whether validation had already marked the error that kubectl reported. */
+  readonly wasMarked: boolean
 }
 
 export interface Task {
@@ -185,8 +192,11 @@ export async function applyDraft(store = draft): Promise<void> {
   }
   activeDraft.setState({ store })
   store.setState({ applying: true, applied: undefined })
+  if (!store.getState().checked) void validate(store)
   const finished = await (path === undefined ? runLine(`${applyCommand} -`, text) : applyFile(path, text))
-  store.setState({ applying: false, applied: finished && { text, finished } })
+  const { marks } = store.getState()
+  const wasMarked = marks.some(({ severity, message }) => severity === "error" && finished?.stderr.includes(message))
+  store.setState({ applying: false, applied: finished && { text, finished, wasMarked } })
   world.subscribe(forgetApplied)
   await validate(store)
 }
@@ -256,11 +266,14 @@ export const isOperator = ({ task, path, text }: Draft): boolean => isOperatorFi
 export const isJavaScript = ({ task, path }: Draft): boolean => isJavaScriptFile(task?.name ?? path ?? "")
 
 /** Whether the editor holds a file that kubectl cannot apply, such as a program or a Dockerfile. */
-export const isOnlySaved = (state: Draft): boolean =>
-  isJavaScript(state)
-    ? !isOperator(state)
-    : (state.path !== undefined && ["template", "data"].includes(roleOf(state))) ||
-      /(^|\/)(Dockerfile[^/]*|\.dockerignore|package\.json)$|\.(sh|html|css)$/.test(state.path ?? "")
+export function isOnlySaved(state: Draft): boolean {
+  if (isJavaScript(state)) return !isOperator(state)
+  if (state.path === undefined) return roleOf(state) === "other"
+  return (
+    ["template", "data"].includes(roleOf(state)) ||
+    /(^|\/)(Dockerfile[^/]*|\.dockerignore|package\.json)$|\.(sh|html|css)$/.test(state.path)
+  )
+}
 
 /** Whether a scratch text holds nothing that the user wrote. */
 export const isPlaceholder = (scratch: string): boolean => scratch.trim() === "" || scratch === sample

@@ -24,7 +24,7 @@ import { openFile } from "./files/actions.ts"
 import { scratchPath, withCopy } from "./files/copies.ts"
 import { resolvePath } from "./files/paths.ts"
 import { writeFile } from "./files/write-file.ts"
-import { useKeptText } from "./kept-text.ts"
+import { beforeResetOf, resetManifests, useKeptText } from "./kept-text.ts"
 import { LimitNotice } from "./limit-notice.tsx"
 import { PlainEditor } from "./plain-editor.tsx"
 import { Problems } from "./problems.tsx"
@@ -49,7 +49,7 @@ export function InlineEditor({ original, source, file }: Props): ReactNode {
   const problemsId = useId()
   const key = `manifest/${hashString(`${file ?? ""} ${source}`)}`
   const [kept, keep] = useKeptText(key)
-  const [beforeReset, setBeforeReset] = useKeptText(`${key}/before-reset`)
+  const [beforeReset] = useKeptText(beforeResetOf(key))
   const text = kept ?? original
   const path = file === undefined ? undefined : resolvePath(file)
   const store = useOwnDraft(text, path, keep)
@@ -76,11 +76,6 @@ export function InlineEditor({ original, source, file }: Props): ReactNode {
     handOver()
     showTab("editor")
   }
-  const reset = (): void => {
-    if (beforeReset !== undefined && beforeReset !== text) keepCopy(beforeReset)
-    setBeforeReset(text)
-    keep(undefined)
-  }
   return (
     <DraftContext value={store}>
       <EditorFrame
@@ -98,7 +93,7 @@ export function InlineEditor({ original, source, file }: Props): ReactNode {
           <LimitNotice />
           {/* The author's text may be wrong on purpose, or may be a patch. */}
           {text !== original && <Problems id={problemsId} hasSummary={false} />}
-          <Result />
+          <Result hasProblemList={text !== original} />
           <div className="flex items-center gap-1.5 border-t border-line py-1 pr-1 pl-3">
             <span className="truncate text-small text-muted">
               {file === undefined ? t("editor>editable") : <code translate="no">{file}</code>}
@@ -106,7 +101,7 @@ export function InlineEditor({ original, source, file }: Props): ReactNode {
             {onLaptop === text && <Check size={14} aria-label={t("editor>saved")} className="shrink-0 text-ready" />}
             <FocusEscapeHint isBrief />
             {text !== original ? (
-              <Button icon={RotateCcw} onClick={reset} data-testid="reset-manifest">
+              <Button icon={RotateCcw} onClick={() => resetManifests(key, path)} data-testid="reset-manifest">
                 {t("editor>reset")}
               </Button>
             ) : (

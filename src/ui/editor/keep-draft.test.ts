@@ -20,6 +20,7 @@ async function loadPage() {
     ...(await import("./draft.ts")),
     ...(await import("./files/actions.ts")),
     ...(await import("./keep-draft.ts")),
+    ...(await import("./kept-text.ts")),
     ...(await import("./task.ts")),
   }
   modules.keepDraft()
@@ -120,4 +121,38 @@ test("a saved file that a restart resets is kept in a copy", async () => {
   page.keepOpenFiles()
   for (const text of ["given", "changed by a command"]) page.updateFiles([{ path: "/a", text }])
   expect(page.texts().slice(1)).toEqual(["changed by a command", "mine"])
+})
+
+test("a reload returns to the active tab", async () => {
+  const page = await loadPage()
+  for (const path of ["/a", "/b", "/a"]) page.openFile(path, `text of ${path}`)
+  expect((await loadPage()).draft.getState()).toMatchObject({ path: "/a", text: "text of /a" })
+})
+
+test("a restart resets only that lesson's manifests, and keeps the text of every attempt", async () => {
+  const page = await loadPage()
+  page.open("lesson/pods")
+  page.restoreKeptText("lesson/dns/manifest/1", "other")
+  for (const text of ["first", "second"]) {
+    page.restoreKeptText("lesson/pods/manifest/1", text)
+    page.resetManifests()
+  }
+  expect(page.allKeptTexts()).toEqual({
+    "lesson/dns/manifest/1": "other",
+    "lesson/pods/manifest/1/before-reset": "second",
+  })
+  expect(page.texts()).toContain("first")
+})
+
+test("a tab follows a file that is moved, with its unsaved text, but not one that is copied", async () => {
+  const page = await loadPage()
+  page.updateFiles([{ path: "/a", text: "saved" }])
+  page.openFile("/a", "saved")
+  page.setDraftText("mine")
+  page.updateFiles([{ path: "/copy", text: "saved" }])
+  page.updateFiles([
+    { path: "/a", text: undefined },
+    { path: "/app/b", text: "saved" },
+  ])
+  expect(page.draft.getState()).toMatchObject({ path: "/app/b", text: "mine", tabs: [{ path: "/app/b" }] })
 })

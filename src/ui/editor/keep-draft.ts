@@ -25,7 +25,7 @@ function editorOf(activity: string): ActivityEditor {
   const known = editors.get(activity)
   if (known) return known
   const stored = new StoredText(activity, activity === sandboxActivity && !isEmbedded ? sample : "")
-  const editor = { stored, text: stored.initial, path: undefined }
+  const editor = { stored, text: stored.initial, path: stored.initialPath() }
   editors.set(activity, editor)
   return editor
 }
@@ -34,6 +34,7 @@ function saveShown(): void {
   if (!shown) return
   const state = draft.getState()
   shown.text = { scratch: state.scratch, tabs: tabsWithTask(state) }
+  if (state.path !== shown.path) shown.stored.savePath(state.path)
   shown.path = state.path
   reportSave(shown.stored.save(shown.text))
 }
@@ -52,7 +53,7 @@ export function keepDraft(): void {
   show(openActivity.getState())
   openActivity.subscribe(show)
   draft.subscribe((state, before) => {
-    if ((["text", "tabs", "task"] as const).every((field) => state[field] === before[field])) return
+    if ((["text", "tabs", "path", "task"] as const).every((field) => state[field] === before[field])) return
     clearTimeout(timer)
     timer = setTimeout(saveShown, saveAfterMillis)
   })

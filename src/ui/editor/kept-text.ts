@@ -4,6 +4,8 @@ import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import { openActivity } from "../saved-clusters/activity.ts"
 import { storage } from "../state/storage.ts"
+import { draft } from "./draft.ts"
+import { scratchPath, withCopy } from "./files/copies.ts"
 import { storeText } from "./stored-text.ts"
 import { reportSave } from "./unsaved-notice.ts"
 
@@ -30,6 +32,24 @@ function write(name: string, text: string | undefined): void {
 export function useKeptText(key: string): readonly [string | undefined, (text: string | undefined) => void] {
   const name = `${useStore(openActivity)}/${key}`
   return [useStore(unstored, () => read(name)), useCallback((text) => write(name, text), [name])]
+}
+
+/** The key or name under which a text waits for "Undo reset". */
+export const beforeResetOf = (key: string): string => `${key}/before-reset`
+
+/**
+ * Resets the open activity's manifests to the author's text: the one with this key, or all. "Undo reset" brings the
+ * learner's text back, and the text that it would have brought back until now becomes a copy named after `path`.
+ */
+export function resetManifests(key?: string, path = scratchPath): void {
+  for (const [name, text] of Object.entries(allKeptTexts())) {
+    const [, activity, ownKey] = /^(.*)\/(manifest\/[^/]+)$/.exec(name) ?? []
+    if (activity !== openActivity.getState() || (key !== undefined && key !== ownKey)) continue
+    const older = read(beforeResetOf(name)) ?? text
+    if (older !== text) draft.setState(({ tabs }) => ({ tabs: withCopy(tabs, path, older) }))
+    write(beforeResetOf(name), text)
+    write(name, undefined)
+  }
 }
 
 export function allKeptTexts(): KeptTexts {

@@ -1,5 +1,5 @@
 import { X } from "lucide-react"
-import { use } from "react"
+import { use, useState, type ReactNode } from "react"
 import { togglePlaying } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
@@ -8,14 +8,15 @@ import { DraftContext, useDraft } from "./draft.ts"
 
 /**
  * Shows the output of the last Apply. If an Apply is waiting because the simulation is paused, says so and offers a
- * Play button.
+ * Play button. Output that only repeats the list of problems above it is shown on request.
  */
-export function Result() {
+export function Result({ hasProblemList }: { readonly hasProblemList: boolean }): ReactNode {
   const t = useText()
   const store = use(DraftContext)
   const applied = useDraft((state) => state.applied)
   const isApplying = useDraft((state) => state.applying)
   const isPaused = useWorld((state) => !state.playing && !state.skipping)
+  const [wantsOutput, setWantsOutput] = useState(false)
   if (isApplying && isPaused)
     return (
       <Strip text={t("terminal>paused")}>
@@ -24,15 +25,22 @@ export function Result() {
     )
   if (!applied) return null
   const { line, exit, stdout, stderr } = applied.finished
+  const isRepeat = hasProblemList && applied.wasMarked && stdout === ""
   return (
     <output className="block shrink-0 border-t border-line bg-canvas" data-testid="result" data-exit={exit}>
-      <div className="flex items-center gap-2 px-3 pt-1.5">
+      <div className="flex items-center gap-2 px-3 py-1">
         <span className={`text-small font-medium ${exit === 0 ? "" : "text-failed"}`}>
           {t(exit === 0 ? "editor>result>done" : "editor>result>failed")}
         </span>
         <code translate="no" className="min-w-0 flex-1 wrap-anywhere text-tiny text-muted">
-          {line}
+          {(!isRepeat || wantsOutput) && line}
         </code>
+        {isRepeat && (
+          <Press
+            text={t(wantsOutput ? "editor>result>hideOutput" : "editor>result>showOutput")}
+            press={() => setWantsOutput(!wantsOutput)}
+          />
+        )}
         <button
           type="button"
           aria-label={t("editor>result>dismiss")}
@@ -44,6 +52,7 @@ export function Result() {
         </button>
       </div>
       <pre
+        hidden={isRepeat && !wantsOutput}
         translate="no"
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}

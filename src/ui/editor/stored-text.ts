@@ -13,6 +13,7 @@ export interface EditorText {
 const scratchKey = "draft"
 const tabsKey = "editor-tabs"
 const ownKey = "editor"
+const activeKey = "editor-active"
 
 /** The sandbox has the keys in which releases up to 0.2.0 stored their only text. */
 const keyIn = (activity: string, key: string): string => (activity === sandboxActivity ? key : `${key}/${activity}`)
@@ -37,17 +38,30 @@ export class StoredText {
   readonly #scratchKey: string
   readonly #tabsKey: string
   readonly #ownKey: string
+  readonly #activeKey: string
 
   constructor(activity: string, defaultScratch: string) {
     this.#scratchKey = keyIn(activity, scratchKey)
     this.#tabsKey = keyIn(activity, tabsKey)
     this.#ownKey = keyIn(activity, ownKey)
+    this.#activeKey = keyIn(activity, activeKey)
     const own = tabStorage.getJson(this.#ownKey)
     const { scratch, savedScratch, unsavedTabs } = isObject(own) ? own : {}
     const text = typeof scratch === "string" ? scratch : (storage.getItem(this.#scratchKey) ?? defaultScratch)
     const tabs = parseTabs(storage.getItem(this.#tabsKey)).filter((tab) => !(isCopy(tab) && tab.text === text))
     this.initial = { scratch: text, tabs: typeof unsavedTabs === "string" ? parseTabs(unsavedTabs) : tabs }
     this.#saved = { scratch: typeof savedScratch === "string" ? savedScratch : text, tabs }
+  }
+
+  /** The file whose tab this page starts on; undefined for the scratch tab. */
+  initialPath(): string | undefined {
+    const active = tabStorage.getItem(this.#activeKey) ?? storage.getItem(this.#activeKey)
+    return this.initial.tabs.find(({ path }) => path === active)?.path
+  }
+
+  /** Remembers the active tab, for a reload of this page and for the next visit. */
+  savePath(path: string | undefined): void {
+    for (const each of [tabStorage, storage]) each.setItem(this.#activeKey, path ?? "")
   }
 
   /** Stores what this page has changed. Returns false if that failed; the next call then tries again. */

@@ -13,3 +13,8 @@ test.each([
   [undefined, "replicas: 2", "manifest"],
   ["/run.sh", "kind: a", "other"],
 ] as const)("%s with %j is %s", (name, text, role) => expect(roleOfText(name, text)).toBe(role))
+
+test("a Dockerfile in the scratch tab is not a manifest", () => {
+  expect(roleOfText(undefined, "# The server\n\nFROM node:22\n")).toBe("other")
+  expect(roleOfText(undefined, "kind: ConfigMap\ndata:\n  Dockerfile: |\n    FROM node:22\n")).toBe("manifest")
+})

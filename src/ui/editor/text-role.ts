@@ -12,6 +12,8 @@ const toolConfiguration = /^apiVersion: *["']?(kustomize\.config|kubeadm|kubelet
 const templateAction = /^(?:[ -]*|[ -]*[\w./-]+: +)\{\{-? *(?:[.$/]|(?:if|range|with|include|toYaml|define)\b)/m
 /** Files of these names are also ordinary manifests, such as a ConfigMap in values.yaml. */
 const objectKind = /^kind: *["']?(?!Kustomization|Component)\w/m
+/** The first instruction of a Dockerfile. */
+const dockerfileStart = /^(?:[ \t]*(?:#.*)?\r?\n)*(?:FROM|ARG)(?:\s|$)/i
 
 /** `name` is the file's path, or undefined for the scratch tab. */
 export function roleOfText(name: string | undefined, text: string): TextRole {
@@ -20,7 +22,7 @@ export function roleOfText(name: string | undefined, text: string): TextRole {
   // A block scalar in a manifest may hold another program's templates.
   if (isInChart || (templateAction.test(text) && !/: *[|>][-+]?$/m.test(text))) return "template"
   if (toolConfiguration.test(text)) return "data"
-  if (name === undefined) return "manifest"
+  if (name === undefined) return dockerfileStart.test(text) ? "other" : "manifest"
   if (dataName.test(name) && !objectKind.test(text)) return "data"
   return text.trim() === "" || /\b(apiVersion|kind|metadata)"?:/i.test(text) ? "manifest" : "data"
 }

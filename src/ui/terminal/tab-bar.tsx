@@ -20,6 +20,7 @@ import type { XtermScreen } from "./xterm-screen.ts"
 import { IconMenu } from "../widgets/bar-button.tsx"
 import { TerminalBarSlot } from "../widgets/slot.tsx"
 import { TabList } from "../widgets/tab-list.tsx"
+import { GapLink } from "./gap-link.tsx"
 import { OptionsMenu } from "./options-menu.tsx"
 
 /** The terminal's tabs, and the actions for the active one. */
@@ -82,6 +83,7 @@ export function TabBar({
             data-testid="close-shell"
           />
         )}
+        <GapLink tabId={tab.id} />
         <PathOffer />
         <FocusEscapeHint />
         <IconMenu

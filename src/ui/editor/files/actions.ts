@@ -9,7 +9,7 @@ import { saveTask } from "../task.ts"
 import { bytesMax, checkLimits, documentsMax, megabytes } from "../limits.ts"
 import { displayPath, resolvePath } from "./paths.ts"
 import { withCopy } from "./copies.ts"
-import { syncTab, type FileTab } from "./tab.ts"
+import { movedTo, syncTab, type FileTab } from "./tab.ts"
 import { clearFileErrors, reportFileError, writeFile } from "./write-file.ts"
 
 type Prompt = { readonly type: "create" | "saveAs" } | { readonly type: "close"; readonly path: string }
@@ -28,7 +28,21 @@ export function keepOpenFiles(): void {
   beforeRestart = draft.getState().tabs
 }
 
-laptopFiles.subscribe((files) => {
+/** Points a tab, with its unsaved changes, at another file, unless that file has a tab of its own. */
+function moveTab(from: string, to: string): void {
+  const { tabs, path } = draft.getState()
+  if (tabs.some((tab) => tab.path === to)) return
+  draft.setState({
+    tabs: tabs.map((tab) => (tab.path === from ? { ...tab, path: to } : tab)),
+    path: path === from ? to : path,
+  })
+}
+
+laptopFiles.subscribe((files, before) => {
+  for (const { path } of draft.getState().tabs) {
+    const target = movedTo(path, before, files)
+    if (target !== undefined) moveTab(path, target)
+  }
   const { tabs } = draft.getState()
   const synced = tabs.map((tab) => syncTab(tab, files.get(tab.path)))
   const replaced = tabs.filter(({ text }, i) => text !== synced[i]?.text)
@@ -70,6 +84,14 @@ export function closeFile(path: string): void {
   if (active === path) showBuffer(tabs[tabs.findIndex((tab) => tab.path === path) - 1]?.path)
   draft.setState({ tabs: tabs.filter((tab) => tab.path !== path) })
   showPrompt(undefined)
+}
+
+/** Saves a tab's text and closes the tab, which stays open if the text cannot be saved. */
+export async function saveAndClose(path: string): Promise<void> {
+  const textOfTab = (): string | undefined => draft.getState().tabs.find((tab) => tab.path === path)?.text
+  const text = textOfTab()
+  // The user can go on typing while the file is written.
+  if (text !== undefined && (await writeFile(path, text)) && textOfTab() === text) closeFile(path)
 }
 
 /** Saves the text in the editor. The scratch tab asks for a name first. */

@@ -4,8 +4,8 @@ import { useText } from "../../text.ts"
 import { Press } from "../../widgets/strip.tsx"
 import { draft } from "../draft.ts"
 import { focusEditor } from "../reveal.ts"
-import { closeFile, createFile, filePrompt, showPrompt } from "./actions.ts"
-import { displayPath } from "./paths.ts"
+import { closeFile, createFile, filePrompt, saveAndClose, showPrompt } from "./actions.ts"
+import { displayPath, folderPrefix } from "./paths.ts"
 import { clearFileErrors, fileErrors } from "./write-file.ts"
 
 const row = "flex shrink-0 items-center gap-2 border-b border-line bg-raised px-3 py-1.5 text-small"
@@ -28,6 +28,7 @@ export function FilePrompts(): ReactNode {
       {prompt?.type === "close" && (
         <div role="alert" className={row}>
           <p className="flex-1 wrap-anywhere">{t("files>confirmClose", { name: displayPath(prompt.path) })}</p>
+          <Press text={t("files>save")} press={() => void saveAndClose(prompt.path)} />
           <Press text={t("files>discard")} press={() => closeFile(prompt.path)} />
           <Press text={t("files>cancel")} press={dismiss} />
         </div>
@@ -45,7 +46,7 @@ export function FilePrompts(): ReactNode {
 /** Not a form, because a sandboxed embed may not submit one. */
 function NamePrompt({ copiesText }: { readonly copiesText: boolean }): ReactNode {
   const t = useText()
-  const [name, setName] = useState("")
+  const [name, setName] = useState(() => folderPrefix(draft.getState().path))
   const submit = async (): Promise<void> => {
     if (await createFile(name.trim(), copiesText ? draft.getState().text : "")) dismiss()
   }

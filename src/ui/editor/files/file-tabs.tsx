@@ -8,13 +8,13 @@ import { showBuffer, useDraft } from "../draft.ts"
 import { closeFile, showPrompt } from "./actions.ts"
 import { displayPath } from "./paths.ts"
 
-/** The scratch tab and one tab per open file. Hidden while no file is open or a command waits for the editor. */
-export function FileTabs(): ReactNode {
+/** The scratch tab and one tab per open file. Hidden while a command waits for the editor. */
+export function FileTabs({ showsLoneTab }: { readonly showsLoneTab: boolean }): ReactNode {
   const t = useText()
   const tabs = useDraft((state) => state.tabs)
   const task = useDraft((state) => state.task)
   const files = useStore(laptopFiles)
-  if (task || tabs.length === 0) return null
+  if (task || (tabs.length === 0 && !showsLoneTab)) return null
   return (
     <ul
       aria-label={t("files>tabs")}

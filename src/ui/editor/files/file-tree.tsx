@@ -1,16 +1,22 @@
 import { ChevronRight, FileText } from "lucide-react"
-import type { ReactNode } from "react"
+import { useEffect, type ReactNode } from "react"
 import { useStore } from "zustand"
 import { groupBy } from "../../../core/base/group.ts"
 import { laptopFiles } from "../../engine/laptop-files.ts"
+import { useDelayedFlag } from "../../platform/use-delayed-flag.ts"
+import { lessonStore } from "../../state/lesson-store.ts"
 import { useText } from "../../text.ts"
-import { useDraft } from "../draft.ts"
+import { draft, useDraft } from "../draft.ts"
 import { exampleNames } from "../example-names.ts"
 import { openLaptopFile } from "./actions.ts"
 import { displayPath, isHidden } from "./paths.ts"
 
 /** A folder with more files starts collapsed. */
 const expandedMax = 30
+
+/** A project writes its files just after its cluster has opened. */
+const emptyAfterMillis = 2_000
+const sourceName = /\.(m?js|ya?ml|md|html)$/
 
 const row =
   "flex h-6 w-full cursor-pointer items-center gap-1.5 rounded px-1.5 text-left -outline-offset-2 hover:bg-hover"
@@ -24,19 +30,26 @@ export function FileTree(): ReactNode {
     const isExample = exampleNames.some((example) => name === `${example}.yaml`)
     return name !== path && !isHidden(name) && (!isExample || tabs.some((tab) => tab.path === path))
   })
+  const isPreparing = useStore(lessonStore, ({ preparing }) => preparing)
+  const isEmpty = useDelayedFlag(paths.length === 0 && !isPreparing, emptyAfterMillis)
+  const source = isPreparing ? undefined : paths.toSorted().find((path) => sourceName.test(path))
+  useEffect(() => {
+    if (source !== undefined) openIfBlank(source)
+  }, [source])
   return (
     <nav
       aria-label={t("files>onLaptop")}
       className="max-h-1/4 shrink-0 overflow-y-auto border-b border-line bg-surface p-1 text-small @min-[560px]:max-h-none @min-[560px]:w-40 @min-[560px]:border-r @min-[560px]:border-b-0"
       data-testid="file-tree"
     >
-      {paths.length === 0 ? (
-        <p className="p-1.5 text-muted">{t("files>none")}</p>
-      ) : (
-        <Folder paths={paths.toSorted()} depth={0} />
-      )}
+      {isEmpty ? <p className="p-1.5 text-muted">{t("files>none")}</p> : <Folder paths={paths.toSorted()} depth={0} />}
     </nav>
   )
+}
+
+function openIfBlank(path: string): void {
+  const { tabs, scratch } = draft.getState()
+  if (tabs.length === 0 && scratch === "") openLaptopFile(path, laptopFiles.getState().get(path) ?? "")
 }
 
 function Folder({ paths, depth }: { readonly paths: readonly string[]; readonly depth: number }): ReactNode {

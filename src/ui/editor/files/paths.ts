@@ -14,6 +14,9 @@ export function resolvePath(name: string): string | undefined {
 /** A path as a user in the home directory would write it. */
 export const displayPath = (path: string): string => (path.startsWith(home) ? path.slice(home.length) : path)
 
+/** The start of a name for a file beside this one, such as "app/". It is empty in the home directory. */
+export const folderPrefix = (path = ""): string => displayPath(path).replace(/[^/]*$/, "")
+
 /** Whether a path has a dot file or dot folder in it, such as `.git` or macOS's `._web.yaml`. */
 export const isHidden = (path: string): boolean => /(^|\/)\./.test(path)
 

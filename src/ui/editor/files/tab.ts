@@ -1,3 +1,4 @@
+import { baseName } from "../../../core/base/base-name.ts"
 import { isObject } from "../../../core/base/json.ts"
 
 /** A laptop file that is open in the editor. */
@@ -45,3 +46,14 @@ export function parseTabs(stored: string | null): readonly FileTab[] {
 /** Whether a stored or imported value is a tab. */
 export const isTab = (value: unknown): value is FileTab =>
   isObject(value) && ["path", "text", "base"].every((field) => typeof value[field] === "string")
+
+type Files = ReadonlyMap<string, string>
+
+/** The new path of a file that has gone, if its text has appeared in exactly one place. Its own name breaks a tie. */
+export function movedTo(path: string, before: Files, after: Files): string | undefined {
+  const text = before.get(path)
+  if (text === undefined || after.has(path)) return undefined
+  const arrivals = [...after.keys()].filter((each) => after.get(each) === text && before.get(each) !== text)
+  const targets = arrivals.length > 1 ? arrivals.filter((each) => baseName(each) === baseName(path)) : arrivals
+  return targets.length === 1 ? targets[0] : undefined
+}
