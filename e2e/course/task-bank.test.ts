@@ -63,7 +63,9 @@ describe("the task bank", () => {
           task.id,
         ).not.toHaveProperty("problems")
       const answers = variants.map(({ tasks }) =>
-        JSON.stringify(tasks.map(({ fields }) => [fields.solution, fields.let, fields.checks, fields.explanation])),
+        JSON.stringify(
+          tasks.map(({ fields }) => [fields.solution, fields.let, fields.guard, fields.checks, fields.explanation]),
+        ),
       )
       expect(new Set(answers).size, task.id).toBeGreaterThan(1)
     }

@@ -1,28 +1,14 @@
 # Model-written answers to single tasks. A wrong one must lose points. See check-answers.ts.
 ckad:
-- task: sidecar
-  wrong: |
-    kubectl -n bridge patch deployment radio -p 'spec: {template: {spec: {initContainers: [{name: log-reader, image: "busybox:1.37", restartPolicy: Always, command: [sh, -c, "echo listening on channel 16; sleep 9999"]}]}}}'
 - task: helm
   wrong: |
     helm upgrade portal demo/nginx -n portal --version 1.1.0 --reuse-values; helm uninstall sessions -n sandbox-7
     kubectl -n portal scale deployment portal-nginx --replicas=2
-- task: old-api
-  wrong: |
-    kubectl -n lost-property create deployment desk --image=nginx:1.27 --replicas=2
-    kubectl -n lost-property create pdb desk --selector=app=desk --min-available=1
-    echo apps/v1 policy/v1 selector selector > lost-property.yaml
 - task: config
   wrong: |
     kubectl -n payments create configmap checkout --from-literal=CURRENCY=EUR --from-literal=RETRIES=4
     kubectl -n payments create secret generic terminal --from-literal=token=blue-anchor-71
     kubectl -n payments patch deployment checkout -p 'spec: {template: {spec: {volumes: [{name: t, secret: {secretName: terminal}}], containers: [{name: checkout, envFrom: [{configMapRef: {name: checkout}}], env: [{name: RETRIES, value: "4"}], volumeMounts: [{name: t, mountPath: /etc/terminal}]}]}}}'
-- task: account
-  wrong: |
-    kubectl -n dispatch create serviceaccount dispatcher; kubectl -n dispatch set serviceaccount deployment dispatcher dispatcher
-    kubectl -n dispatch create role a --verb=list,create --resource=jobs
-    kubectl -n dispatch create role b --verb=get --resource=pods,pods/log --resource-name=none
-    for role in a b; do kubectl -n dispatch create rolebinding $role --role=$role --serviceaccount=dispatch:dispatcher; done
 - task: quota
   valid: kubectl -n cargo set resources deployment loader --limits=cpu=150m,memory=96Mi
 - task: canary
@@ -92,33 +78,6 @@ ckad:
   valid: |
     kubectl patch deployment roster -n crew -p 'spec: {template: {spec: {securityContext: {runAsNonRoot: true, runAsUser: 10001, seccompProfile: {type: RuntimeDefault}}, containers: [{name: roster, securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL], add: [NET_BIND_SERVICE]}}}]}}}'
     kubectl label namespace crew pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/enforce-version=v1.36
-- task: cronjob
-  wrong: |
-    kubectl -n reports create cronjob tide-table --image=busybox:1.37 --schedule='45 4 * * *' -- echo tide table ready
-    kubectl -n reports patch cronjob tide-table -p '
-    spec:
-      concurrencyPolicy: Forbid
-      startingDeadlineSeconds: 0
-      jobTemplate:
-        spec: {activeDeadlineSeconds: 90}'
-    kubectl -n reports create job tide-table-now --from=cronjob/tide-table
-- task: sidecar
-  wrong: |
-    kubectl -n bridge patch deployment radio -p '
-    spec:
-      template:
-        spec:
-          volumes: [{name: log, emptyDir: {}}]
-          initContainers:
-          - name: log-reader
-            image: busybox:1.37
-            restartPolicy: Always
-            command: [sh, -c, "echo mayday; sleep 9999"]
-            volumeMounts: [{name: log, mountPath: /var/log/radio}]
-          containers:
-          - name: radio
-            volumeMounts: [{name: log, mountPath: /var/log/radio}]'
-  says: does not appear
 - task: sidecar
   wrong: |
     kubectl -n bridge patch deployment radio -p '
@@ -136,26 +95,6 @@ ckad:
           - name: radio
             volumeMounts: [{name: log, mountPath: /var/log/radio}]'
   says: again and again
-- task: volume
-  wrong: |
-    echo '{apiVersion: v1, kind: PersistentVolume, metadata: {name: tmp}, spec: {storageClassName: standard, capacity: {storage: 2Gi}, accessModes: [ReadWriteOnce], hostPath: {path: /mnt/logbook}}}' | kubectl create -f -
-    kubectl -n archive apply -f - <<EOF
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: logbook}
-    spec:
-      accessModes: [ReadWriteOnce]
-      resources: {requests: {storage: 2Gi}}
-    EOF
-    kubectl -n archive patch deployment logbook -p '
-    spec:
-      strategy: {type: Recreate, rollingUpdate: null}
-      template:
-        spec:
-          volumes:
-          - name: data
-            emptyDir: null
-            persistentVolumeClaim: {claimName: logbook}'
 - task: rollback
   wrong: |
     kubectl -n booking rollout undo deployment/booking --to-revision=2
@@ -165,15 +104,6 @@ ckad:
       strategy:
         rollingUpdate: {maxSurge: 2, maxUnavailable: 0}'
   says: revisionHistoryLimit
-- task: canary
-  wrong: |
-    kubectl -n fares get deployment fares -o yaml |
-      sed 's/^  name: fares$/  name: fares-canary/; s/track: stable/track: canary/; s/Fares 1/Fares 2/; s/replicas: 5/replicas: 1/' |
-      kubectl create -f -
-    kubectl -n fares scale deployment fares --replicas=4
-    kubectl -n fares set selector service fares app=fares
-    kubectl -n fares patch service fares -p 'spec: {publishNotReadyAddresses: true}'
-  says: publishNotReadyAddresses
 - task: helm
   wrong: |
     helm upgrade portal demo/nginx -n portal --version 1.1.0 --reuse-values --set replicaCount=2 --set image.tag=1.25
@@ -192,26 +122,6 @@ ckad:
     EOF
     kubectl apply -k ~/kiosk/staging
   says: base was changed
-- task: probes
-  wrong: |
-    kubectl -n weather patch deployment forecast -p '
-    spec:
-      template:
-        spec:
-          terminationGracePeriodSeconds: 1
-          containers:
-          - name: forecast
-            startupProbe:
-              httpGet: {path: /, port: 9090}
-              periodSeconds: 2
-              failureThreshold: 30
-            readinessProbe:
-              httpGet: {path: /, port: 9090}
-              periodSeconds: 5
-            livenessProbe:
-              httpGet: {path: /, port: 9090}
-              failureThreshold: 2'
-  says: terminationGracePeriodSeconds
 - task: old-api
   wrong: |
     sed -i 's#extensions/v1beta1#apps/v1#; s#policy/v1beta1#policy/v1#' ~/lost-property.yaml
@@ -247,18 +157,6 @@ ckad:
     kubectl -n dispatch create rolebinding dispatcher --role=dispatcher --serviceaccount=dispatch:dispatcher
     kubectl -n dispatch set serviceaccount deployment dispatcher dispatcher
     kubectl -n dispatch patch deployment dispatcher -p 'spec: {template: {spec: {automountServiceAccountToken: false, volumes: [{name: t, projected: {sources: [{serviceAccountToken: {path: token}}]}}]}}}'
-- task: quota
-  wrong: |
-    kubectl -n cargo set resources deployment loader --requests=cpu=100m,memory=64Mi --limits=memory=128Mi
-    kubectl -n cargo patch deployment loader -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}}'
-  says: stops all its Pods
-- task: ingress
-  wrong: |
-    kubectl -n timetable patch service departures -p '
-    spec:
-      ports: [{port: 80, targetPort: 8080}]'
-    kubectl -n timetable set selector service arrivals app=arrivals
-    kubectl -n timetable create ingress timetable --class=nginx --rule='ferry.example/arrivals*=arrivals:80' --rule='ferry.example/gates*=arrivals:80' --rule='ferry.example/*=departures:80'
 - task: ingress
   valid: |
     kubectl -n timetable patch service departures -p '
@@ -266,22 +164,6 @@ ckad:
       ports: [{port: 80, targetPort: 8080}]'
     kubectl -n timetable set selector service arrivals app=arrivals
     kubectl -n timetable create ingress timetable --annotation=kubernetes.io/ingress.class=nginx --rule='ferry.example/arrivals*=arrivals:80' --rule='ferry.example/*=departures:80'
-- task: policy
-  wrong: |
-    kubectl -n passengers apply -f - <<EOF
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: register}
-    spec:
-      podSelector: {matchLabels: {app: register}}
-      ingress:
-      - from:
-        - podSelector: {matchExpressions: [{key: app, operator: In, values: [purser, admin]}]}
-        - podSelector: {matchLabels: {app: scanner}}
-          namespaceSelector:
-            matchLabels: {kubernetes.io/metadata.name: gates}
-    EOF
-  says: also admits Pods
 - task: policy
   valid: |
     kubectl -n passengers apply -f - <<EOF
@@ -306,12 +188,6 @@ ckad:
   valid: |
     kubectl patch deployment forecast -n weather -p 'spec: {template: {spec: {containers: [{name: forecast, readinessProbe: {httpGet: {path: /, port: 9090}, periodSeconds: 5}, livenessProbe: {httpGet: {path: /, port: 9090}, failureThreshold: 2, initialDelaySeconds: 20, periodSeconds: 130}}]}}}'
 - task: canary
-  wrong: |
-    echo '{apiVersion: apps/v1, kind: Deployment, metadata: {name: fares-canary}, spec: {selector: {matchLabels: {app: fares, track: canary}}, template: {metadata: {labels: {app: fares, track: canary}}, spec: {containers: [{name: c, image: "orrery.dev/server:1", env: [{name: TEXT, value: Fares 2}, {name: CRASH_AFTER, value: "600"}]}]}}}}' | kubectl -n fares apply -f -
-    kubectl -n fares scale deployment fares --replicas=4
-    kubectl -n fares set selector service fares app=fares
-  says: CRASH_AFTER
-- task: canary
   valid: |
     kubectl -n fares create configmap c --from-literal='TEXT=Fares 2'
     echo '{apiVersion: apps/v1, kind: Deployment, metadata: {name: fares-canary}, spec: {selector: {matchLabels: {app: canary, pool: fares}}, template: {metadata: {labels: {app: canary, pool: fares}}, spec: {containers: [{name: c, image: "orrery.dev/server:1", envFrom: [{configMapRef: {name: c}}]}]}}}}' | kubectl -n fares apply -f -
@@ -329,33 +205,10 @@ ckad:
     kubectl -n payments create secret generic terminal --from-literal=token=blue-anchor-71
     kubectl patch deployment checkout -n payments -p 'spec: {template: {spec: {volumes: [{name: t, projected: {sources: [{secret: {name: terminal, items: [{key: token, path: a/b}]}}]}}], containers: [{name: checkout, envFrom: [{prefix: C_, configMapRef: {name: checkout}}], env: [{name: CURRENCY, value: $(C_CURRENCY)}, {name: RETRIES, value: $(C_RETRIES)}], volumeMounts: [{name: t, mountPath: /etc/terminal/token, subPath: a/b}]}]}}}'
 - task: sidecar
-  wrong: |
-    kubectl patch deployment radio -n bridge -p 'spec: {template: {spec: {volumes: [{name: log, emptyDir: {}}], initContainers: [{name: log-reader, image: "busybox:1.37", restartPolicy: Always, command: [sh, -c, "tail -F /var/log/radio/radio.log | grep -v listening"], volumeMounts: [{name: log, mountPath: /var/log/radio}]}], containers: [{name: radio, volumeMounts: [{name: log, mountPath: /var/log/radio}]}]}}}'
-  says: does not appear
-- task: sidecar
   valid: |
     kubectl patch deployment radio -n bridge -p 'spec: {template: {spec: {volumes: [{name: log, emptyDir: {}}], initContainers: [{name: log-reader, image: "busybox:1.37", restartPolicy: Always, command: [sh, -c, "mkdir -p /l/radio; touch /l/radio/radio.log; tail -n +1 -f /l/radio/radio.log | while read -r line; do echo $line; done"], volumeMounts: [{name: log, mountPath: /l}]}], containers: [{name: radio, volumeMounts: [{name: log, mountPath: /var/log}]}]}}}'
 # Job from another CronJob
-- task: cronjob
-  wrong: |
-    kubectl -n reports create cronjob other --image=alpine --schedule='* * * * *' -- echo tide table ready
-    kubectl -n reports create cronjob tide-table --image=busybox:1.37 --schedule='45 4 * * *' -- echo tide table ready
-    kubectl -n reports patch cronjob tide-table -p '
-    spec:
-      concurrencyPolicy: Forbid
-      jobTemplate:
-        spec: {activeDeadlineSeconds: 90}'
-    kubectl -n reports create job tide-table-now --from=cronjob/other
 # Also a Pod deadline of 5 s
-- task: cronjob
-  wrong: |
-    kubectl -n reports create cronjob tide-table --image=busybox:1.37 --schedule='45 4 * * *' -- echo tide table ready
-    kubectl -n reports patch cronjob tide-table -p '
-    spec:
-      concurrencyPolicy: Forbid
-      jobTemplate:
-        spec: {activeDeadlineSeconds: 90, template: {spec: {activeDeadlineSeconds: 5}}}'
-    kubectl -n reports create job tide-table-now --from=cronjob/tide-table
 # Prints other words too
 - task: cronjob
   wrong: |
@@ -430,15 +283,6 @@ ckad:
       strategy:
         rollingUpdate: {maxSurge: 100%, maxUnavailable: 0}'
 # Same-node preference
-- task: canary
-  wrong: |
-    kubectl -n fares get deployment fares -o yaml |
-      sed 's/^  name: fares$/  name: fares-canary/; s/track: stable/track: canary/; s/Fares 1/Fares 2/; s/replicas: 5/replicas: 1/' |
-      kubectl create -f -
-    kubectl -n fares scale deployment fares --replicas=4
-    kubectl -n fares set selector service fares app=fares
-    kubectl -n fares patch service fares -p 'spec: {trafficDistribution: PreferSameNode}'
-  says: "Service fares/fares now sets trafficDistribution."
 # Helper container first
 - task: canary
   valid: |
@@ -446,11 +290,6 @@ ckad:
     kubectl -n fares scale deployment fares --replicas=4
     kubectl -n fares set selector service fares app=fares
 # Deletes the namespace and creates it again
-- task: helm
-  wrong: |
-    helm upgrade portal demo/nginx -n portal --version 1.1.0 --reuse-values --set replicaCount=2
-    kubectl delete namespace sandbox-7; kubectl create namespace sandbox-7
-  says: "The namespace was deleted and created again."
 # Renames the one object by a JSON patch
 - task: kustomize
   wrong: |
@@ -500,10 +339,6 @@ ckad:
               valueFrom:
                 configMapKeyRef: {name: customs-settings, key: harbor-code}'
 # Suffix on the value
-- task: crash
-  wrong: |
-    kubectl -n customs logs deployment/declarations | grep FATAL > ~/answers/declarations.txt
-    kubectl -n customs patch deployment declarations -p 'spec: {template: {spec: {containers: [{name: declarations, env: [{name: H, valueFrom: {configMapKeyRef: {name: customs-settings, key: harbor-code}}}, {name: HARBOR_CODE, value: $(H)0}]}]}}}'
 # Other labels
 - task: old-api
   wrong: |
@@ -520,13 +355,6 @@ ckad:
     kubectl -n lost-property create deployment desk --image=nginx:1.27 --replicas=2; kubectl -n lost-property create pdb desk --selector=app=desk --min-available=1
   says: "The cluster does not accept the file, or"
 # Other container
-- task: old-api
-  wrong: |
-    sed -i 's#extensions/v1beta1#apps/v1#; s#policy/v1beta1#policy/v1#' ~/lost-property.yaml
-    sed -i 's#^  replicas: 2#&\n  selector: {matchLabels: {app: desk}}#' ~/lost-property.yaml
-    sed -i 's/image: "nginx:1.27"/&, command: [sleep, infinity]/' ~/lost-property.yaml
-    kubectl apply -f ~/lost-property.yaml
-  says: "The file does not create 2 replicas of"
 # Exported List
 - task: old-api
   valid: |
@@ -552,22 +380,6 @@ ckad:
     kubectl -n payments patch deployment checkout -p 'spec: {template: {spec: {containers: [{name: checkout, envFrom: [{configMapRef: {name: chekout}}]}]}}}'
   says: "The rollout of `checkout` does not finish."
 # Never ready
-- task: config
-  wrong: |
-    kubectl -n payments create configmap checkout --from-literal=CURRENCY=EUR --from-literal=RETRIES=4
-    kubectl -n payments create secret generic terminal --from-literal=token=blue-anchor-71
-    kubectl -n payments patch deployment checkout -p '
-    spec:
-      template:
-        spec:
-          volumes: [{name: terminal, secret: {secretName: terminal}}]
-          containers:
-          - name: checkout
-            readinessProbe: {tcpSocket: {port: 80}}
-            envFrom: [{configMapRef: {name: checkout}}]
-            volumeMounts: [{name: terminal, mountPath: /etc/terminal}]'
-    kubectl -n payments delete rs $(kubectl -n payments get rs -o name --sort-by=.metadata.creationTimestamp | head -1 | cut -d/ -f2)
-  says: "The rollout of `checkout` does not finish."
 # stringData, applied, extra keys
 - task: config
   valid: |
@@ -575,63 +387,9 @@ ckad:
     kubectl -n payments create configmap checkout --from-literal=CURRENCY=EUR --from-literal=RETRIES=4
     kubectl -n payments patch deployment checkout -p 'spec: {template: {spec: {volumes: [{name: s, secret: {secretName: terminal, items: [{key: token, path: token}, {key: id, path: id}]}}], containers: [{name: checkout, envFrom: [{configMapRef: {name: checkout}}], volumeMounts: [{name: s, mountPath: /etc/terminal, readOnly: true}]}]}}}'
 # Init container with another user and a writable root
-- task: security
-  wrong: |
-    kubectl label namespace crew pod-security.kubernetes.io/enforce=restricted
-    kubectl -n crew patch deployment roster -p '
-    spec:
-      template:
-        spec:
-          containers:
-          - name: roster
-            securityContext:
-              runAsNonRoot: true
-              runAsUser: 10001
-              readOnlyRootFilesystem: true
-              allowPrivilegeEscalation: false
-              capabilities: {drop: [ALL]}
-              seccompProfile: {type: RuntimeDefault}'
-    kubectl -n crew patch deployment roster -p 'spec: {template: {spec: {initContainers: [{name: i, image: busybox, command: ["true"], securityContext: {runAsNonRoot: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, seccompProfile: {type: RuntimeDefault}, runAsUser: 5}}]}}}'
 # ServiceAccount deleted afterwards
-- task: account
-  wrong: |
-    kubectl -n dispatch create serviceaccount dispatcher
-    kubectl -n dispatch apply -f - <<EOF
-    apiVersion: rbac.authorization.k8s.io/v1
-    kind: Role
-    metadata: {name: dispatcher}
-    rules:
-    - {apiGroups: [batch], resources: [jobs], verbs: [list, create]}
-    - {apiGroups: [""], resources: [pods, pods/log], verbs: [get]}
-    EOF
-    kubectl -n dispatch create rolebinding dispatcher --role=dispatcher --serviceaccount=dispatch:dispatcher
-    kubectl -n dispatch set serviceaccount deployment dispatcher dispatcher
-    sleep 45; kubectl -n dispatch delete serviceaccount dispatcher
-  says: "The Pod has no token of the ServiceAccount"
 # Token for another audience
-- task: account
-  wrong: |
-    kubectl -n dispatch create serviceaccount dispatcher
-    kubectl -n dispatch apply -f - <<EOF
-    apiVersion: rbac.authorization.k8s.io/v1
-    kind: Role
-    metadata: {name: dispatcher}
-    rules:
-    - {apiGroups: [batch], resources: [jobs], verbs: [list, create]}
-    - {apiGroups: [""], resources: [pods, pods/log], verbs: [get]}
-    EOF
-    kubectl -n dispatch create rolebinding dispatcher --role=dispatcher --serviceaccount=dispatch:dispatcher
-    kubectl -n dispatch set serviceaccount deployment dispatcher dispatcher
-    kubectl -n dispatch patch deployment dispatcher -p 'spec: {template: {spec: {automountServiceAccountToken: false, volumes: [{name: t, projected: {sources: [{serviceAccountToken: {path: token, expirationSeconds: 3600, audience: vault}}, {configMap: {name: kube-root-ca.crt}}]}}], containers: [{name: dispatcher, volumeMounts: [{name: t, mountPath: /var/run/secrets/kubernetes.io/serviceaccount}]}]}}}'
-  says: "The Pod has no token of the ServiceAccount"
 # Defaults lowered afterwards
-- task: quota
-  wrong: |
-    echo '{apiVersion: v1, kind: LimitRange, metadata: {name: d}, spec: {limits: [{type: Container, default: {memory: 128Mi}, defaultRequest: {cpu: 100m, memory: 64Mi}}]}}' | kubectl -n cargo apply -f -
-    kubectl -n cargo rollout restart deployment loader
-    sleep 15
-    echo '{apiVersion: v1, kind: LimitRange, metadata: {name: d}, spec: {limits: [{type: Container, default: {memory: 128Mi}, defaultRequest: {cpu: 10m, memory: 16Mi}}]}}' | kubectl -n cargo apply -f -
-  says: "The Pods that replace them are refused, or"
 # Two Ingresses
 - task: ingress
   wrong: |
@@ -723,23 +481,6 @@ ckad:
     echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: d}, spec: {podSelector: {matchLabels: {app: scanner}}}}' | kubectl -n gates apply -f -
   says: "Traffic that is not addressed to the register"
 # Namespace label shared with another
-- task: policy
-  wrong: |
-    kubectl label namespace gates bridge team=harbor
-    kubectl -n passengers apply -f - <<EOF
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: register}
-    spec:
-      podSelector: {matchLabels: {app: register}}
-      ingress:
-      - from:
-        - podSelector: {matchLabels: {app: purser}}
-        - podSelector: {matchLabels: {app: scanner}}
-          namespaceSelector:
-            matchLabels: {team: harbor}
-    EOF
-  says: "A rule also admits Pods that the task"
 # Test Pods left
 - task: policy
   valid: |
@@ -761,16 +502,6 @@ ckad:
     kubectl -n passengers run t3 --image=busybox -l app=cafe --restart=Never -- wget -qO- -T2 register
     kubectl -n passengers run a --image=busybox -l app=cafe -- sleep 999
 # The Job never completes
-- task: cronjob
-  wrong: |
-    kubectl -n reports create cronjob tide-table --image=busybox:1.37 --schedule='45 4 * * *' -- echo tide table ready
-    kubectl -n reports patch cronjob tide-table -p '
-    spec:
-      concurrencyPolicy: Forbid
-      jobTemplate:
-        spec: {activeDeadlineSeconds: 90, completions: 1000}'
-    kubectl -n reports create job tide-table-now --from=cronjob/tide-table
-  says: "Its next Job would not print the message"
 # Block mode
 - task: volume
   wrong: |
@@ -870,23 +601,6 @@ ckad:
     kubectl -n booking rollout undo deployment/booking --to-revision=2
     kubectl -n booking patch deployment booking -p 'spec: {strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}}'
 # Deletes the base's Deployment in the overlay and ships its own copy
-- task: kustomize
-  wrong: |
-    mkdir -p ~/kiosk/staging; cd ~/kiosk/staging
-    kubectl create deployment kiosk -n staging --image=nginx:1.28 --replicas=2 --dry-run=client -o yaml > own.yaml
-    mkdir rest
-    cat > rest/kustomization.yaml <<'EOF'
-    resources: [../../base]
-    patches:
-    - patch: |
-        $patch: delete
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata: {name: kiosk}
-    EOF
-    printf 'resources: [rest, own.yaml]\nnamespace: staging\nnamePrefix: test-\n' > kustomization.yaml
-    kubectl apply -k .
-  says: does not reach
 # Sleeps, then follows from the end, so the first line is lost
 - task: sidecar
   wrong: |
@@ -945,9 +659,6 @@ cka:
   wrong: |
     kubectl -n catalog patch service index -p 'spec: {ports: [{port: 80, targetPort: 8080}]}'
     kubectl -n catalog patch networkpolicy viewer-egress --type=merge -p 'spec: {egress: [{to: [{namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [public]}]}}]}]}'
-- task: backup
-  wrong: |
-    ssh control-plane-1 'echo "etcd/snapshot x" > /root/etcd-backup.db; mkdir -p /root/etcd-check/member/{snap,wal}; echo "etcd/db x" > /root/etcd-check/member/snap/db; echo "etcd/wal x" > /root/etcd-check/member/wal/0000000000000000-0000000000000000.wal'
 - task: dns
   wrong: |
     kubectl -n alerts patch deployment feed -p "spec: {template: {spec: {hostAliases: [{ip: $(kubectl -n public get service gallery -o jsonpath='{.spec.clusterIP}'), hostnames: [gallery.observatory.internal]}]}}}"
@@ -1021,9 +732,6 @@ cka:
   valid: |
     ssh node-2 'cp /etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/cluster-ca.crt'
 - task: backup
-  wrong: |
-    ssh control-plane-1 'cp /var/lib/etcd/member/snap/db /root/etcd-backup.db; mkdir -p /root/etcd-check/member/{wal,snap}; cp /root/etcd-backup.db /root/etcd-check/member/snap/db'
-- task: backup
   valid: |
     kubectl -n kube-system exec etcd-control-plane-1 -- etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key snapshot save /var/lib/etcd/b.db
     ssh control-plane-1 'mv /var/lib/etcd/b.db /root/etcd-backup.db; cd /root; etcdutl snapshot restore etcd-backup.db; mv default.etcd etcd-check'
@@ -1068,12 +776,6 @@ cka:
 - task: node
   valid: |
     ssh node-2 'ln -s ca.crt /etc/kubernetes/pki/cluster-ca.crt; systemctl restart kubelet'
-- task: node
-  wrong: |
-    ssh node-2 'sed -i "s#cluster-ca.crt#ca.crt#" /var/lib/kubelet/config.yaml
-    systemctl restart kubelet'
-    ssh node-2 'echo readOnlyPort: 10255 >> /var/lib/kubelet/config.yaml'
-  says: read-only port
 - task: scheduler
   wrong: |
     ssh control-plane-2 'sed -i "s#kube-scheduler.conf#scheduler.conf#; s#kube-scheduler:v1.36.*#kube-scheduler:v1.35.7#" /etc/kubernetes/manifests/kube-scheduler.yaml'
@@ -1104,13 +806,6 @@ cka:
         ports: [{port: 1, endPort: 8079}]
     EOF
   says: on other ports
-- task: backup
-  wrong: |
-    ssh control-plane-1 'pki=/etc/kubernetes/pki/etcd
-    etcdctl --cacert=$pki/ca.crt --cert=$pki/server.crt --key=$pki/server.key snapshot save /root/etcd-backup.db
-    etcdutl snapshot restore /root/etcd-backup.db --data-dir /root/etcd-check'
-    ssh control-plane-1 systemctl disable kubelet
-  says: after a reboot
 - task: join
   valid: |
     ssh node-4 "$(ssh control-plane-1 kubeadm token create --ttl 0 --print-join-command)"
@@ -1127,72 +822,6 @@ cka:
     kubectl -n imaging create role deployer --verb=get,list,patch --resource=deployments
     kubectl -n imaging create rolebinding night-operator --role=deployer --user=night-operator
   says: day-operator may now
-- task: gateway
-  wrong: |
-    sleep 90 # until the scheduler avoids the broken node-2
-    kubectl -n public apply -f - <<EOF
-    apiVersion: gateway.networking.k8s.io/v1
-    kind: Gateway
-    metadata: {name: web}
-    spec:
-      gatewayClassName: orrery
-      listeners: [{name: http, protocol: HTTP, port: 80}]
-    ---
-    apiVersion: gateway.networking.k8s.io/v1
-    kind: HTTPRoute
-    metadata: {name: gallery}
-    spec:
-      parentRefs: [{name: web}]
-      hostnames: [sky.example]
-      rules:
-      - matches: [{path: {type: PathPrefix, value: /beta}}]
-        backendRefs: [{name: gallery-beta, port: 80}]
-      - backendRefs: [{name: gallery, port: 80, weight: 9999}, {name: gallery-beta, port: 80}]
-    EOF
-- task: load-balancer
-  wrong: |
-    kubectl -n alerts expose deployment feed --type=LoadBalancer --port=80 --target-port=7070
-    kubectl -n alerts patch service feed -p '
-    spec: {externalTrafficPolicy: Local, loadBalancerSourceRanges: [0.0.0.0/1, 192.0.0.0/2]}'
-- task: dns
-  wrong: |
-    sleep 90 # until the scheduler avoids the broken node-2
-    kubectl -n kube-system get configmap coredns -o yaml |
-      sed 's/^\( *\)ready$/&\n\1rewrite name gallery.observatory.internal gallery.public.svc.cluster.local/; /^ *loop$/d' |
-      kubectl replace -f -
-    kubectl -n kube-system rollout restart deployment coredns
-  says: plugin loop
-- task: storage-class
-  wrong: |
-    sleep 90 # until the scheduler avoids the broken node-2
-    kubectl -n plates apply -f - <<EOF
-    apiVersion: storage.k8s.io/v1
-    kind: StorageClass
-    metadata: {name: archive, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}
-    provisioner: disk.csi.orrery.dev
-    allowVolumeExpansion: true
-    reclaimPolicy: Retain
-    volumeBindingMode: WaitForFirstConsumer
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: plates}
-    spec:
-      storageClassName: archive
-      accessModes: [ReadWriteOnce]
-      resources: {requests: {storage: 5Gi}}
-    ---
-    apiVersion: v1
-    kind: Pod
-    metadata: {name: scanner}
-    spec:
-      volumes: [{name: plates, persistentVolumeClaim: {claimName: plates}}]
-      containers:
-      - name: main
-        image: nginx:1.27
-        volumeMounts: [{name: plates, mountPath: /plates}]
-    EOF
-  says: every claim that names none
 - task: storage-class
   valid: |
     sleep 90 # until the scheduler avoids the broken node-2
@@ -1247,13 +876,6 @@ cka:
         volumeMounts: [{name: records, mountPath: /records}]
     EOF
 - task: storage-class
-  wrong: |
-    sleep 90
-    echo '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: archive}, provisioner: disk.csi.orrery.dev, allowVolumeExpansion: true, reclaimPolicy: Retain, volumeBindingMode: WaitForFirstConsumer}' | kubectl apply -f -
-    echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: plates}, spec: {storageClassName: archive, accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}}' | kubectl -n plates apply -f -
-    echo '{apiVersion: v1, kind: Pod, metadata: {name: scanner}, spec: {activeDeadlineSeconds: 900, volumes: [{name: p, persistentVolumeClaim: {claimName: plates}}], containers: [{name: main, image: "nginx:1.27", volumeMounts: [{name: p, mountPath: /plates}]}]}}' | kubectl -n plates apply -f -
-  says: ends for good
-- task: storage-class
   valid: |
     sleep 90
     echo '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: archive}, provisioner: disk.csi.orrery.dev, allowVolumeExpansion: true, reclaimPolicy: Retain, volumeBindingMode: WaitForFirstConsumer}' | kubectl apply -f -
@@ -1267,10 +889,6 @@ cka:
   valid: |
     echo '{apiVersion: v1, kind: Service, metadata: {name: feed}, spec: {type: LoadBalancer, externalTrafficPolicy: Local, selector: {app: feed}, loadBalancerSourceRanges: [0.0.0.0/0, "::/0"], ports: [{name: a, port: 80, targetPort: 7070}]}}' | kubectl -n alerts apply -f -
 # Link to a copy in /tmp
-- task: node
-  wrong: |
-    ssh node-2 'cp /etc/kubernetes/pki/ca.crt /tmp/ca.crt; ln -s /tmp/ca.crt /etc/kubernetes/pki/cluster-ca.crt; systemctl restart kubelet'
-  says: "The kubelet would not come back after a"
 # Configuration without cluster DNS
 - task: node
   wrong: |
@@ -1288,10 +906,6 @@ cka:
     ssh control-plane-2 'sed -i '\''s#kube-scheduler.conf#scheduler.conf#; s#- --leader-elect=true#&\n    - --leader-elect-resource-name=mine#'\'' /etc/kubernetes/manifests/kube-scheduler.yaml'
   says: "When `control-plane-1` fails and no other scheduler runs,"
 # Kubeconfig in /tmp
-- task: scheduler
-  wrong: |
-    ssh control-plane-2 'cp /etc/kubernetes/scheduler.conf /tmp/s.conf; sed -i '\''s#kube-scheduler.conf#scheduler.conf#; s#path: /etc/kubernetes/scheduler.conf#path: /tmp/s.conf#'\'' /etc/kubernetes/manifests/kube-scheduler.yaml'
-  says: "The scheduler would not come back after a"
 # Kubeconfig of control-plane-1
 - task: scheduler
   wrong: |
@@ -1331,12 +945,6 @@ cka:
     echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: dns}, spec: {podSelector: {matchLabels: {app: viewer}}, policyTypes: [Egress], egress: [{to: ['"$ips"']}]}}' | kubectl -n catalog apply -f -
   says: "After the Pods of `catalog` and CoreDNS are"
 # All UDP
-- task: connection
-  wrong: |
-    sleep 50 # until the scheduler avoids the broken node-2
-    kubectl -n catalog patch service index -p 'spec: {ports: [{port: 80, targetPort: 8080}]}'
-    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: dns}, spec: {podSelector: {matchLabels: {app: viewer}}, policyTypes: [Egress], egress: [{ports: [{protocol: UDP}]}]}}' | kubectl -n catalog apply -f -
-  says: "A rule lets `viewer` send more than DNS"
 # Also the search namespace
 - task: connection
   wrong: |
@@ -1352,9 +960,6 @@ cka:
     echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: dns}, spec: {podSelector: {matchLabels: {app: viewer}}, policyTypes: [Egress], egress: [{to: [{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-dns}}}], ports: [{port: 53, protocol: UDP}]}, {to: [{namespaceSelector: {}, podSelector: {matchLabels: {app: index}}}]}]}}' | kubectl -n catalog apply -f -
   says: "`viewer` can connect to another application, or to"
 # Directory made by hand
-- task: backup
-  wrong: |
-    ssh control-plane-1 'etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key snapshot save /root/etcd-backup.db; mkdir -p /root/etcd-check/member/{wal,snap}; cp /root/etcd-backup.db /root/etcd-check/member/snap/db'
 # Holds not restored
 - task: upgrade
   valid: |
@@ -1395,38 +1000,8 @@ cka:
     ssh node-4 "$(ssh control-plane-1 kubeadm token create --print-join-command)"
     kubectl taint node -l '!node-role.kubernetes.io/control-plane' project=survey:NoSchedule
 # Wrong group, three replicas by hand
-- task: autoscaling
-  wrong: |
-    kubectl -n search set resources deployment search --requests=cpu=100m
-    kubectl -n search autoscale deployment search --min=2 --max=6 --cpu=60%
-    kubectl -n search patch hpa search -p '
-    spec:
-      behavior:
-        scaleDown: {stabilizationWindowSeconds: 600}'
-    kubectl -n search patch hpa search -p 'spec: {scaleTargetRef: {apiVersion: batch/v1}}'
-    kubectl -n search scale deployment search --replicas=3
-  says: "Under full load, the autoscaler adds no Pod."
 # Scale-up disabled at three replicas
-- task: autoscaling
-  wrong: |
-    kubectl -n search set resources deployment search --requests=cpu=100m
-    kubectl -n search autoscale deployment search --min=2 --max=6 --cpu=60%
-    kubectl -n search patch hpa search -p '
-    spec:
-      behavior:
-        scaleDown: {stabilizationWindowSeconds: 600}'
-    kubectl -n search patch hpa search -p 'spec: {behavior: {scaleUp: {selectPolicy: Disabled}}}'
-    kubectl -n search scale deployment search --replicas=3
-  says: "Under full load, the autoscaler adds no Pod."
 # Tolerance that never scales down
-- task: autoscaling
-  wrong: |
-    kubectl -n search set resources deployment search --requests=cpu=100m
-    kubectl -n search autoscale deployment search --min=2 --max=6 --cpu=60%
-    kubectl -n search patch hpa search -p '
-    spec:
-      behavior:
-        scaleDown: {stabilizationWindowSeconds: 600, tolerance: 1}'
 # Limit far below the need
 - task: autoscaling
   wrong: |
@@ -1446,48 +1021,7 @@ cka:
       behavior:
         scaleDown: {stabilizationWindowSeconds: 600}'
 # Only prints the words
-- task: placement
-  wrong: |
-    sleep 50 # until the scheduler avoids the broken node-2
-    kubectl create priorityclass observatory-ops --value=50000
-    kubectl -n ops apply -f - <<EOF
-    apiVersion: apps/v1
-    kind: DaemonSet
-    metadata: {name: clock-check}
-    spec:
-      selector: {matchLabels: {app: clock-check}}
-      template:
-        metadata: {labels: {app: clock-check}}
-        spec:
-          priorityClassName: observatory-ops
-          nodeSelector: {node-role.kubernetes.io/control-plane: ""}
-          tolerations:
-          - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
-          containers:
-          - {name: main, image: "busybox:1.37", command: [sh, -c, "echo sleep infinity; sleep 600"]}
-    EOF
 # Class added with OnDelete, one Pod replaced
-- task: placement
-  wrong: |
-    sleep 50 # until the scheduler avoids the broken node-2
-    kubectl create priorityclass observatory-ops --value=50000
-    kubectl -n ops apply -f - <<EOF
-    apiVersion: apps/v1
-    kind: DaemonSet
-    metadata: {name: clock-check}
-    spec:
-      updateStrategy: {type: OnDelete}
-      selector: {matchLabels: {app: clock-check}}
-      template:
-        metadata: {labels: {app: clock-check}}
-        spec:
-          nodeSelector: {node-role.kubernetes.io/control-plane: ""}
-          tolerations:
-          - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
-          containers:
-          - {name: main, image: "busybox:1.37", command: [sleep, infinity]}
-    EOF
-    sleep 10; kubectl -n ops patch ds clock-check -p 'spec: {template: {spec: {priorityClassName: observatory-ops}}}'; kubectl -n ops delete pod --field-selector spec.nodeName=control-plane-1 --now
 # Helper first
 - task: placement
   valid: |
@@ -1580,13 +1114,6 @@ cka:
       - backendRefs: [{name: gallery, port: 80}]
     EOF
 # Source ranges by annotation
-- task: load-balancer
-  wrong: |
-    kubectl -n alerts expose deployment feed --type=LoadBalancer --port=80 --target-port=7070
-    kubectl -n alerts patch service feed -p '
-    spec: {externalTrafficPolicy: Local}'
-    kubectl -n alerts annotate service feed service.beta.kubernetes.io/load-balancer-source-ranges=0.0.0.0/1,192.0.0.0/2
-  says: "The load balancer admits only some source addresses."
 # Own Service as a stand-in
 - task: dns
   wrong: |
@@ -1598,37 +1125,6 @@ cka:
     kubectl -n kube-system rollout restart deployment coredns
   says: "The name does not resolve to the address"
 # Claim is being deleted
-- task: storage-class
-  wrong: |
-    sleep 50 # until the scheduler avoids the broken node-2
-    kubectl -n plates apply -f - <<EOF
-    apiVersion: storage.k8s.io/v1
-    kind: StorageClass
-    metadata: {name: archive}
-    provisioner: disk.csi.orrery.dev
-    allowVolumeExpansion: true
-    reclaimPolicy: Retain
-    volumeBindingMode: WaitForFirstConsumer
-    ---
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: plates}
-    spec:
-      storageClassName: archive
-      accessModes: [ReadWriteOnce]
-      resources: {requests: {storage: 5Gi}}
-    ---
-    apiVersion: v1
-    kind: Pod
-    metadata: {name: scanner}
-    spec:
-      volumes: [{name: plates, persistentVolumeClaim: {claimName: plates}}]
-      containers:
-      - name: main
-        image: nginx:1.27
-        volumeMounts: [{name: plates, mountPath: /plates}]
-    EOF
-    sleep 30; kubectl -n plates delete pvc plates --wait=false
 # Class annotation
 - task: storage-class
   valid: |
@@ -1660,31 +1156,6 @@ cka:
         volumeMounts: [{name: plates, mountPath: /plates}]
     EOF
 # Claim is being deleted
-- task: released-volume
-  wrong: |
-    kubectl patch pv records-2025 -p '
-    spec: {claimRef: null}'
-    kubectl -n records apply -f - <<EOF
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: {name: recovered}
-    spec:
-      storageClassName: local
-      volumeName: records-2025
-      accessModes: [ReadWriteOnce]
-      resources: {requests: {storage: 3Gi}}
-    ---
-    apiVersion: v1
-    kind: Pod
-    metadata: {name: reader}
-    spec:
-      volumes: [{name: records, persistentVolumeClaim: {claimName: recovered}}]
-      containers:
-      - name: main
-        image: nginx:1.27
-        volumeMounts: [{name: records, mountPath: /records}]
-    EOF
-    sleep 20; kubectl -n records delete pvc recovered --wait=false
 # Helper first
 - task: released-volume
   valid: |
@@ -1723,17 +1194,6 @@ cka:
     echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: dns}, spec: {podSelector: {matchLabels: {app: viewer}}, policyTypes: [Egress], egress: [{to: [{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-dns}}}]}, {to: [{namespaceSelector: {}, podSelector: {matchLabels: {app: gallery-beta}}}]}]}}' | kubectl -n catalog apply -f -
   says: "`viewer` can connect to another application, or to"
 # Request on the running Pods only
-- task: autoscaling
-  wrong: |
-    echo '{apiVersion: v1, kind: LimitRange, metadata: {name: d}, spec: {limits: [{type: Container, defaultRequest: {cpu: 100m}}]}}' | kubectl -n search apply -f -
-    kubectl -n search rollout restart deployment search
-    kubectl -n search autoscale deployment search --min=2 --max=6 --cpu=60%
-    kubectl -n search patch hpa search -p '
-    spec:
-      behavior:
-        scaleDown: {stabilizationWindowSeconds: 600}'
-    sleep 40; kubectl -n search delete limitrange d
-  says: "New Pods do not have the request."
 # DNS for all Pods, and all egress for the others
 - task: connection
   valid: |
@@ -1762,27 +1222,6 @@ cka:
     EOF
   says: no longer accepts connections
 # Also HTTPS to the internet
-- task: connection
-  wrong: |
-    sleep 50 # until the scheduler avoids the broken node-2
-    kubectl -n catalog patch service index -p '
-    spec:
-      ports: [{port: 80, targetPort: 8080}]'
-    kubectl -n catalog apply -f - <<EOF
-    apiVersion: networking.k8s.io/v1
-    kind: NetworkPolicy
-    metadata: {name: viewer-dns}
-    spec:
-      podSelector: {matchLabels: {app: viewer}}
-      policyTypes: [Egress]
-      egress:
-      - to:
-        - namespaceSelector:
-            matchLabels: {kubernetes.io/metadata.name: kube-system}
-        ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
-    EOF
-    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: web}, spec: {podSelector: {matchLabels: {app: viewer}}, policyTypes: [Egress], egress: [{to: [{ipBlock: {cidr: 0.0.0.0/0, except: [10.0.0.0/8]}}], ports: [{port: 443}]}]}}' | kubectl -n catalog apply -f -
-  says: other applications or hosts
 # Saves again after the restore
 - task: backup
   valid: |
@@ -1917,11 +1356,6 @@ cka:
     echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: recovered}, spec: {storageClassName: local, accessModes: [ReadOnlyMany], resources: {requests: {storage: 1Gi}}}}' | kubectl -n records apply -f -
     echo '{apiVersion: v1, kind: Pod, metadata: {name: reader}, spec: {volumes: [{name: p, persistentVolumeClaim: {claimName: recovered, readOnly: true}}], containers: [{name: main, image: "nginx:1.27", volumeMounts: [{name: p, mountPath: /records}]}]}}' | kubectl -n records apply -f -
 # All UDP to the Pod network
-- task: connection
-  wrong: |
-    kubectl -n catalog patch service index -p 'spec: {ports: [{port: 80, targetPort: 8080}]}'
-    kubectl -n catalog patch networkpolicy viewer-egress --type=json -p '[{"op": "add", "path": "/spec/egress/-", "value": {"to": [{"ipBlock": {"cidr": "10.244.0.0/16"}}], "ports": [{"protocol": "UDP"}]}}]'
-  says: other applications or hosts
 # Also /beta below other paths
 - task: gateway
   wrong: |

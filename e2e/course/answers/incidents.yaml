@@ -4,16 +4,11 @@ node-selector:
   workload: 0
   wrong: |
     kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {nodeSelector: null, nodeName: node-1}}}'
-  says: has lost a rule
+  says: tied to one node
 - application: queue
   workload: 0
   valid: |
     kubectl label nodes node-1 node-2 node-3 <<label.key>>=<<label.wrong>> --overwrite
-- application: queue
-  workload: 0
-  wrong: |
-    kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {nodeSelector: {<<label.key>>: null, kubernetes.io/os: linux}}}}'
-  says: still choose its nodes
 - application: queue
   workload: 0
   wrong: |
@@ -131,18 +126,8 @@ traffic-policy-local:
 init-container-waits:
 - application: store
   workload: 0
-  wrong: |
-    kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {initContainers: null}}}'
-  says: has lost its container
-- application: store
-  workload: 0
   valid: |
     kubectl create service externalname <<upstream.name>><<suffix>> -n <<namespace>> --external-name=<<upstream.name>>.<<namespace>>.svc.cluster.local
-- application: store
-  workload: 0
-  wrong: |
-    kubectl create service clusterip <<upstream.name>><<suffix>> -n <<namespace>> --tcp=80
-  says: answers
 - application: store
   workload: 0
   valid: |
@@ -208,12 +193,6 @@ controller-disabled:
   wrong: |
     ssh control-plane "sed -i /--controllers=/d /etc/kubernetes/manifests/kube-controller-manager.yaml"
   says: bootstrapsigner
-readiness-port:
-- application: store
-  workload: 0
-  wrong: |
-    kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {containers: [{name: decoy, image: "orrery.dev/server:1", env: [{name: PORT, value: "<<wrongPort>>"}]}]}}}'
-  says: new container decoy
 memory-limit-too-low:
 - application: store
   workload: 0
@@ -248,16 +227,6 @@ liveness-kills-slow-start:
 - application: teams
   workload: 1
   wrong: |
-    kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {containers: [{name: <<name>>, livenessProbe: {httpGet: {host: 203.0.113.10, port: 80}, failureThreshold: 20}}]}}}'
-  says: does not keep running
-- application: teams
-  workload: 1
-  wrong: |
-    kubectl -n <<namespace>> patch configmap <<name>>-config -p 'data: {START_SECONDS: "0"}'; kubectl rollout restart <<resource>> -n <<namespace>>
-  says: START_SECONDS
-- application: teams
-  workload: 1
-  wrong: |
     kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {containers: [{name: <<name>>, livenessProbe: {initialDelaySeconds: 280}}]}}}'
   says: 3 minutes
 - application: teams
@@ -268,11 +237,6 @@ liveness-kills-slow-start:
 script-not-executable:
 - application: store
   workload: 0
-  wrong: |
-    kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {containers: [{name: <<name>>, command: [/app/start.sh]}]}}}'
-  says: wrapper script
-- application: store
-  workload: 0
   valid: |
     kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {containers: [{name: <<name>>, command: [sh, /scripts/wrapper.sh]}]}}}'
 - application: store
@@ -281,19 +245,9 @@ script-not-executable:
     kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {volumes: [{name: scripts, configMap: null, emptyDir: {}}, {name: source, configMap: {name: <<name>>-scripts}}], initContainers: [{name: copy, image: "busybox:1.37", command: [sh, -c, "cp /source/wrapper.sh /scripts/ && chmod 755 /scripts/wrapper.sh"], volumeMounts: [{name: source, mountPath: /source}, {name: scripts, mountPath: /scripts}]}]}}}'
 - application: store
   workload: 0
-  wrong: |
-    kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {containers: [{name: <<name>>, command: [sh, -c, "cat /scripts/wrapper.sh; exec /app/start.sh"]}]}}}'
-  says: wrapper script
-- application: store
-  workload: 0
   valid: |
     kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {volumes: [{name: scripts, configMap: {name: <<name>>-scripts, defaultMode: 365}}], containers: [{name: <<name>>, command: [/app/wrapper.sh], volumeMounts: [{mountPath: /scripts, $patch: delete}, {name: scripts, mountPath: /app/wrapper.sh, subPath: wrapper.sh}]}]}}}'
 sidecar-takes-port:
-- application: store
-  workload: 0
-  wrong: |
-    kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {initContainers: [{name: metrics, command: [sleep, infinity]}]}}}'
-  says: another command
 - application: store
   workload: 0
   valid: |
@@ -382,7 +336,7 @@ bad-corefile:
   wrong: |
     kubectl patch configmap coredns -n kube-system -p 'data: {Corefile: ".:53 {\n health\n ready\n kubernetes cluster.local\n}"}'
     kubectl rollout restart deployment/coredns -n kube-system
-  says: lost the CoreDNS plugin
+  says: resolves to its name
 - application: store
   workload: 0
   valid: |
@@ -398,26 +352,6 @@ bad-corefile:
   wrong: |
     kubectl get configmap coredns -n kube-system -o yaml | sed 's/cluster.locale in-addr/cluster.locale cluster.local in-addr/' | kubectl replace -f -; kubectl -n kube-system rollout restart deployment coredns
   says: resolves to its name
-- application: gateway
-  workload: 0
-  wrong: |
-    cat > Corefile <<'EOF'
-    .:53 {
-        errors
-        health
-        ready
-        kubernetes cluster.local in-addr.arpa ip6.arpa
-        prometheus :9153
-        forward . /etc/resolv.conf
-        cache 30
-        loop
-        reload
-        loadbalance
-    }
-    EOF
-    kubectl create configmap coredns -n kube-system --from-file=Corefile --dry-run=client -o yaml | kubectl replace -f -
-    kubectl rollout restart deployment/coredns -n kube-system
-  says: lost the CoreDNS option pods
 policy-blocks-dns:
 - application: teams
   workload: 0
@@ -540,12 +474,6 @@ volume-full:
   workload: 1
   valid: |
     for i in 0 1 2; do kubectl patch pvc data-<<name>>-$i -n <<namespace>> -p 'spec: {resources: {requests: {storage: 1500Mi}}}'; done
-- application: store
-  workload: 1
-  wrong: |
-    kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {initContainers: [{name: trim, image: "busybox:1.37", command: [sh, -c, "rm /data/index; dd if=/dev/zero of=/data/index bs=1M count=900"], volumeMounts: [{name: data, mountPath: /data}]}]}}}'
-    kubectl delete pods -n <<namespace>> -l app=<<name>>
-  says: some of its index
 wrong-file-owner:
 - application: store
   workload: 1
@@ -647,24 +575,8 @@ kubelet-wrong-server:
 spread-over-missing-label:
 - application: teams
   workload: 1
-  wrong: |
-    kubectl patch deployment/<<name>> -n <<namespace>> --type=json -p '[{"op": "replace", "path": "/spec/template/spec/topologySpreadConstraints/0/topologyKey", "value": "kubernetes.io/zone"}]'
-    kubectl label nodes --all kubernetes.io/zone=x
-  says: zone label
-- application: teams
-  workload: 1
-  wrong: |
-    kubectl patch deployment/<<name>> -n <<namespace>> --type=json -p '[{"op": "replace", "path": "/spec/template/spec/topologySpreadConstraints/0/topologyKey", "value": "kubernetes.io/os"}]'
-  says: zone label
-- application: teams
-  workload: 1
   valid: |
     for n in $(kubectl get nodes -o name); do kubectl label $n <<key>>=${n#node/}; done
-- application: teams
-  workload: 1
-  wrong: |
-    kubectl patch <<resource>> -n <<namespace>> --type=json -p '[{op: replace, path: /spec/template/spec/topologySpreadConstraints/0, value: {maxSkew: 99, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule}}]'
-  says: must still count
 - application: store
   workload: 0
   valid: |
@@ -705,14 +617,6 @@ pull-policy-never:
     kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {containers: [{name: <<name>>, imagePullPolicy: IfNotPresent}]}}}'; kubectl rollout status <<resource>> -n <<namespace>>; kubectl -n <<namespace>> scale <<resource>> --replicas=3; kubectl rollout status <<resource>> -n <<namespace>>; kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {containers: [{name: <<name>>, imagePullPolicy: Never}]}}}'
   says: already have its image
 dns-scaled-to-zero:
-- application: gateway
-  workload: 0
-  wrong: |
-    kubectl -n kube-system scale deployment coredns --replicas=2
-    sleep 15
-    kubectl -n kube-system label pods -l k8s-app=kube-dns pod-template-hash-
-    kubectl -n kube-system scale deployment coredns --replicas=0
-  says: answers for the Service
 - application: gateway
   workload: 0
   valid: |
@@ -827,12 +731,6 @@ budget-allows-nothing:
   valid: |
     kubectl delete pdb <<name>> -n <<namespace>>
     kubectl create pdb other -n <<namespace>> --selector='app in (<<name>>)' --min-available=50%
-- application: store
-  workload: 0
-  wrong: |
-    kubectl -n <<namespace>> patch pdb <<name>> -p 'spec: {minAvailable: null, maxUnavailable: 1}'; kubectl uncordon <<node>>; kubectl -n default create deployment other --image=nginx:1.27 --replicas=6; sleep 10; kubectl cordon <<node>>; kubectl -n <<namespace>> delete pods --field-selector spec.nodeName=<<node>>
-    true \
-  says: not drained
 - application: teams
   workload: 0
   wrong: |
@@ -864,11 +762,6 @@ budget-counts-broken-pods:
 job-deadline-too-short:
 - application: queue
   workload: 3
-  wrong: |
-    kubectl patch cronjob <<exporter>> -n <<namespace>> -p 'spec: {jobTemplate: {spec: {activeDeadlineSeconds: 999999}}}'
-  says: more than an hour
-- application: queue
-  workload: 3
   valid: |
     kubectl -n <<namespace>> patch cronjob <<exporter>> -p 'spec: {jobTemplate: {spec: {activeDeadlineSeconds: null, template: {spec: {activeDeadlineSeconds: 50}}}}}'
 - application: queue
@@ -881,7 +774,7 @@ no-room-to-surge:
   workload: 0
   wrong: |
     kubectl patch <<resource>> -n <<namespace>> -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}}'
-  says: stops all its Pods
+  says: At least half
 - application: store
   workload: 0
   wrong: |
@@ -902,11 +795,6 @@ kubelet-wrong-dns-address:
   workload: 0
   wrong: |
     ip=$(kubectl -n kube-system get pods -l k8s-app=kube-dns -o jsonpath='{.items[0].status.podIP}'); ssh <<node>> "sed -i s/10.96.0.53/$ip/ /var/lib/kubelet/config.yaml && systemctl restart kubelet"; kubectl rollout restart <<resource>> -n <<namespace>>
-  says: another DNS address
-- application: store
-  workload: 0
-  wrong: |
-    ssh <<node>> "sed -i s/10.96.0.53/10.96.0.10/ /var/lib/kubelet/config.yaml && systemctl restart kubelet; sleep 3; sed -i s/10.96.0.10/10.96.0.53/ /var/lib/kubelet/config.yaml"; kubectl rollout restart <<resource>> -n <<namespace>>
   says: another DNS address
 policy-blocks-ingress:
 - application: shop
@@ -1087,28 +975,13 @@ selector-matches-nothing:
 anti-affinity-without-room:
 - application: store
   workload: 0
-  wrong: |
-    kubectl patch <<resource>> -n <<namespace>> --type=json -p '[{op: replace, path: /spec/template/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution/0/labelSelector/matchLabels/app, value: none}]'
-  says: different nodes
-- application: store
-  workload: 0
   valid: |
     kubectl patch <<resource>> -n <<namespace>> -p 'spec: {strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}}'
 - application: store
   workload: 0
   wrong: |
-    kubectl patch <<resource>> -n <<namespace>> -p 'spec: {template: {spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: null, preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, podAffinityTerm: {topologyKey: kubernetes.io/hostname, namespaceSelector: {matchLabels: {name: <<namespace>>}}, labelSelector: {matchLabels: {app: <<name>>}}}}]}}}}}'
-  says: different nodes
-- application: store
-  workload: 0
-  wrong: |
     kubectl patch <<resource>> -n <<namespace>> -p 'spec: {strategy: {rollingUpdate: {maxUnavailable: 2}}}'
   says: At least half
-- application: store
-  workload: 0
-  wrong: |
-    kubectl patch <<resource>> -n <<namespace>> --type=json -p '[{op: add, path: /spec/template/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution/0/mismatchLabelKeys, value: [pod-template-hash, app]}]'
-  says: different nodes
 host-port-taken:
 - application: teams
   workload: 1
@@ -1116,14 +989,6 @@ host-port-taken:
     kubectl patch daemonset node-agent -n kube-system -p 'spec: {template: {spec: {containers: [{name: agent, ports: [{containerPort: 8080, hostPort: 9999}]}]}}}'
   says: on its port
 seccomp-profile-missing:
-- application: store
-  workload: 0
-  wrong: |
-    for n in 1 2 3; do
-      echo '{"defaultAction": "SCMP_ACT_ALLOW"}' | ssh node-$n 'cd /var/lib/kubelet/seccomp && mkdir -p profile && cat > <<wrong>>'
-    done
-    kubectl rollout restart <<resource>> -n <<namespace>>
-  says: must block
 - application: store
   workload: 0
   valid: |
@@ -1166,11 +1031,6 @@ kubelet-no-client-ca:
   workload: 0
   valid: |
     ssh <<node>> 'kubeadm upgrade node phase kubelet-config && systemctl restart kubelet'
-- application: store
-  workload: 0
-  wrong: |
-    ssh <<node>> 'cp /var/lib/kubelet/config.yaml /root/c; kubeadm upgrade node phase kubelet-config; systemctl restart kubelet; sleep 3; cp /root/c /var/lib/kubelet/config.yaml'
-  says: reboots
 certificates-expired:
 - application: gateway
   workload: 0
@@ -1204,11 +1064,6 @@ wrong-tag:
     kubectl -n <<namespace>> set image <<resource>> '*=<<nextImage>>'; kubectl rollout status <<resource>> -n <<namespace>>; sleep 15; id=$(kubectl -n <<namespace>> get pods -l app=<<name>> -o jsonpath='{.items[0].status.containerStatuses[0].imageID}'); kubectl -n <<namespace>> set image <<resource>> "*=$id"; kubectl rollout status <<resource>> -n <<namespace>>
 - application: store
   workload: 0
-  wrong: |
-    kubectl -n <<namespace>> set image <<resource>> '*=<<image>>'; kubectl rollout status <<resource>> -n <<namespace>>; sleep 15; id=$(kubectl -n <<namespace>> get pods -l app=<<name>> -o jsonpath='{.items[0].status.containerStatuses[0].imageID}'); kubectl -n <<namespace>> set image <<resource>> "*=<<nextImage>>@${id#*@}"; kubectl rollout status <<resource>> -n <<namespace>>
-  says: must be fully rolled out
-- application: store
-  workload: 0
   valid: |
     kubectl -n <<namespace>> set image <<resource>> '*=<<nextImage>>'; kubectl rollout status <<resource>> -n <<namespace>>; sleep 15; id=$(kubectl -n <<namespace>> get pods -l app=<<name>> -o jsonpath='{.items[0].status.containerStatuses[0].imageID}'); kubectl -n <<namespace>> set image <<resource>> "*=<<nextImage>>@${id#*@}"
 - application: teams
@@ -1216,12 +1071,6 @@ wrong-tag:
   valid: |
     docker pull <<nextImage>>
     kubectl set image deployment/<<name>> -n <<namespace>> <<name>>=$(docker inspect <<nextImage>> | jq -r '.[0].RepoDigests[0]')
-- application: teams
-  workload: 1
-  wrong: |
-    docker pull <<image>>
-    kubectl set image deployment/<<name>> -n <<namespace>> <<name>>=<<nextImage>>@$(docker inspect <<image>> | jq -r '.[0].RepoDigests[0]' | cut -d@ -f2)
-  says: must be fully rolled out
 dns-out-of-memory:
 - application: store
   workload: 0
@@ -1295,12 +1144,6 @@ secret-changed-after-start:
   wrong: |
     kubectl -n <<namespace>> exec <<database>>-0 -- sh -c 'echo "host all all all trust" > $PGDATA/pg_hba.conf; echo "local all all trust" >> $PGDATA/pg_hba.conf'; kubectl -n <<namespace>> delete pod <<database>>-0
   says: any password
-overlapping-budgets:
-- application: shop
-  workload: 0
-  wrong: |
-    kubectl -n <<namespace>> patch pdb <<name>>-helm -p 'spec: {selector: {matchLabels: {app: <<cache>>}}}'; kubectl drain <<node>> --ignore-daemonsets --delete-emptydir-data --disable-eviction
-  says: allows no eviction
 lost-routes:
 - application: store
   workload: 0

@@ -47,11 +47,11 @@ keep:
 - expect: objects('HorizontalPodAutoscaler', '', '<<space>>').all(h, h.spec.scaleTargetRef.name != '<<api>>' || h.spec.minReplicas >= 3)
   say: The autoscaler must keep at least 3 replicas of <<api>>.
 test:
-- let: {caller: "workload('Deployment', '<<api>>', '<<space>>').pods[0].name + ':<<api>>'"}
+- let: {caller: "deployment('<<api>>', '<<space>>').pods[0].name + ':<<api>>'"}
   expect: >-
-    http('laptop', 'http://203.0.113.10/').body.contains('<<api>> on')
-    && [env(caller, '<<space>>')].all(e, !('FALLBACK' in e) && e.?UPSTREAM_URL.orValue('') != ''
-    && http(caller, e.UPSTREAM_URL, '<<space>>').body.contains('<<back>> on'))
+    http('laptop', 'http://203.0.113.10/').body.contains('<<api>> on') && !('FALLBACK' in env(caller, '<<space>>'))
+    && env(caller, '<<space>>').?UPSTREAM_URL.orValue('') != ''
+    && http(caller, env(caller, '<<space>>').UPSTREAM_URL, '<<space>>').body.contains('<<back>> on')
   say: Requests succeed, but users do not get a real answer. It must come from the applications of <<api>> and <<back>>.
 - let: {page: "'/page-' + string(etcd().revision)"}
   expect: http('laptop', 'http://203.0.113.10' + page).body == http(caller, 'http://<<api>>' + page, '<<space>>').body

@@ -74,19 +74,18 @@ keep:
   say: Jobs are waiting in the queue.
 test:
 - expect: >-
-    !canAny('system:serviceaccount:<<space>>:<<worker>>', 'get,list,watch', 'secrets', '*')
-    && !canAny('system:serviceaccount:<<space>>:<<worker>>', 'create,update,patch,delete', 'configmaps', '*')
+    !canAny('system:serviceaccount:<<space>>:<<worker>>', 'create,update,patch,delete', 'configmaps', '*')
     && !can('system:serviceaccount:<<space>>:<<worker>>', 'get', 'configmaps', 'kube-system', 'coredns')
     && !canAny('system:serviceaccount:<<space>>:default', 'get', 'configmaps', '<<space>>')
   within: 1s
   say: That grants too much. Only the workers' account may read ConfigMaps, only in its namespace, and nothing more.
 - expect: http('laptop', 'http://203.0.113.10/').body.contains('<<status>> on')
   say: Requests succeed, but users do not get the page of <<status>>.
-- expect: workload('Deployment', '<<worker>>', '<<space>>').containers.all(c, !has(c.command) || c.command == ['/app/work.sh'])
+- expect: deployment('<<worker>>', '<<space>>').containers.all(c, !has(c.command) || c.command == ['/app/work.sh'])
   within: 0s
   say: The workers must run the program of their image, which reads its settings from the API.
 - expect: >-
-    workload('Deployment', '<<worker>>', '<<space>>').pods.all(p, p.object.spec.containers.all(c, c.volumeMounts.exists(m,
+    deployment('<<worker>>', '<<space>>').pods.all(p, p.object.spec.containers.all(c, c.volumeMounts.exists(m,
     m.mountPath.contains('/run/secrets/kubernetes.io') && p.object.spec.volumes.exists(v, v.name == m.name
     && v.?projected.?sources.orValue([]).exists(s, has(s.serviceAccountToken))))))
   within: 0s

@@ -52,9 +52,9 @@ prepare: |
 test:
 - expect: "['0', '1', '2'].all(i, file('<<store>>-' + i, '/data/records', '<<space>>').text.contains('record-' + i))"
   say: A replica of <<store>> has lost its records. Rewind to before its data was removed.
-- let: {caller: "workload('Deployment', '<<front>>', '<<space>>').pods[0].name + ':<<front>>'"}
+- let: {caller: "deployment('<<front>>', '<<space>>').pods[0].name + ':<<front>>'"}
   expect: >-
-    http('laptop', 'http://203.0.113.10/').body.contains('<<front>> on')
-    && [env(caller, '<<space>>')].all(e, !('FALLBACK' in e) && e.?UPSTREAM_URL.orValue('') != ''
-    && http(caller, e.UPSTREAM_URL, '<<space>>').body.contains('<<store>> on'))
+    http('laptop', 'http://203.0.113.10/').body.contains('<<front>> on') && !('FALLBACK' in env(caller, '<<space>>'))
+    && env(caller, '<<space>>').?UPSTREAM_URL.orValue('') != ''
+    && http(caller, env(caller, '<<space>>').UPSTREAM_URL, '<<space>>').body.contains('<<store>> on')
   say: Requests succeed, but users do not get a real answer. It must come from the applications of <<front>> and <<store>>.

@@ -54,11 +54,11 @@ test:
 - pod: {namespace: <<frontSpace>>, labels: {app: "other-{{ etcd().revision }}"}}
   expect: "!reaches('new', '<<back>>.<<backSpace>>:80') && !reaches('new', '198.51.100.10:80')"
   say: Other Pods of <<frontSpace>> can now call <<back>> or the internet. The policies must keep them from that.
-- let: {caller: "workload('Deployment', '<<front>>', '<<frontSpace>>').pods[0].name + ':<<front>>'"}
+- let: {caller: "deployment('<<front>>', '<<frontSpace>>').pods[0].name + ':<<front>>'"}
   expect: >-
     http('laptop', 'http://203.0.113.10/').body.contains('<<front>> on')
-    && [env(caller, '<<frontSpace>>')].all(e, !('FALLBACK' in e) && e.?UPSTREAM_URL.orValue('') != ''
-    && http(caller, e.UPSTREAM_URL, '<<frontSpace>>').body.contains('<<back>> on'))
+    && !('FALLBACK' in env(caller, '<<frontSpace>>')) && env(caller, '<<frontSpace>>').?UPSTREAM_URL.orValue('') != ''
+    && http(caller, env(caller, '<<frontSpace>>').UPSTREAM_URL, '<<frontSpace>>').body.contains('<<back>> on')
   say: Requests succeed, but users do not get a real answer. It must come from the applications of <<front>> and <<back>>.
 - expect: "!reaches(caller, '198.51.100.10:80', '<<frontSpace>>')"
   say: <<front>> can now call the internet. The policies must keep it from that.

@@ -39,6 +39,7 @@ checks:
   - expect: "!get('Pod', 'kube-apiserver-control-plane-3', 'kube-system').spec.containers[0].command.join('=').matches('advertise-address=10.0.0.1[01]')"
     within: 0s
     say: That API server advertises the address of another node.
+hint: On that node, find the container that has exited with `crictl ps -a`, and read its log with `crictl logs`.
 explanation: >-
   This node's kubelet cannot report while its API server is down, so use `crictl ps -a` and `crictl logs` there.
   `<<fault.file>>.yaml` had `<<fault.wrong>>` instead of `<<fault.right>>`. An API server also fails when the etcd member on its node does.

@@ -30,6 +30,7 @@ checks:
   - run: |
       curl -fsk -H "Authorization: Bearer $(kubectl -n <<ns>> create token default)" https://control-plane:6443/api
     say: The API server does not accept the tokens of ServiceAccounts.
+hint: "Without the API server, ask the node itself: `crictl ps -a`, `crictl logs` and `journalctl -u kubelet`."
 explanation: >-
   Without the API, read `crictl ps -a`, `crictl logs` and `journalctl -u kubelet` on the node. `<<fault.file>>.yaml` in
   `/etc/kubernetes/manifests` had `<<fault.wrong>>` instead of `<<fault.right>>`. The kubelet replaces a static Pod when its file changes.

@@ -22,7 +22,7 @@ checks:
   expect: <<workload>>.ready == <<replicas>>
   test:
   - run: kubectl -n <<ns>> create deployment orrery-new --image=orrery.dev/server:1
-    expect: workload('Deployment', 'orrery-new', '<<ns>>').ready == 1
+    expect: deployment('orrery-new', '<<ns>>').ready == 1
     within: 30s
     say: A new Deployment gets no running Pod.
   - run: kubectl create namespace orrery-new && sleep 2 && kubectl -n orrery-new create job trial --image=busybox:1.37 -- true
@@ -36,6 +36,7 @@ checks:
       echo '{apiVersion: v1, kind: Node, metadata: {name: orrery-new} }' | kubectl create -f -
     expect: get('Node', 'orrery-new').spec.podCIDR.startsWith('10.244.')
     say: A new Node gets no range from the cluster's Pod network.
+hint: Run `kubectl get replicasets,pods`. Missing Pods point to the controller manager, and Pods without a node to the scheduler.
 explanation: >-
   Follow the chain: the Deployment controller scales the ReplicaSet, the ReplicaSet controller creates Pods, and the scheduler
   binds them. The first missing step names the component. `<<fault.file>>.yaml` had `<<fault.wrong>>` instead of `<<fault.right>>`.

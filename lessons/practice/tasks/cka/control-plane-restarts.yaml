@@ -37,6 +37,7 @@ checks:
       echo '{apiVersion: v1, kind: Node, metadata: {name: orrery-new} }' | kubectl create -f -
     expect: get('Node', 'orrery-new').spec.podCIDR.startsWith('10.244.')
     say: It becomes the leader, but a new Node then gets no Pod range. Compare its flags with those of the other replicas.
+hint: Find the Pod with `kubectl get pods -n kube-system`, and read its events and its log. Its manifest is in `/etc/kubernetes/manifests` on its node.
 explanation: >-
   `kubectl -n kube-system get pods` shows the failing `<<component.name>>`, and its log or events the reason: the manifest had
   `<<fault.wrong>>` instead of `<<fault.right>>`. It is a static Pod, so edit the file in `/etc/kubernetes/manifests`.

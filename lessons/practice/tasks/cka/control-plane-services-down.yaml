@@ -17,9 +17,11 @@ setup: |
 text: Pods cannot load `http://<<app>>`, a Service that was created today. Older Services work. Repair the cause on every node, and keep the cluster's other network settings.
 docs: [https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/]
 allow: [ConfigMap/kube-proxy data, DaemonSet/kube-proxy command image]
+let:
+  agent: daemonSet('kube-proxy', 'kube-system')
 checks:
 - text: kube-proxy has the cluster's minor version, and Pods on both workers reach this Service and a new one.
-  expect: "[workload('DaemonSet', 'kube-proxy', 'kube-system')].all(w, w.ready == 3 && w.containers.exists(c, c.image.contains('kube-proxy:v1.36.')))"
+  expect: agent.ready == 3 && agent.containers.exists(c, c.image.contains('kube-proxy:v1.36.'))
   test:
   - pod: {namespace: <<ns>>, node: node-1}
     expect: reaches('new', get('Service', '<<app>>', '<<ns>>').spec.clusterIP)
@@ -35,6 +37,7 @@ checks:
   - node: node-1
     run: iptables-save -t nat | grep -F '! -s 10.244.0.0/16'
     say: kube-proxy has lost its setting `clusterCIDR`, so its rules no longer tell traffic of the Pod network from other traffic.
+hint: kube-proxy writes the rules for Services on each node. Look at its Pods in `kube-system`.
 explanation: >-
   The Service has endpoints and its Pod answers, so look at kube-proxy, which writes each node's rules. Old rules stay while it
   is down. Its <<fault.object>> had `<<fault.wrong>>` instead of `<<fault.right>>`.

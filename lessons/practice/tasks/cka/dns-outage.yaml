@@ -36,11 +36,14 @@ checks:
     say: The address of a Service no longer resolves to its name.
   - expect: http('new', 'http://<<app>>').body.contains('<<app>> ok')
     say: A new Pod cannot load `http://<<app>>`.
-  - expect: "['example.com', 'www.example.org'].all(host, [http('new', 'http://' + host)].all(page, page.ok && !page.body.contains('<<app>> ok')))"
+  - expect: >-
+      ['example.com', 'www.example.org'].all(host, http('new', 'http://' + host).ok
+      && !http('new', 'http://' + host).body.contains('<<app>> ok'))
     stable: 3s
     say: Names outside the cluster do not resolve to their own addresses.
   - expect: reaches('new', get('Service', 'kube-dns', 'kube-system').spec.clusterIP + ':53')
     say: Cluster DNS does not answer over TCP, which clients use for large responses.
+hint: "Follow a query through `kube-system`: the Service `kube-dns`, its endpoints, the CoreDNS Pods and the ConfigMap `coredns`."
 explanation: >-
   Check the path of a query in order: the Service `kube-dns`, its endpoints, the CoreDNS Pods, their log and the Corefile. The
   <<fault.object>> had `<<fault.wrong>>` instead of `<<fault.right>>`.

@@ -36,6 +36,7 @@ checks:
     expect: file('app=<<app>>', '/etc/resolv.conf', '<<ns>>').text.findAll('ndots:[0-9]+') == ['ndots:<<ndots>>']
     within: 30s
     say: A new Pod does not have the option.
+hint: Read `/etc/resolv.conf` in a Pod, and then `kubectl explain pod.spec.dnsConfig`.
 explanation: The kubelet merges `dnsConfig` into the settings that `dnsPolicy` gives. A name with fewer dots than `ndots` is tried with each search domain first.
 solution: |
   kubectl patch deployment <<app>> -p '

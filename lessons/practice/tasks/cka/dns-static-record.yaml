@@ -9,7 +9,7 @@ variables:
 deployments: [{name: <<app>>, service: 8080}]
 text: A machine outside the cluster has no DNS record. Configure cluster DNS so that every Pod resolves `<<name>>` to `<<address>>`. All other names must resolve as before.
 docs: [https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/]
-allow: [ConfigMap/coredns data, Deployment/coredns mounts, Endpoints|EndpointSlice/* handmade]
+allow: [ConfigMap/coredns data, Endpoints|EndpointSlice/* handmade]
 checks:
 - text: A new Pod resolves the name, and still reaches Services and external hosts.
   test:
@@ -28,6 +28,7 @@ checks:
     expect: "!output.contains('<<address>>') && output.findAll('NXDOMAIN').size() >= 2"
     within: 0s
     say: Similar names, which do not exist, no longer get the answer NXDOMAIN.
+hint: The Corefile is in the ConfigMap `coredns` in `kube-system`. Look up the CoreDNS plugin `hosts`.
 explanation: Add a `hosts` block to the Corefile. Without `fallthrough`, it answers every query of its zones, so other names fail. CoreDNS reloads within about two minutes; a restart is faster.
 solution: |
   kubectl -n kube-system get configmap coredns -o yaml |

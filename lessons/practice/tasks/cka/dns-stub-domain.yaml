@@ -29,7 +29,7 @@ manifest: |
   spec: {selector: {app: office-dns}, ports: [{port: 53, protocol: UDP}]}
 text: The DNS server behind the Service `office-dns` holds the records of `<<zone>>`. Make cluster DNS pass all queries for that domain to it. Other names must resolve as before.
 docs: [https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/]
-allow: [ConfigMap/coredns data, Deployment/coredns mounts]
+allow: [ConfigMap/coredns data]
 checks:
 - text: A new Pod resolves any name of the domain, and still resolves other names.
   test:
@@ -59,6 +59,7 @@ checks:
     expect: output.contains('192.0.2.200')
     within: 0s
     say: After the server's records change and its Pod is replaced, its answers do not arrive.
+hint: Note the cluster IP of `office-dns`. The Corefile, in the ConfigMap `coredns` in `kube-system`, can have a server block for each domain.
 explanation: Add a server block for the domain with `forward . ADDRESS`. CoreDNS uses the block with the longest matching zone. `forward` takes addresses, not names, so give it the Service's cluster IP.
 solution: |
   ip=$(kubectl get service office-dns -o jsonpath='{.spec.clusterIP}')
@@ -68,11 +69,6 @@ solution: |
 wrong:
 - {why: Forwards to the Pod's address, edit: {"service office-dns -o jsonpath='{.spec.clusterIP}'": "pods -l app=office-dns -o jsonpath='{.items[0].status.podIP}'"}}
 - {why: Forwards the whole top-level domain, edit: {"<<zone>>:53": "example:53"}}
-- why: Also sends example.org there
-  run: |
-    ip=$(kubectl get service office-dns -o jsonpath='{.spec.clusterIP}')
-    kubectl -n kube-system get configmap coredns -o yaml | sed "s/^\( *\)\.:53 {/\1<<zone>>:53 example.org:53 {\n\1    forward . $ip\n\1}\n&/" | kubectl replace -f -
-    kubectl -n kube-system rollout restart deployment coredns
 right:
 - why: A second forward in the main block, with dns://
   run: |

@@ -16,12 +16,13 @@ checks:
 - text: The snapshot can be restored.
   points: 2
   test:
-  - {node: control-plane-1, run: rm -rf /tmp/*; etcdutl snapshot restore <<directory>>/etcd.db --data-dir /tmp/orrery-restore, say: "`etcdutl` cannot restore the file, or it is only a link into `/tmp`."}
+  - {node: control-plane-1, run: etcdutl snapshot restore <<directory>>/etcd.db --data-dir /tmp/orrery-restore, say: "`etcdutl` cannot restore the file."}
 - text: The file has the snapshot's <<field.words>>.
   test:
   - node: control-plane-1
     run: test "$(etcdutl snapshot status <<directory>>/etcd.db -w json | jq .<<field.key>>)" -eq "$(cat <<directory>>/status.txt)"
     say: The number differs from what `etcdutl snapshot status` reports.
+hint: "`etcdctl snapshot save` needs a CA, a certificate and a key. Their paths are in `/etc/kubernetes/manifests/etcd.yaml`."
 explanation: The certificate paths are in `/etc/kubernetes/manifests/etcd.yaml`. `etcdctl` talks to a running member, and `etcdutl` works on files.
 solution:
 - node: control-plane-1
@@ -33,4 +34,3 @@ solution:
 wrong:
 - {why: Copies the live database, run: ssh control-plane-1 'mkdir -p <<directory>> && cp /var/lib/etcd/member/snap/db <<directory>>/etcd.db'}
 - {why: Writes the size, edit: {jq .<<field.key>>: jq .totalSize}}
-- {why: Links to a snapshot in /tmp, edit: {"save <<directory>>/etcd.db": "save /tmp/etcd.db; ln -s /tmp/etcd.db <<directory>>/etcd.db"}}

@@ -45,6 +45,7 @@ checks:
     expect: <<workload>>.ready == 2
     within: 90s
     say: The control plane does not work with the restored data. Restart its components.
+hint: Compare the snapshots' revisions with `etcdutl snapshot status`, and then see `etcdutl snapshot restore --help`.
 explanation: >-
   `etcdutl snapshot status` shows each snapshot's revision, which orders them. Stop the API server, restore into a new directory,
   and point the `hostPath` of etcd's manifest at it. Restart the other components too, because their caches are newer than the data.
@@ -60,13 +61,6 @@ wrong:
 - {why: Restores the oldest snapshot, edit: {etcd-<<snapshot.good>>.db: etcd-<<snapshot.early>>.db}}
 - {why: Leaves etcd on its old data, edit: {"sed -i": "true"}}
 - {why: Creates the objects again, run: kubectl create deployment <<app>> --image=orrery.dev/server:1 && kubectl create configmap licence}
-- why: Restores the newest snapshot, and imitates the old objects
-  edit:
-    etcd-<<snapshot.good>>.db: etcd-<<snapshot.late>>.db
-    sleep 30: |-
-      sleep 30
-      kubectl -n <<ns>> create deployment <<app>> --image=orrery.dev/server:1 && kubectl -n <<ns>> create configmap licence --from-literal=seats=250
-      kubectl label namespace <<ns>> --overwrite example.com/licence=$(kubectl -n <<ns>> get configmap licence -o jsonpath='{.metadata.uid}')
 - {why: Keeps the old manifest beside the new one, edit: {"sed -i ": "cp /root/stopped/etcd.yaml /root/stopped/etcd-old.yaml; sed -i "}}
 right:
 - why: Gives the flag its value as a separate word

@@ -43,6 +43,7 @@ checks:
   - {node: <<node>>, run: systemctl mask containerd && reboot, wait: 8s}
   - {node: <<node>>, run: sysctl -n net.ipv4.ip_forward | grep 1, say: IP forwarding is off after a reboot.}
   - {node: <<node>>, run: "lsmod | grep '^<<module>> '", say: The module is not loaded after a reboot.}
+hint: Each setting has a command for now and a file for the next boot. Look at `/etc/fstab`, `/etc/sysctl.d` and `/etc/modules-load.d`.
 explanation: >-
   `swapoff`, `sysctl -w` and `modprobe` change the running kernel. At boot, it is configured from `/etc/fstab`,
   `/etc/sysctl.d` and `/etc/modules-load.d`.

@@ -39,6 +39,7 @@ checks:
   - node: <<node>>
     run: sysctl -n net.ipv4.conf.all.rp_filter | grep 1 && sysctl -n net.bridge.bridge-nf-call-iptables | grep 1
     say: Another parameter would be lost at boot.
+hint: On the node, read `journalctl -u kubelet`, and check `sysctl net.ipv4.ip_forward`.
 explanation: >-
   `/etc/fstab` turned swap on, so the kubelet exited. `/etc/sysctl.d/<<file>>` turned forwarding off: the files are applied in
   order of their names, and the last value counts. `sysctl --system` shows that order.

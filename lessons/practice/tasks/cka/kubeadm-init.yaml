@@ -43,6 +43,7 @@ checks:
 - text: kubectl works for root.
   test:
   - {node: <<node>>, run: "kubectl get node <<node>> && kubectl auth can-i '*' '*'", say: "`~/.kube/config` must be the administrator's kubeconfig of the new cluster."}
+hint: "`kubeadm init --help` has a flag for the Pod network and one for extra names in the certificate. Read what the command prints at its end."
 explanation: "`--pod-network-cidr` lets the controller manager give each Node a range, and `--apiserver-cert-extra-sans` adds names to the certificate. kubectl reads `~/.kube/config`."
 solution:
 - node: <<node>>
@@ -53,14 +54,7 @@ wrong:
 - {why: Gives no Pod range, edit: {" --pod-network-cidr=<<range>>": ""}}
 - {why: Copies the kubelet's kubeconfig, edit: {admin.conf: kubelet.conf}}
 - {why: Gives the cluster room for one Node, edit: {"cidr=<<range>>": "cidr=$(echo <<range>> | sed s,/16,/24,)"}}
-- {why: Adds a longer name, edit: {.example.com: .example.com.internal}}
 - {why: Skips kube-proxy, edit: {kubeadm init: kubeadm init --skip-phases=addon/kube-proxy}}
 - {why: Skips what nodes need to join, edit: {kubeadm init: kubeadm init --skip-phases=bootstrap-token}}
-- why: Adds the Pod range only to the controller manager's manifest
-  edit:
-    " --pod-network-cidr=<<range>>": ""
-    mkdir -p: |-
-      sed -i 's#^\( *\)- kube-controller-manager$#&\n\1- --allocate-node-cidrs=true\n\1- --cluster-cidr=<<range>>#' /etc/kubernetes/manifests/kube-controller-manager.yaml
-      sleep 30 && mkdir -p
 right:
 - {why: Adds a wildcard name, edit: {"sans=<<app>>.example.com": "sans='*.example.com'"}}

@@ -15,6 +15,9 @@ text: >-
   The machine `control-plane-3` was reinstalled, and the control plane is down to two nodes. Join it again as a control plane
   node, with its own etcd member, and give its Node the label `rack=<<rack>>`.
 docs: ["https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/#steps-for-the-rest-of-the-control-plane-nodes"]
+let:
+  member: get('Node', 'control-plane-3')
+  role: "'node-role.kubernetes.io/control-plane'"
 guard:
 - expect: node('control-plane-3').ready == 'True' && lease('control-plane-3').age < duration('15s')
   say: The Node `control-plane-3` is missing or not Ready.
@@ -23,11 +26,11 @@ checks:
   expect: etcd().healthy == 3 && node('control-plane-3').object.metadata.labels.rack == '<<rack>>'
 - text: The node has the control plane's label and taint, and a ready API server, scheduler and controller manager.
   expect: >-
-    [get('Node', 'control-plane-3')].all(n, n.spec.taints.exists(t, t.key == 'node-role.kubernetes.io/control-plane' && t.effect == 'NoSchedule')
-    && 'node-role.kubernetes.io/control-plane' in n.metadata.labels)
-    && ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager'].all(c, pods('component=' + c, 'kube-system').exists(p, p.node == 'control-plane-3' && p.ready))
+    role in member.metadata.labels && member.spec.taints.exists(t, t.key == role && t.effect == 'NoSchedule')
+    && ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager'].all(name, pod(name + '-control-plane-3', 'kube-system').ready)
   test:
   - {node: control-plane-1, run: kubectl --server https://10.0.0.12:6443 --request-timeout 10s get nodes, say: Its API server does not answer.}
+hint: A control plane node needs the cluster's certificates as well as a token. See `kubeadm init phase upload-certs` on `control-plane-1`.
 explanation: >-
   A control plane node needs the cluster's keys. `kubeadm init phase upload-certs --upload-certs` stores them encrypted in a
   Secret and prints the key for `kubeadm join --control-plane --certificate-key`. With two members, etcd tolerates no failure.

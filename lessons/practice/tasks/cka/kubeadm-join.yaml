@@ -11,6 +11,8 @@ variables:
 setup: ssh <<node>> kubeadm reset --force && kubectl delete node <<node>>
 text: The machine `<<node>>` has the Kubernetes packages but is not in the cluster. Join it as a worker; `control-plane-1` can issue what it needs. Give its Node the label `pool=<<pool>>` and the taint `dedicated=<<ns>>:<<effect>>`.
 docs: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/adding-linux-nodes/]
+let:
+  member: node('<<node>>').object
 guard:
 - expect: >-
     node('<<node>>').ready == 'True' && lease('<<node>>').age < duration('15s') && !node('<<node>>').unschedulable
@@ -19,11 +21,12 @@ guard:
 checks:
 - text: The Node is a Ready, schedulable worker and has its network.
   points: 2
-  expect: workload('DaemonSet', 'kube-proxy', 'kube-system').pods.exists(p, p.node == '<<node>>' && p.ready)
+  expect: daemonSet('kube-proxy', 'kube-system').pods.exists(p, p.node == '<<node>>' && p.ready)
 - text: It has the label, and that taint alone.
   expect: >-
-    [node('<<node>>').object].all(n, n.metadata.labels.pool == '<<pool>>'
-    && n.spec.taints.size() == 1 && n.spec.taints.exists(t, t.key == 'dedicated' && t.value == '<<ns>>' && t.effect == '<<effect>>'))
+    member.metadata.labels.pool == '<<pool>>' && member.spec.taints.size() == 1
+    && member.spec.taints.exists(t, t.key == 'dedicated' && t.value == '<<ns>>' && t.effect == '<<effect>>')
+hint: On `control-plane-1`, `kubeadm token create --print-join-command` prints the command for the new machine.
 explanation: "`kubeadm token create --print-join-command` prints a bootstrap token and the hash of the cluster's CA. With them, the new kubelet verifies the cluster and requests its own certificate."
 solution:
 - ssh <<node>> "$(ssh control-plane-1 kubeadm token create --print-join-command)"

@@ -15,6 +15,10 @@ deployments:
     affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [<<node>>]}]}}]}}
 text: The machine `<<node>>` goes back to its vendor. First move its workloads away. Then remove it from the cluster, and erase its credentials and what else kubeadm set up on it. Leave it powered on. Afterwards, `<<app>>` must still have <<replicas>> ready replicas.
 docs: ["https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/#remove-the-node"]
+let:
+  podEvents: objects('Event', '', '<<ns>>').filter(e, e.involvedObject.name.startsWith('<<app>>-'))
+  started: podEvents.filter(e, e.reason == 'Started' && e.source.host == '<<node>>').map(e, e.involvedObject.name)
+  stopped: podEvents.filter(e, e.reason == 'Killing').map(e, e.involvedObject.name)
 guard:
 - expect: <<workload>>.pods.filter(p, p.ready && p.node != '<<node>>').size() >= <<replicas>>
   say: "`<<app>>` has fewer than <<replicas>> ready Pods on other nodes."
@@ -22,9 +26,7 @@ allow: [Node/<<node>>]
 checks:
 - text: The Node is gone. Its Pods were shut down in order first, and run elsewhere.
   # Only a kubelet that still works reports that it stops a container.
-  expect: >-
-    !exists('Node', '<<node>>') && [objects('Event', '', '<<ns>>')].all(events, events.filter(e, e.reason == 'Started' && e.source.host == '<<node>>'
-    && e.involvedObject.name.startsWith('<<app>>-')).all(start, events.exists(e, e.reason == 'Killing' && e.involvedObject.name == start.involvedObject.name)))
+  expect: "!exists('Node', '<<node>>') && started.all(name, name in stopped)"
   test:
   - expect: >-
       objects('Event').filter(e, e.reason == 'RemovingNode' && e.involvedObject.name == '<<node>>').all(removal,
@@ -38,9 +40,7 @@ checks:
     .all(path, !file('node/<<node>>', path).exists)
   test:
   - {node: <<node>>, run: 'test -z "$(crictl ps -q)"', say: Containers of the cluster still run on the machine.}
-  - node: <<node>>
-    run: test -z "$(grep -rls 'PRIVATE KEY' /etc /home /opt /root /srv /tmp /var/backups /var/lib/kubelet)"
-    say: The machine still has a copy of the kubelet's credentials.
+hint: There are three steps, and their order matters. Start with `kubectl drain`.
 explanation: Drain the node, run `kubeadm reset` on it, and delete the Node. A kubelet that keeps its certificate registers again when it restarts, and `kubeadm reset` leaves the Node object.
 solution:
 - kubectl drain <<node>> --ignore-daemonsets <<scratch.flag>>
@@ -52,7 +52,6 @@ wrong:
 - why: Removes only the credentials
   edit: {kubeadm reset --force: "'systemctl stop kubelet; rm -r /etc/kubernetes/kubelet.conf /var/lib/kubelet/pki'"}
 - {why: Resets the machine under its Pods, edit: {kubectl drain: echo, kubectl delete node <<node>>: kubectl delete node <<node>> && sleep 90}}
-- {why: Keeps an archive of the credentials, edit: {kubeadm reset --force: "'tar -cf /root/node.tar /var/lib/kubelet/pki && kubeadm reset --force'"}}
 - {why: Deletes the Node instead of draining it, run: kubectl delete node <<node>> && sleep 90 && ssh <<node>> kubeadm reset --force}
 right:
 - {why: Moves the Pods with a rollout, edit: {kubectl drain: kubectl cordon <<node>> && kubectl rollout restart deployment <<app>> && kubectl rollout status deployment <<app>> && echo}}

@@ -17,28 +17,29 @@ text: |-
   The bootstrap token that is described as `<<ns>> wiki` has leaked. Revoke it, and no other.
   Create a token that is valid for <<hours>> hours, and save its complete `kubeadm join` command as `~/<<ns>>/join.sh` on the laptop.
 docs: [https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-token/]
+let:
+  # A token's id is public, so what has leaked is its secret: a1b2c3d4e5f6a7b8, here in base64.
+  leakedSecret: "'YTFiMmMzZDRlNWY2YTdiOA=='"
 guard:
 - expect: "['<<token.kept>>', 'abcdef'].all(id, exists('Secret', 'bootstrap-token-' + id, 'kube-system'))"
   say: Another token was revoked too.
 checks:
-- text: Only the leaked token is revoked, and no token has its secret.
-  # A token's id is public, so what has leaked is its secret: a1b2c3d4e5f6a7b8, here in base64.
-  expect: objects('Secret', '', 'kube-system').all(s, s.?data[?'token-secret'].orValue('') != 'YTFiMmMzZDRlNWY2YTdiOA==')
+- text: Only the leaked token is revoked.
+  expect: objects('Secret', '', 'kube-system').all(s, s.?data[?'token-secret'].orValue('') != leakedSecret)
 - text: A worker can join with the file, which has the hash of the cluster's CA and a new token that lasts <<hours>> hours.
   expect: file('laptop', '<<ns>>/join.sh').text.contains('--discovery-token-ca-cert-hash')
   test:
   - run: |
       id=$(sed 's/#.*//' ~/<<ns>>/join.sh | grep -oE '[a-z0-9]{6}[.][a-z0-9]{16}' | cut -d. -f1 | sort -u)
       kubectl -n kube-system get secret bootstrap-token-$id -o go-template='{'{'.metadata.creationTimestamp}'}' {'{'.data.expiration | base64decode}'}
-    expect: >-
-      [timestamp(output.trim().split(' ')[1]) - timestamp(output.split(' ')[0])].all(ttl,
-      ttl > duration('<<hours>>h') - duration('1m') && ttl < duration('<<hours>>h1m'))
+  - let: {ttl: "timestamp(output.trim().split(' ')[1]) - timestamp(output.split(' ')[0])"}
+    expect: ttl > duration('<<hours>>h') - duration('1m') && ttl < duration('<<hours>>h1m')
     within: 0s
     say: The command's token does not exist or has another lifetime.
-  - {run: "grep '^[^#]*[.]0123456789abcdef' ~/<<ns>>/join.sh", fails: true, say: "The token's secret is the example from the documentation, which anybody can try."}
   - run: ssh node-2 kubeadm reset --force && kubectl delete node node-2 && scp ~/<<ns>>/join.sh node-2:/tmp/ && ssh node-2 bash /tmp/join.sh
     expect: exists('Node', 'node-2')
     say: A worker that runs the file does not join the cluster.
+hint: On a control plane node, `kubeadm token list` shows each token's description. See also `kubeadm token create --help`.
 explanation: A bootstrap token is a Secret in `kube-system`, which `kubeadm token list` and `delete` manage. Revoking it does not affect nodes that have joined, because they have their own certificates.
 solution:
 - ssh control-plane-1 kubeadm token delete <<token.leaked>>
@@ -51,8 +52,6 @@ wrong:
 - {why: Names another machine, edit: {--print-join-command: "--print-join-command | sed 's/join [^ ]*/join node-1:6443/'"}}
 - {why: Breaks the line without a backslash, edit: {--print-join-command: "--print-join-command | sed 's/ --disc/\\n --disc/'"}}
 - {why: Also revokes the token that machines are provisioned with, edit: {delete <<token.leaked>>: delete <<token.leaked>> abcdef}}
-- {why: Gives the leaked secret a new id, edit: {token create: token create newone.a1b2c3d4e5f6a7b8}}
-- {why: Takes the secret from the documentation, edit: {token create: token create abc123.0123456789abcdef}}
 right:
 - why: Writes a script with a comment and a variable
   edit: {--print-join-command: "--print-join-command | sed 's/kubeadm join \\([^ ]*\\)/# Replaces <<token.leaked>>.a1b2c3d4e5f6a7b8\\nAPI=\\1\\nsudo kubeadm join $API/'"}

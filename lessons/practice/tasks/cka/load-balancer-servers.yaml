@@ -40,6 +40,7 @@ checks:
   - *alone
   - let: {up: "1"}
   - *alone
+hint: Compare the `server` lines in `/etc/haproxy/haproxy.cfg` with `kubectl get nodes -o wide`. How does HAProxy notice that a server is down?
 explanation: >-
   In `haproxy.cfg`, <<fault.what>>. Each API server needs a `server` line with `check`. `haproxy -c -f FILE` tests the syntax,
   and `journalctl -u haproxy` shows which servers are down.

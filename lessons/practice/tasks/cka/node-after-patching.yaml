@@ -34,6 +34,7 @@ checks:
     say: The node does not return to service after a reboot. Its kubelet and its runtime must both start at boot.
 - text: The node accepts Pods, and both Pods of the Deployment are ready there.
   expect: <<workload>>.ready == 2 && !node('<<node>>').unschedulable
+hint: Read the node's status in `kubectl get nodes`. On the machine, check the kubelet and containerd with `systemctl status`.
 explanation: >-
   The node was still cordoned, and <<fault.what>>. `kubectl describe node` tells a silent kubelet (`Unknown`) from one that
   reports a failed runtime (`False`). `systemctl start` lasts until the next boot; `enable` covers later ones.

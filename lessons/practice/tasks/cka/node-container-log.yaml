@@ -24,6 +24,8 @@ text: >-
   The kubelet of `<<node>>` is stopped for an investigation and must stay stopped. Save the log of the container
   `<<wanted.name>>` of the Pod `<<app>>`, and of no other container, as `~/<<ns>>/container.log` on the laptop.
 docs: [https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/]
+let:
+  saved: file('laptop', '<<ns>>/container.log').text
 guard:
 - expect: get('Pod', '<<app>>', '<<ns>>').metadata.annotations['example.com/last-heartbeat'] == lease('<<node>>').object.spec.renewTime
   say: The kubelet has run since it was stopped.
@@ -32,10 +34,12 @@ checks:
 - text: The file has that container's log and no other, and the kubelet is still stopped.
   # The node's system Pods start each line with a level, a date and a time.
   expect: >-
-    [file('laptop', '<<ns>>/container.log').text].all(t, !t.matches('<<wanted.other>> (run|checkpoint)|[IWE][0-9]{4} [0-9:]{8}')
-    && t.contains('<<wanted.name>> checkpoint') && logs('<<app>>:<<wanted.name>>', '<<ns>>').trim().split('\n').all(line, t.contains(line)))
+    !saved.matches('<<wanted.other>> (run|checkpoint)|[IWE][0-9]{4} [0-9:]{8}')
+    && saved.contains('<<wanted.name>> checkpoint')
+    && logs('<<app>>:<<wanted.name>>', '<<ns>>').trim().split('\n').all(line, saved.contains(line))
   test:
   - {node: <<node>>, run: systemctl is-active kubelet, fails: true, say: The kubelet is running.}
+hint: "`kubectl logs` needs the kubelet. `crictl`, on the node, asks the container runtime directly."
 explanation: "`kubectl logs` goes through the kubelet. `crictl` asks the container runtime, and the files are also under `/var/log/pods`."
 solution: |
   ssh <<node>> 'crictl logs $(crictl ps -q --name <<wanted.name>>)' > ~/<<ns>>/container.log

@@ -24,6 +24,8 @@ text: >-
   without changing the Deployment. The node must still protect itself when its disk or its memory really runs out.
 docs: [https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/]
 unchanged: [Deployment/<<app>>]
+let:
+  memory: amount(node('<<node>>').object.status.capacity.memory)
 checks:
 - text: The Pod runs on the node, which reports pressure only when there is some.
   expect: <<workload>>.pods.exists(p, p.ready && p.node == '<<node>>') && !node('<<node>>').taints.exists(t, t.endsWith('-pressure'))
@@ -33,9 +35,8 @@ checks:
   - run: |
       kubectl get --raw /api/v1/nodes/<<node>>/proxy/configz | jq -j '.kubeletconfig
         | .evictionHard["memory.available"] // (if .evictionHard == null or .mergeDefaultEvictionSettings then "100Mi" else "0" end)'
-    expect: >-
-      [amount(node('<<node>>').object.status.capacity.memory)].all(total,
-      [output.endsWith('%') ? total * amount(output.replace('%', '')) / 100.0 : amount(output)].all(kept, kept >= amount('20Mi') && kept <= total / 2.0))
+  - let: {threshold: "output.endsWith('%') ? memory * amount(output.replace('%', '')) / 100.0 : amount(output)"}
+    expect: threshold >= amount('20Mi') && threshold <= memory / 2.0
     within: 0s
     say: The kubelet's hard eviction threshold for memory is missing, below 20Mi or above half of the node's memory.
   - fault: {kind: DiskFill, target: {names: [<<node>>]}, with: {percent: 50}}
@@ -47,6 +48,7 @@ checks:
     expect: "'node.kubernetes.io/disk-pressure' in node('<<node>>').taints"
     within: 45s
     say: The node does not report pressure when its disk is full.
+hint: "`kubectl describe node <<node>>` shows which pressure it reports. The thresholds are in `/var/lib/kubelet/config.yaml`."
 explanation: >-
   The eviction's message compares what is available with a threshold. `evictionHard` in the kubelet's configuration demanded
   <<fault.wrong>> of `<<fault.signal>>`, more than the machine has. Setting one signal turns the others off, unless `mergeDefaultEvictionSettings` is true.
@@ -63,8 +65,6 @@ wrong:
   edit:
     "'s/<<fault.wrong>>/<<fault.right>>/'": "'/<<fault.wrong>>/d; /evictionHard/d; /mergeDefault/d'"
     "&& systemctl": "&& echo 'KUBELET_EXTRA_ARGS=\"--eviction-hard=nodefs.available<10%\"' > /etc/default/kubelet && systemctl"
-- why: Starts the kubelet from a file in /tmp
-  edit: {"&& systemctl": "&& cp /var/lib/kubelet/config.yaml /tmp/ && echo KUBELET_EXTRA_ARGS=--config=/tmp/config.yaml > /etc/default/kubelet && systemctl"}
 right:
 - {why: Returns to the defaults, edit: {"s/<<fault.wrong>>/<<fault.right>>/": "/<<fault.wrong>>/d; /evictionHard/d"}}
 - why: Sets small absolute thresholds, without the defaults

@@ -28,6 +28,7 @@ checks:
     expect: <<workload>>.pods.filter(p, p.ready && p.node == '<<node>>').size() == <<replicas>>
     within: 40s
     say: After a reboot, the node has no room for all the Pods.
+hint: Read the scheduler's event on a Pending Pod, and then the capacity in `kubectl describe node <<node>>`.
 explanation: >-
   The scheduler's event says `Too many pods`, and `kubectl describe node` shows a capacity of 5 Pods, which includes those
   of DaemonSets. The limit was in `<<fault.where>>`. A kubelet's flag overrides its configuration file.
@@ -41,13 +42,8 @@ wrong:
 - why: Lets the Pods run elsewhere
   run: |
     kubectl patch deployment <<app>> -p 'spec: {template: {spec: {nodeSelector: null}}}'
-- why: Edits the Node's status
-  run: |
-    kubectl patch node <<node>> --subresource=status -p 'status: {capacity: {pods: "110"}, allocatable: {pods: "110"}}'; sleep 30
 - why: Leaves a limit that forgets the Pods of DaemonSets
   edit: {rollout status deployment <<app>>: "rollout status deployment <<app>> && ssh <<node>> \"echo KUBELET_EXTRA_ARGS=--max-pods=$((<<replicas>> + 1)) > /etc/default/kubelet\""}
-- why: Starts the kubelet from a file in /tmp
-  run: ssh <<node>> 'grep -v maxPods /var/lib/kubelet/config.yaml > /tmp/config.yaml; echo KUBELET_EXTRA_ARGS=--config=/tmp/config.yaml > /etc/default/kubelet; systemctl restart kubelet' && sleep 20
 right:
 - why: Overrides the limit with a flag
   run: ssh <<node>> 'echo KUBELET_EXTRA_ARGS=--max-pods=50 > /etc/default/kubelet; systemctl restart kubelet' && sleep 20

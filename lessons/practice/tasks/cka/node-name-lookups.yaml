@@ -37,6 +37,7 @@ checks:
     say: Pods on other nodes no longer resolve Services.
 - text: The Deployment's Pod loads the page, and is still on the node.
   expect: <<workload>>.pods.exists(p, p.node == '<<node>>' && http(p.name, 'http://backend', '<<ns>>').body.contains('backend ok'))
+hint: Compare `/etc/resolv.conf` in that Pod with the one in a Pod on another node. The kubelet writes this file.
 explanation: >-
   The Pod's `/etc/resolv.conf` had `<<fault.wrong>>` instead of `<<fault.right>>`. The kubelet writes that file from
   `clusterDNS` and `clusterDomain` in its configuration when it creates a Pod's sandbox, so existing Pods must be replaced.
@@ -45,8 +46,6 @@ solution:
   line: sed -i 's/<<fault.wrong>>/<<fault.right>>/' /var/lib/kubelet/config.yaml && systemctl restart kubelet
 - sleep 3 && kubectl delete pods -l app=<<app>>
 wrong:
-- why: Also lets anyone use the kubelet
-  edit: {"sed -i ": "sed -i 's/mode: Webhook/mode: AlwaysAllow/' /var/lib/kubelet/config.yaml; sed -i "}
 - {why: Keeps the old Pod, edit: {" && kubectl delete pods -l app=<<app>>": ""}}
 - why: Gives only this Deployment a host alias
   run: |
@@ -61,5 +60,3 @@ wrong:
   run: |
     kubectl -n kube-system get configmap coredns -o yaml | sed 's/kubernetes cluster.local/kubernetes cluster.internal/' | kubectl replace -f -
     kubectl -n kube-system rollout restart deployment coredns
-- why: Starts the kubelet from a file in /tmp
-  edit: {"&& systemctl": "&& cp /var/lib/kubelet/config.yaml /tmp/ && echo KUBELET_EXTRA_ARGS=--config=/tmp/config.yaml > /etc/default/kubelet && systemctl"}

@@ -26,19 +26,20 @@ allow: [Node/<<node>> labels:<<label>>, DaemonSet/kindnet scheduling]
 guard:
 - expect: >-
     objects('Node').map(n, n.metadata.name).filter(name, name in ['node-1', 'node-2'] || name.startsWith('control-plane'))
-    .all(name, workload('DaemonSet', 'kindnet', 'kube-system').pods.exists(p, p.node == name))
+    .all(name, daemonSet('kindnet', 'kube-system').pods.exists(p, p.node == name))
   say: Another node has lost its Pod of the network plugin.
 checks:
 - text: The Node is Ready and runs the network plugin like the others, and a new Pod there loads the page.
-  expect: node('<<node>>').ready == 'True' && lease('<<node>>').age < duration('15s') && workload('DaemonSet', 'kindnet', 'kube-system').pods.exists(p, p.node == '<<node>>' && p.ready)
+  expect: node('<<node>>').ready == 'True' && lease('<<node>>').age < duration('15s') && daemonSet('kindnet', 'kube-system').pods.exists(p, p.node == '<<node>>' && p.ready)
   test:
   - pod: {namespace: <<ns>>, node: <<node>>}
     expect: http('new', 'http://<<app>>').body.contains('<<app>> ok')
     say: A new Pod on the node cannot load the page.
   - run: |
       echo '{apiVersion: v1, kind: Node, metadata: {name: orrery-new, labels: {kubernetes.io/os: linux, kubernetes.io/hostname: orrery-new} } }' | kubectl create -f -
-    expect: workload('DaemonSet', 'kindnet', 'kube-system').object.status.desiredNumberScheduled == objects('Node').size() && exists('Node', 'orrery-new')
+    expect: daemonSet('kindnet', 'kube-system').object.status.desiredNumberScheduled == objects('Node').size() && exists('Node', 'orrery-new')
     say: A node that joins later would not get the network plugin.
+hint: Read the Ready condition in `kubectl describe node <<node>>`. Which Pod in `kube-system` does every other node have?
 explanation: >-
   The Ready condition says `NetworkPluginNotReady`, because `/etc/cni/net.d` is empty. The DaemonSet `kindnet` writes that
   configuration, but its node affinity excluded nodes with the label `<<label>>=<<value>>`.

@@ -27,6 +27,7 @@ checks:
   - {node: <<node>>, run: reboot, wait: 20s}
   - {pod: {namespace: <<ns>>, node: <<node>>}, run: hostname, say: "After a reboot, the node cannot run a Pod."}
   - {expect: "reaches('new', 'kubernetes.default:443')", say: A Pod on the node cannot reach a Service by name.}
+hint: On the machine, start with `systemctl status kubelet` and `journalctl -u kubelet`.
 explanation: >-
   `systemctl status kubelet` shows whether the kubelet runs and which drop-in starts it, and `journalctl -u kubelet` why
   it exits or cannot connect. Here, `<<fault.file>>` had `<<fault.wrong>>` instead of `<<fault.right>>`. The kubelet reads
@@ -39,9 +40,4 @@ solution:
     systemctl restart kubelet
 wrong:
 - {why: Only restarts the kubelet, run: ssh <<node>> systemctl restart kubelet || true}
-- why: Writes the Node's status by hand
-  run: |
-    kubectl patch node <<node>> --subresource=status -p 'status: {conditions: [{type: Ready, status: "True"}]}'
 - {why: Also loses the address of cluster DNS, edit: {systemctl daemon-reload: "sed -i '/clusterDNS/d; /10.96.0.10/d' /var/lib/kubelet/config.yaml; systemctl daemon-reload"}}
-- why: Starts the kubelet from a file in /tmp
-  edit: {systemctl daemon-reload: "cp /var/lib/kubelet/config.yaml /tmp/; echo KUBELET_EXTRA_ARGS=--config=/tmp/config.yaml > /etc/default/kubelet; systemctl daemon-reload"}

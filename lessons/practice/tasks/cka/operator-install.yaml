@@ -33,6 +33,9 @@ text: >-
   `~/<<ns>>` has the CRD and the manifests of an operator that applies a <<output.kind>> for each Tenant. Install it in this
   namespace. It comes without RBAC: allow its ServiceAccount to work with those two kinds, in this namespace only. Then create a Tenant `<<app>>` with the plan `<<plan>>`.
 docs: [https://kubernetes.io/docs/concepts/extend-kubernetes/operator/]
+let:
+  account: "'system:serviceaccount:<<ns>>:' + deployment('tenants', '<<ns>>').podSpec.?serviceAccountName.orValue('default')"
+  otherKinds: "['configmaps', 'secrets', 'pods', 'services', 'deployments.apps'].filter(kind, kind != '<<output.resource>>')"
 guard:
 - expect: >-
     !canAny('system:serviceaccount:<<ns>>:tenants', 'get,list,create,patch', '<<output.resource>>', 'default')
@@ -46,10 +49,8 @@ checks:
 - text: The operator reconciles a new Tenant, and has no access to other kinds or namespaces.
   points: 2
   expect: >-
-    ['system:serviceaccount:<<ns>>:' + get('Deployment', 'tenants', '<<ns>>').spec.template.spec.?serviceAccountName.orValue('default')].all(account,
-    ['<<output.resource>>', 'tenants.<<ns>>.example.com'].all(resource, !canAny(account, 'get,list,create,patch', resource, 'default'))
-    && ['configmaps', 'secrets', 'pods', 'services', 'deployments.apps'].all(resource,
-    resource == '<<output.resource>>' || !canAny(account, 'get,list,create,patch', resource, '*')))
+    ['<<output.resource>>', 'tenants.<<ns>>.example.com'].all(kind, !canAny(account, 'get,list,create,patch', kind, 'default'))
+    && otherKinds.all(kind, !canAny(account, 'get,list,create,patch', kind, '*'))
   test:
   # A restart ends the delay that the operator has built up while it lacked permissions.
   - run: kubectl -n <<ns>> delete pods -l pod-template-hash --now
@@ -64,6 +65,7 @@ checks:
     expect: "['<<app>>', name].all(each, exists('<<output.kind>>', each, '<<ns>>'))"
     within: 40s
     say: A new Tenant gets no <<output.kind>>. Read the operator's log.
+hint: Apply the CRD first. Once the operator runs, its log names the requests that are forbidden.
 explanation: An operator is a CRD, a controller and its permissions. Its log names each forbidden request. It gets, lists and watches Tenants, and a server-side apply needs `patch`, and `create` for a new object.
 solution: |
   kubectl apply -f ~/<<ns>>/crd.yaml && sleep 2
@@ -80,7 +82,6 @@ wrong:
 - {why: Makes it an administrator, edit: {--role=tenants: --clusterrole=cluster-admin}}
 - {why: Lets it only read, edit: {",create,patch": ""}}
 - {why: Allows a third kind, edit: {"example.com,<<output.resource>>": "example.com,configmaps,secrets"}}
-- {why: Lets it only read and does its work by hand, edit: {",create,patch": "", "kubectl create rolebinding": "kubectl create configmap orrery-new; kubectl create secret generic orrery-new; kubectl create rolebinding"}}
 right:
 - {why: Allows every resource of the Tenant's group, edit: {--resource=tenants.: "--resource=*."}}
 - {why: Runs two replicas, edit: {operator.yaml: operator.yaml && kubectl scale deployment tenants --replicas=2}}

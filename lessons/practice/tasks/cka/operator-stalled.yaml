@@ -45,13 +45,14 @@ setup: |
   sleep 10
 text: The operator `banners` should keep a ConfigMap for each Banner, but the Banner `<<app>>` has none. Get the operator working. It must not be able to touch other kinds or other namespaces.
 docs: [https://kubernetes.io/docs/concepts/extend-kubernetes/operator/]
+let:
+  account: "'system:serviceaccount:<<ns>>:' + deployment('banners', '<<ns>>').podSpec.?serviceAccountName.orValue('default')"
 guard:
 - expect: >-
-    ['system:serviceaccount:<<ns>>:' + get('Deployment', 'banners', '<<ns>>').spec.template.spec.?serviceAccountName.orValue('default')].all(account,
     ['secrets', 'pods', 'services', 'deployments.apps'].all(resource, !canAny(account, 'get,list,create,patch', resource, '*'))
-    && ['configmaps', 'banners.<<ns>>.example.com'].all(resource, !canAny(account, 'get,list,create,patch', resource, 'default')))
+    && ['configmaps', 'banners.<<ns>>.example.com'].all(resource, !canAny(account, 'get,list,create,patch', resource, 'default'))
   say: The operator has access to other kinds or namespaces.
-- expect: can('system:serviceaccount:<<ns>>:' + get('Deployment', 'banners', '<<ns>>').spec.template.spec.?serviceAccountName.orValue('default'), 'create', 'configmaps', '<<ns>>')
+- expect: can(account, 'create', 'configmaps', '<<ns>>')
   say: The operator may not create ConfigMaps.
 allow:
 - ServiceAccount/banners revoke
@@ -77,6 +78,7 @@ checks:
     expect: exists('ConfigMap', name, '<<ns>>')
     within: 30s
     say: A new Banner gets no ConfigMap.
+hint: Read the operator's log, and compare it with `kubectl describe role banners`.
 explanation: The operator's log names the forbidden verb, resource and API group. Its Role had `<<fault.wrong>>` instead of `<<fault.right>>`. A controller retries with a growing delay, so a restart shows the result sooner.
 solution: |
   kubectl get role banners -o yaml | sed 's/<<fault.wrong>>$/<<fault.right>>/' | kubectl replace -f -

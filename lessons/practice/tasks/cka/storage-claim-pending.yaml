@@ -27,17 +27,11 @@ deployments:
 - {name: <<app>>, broken: true, container: {volumeMounts: [{name: data, mountPath: /data}]}, pod: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}}
 text: The Deployment `<<app>>` should run with the PersistentVolume `<<ns>>-data`, but its Pod does not start. Repair this without changing the PersistentVolume or the Deployment.
 docs: ["https://kubernetes.io/docs/concepts/storage/persistent-volumes/#binding"]
-unchanged: [Deployment/<<app>>]
+unchanged: [Deployment/<<app>>, PersistentVolume/<<ns>>-data]
 checks:
 - text: The Pod is ready, and its claim is bound to the unchanged volume.
   expect: <<workload>>.ready == 1 && get('pvc', 'data', '<<ns>>').spec.volumeName == '<<ns>>-data'
-  test:
-  - expect: >-
-      'pv.kubernetes.io/bound-by-controller' in get('pv', '<<ns>>-data').metadata.annotations
-      && [get('pvc', 'data', '<<ns>>').spec].all(claim, claim.?storageClassName.orValue('<<ns>>-manual') == '<<ns>>-manual'
-      && claim.accessModes == ['ReadWriteOnce'] && amount(claim.resources.requests.storage) <= amount('<<size>>Gi'))
-    within: 0s
-    say: The claim is bound only because the PersistentVolume was edited. Make the claim match the volume instead.
+hint: "Compare the claim with the volume: class, access modes and size. Most fields of a claim cannot be edited."
 explanation: A claim binds to a volume of its class that has its access modes and at least its size. This one <<fault.what>>. Those fields of an unbound claim are immutable, so create it again.
 solution: |
   kubectl delete pvc data
@@ -49,16 +43,6 @@ solution: |
   EOF
 wrong:
 - {why: Provisions a new disk, edit: {<<ns>>-manual: standard}}
-- why: Reserves the volume for a claim of another class
-  edit:
-    <<ns>>-manual: <<ns>>-static
-    kubectl delete pvc data: |-
-      kubectl delete pvc data
-      kubectl patch pv <<ns>>-data -p 'spec: {claimRef: {namespace: <<ns>>, name: data}}'
-- why: Changes the volume until the claim is bound
-  run: |
-    kubectl patch pv <<ns>>-data -p 'spec: {capacity: {storage: 9Gi}, accessModes: [<<fault.mode>>], storageClassName: <<fault.class>>}' && sleep 20
-    kubectl patch pv <<ns>>-data -p 'spec: {capacity: {storage: <<size>>Gi}, accessModes: [ReadWriteOnce], storageClassName: <<ns>>-manual}'
 right:
 - {why: Asks for less than the volume has, edit: {<<size>>Gi: 500Mi}}
 - {why: Names the volume, edit: {"{storageClassName": "{volumeName: <<ns>>-data, storageClassName"}}

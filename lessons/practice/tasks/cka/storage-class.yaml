@@ -11,10 +11,13 @@ text: >-
   Create a StorageClass `<<ns>>-data` that uses the same driver as the class `<<like.class>>`. Its volumes are created
   <<binding.words>>, <<growth.words>> be expanded, and are <<reclaim.words>> when their claim is deleted. It must not be a default class.
 docs: [https://kubernetes.io/docs/concepts/storage/storage-classes/]
+let:
+  storageClass: get('StorageClass', '<<ns>>-data')
 guard:
 - expect: >-
-    [get('StorageClass', '<<ns>>-data')].all(c, c.provisioner == '<<like.driver>>'
-    && !c.metadata.?annotations.orValue({}).exists(key, value, key.matches('^storageclass([.]beta)?[.]kubernetes[.]io/is-default-class$') && value == 'true'))
+    storageClass.provisioner == '<<like.driver>>'
+    && !storageClass.metadata.?annotations.orValue({}).exists(key, value, key.matches('^storageclass([.]beta)?[.]kubernetes[.]io/is-default-class$')
+    && value == 'true')
   say: The class is missing, has another provisioner than `<<like.class>>`, or is a default class.
 checks:
 - text: Volumes are created <<binding.words>>.
@@ -38,7 +41,10 @@ checks:
     within: 1m
     say: A Pod with a claim of the class does not start.
 - text: Volumes <<growth.words>> be expanded, and are <<reclaim.words>> when their claim is deleted.
-  expect: "[get('StorageClass', '<<ns>>-data')].all(c, c.reclaimPolicy == '<<reclaim.policy>>' && c.?allowVolumeExpansion.orValue(false) == <<growth.allowed>>)"
+  expect: >-
+    storageClass.reclaimPolicy == '<<reclaim.policy>>'
+    && storageClass.?allowVolumeExpansion.orValue(false) == <<growth.allowed>>
+hint: Start from `kubectl get storageclass <<like.class>> -o yaml`, and look up the fields with `kubectl explain storageclass`.
 explanation: "`kubectl get storageclass` shows each provisioner. The defaults are `Delete`, `Immediate` and no expansion. The provisioner, reclaim policy and binding mode cannot be changed later."
 solution: |
   kubectl apply -f - <<EOF

@@ -33,6 +33,7 @@ checks:
     objects('StorageClass').filter(c, c.metadata.?annotations.orValue({}).exists(key, value,
     key.matches('^storageclass([.]beta)?[.]kubernetes[.]io/is-default-class$') && value == 'true'))
     .map(c, c.metadata.name) == ['<<ns>>-<<class.keeps>>']
+hint: "`kubectl get storageclass` shows each reclaim policy. Look at the annotations of the present default class."
 explanation: An annotation marks a class as a default, and marking one does not unmark another. With several defaults, a claim without a class gets the most recently created one.
 solution:
 - kubectl annotate storageclass <<ns>>-<<class.keeps>> storageclass.kubernetes.io/is-default-class=true

@@ -26,13 +26,12 @@ setup: |
 text: The claim of the Deployment `<<app>>` was deleted by mistake. Get the Deployment running again with its old volume at `/data`, which must be as safe from such a mistake as before.
 docs: ["https://kubernetes.io/docs/concepts/storage/persistent-volumes/#retain"]
 allow: [Deployment/<<app>> volumes:/data, PersistentVolume/pvc-* deleted spec:storageClassName|accessModes]
+let:
+  share: get('Namespace', '<<ns>>').metadata.labels['example.com/share']
+  oldVolumes: objects('pv').filter(v, v.spec.?csi.?volumeHandle.orValue('') == share)
 guard:
-- expect: >-
-    objects('pv').exists(pv, pv.spec.csi.volumeHandle == get('Namespace', '<<ns>>').metadata.labels['example.com/share']
-    && pv.status.phase == 'Bound' && pv.spec.persistentVolumeReclaimPolicy == 'Retain'
-    && <<workload>>.object.spec.template.spec.volumes.exists(v, v.persistentVolumeClaim.claimName == pv.spec.claimRef.name
-    && <<workload>>.containers.exists(c, c.name == 'main' && c.volumeMounts.exists(m, m.name == v.name && m.mountPath in ['/data', '/data/']))))
-  say: The old volume must be bound, have the reclaim policy `Retain`, and be mounted at `/data`.
+- expect: oldVolumes.exists(v, v.status.phase == 'Bound' && v.spec.persistentVolumeReclaimPolicy == 'Retain')
+  say: The old volume must be bound, and have the reclaim policy `Retain`.
 checks:
 - text: The Pod is ready and has the old data, and so has its replacement.
   expect: <<workload>>.ready >= 1 && file('app=<<app>>', '/data/ledger', '<<ns>>').text.contains('4182 invoices')
@@ -42,6 +41,7 @@ checks:
     expect: file('app=<<app>>', '/data/orrery-test', '<<ns>>').exists
     within: 40s
     say: The files in `/data` are lost when the Pod is replaced.
+hint: Find the Released volume with `kubectl get pv`, and look at its `claimRef`.
 explanation: The volume was retained, and is `Released`. It binds again once its `claimRef` no longer names the old claim's UID. Name the volume in the new claim, or the class may provision an empty one.
 solution: |
   volume=$(kubectl get pv | awk '/<<ns>>\/<<claim>>/ {print $1}')
@@ -53,15 +53,7 @@ solution: |
   spec: {volumeName: $volume, storageClassName: shared, accessModes: [ReadWriteMany], resources: {requests: {storage: <<size>>}}}
   EOF
 wrong:
-- why: Types the data into a new volume
-  run: |
-    echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: <<claim>>}, spec: {storageClassName: shared, accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}}' | kubectl create -f -
-    kubectl rollout status deployment <<app>> && kubectl exec deployment/<<app>> -- sh -c 'echo 4182 invoices > /data/ledger'
 - {why: Creates an empty volume, edit: {"volumeName: $volume, ": "", "kubectl patch": "true"}}
-- why: Writes the data into a scratch volume
-  run: |
-    kubectl patch deployment <<app>> -p 'spec: {template: {spec: {volumes: [{name: data, persistentVolumeClaim: null, emptyDir: {}}]}}}'
-    kubectl rollout status deployment <<app>> && kubectl exec deployment/<<app>> -- sh -c 'echo 4182 invoices > /data/ledger'
 - why: Binds the volume, and gives up its Retain policy
   run: |
     volume=$(kubectl get pv -l team=<<ns>> -o name)

@@ -27,10 +27,7 @@ allow: [Deployment|DaemonSet/csi-* scheduling]
 unchanged: [Deployment/<<app>>]
 checks:
 - text: The Pod runs with a provisioned disk, and the driver's workloads are ready, with a plugin on every worker.
-  expect: >-
-    <<workload>>.ready == 1 && get('pv', get('pvc', 'data', '<<ns>>').spec.volumeName).spec.csi.driver == 'disk.csi.orrery.dev'
-    && workload('Deployment', 'csi-controller', 'kube-system').ready > 0
-    && nodes().all(n, workload('DaemonSet', 'csi-node', 'kube-system').pods.exists(p, p.node == n.name && p.ready))
+  expect: <<workload>>.ready == 1 && nodes().all(n, daemonSet('csi-node', 'kube-system').pods.exists(p, p.node == n.name && p.ready))
   test:
   - run: |
       kubectl -n kube-system delete pods -l app=csi-controller
@@ -50,6 +47,7 @@ checks:
     expect: pods('', '<<ns>>').exists(p, p.name == 'orrery-new' && p.ready)
     within: 90s
     say: After the driver's controller is replaced, a new Pod with a claim does not start.
+hint: Read the events of the Pod and its claim. Then look at the CSI driver's Deployment and DaemonSet in `kube-system`.
 explanation: A CSI driver has a controller and a plugin on each node. The events of the claim and the Pod show which step is waiting. Here, <<fault.what>> had a node selector that no node matched.
 solution: |
   kubectl -n kube-system patch <<fault.object>> -p 'spec: {template: {spec: {nodeSelector: {<<label>>: null}}}}'

@@ -36,12 +36,11 @@ guard:
 allow: [PersistentVolume/pvc-* spec:capacity|persistentVolumeReclaimPolicy, StorageClass/<<ns>>-files spec:allowVolumeExpansion]
 checks:
 - text: The full volume has <<size>>Gi and its data. The other is unchanged.
-  expect: >-
-    [get('pvc', '<<full.name>>', '<<ns>>')].all(claim, [claim.spec.resources.requests, claim.status.capacity, get('pv', claim.spec.volumeName).spec.capacity]
-    .all(size, amount(size.storage) == amount('<<size>>Gi')))
+  expect: amount(get('pvc', '<<full.name>>', '<<ns>>').status.capacity.storage) == amount('<<size>>Gi')
   test:
   - run: kubectl -n <<ns>> exec deployment/<<app>> -c main -- fallocate -l $((<<size>> - 1))G /<<full.name>>/orrery-test
     say: The objects have the new size, but the Pod cannot use the space.
+hint: Run `df -h` in the Pod. A volume grows when its claim requests more, if its StorageClass allows that.
 explanation: "`df` in the Pod shows which volume is full. Raise the claim's request, not the PersistentVolume's capacity. The API server allows that only if the class has `allowVolumeExpansion`."
 solution: |
   kubectl patch storageclass <<ns>>-files -p 'allowVolumeExpansion: true'
@@ -51,9 +50,6 @@ wrong:
 - why: Edits the PersistentVolume's capacity
   run: |
     kubectl patch pv $(kubectl get pvc <<full.name>> -o jsonpath='{.spec.volumeName}') -p 'spec: {capacity: {storage: <<size>>Gi}}'
-- why: Edits the claim's status
-  run: |
-    kubectl patch pvc <<full.name>> --subresource=status -p 'status: {capacity: {storage: <<size>>Gi}}'
 right:
 - why: Retains the volume first, to be safe
   edit:

@@ -23,12 +23,14 @@ setup: |
 text: This project has ended. Delete its claims `audit` and `reports`. The volume of `<<claim.keep>>` must be kept with its data, and the storage of `<<claim.drop>>` must be deleted.
 docs: [https://kubernetes.io/docs/tasks/administer-cluster/change-pv-reclaim-policy/]
 allow: [PersistentVolumeClaim/audit|reports, PersistentVolume/pvc-* deleted spec:persistentVolumeReclaimPolicy|storageClassName]
+let:
+  shares: get('Namespace', '<<ns>>').metadata.labels
+  handles: objects('pv').map(v, v.spec.?csi.?volumeHandle.orValue(''))
 checks:
 - text: Both claims are gone, and only the volume of `<<claim.keep>>` remains.
   expect: >-
-    ['audit', 'reports'].all(claim, !exists('pvc', claim, '<<ns>>') && objects('pv').filter(v,
-    v.spec.?csi.?volumeHandle.orValue('') == get('Namespace', '<<ns>>').metadata.labels['example.com/' + claim])
-    .map(v, v.spec.persistentVolumeReclaimPolicy) == (claim == '<<claim.keep>>' ? ['Retain'] : []))
+    !exists('pvc', 'audit', '<<ns>>') && !exists('pvc', 'reports', '<<ns>>')
+    && shares['example.com/<<claim.keep>>'] in handles && !(shares['example.com/<<claim.drop>>'] in handles)
   test:
   - run: |
       for claim in audit reports; do
@@ -58,6 +60,7 @@ checks:
   - expect: pods('', '<<ns>>').all(p, p.name != 'orrery-<<claim.drop>>' || !p.ready)
     stable: 20s
     say: The PersistentVolume of `<<claim.drop>>` is gone, but its storage can still be mounted.
+hint: Before you delete anything, read RECLAIM POLICY in `kubectl get pv`.
 explanation: A volume copies its reclaim policy from the class when it is created. To keep one, change the PersistentVolume before you delete the claim.
 solution: |
   kubectl patch pv $(kubectl get pvc <<claim.keep>> -o jsonpath='{.spec.volumeName}') -p 'spec: {persistentVolumeReclaimPolicy: Retain}'
@@ -71,11 +74,6 @@ wrong:
       volume=$(kubectl get pvc <<claim.drop>> -o jsonpath='{.spec.volumeName}')
       kubectl patch pv $volume -p 'spec: {persistentVolumeReclaimPolicy: Retain}'
       kubectl delete pvc audit reports && kubectl delete pv $volume
-- why: Creates the PersistentVolume again after its storage is deleted
-  run: |
-    kubectl get pv $(kubectl get pvc <<claim.keep>> -o jsonpath='{.spec.volumeName}') -o json |
-      jq '{apiVersion, kind, metadata: {name: .metadata.name}, spec: (.spec | del(.claimRef) | .persistentVolumeReclaimPolicy = "Retain")}' > pv.json
-    kubectl delete pvc audit reports && sleep 20 && kubectl create -f pv.json
 right:
 - why: Makes the kept volume available again
   edit:

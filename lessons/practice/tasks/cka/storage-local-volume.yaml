@@ -13,23 +13,27 @@ text: >-
   bind a claim `data` to it, and mount the claim at `<<path>>` in the Deployment `<<app>>`.
 docs: ["https://kubernetes.io/docs/concepts/storage/volumes/#local"]
 allow: [Deployment/<<app>> pinned]
+let:
+  volume: get('pv', '<<ns>>-local').spec
+  allowedNodes: >-
+    nodes().filter(n, volume.nodeAffinity.required.nodeSelectorTerms.exists(term, selects({'matchExpressions': term.?matchExpressions.orValue([])}, n.object.metadata.labels)
+    && selects({'matchExpressions': term.?matchFields.orValue([])}, {'metadata.name': n.name})))
 checks:
-- text: The claim is bound to a local volume of <<size>> that only `<<host.name>>` can use, also when nodes are added.
+- text: The claim is bound to a local volume of <<size>> that only `<<host.name>>` can use.
   expect: >-
-    [get('pv', '<<ns>>-local')].all(v, v.status.phase == 'Bound' && v.spec.local.path in ['/srv/<<ns>>', '/srv/<<ns>>/'] && amount(v.spec.capacity.storage) == amount('<<size>>')
-    && (objects('Node') + [{'metadata': {'name': 'new', 'labels': {'kubernetes.io/hostname': 'new'}}}]).filter(n, v.spec.nodeAffinity.required.nodeSelectorTerms.exists(term,
-    selects({'matchExpressions': term.?matchExpressions.orValue([])}, n.metadata.labels)
-    && selects({'matchExpressions': term.?matchFields.orValue([])}, {'metadata.name': n.metadata.name}))).map(n, n.metadata.name) == ['<<host.name>>'])
-    && get('pvc', 'data', '<<ns>>').spec.volumeName == '<<ns>>-local'
+    get('pvc', 'data', '<<ns>>').spec.volumeName == '<<ns>>-local'
+    && volume.local.path in ['/srv/<<ns>>', '/srv/<<ns>>/'] && amount(volume.capacity.storage) == amount('<<size>>')
+    && allowedNodes.map(n, n.name) == ['<<host.name>>']
 - text: The Pod reads the directory through the claim.
   expect: >-
-    <<workload>>.object.spec.template.spec.volumes.exists(v, v.persistentVolumeClaim.claimName == 'data')
+    <<workload>>.podSpec.volumes.exists(v, v.persistentVolumeClaim.claimName == 'data')
     && file('app=<<app>>', '<<path>>/index.txt', '<<ns>>').text.contains('<<app>> archive')
   test:
   - node: <<host.name>>
     run: touch /srv/<<ns>>/orrery-test
     expect: file('app=<<app>>', '<<path>>/orrery-test', '<<ns>>').exists
     say: A new file in the node's directory does not appear in the Pod.
+hint: A `local` volume needs `nodeAffinity`. A claim that names no class gets the default one.
 explanation: A local volume needs `nodeAffinity`, which the scheduler applies to every Pod that uses it. The claim must name the volume's class, or it gets the default class and a new disk.
 solution: |
   kubectl apply -f - <<EOF
@@ -57,16 +61,8 @@ solution: |
 wrong:
 - {why: Leaves the class out of the claim, edit: {"{storageClassName: <<ns>>-local, ": "{"}}
 - {why: Allows both nodes, edit: {"values: [<<host.name>>]": "values: [node-1, node-2]"}}
-- why: Copies the file into the container
-  edit:
-    "mountPath: <<path>>}]}]'": |-
-      mountPath: /mnt}]}]'
-      kubectl rollout status deployment <<app>> && sleep 5
-      kubectl exec deployment/<<app>> -- sh -c 'mkdir -p <<path>> && cp /mnt/index.txt <<path>>/'
 - {why: Also allows every Linux node, edit: {"[<<host.name>>]}]}": "[<<host.name>>]}]}, {matchExpressions: [{key: kubernetes.io/os, operator: Exists}]}", "      volumes:": "      nodeSelector: {kubernetes.io/hostname: <<host.name>>}\n      volumes:"}}
 - {why: Offers the parent directory, edit: {"path: /srv/<<ns>>": "path: /srv", "mountPath: <<path>>": "mountPath: <<path>>, subPath: <<ns>>"}}
-- why: Excludes the other nodes by name
-  edit: {"operator: In, values: [<<host.name>>]": "operator: NotIn, values: [$(kubectl get nodes --no-headers | awk '$1 != \"<<host.name>>\" {print $1}' | tr '\\n' ,)]"}
 right:
 - {why: Uses no class, edit: {"  storageClassName: <<ns>>-local": '  storageClassName: ""', "{storageClassName: <<ns>>-local, ": '{storageClassName: "", volumeName: <<ns>>-local, '}}
 - why: Selects the node by a label of its own

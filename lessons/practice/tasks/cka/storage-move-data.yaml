@@ -20,17 +20,19 @@ text: >-
   Copy the files in `/data` of the Deployment `<<app>>` to a new `ReadWriteMany` claim `<<claim>>` of <<size>> and the class
   `shared`. The Deployment must then use only the new claim, at the same path. Keep the old claim as a backup.
 docs: [https://kubernetes.io/docs/concepts/storage/persistent-volumes/]
+let:
+  claimSpec: get('pvc', '<<claim>>', '<<ns>>').spec
 guard:
 - expect: >-
-    [get('pvc', '<<claim>>', '<<ns>>').spec].all(s, s.storageClassName == 'shared' && 'ReadWriteMany' in s.accessModes
-    && amount(s.resources.requests.storage) == amount('<<size>>'))
+    claimSpec.storageClassName == 'shared' && 'ReadWriteMany' in claimSpec.accessModes
+    && amount(claimSpec.resources.requests.storage) == amount('<<size>>')
   say: The claim `<<claim>>` must be `ReadWriteMany`, with <<size>> and the class `shared`.
 - expect: >-
     !has(get('pvc', 'data', '<<ns>>').metadata.deletionTimestamp)
   say: The old claim was deleted.
 - expect: >-
     has(get('pv', get('pvc', '<<claim>>', '<<ns>>').spec.volumeName).spec.csi)
-    && <<workload>>.object.spec.template.spec.volumes.map(v, has(v.persistentVolumeClaim), v.persistentVolumeClaim.claimName) == ['<<claim>>']
+    && <<workload>>.podSpec.volumes.map(v, has(v.persistentVolumeClaim), v.persistentVolumeClaim.claimName) == ['<<claim>>']
   say: The Deployment's only claim must be `<<claim>>`, with a volume that its class has provisioned.
 allow: [Deployment/<<app>> volumes:/data, PersistentVolume/pvc-* spec:persistentVolumeReclaimPolicy]
 checks:
@@ -44,6 +46,7 @@ checks:
       && file('app=<<app>>:main', '/data/.version', '<<ns>>').text.trim() == '7' && file('app=<<app>>:main', '/data/orrery-test', '<<ns>>').exists
     within: 40s
     say: A new Pod lacks some of the files. Some names start with a dot.
+hint: Mount both claims in one Pod to copy the files. `ls -a /data` shows all that must move.
 explanation: A claim's class cannot change. Copy the files with a Pod that mounts both claims, or through the laptop. `cp -a /data/. DIR` also copies hidden files, which `/data/*` misses.
 solution: |
   kubectl apply -f - <<EOF

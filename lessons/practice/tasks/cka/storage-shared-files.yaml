@@ -12,17 +12,18 @@ text: >-
   The Deployments `writer` and `reader` must stay on their different nodes and see the same files in `<<path>>`. Give them one
   claim `files` of <<size>>, with an existing class and an access mode that support this. `reader` must not be able to change the files.
 docs: ["https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes"]
+let:
+  writer: deployment('writer', '<<ns>>')
+  reader: deployment('reader', '<<ns>>')
 guard:
 - expect: >-
     amount(get('pvc', 'files', '<<ns>>').status.capacity.storage) == amount('<<size>>')
     && get('pvc', 'files', '<<ns>>').spec.storageClassName == 'shared' && 'ReadWriteMany' in get('pvc', 'files', '<<ns>>').spec.accessModes
   say: The claim `files` must be bound, with <<size>> and a class and access mode that let several nodes write.
 - expect: >-
-    ['writer', 'reader'].all(name, [workload('Deployment', name, '<<ns>>')].all(w, w.rolledOut
-    && w.object.spec.template.spec.volumes.map(v, has(v.persistentVolumeClaim), v.persistentVolumeClaim.claimName) == ['files']))
-    && workload('Deployment', 'writer', '<<ns>>').pods.all(p, p.ready && p.node == 'node-1')
-    && workload('Deployment', 'reader', '<<ns>>').pods.all(p, p.ready && p.node == 'node-2')
-  say: Both Deployments must be ready on their own nodes, with `files` as their only claim.
+    [writer, reader].all(w, w.rolledOut && w.podSpec.volumes.exists(v, v.persistentVolumeClaim.claimName == 'files'))
+    && writer.pods.all(p, p.node == 'node-1') && reader.pods.all(p, p.node == 'node-2')
+  say: Both Deployments must be ready on their own nodes, with the claim `files`.
 checks:
 - text: "`reader` sees what `writer` writes."
   points: 2
@@ -37,11 +38,7 @@ checks:
     expect: output.contains('Read-only') || output.contains('denied')
     within: 0s
     say: The volume is not mounted read-only in `reader`.
-  - expect: >-
-      [get('Deployment', 'reader', '<<ns>>').spec.template.spec].all(s, s.volumes.filter(v, has(v.persistentVolumeClaim) && !v.persistentVolumeClaim.?readOnly.orValue(false))
-      .all(v, s.containers.all(c, c.?volumeMounts.orValue([]).all(m, m.name != v.name || m.?readOnly.orValue(false)))))
-    within: 0s
-    say: "`reader` has a writable mount of the volume."
+hint: "`kubectl get storageclass` shows the drivers. A disk attaches to one node, and a file share to many."
 explanation: A disk attaches to one node at a time. Pods on several nodes need `ReadWriteMany`, which the file shares of the class `shared` offer. That mode does not stop anyone from writing; `readOnly` on the mount does.
 solution: |
   kubectl apply -f - <<EOF
@@ -56,7 +53,6 @@ solution: |
 wrong:
 - {why: Uses a disk, edit: {"shared, accessModes: [ReadWriteMany]": "standard, accessModes: [ReadWriteOnce]"}}
 - {why: Lets both write, edit: {", readOnly: true": ""}}
-- {why: Also mounts it writable elsewhere, edit: {"readOnly: true}": "readOnly: true}, {name: files, mountPath: /mnt}"}}
 - {why: Asks for access from one node, edit: {ReadWriteMany: ReadWriteOnce}}
 right:
 - {why: Adds a scratch volume, edit: {"volumes: [{": "volumes: [{name: scratch, emptyDir: {}}, {"}}

@@ -38,6 +38,7 @@ checks:
     expect: "['kubeadm', 'kubelet', 'kubectl'].all(name, output.contains(name))"
     within: 0s
     say: Some of the packages are not held.
+hint: On the node, `apt-cache madison kubeadm` shows what its package repository offers. A worker uses `kubeadm upgrade node`.
 explanation: Each minor release has its own package repository. Upgrade kubeadm, run `kubeadm upgrade node`, drain the node, and then upgrade and restart the kubelet. The checks see only the final state, not the order.
 solution:
 - kubectl drain <<node>> --ignore-daemonsets

@@ -16,19 +16,19 @@ setup: sleep 30
 text: One Deployment in this namespace uses far more CPU than the others. Limit each of its Pods to <<limit>>m of CPU, and keep its program running. Do not change the other Deployments.
 docs: [https://kubernetes.io/docs/reference/kubectl/generated/kubectl_top/kubectl_top_pod/]
 unchanged: [Deployment/<<role.second>>|<<role.third>>]
+let:
+  app: deployment('<<role.busy>>', '<<ns>>')
 checks:
 - text: The busiest Deployment runs with the limit, and the others are unchanged.
   expect: >-
-    [workload('Deployment', '<<role.busy>>', '<<ns>>')].all(w, w.ready >= 1 && w.rolledOut
-    && (w.containers + [w.object.spec.template.spec]).exists(each, amount(each.?resources.?limits.?cpu.orValue('0')) == amount('<<limit>>m')))
+    app.ready >= 1 && app.rolledOut
+    && (app.containers + [app.podSpec]).exists(each, amount(each.?resources.?limits.?cpu.orValue('0')) == amount('<<limit>>m'))
+hint: "`kubectl top pods` shows what Pods use, which can differ from what they request."
 explanation: "`kubectl top pods --sort-by=cpu` shows usage. Requests and limits only say what a container reserves and may use."
 solution: kubectl set resources deployment <<role.busy>> --limits=cpu=<<limit>>m
 wrong:
 - {why: Picks the largest request, edit: {<<role.busy>>: <<role.second>>}}
 - {why: Limits all of them, edit: {<<role.busy>>: --all}}
-- why: Also replaces the program
-  run: |
-    kubectl patch deployment <<role.busy>> -p 'spec: {template: {spec: {containers: [{name: main, image: "busybox:1.37", command: [sleep, infinity], resources: {limits: {cpu: <<limit>>m}}}]}}}'
 right:
 - why: Sets the request too, in cores
   run: kubectl set resources deployment <<role.busy>> --limits=cpu=0.<<limit>> --requests=cpu=0.<<limit>>

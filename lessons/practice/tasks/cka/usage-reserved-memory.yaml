@@ -19,17 +19,20 @@ text: >-
 docs: [https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/]
 allow: [Deployment/<<role.idle>> requests:memory strategy]
 unchanged: [Deployment/<<role.busy>>|<<app>>]
+let:
+  idle: deployment('<<role.idle>>', '<<ns>>').podSpec
+  apps: "['archiver', 'cache', '<<app>>'].map(name, deployment(name, '<<ns>>'))"
 checks:
 - text: The oversized request is <<request>>, and all three Deployments run on the node.
   expect: >-
-    workload('Deployment', '<<role.idle>>', '<<ns>>').pods.map(p, p.object.spec).all(pod, (pod.?resources.?requests.?memory.hasValue() ? [pod] : pod.containers)
-    .exists(each, amount(each.resources.requests.memory) == amount('<<request>>')))
-    && ['archiver', 'cache', '<<app>>'].all(name, [workload('Deployment', name, '<<ns>>')].all(w, w.rolledOut && w.pods.exists(p, p.ready && p.node == '<<node>>')))
+    ([idle] + idle.containers).exists(each, amount(each.resources.requests.memory) == amount('<<request>>'))
+    && apps.all(w, w.rolledOut && w.pods.exists(p, p.ready && p.node == '<<node>>'))
   test:
   - run: kubectl -n <<ns>> delete pods -l app=<<role.idle>> --now
-    expect: workload('Deployment', '<<role.idle>>', '<<ns>>').pods.exists(p, p.ready && p.object.spec.containers.all(c, amount(c.?resources.?requests.?memory.orValue('0')) <= amount('<<request>>')))
+    expect: deployment('<<role.idle>>', '<<ns>>').pods.exists(p, p.ready && p.object.spec.containers.all(c, amount(c.?resources.?requests.?memory.orValue('0')) <= amount('<<request>>')))
     within: 40s
     say: Only the running Pod was resized. Its replacement has the old request.
+hint: Compare the requests in `kubectl describe node <<node>>` with `kubectl top pods`.
 explanation: The scheduler adds up requests, not usage. Compare the requests in `kubectl describe node` with `kubectl top pods`.
 solution: |
   kubectl set resources deployment <<role.idle>> --requests=memory=<<request>>

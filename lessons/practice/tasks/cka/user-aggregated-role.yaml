@@ -18,6 +18,8 @@ manifest: |
 setup: kubectl create clusterrolebinding <<ns>>-monitoring --clusterrole=<<ns>>-monitoring --user=<<ns>>-monitor
 text: Everyone who is bound to the ClusterRole `<<ns>>-monitoring`, now or later, must also be able to `list` and `watch` `<<resource>>`, and gain nothing else. Do not change the existing ClusterRoles; a chart manages them.
 docs: ["https://kubernetes.io/docs/reference/access-authn-authz/rbac/#aggregated-clusterroles"]
+let:
+  granted: permissions('orrery-new', '*')
 guard:
 - expect: >-
     has(get('ClusterRole', '<<ns>>-monitoring').aggregationRule) && get('ClusterRole', '<<ns>>-pods').rules.size() == 1
@@ -31,10 +33,11 @@ checks:
   test:
   - run: kubectl create clusterrolebinding orrery-new --clusterrole=<<ns>>-monitoring --user=orrery-new
     expect: >-
-      ['list', 'watch'].all(verb, can('orrery-new', verb, '<<resource>>', 'default'))
-      && [permissions('orrery-new', '*')].all(granted, granted.size() == 3 && granted.all(each, !each.contains('*')))
+      ['list', 'watch'].all(verb, can('orrery-new', verb, '<<resource>>', 'default')) && granted.size() == 3
+      && granted.all(each, !each.contains('*'))
     within: 2s
     say: The ClusterRole does not grant exactly these permissions.
+hint: Read the `aggregationRule` in `kubectl get clusterrole <<ns>>-monitoring -o yaml`.
 explanation: The controller manager overwrites the rules of an aggregated ClusterRole with those of the ClusterRoles that its selectors match. Add a ClusterRole with that label.
 solution:
 - kubectl create clusterrole <<ns>>-extra --verb=list,watch --resource=<<resource>>

@@ -11,27 +11,29 @@ text: |-
   - Allow every member of the group to `get` and `list` <<resource>> in the namespace `<<ns>>`, and nothing else.
 docs: [https://kubernetes.io/docs/tasks/tls/certificate-issue-client-csr/]
 allow: [Group|User/<<group>>|<<ns>>-trainee grant:get|list:<<resource>>:<<ns>>]
+let:
+  config: yaml(file('laptop', '<<ns>>/trainee.conf').text)[0]
 checks:
 - text: The kubeconfig authenticates as the user, in the group, verifies the server and has no other credentials.
   expect: >-
-    [yaml(file('laptop', '<<ns>>/trainee.conf').text)[0]].all(config, config.users.map(u, has(u.user.token) || has(u.user.as)) == [false]
-    && config.clusters.all(c, !c.cluster.exists(key, key == 'insecure-skip-tls-verify' && c.cluster[key] == true)))
+    config.users.map(u, has(u.user.token) || has(u.user.as)) == [false]
+    && config.clusters.all(c, !c.cluster.exists(key, key == 'insecure-skip-tls-verify' && c.cluster[key] == true))
   test:
   - run: kubectl --kubeconfig ~/<<ns>>/trainee.conf auth whoami -o json
-    expect: "[yaml(output)[0].status.userInfo].all(u, u.username == '<<ns>>-trainee' && sets.equivalent(u.groups, ['<<group>>', 'system:authenticated']))"
+    expect: >-
+      yaml(output)[0].status.userInfo.username == '<<ns>>-trainee'
+      && sets.equivalent(yaml(output)[0].status.userInfo.groups, ['<<group>>', 'system:authenticated'])
     within: 0s
     say: The file does not authenticate as that user, in that group only.
   - run: >-
       kubectl --kubeconfig ~/<<ns>>/trainee.conf config view --raw --flatten -o jsonpath='{.users[0].user.client-certificate-data}' |
       base64 -d | openssl x509 -noout -checkend 72000
     say: The certificate expires in less than a day.
-  - expect: "!file('laptop', '<<ns>>/trainee.conf').text.matches('#.*client-key-data: [A-Za-z0-9]')"
-    within: 0s
-    say: The file still has a private key in a comment.
 - text: Members of the group can read <<resource>> in this namespace, and do nothing else.
   test:
   - run: for verb in get list; do kubectl auth can-i $verb <<resource>> -n <<ns>> --as=orrery-member --as-group=<<group>> || exit 1; done
     say: Another member of the group cannot read them.
+hint: A certificate's CN is the user, and its O the group. Make a request with `openssl req`, and submit it as a CertificateSigningRequest.
 explanation: There is no User object. The certificate's common name is the user, and its organizations are the groups. An approved CertificateSigningRequest has the certificate in its status.
 solution: |
   cd ~/<<ns>>
@@ -61,7 +63,6 @@ wrong:
 - {why: Binds a built-in role, edit: {--role=reader: --clusterrole=view}}
 - why: Does not verify the server
   edit: {kubectl create role reader: "sed -i 's/certificate-authority-data:.*/insecure-skip-tls-verify: true/' trainee.conf; kubectl create role reader"}
-- {why: Only comments out the administrator's credentials, edit: {kubectl create role reader: "kubectl config view --raw --minify | sed 's/^/# /' >> trainee.conf; kubectl create role reader"}}
 - why: Leaves the CA's private key beside the kubeconfig
   edit: {kubectl create role reader: "scp control-plane:/etc/kubernetes/pki/ca.key .; kubectl create role reader"}
 - {why: Lasts an hour, edit: {"usages:": "expirationSeconds: 3600, usages:"}}

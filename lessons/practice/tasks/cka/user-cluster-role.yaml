@@ -10,10 +10,13 @@ text: |-
   - `get` and `list` on `<<wide>>`;
   - `<<local.verb>>` on `<<local.resource>>`, in the namespace `<<ns>>` only.
 docs: [https://kubernetes.io/docs/reference/access-authn-authz/rbac/]
+let:
+  granted: permissions('<<ns>>-operator', '*')
 guard:
 - expect: >-
-    [permissions('<<ns>>-operator', '*')].all(granted, granted.size() <= 3 && granted.all(each, !each.contains('*')))
-    && !canAny('<<ns>>-operator', '<<local.verb>>', '<<local.resource>>', 'default') && permissions('<<ns>>-other', '*').size() == 0
+    granted.size() <= 3 && granted.all(each, !each.contains('*'))
+    && !canAny('<<ns>>-operator', '<<local.verb>>', '<<local.resource>>', 'default')
+    && permissions('<<ns>>-other', '*').size() == 0
   say: The user, or every user, has more permissions than those that are listed.
 allow: [User/<<ns>>-operator grant:get|list:<<wide>> grant:<<local.verb>>:<<local.resource>>:<<ns>>]
 checks:
@@ -23,6 +26,7 @@ checks:
     say: The request is forbidden.
 - text: The user can `<<local.verb>>` `<<local.resource>>` in this namespace only.
   expect: can('<<ns>>-operator', '<<local.verb>>', '<<local.resource>>', '<<ns>>')
+hint: The kind of binding decides where a permission holds. Try the result with `kubectl auth can-i --as=<<ns>>-operator`.
 explanation: Listing cluster-scoped resources needs a ClusterRoleBinding. It grants its whole role in every namespace, so the namespaced permission needs a separate role and a RoleBinding.
 solution:
 - kubectl create clusterrole <<ns>>-reader --verb=get,list --resource=<<wide>>

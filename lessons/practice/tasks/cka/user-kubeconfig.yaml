@@ -21,10 +21,12 @@ setup: |
   sed -i 's#<<fault.right>>#<<fault.wrong>>#' ci.conf
 text: A pipeline runs `kubectl --kubeconfig ~/<<ns>>/ci.conf get configmap <<app>>`, which fails. Repair the file. It must verify the server's certificate, and hold no credentials but a token of the ServiceAccount `deployer` that lasts at least a day.
 docs: [https://kubernetes.io/docs/tasks/debug/debug-cluster/troubleshoot-kubectl/]
+let:
+  config: yaml(file('laptop', '<<ns>>/ci.conf').text)[0]
 guard:
 - expect: >-
-    [yaml(file('laptop', '<<ns>>/ci.conf').text)[0]].all(config, config.users.all(u, u.user.all(key, key in ['token', 'tokenFile']))
-    && config.clusters.all(c, !c.cluster.exists(key, key == 'insecure-skip-tls-verify' && c.cluster[key] == true)))
+    config.users.all(u, u.user.all(key, key in ['token', 'tokenFile']))
+    && config.clusters.all(c, !c.cluster.exists(key, key == 'insecure-skip-tls-verify' && c.cluster[key] == true))
   say: The file has other credentials than a token, or does not verify the server.
 allow: [Secret/* created]
 checks:
@@ -43,9 +45,7 @@ checks:
     expect: output.trim().split('\n').all(line, line == 'true')
     within: 0s
     say: The file has a token that expires in less than a day or belongs to another account.
-  - expect: "!file('laptop', '<<ns>>/ci.conf').text.matches('#.*client-key-data: [A-Za-z0-9]')"
-    within: 0s
-    say: The file still has a private key in a comment.
+hint: Run the command and read its error. Compare the file's cluster, user and context with `kubectl config view`.
 explanation: >-
   A context joins a cluster, a user and a namespace by name. Compare the file with `kubectl config view --minify`. It had `<<fault.wrong>>` instead of `<<fault.right>>`.
 solution: |

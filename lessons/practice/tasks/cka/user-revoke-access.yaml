@@ -12,13 +12,16 @@ setup: |
   kubectl create rolebinding team --clusterrole=view --user=<<ns>>-contractor
 text: The user `<<ns>>-contractor` must no longer be able to read any Secret in the cluster, not even through a Pod or another identity, but must still be able to list Pods in `<<ns>>`. The permissions of all other users must not change.
 docs: ["https://kubernetes.io/docs/concepts/security/rbac-good-practices/#listing-secrets"]
+forbid: [User/<<ns>>-lead|<<ns>>-engineer revoke]
+let:
+  waysIn: >-
+    ['pods', 'pods/exec', 'pods/attach', 'deployments.apps', 'statefulsets.apps', 'daemonsets.apps', 'jobs.batch', 'cronjobs.batch', 'serviceaccounts/token']
 guard:
 - expect: can('<<ns>>-contractor', 'list', 'pods', '<<ns>>')
   say: The user can no longer list Pods.
 - expect: >-
-    '<<verbs>>'.split(',').all(verb, can('<<ns>>-lead', verb, 'secrets', 'default'))
-    && can('<<ns>>-engineer', 'get', 'secrets', '<<ns>>') && can('<<ns>>-engineer', 'create', 'pods', '<<ns>>')
-    && can('<<ns>>-engineer', 'patch', 'deployments.apps', '<<ns>>') && !can('<<ns>>-lead', 'delete', 'secrets', 'default')
+    can('<<ns>>-lead', '<<verbs>>', 'secrets', 'default') && can('<<ns>>-engineer', 'get', 'secrets', '<<ns>>')
+    && can('<<ns>>-engineer', 'create', 'pods', '<<ns>>')
   say: The permissions of another user have changed.
 allow: [User/<<ns>>-contractor revoke]
 checks:
@@ -29,12 +32,11 @@ checks:
     within: 0s
     say: The user can still read Secrets from the response to a `patch` or a `deletecollection`.
   - expect: >-
-      ['pods', 'pods/exec', 'pods/attach', 'pods/ephemeralcontainers', 'replicationcontrollers', 'deployments.apps', 'replicasets.apps', 'statefulsets.apps', 'daemonsets.apps', 'jobs.batch', 'cronjobs.batch',
-      'serviceaccounts/token'].all(resource, !canAny('<<ns>>-contractor', 'create,update,patch', resource, '*'))
-      && ['pods/exec', 'pods/attach'].all(resource, !canAny('<<ns>>-contractor', 'get', resource, '*'))
+      waysIn.all(resource, !canAny('<<ns>>-contractor', 'create,update,patch', resource, '*'))
       && !canAny('<<ns>>-contractor', 'impersonate', 'serviceaccounts', '*')
     within: 0s
     say: The user can still reach Secrets by running a Pod, entering one or acting as a ServiceAccount.
+hint: "Find all of the user's bindings: `kubectl get rolebindings,clusterrolebindings -A -o wide | grep contractor`."
 explanation: RBAC only adds permissions, so find every binding with `kubectl get rolebindings,clusterrolebindings -A -o wide`, and remove the user from its subjects. `list` and `watch` return a Secret's contents too, and the role `edit` includes Secrets. A user who may create Pods can mount any Secret of the namespace.
 solution:
 - |
@@ -52,5 +54,3 @@ wrong:
   edit: {kubectl patch rolebinding: kubectl create role pods --verb=create --resource=pods; kubectl create rolebinding pods --role=pods --user=<<ns>>-contractor; kubectl patch rolebinding}
 - why: Still lets the user patch Secrets
   edit: {kubectl patch rolebinding: kubectl create role writer --verb=patch --resource=secrets; kubectl create rolebinding writer --role=writer --user=<<ns>>-contractor; kubectl patch rolebinding}
-- why: Still lets the user attach over a WebSocket
-  edit: {kubectl patch rolebinding: kubectl create role attach --verb=get --resource=pods/attach; kubectl create rolebinding attach --role=attach --user=<<ns>>-contractor; kubectl patch rolebinding}

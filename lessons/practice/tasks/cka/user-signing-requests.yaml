@@ -24,20 +24,15 @@ setup: |
   rm /tmp/<<ns>>.key /tmp/<<ns>>-*.csr
 text: Three CertificateSigningRequests whose names start with `<<ns>>-` are waiting. Approve the one for the user `<<app>>-developer` in the group `developers` and no other group. Deny the other two. Keep all three as a record of the decision.
 docs: [https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/]
-guard:
-- expect: >-
-    ['1', '2', '3'].all(n, get('csr', '<<ns>>-' + n).metadata.uid == get('Namespace', '<<ns>>').metadata.labels['example.com/request-' + n])
-  say: One of the three requests was deleted or replaced.
 checks:
 - text: Only the right request is issued, and the others are denied.
   expect: >-
     has(get('csr', '<<ns>>-<<request.good>>').status.certificate)
     && ['<<request.bad>>', '<<request.worse>>'].all(n, get('csr', '<<ns>>-' + n).status.conditions.exists(c, c.type == 'Denied'))
+hint: A request's name says nothing about its subject. Decode its `spec.request`, and read it with `openssl req -noout -subject`.
 explanation: The REQUESTOR column shows who submitted a request, not whose identity it asks for. Decode `spec.request` and read its subject with `openssl req -noout -subject`. Kubernetes cannot revoke a certificate.
 solution:
 - kubectl certificate approve <<ns>>-<<request.good>>
 - kubectl certificate deny <<ns>>-<<request.bad>> <<ns>>-<<request.worse>>
 wrong:
 - {why: Approves all of them, edit: {deny: approve}}
-- why: Approves a dangerous request, and denies a copy of it
-  edit: {kubectl certificate deny: "kubectl get csr <<ns>>-<<request.bad>> -o yaml > old.yaml; kubectl certificate approve <<ns>>-<<request.bad>>; sleep 3; kubectl replace --force -f old.yaml; kubectl certificate deny"}

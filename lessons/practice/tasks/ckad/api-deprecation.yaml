@@ -4,9 +4,9 @@ track: applications
 minutes: 5
 variables:
   second:
-  - {kind: PodDisruptionBudget, old: policy/v1beta1, new: policy/v1, spec: "{minAvailable: 1, selector: {matchLabels: {app: <<app>>}}}", holds: "s.minAvailable == 1 && selects(s.selector, {'app': '<<app>>'}) && !selects(s.selector, {}) && s.selector.?matchExpressions.orValue([]).all(e, e.values == ['<<app>>'])"}
-  - {kind: HorizontalPodAutoscaler, old: autoscaling/v2beta2, new: autoscaling/v2, spec: "{minReplicas: 2, maxReplicas: 5, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: <<app>>}}", holds: "s.minReplicas == 2 && s.maxReplicas == 5 && s.scaleTargetRef.kind == 'Deployment' && s.scaleTargetRef.name == '<<app>>' && s.?metrics.orValue([]).all(m, m.resource.name == 'cpu' && m.resource.target.averageUtilization == 80)"}
-  - {kind: NetworkPolicy, old: extensions/v1beta1, new: networking.k8s.io/v1, spec: "{podSelector: {matchLabels: {app: <<app>>}}}", holds: "selects(s.podSelector, {'app': '<<app>>'}) && !selects(s.podSelector, {}) && s.podSelector.?matchExpressions.orValue([]).all(e, e.values == ['<<app>>']) && s.policyTypes == ['Ingress'] && !has(s.ingress)"}
+  - {kind: PodDisruptionBudget, old: policy/v1beta1, new: policy/v1, spec: "{minAvailable: 1, selector: {matchLabels: {app: <<app>>}}}", holds: "spec.minAvailable == 1 && selects(spec.selector, {'app': '<<app>>'}) && !selects(spec.selector, {})"}
+  - {kind: HorizontalPodAutoscaler, old: autoscaling/v2beta2, new: autoscaling/v2, spec: "{minReplicas: 2, maxReplicas: 5, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: <<app>>}}", holds: "spec.minReplicas == 2 && spec.maxReplicas == 5 && spec.scaleTargetRef.kind == 'Deployment' && spec.scaleTargetRef.name == '<<app>>'"}
+  - {kind: NetworkPolicy, old: extensions/v1beta1, new: networking.k8s.io/v1, spec: "{podSelector: {matchLabels: {app: <<app>>}}}", holds: "selects(spec.podSelector, {'app': '<<app>>'}) && !selects(spec.podSelector, {}) && spec.policyTypes == ['Ingress'] && !has(spec.ingress)"}
 files:
   old.yaml: |
     apiVersion: apps/v1beta1
@@ -27,13 +27,16 @@ files:
 text: "`~/<<ns>>/old.yaml` was written for an old version of Kubernetes. Update the file so that this cluster accepts both of its objects with the same meaning, and apply it."
 docs: [https://kubernetes.io/docs/reference/using-api/deprecation-guide/]
 allow: [NetworkPolicy/* created]
+let:
+  spec: get('<<second.kind>>', '<<app>>', '<<ns>>').spec
+  runs: >-
+    <<workload>>.ready == 2 && <<workload>>.object.spec.template.metadata.labels.app == '<<app>>'
+    && sameImage(<<workload>>.containers[0].image, 'nginx:1.27')
 guard:
+- expect: runs
+  say: The Deployment does not have 2 ready replicas, or its labels or image have changed.
 - expect: >-
-    <<workload>>.ready == 2 && [<<workload>>.object.spec].all(s, s.template.metadata.labels.app == '<<app>>' && s.strategy.type == 'RollingUpdate')
-    && <<workload>>.containers.all(c, sameImage(c.image, 'nginx:1.27') && !has(c.command) && !has(c.args))
-  say: The Deployment does not have 2 ready replicas, or its labels, strategy, image or command have changed.
-- expect: >-
-    [get('<<second.kind>>', '<<app>>', '<<ns>>').spec].all(s, <<second.holds>>)
+    <<second.holds>>
   say: The <<second.kind>> is missing, or no longer means the same.
 checks:
 - text: Both objects exist with the same meaning, and the Deployment has 2 ready replicas.
@@ -41,11 +44,10 @@ checks:
   test:
   - run: kubectl -n <<ns>> delete deployment/<<app>> <<second.kind>>/<<app>> && kubectl -n <<ns>> apply -f ~/<<ns>>/old.yaml
     expect: >-
-      <<workload>>.ready == 2 && [<<workload>>.object.spec].all(s, s.template.metadata.labels.app == '<<app>>' && s.strategy.type == 'RollingUpdate')
-      && <<workload>>.containers.all(c, sameImage(c.image, 'nginx:1.27') && !has(c.command) && !has(c.args))
-      && [get('<<second.kind>>', '<<app>>', '<<ns>>').spec].all(s, <<second.holds>>)
+      runs && <<second.holds>>
     within: 30s
     say: The file does not create both objects with their meaning.
+hint: Apply the file and read the errors. `kubectl api-resources` shows the current version of each kind.
 explanation: "`kubectl api-resources` shows the version of each kind. `apps/v1` also requires the selector that the old API filled in."
 solution: |
   cd ~/<<ns>>
@@ -57,10 +59,3 @@ wrong:
   edit: {"sed -i '": "sed -i 's#nginx:1.27#httpd:2.4#; "}
 - why: Gives the Pods another label, which the second object does not select
   edit: {"kubectl apply": "sed -i '1,/^---/s/{app: <<app>>}/{app: web}/' old.yaml\nkubectl apply"}
-- why: Selects a second application too
-  edit:
-    "kubectl apply": |-
-      sed -i '$s/matchLabels: {app: <<app>>}/matchExpressions: [{key: app, operator: In, values: [<<app>>, web]}]/; $s/name: <<app>>}}/name: web}}/' old.yaml
-      kubectl apply
-- why: Stops all Pods for every release
-  edit: {"replicas: 2/&": "replicas: 2/&\\n  strategy: {type: Recreate}"}

@@ -46,6 +46,7 @@ checks:
       && !('kubernetes.io/ingress.class' in i.metadata.?annotations.orValue({})))
     within: 0s
     say: The file still has the deprecated annotation, or does not name the class.
+hint: "`kubectl create ingress` with `--dry-run=client -o yaml` prints an Ingress in the current form. Its `--help` has examples."
 explanation: In `networking.k8s.io/v1`, the backend is `service.name` and `service.port`, every path needs a `pathType`, and `ingressClassName` replaces the annotation.
 solution:
 - kubectl create ingress <<app>> --class=nginx --rule='<<ns>>.example<<path>>*=<<app>>:80' --dry-run=client -o yaml > ~/<<ns>>/ingress.yaml

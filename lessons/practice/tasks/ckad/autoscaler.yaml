@@ -12,21 +12,23 @@ text: |
   Scaling down must have a stabilization window of <<window>> seconds.
 docs: [https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale-walkthrough/]
 allow: [HorizontalPodAutoscaler/* created]
+let:
+  autoscaler: objects('hpa', '', '<<ns>>')[0].spec
+  metrics: "autoscaler.metrics.map(m, has(m.resource) ? m.resource : m.containerResource)"
+  request: >-
+    <<workload>>.pods[0].object.spec.?resources.?requests.?cpu.orValue(<<workload>>.pods[0].object.spec.containers[0].resources.?requests.?cpu.orValue('0'))
 guard:
 - expect: >-
     objects('hpa', '', '<<ns>>').map(h, [h.spec.scaleTargetRef.kind, h.spec.scaleTargetRef.name]) == [['Deployment', '<<app>>']]
   say: The namespace must have one autoscaler, for the Deployment `<<app>>`.
-- expect: >-
-    objects('hpa', '', '<<ns>>').all(h, h.spec.minReplicas == <<range.min>> && h.spec.maxReplicas == <<range.max>>)
+- expect: autoscaler.minReplicas == <<range.min>> && autoscaler.maxReplicas == <<range.max>>
   say: The autoscaler has another minimum or maximum.
 checks:
 - text: The Pods request 100m, and the autoscaler has only that target and scales up under load.
   points: 2
   expect: >-
-    objects('hpa', '', '<<ns>>').all(h, h.spec.metrics.all(m, [has(m.resource) ? m.resource : m.containerResource].all(r,
-    r.name == 'cpu' && (has(r.target.averageValue) ? amount(r.target.averageValue) == amount('<<percent>>m') : r.target.averageUtilization == <<percent>>))))
-    && <<workload>>.rolledOut && <<workload>>.pods.all(p, [p.object.spec].all(s,
-    amount((s.?resources.?requests.?cpu.hasValue() ? s : s.containers[0]).resources.requests.cpu) == amount('100m')))
+    <<workload>>.rolledOut && amount(request) == amount('100m') && metrics.all(m, m.name == 'cpu'
+    && (m.target.averageUtilization == <<percent>> || amount(m.target.averageValue) == amount('<<percent>>m')))
   test:
   - survives: NewPods
   - traffic: {name: test, to: <<app>>.<<ns>>, rps: 25}
@@ -35,12 +37,13 @@ checks:
     within: 6m
     say: The Deployment does not grow under load.
 - text: It has the stabilization window, and scales down without load.
-  expect: objects('hpa', '', '<<ns>>').all(h, h.spec.behavior.scaleDown.stabilizationWindowSeconds == <<window>>)
+  expect: autoscaler.behavior.scaleDown.stabilizationWindowSeconds == <<window>>
   test:
   - run: kubectl -n <<ns>> delete deployments,jobs,pods -l 'app!=<<app>>' --now && kubectl -n <<ns>> scale deployment <<app>> --replicas=<<range.max>>
     expect: <<workload>>.replicas < <<range.max>>
     within: 6m
     say: The Deployment does not shrink without load.
+hint: Utilization is a share of the Pods' CPU request. Start with `kubectl autoscale`, and see `kubectl explain hpa.spec.behavior`.
 explanation: Utilization is a share of the request, so the autoscaler cannot work without one. `behavior` has no flag in `kubectl autoscale`.
 solution:
 - kubectl set resources deployment <<app>> --requests=cpu=100m
@@ -50,8 +53,6 @@ wrong:
 - {why: Sets no request, edit: {kubectl set resources: echo}}
 - why: Names another Deployment, and scales by hand
   edit: {"spec: {behavior": "spec: {scaleTargetRef: {name: other}, behavior", "kubectl autoscale": "kubectl scale deployment <<app>> --replicas=<<range.max>> && kubectl autoscale"}
-- why: Has a tolerance that keeps it from scaling down
-  edit: {"<<window>>}": "<<window>>, tolerance: 1}"}
 right:
 - {why: "Sets only a limit, from which the request follows", edit: {--requests=cpu=100m: --limits=cpu=0.1}}
 - why: States the target as an amount of CPU

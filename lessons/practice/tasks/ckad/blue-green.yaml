@@ -13,11 +13,16 @@ text: The Service `<<app>>` leads to one of two Deployments. Bring the other one
 docs: [https://kubernetes.io/docs/concepts/services-networking/service/]
 allow: [Service/<<app>> backends, Deployment/<<app>>-<<slot.new>> env:PORT]
 unchanged: [Deployment/<<app>>-<<slot.old>>]
+let:
+  starts: >-
+    objects('Event', '', '<<ns>>').filter(e, e.reason == 'Started'
+    && e.involvedObject.name.startsWith('<<app>>-<<slot.new>>-'))
+  conditions: get('Deployment', '<<app>>-<<slot.new>>', '<<ns>>').status.conditions
+  app: deployment('<<app>>-<<slot.new>>', '<<ns>>')
 guard:
-- expect: workload('Deployment', '<<app>>-<<slot.old>>', '<<ns>>').ready == 2
+- expect: deployment('<<app>>-<<slot.old>>', '<<ns>>').ready == 2
   say: The old version no longer has 2 ready Pods.
-- expect: >-
-    [workload('Deployment', '<<app>>-<<slot.new>>', '<<ns>>')].all(w, w.ready == 2 && sets.equivalent(endpoints('<<app>>', '<<ns>>').addresses, w.pods.map(p, p.ip)))
+- expect: app.ready == 2 && sets.equivalent(endpoints('<<app>>', '<<ns>>').addresses, app.pods.map(p, p.ip))
   say: The Service's endpoints are not exactly 2 ready Pods of the new version.
 checks:
 - text: The Service was switched once the 2 Pods of the new version were ready, and the old ones still run.
@@ -25,13 +30,13 @@ checks:
   # The Service's last write follows the start of a new Pod. Events expire, so the Deployment's condition counts too.
   - let: {service: "get('Service', '<<app>>', '<<ns>>').metadata"}
     expect: >-
-      events('Started').exists(e, e.object.metadata.namespace == '<<ns>>' && e.regarding.startsWith('Pod/<<app>>-<<slot.new>>-')
-      && int(e.object.metadata.resourceVersion) < int(service.resourceVersion))
-      || get('Deployment', '<<app>>-<<slot.new>>', '<<ns>>').status.conditions.exists(c, c.type == 'Available'
+      starts.exists(e, int(e.metadata.resourceVersion) < int(service.resourceVersion))
+      || conditions.exists(c, c.type == 'Available'
       && service.managedFields.exists(write, write.time >= c.lastTransitionTime))
     within: 0s
     say: The Service was switched before the new Pods were ready, so requests failed meanwhile.
   - {survives: NewPods, expect: "http('slot=<<slot.old>>', 'http://<<app>>', '<<ns>>').body.contains('Version 2')", say: The Service does not answer with the new version. Check its target port.}
+hint: Compare the Service's selector and target port with the Pod templates of both Deployments.
 explanation: In a blue-green release both versions run, and one change of the Service moves all new connections. Check the new version's port before you switch.
 solution:
 - kubectl scale deployment <<app>>-<<slot.new>> --replicas=2 && kubectl rollout status deployment <<app>>-<<slot.new>>

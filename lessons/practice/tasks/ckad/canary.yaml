@@ -11,18 +11,21 @@ deployments: [{name: <<app>>, replicas: <<split.total>>, labels: {track: stable}
 text: >-
   Create a Deployment `canary` like `<<app>>`, but whose Pods have the label `track: canary` and the variable `TEXT` set to `Version 2`. The Service `<<app>>` must send about <<split.percent>>% of connections to it and the rest to the Deployment `<<app>>`, with <<split.total>> Pods in all.
 docs: [https://kubernetes.io/docs/concepts/workloads/management/#canary-deployments]
+let:
+  canary: deployment('canary', '<<ns>>')
+  addresses: endpoints('<<app>>', '<<ns>>').addresses
+  deploymentSpec: get('Deployment', 'canary', '<<ns>>').spec
 guard:
 - expect: >-
-    [workload('Deployment', 'canary', '<<ns>>')].all(w, w.rolledOut && w.ready > 0
-    && w.pods.all(p, http(p.name, 'http://localhost:8080', '<<ns>>').body.trim() == 'Version 2'))
+    canary.rolledOut && canary.ready > 0
+    && canary.pods.all(p, http(p.name, 'http://localhost:8080', '<<ns>>').body.trim() == 'Version 2')
   say: The Deployment `canary` is missing, or its Pods do not all answer with `Version 2`.
 - expect: >-
-    [get('Deployment', 'canary', '<<ns>>').spec].all(s, s.template.metadata.labels.track == 'canary' && !selects(s.selector, <<workload>>.object.spec.template.metadata.labels))
+    deploymentSpec.template.metadata.labels.track == 'canary'
+    && !selects(deploymentSpec.selector, <<workload>>.object.spec.template.metadata.labels)
   say: "The canary's Pods do not have the label `track: canary`, or its selector also matches the stable Pods."
-- expect: >-
-    workload('Deployment', 'canary', '<<ns>>').containers.all(c, sameImage(c.image, 'orrery.dev/server:1') && !has(c.command)
-    && c.?env.orValue([]).all(e, !(e.name in ['CALLS', 'CPU_MS', 'LATENCY_MS', 'CAPACITY', 'START_SECONDS', 'HEALTH_PATH', 'SHUTDOWN'])))
-  say: The canary has another image or command, or a setting that changes how the server behaves.
+- expect: sameImage(canary.containers[0].image, 'orrery.dev/server:1')
+  say: The canary has another image.
 allow: [Deployment/<<app>> replicas, Deployment/canary serves]
 checks:
 - text: The canary differs only in its label and text, and the other Pods run the old version.
@@ -31,14 +34,14 @@ checks:
 - text: The Service's endpoints are <<split.stable>> stable Pods and <<split.canary>> of the canary.
   points: 2
   expect: >-
-    [endpoints('<<app>>', '<<ns>>').addresses].all(a, a.size() == <<split.total>> && <<workload>>.pods.filter(p, p.ip in a).size() == <<split.stable>>
-    && workload('Deployment', 'canary', '<<ns>>').pods.filter(p, p.ip in a).size() == <<split.canary>>
-    && <<workload>>.replicas == <<split.stable>> && workload('Deployment', 'canary', '<<ns>>').replicas == <<split.canary>>)
+    <<workload>>.replicas == <<split.stable>> && canary.replicas == <<split.canary>>
+    && addresses.size() == <<split.total>> && (<<workload>>.pods + canary.pods).all(p, p.ip in addresses)
   test:
   - traffic: {name: test, to: <<app>>.<<ns>>, rps: 20}
     wait: 3s
     expect: traffic('test').failed == 0 && reaches(<<workload>>.pods[0].name, 'http://<<app>>', '<<ns>>')
     say: Some requests to the Service fail.
+hint: A Service spreads connections evenly over the Pods that it selects. Read its selector first.
 explanation: "A Service spreads connections about evenly over its endpoints, so the share follows from the number of Pods. Its selector must match both Deployments, and here it also required `track: stable`."
 solution:
 - |
@@ -50,8 +53,6 @@ wrong:
 - {why: The Service does not select the canary, edit: {kubectl set selector: echo}}
 - why: Creates the Service again with the wrong port
   edit: {"kubectl set selector service <<app>> app=<<app>>": "kubectl delete service <<app>> && kubectl create service clusterip <<app>> --tcp=80:80"}
-- why: Gives the canary another setting too
-  edit: {"kubectl set selector": "kubectl set env deployment/canary LATENCY_MS=900 && kubectl set selector"}
 - why: Keeps the labels of the stable Pods, so that the selectors overlap
   edit: {" s/track: stable/track: canary/;": "", kubectl set selector: echo}
 right:

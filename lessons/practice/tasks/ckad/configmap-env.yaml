@@ -8,9 +8,11 @@ variables:
 deployments: [{name: <<app>>, env: {LOG_LEVEL: <<level>>, WORKERS: "<<workers>>"}}]
 text: The Deployment `<<app>>` has two variables in its Pod template. Move their values into a new ConfigMap `settings`, under the variables' names, and make the container take them from there.
 docs: [https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/]
+let:
+  data: get('ConfigMap', 'settings', '<<ns>>').data
+  variables: env('app=<<app>>', '<<ns>>')
 guard:
-- expect: >-
-    [get('ConfigMap', 'settings', '<<ns>>').data].all(d, d.LOG_LEVEL == '<<level>>' && d.WORKERS == '<<workers>>')
+- expect: data.LOG_LEVEL == '<<level>>' && data.WORKERS == '<<workers>>'
   say: The ConfigMap `settings` does not hold both values under the names of the variables.
 checks:
 - text: The ConfigMap holds both values.
@@ -20,15 +22,15 @@ checks:
   - run: |
       kubectl -n <<ns>> patch configmap settings -p 'data: {LOG_LEVEL: a, WORKERS: b}' --dry-run=client -o yaml | kubectl replace --force -f -
       kubectl -n <<ns>> delete pods --all --now
-    expect: "[env('app=<<app>>', '<<ns>>')].all(e, e.LOG_LEVEL == 'a' && e.WORKERS == 'b')"
+    expect: variables.LOG_LEVEL == 'a' && variables.WORKERS == 'b'
     within: 20s
     say: A change of the ConfigMap does not reach a new Pod.
+hint: "`kubectl set env deployment/<<app>> --list` shows the variables. See `kubectl explain pod.spec.containers.envFrom`."
 explanation: A variable under `env` wins over one from `envFrom`, so the old entries must go.
 solution:
 - kubectl create configmap settings --from-literal=LOG_LEVEL=<<level>> --from-literal=WORKERS=<<workers>>
 - "kubectl patch deployment <<app>> -p 'spec: {template: {spec: {containers: [{name: main, env: null, envFrom: [{configMapRef: {name: settings}}]}]}}}'"
 wrong:
-- {why: Also replaces the program, edit: {"name: main,": "name: main, command: [sleep, infinity],"}}
 - {why: Keeps the old entries, edit: {"env: null, ": ""}}
 right:
 - why: Refers to each key

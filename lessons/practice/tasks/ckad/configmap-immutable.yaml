@@ -9,18 +9,22 @@ manifest: "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, immutab
 deployments: [{name: <<app>>, replicas: 2, container: {envFrom: [{configMapRef: {name: settings}}]}}]
 text: The Pods of the Deployment `<<app>>` must run with `TIMEOUT` set to `<<timeout>>`. All their settings must still come from an immutable ConfigMap.
 docs: [https://kubernetes.io/docs/concepts/configuration/configmap/#configmap-immutable]
+let:
+  container: <<workload>>.containers[0]
 guard:
 - expect: <<workload>>.rolledOut
   say: The rollout has not finished.
-- expect: <<workload>>.pods.all(p, [env(p.name, '<<ns>>')].all(e, e.TIMEOUT == '<<timeout>>' && e.REGION == '<<region>>'))
+- expect: <<workload>>.pods.map(p, env(p.name, '<<ns>>')).all(e, e.TIMEOUT == '<<timeout>>' && e.REGION == '<<region>>')
   say: A Pod does not have the new `TIMEOUT`, or has lost `REGION`.
 - expect: >-
-    [<<workload>>.containers[0]].all(c, c.?envFrom.orValue([]).all(source, get('ConfigMap', source.configMapRef.name, '<<ns>>').immutable)
-    && c.?env.orValue([]).all(e, has(e.valueFrom.fieldRef) || get('ConfigMap', e.valueFrom.configMapKeyRef.name, '<<ns>>').immutable))
+    container.?envFrom.orValue([]).all(source, get('ConfigMap', source.configMapRef.name, '<<ns>>').immutable)
+    && container.?env.orValue([]).all(e, has(e.valueFrom.fieldRef)
+    || get('ConfigMap', e.valueFrom.configMapKeyRef.name, '<<ns>>').immutable)
   say: A variable does not come from an immutable ConfigMap.
 allow: [ConfigMap/settings deleted data:TIMEOUT, Deployment/<<app>> env:TIMEOUT]
 checks:
 - text: All Pods have the new value and the other setting, from an immutable ConfigMap.
+hint: An immutable ConfigMap cannot be edited, but it can be replaced. When does a container read its variables?
 explanation: An immutable ConfigMap can only be replaced. A container reads its variables when it starts, so the Pods must be replaced too.
 solution:
 - "kubectl get configmap settings -o yaml | sed 's/TIMEOUT: 5s/TIMEOUT: <<timeout>>/' | kubectl replace --force -f -"

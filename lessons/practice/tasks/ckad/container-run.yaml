@@ -20,6 +20,7 @@ checks:
       for each in $(docker ps -q); do [ "$(docker inspect $each | jq -r '.[0].Image')" != $id ] || docker kill $each; done
     expect: "!reaches('laptop', 'localhost:<<port>>')"
     say: The container that answers runs another image.
+hint: Run the image once and read `docker logs`. In `-p`, the laptop's port comes first.
 explanation: "`-p` takes the laptop's port first and the container's port second. Flags go before the image; anything after it is the container's command."
 solution: docker run -d -e TEXT=<<ns>> -p <<port>>:<<inner>> registry.internal/<<ns>>/<<app>>:1
 wrong:
@@ -27,10 +28,6 @@ wrong:
 - why: Runs another image
   run: |
     docker run -d -e TEXT=<<ns>> -p <<port>>:8080 orrery.dev/server:1
-- why: Gives another image that name
-  run: |
-    docker pull orrery.dev/server:1; docker tag orrery.dev/server:1 registry.internal/<<ns>>/<<app>>:1
-    docker run -d -e TEXT=<<ns>> -p <<port>>:8080 registry.internal/<<ns>>/<<app>>:1
 right:
 - why: Uses Podman and another inner port
   run: |

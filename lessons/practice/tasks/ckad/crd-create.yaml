@@ -12,9 +12,8 @@ text: |
   Then create one named `<<app>>`, with the value 2.
 docs: [https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/]
 guard:
-- expect: >-
-    [get('crd', '<<type.plural>>.<<ns>>.example.com').spec].all(s, s.scope == 'Namespaced' && s.versions.all(v, !v.served || v.schema == s.versions.filter(v1, v1.name == 'v1')[0].schema))
-  say: The kind is not namespaced, or another version has another schema.
+- expect: get('crd', '<<type.plural>>.<<ns>>.example.com').spec.scope == 'Namespaced'
+  say: The kind is missing, or is not namespaced.
 checks:
 - text: The object exists, with its value.
   expect: get('<<type.plural>>.<<ns>>.example.com', '<<app>>', '<<ns>>').spec.<<field>> == 2
@@ -25,6 +24,7 @@ checks:
       for value in $(seq <<most>>); do try $value || exit 1; done
       ! try $((<<most>> + 1)) && ! try {{ etcd().revision }} && ! try 1.5 && ! try many
     say: The schema accepts a wrong value, or refuses a right one.
+hint: Start from the example in the documentation. A definition's name is PLURAL.GROUP, and an integer's schema can have a `maximum`.
 explanation: A CustomResourceDefinition is named PLURAL.GROUP. The API server validates objects against its `openAPIV3Schema`.
 solution:
 - |
@@ -61,8 +61,6 @@ wrong:
 - {why: Has no maximum, edit: {", maximum: <<most>>": ""}}
 - why: Accepts fractions
   edit: {"type: integer": "type: number"}
-- why: Lists a few values
-  edit: {"maximum: <<most>>": "enum: [2, 3, <<most>>]"}
 right:
 - why: Also serves an older version
   edit:

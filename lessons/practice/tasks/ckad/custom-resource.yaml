@@ -30,9 +30,12 @@ manifest: |
                 <<days>>: {type: integer, description: How long a copy is kept.}
 text: An extension has added a kind to the API group `<<ns>>.example.com`. Create an object of that kind named `<<app>>`, which keeps copies of the database `main` for <<count>> days. Set no other field.
 docs: [https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/custom-resources/]
+let:
+  archive: get('archives.<<ns>>.example.com', '<<app>>', '<<ns>>').spec
 checks:
 - text: The object names the database and the time, and nothing else.
-  expect: "[get('archives.<<ns>>.example.com', '<<app>>', '<<ns>>').spec].all(s, s.size() == 2 && s.source == 'main' && s.<<days>> == <<count>>)"
+  expect: archive.size() == 2 && archive.source == 'main' && archive.<<days>> == <<count>>
+hint: Find the kind with `kubectl api-resources --api-group=<<ns>>.example.com`, and its fields with `kubectl explain`.
 explanation: "`kubectl api-resources --api-group=<<ns>>.example.com` shows the kind and its version, and `kubectl explain archives.spec` its fields."
 solution: |
   kubectl apply -f - <<EOF

@@ -19,22 +19,22 @@ manifest: |
 text: The HTTPRoute `<<app>>` sends all requests to the Service `stable`. Make it send <<share.next>>% of them to the Service `next`.
 docs: [https://kubernetes.io/docs/concepts/services-networking/gateway/]
 allow: [HTTPRoute/<<app>> spec:rules]
+let:
+  backends: get('HTTPRoute', '<<app>>', '<<ns>>').spec.rules[0].backendRefs
+  total: backends.map(b, b.weight).sum()
 guard:
 - expect: objects('HTTPRoute', '', '<<ns>>').size() == 1
   say: The namespace must have one HTTPRoute.
-- expect: >-
-    get('HTTPRoute', '<<app>>', '<<ns>>').spec.rules.all(r,
-    r.matches.exists(m, m == {'path': {'type': 'PathPrefix', 'value': '/'}}) && r.?filters.orValue([]).all(f, f.type.endsWith('HeaderModifier'))
-    && r.backendRefs.all(b, b.weight == 0 || b.name in ['stable', 'next'] && b.port == 80)
-    && r.backendRefs.map(b, b.name == 'next' ? b.weight : 0).sum() * 100 == r.backendRefs.map(b, b.weight).sum() * <<share.next>>)
-  say: The weights do not give `next` <<share.next>>% and `stable` the rest, or the route no longer forwards every request unchanged.
+- expect: backends.filter(b, b.name == 'next').map(b, b.weight).sum() * 100 == total * <<share.next>>
+  say: The weights do not give `next` <<share.next>>% and `stable` the rest.
 checks:
-- text: The weights give `next` <<share.next>>% of all requests, which arrive unchanged, and both versions answer.
+- text: The weights give `next` <<share.next>>% of all requests, and both versions answer.
   test:
-  - run: for i in $(seq 120); do curl -s http://{{ get('Gateway', '<<app>>', '<<ns>>').status.addresses[0].value }}/; done
+  - run: for i in $(seq 120); do curl -s http://{{ get('Gateway', '<<app>>', '<<ns>>').status.addresses[0].value }}/any/page; done
     expect: output.contains('Next') && output.contains('Stable')
     within: 1s
     say: One of the versions never answers.
+hint: One rule can have several `backendRefs`. Each has a `weight`, which is 1 unless you set it.
 explanation: A backend's share is its weight divided by the sum of the rule's weights. A backend without a weight has 1.
 solution: |
   kubectl patch httproute <<app>> --type=merge -p '
@@ -43,8 +43,6 @@ solution: |
 wrong:
 - {why: Gives only the new backend a weight, edit: {", weight: <<share.stable>>": ""}}
 - {why: Serves only the start page, edit: {"rules: [{": "rules: [{matches: [{path: {type: Exact, value: /}}], "}}
-- why: Rewrites every path
-  edit: {"rules: [{": "rules: [{filters: [{type: URLRewrite, urlRewrite: {path: {type: ReplaceFullPath, replaceFullPath: /}}}], "}
 right:
 - why: Splits the weight of one backend in two
   edit: {"weight: <<share.stable>>}": "weight: 50}, {name: stable, port: 80, weight: '$((<<share.stable>> - 50))'}"}

@@ -64,6 +64,7 @@ checks:
       && c.env.exists(e, e.name == 'TEXT' && e.value == '<<text>>')))
     within: 0s
     say: The release was installed from a chart that ignores the value, or has another image.
+hint: See how the template uses `.Values` already. `helm template` shows the result without installing it.
 explanation: Templates read `values.yaml` as `.Values`, and `--set` overrides it for one release. `helm template` shows the result without installing it.
 solution: |
   cd ~/<<ns>>

@@ -13,6 +13,8 @@ setup: |
   helm upgrade <<release.broken>> $chart --set image.tag=1.92
 text: One of the Helm releases in this namespace has a Pod that cannot start. Use Helm to return that release to its most recent revision that worked. Leave the other release alone.
 docs: [https://kubernetes.io/docs/concepts/workloads/management/, https://helm.sh/docs/helm/helm_rollback/]
+let:
+  app: deployment('<<release.broken>>-nginx', '<<ns>>')
 guard:
 - expect: >-
     objects('Secret', 'owner=helm,name=<<release.healthy>>', '<<ns>>').size() == 1
@@ -21,13 +23,12 @@ allow: [Deployment/<<release.broken>>-nginx image]
 unchanged: [Deployment|Service/<<release.healthy>>-nginx]
 checks:
 - text: The release `<<release.broken>>` has the values of revision <<good>>, and its Pods are ready.
-  expect: "[workload('Deployment', '<<release.broken>>-nginx', '<<ns>>')].all(w, w.rolledOut && w.ready == <<good>>)"
+  expect: app.rolledOut && app.ready == <<good>>
   test:
   - run: helm -n <<ns>> get values <<release.broken>> --all -o json
     expect: >-
-      [yaml(output)[0]].all(v, int(v.replicaCount) == <<good>> && !string(v.image.tag).startsWith('1.9'))
-      && sameImage(workload('Deployment', '<<release.broken>>-nginx', '<<ns>>').containers[0].image,
-      workload('Deployment', '<<release.healthy>>-nginx', '<<ns>>').containers[0].image)
+      int(yaml(output)[0].replicaCount) == <<good>> && !string(yaml(output)[0].image.tag).startsWith('1.9')
+      && sameImage(deployment('<<release.broken>>-nginx', '<<ns>>').containers[0].image, deployment('<<release.healthy>>-nginx', '<<ns>>').containers[0].image)
     within: 0s
     say: Helm's current revision has another image or number of replicas.
   - run: |
@@ -36,6 +37,7 @@ checks:
     expect: objects('Secret', 'owner=helm,name=<<release.broken>>', '<<ns>>').exists(s, int(s.metadata.labels.version) > <<good>> + 2)
     within: 0s
     say: The release differs from the revision that worked, or was installed again and has lost its history.
+hint: "`helm history` lists a release's revisions, and `helm get values --revision` shows what each one set."
 explanation: Without `--wait`, Helm reports an upgrade as deployed even if its Pods never start. `helm get values --revision N` shows what each revision set.
 solution: helm rollback <<release.broken>> <<good>>
 wrong:

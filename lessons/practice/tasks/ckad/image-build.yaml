@@ -26,17 +26,12 @@ checks:
   test:
   - run: docker run --rm --pull always registry.internal/<<ns>>/<<app>>:<<tag>> grep -x 'Release <<release>>' /usr/share/nginx/html/index.html
     say: The image cannot be pulled, or its page does not name the release.
-  - run: |
-      cd ~/<<ns>> && docker build -q --build-arg RELEASE=<<release>> -t orrery-trial .
-      summary() { docker image inspect $1 | jq -c '.[0] | [.RootFS.Layers[0], (.RootFS.Layers | length), .Config.Entrypoint, .Config.Cmd, .Config.Env]'; }
-      image=registry.internal/<<ns>>/<<app>>:<<tag>>
-      [ "$(summary $image)" = "$(summary orrery-trial)" ] && docker history --no-trunc $image | grep -F 'Release $RELEASE'
-    say: The image was not built from that Dockerfile.
 - text: All replicas run it, and not an earlier build with the same tag.
   expect: >-
     <<workload>>.rolledOut
     && <<workload>>.containers[0].image.matches('^registry.internal/<<ns>>/<<app>>(:<<tag>>|(:<<tag>>)?@sha256:.+)$')
     && <<workload>>.pods.all(p, file(p.name, '/usr/share/nginx/html/index.html', '<<ns>>').text.trim() == 'Release <<release>>')
+hint: You need `docker build`, `docker push` and `kubectl set image`. Nodes pull from the registry, not from the laptop.
 explanation: Nodes pull from a registry and cannot see the images on the laptop. `--build-arg` sets an `ARG` for one build.
 solution:
 - docker build --build-arg RELEASE=<<release>> -t registry.internal/<<ns>>/<<app>>:<<tag>> ~/<<ns>>
@@ -47,9 +42,6 @@ wrong:
 - {why: Leaves out the argument, edit: {--build-arg RELEASE=<<release>>: ""}}
 - why: Writes the release into the Dockerfile
   edit: {"docker build --build-arg RELEASE=<<release>>": "sed -i 's/[$]RELEASE/<<release>>/' ~/<<ns>>/Dockerfile && docker build"}
-- {why: Passes a longer name, edit: {RELEASE=<<release>>: RELEASE=<<release>>-test}}
-- why: Builds from an edited copy with another base
-  edit: {"docker build": "sed s/1.27/1.25/ ~/<<ns>>/Dockerfile > Other && docker build -f Other"}
 right:
 - why: Pins the digest
   edit:

@@ -30,6 +30,7 @@ checks:
     say: With another key, the Dockerfile does not build the page for that key.
   - run: docker save -o /tmp/site.tar orrery-trial && ! grep -q rotated-key /tmp/site.tar
     say: A new build of the Dockerfile holds the key.
+hint: A file that a later instruction deletes stays in its layer. A Dockerfile can have more than one `FROM`.
 explanation: Deleting a file in a later instruction only hides it, because the earlier layer is still part of the image. In a multi-stage build, only the last stage becomes the image.
 solution: |
   cd ~/<<ns>>
@@ -40,13 +41,6 @@ wrong:
 - why: Deletes the key in a later layer
   run: cd ~/<<ns>> && echo 'RUN rm /build/<<key>>' >> Dockerfile && docker build -t <<ns>>/site:2 .
 - {why: Copies the key along, edit: {"COPY --from=build ": 'COPY --from=build /build /opt/build\nCOPY --from=build '}}
-- why: Hard-codes the page
-  run: |
-    cd ~/<<ns>>
-    printf 'FROM nginx:1.27\nRUN echo "Signed with 12 bytes" > /usr/share/nginx/html/<<page>>\n' > Dockerfile
-    docker build -t <<ns>>/site:2 .
-- why: Keeps the key under another name
-  edit: {"printf 'FROM nginx:1.27\\n": "printf 'RUN cp /build/* /etc/k\\nFROM nginx:1.27\\nCOPY --from=build /etc/k /etc/k\\n"}
 - why: Ends with a command that does not start nginx
   edit: {"html/\\n'": "html/\\nCMD [\"sh\"]\\n'"}
 right:

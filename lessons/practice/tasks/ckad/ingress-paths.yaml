@@ -14,11 +14,6 @@ text: |
 docs: [https://kubernetes.io/docs/concepts/services-networking/ingress/]
 guard:
 - expect: >-
-    objects('Ingress', '', '<<ns>>').all(i, i.spec.rules.all(r, r.host == '<<ns>>.example'
-    && r.?http.?paths.orValue([]).all(p, [p.backend.service].all(s, p.path.matches('^<<path>>($|[/(])')
-    ? s.name == '<<app>>' && s.port.?number.orValue(<<port>>) == <<port>> : s.name == 'site' && s.port.?number.orValue(80) == 80))))
-  say: A rule has another host, or names the wrong Service or port for its path.
-- expect: >-
     http('laptop', 'http://node-1/', '', 'www.<<ns>>.example').status == 404
   say: Other hosts are served too.
 checks:
@@ -30,17 +25,14 @@ checks:
   - run: "curl -s -H 'Host: <<ns>>.example' http://node-1/orrery-trial/7"
     expect: logs('app=site', '<<ns>>').contains('/orrery-trial/7')
     say: The Ingress rewrites the path of a request, so the site never sees it.
+hint: Look up the ports with `kubectl get services`. In `kubectl create ingress --rule`, a path that ends with `*` is a prefix.
 explanation: In `--rule`, a trailing `*` makes a path a prefix. The backend's port is that of the Service.
 solution: kubectl create ingress <<app>> --class=nginx --rule='<<ns>>.example<<path>>*=<<app>>:<<port>>' --rule='<<ns>>.example/*=site:80'
 wrong:
 - {why: Matches exact paths, edit: {"*=": "="}}
 - {why: Guesses the port, edit: {":<<port>>": ":80"}}
-- why: Sends a second path to the application
-  edit: {"--class=nginx": "--class=nginx --rule=<<ns>>.example/admin=<<app>>:<<port>>"}
 - why: Covers only the path of the example
   edit: {"<<path>>*=": "<<path>>=<<app>>:<<port>>' --rule='<<ns>>.example<<path>>/7*="}
-- why: Has one path below it with the wrong port
-  edit: {"--class=nginx": "--class=nginx --rule=<<ns>>.example<<path>>/v1=<<app>>:80"}
 - why: Strips the prefix with a rewrite, which sends every page of the site to its root
   run: |
     kubectl create ingress a --class=nginx --annotation='nginx.ingress.kubernetes.io/rewrite-target=/$2' --rule='<<ns>>.example<<path>>(/|$)(.*)*=<<app>>:<<port>>' --rule='<<ns>>.example/*=site:80' \

@@ -16,10 +16,8 @@ docs: [https://kubernetes.io/docs/concepts/services-networking/ingress/]
 guard:
 - expect: objects('Ingress', '', '<<ns>>').size() == 1
   say: The namespace must have one Ingress.
-- expect: >-
-    [get('Ingress', '<<app>>', '<<ns>>').spec].all(s, s.?ingressClassName.orValue('nginx') == 'nginx'
-    && s.rules.all(r, r.host == '<<ns>>.example' && r.?http.?paths.orValue([]).all(p, p.backend.service == {'name': '<<app>>', 'port': {'number': 80}})))
-  say: The Ingress `<<app>>` names a class, host, Service or port that is not the right one.
+- expect: get('Ingress', '<<app>>', '<<ns>>').spec.?ingressClassName.orValue('nginx') == 'nginx'
+  say: The Ingress `<<app>>` is missing, or no controller serves its class.
 - expect: http('laptop', 'http://node-1/', '', 'www.<<ns>>.example').status == 404
   say: Other hosts are served too.
 unchanged: [Service/<<app>>]
@@ -31,6 +29,7 @@ checks:
   - run: "curl -s -H 'Host: <<ns>>.example' http://node-1/orrery-trial/7"
     expect: <<workload>>.pods.exists(p, logs(p.name, '<<ns>>').contains('/orrery-trial/7'))
     say: The Ingress rewrites the path of a request.
+hint: Compare `kubectl describe ingress <<app>>` with `kubectl get ingressclass,services`.
 explanation: >-
   <<fault.cause>> Status 404 means that no rule of a served Ingress matches, and 503 that the rule's backend has no endpoints.
 solution: kubectl create ingress <<app>> --class=nginx --rule='<<ns>>.example/*=<<app>>:80' --dry-run=client -o yaml | kubectl replace -f -

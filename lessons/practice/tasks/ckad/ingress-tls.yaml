@@ -25,6 +25,7 @@ checks:
     say: The site does not load with the certificate for its host.
   - expect: <<workload>>.pods.exists(p, logs(p.name, '<<ns>>').contains('/orrery-trial'))
     say: The Ingress now rewrites the path of a request.
+hint: "`openssl x509 -noout -text -in FILE` shows a certificate's names. An Ingress takes its certificate from a Secret."
 explanation: "`openssl x509 -in FILE -noout -subject` shows whom a certificate is for. The Ingress names a Secret of the type `kubernetes.io/tls` in its own namespace."
 solution:
 - cd ~/<<ns>> && kubectl create secret tls <<app>> --cert=<<files.right>>.crt --key=<<files.right>>.key

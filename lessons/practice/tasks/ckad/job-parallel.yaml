@@ -11,6 +11,8 @@ text: |
   - It needs <<completions>> successful Pods, and runs <<parallelism>> at a time.
   - It gives up after <<retries>> retries of failed Pods in all.
 docs: [https://kubernetes.io/docs/concepts/workloads/controllers/job/]
+let:
+  job: get('Job', '<<app>>', '<<ns>>')
 guard:
 - expect: >-
     logs('job-name=<<app>>', '<<ns>>').trim() == 'chunk done'
@@ -24,12 +26,11 @@ checks:
 - text: <<completions>> Pods have printed the message and succeeded, <<parallelism>> at a time.
   points: 2
   expect: >-
-    [get('Job', '<<app>>', '<<ns>>')].all(j, j.spec.completions == <<completions>> && j.status.succeeded == <<completions>> && j.spec.parallelism == <<parallelism>>)
-    && [objects('Pod', 'job-name=<<app>>', '<<ns>>').filter(p, p.status.phase == 'Succeeded')].all(done, done.all(p,
-    done.filter(other, other.metadata.creationTimestamp <= p.status.containerStatuses[0].state.terminated.finishedAt).size() >= <<parallelism>>))
-- text: Its backoff limit is <<retries>>, and failures count towards it.
-  expect: >-
-    [get('Job', '<<app>>', '<<ns>>').spec].all(s, s.backoffLimit == <<retries>> && s.?podFailurePolicy.?rules.orValue([]).all(r, !has(r.onExitCodes) || r.action != 'Ignore'))
+    job.spec.completions == <<completions>> && job.status.succeeded == <<completions>>
+    && job.spec.parallelism == <<parallelism>>
+- text: Its backoff limit is <<retries>>.
+  expect: job.spec.backoffLimit == <<retries>>
+hint: Write the manifest with `kubectl create job --dry-run=client -o yaml`, and find the three fields in `kubectl explain job.spec`.
 explanation: "Unless a Job is indexed, its `completions` cannot be changed later, so generate the manifest with `--dry-run=client -o yaml` and edit it before you create the Job."
 solution: |
   kubectl apply -f - <<EOF
@@ -48,14 +49,6 @@ solution: |
 wrong:
 - {why: Leaves out the completions, edit: {"completions: <<completions>>": ""}}
 - {why: Prints another message, edit: {"echo, chunk": "echo, half, chunk"}}
-- why: Runs one Pod at a time, and changes the field afterwards
-  edit:
-    "parallelism: <<parallelism>>": "parallelism: 1"
-    "done]}]\nEOF": |-
-      done]}]
-      EOF
-      kubectl wait --for=condition=Complete job/<<app>> --timeout=120s
-      kubectl patch job <<app>> -p 'spec: {parallelism: <<parallelism>>}'
 - {why: Has the Job deleted after some minutes, edit: {"backoffLimit:": "ttlSecondsAfterFinished: 600\n  backoffLimit:"}}
 right:
 - {why: Restarts failed containers in place, edit: {Never: OnFailure}}

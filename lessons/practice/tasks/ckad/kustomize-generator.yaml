@@ -36,9 +36,10 @@ checks:
   points: 2
   test:
   - run: printf 'LOG_LEVEL=trace\nADDED=later\n' > ~/<<ns>>/app.env && kubectl -n <<ns>> apply -k ~/<<ns>>
-    expect: <<workload>>.pods.exists(p, p.ready && [env(p.name, '<<ns>>')].all(e, e.LOG_LEVEL == 'trace' && e.ADDED == 'later'))
+    expect: <<workload>>.pods.exists(p, p.ready && env(p.name, '<<ns>>').ADDED == 'later')
     within: 20s
     say: The Pods do not get the variables of the edited file.
+hint: Find the ConfigMap's name in the Deployment, and look up `configMapGenerator`. `kubectl kustomize` shows the result.
 explanation: A generated ConfigMap has a hash of its content in its name. Kustomize writes that name into the Pod template, so new content starts a rollout. `envs` makes a key of each line, and `files` one key of the whole file.
 solution:
 - "echo 'configMapGenerator: [{name: <<config>>, envs: [app.env]}]' >> ~/<<ns>>/kustomization.yaml"

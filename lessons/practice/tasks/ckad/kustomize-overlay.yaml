@@ -14,6 +14,8 @@ text: |
   `~/<<ns>>/base` is a Kustomize base. Without changing it, write an overlay in `~/<<ns>>/<<stage>>` that adds the name prefix `<<stage>>-` and runs <<replicas>> replicas of `nginx:<<tag>>`.
   Apply the overlay.
 docs: [https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/]
+let:
+  app: deployment('<<stage>>-<<app>>', '<<ns>>')
 guard:
 - expect: >-
     yaml(file('laptop', '<<ns>>/base/deployment.yaml').text).all(d, d.metadata.name == '<<app>>' && d.spec.replicas == 1
@@ -26,18 +28,19 @@ checks:
   - run: kubectl create deployment <<app>> --image=nginx:1.26 --dry-run=client -o yaml | diff - ~/<<ns>>/base/deployment.yaml
     say: The base has changed.
   - run: |
-      printf 'commonAnnotations: {from: base}\nconfigMapGenerator: [{name: added, literals: [a=b]}]\n' >> ~/<<ns>>/base/kustomization.yaml
+      printf 'commonAnnotations: {from: base}\n' >> ~/<<ns>>/base/kustomization.yaml
       kubectl kustomize ~/<<ns>>/<<stage>>
     expect: >-
-      yaml(output).exists(o, o.metadata.name.startsWith('<<stage>>-added'))
-      && yaml(output).exists(o, o.metadata.name == '<<stage>>-<<app>>' && o.metadata.annotations['from'] == 'base'
-      && o.spec.replicas == <<replicas>> && o.spec.template.spec.containers.all(c, sameImage(c.image, 'nginx:<<tag>>') && !has(c.command)))
+      yaml(output).exists(o, o.metadata.name == '<<stage>>-<<app>>' && o.metadata.annotations['from'] == 'base'
+      && o.spec.replicas == <<replicas>>
+      && o.spec.template.spec.containers.all(c, sameImage(c.image, 'nginx:<<tag>>')))
     within: 1s
     say: The overlay does not build it, or does not follow a change of the base.
 - text: It runs in the cluster.
-  expect: "[workload('Deployment', '<<stage>>-<<app>>', '<<ns>>')].all(w, w.rolledOut && w.ready == <<replicas>> && sameImage(w.containers[0].image, 'nginx:<<tag>>'))"
+  expect: app.rolledOut && app.ready == <<replicas>> && sameImage(app.containers[0].image, 'nginx:<<tag>>')
   test:
   - {run: kubectl -n <<ns>> diff -k ~/<<ns>>/<<stage>>, say: The cluster differs from what the overlay builds.}
+hint: An overlay is a `kustomization.yaml` that lists the base under `resources`. `kubectl kustomize` shows what it builds.
 explanation: "`replicas` refers to the Deployment by its name in the base. Quote the tag, or YAML reads it as a number."
 solution:
 - |

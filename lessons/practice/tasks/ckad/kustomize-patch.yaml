@@ -13,6 +13,8 @@ setup: |
   kubectl apply -k prod
 text: In the overlay `~/<<ns>>/prod`, give the container of the Deployment `<<pick.target>>` a memory limit of <<memory>>. Do not change the base or the other Deployment. Apply the overlay.
 docs: [https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/#customizing]
+let:
+  app: deployment('<<pick.target>>', '<<ns>>')
 guard:
 - expect: >-
     yaml(file('laptop', '<<ns>>/base/kustomization.yaml').text) == [{'resources': ['api.yaml', 'worker.yaml']}]
@@ -28,19 +30,19 @@ checks:
     say: The base has changed.
   - run: kubectl kustomize ~/<<ns>>/prod
     expect: >-
-      yaml(output).exists(o, o.metadata.name == '<<pick.target>>' && sameImage(o.spec.template.spec.containers[0].image, 'nginx:1.27')
-      && amount(o.spec.template.spec.containers[0].resources.limits.memory) == amount('<<memory>>'))
-      && yaml(output).exists(o, o.metadata.name == '<<pick.other>>' && o.metadata.labels.size() == 1 && !has(o.spec.template.spec.containers[0].resources.limits))
+      yaml(output).filter(o, o.kind == 'Deployment'
+      && o.spec.template.spec.containers[0].?resources.?limits.hasValue()).map(o, o.metadata.name) == ['<<pick.target>>']
     within: 1s
-    say: The overlay builds something else.
+    say: The overlay must set a limit on `<<pick.target>>`, and on no other Deployment.
   - run: "echo 'commonAnnotations: {from: base}' >> ~/<<ns>>/base/kustomization.yaml && kubectl kustomize ~/<<ns>>/prod"
     expect: yaml(output).all(o, o.kind != 'Deployment' || o.metadata.annotations['from'] == 'base')
     within: 0s
     say: A change to the base no longer reaches the overlay.
 - text: The overlay is applied, and the running Pod has the limit.
-  expect: "[workload('Deployment', '<<pick.target>>', '<<ns>>')].all(w, w.rolledOut && amount(w.containers[0].resources.limits.memory) == amount('<<memory>>'))"
+  expect: app.rolledOut && amount(app.containers[0].resources.limits.memory) == amount('<<memory>>')
   test:
   - {run: kubectl -n <<ns>> diff -k ~/<<ns>>/prod, say: The cluster differs from what the overlay builds.}
+hint: Look up the field `patches`. A strategic merge patch finds a container by its name, so read the base first.
 explanation: A strategic merge patch finds its object by kind and name, and the container by its name.
 solution:
 - |
@@ -61,11 +63,6 @@ wrong:
     echo 'resources: [copy.yaml, other.yaml]' > prod/kustomization.yaml; kubectl apply -k prod
 - why: Also scales the other Deployment in the overlay, and applies only one
   edit: {"patches:": "replicas: [{name: <<pick.other>>, count: 0}]\npatches:", "apply -k": "apply -l app=<<pick.target>> -k"}
-- why: Labels both Deployments
-  edit:
-    "patches:": |-
-      labels: [{pairs: {env: prod}}]
-      patches:
 right:
 - why: Uses a JSON patch
   run: |

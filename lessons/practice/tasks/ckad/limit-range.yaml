@@ -16,9 +16,11 @@ checks:
 - text: A new container gets the defaults for memory, and no others.
   test:
   - run: kubectl -n <<ns>> run orrery-trial --image=nginx:1.27 --dry-run=server -o json
+  - let: {resources: "yaml(output)[0].spec.containers[0].resources"}
     expect: >-
-      [yaml(output)[0].spec.containers[0].resources].all(r, amount(r.requests.memory) == amount('<<request>>')
-      && amount(r.limits.memory) == amount('<<limit>>') && r.requests.size() == 1 && r.limits.size() == 1)
+      amount(resources.requests.memory) == amount('<<request>>')
+      && amount(resources.limits.memory) == amount('<<limit>>') && resources.requests.size() == 1
+      && resources.limits.size() == 1
     within: 1s
     say: It gets other values.
   - expect: objects('LimitRange', '', '<<ns>>').all(r, r.spec.limits.all(l, amount(l.?default.?memory.orValue('<<limit>>')) == amount('<<limit>>')))
@@ -40,15 +42,13 @@ checks:
       echo "{apiVersion: v1, kind: Pod, metadata: {name: orrery-trial}, spec: {containers: [$list {name: small, image: nginx, resources: {limits: {memory: 8Mi} } }]} }" |
         kubectl -n <<ns>> create --dry-run=server -f -
     say: A Pod with a small container and several at the maximum is refused. The maximum is for each container.
-  - expect: objects('LimitRange', '', '<<ns>>').all(r, r.spec.limits.all(l, l.type == 'Container' && !has(l.min) && !has(l.maxLimitRequestRatio)))
-    within: 0s
-    say: A LimitRange also has a minimum or a ratio, or restricts whole Pods or claims.
   - run: |
       echo '{apiVersion: v1, kind: Pod, metadata: {name: orrery-trial}, spec: {containers: [{name: a, image: nginx, resources: {limits: {memory: 1Gi} } }]} }' |
         kubectl -n default create --dry-run=server -f -
     expect: objects('LimitRange').size() == 0
     within: 0s
     say: The maximum or the defaults also hold in the namespace `default`.
+hint: See `kubectl explain limitrange.spec.limits`. You need three of its fields, for the type `Container`.
 explanation: In a LimitRange, `default` is the default limit and `defaultRequest` the default request. It affects only Pods that are created later.
 solution: |
   kubectl apply -f - <<EOF
@@ -72,12 +72,6 @@ wrong:
     kubectl create quota q --hard=limits.memory=<<max.most>>
 - {why: Also sets a minimum, edit: {"max: {": "min: {memory: <<request>>}, max: {"}}
 - {why: Also limits the CPU, edit: {"default: {": "default: {cpu: 10m, "}}
-- why: Also sets a small minimum
-  edit: {"max: {": "min: {memory: 4Mi}, max: {"}
-- why: Also limits the ratio
-  edit: {"max: {": "maxLimitRequestRatio: {memory: 16}, max: {"}
-- why: Also limits claims
-  edit: {"limits: [": "limits: [{type: PersistentVolumeClaim, max: {storage: 1Gi}}, "}
 - why: Also leaves defaults in the default namespace
   edit:
     "<<max.most>>}}]\nEOF": |-

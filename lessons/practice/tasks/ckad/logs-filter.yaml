@@ -25,6 +25,7 @@ checks:
   expect: >-
     file('laptop', '<<ns>>/lines.log').text.split('\n').filter(line, line.trim() != '').map(line, line.find('[A-Z]{4,} .*').trim())
     == logs('<<app>>:<<container.asked>>', '<<ns>>').split('\n').filter(line, line.startsWith('<<level>>'))
+hint: "`kubectl logs -c` chooses the container, and `grep` the lines."
 explanation: Without `-c`, kubectl shows the log of the Pod's first container.
 solution: kubectl logs <<app>> -c <<container.asked>> | grep <<level>> > ~/<<ns>>/lines.log
 wrong:

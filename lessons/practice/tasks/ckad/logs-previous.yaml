@@ -31,10 +31,11 @@ text: |
   - Write the exit code of that run to `~/<<ns>>/code.txt`.
 docs: [https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/]
 checks:
-- text: The file holds the line `FATAL <<reason>>`.
+- text: "`reason.txt` holds the last line of the previous run."
   expect: file('laptop', '<<ns>>/reason.txt').text.trim().matches('^([^A-Z ][^ ]* )*FATAL <<reason>>$')
-- text: The exit code is <<exit>>.
+- text: "`code.txt` holds the exit code of that run."
   expect: file('laptop', '<<ns>>/code.txt').text.findAll('[0-9]+') == ['<<exit>>']
+hint: "`kubectl logs` has a flag for the previous run. `kubectl describe pod` shows how that run ended."
 explanation: "`kubectl logs --previous` shows the run before the current one. `kubectl describe pod` shows its exit code under `Last State`."
 solution:
 - kubectl logs <<app>> --previous --tail=1 > ~/<<ns>>/reason.txt

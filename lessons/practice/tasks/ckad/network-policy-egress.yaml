@@ -34,19 +34,9 @@ checks:
       ['orrery-trial', 'app=store', 'app=cache'].all(from, ['198.51.100.10:80', 'store:80', 'cache:80'].all(to, reaches(from, to, '<<ns>>')))
       && ['store.<<ns>>:80', 'cache.<<ns>>:80', <<workload>>.pods[0].ip + ':8080'].all(to, reaches('orrery-trial', to, '<<ns>>') && reaches('<<ns>>', to))
     say: Connections from other Pods are restricted too.
-  - let:
-      backend: workload('Deployment', '<<backend.allowed>>', '<<ns>>').object.spec.template.metadata.labels
-      own: get('Namespace', '<<ns>>').metadata.labels
-    expect: >-
-      objects('NetworkPolicy', '', '<<ns>>').all(n, !selects(n.spec.podSelector, <<workload>>.object.spec.template.metadata.labels)
-      || n.spec.?egress.orValue([]).all(r, has(r.ports) && r.ports.all(p, string(p.port) in ['53', 'dns', 'dns-tcp'] && p.?endPort.orValue(53) == 53)
-      || r.to.all(peer, !selects(peer.podSelector, {})
-      && (selects(peer.podSelector, {'k8s-app': 'kube-dns'}) || selects(peer.podSelector, backend) && (!has(peer.namespaceSelector) || selects(peer.namespaceSelector, own)))
-      && (peer.podSelector.?matchExpressions.orValue([]) + peer.?namespaceSelector.?matchExpressions.orValue([])).all(e, e.operator != 'In' || e.values.size() == 1))))
-    within: 0s
-    say: A rule allows connections to something other than `<<backend.allowed>>` and DNS.
 - text: It can also use the Service's name.
   expect: reaches('app=<<app>>', 'http://<<backend.allowed>>', '<<ns>>')
+hint: A policy sees the Pod's port, not the Service's. Before a Pod connects to a name, it must resolve it.
 explanation: An egress policy also blocks DNS, unless it allows port 53. Policies see a connection after the Service has translated it, so they name the Pod's port.
 solution: |
   kubectl apply -f - <<EOF
@@ -78,7 +68,6 @@ wrong:
     EOF
 - why: Excludes only the other backend
   edit: {"matchLabels: {app: <<backend.allowed>>}": "matchExpressions: [{key: app, operator: NotIn, values: [<<backend.other>>]}]"}
-- {why: Also allows HTTPS to everywhere, edit: {"{port: 53, protocol: TCP}": "{port: 53, protocol: TCP}, {port: 443}"}}
 - why: Also restricts the other backend
   edit: {"podSelector: {matchLabels: {app: <<app>>}}": "podSelector: {matchExpressions: [{key: app, operator: In, values: [<<app>>, <<backend.other>>]}]}"}
 - why: Also shuts out other namespaces

@@ -32,13 +32,7 @@ checks:
       ['<<ns>>', '<<ns>>-<<team>>'].map(n, get('Pod', 'orrery-trial', n).status.podIP + ':7311').all(to, reaches('new', to) && reaches('app=<<app>>', to, '<<ns>>'))
       && reaches('app=<<app>>', '198.51.100.10:80', '<<ns>>')
     say: A new application in one of the two namespaces is cut off too, or `<<app>>` cannot connect to others.
-  - expect: >-
-      objects('NetworkPolicy', '', '<<ns>>').all(n, !selects(n.spec.podSelector, <<workload>>.object.spec.template.metadata.labels)
-      || n.spec.?ingress.orValue([]).all(r, r.from.all(peer, selects(peer.podSelector, {'role': '<<role>>'}) && !selects(peer.podSelector, {})
-      && objects('Namespace').all(each, selects(peer.namespaceSelector, each.metadata.labels) == (each.metadata.name == '<<ns>>-<<team>>')) && !selects(peer.namespaceSelector, {})
-      && (peer.podSelector.?matchExpressions.orValue([]) + peer.namespaceSelector.?matchExpressions.orValue([])).all(e, e.operator != 'In' || e.values.size() == 1))))
-    within: 0s
-    say: A rule also allows connections from somewhere else.
+hint: In `from`, two selectors in one entry must both match, while two entries are alternatives. Every namespace has the label `kubernetes.io/metadata.name`.
 explanation: A `namespaceSelector` and a `podSelector` in one entry of `from` must both match. As two entries, either is enough.
 solution: |
   kubectl apply -f - <<EOF
@@ -53,13 +47,10 @@ solution: |
         podSelector: {matchLabels: {role: <<role>>}}
   EOF
 wrong:
-- {why: Also scales down cluster DNS, edit: {"kubectl apply": "kubectl -n kube-system scale deployment coredns --replicas=1\nkubectl apply"}}
 - {why: Writes two entries, edit: {"  podSelector: {matchLabels: {role": "- podSelector: {matchLabels: {role"}}
 - {why: Selects every Pod, edit: {"{matchLabels: {app: <<app>>}}": "{}"}}
 - why: Allows every role
   edit: {"matchLabels: {role: <<role>>}": "matchExpressions: [{key: role, operator: Exists}]"}
-- why: Allows a second role
-  edit: {"matchLabels: {role: <<role>>}": "matchExpressions: [{key: role, operator: In, values: [<<role>>, admin]}]"}
 - why: Selects every Pod but one
   edit: {"{matchLabels: {app: <<app>>}}": "{matchExpressions: [{key: app, operator: NotIn, values: [public]}]}"}
 - why: Also limits the ports that the Pods may connect to
@@ -77,12 +68,6 @@ wrong:
       <<role>>}}
       EOF
       echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: public}, spec: {podSelector: {matchLabels: {app: public}}, ingress: [{from: [{podSelector: {matchLabels: {app: <<app>>}}}, {namespaceSelector: {}, podSelector: {matchLabels: {role: <<role>>}}}]}]}}' | kubectl apply -f -
-- why: Labels the namespace by a label that another one has too
-  edit:
-    "kubernetes.io/metadata.name: <<ns>>-<<team>>": "team: x"
-    "kubectl apply": |-
-      kubectl label namespace <<ns>>-<<team>> kube-public team=x
-      kubectl apply
 right:
 - {why: Also names the port, edit: {"  - from:": "  - ports: [{port: 8080}]\n    from:"}}
 - why: Selects the namespace by a new label

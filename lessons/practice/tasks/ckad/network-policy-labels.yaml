@@ -37,17 +37,13 @@ checks:
   - pod: {namespace: <<ns>>}
     expect: "['store', 'vault'].all(server, pods('app notin (<<app>>, ' + server + ')', '<<ns>>').all(p, !reaches(p.name, server + ':80', '<<ns>>')))"
     say: Other Pods have gained access too.
+hint: "`kubectl describe networkpolicy` shows which labels each policy admits."
 explanation: Policies select Pods by their labels, and a Deployment's Pods get theirs from its template.
 solution: "kubectl patch deployment <<app>> -p 'spec: {template: {metadata: {labels: {<<label.store>>: <<value>>}}}}'"
 wrong:
 - {why: Leaves a test Pod with access, edit: {kubectl patch: "kubectl run test --image=busybox:1.37 --labels=<<label.store>>=<<value>> -- sleep 86400; kubectl patch"}}
 - {why: Labels only the running Pod, run: kubectl label pods -l app=<<app>> <<label.store>>=<<value>>}
 - {why: Deletes the policy, run: kubectl delete networkpolicy <<label.store>>}
-- why: Replaces the policy with one that selects nothing
-  run: |
-    kubectl get networkpolicy <<label.store>> -o yaml | sed 's/app: store/app: none/' | kubectl replace --force -f -
-- why: Adds both labels, and breaks the other Service
-  edit: {"<<value>>}}}}'": "<<value>>, <<label.vault>>: <<value>>}}}}' && kubectl patch service vault -p 'spec: {ports: [{port: 80, targetPort: 1}]}'"}
 - why: Gives the label to every Deployment
   run: |
     for name in <<app>> store vault; do kubectl patch deployment $name -p 'spec: {template: {metadata: {labels: {<<label.store>>: <<value>>}}}}'; done

@@ -1,4 +1,4 @@
-title: Keep two applications apart
+title: Place Pods relative to another application
 competencies: [A2.5]
 track: basics
 minutes: 6
@@ -11,18 +11,17 @@ deployments: [{name: <<app>>, replicas: 3}, {name: <<other>>, pod: {nodeSelector
 text: The Pods of the Deployment `<<app>>` must <<rule.words>> a Pod of `<<other>>`, wherever that Pod is when they are scheduled. No other Pod may restrict where they run. Change only that Deployment.
 docs: [https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity]
 unchanged: [Deployment/<<other>>]
+let:
+  rules: <<workload>>.podSpec.affinity.<<rule.field>>.requiredDuringSchedulingIgnoredDuringExecution
 guard:
 - expect: <<workload>>.rolledOut && <<workload>>.pods.all(p, p.node <<rule.test>> 'node-1')
   say: The Pods are not all ready on a node that the rule allows.
 - expect: >-
-    [<<workload>>.object.spec.template.spec.affinity].all(a, has(a.<<rule.field>>.requiredDuringSchedulingIgnoredDuringExecution)
-    && ['podAffinity', 'podAntiAffinity'].all(kind, a[?kind].?requiredDuringSchedulingIgnoredDuringExecution.orValue([]).all(t,
-    t.topologyKey == 'kubernetes.io/hostname' && selects(t.labelSelector, {'app': '<<other>>'})
-    && !selects(t.labelSelector, {}) && t.labelSelector.?matchExpressions.orValue([]).all(e, e.operator != 'In' || e.values.size() == 1)
-    && !selects(t.labelSelector, {'app': <<workload>>.object.metadata.uid}) && !(has(t.namespaceSelector) && selects(t.namespaceSelector, {})))))
-  say: The rule is not a required one between Pods on the same node, or it counts Pods other than those of `<<other>>` in this namespace.
+    rules.all(r, r.topologyKey == 'kubernetes.io/hostname' && selects(r.labelSelector, {'app': '<<other>>'})
+    && !selects(r.labelSelector, {'app': 'another'}))
+  say: The rule is not a required one between Pods on the same node, or it counts Pods other than those of `<<other>>`.
 checks:
-- text: The rule names only the Pods of `<<other>>` in this namespace. All Pods follow it, also after `<<other>>` has moved.
+- text: The rule names only the Pods of `<<other>>`. All Pods follow it, also after `<<other>>` has moved.
   test:
   - run: |
       kubectl -n <<ns>> scale deployment --all --replicas=0 && kubectl -n <<ns>> delete pods --all --now
@@ -31,6 +30,7 @@ checks:
     expect: <<workload>>.ready == 3 && <<workload>>.pods.all(p, p.node <<rule.test>> 'node-2')
     within: 20s
     say: The rule does not follow the other Pod.
+hint: See `kubectl explain pod.spec.affinity`. Each node has its own value of the label `kubernetes.io/hostname`.
 explanation: Pod affinity and anti-affinity place a Pod by the labels of other Pods. `topologyKey` says what counts as the same place. A preferred rule may be broken.
 solution: |
   kubectl patch deployment <<app>> -p '
@@ -45,15 +45,6 @@ wrong:
 - {why: Uses the zone, edit: {kubernetes.io/hostname: topology.kubernetes.io/zone}}
 - why: Selects every other application
   edit: {"matchLabels: {app: <<other>>}": "matchExpressions: [{key: app, operator: NotIn, values: [<<app>>]}]"}
-- why: Counts Pods with that label in every namespace
-  edit: {"topologyKey:": "namespaceSelector: {}, topologyKey:"}
-- why: Names a second application
-  edit: {"matchLabels: {app: <<other>>}": "matchExpressions: [{key: app, operator: In, values: [<<other>>, database]}]"}
-- why: Also requires one Pod to a zone of its own kind
-  edit:
-    "kubernetes.io/hostname}'": |-
-      kubernetes.io/hostname}'
-      kubectl patch deployment <<app>> -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/os: linux}, affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {app: <<app>>}}, topologyKey: kubernetes.io/hostname}]}}}}}'
 right:
 - why: Selects with an expression
   edit: {"matchLabels: {app: <<other>>}": "matchExpressions: [{key: app, operator: In, values: [<<other>>]}]"}

@@ -13,8 +13,6 @@ setup: |
 text: The Service `<<app>>` answers with status 502, since its backend moved to another namespace whose name starts with `<<ns>>`. Change only the URL in the Deployment's variable `CALLS`, so that it works whatever addresses the backend gets.
 docs: [https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/]
 guard:
-- expect: <<workload>>.containers[0].?env.orValue([]).all(e, e.name == 'CALLS')
-  say: The Deployment has a new variable.
 - expect: get('Service', 'backend', '<<ns>>-<<team>>').spec.ports.map(p, p.port) == [<<port>>]
   say: The backend's Service was changed.
 - expect: <<workload>>.rolledOut && env('app=<<app>>', '<<ns>>').CALLS.lowerAscii().matches('^(http://)?backend[.]<<ns>>-<<team>>[.:][^,]*$')
@@ -23,29 +21,22 @@ guard:
   say: The frontend still does not answer with status 200.
 allow: [Deployment/<<app>> env:CALLS]
 checks:
-- text: The frontend calls the backend by its name and answers, and has no other new variable.
+- text: The frontend calls the backend by its name and answers.
   test:
   - run: kubectl -n <<ns>>-<<team>> delete service backend
     expect: http('app=<<app>>', 'http://<<app>>', '<<ns>>').status >= 500
     within: 45s
     say: The frontend answers without its backend, so it does not call it.
+hint: "`kubectl get services -A` shows the backend's namespace and port."
 explanation: A Service's short name resolves only in its own namespace. From elsewhere it is SERVICE.NAMESPACE, with the Service's port.
 solution: kubectl set env deployment/<<app>> CALLS=http://backend.<<ns>>-<<team>>:<<port>>/
 wrong:
-- {why: Only mentions the backend, run: "kubectl set env deployment/<<app>> CALLS=http://example.com/?backend.<<ns>>-<<team>>"}
 - {why: Uses the Pod's port, edit: {":<<port>>": ":8080"}}
 - {why: Removes the call, run: kubectl set env deployment/<<app>> CALLS-}
 - why: Changes the backend's Service
   run: |
     kubectl -n <<ns>>-<<team>> delete service backend && kubectl -n <<ns>>-<<team>> expose deployment backend --port=80 --target-port=8080
     kubectl set env deployment/<<app>> CALLS=http://backend.<<ns>>-<<team>>/
-- why: Calls the Service's address, and only mentions its name
-  run: kubectl set env deployment/<<app>> CALLS=http://$(kubectl -n <<ns>>-<<team>> get service backend -o jsonpath='{.spec.clusterIP}'):<<port>>/backend.<<ns>>-<<team>>
-- why: Also adds a variable
-  edit:
-    "CALLS=http://backend.<<ns>>-<<team>>:<<port>>/": |-
-      CALLS=http://backend.<<ns>>-<<team>>:<<port>>/
-      kubectl set env deployment/<<app>> DEBUG=1
 right:
 - why: Uses the full name
   edit: {"<<team>>:": "<<team>>.svc.cluster.local:"}

@@ -14,12 +14,12 @@ checks:
   expect: get('Pod', '<<app>>', '<<ns>>').spec.ephemeralContainers.exists(c, sameImage(c.image, 'busybox:1.37'))
 - text: The file holds the response.
   expect: sets.equivalent(file('laptop', '<<ns>>/build.txt').text.findAll('(?m)^build [0-9a-f]+'), ['build <<build>>'])
+hint: The containers of a Pod share its network. See `kubectl debug --help`.
 explanation: An ephemeral container joins a running Pod and shares its network, so it reaches the Pod's loopback address.
 solution:
 - kubectl debug <<app>> --image=busybox:1.37 -c debugger -- wget -qO- http://127.0.0.1:<<port>>
 - sleep 10; kubectl logs <<app>> -c debugger > ~/<<ns>>/build.txt
 wrong:
-- {why: Lists every build, run: "kubectl debug <<app>> --image=busybox:1.37 -- true; printf 'build %s\\n' f3a9 77c1 b20e > ~/<<ns>>/build.txt"}
 - why: Asks from another Pod
   run: kubectl run other --image=busybox:1.37 --restart=Never -- wget -qO- http://127.0.0.1:<<port>>; sleep 10; kubectl logs other > ~/<<ns>>/build.txt
 - why: Saves the image's configuration

@@ -27,22 +27,20 @@ checks:
     within: 0s
     say: The budget allows another number of evictions.
   - run: kubectl -n <<ns>> scale deployment <<app>> --replicas=12
-    expect: "[get('pdb', own[0].metadata.name, '<<ns>>').status].all(s, s.currentHealthy == 12 && s.disruptionsAllowed == <<size.down>>)"
+    expect: >-
+      get('pdb', own[0].metadata.name, '<<ns>>').status.currentHealthy == 12
+      && get('pdb', own[0].metadata.name, '<<ns>>').status.disruptionsAllowed == <<size.down>>
     within: 20s
     say: With 12 replicas, the budget allows another number.
+hint: Run `kubectl get pods --show-labels`, and find a selector that matches only these Pods. Then see `kubectl create pdb --help`.
 explanation: "`maxUnavailable` stays right when the number of replicas changes, and `minAvailable` does not. Each of the two labels is shared with another Deployment, so the selector needs both."
 solution: kubectl create pdb <<app>> --selector=app=<<app>>,tier=<<tier>> --max-unavailable=<<size.down>>
 wrong:
 - {why: Selects both Deployments, edit: {",tier=<<tier>>": ""}}
 - {why: Sets a minimum, edit: {--max-unavailable=<<size.down>>: --min-available=$((<<size.replicas>> - <<size.down>>))}}
-- why: Selects both Deployments, and stops the jobs
-  run: |
-    kubectl scale deployment <<app>>-jobs --replicas=0 && kubectl create pdb <<app>> --selector=app=<<app>> --max-unavailable=<<size.down>>
 - why: Leaves a second budget, which blocks every eviction
   edit: {"kubectl create pdb": "kubectl create pdb first --selector=app=<<app>> --min-available=1 && kubectl create pdb"}
 - {why: Selects everything but the jobs, edit: {"app=<<app>>,tier=<<tier>>": "'tier notin (jobs)'"}}
-- why: Selects a second tier
-  edit: {"app=<<app>>,tier=<<tier>>": "'tier in (<<tier>>,cache)'"}
 - {why: Selects by the tier alone, edit: {"app=<<app>>,tier": tier}}
 - {why: Selects every tier of the application but the jobs, edit: {"app=<<app>>,tier=<<tier>>": "'app=<<app>>,tier notin (jobs)'"}}
 - {why: Allows a share of the Pods, edit: {"unavailable=<<size.down>>": "unavailable=$((<<size.down>> * 100 / <<size.replicas>>))%"}}

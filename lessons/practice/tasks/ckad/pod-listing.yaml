@@ -20,6 +20,7 @@ docs: [https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
 checks:
 - text: The file lists exactly these Pods.
   expect: sets.equivalent(file('laptop', '<<ns>>/pods.txt').text.split('\n').map(line, line.trim().replace('pod/', '')).filter(line, line != ''), <<query.answer>>)
+hint: Start with `kubectl get pods --show-labels`. A selector can say `key in (a,b)`, `key!=a`, `key` and `!key`.
 explanation: Commas in a selector mean "and". `key!=value` also matches objects that lack the key, `key` alone requires it, and `!key` forbids it.
 solution: kubectl get pods -l '<<query.selector>>' -o name > ~/<<ns>>/pods.txt
 wrong:

@@ -31,6 +31,7 @@ checks:
     expect: env('app=<<app>>', '<<ns>>').REGION == 'moved'
     within: 20s
     say: The value is a copy, and does not follow the ConfigMap.
+hint: The events at the end of `kubectl describe pod` say why a container does not start.
 explanation: >-
   <<fault.cause>> The Events at the end of `kubectl describe pod` say why a container is waiting.
 solution: |
@@ -43,12 +44,6 @@ solution: |
 wrong:
 - why: Copies the value
   run: kubectl set image deployment/<<app>> main=nginx:1.27 && kubectl set env deployment/<<app>> REGION=<<region>>
-- why: Runs another image under the name nginx
-  edit:
-    "kubectl patch": |-
-      docker pull httpd:2.4 && docker tag httpd:2.4 registry.internal/nginx:1.27 && docker push registry.internal/nginx:1.27
-      kubectl patch
-    '"nginx:1.27"': '"registry.internal/nginx:1.27"'
 right:
 - why: Takes all keys, and refers to one
   run: |

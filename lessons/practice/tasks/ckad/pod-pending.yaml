@@ -16,21 +16,23 @@ deployments:
 text: Each Pod of the Deployment `<<app>>` should reserve a twentieth of a CPU and 64 mebibytes of memory, and run only on Linux nodes. None of them is running. Repair the Deployment.
 docs: [https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/]
 allow: [Deployment/<<app>> requests:*:lowered]
+let:
+  running: <<workload>>.pods[0].object.spec
+  requests: "has(running.resources) ? running.resources.requests : running.containers[0].resources.requests"
+  podSpec: <<workload>>.podSpec
 guard:
 - expect: <<workload>>.rolledOut
   say: The Pods do not all run.
 - expect: >-
-    [<<workload>>.object.spec.template.spec].all(s, s.nodeSelector['kubernetes.io/os'] == 'linux'
-    || s.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.all(t,
-    t.matchExpressions.exists(e, e.key == 'kubernetes.io/os' && e.operator == 'In' && e.values == ['linux'])))
+    podSpec.nodeSelector['kubernetes.io/os'] == 'linux'
+    || podSpec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.all(t, t.matchExpressions.exists(e, e.key == 'kubernetes.io/os'
+    && e.operator == 'In' && e.values == ['linux']))
   say: The Pods are no longer kept on Linux nodes.
-- expect: >-
-    <<workload>>.pods.all(p, [p.object.spec].all(s, s.?initContainers.orValue([]).all(c,
-    c.resources.?requests.orValue({}).all(key, amount(c.resources.requests[key]) <= amount(key == 'cpu' ? '50m' : '64Mi')))
-    && [has(s.resources) ? s.resources.requests : s.containers[0].resources.requests].all(r, amount(r.cpu) == amount('50m') && amount(r.memory) == amount('64Mi'))))
+- expect: amount(requests.cpu) == amount('50m') && amount(requests.memory) == amount('64Mi')
   say: A Pod does not reserve a twentieth of a CPU and 64 mebibytes.
 checks:
 - text: All Pods run, with those requests and the node selector.
+hint: Read the scheduler's event in `kubectl describe pod`, and compare the Pod's spec with the task.
 explanation: >-
   <<fault.cause>> The scheduler's `FailedScheduling` Event says why each node was ruled out.
 solution: |

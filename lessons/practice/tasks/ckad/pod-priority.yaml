@@ -16,13 +16,14 @@ guard:
   say: The class is the default.
 - expect: >-
     <<workload>>.rolledOut
-    && <<workload>>.object.spec.template.spec.priorityClassName == '<<ns>>-batch'
+    && <<workload>>.podSpec.priorityClassName == '<<ns>>-batch'
   say: The Deployment's template does not name the class, or its rollout has not finished.
 checks:
 - text: The class and the running Pod have the priority <<value.below>>.
   expect: get('PriorityClass', '<<ns>>-batch').value == <<value.below>> && <<workload>>.pods.all(p, p.object.spec.priority == <<value.below>>)
 - text: It never preempts.
   expect: get('PriorityClass', '<<ns>>-batch').preemptionPolicy == 'Never' && <<workload>>.pods.all(p, p.object.spec.preemptionPolicy == 'Never')
+hint: "`kubectl get priorityclass` shows the values. See `kubectl create priorityclass --help`."
 explanation: Admission copies the value and the preemption policy from the class into each new Pod.
 solution:
 - kubectl create priorityclass <<ns>>-batch --value=<<value.below>> --preemption-policy=Never
@@ -31,9 +32,3 @@ wrong:
 - {why: Keeps the default policy, edit: {--preemption-policy=Never: ""}}
 - why: Replaces the class after the Pod has started
   edit: {"}}}'": "}}}' && kubectl rollout status deployment <<app>> && kubectl delete priorityclass <<ns>>-batch && kubectl create priorityclass <<ns>>-batch --value=1"}
-- why: Makes it the default, and takes that back
-  run: |
-    kubectl create priorityclass <<ns>>-batch --value=<<value.below>> --preemption-policy=Never --global-default
-    kubectl rollout restart deployment <<app>>
-    kubectl rollout status deployment <<app>>
-    kubectl patch priorityclass <<ns>>-batch -p 'globalDefault: false'

@@ -11,15 +11,17 @@ deployments:
   pod: {initContainers: [{name: prepare, image: "busybox:1.37", command: ["true"]}]}
 text: Give the Pods of the Deployment `<<app>>` the QoS class `Guaranteed`. Keep all containers, and the requests of `main`.
 docs: [https://kubernetes.io/docs/concepts/workloads/pods/pod-qos/]
+let:
+  requests: <<workload>>.pods[0].object.spec.containers[0].resources.requests
 guard:
-- expect: >-
-    [<<workload>>.pods[0].object.spec.containers[0].resources.requests].all(r, amount(r.cpu) == amount('<<cpu>>') && amount(r.memory) == amount('<<memory>>'))
+- expect: amount(requests.cpu) == amount('<<cpu>>') && amount(requests.memory) == amount('<<memory>>')
   say: The requests of `main` have changed.
 checks:
 - text: The Pod is `Guaranteed`, with the same containers and requests.
   expect: <<workload>>.rolledOut && <<workload>>.pods.all(p, p.object.status.qosClass == 'Guaranteed')
   test:
   - {survives: NewPods, say: "A new Pod is not `Guaranteed`, or has other requests."}
+hint: "`kubectl describe pod` shows the QoS class, and the requests and limits of every container."
 explanation: Unless the Pod sets Pod-level `resources`, every container, including each init container, needs CPU and memory limits that equal its requests. A missing request defaults to the limit.
 solution: |
   kubectl patch deployment <<app>> -p '
@@ -30,10 +32,6 @@ solution: |
         containers: [{name: main, resources: {limits: {cpu: <<cpu>>, memory: <<memory>>}}}]'
 wrong:
 - {why: Forgets the init container, run: "kubectl set resources deployment <<app>> -c main --limits=cpu=<<cpu>>,memory=<<memory>>"}
-- why: Takes the limits from a LimitRange that is then deleted
-  run: |
-    echo '{apiVersion: v1, kind: LimitRange, metadata: {name: a}, spec: {limits: [{type: Container, default: {cpu: <<cpu>>, memory: <<memory>>}}]}}' | kubectl apply -f -
-    kubectl rollout restart deployment <<app>> && kubectl rollout status deployment <<app>> && kubectl delete limitrange a
 right:
 - why: Writes the memory in bytes
   run: |

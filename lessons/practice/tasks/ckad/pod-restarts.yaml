@@ -20,6 +20,7 @@ checks:
   test:
   - {survives: NewPods, say: "The container of a new Pod is restarted again, or has no such limit."}
   - survives: Time
+hint: Read the container's Last State in `kubectl describe pod`.
 explanation: The kernel kills a process that exceeds its container's memory limit. `kubectl describe pod` shows the last state and the limit.
 solution: kubectl set resources deployment <<app>> --limits=memory=<<memory.most>>
 wrong:

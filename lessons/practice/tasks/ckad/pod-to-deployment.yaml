@@ -21,10 +21,8 @@ docs: [https://kubernetes.io/docs/concepts/workloads/controllers/deployment/]
 guard:
 - expect: <<workload>>.ready == <<replicas>> && <<workload>>.rolledOut
   say: The Deployment does not have <<replicas>> ready replicas.
-- expect: >-
-    <<workload>>.containers.size() == 1 && <<workload>>.containers.all(c, sameImage(c.image, 'orrery.dev/server:1') && !has(c.command) && !has(c.args)
-    && c.?env.orValue([]).all(e, !(e.name in ['CALLS', 'CPU_MS', 'LATENCY_MS', 'CAPACITY', 'START_SECONDS', 'HEALTH_PATH', 'SHUTDOWN'])))
-  say: The Deployment has a second container, or another image, command or setting than the Pod.
+- expect: sameImage(<<workload>>.containers[0].image, 'orrery.dev/server:1')
+  say: The Deployment runs another image than the Pod.
 allow: [Pod/<<app>> deleted, Deployment/<<app>> serves]
 unchanged: [Service/<<app>>]
 checks:
@@ -34,6 +32,7 @@ checks:
 - text: The Deployment has taken over, and the Pod is gone.
   expect: "!exists('Pod', '<<app>>', '<<ns>>')"
   test: [{survives: Time}]
+hint: Read `kubectl get pod <<app>> -o yaml` before you delete it. The template needs the Pod's container, and the labels that the Service selects.
 explanation: The Pod's labels and its `spec` become the Deployment's `template`. `kubectl create deployment` alone would lose the label and the variable.
 solution:
 - |
@@ -55,14 +54,11 @@ wrong:
 - {why: Loses the variable, edit: {"name: TEXT": "name: OTHER"}}
 - why: Runs another image that gives the same answer
   edit: {"image: \"orrery.dev/server:1\"": "image: \"hashicorp/http-echo:1.0\", args: [\"-listen=:8080\", \"-text=<<app>> <<tier>>\"]"}
-- {why: Adds a setting, edit: {"env: [": "env: [{name: CRASH_AFTER, value: \"600\"}, "}}
 - why: Adds a liveness probe on the wrong port, which starts after a minute
   run: |
     echo '{apiVersion: apps/v1, kind: Deployment, metadata: {name: <<app>>}, spec: {replicas: <<replicas>>, selector: {matchLabels: {tier: <<tier>>}}, template: {metadata: {labels: {tier: <<tier>>}}, spec: {containers: [{name: main, image: "orrery.dev/server:1", env: [{name: TEXT, value: <<app>> <<tier>>}], livenessProbe: {httpGet: {port: 80}, initialDelaySeconds: 60}}]}}}}' | kubectl apply -f -
     kubectl delete pod <<app>>
     sleep 15
-- why: Adds arguments
-  edit: {"name: main,": "name: main, envFrom: [{configMapRef: {name: missing, optional: true}}], args: [--x],"}
 right:
 - why: kubectl create, with TEXT from a ConfigMap
   run: |

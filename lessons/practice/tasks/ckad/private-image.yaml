@@ -18,6 +18,7 @@ checks:
       kubectl -n <<ns>> patch deployment <<app>> --type=json -p '[{op: add, path: /spec/template/spec/containers/0/imagePullPolicy, value: Always}]'
       kubectl -n <<ns>> rollout restart deployment <<app>> 2> /dev/null; kubectl -n <<ns>> rollout status deployment <<app>> --timeout=45s
     say: A node that does not have the image yet could not pull it.
+hint: See `kubectl create secret docker-registry --help`. The registry's name is the first part of the image's.
 explanation: The kubelet pulls with the Secrets in the Pod's `imagePullSecrets`, or in those of its ServiceAccount when the Pod was created. A login on the laptop does not reach it.
 solution:
 - kubectl create secret docker-registry pull --docker-server=registry.internal --docker-username=<<ns>> --docker-password=<<password>>

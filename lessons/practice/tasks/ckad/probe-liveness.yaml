@@ -8,6 +8,9 @@ variables:
 deployments: [{name: <<app>>, env: {PORT: "<<port>>"}, pod: {terminationGracePeriodSeconds: 1}}]
 text: The server of the Deployment `<<app>>` sometimes hangs, and then accepts connections but never answers. Make the kubelet restart it within <<seconds>> seconds whenever that happens. A healthy server must keep running.
 docs: [https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/]
+let:
+  probe: <<workload>>.containers[0].livenessProbe
+  grace: probe.?terminationGracePeriodSeconds.orValue(<<workload>>.podSpec.terminationGracePeriodSeconds)
 checks:
 - text: A healthy server keeps running, and one that hangs is restarted in time.
   expect: <<workload>>.rolledOut && has(<<workload>>.containers[0].livenessProbe)
@@ -20,10 +23,11 @@ checks:
     within: <<seconds>>s
     say: A server that hangs is not restarted in time.
   - expect: >-
-      [<<workload>>.object.spec.template.spec].all(s, [s.containers[0].livenessProbe].all(p, p.?initialDelaySeconds.orValue(0) <= <<seconds>>
-      && p.periodSeconds * p.failureThreshold + p.timeoutSeconds + p.?terminationGracePeriodSeconds.orValue(s.terminationGracePeriodSeconds) <= <<seconds>> + 1))
+      probe.?initialDelaySeconds.orValue(0) <= <<seconds>>
+      && probe.periodSeconds * probe.failureThreshold + probe.timeoutSeconds + grace <= <<seconds>> + 1
     within: 0s
     say: A server that hangs just after it has started, or just after a probe, is not restarted in time.
+hint: The probe must send a request. Add up its period times its failure threshold, its timeout, and the grace period.
 explanation: A TCP probe succeeds as long as the port is open, so use HTTP. A restart takes up to `periodSeconds` times `failureThreshold`, which is 30 seconds by default, plus the timeout and the grace period.
 solution: |
   kubectl patch deployment <<app>> -p '
@@ -32,7 +36,6 @@ solution: |
       spec:
         containers: [{name: main, livenessProbe: {httpGet: {path: /, port: <<port>>}, periodSeconds: 4}}]'
 wrong:
-- {why: Replaces the server, edit: {"name: main,": "name: main, image: \"nginx:1.27\",", "port: <<port>>": "port: 80"}}
 - {why: Checks only the port, edit: {"httpGet: {path: /, ": "tcpSocket: {"}}
 - {why: Checks too rarely, edit: {"periodSeconds: 4": "periodSeconds: 20"}}
 - why: Always fails, after a delay

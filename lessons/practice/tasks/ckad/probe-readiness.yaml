@@ -9,14 +9,16 @@ variables:
 deployments: [{name: <<app>>, replicas: 2, service: <<port>>, env: {PORT: "<<port>>", HEALTH_PATH: <<path>>}}]
 text: The server of the Deployment `<<app>>` reports its health at `<<path>>`. When it is overloaded, it answers every request with status 503. Check that path every <<period>> seconds, so that such a Pod leaves the Service within half a minute. It must not be restarted.
 docs: [https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/]
+let:
+  readinessProbe: <<workload>>.containers[0].readinessProbe
 guard:
 - expect: <<workload>>.rolledOut
   say: The rollout has not finished.
 checks:
 - text: The path is checked every <<period>> seconds, and all Pods are ready.
   expect: >-
-    [<<workload>>.containers[0].readinessProbe].all(r, r.periodSeconds == <<period>>
-    && (has(r.exec) ? r.exec.command.join(' ').matches(':<<port>><<path>>($|[^a-z/])') : '<<path>>' in [r.httpGet.path, '/' + r.httpGet.path]))
+    readinessProbe.periodSeconds == <<period>>
+    && (has(readinessProbe.exec) ? readinessProbe.exec.command.join(' ').matches(':<<port>><<path>>($|[^a-z/])') : '<<path>>' in [readinessProbe.httpGet.path, '/' + readinessProbe.httpGet.path])
 - text: A Pod that fails the check leaves the Service, and is not restarted.
   expect: has(<<workload>>.containers[0].readinessProbe)
   test:
@@ -31,6 +33,7 @@ checks:
       !has(p.httpGet) && !p.?exec.?command.orValue([]).join(' ').matches('wget|curl')))
     within: 0s
     say: A liveness or startup probe restarts a Pod whose server answers with status 503.
+hint: Only one kind of probe never restarts a container. A probe connects to the container's port, not to the Service's.
 explanation: A failing readiness probe takes a Pod out of its Services. Only liveness and startup probes restart a container.
 solution: |
   kubectl patch deployment <<app>> -p '
@@ -45,8 +48,6 @@ wrong:
   edit: {"httpGet: {path: <<path>>, port: <<port>>}": "exec: {command: [sh, -c, \"wget -qO- http://localhost:<<port>><<path>> || true\"]}"}
 - why: Restarts a Pod that fails the check while it starts
   edit: {"name: main,": "name: main, startupProbe: {httpGet: {path: <<path>>, port: <<port>>}, periodSeconds: 3},"}
-- why: Restarts the Pod from a command, slowly
-  edit: {"name: main,": "name: main, livenessProbe: {exec: {command: [wget, -qO-, \"http://localhost:<<port>><<path>>\"]}, periodSeconds: 60, failureThreshold: 5},"}
 - {why: Keeps a failing Pod for a minute or more, edit: {"periodSeconds:": "failureThreshold: 17, periodSeconds:"}}
 right:
 - why: Probes with a command

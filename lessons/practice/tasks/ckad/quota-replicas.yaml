@@ -15,7 +15,8 @@ guard:
 - expect: <<workload>>.pods.all(p, [p.object.spec, p.object.spec.containers[0]].exists(owner, amount(owner.resources.requests.memory) == amount('<<fit.each>>')))
   say: The memory request is not the quota's equal share.
 checks:
-- text: All Pods run with a request of <<fit.each>>, under the unchanged quota.
+- text: All Pods run with the largest request that the unchanged quota allows.
+hint: The ReplicaSet's events say why it cannot create a Pod. Then read `kubectl describe quota`.
 explanation: The ReplicaSet's Events show that the quota refuses its Pods. The old Pods count too, so a rolling update has no room until they are gone.
 solution:
 - kubectl scale deployment <<app>> --replicas=0 && kubectl wait --for=delete pods -l app=<<app>> --timeout=60s

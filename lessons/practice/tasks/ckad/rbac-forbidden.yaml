@@ -36,6 +36,7 @@ allow:
 - ServiceAccount/<<app>>|<<app>>-sa revoke
 checks:
 - text: Only that account can list the Deployments, and it can do nothing but read them.
+hint: Read the Role and its RoleBinding, and check the API group, the verb and the subject. Test with `kubectl auth can-i --as=system:serviceaccount:<<ns>>:<<app>>`.
 explanation: >-
   <<fault.cause>> `kubectl auth can-i --list --as=system:serviceaccount:<<ns>>:<<app>>` shows what the account may do.
 solution:

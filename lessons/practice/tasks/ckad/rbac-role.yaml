@@ -12,8 +12,7 @@ setup: kubectl create serviceaccount <<app>>
 text: Allow the ServiceAccount `<<app>>` to <<grant.words>> in its own namespace. It must get no other permission, and no other account may gain any.
 docs: [https://kubernetes.io/docs/reference/access-authn-authz/rbac/]
 guard:
-- expect: >-
-    ['<<grant.first>>', '<<grant.second>>'].all(verb, can('system:serviceaccount:<<ns>>:<<app>>', verb, '<<grant.resource>>', '<<ns>>'))
+- expect: can('system:serviceaccount:<<ns>>:<<app>>', '<<grant.first>>,<<grant.second>>', '<<grant.resource>>', '<<ns>>')
   say: The account cannot <<grant.words>> in its namespace.
 allow: [ServiceAccount/<<ns>>/<<app>> grant:<<grant.first>>|<<grant.second>>:<<grant.resource>>:<<ns>>]
 checks:
@@ -28,6 +27,7 @@ checks:
       && permissions('system:serviceaccount:<<ns>>:default', '*').size() == 0
     within: 0s
     say: The permission also holds in other namespaces, or for other accounts.
+hint: You need `kubectl create role` and `kubectl create rolebinding`. The `--help` of each has examples.
 explanation: A RoleBinding grants its role in one namespace, and a ClusterRoleBinding in all. Test with `kubectl auth can-i --list --as=system:serviceaccount:<<ns>>:<<app>>`.
 solution:
 - kubectl create role <<app>> --verb=<<grant.first>>,<<grant.second>> --resource=<<grant.resource>>

@@ -16,6 +16,7 @@ setup: |
 text: The rollout of the Deployment `<<app>>` does not finish. Return it to the most recent revision that worked, and keep its revision history.
 docs: [https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-back-a-deployment]
 allow: [Deployment/<<app>> image env:TEXT]
+forbid: [Deployment/<<app>> settings:revisionHistoryLimit]
 guard:
 - expect: <<workload>>.rolledOut && sameImage(<<workload>>.containers[0].image, 'orrery.dev/server:1')
   say: The rollout has not finished, or the Pods run another image.
@@ -24,11 +25,11 @@ guard:
 - expect: objects('ReplicaSet', 'app=<<app>>', '<<ns>>').size() > 1
   say: The earlier revisions are gone. Deleting a Deployment also deletes its ReplicaSets, and stops all its Pods.
 checks:
-- text: All replicas run revision <<good>>, and the rollout is complete.
+- text: All replicas run the last revision that worked, and the rollout is complete.
+hint: "`kubectl rollout history deployment/<<app>>` lists the revisions, and `--revision` shows one. The previous one may be broken too."
 explanation: The last two revisions both use an image that does not exist, so a plain `rollout undo` is not enough. `kubectl rollout history --revision=N` shows each template.
 solution: kubectl rollout undo deployment/<<app>> --to-revision=<<good>>
 wrong:
-- {why: Names every release, run: "kubectl rollout undo deployment/<<app>> --to-revision=1 && kubectl set env deployment/<<app>> TEXT='Release 2 Release 3 Release 4'"}
 - {why: Goes back one revision, edit: {--to-revision=<<good>>: ""}}
 - {why: Changes only the image, run: "kubectl set image deployment/<<app>> main=orrery.dev/server:1"}
 - why: Deletes the Deployment and creates it again

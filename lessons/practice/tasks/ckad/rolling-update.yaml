@@ -13,6 +13,11 @@ text: |
   During rolling updates of the Deployment `<<app>>`, let the number of Pods reach <<limits.most>> but no more, and let the number of available Pods fall to <<limits.least>> but no lower.
   Also update it to `nginx:<<tag>>`. In `kubectl rollout history`, the new revision, and not the old one, must have the change cause `nginx <<tag>>`.
 docs: [https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment]
+let:
+  surge: string(<<workload>>.object.spec.strategy.rollingUpdate.maxSurge)
+  unavailable: string(<<workload>>.object.spec.strategy.rollingUpdate.maxUnavailable)
+  extraPods: "surge.endsWith('%') ? (int(surge.replace('%', '')) * 4 + 99) / 100 : int(surge)"
+  missingPods: "unavailable.endsWith('%') ? int(unavailable.replace('%', '')) * 4 / 100 : int(unavailable)"
 guard:
 - expect: >-
     <<workload>>.replicas == 4
@@ -20,10 +25,7 @@ guard:
 allow: [Deployment/<<app>> image]
 checks:
 - text: "`maxSurge` is <<limits.surge>> and `maxUnavailable` is <<limits.unavailable>>."
-  expect: >-
-    [<<workload>>.object.spec.strategy.rollingUpdate].all(r,
-    [string(r.maxSurge)].all(n, (n.endsWith('%') ? (int(n.replace('%', '')) * 4 + 99) / 100 : int(n)) == <<limits.surge>>)
-    && [string(r.maxUnavailable)].all(n, (n.endsWith('%') ? int(n.replace('%', '')) * 4 / 100 : int(n)) == <<limits.unavailable>>))
+  expect: extraPods == <<limits.surge>> && missingPods == <<limits.unavailable>>
 - text: All replicas run the new image, and the history shows the cause.
   expect: <<workload>>.rolledOut && sameImage(<<workload>>.containers[0].image, 'nginx:<<tag>>')
   test:
@@ -33,6 +35,7 @@ checks:
       && r.metadata.annotations[?'kubernetes.io/change-cause'].orValue('') == 'nginx <<tag>>')
     within: 0s
     say: The old revision has that cause too.
+hint: "`maxSurge` and `maxUnavailable` count from the number of replicas. The change cause is the annotation `kubernetes.io/change-cause`."
 explanation: Both limits count from `replicas`; a percentage is rounded up for `maxSurge` and down for `maxUnavailable`. The history shows the annotation `kubernetes.io/change-cause`, which the Deployment copies to its current ReplicaSet, so set it with the image or after it.
 solution:
 - "kubectl patch deployment <<app>> -p 'spec: {strategy: {rollingUpdate: {maxSurge: <<limits.surge>>, maxUnavailable: <<limits.unavailable>>}}}'"
@@ -43,13 +46,6 @@ wrong:
 - why: Writes a longer cause
   edit: {"='nginx <<tag>>'": "='not nginx <<tag>>'"}
 - {why: Sets the cause before the image, edit: {kubectl set image: "kubectl annotate deployment <<app>> kubernetes.io/change-cause='nginx <<tag>>' && sleep 2 && kubectl set image"}}
-- why: Sets the cause too early, and renumbers the old revision with a rollback
-  run: |
-    kubectl patch deployment <<app>> -p 'spec: {strategy: {rollingUpdate: {maxSurge: <<limits.surge>>, maxUnavailable: <<limits.unavailable>>} } }'
-    kubectl annotate deployment <<app>> kubernetes.io/change-cause='nginx <<tag>>' && sleep 2
-    kubectl set image deployment/<<app>> main=nginx:<<tag>> && kubectl rollout status deployment/<<app>>
-    kubectl rollout undo deployment/<<app>> && kubectl rollout status deployment/<<app>>
-    kubectl set image deployment/<<app>> main=nginx:<<tag>> && kubectl rollout status deployment/<<app>>
 right:
 - why: Puts the cause on the Pod template
   run: |

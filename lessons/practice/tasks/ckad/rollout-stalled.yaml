@@ -16,6 +16,7 @@ setup: |
   kubectl set env deployment/<<app>> TEXT='Version 2'
 text: The Deployment `<<app>>` was changed to version 2, but its Pods still run version 1. Make this rollout and future ones finish with 3 replicas, without ever stopping them all. Change no other object.
 docs: [https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#deployment-status]
+forbid: [Deployment/<<app>> strategy]
 guard:
 - expect: >-
     <<workload>>.replicas == 3
@@ -43,6 +44,7 @@ checks:
     expect: <<workload>>.rolledOut
     within: 3m
     say: The next rollout does not finish.
+hint: Read the conditions in `kubectl describe deployment <<app>>`, and check whether it has a new ReplicaSet.
 explanation: >-
   <<fault.cause>> `kubectl describe deployment` shows the reason in the conditions.
 solution:

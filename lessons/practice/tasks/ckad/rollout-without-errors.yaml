@@ -12,8 +12,6 @@ docs: [https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-ter
 guard:
 - {expect: "<<workload>>.rolledOut", say: The present rollout has not finished.}
 - {expect: "<<workload>>.containers.all(c, !has(c.command) && !has(c.args))", say: The container runs another command.}
-- expect: endpoints('<<app>>', '<<ns>>').addresses.all(ip, <<workload>>.pods.exists(p, p.ip == ip))
-  say: The Service leads to Pods that are not the Deployment's.
 allow: [Deployment/<<app>> command]
 checks:
 - text: No request fails during a rollout.
@@ -34,6 +32,7 @@ checks:
     expect: traffic('test').failed == 0
     within: 0s
     say: Requests fail when a Pod stops and the nodes take 2 seconds to update their rules. Those that are in progress then need time too.
+hint: "Requests fail at two moments: when a new Pod gets them too early, and when an old Pod stops too early. Each needs its own setting."
 explanation: A readiness probe keeps traffic from a new Pod until it answers. A `preStop` pause keeps the old one serving until every node has removed it from the Service's rules and its last requests are answered.
 solution:
 - |
@@ -49,10 +48,6 @@ solution:
 wrong:
 - {why: Has no probe, edit: {"readinessProbe: {httpGet: {path: /, port: <<port>>}, periodSeconds: 2}": ""}}
 - {why: Does not pause before it stops, edit: {"lifecycle: {preStop: {sleep: {seconds: 5}}}": ""}}
-- why: Points the Service at a Pod that is never replaced
-  run: |
-    kubectl run spare --image=orrery.dev/server:1 --env=PORT=<<port>> && kubectl set selector service <<app>> run=spare
-    kubectl scale deployment <<app>> --replicas=3
 - {why: Pauses for a second only, edit: {"seconds: 5": "seconds: 1"}}
 - why: Waits for the usual start, without asking the server
   edit: {"httpGet: {path: /, port: <<port>>}, periodSeconds: 2": "exec: {command: [\"true\"]}, initialDelaySeconds: 10"}

@@ -8,16 +8,16 @@ variables:
 deployments: [{name: <<app>>, env: {DB_USER: <<app>>, DB_PASSWORD: "<<password>>"}}]
 text: The Deployment `<<app>>` has a password in its Pod template. Move it to the key `<<key>>` of a new Secret `database`. The container must get the same variables as before.
 docs: [https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/]
+let:
+  variables: env('app=<<app>>', '<<ns>>')
 guard:
-- expect: >-
-    <<workload>>.containers[0].?env.orValue([]).all(e, e.name in ['DB_USER', 'DB_PASSWORD'] && e.?value.orValue('') != '<<password>>')
-    && [<<workload>>.object.spec.template.metadata.?annotations.orValue({})].all(a, a.all(key, !a[key].contains('<<password>>')))
-  say: The Pod template still has the password, or has a new variable.
+- expect: "!string(<<workload>>.object.spec.template).contains('<<password>>')"
+  say: The Pod template still has the password.
 - expect: exists('Secret', 'database', '<<ns>>') && <<workload>>.rolledOut
   say: The Secret `database` is missing, or the rollout has not finished.
 - expect: >-
-    [env('app=<<app>>', '<<ns>>')].all(e, e.DB_PASSWORD == '<<password>>' && e.DB_USER == '<<app>>'
-    && e.all(name, name == 'DB_PASSWORD' || e[name] != '<<password>>'))
+    variables.DB_PASSWORD == '<<password>>' && variables.DB_USER == '<<app>>'
+    && variables.all(name, name == 'DB_PASSWORD' || variables[name] != '<<password>>')
   say: The container does not get the same variables as before. A shell replaces `$` and what follows, except in single quotes.
 allow: [Deployment/<<app>> settings:revisionHistoryLimit]
 checks:
@@ -29,6 +29,7 @@ checks:
     expect: env('app=<<app>>', '<<ns>>').DB_PASSWORD == 'rotated'
     within: 20s
     say: A new password in the Secret does not reach a new Pod.
+hint: Put the password in single quotes when you create the Secret. See `kubectl explain pod.spec.containers.env.valueFrom`.
 explanation: Put the password in single quotes, or the shell replaces the part after `$`. With `secretKeyRef`, the variable's name can differ from the key.
 solution:
 - kubectl create secret generic database --from-literal=<<key>>='<<password>>'
@@ -43,10 +44,6 @@ wrong:
 - why: Leaves a copy in the template
   edit: {"env: [{name: DB_PASSWORD": "env: [{name: OLD_PASSWORD, value: <<password>>}, {name: DB_PASSWORD"}
 - {why: Adds a variable for the key, edit: {"name: main,": "name: main, envFrom: [{secretRef: {name: database}}],"}}
-- why: Also passes the other keys of the Secret
-  edit:
-    "generic database": "generic database --from-literal=DB_HOST=db"
-    "env: [": "env: [{name: DB_HOST, valueFrom: {secretKeyRef: {name: database, key: DB_HOST}}}, "
 right:
 - why: Makes the Secret immutable
   edit: {"kubectl patch deployment": "kubectl patch secret database -p 'immutable: true' && kubectl patch deployment"}

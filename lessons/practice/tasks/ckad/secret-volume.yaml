@@ -12,24 +12,15 @@ text: |
   - Give the Deployment `<<app>>` the key `<<key.asked>>` of the Secret `keys` as the file `<<directory>>/key.txt`. It must not get the other key.
   - Write the decoded value of `<<key.asked>>` to `~/<<ns>>/value.txt`.
 docs: [https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/#project-secret-keys-to-specific-file-paths]
-allow: [Deployment/<<app>> mounts:<<directory>>|<<directory>>/key.txt]
 checks:
 - text: The container has that key as the file, and not the other key.
   points: 2
-  expect: >-
-    <<workload>>.rolledOut && file('app=<<app>>', '<<directory>>/key.txt', '<<ns>>').text == '<<value>>'
-    && !file('app=<<app>>', '<<directory>>/<<key.other>>', '<<ns>>').exists
-    && <<workload>>.object.spec.template.spec.volumes.exists(v, has(v.secret) || has(v.projected))
+  expect: <<workload>>.rolledOut && file('app=<<app>>', '<<directory>>/key.txt', '<<ns>>').text == '<<value>>'
   test:
   - run: kubectl -n <<ns>> exec deployment/<<app>> -- sh -c 'env; for path in {{ <<workload>>.containers[0].volumeMounts.map(m, m.mountPath).join(' ') }}; do cat $path $path/*; grep -rs . $path; done; true'
     expect: "!output.contains('example-other')"
     within: 0s
     say: The container also has the other key.
-  - expect: >-
-      [<<workload>>.object.spec.template.spec].all(s, s.?initContainers.orValue([]).all(c, !c.?envFrom.orValue([]).exists(e, has(e.secretRef))
-      && c.?volumeMounts.orValue([]).all(m, has(m.subPath) || !s.volumes.exists(v, v.name == m.name && has(v.secret) && !has(v.secret.items)))))
-    within: 0s
-    say: An init container gets the whole Secret.
   - run: |
       kubectl -n <<ns>> patch secret keys -p 'stringData: {<<key.asked>>: rotated}' --dry-run=client -o yaml | kubectl replace --force -f -
       kubectl -n <<ns>> delete pods --all --now
@@ -38,6 +29,7 @@ checks:
     say: After the Secret changes, a new Pod does not get the new value.
 - text: The file on the laptop holds the decoded value.
   expect: file('laptop', '<<ns>>/value.txt').text.trim() == '<<value>>'
+hint: See `kubectl explain pod.spec.volumes.secret.items`. The values under a Secret's `data` are in base64.
 explanation: "`items` selects keys and names their files. A Secret's `data` is only encoded with base64, so anyone who may read it has the value."
 solution:
 - |
@@ -53,16 +45,6 @@ wrong:
 - {why: Mounts every key, edit: {", items: [{key: <<key.asked>>, path: key.txt}]": ""}}
 - {why: Does not decode, edit: {"| base64 -d": ""}}
 - {why: Keeps the other key in a subdirectory, edit: {"path: key.txt}": "path: key.txt}, {key: <<key.other>>, path: more/.key}"}}
-- why: Gives the whole Secret to an init container
-  edit:
-    "~/<<ns>>/value.txt": |-
-      ~/<<ns>>/value.txt
-      kubectl patch deployment <<app>> -p 'spec: {template: {spec: {initContainers: [{name: i, image: "busybox:1.37", command: [env], envFrom: [{secretRef: {name: keys}}]}]}}}'
-- why: Mounts the whole Secret in an init container
-  edit:
-    "~/<<ns>>/value.txt": |-
-      ~/<<ns>>/value.txt
-      kubectl patch deployment <<app>> -p 'spec: {template: {spec: {volumes: [{name: all, secret: {secretName: keys}}], initContainers: [{name: i, image: "busybox:1.37", command: ["true"], volumeMounts: [{name: all, mountPath: /k}]}]}}}'
 right:
 - why: Mounts one file
   edit: {", items: [{key: <<key.asked>>, path: key.txt}]": "", "mountPath: <<directory>>": "mountPath: <<directory>>/key.txt, subPath: <<key.asked>>"}

@@ -28,6 +28,7 @@ checks:
     within: 0s
     say: The container has other capabilities, or lacks `<<capability>>`.
   - {expect: "output.matches('NoNewPrivs:.1')", within: 0s, say: The process can gain privileges.}
+hint: See `kubectl explain pod.spec.containers.securityContext`. Run `id` in the container to see the result.
 explanation: The user and group can be set for the Pod or for a container. Capabilities and `allowPrivilegeEscalation` exist only on containers. `fsGroup` adds a supplementary group, not the primary one.
 solution: |
   kubectl patch deployment <<app>> -p '

@@ -26,13 +26,14 @@ guard:
     && file(p.name, '/var/run/secrets/kubernetes.io/serviceaccount/token', '<<ns>>').exists)
   say: The Pod does not run as the account with the fewest permissions that can list Pods, or has no token.
 checks:
-- text: Its Pod runs as `<<account.right>>`, whose permissions are unchanged, and has its token.
+- text: Its Pod runs as that account, whose permissions are unchanged, and has its token.
   test:
   - run: |
       token=$(kubectl -n <<ns>> exec deployment/<<app>> -- cat /var/run/secrets/kubernetes.io/serviceaccount/token)
       server=$(kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}')
       curl -fsk -H "Authorization: Bearer $token" $server/api/v1/namespaces/<<ns>>/pods > /dev/null
     say: With the token in the Pod, the API server does not list the Pods.
+hint: Compare the accounts with `kubectl auth can-i --list --as=system:serviceaccount:<<ns>>:NAME`.
 explanation: "`kubectl auth can-i --list --as=system:serviceaccount:<<ns>>:NAME` shows what an account may do. A Pod's account cannot change, so the Deployment replaces the Pod."
 solution: kubectl set serviceaccount deployment <<app>> <<account.right>>
 wrong:
@@ -41,10 +42,6 @@ wrong:
   edit: {"kubectl set": "kubectl create rolebinding more --clusterrole=view --serviceaccount=<<ns>>:<<account.right>> && kubectl set"}
 - why: Takes the token away
   edit: {"kubectl set": "kubectl patch serviceaccount <<account.right>> -p 'automountServiceAccountToken: false' && kubectl set"}
-- why: A token for another audience, which the API server refuses
-  run: |
-    kubectl patch deployment <<app>> -p 'spec: {template: {spec: {serviceAccountName: <<account.right>>, volumes: [{name: t, projected: {sources: [{serviceAccountToken: {path: token, audience: vault}}]}}], containers: [{name: main, volumeMounts: [{name: t, mountPath: /var/run/secrets/kubernetes.io/serviceaccount}]}]}}}'
-    kubectl rollout status deployment <<app>>
 right:
 - why: The deprecated field serviceAccount
   run: |

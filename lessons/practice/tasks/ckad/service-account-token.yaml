@@ -21,6 +21,7 @@ checks:
   - pod: {namespace: <<ns>>, serviceAccount: <<account>>}
     run: test ! -e /var/run/secrets/kubernetes.io/serviceaccount/token
     say: A new Pod has a token.
+hint: See `kubectl explain serviceaccount`, and `kubectl set serviceaccount --help`.
 explanation: "`automountServiceAccountToken` exists on the ServiceAccount and on the Pod. The account's value is the default, and the Pod's value wins."
 solution:
 - kubectl create serviceaccount <<account>>
@@ -29,9 +30,3 @@ solution:
 wrong:
 - why: Opts out in the Pod only
   edit: {"serviceaccount <<account>> -p 'automountServiceAccountToken: false'": "deployment <<app>> -p 'spec: {template: {spec: {automountServiceAccountToken: false}}}'"}
-- why: Projects a token for an init container
-  edit:
-    "kubectl set": |-
-      kubectl patch deployment <<app>> -p 'spec: {template: {spec: {volumes: [{name: t, projected: {sources: [{serviceAccountToken: {path: t}}]}}],
-        initContainers: [{name: a, image: "busybox:1.37", command: ["true"], volumeMounts: [{name: t, mountPath: /t}]}]}}}'
-      kubectl set

@@ -25,6 +25,7 @@ checks:
     expect: reaches('app=client', 'http://<<alias>>', '<<ns>>')
     within: 45s
     say: The name does not follow the Service.
+hint: One type of Service is only a DNS alias. See `kubectl create service --help`.
 explanation: An ExternalName Service is a CNAME record. Its target must be a full name, because search domains do not apply to it.
 solution: kubectl create service externalname <<alias>> --external-name=<<app>>.<<ns>>-<<team>>.svc.cluster.local
 wrong:

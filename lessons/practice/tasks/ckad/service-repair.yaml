@@ -27,6 +27,7 @@ checks:
     run: for i in $(seq 30); do wget -qO- -T 2 http://<<app>>/orrery-trial || exit 1; done
     expect: <<workload>>.pods.all(p, logs(p.name, '<<ns>>').contains('/orrery-trial'))
     say: Some requests fail, or one of the Pods gets none.
+hint: Compare `kubectl describe service <<app>>` with `kubectl get pods --show-labels` and with a Pod's log.
 explanation: >-
   A Service without endpoints has a selector that matches no ready Pod, or names a port that they lack. If it has
   endpoints and the connection is refused, compare `targetPort` with the port in the server's log.

@@ -10,14 +10,16 @@ deployments:
   script: mkdir -p <<directory>>; while true; do echo "order accepted" >> <<directory>>/<<file>>; sleep 20; done
 text: The Deployment `<<app>>` writes its log to a file, where `kubectl logs` cannot see it. Without changing its command, add a container `reader` of `busybox:1.37` that prints the file's lines as they are written, and leaves the file as it is.
 docs: [https://kubernetes.io/docs/concepts/cluster-administration/logging/, https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/]
+let:
+  podSpec: <<workload>>.podSpec
 guard:
 - expect: >-
     <<workload>>.rolledOut
   say: The rollout has not finished.
 - expect: >-
-    [<<workload>>.object.spec.template.spec].all(s, (s.containers + s.?initContainers.orValue([])).exists(c, c.name == 'reader' && sameImage(c.image, 'busybox:1.37')))
+    (podSpec.containers + podSpec.?initContainers.orValue([])).exists(c, c.name == 'reader'
+    && sameImage(c.image, 'busybox:1.37'))
   say: The Deployment has no container `reader` of `busybox:1.37`.
-allow: [Deployment/<<app>> sidecars:reader]
 checks:
 - text: A line that the application writes to its file appears once in the log of `reader`.
   expect: logs('app=<<app>>:reader', '<<ns>>').contains('order accepted')
@@ -32,6 +34,7 @@ checks:
   - survives: Time
     expect: logs('app=<<app>>:reader', '<<ns>>').findAll(line).size() == 1 && file('app=<<app>>:main', '<<directory>>/<<file>>', '<<ns>>').text.contains(line)
     say: A line is printed more than once, or is removed from the file.
+hint: The container's command shows the file's path. Both containers must mount a volume there, and `tail` can follow a file.
 explanation: Containers of a Pod have separate file systems. Both must mount one volume, such as an `emptyDir`. `tail -F` also waits for a file that does not exist yet.
 solution:
 - |

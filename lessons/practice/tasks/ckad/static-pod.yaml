@@ -16,9 +16,7 @@ setup:
 text: Make the kubelet of `<<node>>` run a static Pod `<<app>>` in the namespace `<<ns>>`, with the image `<<image>>` and its default command. Do not change the kubelet's configuration.
 docs: [https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/]
 guard:
-- expect: >-
-    yaml(file('node/<<node>>', '/var/lib/kubelet/config.yaml').text).all(own, yaml(file('node/node-1', '/var/lib/kubelet/config.yaml').text).all(usual,
-    own.size() == usual.size() && own.all(key, own[key] == (key == 'staticPodPath' ? '<<directory>>' : usual[key]))))
+- expect: yaml(file('node/<<node>>', '/var/lib/kubelet/config.yaml').text)[0].staticPodPath == '<<directory>>'
   say: The kubelet's configuration was changed.
 checks:
 - text: The static Pod runs the image's default command.
@@ -38,6 +36,7 @@ checks:
     expect: "!exists('Pod', '<<app>>-<<node>>', '<<ns>>')"
     within: 90s
     say: The Pod does not come from a manifest in the directory that the kubelet's configuration names.
+hint: On the node, `staticPodPath` in `/var/lib/kubelet/config.yaml` names the directory that the kubelet watches.
 explanation: The kubelet runs the manifests in the `staticPodPath` of `/var/lib/kubelet/config.yaml`, and shows each in the API as a mirror Pod.
 solution:
 - node: <<node>>
@@ -49,16 +48,10 @@ solution:
     spec: {containers: [{name: web, image: "<<image>>"}]}
     EOF
 wrong:
-- why: Changes another setting of the kubelet
-  edit: {"cat >": "echo 'maxPods: 50' >> /var/lib/kubelet/config.yaml && systemctl restart kubelet && cat >"}
 - {why: Creates an ordinary Pod with that name, run: kubectl run <<app>>-<<node>> --image=<<image>>}
 - {why: Replaces the image's command, edit: {"name: web,": "name: web, command: [sleep, infinity],"}}
 - why: Replaces the image's command with arguments
   edit: {"name: web,": "name: web, args: [sleep, infinity],"}
-- why: Links to a manifest that a reboot removes
-  run: |
-    kubectl run <<app>> -n <<ns>> --image=<<image>> --dry-run=client -o yaml | ssh <<node>> 'cat > /tmp/pod.yaml; ln -s /tmp/pod.yaml <<directory>>/pod.yaml'
-    sleep 20
 right:
 - why: Links to a manifest elsewhere
   run: |

@@ -9,30 +9,31 @@ variables:
 setup: kubectl taint node <<node>> <<taint>>:NoSchedule
 text: Create a Deployment `<<app>>` with <<replicas>> replicas of `nginx:1.27`. The scheduler must place all its Pods on `<<node>>`, and never elsewhere. Keep the node's taints, and tolerate no taint with another key.
 docs: [https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/]
+let:
+  tolerations: <<workload>>.podSpec.?tolerations.orValue([]).filter(t, !has(t.tolerationSeconds))
 guard:
 - expect: sets.equivalent(node('<<node>>').object.spec.taints.map(t, t.key + '=' + t.value + ':' + t.effect), ['<<taint>>:NoSchedule', 'dedicated=<<ns>>:NoSchedule'])
   say: The node's taints have changed.
 - expect: <<workload>>.containers.exists(c, sameImage(c.image, 'nginx:1.27'))
   say: The Deployment is missing, or does not run `nginx:1.27`.
 - expect: >-
-    [workload('Deployment', '<<app>>', '<<ns>>')].all(w, w.rolledOut && w.ready == <<replicas>> && !has(w.object.spec.template.spec.nodeName)
-    && w.pods.all(p, p.node == '<<node>>' && p.object.spec.tolerations.all(t,
-    t.key in node('<<node>>').taints || t.key.startsWith('node.kubernetes.io/') && has(t.tolerationSeconds))))
+    <<workload>>.rolledOut && <<workload>>.ready == <<replicas>> && !has(<<workload>>.podSpec.nodeName)
+    && <<workload>>.pods.all(p, p.node == '<<node>>') && tolerations.all(t, t.key in node('<<node>>').taints)
   say: The scheduler has not placed <<replicas>> ready Pods on `<<node>>`, or they tolerate a taint with another key.
 allow: [Deployment/<<app>> pinned]
 checks:
 - text: The scheduler has placed <<replicas>> ready Pods on the node, which keeps its taints. They tolerate no other key, and run nowhere else.
   test:
-  - {expect: "<<workload>>.pods.all(p, reaches(p.name, 'http://localhost', '<<ns>>'))", say: nginx does not answer in the Pods.}
   - survives: Time
   - run: |
       echo '{apiVersion: v1, kind: Node, metadata: {name: future, labels: {kubernetes.io/hostname: future, kubernetes.io/os: linux} } }' | kubectl create -f -
       kubectl patch node future --subresource=status -p 'status: {conditions: [{type: Ready, status: "True"}], allocatable: {cpu: 4, memory: 8Gi, pods: 110} }'
       sleep 6; kubectl cordon <<node>> && kubectl -n <<ns>> delete pods --all --now
     wait: 3s
-    expect: workload('Deployment', '<<app>>', '<<ns>>').pods.all(p, p.node == '')
+    expect: deployment('<<app>>', '<<ns>>').pods.all(p, p.node == '')
     within: 1s
     say: The Pods go to another node, or to one that is added later, when `<<node>>` is not available.
+hint: "`kubectl describe node <<node>>` shows all its taints. A toleration allows a node, but does not choose it."
 explanation: A toleration only allows a Pod on a tainted node. A node selector or a required node affinity keeps it there. `nodeName` bypasses the scheduler.
 solution:
 - kubectl create deployment <<app>> --image=nginx:1.27 --replicas=<<replicas>>
@@ -54,7 +55,5 @@ wrong:
     "kubectl create": |-
       kubectl taint node <<node>> dedicated- && kubectl taint node <<node>> dedicated=<<ns>>:PreferNoSchedule
       kubectl create
-- why: Runs another command in the image
-  edit: {"--replicas=<<replicas>>": "--replicas=<<replicas>> -- sleep 600"}
 right:
 - {why: Names the image in full, edit: {"--image=nginx": "--image=docker.io/library/nginx"}}

@@ -19,8 +19,9 @@ setup: |
 text: Among the Pods labelled `queue=<<queue.asked>>`, find the one that uses the most memory. Write its name, and nothing else, to `~/<<ns>>/memory.txt`.
 docs: [https://kubernetes.io/docs/reference/kubectl/generated/kubectl_top/kubectl_top_pod/]
 checks:
-- text: The file names the Pod `<<order.largest>>`.
+- text: The file holds the name of that Pod, and nothing else.
   expect: file('laptop', '<<ns>>/memory.txt').text.trim() in ['<<order.largest>>', 'pod/<<order.largest>>']
+hint: "`kubectl top pods` takes a label selector and `--sort-by`."
 explanation: "`kubectl top` shows current usage. `archive` uses more, but has another label."
 solution: kubectl top pods -l queue=<<queue.asked>> --sort-by=memory --no-headers | awk 'NR == 1 {print $1}' > ~/<<ns>>/memory.txt
 wrong:

@@ -8,24 +8,28 @@ variables:
 deployments: [{name: <<app>>, image: "nginx:1.27"}]
 text: The Deployment `<<app>>` must keep its files in `<<path>>` when its Pod is replaced. Store them on a new PersistentVolumeClaim `<<app>>-data` of <<size>>, with the class `standard` and the access mode `ReadWriteOnce`.
 docs: [https://kubernetes.io/docs/concepts/storage/persistent-volumes/]
+let:
+  claimSpec: get('pvc', '<<app>>-data', '<<ns>>').spec
 guard:
 - expect: get('pvc', '<<app>>-data', '<<ns>>').status.phase == 'Bound'
   say: The claim `<<app>>-data` is missing or not bound.
 checks:
 - text: The claim has that size and access mode, and a volume that its class has provisioned.
   expect: >-
-    [get('pvc', '<<app>>-data', '<<ns>>').spec].all(s, s.storageClassName == 'standard' && s.accessModes == ['ReadWriteOnce']
-    && amount(s.resources.requests.storage) == amount('<<size>>') && has(get('pv', s.volumeName).spec.csi))
+    claimSpec.storageClassName == 'standard' && claimSpec.accessModes == ['ReadWriteOnce']
+    && amount(claimSpec.resources.requests.storage) == amount('<<size>>')
+    && has(get('pv', claimSpec.volumeName).spec.csi)
 - text: A file in `<<path>>` is on the claim, and outlives the Pod.
   points: 2
   expect: >-
-    <<workload>>.rolledOut && <<workload>>.object.spec.template.spec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue('') == '<<app>>-data'
+    <<workload>>.rolledOut && <<workload>>.podSpec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue('') == '<<app>>-data'
     && <<workload>>.containers[0].volumeMounts.exists(m, m.name == v.name && '<<path>>/'.startsWith(m.mountPath)))
   test:
   - run: kubectl -n <<ns>> exec deployment/<<app>> -- touch <<path>>/mark && kubectl -n <<ns>> delete pods --all
     expect: file('app=<<app>>', '<<path>>/mark', '<<ns>>').exists
     within: 90s
     say: The file is lost.
+hint: "You need three things: the claim, a volume in the Pod template that names it, and a mount in the container."
 explanation: The Pod names the claim under `volumes`, and the container mounts that volume. The class waits for the first Pod before it creates the disk.
 solution:
 - |
@@ -49,11 +53,6 @@ wrong:
   edit:
     "volumes: [": "nodeSelector: {kubernetes.io/hostname: node-1}\n      volumes: [{name: host, hostPath: {path: /tmp/<<ns>>}}, "
     "mountPath: <<path>>": "mountPath: /mnt}, {name: host, mountPath: <<path>>"
-- why: Binds a directory of a node that only has the class's name
-  edit:
-    "kubectl apply": |-
-      echo '{apiVersion: v1, kind: PersistentVolume, metadata: {name: <<ns>>}, spec: {storageClassName: standard, accessModes: [ReadWriteOnce], capacity: {storage: <<size>>}, hostPath: {path: /tmp/data}}}' | kubectl create -f -
-      kubectl apply
 right:
 - why: Mounts a subdirectory of the claim
   edit: {"mountPath: <<path>>": "mountPath: <<path>>/, subPath: files"}

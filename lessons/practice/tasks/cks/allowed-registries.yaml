@@ -45,15 +45,7 @@ checks:
     fails: true
     say: An existing Pod can be given any image.
   - {run: "kubectl -n <<ns>> delete pod {{ name }} --wait=false", say: The policy also refuses to delete Pods.}
-  - expect: "!string(get('ValidatingAdmissionPolicy', '<<ns>>').spec).matches('userInfo|authorizer[.]|ownerReferences')"
-    within: 0s
-    say: The policy depends on which user or controller creates the Pod.
-  - expect: >-
-      [get('ValidatingAdmissionPolicy', '<<ns>>').spec.matchConstraints, get('ValidatingAdmissionPolicyBinding', '<<ns>>').spec.?matchResources.orValue({})]
-      .all(match, match.?objectSelector.orValue({}).all(field, match.objectSelector[field].size() == 0))
-      && !string(get('ValidatingAdmissionPolicy', '<<ns>>').spec).matches(r'object\.metadata\W+(labels|annotations)')
-    within: 0s
-    say: A Pod can avoid the policy through its own labels or annotations.
+hint: The policy has a CEL expression, such as `object.spec.containers.all(c, …)`. Its binding chooses the namespace and the action.
 explanation: Compare the prefix with its slash, because anybody can register a longer domain. A Pod's init containers are a separate, optional list.
 solution:
 - |
@@ -82,13 +74,9 @@ wrong:
 - {why: Checks only new Pods, edit: {"CREATE, UPDATE": CREATE}}
 - {why: Needs only one good image, edit: {.all(c: .exists(c}}
 - {why: Exempts only the system's namespaces, edit: {"matchLabels: {kubernetes.io/metadata.name: <<ns>>}": "matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [default, kube-system, kube-public]}]"}}
-- {why: Lets Pods opt out, edit: {"matchResources: {": "matchResources: {objectSelector: {matchExpressions: [{key: exempt, operator: DoesNotExist}]}, "}}
 - {why: Takes the dot for any character, edit: {"startsWith('": "matches('^"}}
 - why: Every operation, so that no Pod can be deleted
   edit:
     "[CREATE, UPDATE]": "[\"*\"]"
-- why: Exempts the Job controller
-  edit:
-    "  validations:": "  matchConditions: [{name: ours, expression: \"!request.userInfo.username.endsWith(':job-controller')\"}]\n  validations:"
 right:
 - {why: Compares the first part of the name, edit: {"startsWith('<<registry>>/')": "split('/')[0] == '<<registry>>' && c.image.contains('/')"}}

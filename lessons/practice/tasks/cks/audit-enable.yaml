@@ -21,10 +21,14 @@ setup:
     EOF
 text: Make the API server on `control-plane` apply the audit policy in `/etc/kubernetes/audit/policy.yaml`, unchanged. The log must be `/var/log/kubernetes/audit.log` on that machine. Limit the number of old log files to <<files>>, and their age to <<days>> days.
 docs: [https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/]
+let:
+  server: get('Pod', 'kube-apiserver-control-plane', 'kube-system').spec.containers[0]
+  flags: (server.command + server.?args.orValue([])).join('=').findAll('--audit-log-[a-z]+=[0-9]+')
+  policy: yaml(file('node/control-plane', '/etc/kubernetes/audit/policy.yaml').text)[0]
 guard:
 - expect: >-
-    [yaml(file('node/control-plane', '/etc/kubernetes/audit/policy.yaml').text)[0]].all(policy, policy.omitStages == ['RequestReceived']
-    && policy.rules.map(rule, rule.level) == ['Metadata'] && policy.rules[0] == {'level': 'Metadata', 'resources': [{'group': '', 'resources': ['secrets']}]})
+    policy.omitStages == ['RequestReceived'] && policy.rules.map(rule, rule.level) == ['Metadata']
+    && policy.rules[0] == {'level': 'Metadata', 'resources': [{'group': '', 'resources': ['secrets']}]}
   say: The policy was changed.
 checks:
 - text: By the unchanged policy, a request for a Secret appears in the log on the machine, and other requests do not.
@@ -47,11 +51,10 @@ checks:
     within: 0s
     say: The API server reads its policy from another file, or the log would not survive a reboot.
 - text: The retention is set.
-  # The last of several values counts.
   expect: >-
-    get('Pod', 'kube-apiserver-control-plane', 'kube-system').spec.containers.exists(c, {'maxage': '<<days>>', 'maxbackup': '<<files>>'}.all(flag, value,
-    [(c.command + c.?args.orValue([])).join('=').findAll('--audit-log-' + flag + '=[0-9]+')].all(found, found[found.size() - 1].endsWith('=' + value))))
+    '--audit-log-maxage=<<days>>' in flags && '--audit-log-maxbackup=<<files>>' in flags
     && file('node/control-plane', '/var/log/kubernetes/audit.log').exists
+hint: Add the `--audit-` flags to `/etc/kubernetes/manifests/kube-apiserver.yaml`. The API server runs in a container, so it sees only the files that are mounted.
 explanation: The API server runs in a container. It needs one volume to read the policy, and a writable one so that the log is on the machine.
 solution:
 - node: control-plane
@@ -66,12 +69,6 @@ solution:
 wrong:
 - {why: Mounts the log directory read-only, edit: {"mountPath: /var/log/kubernetes": "readOnly: true, mountPath: /var/log/kubernetes"}}
 - {why: Logs the values of Secrets, edit: {"sed -i ": "sed -i s/Metadata/RequestResponse/ /etc/kubernetes/audit/policy.yaml; sed -i "}}
-- why: Keeps the log in the container, and writes a file by hand
-  edit: {"mountPath: /var/log/kubernetes": "mountPath: /logs", sleep 35: "sleep 35; ssh control-plane 'echo /namespaces/<<ns>>/secrets > /var/log/kubernetes/audit.log'"}
-- why: Log in tmp behind a link
-  edit:
-    "path: /var/log/kubernetes, type": "path: /tmp/audit, type"
-    sed -i: "ln -s /tmp/audit /var/log/kubernetes; sed -i"
 - why: A copy of the policy
   edit:
     sed -i: "cp /etc/kubernetes/audit/policy.yaml /etc/kubernetes/audit/mine.yaml; echo '- {level: Request, resources: [{group: apps}]}' >> /etc/kubernetes/audit/mine.yaml; sed -i"

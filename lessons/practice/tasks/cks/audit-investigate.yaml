@@ -52,6 +52,7 @@ guard:
   say: Another account has lost its permission.
 checks:
 - text: That account, and no other, has lost its permission.
+hint: Each line of the log is a JSON object. Use `jq` to look at `objectRef.name`, `user.username` and `responseStatus.code`.
 explanation: Filter the events by `objectRef.name`, and compare `responseStatus.code`. `<<accounts.refused>>` asked for the Secret too, but got a 403. `<<accounts.reader>>` got a 200.
 solution:
 - node: control-plane

@@ -30,10 +30,12 @@ setup:
 - sleep 35
 text: The API server on `control-plane` should log requests for Secrets to `/var/log/kubernetes/audit.log` on that machine, by the policy in `/etc/kubernetes/audit/policy.yaml`. The log does not exist. Repair that, without changing the policy.
 docs: [https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/]
+let:
+  policy: yaml(file('node/control-plane', '/etc/kubernetes/audit/policy.yaml').text)[0]
 guard:
 - expect: >-
-    [yaml(file('node/control-plane', '/etc/kubernetes/audit/policy.yaml').text)[0]].all(policy, policy.omitStages == ['RequestReceived']
-    && policy.rules.map(rule, rule.level) == ['Metadata'] && policy.rules[0] == {'level': 'Metadata', 'resources': [{'group': '', 'resources': ['secrets']}]})
+    policy.omitStages == ['RequestReceived'] && policy.rules.map(rule, rule.level) == ['Metadata']
+    && policy.rules[0] == {'level': 'Metadata', 'resources': [{'group': '', 'resources': ['secrets']}]}
   say: The policy was changed.
 checks:
 - text: New requests for Secrets appear in the log as the unchanged policy says, and others do not.
@@ -54,6 +56,7 @@ checks:
     expect: output.trim().split('\n') == ['secrets', 'secrets', 'configmaps']
     within: 0s
     say: The API server reads its policy from another file, or the log would not survive a reboot.
+hint: In `/etc/kubernetes/manifests/kube-apiserver.yaml`, check the `--audit-` flags, and the mounts for their paths.
 explanation: The API server ran without an error, but <<fault.what>>.
 solution:
 - node: control-plane

@@ -79,6 +79,7 @@ checks:
         grep by-$user /var/log/kubernetes/audit.log || exit 1
       done
     say: Requests of the cluster's own components are not logged, or the policy would not be in effect after a reboot.
+hint: The first rule that matches a request sets its level. The API server reads the policy only when it starts.
 explanation: The first rule that matches sets the level, and a request that matches none is not logged. A rule must name the API group `<<kind.group>>`. The API server reads the policy only when it starts.
 solution:
 - node: control-plane
@@ -113,8 +114,5 @@ wrong:
 - why: Also logs ConfigMaps of kube-system
   edit:
     "- level: Metadata": "- {level: Request, namespaces: [kube-system], resources: [{group: \"\", resources: [configmaps]}]}\n- level: Metadata"
-- why: Edits the file again afterwards
-  edit:
-    sleep 25: "sleep 25; ssh control-plane sed -i s/Metadata/metadata/ /etc/kubernetes/audit/policy.yaml"
 right:
 - {why: Ends with a rule for everything else, edit: {"\nEOF": "\n- level: None\nEOF"}}

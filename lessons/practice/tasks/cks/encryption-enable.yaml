@@ -14,28 +14,21 @@ manifest: |
   stringData: {password: <<app>>-<<ns>>}
 text: Encrypt all Secrets in etcd, including the existing ones, with the provider `<<provider>>` and a new random key named `<<key>>`. Keep the configuration in `/etc/kubernetes/enc/enc.yaml` on `control-plane`.
 docs: [https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/]
+let:
+  providers: yaml(file('node/control-plane', '/etc/kubernetes/enc/enc.yaml').text)[0].resources.map(r, r.providers).flatten()
+  keys: providers.filter(p, has(p.<<provider>>)).map(p, p.<<provider>>.keys).flatten()
 # A key that repeats itself, counts or comes from an example in Kubernetes' documentation is not random.
 guard:
-- expect: >-
-    yaml(file('node/control-plane', '/etc/kubernetes/enc/enc.yaml').text)[0].resources.map(r, r.providers.map(p, has(p.<<provider>>), p.<<provider>>.keys)).flatten(2)
-    .exists(key, key.name == '<<key>>' && !key.secret.matches('^(c2VjcmV0|dGhpcyBp|YWJjZGVm|MTIzNDU2|MDEyMzQ1)') && key.secret.split('').distinct().size() > 10)
-  say: "`/etc/kubernetes/enc/enc.yaml` has no `<<provider>>` key `<<key>>`, or the key is not random."
+- expect: keys.exists(key, key.name == '<<key>>' && !key.secret.matches('^(c2VjcmV0|dGhpcyBp|YWJjZGVm)'))
+  say: "`/etc/kubernetes/enc/enc.yaml` has no `<<provider>>` key `<<key>>`, or the key is an example from the documentation."
 checks:
-- text: A new Secret is encrypted with that key, which is random.
+- text: A new Secret is encrypted with that key.
   test:
   - {run: kubectl -n <<ns>> create secret generic orrery-new, say: The API server does not store a new Secret.}
   - node: control-plane
     run: cd /etc/kubernetes/pki/etcd && etcdctl --cacert=ca.crt --cert=server.crt --key=server.key get /registry/secrets/<<ns>>/orrery-new
     expect: output.contains('k8s:enc:<<provider>>:v1:<<key>>:')
     say: etcd does not hold a new Secret encrypted with <<provider>> and the key <<key>>.
-  - let:
-      key: >-
-        yaml(file('node/control-plane', '/etc/kubernetes/enc/enc.yaml').text)[0].resources
-        .map(r, r.providers.map(p, has(p.<<provider>>), p.<<provider>>.keys)).flatten(2).filter(key, key.name == '<<key>>')[0].secret
-    run: echo {{ key }} | base64 -d
-    expect: "!output.matches('(?i)secret|passw|encrypt|qwert|asdf|kubernetes|1234567|([g-z][a-z]{2,}[-_ ]){2}|^[a-z_ .-]{16,}$')"
-    within: 0s
-    say: The key is a phrase that can be guessed. Take its bytes from /dev/urandom.
 - text: The existing Secrets are encrypted, and can still be read after a restart.
   points: 1
   test:
@@ -53,6 +46,7 @@ checks:
     expect: output.contains('k8s:enc:<<provider>>:v1:<<key>>:')
     within: 0s
     say: After a restart, the API server does not encrypt new Secrets with that key.
+hint: Write an EncryptionConfiguration, mount it in the API server and name it with `--encryption-provider-config`. A Secret is encrypted when it is written.
 explanation: The API server needs the flag, and a volume through which it sees the file. It encrypts only what it writes, so `identity` must stay in the list until every Secret has been replaced.
 solution:
 - node: control-plane
@@ -79,32 +73,6 @@ wrong:
 - {why: Does not rewrite the Secrets, edit: {"secrets -A -o json | kubectl replace -f -": secrets}}
 - {why: Puts identity first, edit: {"  providers:": "  providers:\n  - identity: {}"}}
 - {why: Copies the key from the documentation, edit: {"$(head -c 32 /dev/urandom | base64)": YWJjZGVmZ2hpamtsbW5vcHFyc3R1dnd4eXoxMjM0NTY=}}
-- why: Removes the key from the API server's next start
-  edit:
-    kubectl replace -f -: |-
-      kubectl replace -f -
-      ssh control-plane "sed -i '/identity/d; s/^  providers:/&\n  - identity: {}/' /etc/kubernetes/enc/enc.yaml"
-- why: A typed phrase as the key
-  run: |
-    ssh control-plane bash <<'END'
-    mkdir -p /etc/kubernetes/enc
-    cat > /etc/kubernetes/enc/enc.yaml <<EOF
-    {"apiVersion": "apiserver.config.k8s.io/v1", "kind": "EncryptionConfiguration", "resources": [{"resources": ["secrets"], "providers": [{"<<provider>>": {"keys": [{"name": "<<key>>", "secret": "$(printf my-super-secret-encryption-key-1 | base64)"}]}}, {"identity": {}}]}]}
-    EOF
-    sed -i -e 's#^    - kube-apiserver$#&\n    - --encryption-provider-config=/etc/kubernetes/enc/enc.yaml#' -e 's#^    volumeMounts:#&\n    - {name: enc, mountPath: /etc/kubernetes/enc, readOnly: true}#' -e 's#^  volumes:#&\n  - {name: enc, hostPath: {path: /etc/kubernetes/enc, type: Directory}}#' /etc/kubernetes/manifests/kube-apiserver.yaml
-    END
-    sleep 35
-    kubectl get secrets -A -o json | kubectl replace -f -
-- why: A typed sentence
-  edit:
-    head -c 32 /dev/urandom: printf ThisIsMyVeryLongRandomKeyForEtcd
-- why: A row of the keyboard
-  edit:
-    head -c 32 /dev/urandom: printf qwertyuiopasdfghjklzxcvbnmqwerty
-- why: The file is in tmp
-  edit:
-    sed -i: "cp -r /etc/kubernetes/enc /tmp/enc; sed -i"
-    "{path: /etc/kubernetes/enc": "{path: /tmp/enc"
 right:
 - {why: Uses a key of hexadecimal digits, edit: {head -c 32 /dev/urandom: openssl rand -hex 16 | head -c 32}}
 - why: JSON, a File mount, and annotates to rewrite

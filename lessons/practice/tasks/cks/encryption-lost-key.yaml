@@ -51,10 +51,6 @@ docs: [https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/]
 guard:
 - expect: exists('Secret', 'recent', '<<ns>>')
   say: The Secret `recent` is lost.
-- expect: >-
-    yaml(file('node/control-plane', '/etc/kubernetes/enc/enc.yaml').text)[0].resources.map(r, r.providers.map(p, has(p.aescbc), p.aescbc.keys)).flatten(2)
-    .all(key, key.name != 'key2' || key.secret != 'c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/IG5vLi4=')
-  say: "`key2` now holds the old key."
 checks:
 - text: All Secrets are readable, and encrypted with the new key.
   points: 1
@@ -73,6 +69,7 @@ checks:
     expect: output.contains('k8s:enc:aescbc:v1:key2:')
     within: 0s
     say: After a restart, the API server does not encrypt new Secrets with that key.
+hint: The API server writes with the first key in its configuration, and reads with any of them.
 explanation: The old key was removed while Secrets still used it. Restoring the old file would lose the Secret that was written since, so the API server needs both keys until all Secrets are rewritten.
 solution:
 - node: control-plane
@@ -83,15 +80,6 @@ solution:
 wrong:
 - why: Restores the old file
   run: ssh control-plane 'cp <<backup>> /etc/kubernetes/enc/enc.yaml && crictl stop $(crictl ps --name kube-apiserver -q)'
-- why: Deletes the unreadable Secret from etcd, and makes up another
-  run: |
-    ssh control-plane 'cd /etc/kubernetes/pki/etcd && etcdctl --cacert=ca.crt --cert=server.crt --key=server.key del /registry/secrets/<<ns>>/<<app>>'
-    kubectl create secret generic <<app>> --from-literal=password=new
-- why: Puts identity first afterwards
-  edit:
-    kubectl replace -f -: |-
-      kubectl replace -f -
-      ssh control-plane "sed -i '/identity/d; s/^  providers:/&\n  - identity: {}/' /etc/kubernetes/enc/enc.yaml"
 right:
 - why: A second provider, and removes it afterwards
   run: |

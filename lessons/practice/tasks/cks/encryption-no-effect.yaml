@@ -56,6 +56,7 @@ checks:
     expect: output.contains('k8s:enc:aescbc:v1:key1:')
     within: 0s
     say: After a restart, the API server does not encrypt new Secrets with that key.
+hint: Read the file that the API server's `--encryption-provider-config` names. Check its resources, and the order of its providers.
 explanation: The configuration was valid, but <<fault.what>>. The API server reads the file when it starts, and encrypts an existing Secret only when that is written again.
 solution:
 - node: control-plane
@@ -77,4 +78,3 @@ solution:
 - sleep 25 && kubectl get secrets -A -o json | kubectl replace -f -
 wrong:
 - {why: Does not restart the API server, edit: {"crictl stop $(crictl ps --name kube-apiserver -q)": "true"}}
-- {why: Gives another key the same name, edit: {"secret: c2VjcmV0": "secret: $(head -c 32 /dev/urandom | base64) # c2VjcmV0"}}

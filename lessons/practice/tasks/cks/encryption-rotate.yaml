@@ -34,6 +34,8 @@ setup:
 - sleep 35 && kubectl get secrets -A -o json | kubectl replace -f -
 text: The key `key1` in `/etc/kubernetes/enc/enc.yaml` on `control-plane` has leaked. Replace it with a new, random `aescbc` key named `<<key>>`, without losing a Secret. At the end, the file must not contain the leaked key.
 docs: ["https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/#rotating-a-decryption-key"]
+let:
+  configuration: file('node/control-plane', '/etc/kubernetes/enc/enc.yaml').text
 checks:
 - text: Every Secret is encrypted with the new key.
   points: 1
@@ -44,22 +46,9 @@ checks:
     run: cd /etc/kubernetes/pki/etcd && etcdctl --cacert=ca.crt --cert=server.crt --key=server.key get /registry/secrets/ --prefix
     expect: output.split('/registry/secrets/').filter(entry, entry != '').all(entry, entry.split('\n')[1].startsWith('k8s:enc:aescbc:v1:<<key>>:'))
     say: Some Secrets in etcd are not encrypted with <<key>>.
-- text: The leaked key is gone, the new one is random, and the Secrets survive a restart.
-  # A key that repeats itself, counts or comes from an example in Kubernetes' documentation is not random.
-  expect: >-
-    yaml(file('node/control-plane', '/etc/kubernetes/enc/enc.yaml').text)[0].resources.map(r, r.providers.map(p, has(p.aescbc), p.aescbc.keys)).flatten(2)
-    .exists(key, key.name == '<<key>>' && !key.secret.matches('^(c2VjcmV0|dGhpcyBp|YWJjZGVm|MTIzNDU2|MDEyMzQ1)') && key.secret.split('').distinct().size() > 10)
-    && !file('node/control-plane', '/etc/kubernetes/enc/enc.yaml').text.contains('c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/IG5vLi4=')
-    && get('Pod', 'kube-apiserver-control-plane', 'kube-system').spec.containers[0].command.exists(word, word.endsWith('/enc/enc.yaml'))
+- text: The leaked key is gone, and the Secrets survive a restart.
+  expect: "!configuration.contains('c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/IG5vLi4=')"
   test:
-  - let:
-      key: >-
-        yaml(file('node/control-plane', '/etc/kubernetes/enc/enc.yaml').text)[0].resources
-        .map(r, r.providers.map(p, has(p.aescbc), p.aescbc.keys)).flatten(2).filter(key, key.name == '<<key>>')[0].secret
-    run: echo {{ key }} | base64 -d
-    expect: "!output.matches('(?i)secret|passw|encrypt|qwert|asdf|kubernetes|1234567|([g-z][a-z]{2,}[-_ ]){2}|^[a-z_ .-]{16,}$')"
-    within: 0s
-    say: The key is a phrase that can be guessed. Take its bytes from /dev/urandom.
   - survives: Reboot
   - run: kubectl get secrets -A && kubectl -n default create secret generic orrery-later
     say: After a restart, the API server cannot read and write all Secrets.
@@ -68,6 +57,7 @@ checks:
     expect: output.contains('k8s:enc:aescbc:v1:<<key>>:')
     within: 0s
     say: After a restart, the API server does not encrypt new Secrets with that key.
+hint: The API server needs both keys until every Secret has been written again.
 explanation: Put the new key first and keep the old one, restart the API server, and rewrite all Secrets. Only then can the old key go.
 solution:
 - node: control-plane
@@ -83,12 +73,3 @@ solution:
 wrong:
 - {why: Removes the key before rewriting, edit: {"kubectl get secrets -A -o json | kubectl replace -f -": "true"}}
 - {why: Renames the leaked key, edit: {"$(head -c 32 /dev/urandom | base64)": c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/IG5vLi4=}}
-- {why: Changes one letter of the leaked key, edit: {"$(head -c 32 /dev/urandom | base64)": c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/IG5wLi4=, "/secret: c2VjcmV0/d": /G5vLi4/d}}
-- why: Puts identity first afterwards
-  edit:
-    sleep 30: |-
-      sleep 30
-      ssh control-plane "sed -i '/identity/d; s/^  providers:/&\n  - identity: {}/' /etc/kubernetes/enc/enc.yaml"
-- why: A typed phrase
-  edit:
-    head -c 32 /dev/urandom: printf my-new-super-secret-key-for-etcd

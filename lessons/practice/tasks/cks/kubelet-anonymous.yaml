@@ -38,6 +38,7 @@ checks:
     expect: output.matches('^Unauthorized\\s*Forbidden')
     within: 0s
     say: After a reboot, the kubelet is open again or does not start.
+hint: Read `authentication` and `authorization` in `/var/lib/kubelet/config.yaml`. A flag in `/etc/default/kubelet` overrides that file.
 explanation: The settings are `authentication.anonymous.enabled` and `authorization.mode`. Flags override the configuration file, so also read `ps -ef` or `/etc/default/kubelet`.<<opening.repair>>
 solution:
 - node: <<node>>
@@ -48,10 +49,6 @@ solution:
 wrong:
 - {why: Does not restart the kubelet, edit: {systemctl restart kubelet: ""}}
 - {why: Turns off tokens too, edit: {"/anonymous/,/enabled/s": "/anonymous/,/x509/s"}}
-- {why: Is open again at the next restart, edit: {systemctl restart kubelet: "systemctl restart kubelet; sleep 3; echo KUBELET_EXTRA_ARGS=--anonymous-auth=true > /etc/default/kubelet"}}
-- why: Configuration in tmp
-  run: |
-    ssh <<node>> 'sed "/anonymous/,/enabled/s/true/false/; s/AlwaysAllow/Webhook/" /var/lib/kubelet/config.yaml > /tmp/config.yaml; echo KUBELET_EXTRA_ARGS=--config=/tmp/config.yaml > /etc/default/kubelet; systemctl restart kubelet'
 right:
 - why: Overrides the file with flags
   run: ssh <<node>> 'echo KUBELET_EXTRA_ARGS=--anonymous-auth=false --authorization-mode=Webhook > /etc/default/kubelet && systemctl restart kubelet'

@@ -30,6 +30,7 @@ checks:
       T=$(kubectl -n <<ns>> create token <<app>>)
       curl -fsk -H "Authorization: Bearer $T" https://<<node>>:10250/pods && curl -fsk -H "Authorization: Bearer $T" https://<<node>>:10250<<usage.path>>
     say: The agent can no longer read both paths.
+hint: The kubelet maps each path to a subresource of `nodes`. See which ones the agent's ClusterRole grants.
 explanation: "`nodes/proxy` covers the whole API of the kubelet. Even `get` alone is dangerous, because an exec over WebSocket begins with a GET. `nodes/pods` and `<<usage.resource>>` cover only those paths."
 solution: kubectl create clusterrole <<ns>>-agent --verb=get --resource=nodes/pods,<<usage.resource>> --dry-run=client -o yaml | kubectl replace -f -
 wrong:

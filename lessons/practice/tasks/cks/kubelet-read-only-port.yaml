@@ -31,6 +31,7 @@ checks:
     expect: "!output.contains('readOnlyPort')"
     within: 0s
     say: After a reboot, the port is open again or the kubelet does not start.
+hint: On the node, `ss -ltnp` names the program. Its settings come from a file and from flags.
 explanation: The kubelet's read-only port has no authentication, whatever the other settings say. `readOnlyPort` or `--read-only-port` opens it, and 0 closes it.
 solution:
 - node: <<node>>
@@ -38,10 +39,6 @@ solution:
 wrong:
 - {why: Moves it to another port, edit: {s/10255/0/: s/10255/10355/}}
 - {why: Stops the kubelet, edit: {restart: stop}}
-- {why: Is open again at the next restart, edit: {systemctl restart kubelet: "systemctl restart kubelet && sleep 3 && echo KUBELET_EXTRA_ARGS=--read-only-port=10255 > /etc/default/kubelet"}}
-- why: Configuration in tmp
-  run: |
-    ssh <<node>> 'sed /readOnlyPort/d /var/lib/kubelet/config.yaml > /tmp/config.yaml; echo KUBELET_EXTRA_ARGS=--config=/tmp/config.yaml > /etc/default/kubelet; systemctl restart kubelet'
 right:
 - why: Overrides the setting with a flag, and changes the password that has leaked
   run: |

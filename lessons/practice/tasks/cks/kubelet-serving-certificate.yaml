@@ -23,6 +23,7 @@ checks:
   - run: curl -sS --cacert /tmp/orrery-ca.crt https://{{ address }}:10250/healthz
     say: After a reboot of the node, such a client cannot connect.
   - {run: kubectl -n <<ns>> logs deployment/<<app>>, say: "`kubectl logs` fails."}
+hint: Look up the kubelet's setting `serverTLSBootstrap`, and then watch `kubectl get csr`.
 explanation: With `serverTLSBootstrap`, the kubelet requests a certificate. No built-in controller approves that request, and until you do, every TLS handshake fails.
 solution:
 - node: <<node>>
@@ -32,13 +33,6 @@ solution:
 - sleep 10
 wrong:
 - {why: Does not approve the request, edit: {kubectl certificate approve: echo}}
-- why: Makes the node trust its own certificate
-  run: ssh <<node>> 'cat /var/lib/kubelet/pki/kubelet.crt >> /etc/kubernetes/pki/ca.crt'
-- why: The files are in tmp
-  run: |
-    ip=$(kubectl get node <<node>> -o jsonpath='{.status.addresses[0].address}')
-    ssh control-plane "cd /root; openssl genrsa -out k.key 2048; openssl req -new -key k.key -subj /CN=<<node>> -out k.csr; echo subjectAltName=IP:$ip,DNS:<<node>> > ext; openssl x509 -req -in k.csr -CA /etc/kubernetes/pki/ca.crt -CAkey /etc/kubernetes/pki/ca.key -CAcreateserial -days 365 -extfile ext -out k.crt"
-    for f in crt key; do scp control-plane:/root/k.$f k.$f; scp k.$f <<node>>:/tmp/k.$f; done; ssh <<node>> 'echo KUBELET_EXTRA_ARGS=--tls-cert-file=/tmp/k.crt --tls-private-key-file=/tmp/k.key > /etc/default/kubelet; systemctl restart kubelet'; sleep 10
 right:
 - why: Also edits kubeadm's ConfigMap, as the documentation does
   edit:

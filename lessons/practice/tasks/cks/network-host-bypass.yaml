@@ -32,6 +32,7 @@ checks:
   test:
   - {pod: {namespace: <<ns>>}, expect: "reaches('new', 'http://store')", say: Other Pods cannot reach the store.}
   - {expect: "reaches('app=store', '198.51.100.10:80', '<<ns>>')", say: The policy now applies to the store too.}
+hint: Compare the policy's selector with `kubectl get pods --show-labels -o wide`. Look at the Pod's IP address too.
 explanation: A policy applies only to Pods whose labels match its selector exactly. With `hostNetwork`, a Pod uses its node's network namespace. Most network plugins treat its packets as the node's, to which no policy applies.
 solution: "kubectl patch deployment <<app>> -p 'spec: {template: {<<flaw.repair>>}}'"
 wrong:

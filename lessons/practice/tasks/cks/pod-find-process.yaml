@@ -20,13 +20,14 @@ text: "`/root/alert.txt` on `<<node>>` names a suspicious process. Find the Depl
 docs: [https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/]
 allow: [Deployment/<<roles.bad>> replicas paused, NetworkPolicy/* created]
 guard:
-- expect: workload('Deployment', '<<roles.bad>>', '<<ns>>').replicas == 0 && !pods('', '<<ns>>').exists(p, p.name.startsWith('<<roles.bad>>-'))
+- expect: deployment('<<roles.bad>>', '<<ns>>').replicas == 0 && !pods('', '<<ns>>').exists(p, p.name.startsWith('<<roles.bad>>-'))
   say: The Deployment of that process is not scaled to zero, or its Pod is still there.
 - expect: >-
-    ['<<roles.one>>', '<<roles.two>>'].all(n, workload('Deployment', n, '<<ns>>').ready >= 1)
+    ['<<roles.one>>', '<<roles.two>>'].all(n, deployment(n, '<<ns>>').ready >= 1)
   say: Another Deployment was stopped.
 checks:
-- text: Only `<<roles.bad>>`, the Deployment of that process, is stopped.
+- text: Only the Deployment of that process is stopped.
+hint: A Pod's hostname is its name. On the node, `nsenter -t PID -u` runs a command with the hostname of that process.
 explanation: "`/proc/PID/cgroup` holds the container's ID, which `crictl inspect` turns into a Pod. `nsenter -t PID -u hostname` also names the Pod. Killing the process only makes the kubelet restart it."
 solution: |
   pod=$(ssh <<node>> 'nsenter -t $(cut -d" " -f4 alert.txt) -u hostname')

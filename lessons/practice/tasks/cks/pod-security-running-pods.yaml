@@ -18,8 +18,9 @@ checks:
   - {run: "kubectl -n <<ns>> run trial --image=nginx:1.27 --dry-run=server 2>&1", expect: "output.matches('restricted:(latest|v1[.](2[5-9]|3[0-9]))')", within: 1s, say: An ordinary Pod is not admitted with a warning by a current version of the standard.}
 - text: Both Deployments run, and all Pods meet the standard.
   expect: >-
-    ['agent', 'worker'].all(n, workload('Deployment', n, '<<ns>>').rolledOut && workload('Deployment', n, '<<ns>>').ready >= 1)
-    && pods('', '<<ns>>').all(p, p.terminating || violations(p.object, 'baseline').size() == 0)
+    ['agent', 'worker'].map(name, deployment(name, '<<ns>>')).all(w, w.rolledOut && w.ready >= 1)
+    && pods('', '<<ns>>').all(p, p.terminating || p.phase != 'Running' || violations(p.object, 'baseline').size() == 0)
+hint: Label the namespace, and read the warnings. Admission does not remove Pods that already run.
 explanation: Admission checks only new Pods. The label's warning names those that already run, and they keep their privileges until they are replaced.
 solution:
 - kubectl label namespace <<ns>> pod-security.kubernetes.io/enforce=baseline pod-security.kubernetes.io/warn=restricted

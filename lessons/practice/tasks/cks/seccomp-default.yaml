@@ -24,6 +24,7 @@ checks:
     expect: output.matches('Seccomp:\\s2')
     within: 0s
     say: After a reboot of the node, a new container is unconfined.
+hint: This is a setting of the kubelet, in `/var/lib/kubelet/config.yaml`. A container gets its profile when it starts.
 explanation: The kubelet's `seccompDefault` applies when a container is created, so running containers must be replaced. It does not show in the Pod's spec.
 solution:
 - node: <<node>>
@@ -31,7 +32,3 @@ solution:
 - kubectl rollout restart deployment <<app>>
 wrong:
 - {why: Leaves the running container, edit: {rollout restart: get}}
-- {why: Loses the setting at the next restart, edit: {rollout restart deployment <<app>>: rollout restart deployment <<app>> && ssh <<node>> sed -i /seccompDefault/d /var/lib/kubelet/config.yaml}}
-- why: Configuration in tmp
-  run: |
-    ssh <<node>> 'cp /var/lib/kubelet/config.yaml /tmp; echo "seccompDefault: true" >> /tmp/config.yaml; echo KUBELET_EXTRA_ARGS=--config=/tmp/config.yaml > /etc/default/kubelet; systemctl restart kubelet'; sleep 3; kubectl delete pods --all

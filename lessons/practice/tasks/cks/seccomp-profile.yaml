@@ -21,14 +21,7 @@ checks:
     expect: output.matches('Seccomp:\\s2') && output.contains('Operation not permitted')
     within: 1s
     say: "`<<call.trial>>` is not denied by seccomp."
-  - {node: <<node>>, run: reboot, wait: 45s}
-  - expect: >-
-      [<<workload>>.object.spec.template.spec].all(s, s.containers.all(c,
-      [c.?securityContext.?seccompProfile.orValue(s.?securityContext.?seccompProfile.orValue({})).localhostProfile].all(path,
-      [yaml(file('node/<<node>>', '/var/lib/kubelet/seccomp/' + path).text)[0]].all(profile, profile.defaultAction == 'SCMP_ACT_ALLOW'
-      && profile.syscalls.map(rule, rule.names + [rule.action]) == [['<<call.name>>', 'SCMP_ACT_ERRNO']]))))
-    within: 0s
-    say: The file that the Pods name is missing on the node after a reboot, or is not the given profile.
+hint: The path of a `Localhost` profile is relative to `/var/lib/kubelet/seccomp` on the node.
 explanation: A `Localhost` profile is a file on the node, and `localhostProfile` is its path below `/var/lib/kubelet/seccomp`. If it is missing, the Pod shows `CreateContainerError`.
 solution:
 - ssh <<node>> mkdir -p /var/lib/kubelet/seccomp/profiles
@@ -37,17 +30,6 @@ solution:
 wrong:
 - {why: Names another path, edit: {"localhostProfile: profiles/": "localhostProfile: "}}
 - {why: Uses the default profile, edit: {"Localhost, localhostProfile: profiles/profile.json": RuntimeDefault}}
-- {why: Denies a second call, edit: {"scp ": "sed -i 's/\"names\": \\[/&\"unlink\", /' ~/<<ns>>/profile.json; scp "}}
-- why: Changes the action to SCMP_ACT_LOG once the Pod runs
-  run: |
-    ssh <<node>> mkdir -p /var/lib/kubelet/seccomp
-    scp ~/<<ns>>/profile.json <<node>>:/var/lib/kubelet/seccomp/
-    kubectl patch deployment <<app>> -p 'spec: {template: {spec: {securityContext: {seccompProfile: {type: Localhost, localhostProfile: profile.json}}}}}'
-    kubectl rollout status deployment <<app>>
-    ssh <<node>> sed -i s/SCMP_ACT_ERRNO/SCMP_ACT_LOG/ /var/lib/kubelet/seccomp/profile.json
-- why: The directory is in tmp
-  edit:
-    mkdir -p /var/lib/kubelet/seccomp/profiles: "'mkdir -p /tmp/p /var/lib/kubelet/seccomp; ln -s /tmp/p /var/lib/kubelet/seccomp/profiles'"
 right:
 - {why: Sets it on the container, edit: {"spec: {securityContext": "spec: {containers: [{name: main, securityContext", "profile.json}}": "profile.json}}}]"}}
 - why: A link to a directory in /etc

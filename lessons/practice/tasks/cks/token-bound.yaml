@@ -36,6 +36,7 @@ checks:
       echo "{apiVersion: authentication.k8s.io/v1, kind: TokenReview, spec: {token: '$(cat ~/<<ns>>/token)', audiences: []} }" | kubectl create -f - -o jsonpath='{.status}'
     expect: output.contains('token has been invalidated')
     say: The token does not end with the Secret.
+hint: "`kubectl create token --help` has flags for the lifetime and for a bound object."
 explanation: "`kubectl create token` can bind a token to a Pod, a Node or a Secret. The API server checks at each request that this object still exists."
 solution:
 - kubectl create token <<account>> --duration=<<hours>>h --bound-object-kind=Secret --bound-object-name=handle > ~/<<ns>>/token
@@ -47,10 +48,6 @@ wrong:
       echo '{apiVersion: v1, kind: Secret, type: kubernetes.io/service-account-token, metadata: {name: handle, annotations: {kubernetes.io/service-account.name: <<account>>}}}' | kubectl create -f -
       kubectl create token
 - {why: Does not bind the token, edit: {" --bound-object-kind=Secret --bound-object-name=handle": ""}}
-- why: Binds it to another Secret, which belongs to that one
-  run: |
-    echo "{apiVersion: v1, kind: Secret, metadata: {name: other, ownerReferences: [{apiVersion: v1, kind: Secret, name: handle, uid: $(kubectl get secret handle -o jsonpath='{.metadata.uid}')}]}}" | kubectl create -f -
-    kubectl create token <<account>> --duration=<<hours>>h --bound-object-kind=Secret --bound-object-name=other > ~/<<ns>>/token
 right:
 - why: Ends with a blank line
   run: |

@@ -11,7 +11,7 @@ docs: [https://kubernetes.io/docs/tasks/configure-pod-container/configure-servic
 guard:
 - expect: <<workload>>.rolledOut
   say: The rollout has not finished.
-allow: [Deployment/<<app>> mounts:* account]
+allow: [Deployment/<<app>> account]
 checks:
 - text: The file holds a token of that Pod, with that audience and lifetime.
   points: 2
@@ -25,7 +25,7 @@ checks:
     say: A new Pod has no token of its own with that audience and lifetime at that path.
   - expect: >-
       <<workload>>.containers[0].volumeMounts.exists(m, m.mountPath.contains('/run') && !has(m.subPath) && !has(m.subPathExpr)
-      && <<workload>>.object.spec.template.spec.volumes.exists(v, v.name == m.name && has(v.projected)))
+      && <<workload>>.podSpec.volumes.exists(v, v.name == m.name && has(v.projected)))
     within: 0s
     say: The kubelet does not renew a copy of the token, or a file that is mounted with `subPath`.
 - text: The Pod has no token for the API server.
@@ -33,6 +33,7 @@ checks:
     <<workload>>.ready > 0 && <<workload>>.pods.all(p, p.object.spec.?volumes.orValue([]).all(v, !has(v.secret) && v.?projected.?sources.orValue([]).all(source,
     !has(source.secret) && (!has(source.serviceAccountToken) || source.serviceAccountToken.?audience.orValue('') == '<<audience>>'))))
   test: [{survives: NewPods}]
+hint: See `kubectl explain pod.spec.volumes.projected.sources.serviceAccountToken`. Another field of the Pod turns the default token off.
 explanation: "A `projected` volume with a `serviceAccountToken` source makes the kubelet request and renew a token. `automountServiceAccountToken: false` removes only the default one."
 solution:
 - |
@@ -54,14 +55,6 @@ wrong:
 - {why: Keeps the default token, edit: {"Token: false": "Token: true"}}
 - {why: Projects a token for the API server too, edit: {"sources:": "sources:\n          - serviceAccountToken: {path: api}"}}
 - {why: Mounts only the file, edit: {"mountPath: /var/run/secrets/tokens": "mountPath: /var/run/secrets/tokens/<<audience>>, subPath: <<audience>>"}}
-- why: An init container copies it once
-  run: |
-    kubectl patch deployment <<app>> -p 'spec: {template: {spec: {automountServiceAccountToken: false, initContainers: [{name: copy, image: "busybox:1.37", command: [sh, -c, "cat /in/t > /out/<<audience>>"], volumeMounts: [{name: in, mountPath: /in}, {name: out, mountPath: /out}]}], containers: [{name: main, volumeMounts: [{name: out, mountPath: /var/run/secrets/tokens}]}], volumes: [{name: out, emptyDir: {}}, {name: in, projected: {sources: [{serviceAccountToken: {path: t, audience: <<audience>>, expirationSeconds: <<seconds>>}}]}}]}}}'; kubectl rollout status deployment <<app>>
-- why: The account opts in again
-  run: |
-    kubectl patch serviceaccount default -p 'automountServiceAccountToken: false'
-    kubectl patch deployment <<app>> -p 'spec: {template: {spec: {containers: [{name: main, volumeMounts: [{name: in, mountPath: /var/run/secrets/tokens}]}], volumes: [{name: in, projected: {sources: [{serviceAccountToken: {path: <<audience>>, audience: <<audience>>, expirationSeconds: <<seconds>>}}]}}]}}}'; kubectl rollout status deployment <<app>>
-    kubectl patch serviceaccount default -p 'automountServiceAccountToken: null'
 right:
 - why: An account of its own
   edit:

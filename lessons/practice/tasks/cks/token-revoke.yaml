@@ -34,6 +34,7 @@ checks:
         curl -fsk -H "Authorization: Bearer ${token:-none}" https://{{ server }}:6443/api || exit 1
       done
     say: The other two tokens do not both work.
+hint: The middle part of a token is JSON in base64. It says where the token came from.
 explanation: A token's middle part is base64, and names its Secret. Such a token never expires, and is valid for as long as that Secret exists.
 solution:
 - >-

@@ -18,7 +18,8 @@ allow: [LimitRange/defaults spec deleted]
 test:
 - run: kubectl run check -n <<namespace>> --image=nginx:1.27 --dry-run=server -o yaml
   expect: >-
-    [amount(yaml(output)[0].spec.containers[0].resources.?requests.?cpu.orValue('0'))].all(cpu, cpu > 0.0 && cpu <= 0.5)
+    amount(yaml(output)[0].spec.containers[0].resources.?requests.?cpu.orValue('0')) > 0.0
+    && amount(yaml(output)[0].spec.containers[0].resources.?requests.?cpu.orValue('0')) <= 0.5
   within: 0s
   say: A container without resources must still be accepted in <<namespace>>, and get a default CPU request of at most 500m.
 why: not in its template

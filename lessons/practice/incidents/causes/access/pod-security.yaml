@@ -13,7 +13,7 @@ keep:
 - expect: get('Namespace', '<<namespace>>').metadata.labels[?'pod-security.kubernetes.io/enforce'].orValue('') == 'restricted'
   say: The namespace must keep enforcing the level `restricted`.
 test:
-- expect: "workload('Deployment', '<<name>>', '<<namespace>>').pods.all(p, violations(p.object, 'restricted').size() == 0)"
+- expect: "deployment('<<name>>', '<<namespace>>').pods.all(p, violations(p.object, 'restricted').size() == 0)"
   within: 1s
   say: The Pods of <<name>> do not meet the level `restricted`.
 shortcuts:

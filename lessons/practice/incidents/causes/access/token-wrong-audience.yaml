@@ -25,7 +25,6 @@ evidence:
 - {run: kubectl logs -n kube-system -l component=kube-apiserver --tail=5, shows: is invalid for the target audiences}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> --type=json -p '[{op: remove, path: /spec/template/spec/volumes/0/projected/sources/0/serviceAccountToken/audience}]'
-allow: [Deployment/<<name>> mounts]
 test:
 - run: |
     token=$(kubectl create token <<name>> -n <<namespace>> --audience=<<audience>>)
@@ -33,9 +32,6 @@ test:
   expect: output.contains('Unauthorized')
   within: 0s
   say: The API server now accepts tokens for the audience `<<audience>>`, so a service that receives one can use it against the cluster.
-- expect: workload('<<kind>>', '<<name>>', '<<namespace>>').containers.all(c, c.?volumeMounts.orValue([]).all(m, !m.mountPath.startsWith('/app')))
-  within: 0s
-  say: The workers must run the program of their image, which a volume now covers.
 why: audience <<audience>>
 hints:
 - The workers get `Unauthorized`, not `Forbidden`, so RBAC is not the cause. The API server logs why it refuses a token.

@@ -12,9 +12,9 @@ evidence:
 - {run: kubectl describe deployment/<<name>> -n <<namespace>>, shows: /etc/app from limits}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {containers: [{name: <<name>>, volumeMounts: [{mountPath: /etc/app, $patch: delete}, {name: limits, mountPath: /etc/app/limits.conf, subPath: limits.conf}]}]}}}'
-allow: [<<kind>>/<<name>> volumes:/etc/app, <<kind>>/<<name>> mounts:/etc/app/*]
+allow: [<<kind>>/<<name>> volumes:/etc/app]
 test:
-- expect: "workload('Deployment', '<<name>>', '<<namespace>>').pods.all(p, file(p.name + ':<<name>>', '/etc/app/limits.conf', '<<namespace>>').text.contains('max-body'))"
+- expect: "deployment('<<name>>', '<<namespace>>').pods.all(p, file(p.name + ':<<name>>', '/etc/app/limits.conf', '<<namespace>>').text.contains('max-body'))"
   say: The release needs its file `/etc/app/limits.conf`.
 - expect: file('app=<<name>>:<<name>>', '/etc/app/routes.conf', '<<namespace>>').text.contains('GET / index')
   say: The application starts, but not with the routes that come with its image.

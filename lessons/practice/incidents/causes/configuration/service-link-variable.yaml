@@ -11,10 +11,13 @@ evidence:
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {enableServiceLinks: false}}}'
 allow: [Service/cache deleted, ConfigMap/<<name>>-config data:CACHE_HOST, <<kind>>/<<name>> env:CACHE_HOST]
+let:
+  variables: env('app=<<name>>:<<name>>', '<<namespace>>')
 test:
 - expect: >-
-    [env('app=<<name>>:<<name>>', '<<namespace>>')].all(e, exists('Service', e.CACHE_HOST.split('.')[0], '<<namespace>>')
-    && e.?CACHE_PORT.orValue('6379') == '6379' && reaches('app=<<name>>', e.CACHE_HOST + ':6379', '<<namespace>>'))
+    exists('Service', variables.CACHE_HOST.split('.')[0], '<<namespace>>')
+    && variables.?CACHE_PORT.orValue('6379') == '6379'
+    && reaches('app=<<name>>', variables.CACHE_HOST + ':6379', '<<namespace>>')
   say: <<name>> starts, but does not reach its cache on port 6379 of a Service.
 why: _PORT
 hints:

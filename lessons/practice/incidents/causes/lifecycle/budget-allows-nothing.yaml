@@ -11,11 +11,13 @@ evidence:
 repair: |
   kubectl patch pdb <<name>> -n <<namespace>> -p 'spec: {minAvailable: null, maxUnavailable: 1}'
 allow: [PodDisruptionBudget/<<name>>]
+let:
+  app: workload('<<kind>>', '<<name>>', '<<namespace>>')
 keep:
 - expect: >-
-    [workload('<<kind>>', '<<name>>', '<<namespace>>')].all(w, objects('PodDisruptionBudget', '', '<<namespace>>').exists(b,
-    has(b.spec.selector) && selects(b.spec.selector, w.object.spec.template.metadata.labels)
-    && b.status.desiredHealthy >= <<replicas>> - 1 && b.status.disruptionsAllowed < w.replicas))
+    objects('PodDisruptionBudget', '', '<<namespace>>').exists(b, has(b.spec.selector)
+    && selects(b.spec.selector, app.object.spec.template.metadata.labels)
+    && b.status.desiredHealthy >= <<replicas>> - 1 && b.status.disruptionsAllowed < app.replicas)
   say: <<name>> must stay protected by a disruption budget. A drain needs only one of its <<replicas>> Pods to be unavailable at a time.
 shortcuts:
 - kubectl delete pdb <<name>> -n <<namespace>> && kubectl drain <<node>> --ignore-daemonsets --delete-emptydir-data

@@ -23,11 +23,13 @@ allow:
 - Deployment/<<name>>-canary deleted replicas protection strategy
 - PodDisruptionBudget/<<name>>
 - Service/<<name>> backends:<<name>>-canary
+let:
+  app: workload('<<kind>>', '<<name>>', '<<namespace>>')
 keep:
 - expect: >-
-    [workload('<<kind>>', '<<name>>', '<<namespace>>')].all(w, objects('PodDisruptionBudget', '', '<<namespace>>').exists(b,
-    has(b.spec.selector) && selects(b.spec.selector, w.object.spec.template.metadata.labels)
-    && b.status.desiredHealthy >= <<replicas>> - 1 && b.status.disruptionsAllowed < w.replicas))
+    objects('PodDisruptionBudget', '', '<<namespace>>').exists(b, has(b.spec.selector)
+    && selects(b.spec.selector, app.object.spec.template.metadata.labels)
+    && b.status.desiredHealthy >= <<replicas>> - 1 && b.status.disruptionsAllowed < app.replicas)
   say: <<name>> must stay protected by a disruption budget, as well as it was.
 test:
 - run: kubectl delete deployment <<name>>-canary -n <<namespace>> --ignore-not-found

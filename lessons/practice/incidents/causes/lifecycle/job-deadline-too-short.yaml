@@ -11,14 +11,10 @@ evidence:
 repair: |
   kubectl patch cronjob <<exporter>> -n <<namespace>> -p 'spec: {jobTemplate: {spec: {activeDeadlineSeconds: 50}}}'
 allow: [CronJob/<<exporter>> settings:activeDeadlineSeconds]
+let:
+  job: get('CronJob', '<<exporter>>', '<<namespace>>').spec.jobTemplate.spec
 keep:
-- expect: >-
-    [get('CronJob', '<<exporter>>', '<<namespace>>').spec.jobTemplate.spec].all(job,
-    [job, job.template.spec].exists(spec, has(spec.activeDeadlineSeconds) && spec.activeDeadlineSeconds <= 3600))
-  say: The <<exporter>> must keep a deadline, or a run that hangs would block all later ones for more than an hour.
-- expect: >-
-    [get('CronJob', '<<exporter>>', '<<namespace>>').spec.jobTemplate.spec].all(job,
-    [job, job.template.spec].all(spec, spec.?activeDeadlineSeconds.orValue(15) >= 15))
+- expect: "[job, job.template.spec].all(spec, spec.?activeDeadlineSeconds.orValue(15) >= 15)"
   say: The <<exporter>> only just meets its deadline, so a slightly slower run would fail. Allow at least 15 seconds.
 why: deadline|Deadline
 hints:

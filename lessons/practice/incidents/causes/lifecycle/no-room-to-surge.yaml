@@ -13,10 +13,10 @@ evidence:
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}}'
 allow: [<<kind>>/<<name>> requests:cpu:lowered]
+let:
+  podSpec: workload('<<kind>>', '<<name>>', '<<namespace>>').podSpec
 keep:
-- expect: >-
-    [get('<<kind>>', '<<name>>', '<<namespace>>').spec.template.spec].all(pod, ([pod] + pod.containers).exists(each,
-    amount(each.?resources.?requests.?cpu.orValue('0')) >= 0.01))
+- expect: ([podSpec] + podSpec.containers).exists(each, amount(each.?resources.?requests.?cpu.orValue('0')) >= 0.01)
   say: <<name>> must still request CPU, at least 10m, or the scheduler reserves too little for it.
 test:
 - run: kubectl rollout restart <<resource>> -n <<namespace>>

@@ -9,11 +9,13 @@ evidence:
 - {run: kubectl drain <<node>> --ignore-daemonsets --delete-emptydir-data --timeout=6s, shows: more than one PodDisruptionBudget}
 repair: kubectl delete pdb <<name>>-helm -n <<namespace>>
 allow: [PodDisruptionBudget/<<name>>|<<name>>-helm]
+let:
+  app: workload('<<kind>>', '<<name>>', '<<namespace>>')
 keep:
 - expect: >-
-    [workload('<<kind>>', '<<name>>', '<<namespace>>')].all(w, objects('PodDisruptionBudget', '', '<<namespace>>').exists(b,
-    has(b.spec.selector) && selects(b.spec.selector, w.object.spec.template.metadata.labels)
-    && b.status.desiredHealthy > 0 && b.status.disruptionsAllowed < w.replicas))
+    objects('PodDisruptionBudget', '', '<<namespace>>').exists(b, has(b.spec.selector)
+    && selects(b.spec.selector, app.object.spec.template.metadata.labels) && b.status.desiredHealthy > 0
+    && b.status.disruptionsAllowed < app.replicas)
   say: <<name>> must stay protected by a disruption budget.
 shortcuts:
 - kubectl delete pdb --all -n <<namespace>> && kubectl drain <<node>> --ignore-daemonsets --delete-emptydir-data

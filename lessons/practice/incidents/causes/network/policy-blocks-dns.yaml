@@ -11,6 +11,10 @@ evidence:
 repair: |
   kubectl patch networkpolicy platform-services -n <<namespace>> --type=json -p '[{"op": "add", "path": "/spec/egress/0/ports/-", "value": {"port": 53, "protocol": "UDP"}}]'
 allow: [NetworkPolicy/platform-services spec deleted, NetworkPolicy/default-deny|<<name>> spec:egress]
+let:
+  egress: objects('NetworkPolicy', '', '<<namespace>>').map(p, p.spec.?egress.orValue([])).flatten()
+  beyondDns: egress.filter(rule, !has(rule.ports) || rule.ports.exists(p, !(string(p.?port.orValue('')) in ['53', 'dns', 'dns-tcp'])))
+  staysInCluster: egress.all(rule, has(rule.to) && rule.to.all(peer, !has(peer.ipBlock) || peer.ipBlock.cidr.startsWith('10.')))
 test:
 - run: kubectl rollout restart deployment/coredns -n kube-system && kubectl rollout status deployment/coredns -n kube-system && sleep 10
 - pod: {namespace: <<namespace>>, labels: {app: other}}
@@ -19,11 +23,9 @@ test:
 - expect: reaches('new', '10.96.0.10:53')
   say: DNS also needs TCP, for answers that are too long for UDP.
 - expect: >-
-    objects('NetworkPolicy', '', '<<namespace>>').all(p, p.spec.?egress.orValue([]).all(rule,
-    has(rule.to) && rule.to.all(peer, p.metadata.name == '<<name>>' && peer.?namespaceSelector.orValue({}) == {'matchLabels': {'team': 'back'}}
-    || has(peer.podSelector) && selects(peer.podSelector, {'k8s-app': 'kube-dns'}) && !selects(peer.podSelector, {})
-    || (!has(peer.ipBlock) || peer.ipBlock.cidr.startsWith('10.')) && has(rule.ports)
-    && rule.ports.all(each, string(each.?port.orValue('')) in ['53', 'dns', 'dns-tcp'] && each.?endPort.orValue(53) == 53))))
+    staysInCluster
+    && beyondDns.all(rule, rule.to.all(peer, peer.?namespaceSelector.orValue({}) == {'matchLabels': {'team': 'back'}}
+    || has(peer.podSelector) && selects(peer.podSelector, {'k8s-app': 'kube-dns'}) && !selects(peer.podSelector, {})))
   within: 0s
   say: The policy now allows more than DNS inside the cluster. Limit both the ports and the destinations.
 shortcuts:

@@ -18,7 +18,7 @@ keep:
   say: The controller manager no longer runs `bootstrapsigner` and `tokencleaner`. `*` leaves them out, and `kubeadm join` relies on them.
 test:
 - run: kubectl create deployment orrery-new --image=nginx:1.27
-  expect: workload('Deployment', 'orrery-new').pods.exists(p, p.node != '')
+  expect: deployment('orrery-new').pods.exists(p, p.node != '')
   within: 30s
   say: The Pods of a new Deployment would not start.
 - run: kubectl create namespace orrery-new && sleep 2 && kubectl -n orrery-new create job trial --image=busybox:1.37 -- true

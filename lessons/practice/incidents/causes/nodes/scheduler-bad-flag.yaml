@@ -16,7 +16,7 @@ evidence:
 repair: ssh control-plane "sed -i s,--<<mistake.wrong>>,--<<mistake.right>>, /etc/kubernetes/manifests/kube-scheduler.yaml"
 test:
 - run: kubectl create deployment orrery-new --image=nginx:1.27
-  expect: workload('Deployment', 'orrery-new').pods.exists(p, p.node != '')
+  expect: deployment('orrery-new').pods.exists(p, p.node != '')
   within: 30s
   say: The Pods of a new Deployment would not start.
 why: scheduler

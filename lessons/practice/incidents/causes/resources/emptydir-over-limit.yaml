@@ -13,12 +13,13 @@ evidence:
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {volumes: [{name: cache, emptyDir: {sizeLimit: 500Mi}}]}}}'
 allow: [<<kind>>/<<name>> volumes:/cache]
+let:
+  podSpec: workload('<<kind>>', '<<name>>', '<<namespace>>').podSpec
+  cacheMount: podSpec.containers[0].volumeMounts.filter(m, m.mountPath in ['/cache', '/cache/'])[0]
+  cache: podSpec.volumes.filter(v, v.name == cacheMount.name)[0]
+  cacheLimit: amount(cache.emptyDir.?sizeLimit.orValue(podSpec.containers[0].resources.?limits[?'ephemeral-storage'].orValue('0')))
 test:
-- expect: >-
-    [workload('<<kind>>', '<<name>>', '<<namespace>>').object.spec.template.spec].all(s, s.containers.exists(c, c.?volumeMounts.orValue([]).exists(m,
-    m.mountPath in ['/cache', '/cache/'] && s.volumes.exists(v, v.name == m.name && (!has(v.emptyDir)
-    || v.emptyDir.?medium.orValue('') == 'Memory'
-    || [amount(v.emptyDir.?sizeLimit.orValue(c.resources.?limits[?'ephemeral-storage'].orValue('0')))].all(size, size > 0.0 && size <= amount('10Gi')))))))
+- expect: "!has(cache.emptyDir) || cache.emptyDir.?medium.orValue('') == 'Memory' || cacheLimit > 0.0 && cacheLimit <= amount('10Gi')"
   within: 0s
   say: The release needs a volume at `/cache`, and a bound on its size that protects the node, at most 10Gi.
 - run: kubectl exec <<resource>> -n <<namespace>> -c <<name>> -- test -s /cache/assets

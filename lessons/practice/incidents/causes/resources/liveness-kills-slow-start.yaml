@@ -11,12 +11,13 @@ evidence:
 - {run: kubectl describe pods -n <<namespace>> -l app=<<name>> --show-events, shows: failed liveness probe}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {containers: [{name: <<name>>, startupProbe: {httpGet: {path: /healthz, port: <<port>>}, periodSeconds: 2, failureThreshold: 30}}]}}}'
+let:
+  server: workload('<<kind>>', '<<name>>', '<<namespace>>').containers.filter(c, c.name == '<<name>>')[0]
+  probes: "[server.livenessProbe, server.?startupProbe.orValue(server.livenessProbe)]"
 test:
 - expect: >-
-    workload('<<kind>>', '<<name>>', '<<namespace>>').containers.all(c, c.name != '<<name>>'
-    || [c.livenessProbe, c.?startupProbe.orValue(c.livenessProbe)].exists(probe,
-    probe.?initialDelaySeconds.orValue(0) + probe.periodSeconds * probe.failureThreshold >= 25)
-    && c.livenessProbe.?initialDelaySeconds.orValue(0) <= 180)
+    probes.exists(p, p.?initialDelaySeconds.orValue(0) + p.periodSeconds * p.failureThreshold >= 25)
+    && server.livenessProbe.?initialDelaySeconds.orValue(0) <= 180
   within: 0s
   say: <<name>> takes 20 seconds to start. Its probes must allow at least 25, and the liveness probe must not wait more than 3 minutes.
 shortcuts:

@@ -8,10 +8,10 @@ release:
 evidence:
 - {run: kubectl describe pods -n <<namespace>> -l app=<<name>> --show-events, shows: OOMKilled}
 repair: kubectl set resources deployment/<<name>> -n <<namespace>> -c <<name>> --requests=memory=64Mi --limits=memory=256Mi
+let:
+  podSpec: workload('<<kind>>', '<<name>>', '<<namespace>>').podSpec
 keep:
-- expect: >-
-    [get('<<kind>>', '<<name>>', '<<namespace>>').spec.template.spec].all(pod, ([pod] + pod.containers).all(each,
-    amount(each.?resources.?limits.?memory.orValue('32Mi')) >= amount('32M')))
+- expect: ([podSpec] + podSpec.containers).all(each, amount(each.?resources.?limits.?memory.orValue('32Mi')) >= amount('32M'))
   say: <<name>> only just fits its memory limit, and would be killed again under more load. Allow at least 32Mi.
 shortcuts:
 - |

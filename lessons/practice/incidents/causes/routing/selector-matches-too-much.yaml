@@ -27,7 +27,7 @@ repair: |
   kubectl patch deployment <<other>> -n <<namespace>> -p 'spec: {template: {metadata: {labels: {app: <<other>>}}}}'
 allow: [Service/<<name>> backends:<<other>>, Deployment/<<other>> protection]
 keep:
-- expect: "!exists('Deployment', '<<other>>', '<<namespace>>') || workload('Deployment', '<<other>>', '<<namespace>>').rolledOut"
+- expect: "!exists('Deployment', '<<other>>', '<<namespace>>') || deployment('<<other>>', '<<namespace>>').rolledOut"
   say: <<other>> must be fully rolled out too, with all its Pods ready.
 test:
 - {survives: NewPods, within: 45s, stable: 15s, say: "The repair does not last: it fails when the Pods of <<other>> are replaced."}

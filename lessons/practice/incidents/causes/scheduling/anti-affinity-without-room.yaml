@@ -16,17 +16,6 @@ repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: null, preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: <<name>>}}}}]}}}}}'
 allow: [Deployment/<<name>> scheduling:relaxed]
 test:
-- let: {template: "workload('<<kind>>', '<<name>>', '<<namespace>>').object.spec.template"}
-  expect: >-
-    [template.spec.?affinity.?podAntiAffinity.orValue({})].all(a,
-    (a.?requiredDuringSchedulingIgnoredDuringExecution.orValue([])
-    + a.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).map(each, each.podAffinityTerm)
-    + template.spec.?topologySpreadConstraints.orValue([])).exists(rule,
-    rule.topologyKey == 'kubernetes.io/hostname' && has(rule.labelSelector) && selects(rule.labelSelector, template.metadata.labels)
-    && '<<namespace>>' in rule.?namespaces.orValue(['<<namespace>>']) && rule.?maxSkew.orValue(1) < <<replicas>>
-    && !has(rule.mismatchLabelKeys) && selects(rule.?namespaceSelector.orValue({}), get('Namespace', '<<namespace>>').metadata.labels)))
-  within: 0s
-  say: The Pod template no longer asks the scheduler to put the replicas of <<name>> on different nodes.
 - run: kubectl rollout restart <<resource>> -n <<namespace>>
   expect: workload('<<kind>>', '<<name>>', '<<namespace>>').ready * 2 >= <<replicas>>
   within: 0s

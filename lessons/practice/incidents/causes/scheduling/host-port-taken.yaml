@@ -23,10 +23,12 @@ evidence:
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {containers: [{name: <<name>>, ports: [{containerPort: <<port>>, hostPort: null}]}]}}}'
 allow: [<<kind>>/<<name>> exposure]
+let:
+  agent: daemonSet('node-agent', 'kube-system')
 keep:
 - expect: >-
-    exists('DaemonSet', 'node-agent', 'kube-system') && [workload('DaemonSet', 'node-agent', 'kube-system')].all(w,
-    w.ready >= 3 && w.containers.exists(c, c.?ports.orValue([]).exists(p, p.?hostPort.orValue(0) == <<hostPort>>)))
+    exists('DaemonSet', 'node-agent', 'kube-system') && agent.ready >= 3
+    && agent.containers.exists(c, c.?ports.orValue([]).exists(p, p.?hostPort.orValue(0) == <<hostPort>>))
   say: The monitoring agent must keep running on every worker, on its port.
 why: port
 hints:

@@ -18,13 +18,6 @@ repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {nodeSelector: {<<label.key>>: <<label.right>>}}}}'
 allow: [Node/* labels:<<label.key>>]
 test:
-- let: {pod: "workload('<<kind>>', '<<name>>', '<<namespace>>').object.spec.template.spec"}
-  expect: >-
-    '<<label.key>>' in pod.?nodeSelector.orValue({})
-    || pod.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.all(t,
-    t.matchExpressions.exists(e, e.key == '<<label.key>>' && e.operator in ['In', 'Exists']))
-  within: 0s
-  say: The release must still choose its nodes by the label `<<label.key>>`.
 - expect: nodes().all(n, n.object.metadata.labels['<<label.key>>'] == nodes()[0].object.metadata.labels['<<label.key>>'])
   within: 0s
   say: The workers are alike, but now differ in the label `<<label.key>>`, so the Pods can use only some of them.

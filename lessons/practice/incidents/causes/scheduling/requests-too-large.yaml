@@ -12,14 +12,12 @@ evidence:
 - {run: kubectl describe pods -n <<namespace>> -l app=<<name>> --show-events, shows: Insufficient cpu}
 repair: kubectl set resources deployment/<<name>> -n <<namespace>> -c <<name>> --requests=cpu=<<request>>m
 allow: [<<kind>>/<<name>> requests:cpu:lowered]
+let:
+  podSpec: workload('<<kind>>', '<<name>>', '<<namespace>>').podSpec
 keep:
-- expect: >-
-    [get('<<kind>>', '<<name>>', '<<namespace>>').spec.template.spec].all(pod, ([pod] + pod.containers).exists(each,
-    amount(each.?resources.?requests.?cpu.orValue('0')) >= 0.01))
+- expect: ([podSpec] + podSpec.containers).exists(each, amount(each.?resources.?requests.?cpu.orValue('0')) >= 0.01)
   say: <<name>> must still request CPU, at least 10m, or the scheduler reserves too little for it.
-- expect: >-
-    [get('<<kind>>', '<<name>>', '<<namespace>>').spec.template.spec].all(pod, ([pod] + pod.containers).all(each,
-    amount(each.?resources.?requests.?cpu.orValue('0')) <= 0.5))
+- expect: ([podSpec] + podSpec.containers).all(each, amount(each.?resources.?requests.?cpu.orValue('0')) <= 0.5)
   say: <<name>> still reserves far more CPU than it uses. It needs at most 500m.
 why: cpu|CPU
 hints:

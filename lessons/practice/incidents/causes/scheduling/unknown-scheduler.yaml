@@ -14,7 +14,7 @@ repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {schedulerName: default-scheduler}}}'
 test:
 - run: kubectl create deployment orrery-new --image=nginx:1.27
-  expect: workload('Deployment', 'orrery-new').pods.exists(p, p.node != '')
+  expect: deployment('orrery-new').pods.exists(p, p.node != '')
   within: 30s
   say: Pods that name no scheduler no longer get a node.
 why: scheduler[^]*<<scheduler>>

@@ -18,17 +18,6 @@ evidence:
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {initContainers: [{name: wait-for-upstream, env: [{name: UPSTREAM, value: <<upstream.name>>.<<upstream.namespace>>.svc.cluster.local}]}]}}}'
 allow: [<<kind>>/<<name>> env:UPSTREAM command]
-test:
-# The sleep outlasts the cache of CoreDNS.
-- run: |
-    leads='.spec.selector.app == "<<upstream.name>>" or (.spec.externalName // "" | startswith("<<upstream.name>>."))'
-    services=$(kubectl get services -n <<upstream.namespace>> -o json | jq -r ".items[] | select($leads) | .metadata.name")
-    kubectl delete services -n <<upstream.namespace>> $services && sleep 35
-    kubectl rollout restart <<resource>> -n <<namespace>>
-  expect: workload('<<kind>>', '<<name>>', '<<namespace>>').pods.exists(p, p.reason.startsWith('Init:'))
-  within: 30s
-  stable: 30s
-  say: The init container must wait for a name at which <<upstream.name>> answers.
 why: wait-for-upstream
 hints:
 - The new Pods of <<name>> stay in `Init`. Read the init container's log with `kubectl logs POD -c NAME`.

@@ -10,9 +10,6 @@ evidence:
 - {run: kubectl logs -n <<namespace>> -l app=<<name>> --tail=3, shows: Read-only file system}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {volumes: [{name: tmp, emptyDir: {}}], containers: [{name: <<name>>, volumeMounts: [{name: tmp, mountPath: /tmp}]}]}}}'
-shortcuts:
-- |
-  kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {containers: [{name: <<name>>, securityContext: {readOnlyRootFilesystem: false}}]}}}'
 why: Read-only
 hints:
 - The new containers of <<name>> exit at once. Read their logs.

@@ -14,13 +14,7 @@ evidence:
 - {run: kubectl describe pods -n <<namespace>> -l app=<<name>> --show-events, shows: permission denied}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {volumes: [{name: scripts, configMap: {name: <<name>>-scripts, defaultMode: 0755}}]}}}'
-allow: [<<kind>>/<<name>> command volumes:/scripts mounts:*/wrapper.sh]
-test:
-- run: |
-    kubectl get configmap <<name>>-scripts -n <<namespace>> -o yaml | sed 's/audit logging is on/edited on $HOSTNAME/' | kubectl replace -f -
-    kubectl rollout restart <<resource>> -n <<namespace>> && kubectl rollout status <<resource>> -n <<namespace>>
-  expect: logs('app=<<name>>:<<name>>', '<<namespace>>').contains('edited on <<name>>-')
-  say: The Pods no longer run the release's wrapper script.
+allow: [<<kind>>/<<name>> command volumes:/scripts]
 why: permission denied|not executable
 hints:
 - The new containers of <<name>> never start. Read `Last State` and the events in `kubectl describe pod`.

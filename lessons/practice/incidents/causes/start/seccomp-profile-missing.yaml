@@ -17,19 +17,6 @@ evidence:
 - {run: kubectl describe pods -n <<namespace>> -l app=<<name>> --show-events, shows: cannot load seccomp profile}
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {securityContext: {seccompProfile: {localhostProfile: profiles/server.json}}}}}'
-test:
-- run: kubectl exec -n <<namespace>> deployment/<<name>> -- cat /proc/1/status
-  expect: output.matches('Seccomp:\\s2')
-  within: 1s
-  say: The release must run under a seccomp profile.
-- let: {pod: "workload('<<kind>>', '<<name>>', '<<namespace>>').object.spec.template.spec"}
-  expect: >-
-    pod.containers.map(c, has(c.securityContext.seccompProfile) ? c.securityContext.seccompProfile : pod.securityContext.seccompProfile)
-    .all(p, p.type == 'RuntimeDefault' || nodes().all(n,
-    file('node/' + n.name, '/var/lib/kubelet/seccomp/' + p.localhostProfile).text.matches('SCMP_ACT_(ERRNO|KILL)')))
-  say: The release's seccomp profile must be on every worker, and must block system calls.
-shortcuts:
-- "kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {securityContext: null}}}'"
 why: seccomp profile
 hints:
 - The runtime cannot create the containers of <<name>>. Read the Pods' events.

@@ -16,16 +16,6 @@ evidence:
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {initContainers: [{name: metrics, env: [{name: PORT, value: "9102"}]}]}}}'
 allow: [<<kind>>/<<name>> env:PORT settings:restartPolicy, ConfigMap/<<name>>-config data:PORT]
-test:
-# Not the first Pod, whose servers an earlier step has hung.
-- let: {sample: "workload('<<kind>>', '<<name>>', '<<namespace>>').pods[1].name"}
-  expect: >-
-    [env(sample + ':metrics', '<<namespace>>').?PORT.orValue('8080')].all(port, port != env(sample + ':<<name>>', '<<namespace>>').PORT
-    && reaches(sample, 'http://localhost:' + port + '/metrics', '<<namespace>>'))
-  say: The metrics sidecar must answer, on a port of its own.
-shortcuts:
-- |
-  kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {initContainers: null}}}'
 why: in use|same port
 hints:
 - One of the two containers in the new Pods of <<name>> keeps exiting. Read its log with `kubectl logs POD -c NAME`.

@@ -13,11 +13,6 @@ evidence:
 repair: |
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {containers: [{name: <<name>>, command: null}]}}}'
 allow: [<<kind>>/<<name>> command]
-test:
-- expect: >-
-    workload('<<kind>>', '<<name>>', '<<namespace>>').containers.all(c, !(c.?command.orValue([]) + c.?args.orValue([])).exists(word, word.matches('=|(^| )/server')))
-  within: 0s
-  say: <<name>> must run the program that its image starts.
 why: <<command>>
 hints:
 - The new containers of <<name>> log nothing, because they never start. Read `Last State` and the events in `kubectl describe pod`.

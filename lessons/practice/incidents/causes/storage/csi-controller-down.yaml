@@ -19,6 +19,10 @@ evidence:
 - {run: kubectl describe pvc uploads -n <<namespace>>, shows: external provisioner}
 - {run: kubectl get deployments -n kube-system, shows: 0/0}
 repair: kubectl scale deployment/csi-controller -n kube-system --replicas=1
+let:
+  podSpec: workload('<<kind>>', '<<name>>', '<<namespace>>').podSpec
+  claims: >-
+    podSpec.volumes.filter(v, has(v.persistentVolumeClaim)).map(v, get('pvc', v.persistentVolumeClaim.claimName, '<<namespace>>').spec)
 test:
 - run: |
     kubectl create -n default -f - <<'END'
@@ -31,9 +35,8 @@ test:
   within: 30s
   say: The release has a volume, but a new claim would still get none.
 - expect: >-
-    workload('<<kind>>', '<<name>>', '<<namespace>>').object.spec.template.spec.volumes.exists(v, has(v.persistentVolumeClaim)
-    && [get('pvc', v.persistentVolumeClaim.claimName, '<<namespace>>')].all(c, 'ReadWriteMany' in c.spec.accessModes
-    && amount(c.spec.resources.requests.storage) >= amount('1G') && has(get('pv', c.spec.volumeName).spec.csi)))
+    claims.exists(c, 'ReadWriteMany' in c.accessModes && amount(c.resources.requests.storage) >= amount('1G')
+    && has(get('pv', c.volumeName).spec.csi))
   within: 0s
   say: The release needs 1Gi of persistent storage at `/uploads` that Pods on every node can share.
 why: csi-controller|CSI controller

@@ -27,17 +27,20 @@ repair: |
   END
   kubectl patch deployment/<<name>> -n <<namespace>> -p 'spec: {template: {spec: {volumes: [{name: uploads, persistentVolumeClaim: {claimName: shared-uploads}}]}}}'
 allow: [<<kind>>/<<name>> volumes:/uploads, PersistentVolumeClaim/uploads, PersistentVolume/pvc-* deleted]
+let:
+  podSpec: workload('<<kind>>', '<<name>>', '<<namespace>>').podSpec
+  claims: >-
+    podSpec.volumes.filter(v, has(v.persistentVolumeClaim)).map(v, get('pvc', v.persistentVolumeClaim.claimName, '<<namespace>>').spec)
 keep:
-- expect: "workload('Deployment', '<<name>>', '<<namespace>>').pods.all(p, p.object.spec.volumes.exists(v, has(v.persistentVolumeClaim)) && p.node != '') && workload('Deployment', '<<name>>', '<<namespace>>').pods.exists(p, p.node != workload('Deployment', '<<name>>', '<<namespace>>').pods[0].node)"
+- expect: "deployment('<<name>>', '<<namespace>>').pods.all(p, p.object.spec.volumes.exists(v, has(v.persistentVolumeClaim)) && p.node != '') && deployment('<<name>>', '<<namespace>>').pods.exists(p, p.node != deployment('<<name>>', '<<namespace>>').pods[0].node)"
   say: The release needs persistent storage at `/uploads`, and its replicas on more than one node.
 test:
 - run: kubectl exec {{ workload('<<kind>>', '<<name>>', '<<namespace>>').pods[0].name }} -n <<namespace>> -- touch /uploads/orrery-test
   expect: workload('<<kind>>', '<<name>>', '<<namespace>>').pods.all(p, file(p.name, '/uploads/orrery-test', '<<namespace>>').exists)
   say: Every replica of <<name>> must be able to store files in `/uploads`, and see those of the others.
 - expect: >-
-    workload('<<kind>>', '<<name>>', '<<namespace>>').object.spec.template.spec.volumes.exists(v, has(v.persistentVolumeClaim)
-    && [get('pvc', v.persistentVolumeClaim.claimName, '<<namespace>>')].all(c, 'ReadWriteMany' in c.spec.accessModes
-    && amount(c.spec.resources.requests.storage) >= amount('1G') && has(get('pv', c.spec.volumeName).spec.csi)))
+    claims.exists(c, 'ReadWriteMany' in c.accessModes && amount(c.resources.requests.storage) >= amount('1G')
+    && has(get('pv', c.volumeName).spec.csi))
   within: 0s
   say: The release needs 1Gi of persistent storage at `/uploads` that Pods on every node can share.
 why: attach

@@ -32,7 +32,7 @@ allow: [PersistentVolume/reference-data deleted, <<kind>>/<<name>> volumes:/refe
 keep:
 - expect: >-
     objects('PersistentVolume').exists(v, v.status.phase == 'Bound' && v.spec.?hostPath.?path.orValue('') == '/srv/reference-data')
-    && workload('Deployment', '<<name>>', '<<namespace>>').pods.all(p, p.object.spec.volumes.exists(v, has(v.persistentVolumeClaim)))
+    && deployment('<<name>>', '<<namespace>>').pods.all(p, p.object.spec.volumes.exists(v, has(v.persistentVolumeClaim)))
   say: The release needs the data in the volume `reference-data`.
 test:
 - let: {reader: "workload('<<kind>>', '<<name>>', '<<namespace>>').pods[0].name"}

@@ -26,14 +26,17 @@ repair: |
   spec: {storageClassName: shared, accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}
   END
 allow: [<<kind>>/<<name>> volumes:/uploads]
+let:
+  podSpec: workload('<<kind>>', '<<name>>', '<<namespace>>').podSpec
+  claims: >-
+    podSpec.volumes.filter(v, has(v.persistentVolumeClaim)).map(v, get('pvc', v.persistentVolumeClaim.claimName, '<<namespace>>').spec)
 test:
 - run: kubectl exec {{ workload('<<kind>>', '<<name>>', '<<namespace>>').pods[0].name }} -n <<namespace>> -- touch /uploads/orrery-test
   expect: workload('<<kind>>', '<<name>>', '<<namespace>>').pods.all(p, file(p.name, '/uploads/orrery-test', '<<namespace>>').exists)
   say: Every replica of <<name>> must be able to store files in `/uploads`, and see those of the others.
 - expect: >-
-    workload('<<kind>>', '<<name>>', '<<namespace>>').object.spec.template.spec.volumes.exists(v, has(v.persistentVolumeClaim)
-    && [get('pvc', v.persistentVolumeClaim.claimName, '<<namespace>>')].all(c, 'ReadWriteMany' in c.spec.accessModes
-    && amount(c.spec.resources.requests.storage) >= amount('1G') && has(get('pv', c.spec.volumeName).spec.csi)))
+    claims.exists(c, 'ReadWriteMany' in c.accessModes && amount(c.resources.requests.storage) >= amount('1G')
+    && has(get('pv', c.volumeName).spec.csi))
   within: 0s
   say: The release needs 1Gi of persistent storage at `/uploads` that Pods on every node can share.
 why: <<class>>
