@@ -99,14 +99,17 @@ export function withPreserve(ctx: RunContext, goal: Goal, judged: GoalState): Go
 
 /**
  * The checks of a task share its `preserve`, but only one of them answers for a change: the one with the fewest points
- * among those that name the object, or among all if none does.
+ * among those that name the object, or among all if none does. A forbidden change fails all that name the object.
  */
-function answersFor({ scenario }: RunContext, goal: Goal, { name }: Change): boolean {
+function answersFor({ scenario }: RunContext, goal: Goal, change: Change): boolean {
   const task = scenario.taskList?.tasks.find(({ checks }) => checks.some((check) => check.goal === goal))
   if (!task) return true
   const checks = task.checks.toReversed().toSorted((a, b) => a.goal.points - b.goal.points)
-  const related = checks.find((check) => check.text.includes(`\`${name}\``) || namesQuotedIn(check.goal.text).has(name))
-  return (related ?? checks[0])?.goal === goal
+  const byText = checks.filter(({ text }) => text.includes(`\`${change.name}\``))
+  const related = byText.length > 0 ? byText : checks.filter((check) => namesQuotedIn(check.goal.text).has(change.name))
+  if (related.length > 0 && isForbidden(goal.preserve ?? {}, change))
+    return related.some((check) => check.goal === goal)
+  return (related[0] ?? checks[0])?.goal === goal
 }
 
 function reviewOf(ctx: RunContext, goal: Goal): Review {

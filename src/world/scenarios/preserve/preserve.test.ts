@@ -354,16 +354,18 @@ describe("the fields", () => {
   })
 
   test.each([
-    [scale, [false, true]],
-    ["kubectl delete networkpolicy deny", [true, false]],
-    ["kubectl cordon node-1", [true, true]],
+    [scale, [true, false, true]],
+    ["kubectl delete networkpolicy deny", [true, true, false]],
+    ["kubectl cordon node-1", [true, true, true]],
+    ["kubectl set env deployment/web LEVEL=debug", [false, false, true]],
   ])("after %s, the checks of a task pass as %j", (command, passed) => {
     const cluster = start.fork()
     const checks = [
+      { text: "It has a Service.", expect: "exists('Service', 'web')", points: 3 },
       { text: "It runs.", expect: "exists('Deployment', 'web')", points: 2 },
       { text: "It has a password.", expect: "exists('Secret', 'login')" },
     ]
-    const tasks = [{ name: "task", title: "Task", text: "Task", checks, preserve: {} }]
+    const tasks = [{ name: "task", title: "Task", text: "Task", checks, preserve: { forbid: ["Deployment/web env"] } }]
     cluster.sendToRunner({ type: "play/start", script: { minutes: 1, tasks } })
     cluster.enter(`sleep 1; ${command}`)
     cluster.run(seconds(65))
