@@ -3,6 +3,7 @@ import { basename, dirname, join } from "node:path"
 import type { Problem as FieldProblem } from "../core/base/shape/shape.ts"
 import { attemptsIn, isSolution, runAttempts, type Attempt } from "../teaching/lessons/check/attempts.ts"
 import { checkEvidence, evidenceFile, readEvidence } from "../teaching/lessons/check/evidence.ts"
+import type { Observer } from "../teaching/lessons/check/learner.ts"
 import type { Lesson } from "../teaching/lessons/contract.ts"
 import { goalsIn } from "../teaching/lessons/lesson-state.ts"
 import { readLesson } from "../teaching/lessons/read/lesson.ts"
@@ -16,7 +17,7 @@ import { manifestProblems } from "./manifests.ts"
 import { lessonProblemText } from "./site/course.ts"
 import { seconds } from "../core/base/time.ts"
 
-export interface CheckOptions {
+export interface CheckOptions extends Pick<Observer, "onCommand"> {
   readonly seeds: number
   /** The attempt files to run; all of them by default. */
   readonly only?: readonly string[] | undefined
@@ -25,7 +26,10 @@ export interface CheckOptions {
 }
 
 /** Checks the lesson in a folder and prints the results. Returns the exit code. */
-export function checkLesson(folder: string, { seeds, only, verbose, pauseSeconds = 0 }: CheckOptions): number {
+export function checkLesson(
+  folder: string,
+  { seeds, only, verbose, onCommand, pauseSeconds = 0 }: CheckOptions,
+): number {
   const files = filesIn(folder)
   const lesson = readLesson(files)
   const { attempts: all, problems } = attemptsIn(files)
@@ -69,7 +73,7 @@ export function checkLesson(folder: string, { seeds, only, verbose, pauseSeconds
     .map((attempt) => ({ ...attempt, pause: seconds(pauseSeconds) }))
   const seedList = Array.from({ length: seeds }, (_, i) => i + 1)
   const bySeed = [
-    ...runAttempts(lesson, attempts, seedList, { warn, warnOfScript, ...(verbose && { log: console.log }) }),
+    ...runAttempts(lesson, attempts, seedList, { warn, warnOfScript, onCommand, ...(verbose && { log: console.log }) }),
   ]
   for (const [i, attempt] of attempts.entries())
     printRow(

@@ -299,6 +299,7 @@ const cases: Readonly<Record<string, Case>> = {
     ],
     says: /LimitRange allows/,
   },
+  "unsplit-command": { objects: [app("web", { command: ["sleep 86400"] })], says: /no program named "sleep 86400"/ },
   "not-executable": {
     objects: [
       settings,

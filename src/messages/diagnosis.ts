@@ -173,6 +173,8 @@ const causes = {
   "cause/missing-key": "Container {{container}} needs the key {{entry}}, which {{kind}} {{source}} does not have.",
   "cause/root-image": "Container {{container}} has runAsNonRoot, but no numeric user other than root to run as.",
   "cause/not-executable": "The command of container {{container}}, {{file}}, is not executable.",
+  "cause/unsplit-command":
+    'Container {{container}} has no program named "{{file}}". A command is not split at spaces: make the program and each argument a separate item of the list.',
   "cause/no-command": "The command of container {{container}}, {{file}}, does not exist in the container.",
   "cause/out-of-memory":
     "Container {{container}} ran out of memory and was OOMKilled. Check its memory limit, and whether it leaks.",

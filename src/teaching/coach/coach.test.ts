@@ -74,6 +74,11 @@ test.each([
   ["kubectl gte pods", "kubectl get pods"],
   ["kubectl create deploymnt a --image=nginx", "kubectl create deployment a --image=nginx"],
   ["kubectl rollout stauts deploy/web", "kubectl rollout status deploy/web"],
+  ["kubectl create docs --image=nginx", "kubectl create deployment docs --image=nginx"],
+  ["kubectl create pod docs --image=nginx", "kubectl run docs --image=nginx"],
+  ["kubectl create secret db --from-literal=a=b", "kubectl create secret generic db --from-literal=a=b"],
+  ["kubectl get -k web.yaml", "kubectl get -f web.yaml"],
+  ["kubectl exec client -- 'ls /etc'", "kubectl exec client -- sh -c 'ls /etc'"],
   ["helm lsit", "helm list"],
   ["docker imaegs", "docker images"],
   ["kubectl get pdos", "kubectl get pods"],
@@ -155,6 +160,8 @@ test.for<readonly [string, string, Options?]>([
   ["kubectl create ingress a --rule=/=wbe:80", "no Service of that name. Did you mean `web`?"],
   ["kubectl set resources deploy web --requests=cpu=500", "write `500m`"],
   ["curl localhost:8001/api/v1/namespaces/default/pod", "`pods`, not `pod`"],
+  ["kubectl apply --server-side --force -f web.yaml", "`--force-conflicts` takes over"],
+  ["kubectl create daemonset a --image=nginx", "no subcommand for the kind DaemonSet"],
   ["helm status web", "no such release"],
   ["kubectl run a --image=nginx; kubectl logs a", "had not started yet"],
   [`kubectl patch pod client -p '{"spec":{"restartPolicy":"Never"}}'`, "cannot be changed"],
@@ -301,9 +308,17 @@ describe("in a lesson", () => {
     expect(coach(line, { lesson: { conditions, snippets } })).toBeUndefined()
   })
 
-  test("passes on the author's feedback after a change that does not finish the task", () => {
-    const options: Options = { phase: "settled", lesson: { goal }, facts: { feedback: "It needs three Pods." } }
-    expect(coach("kubectl scale deploy web --replicas=2", options)?.text).toContain("It needs three Pods.")
+  test.each([
+    "kubectl run a --image=ngnix:1.27",
+    "kubectl create service clusterip wbe --tcp=80",
+    "kubectl set resources deploy web --requests=cpu=900",
+  ])("leaves the effects of %s to the task's check", (line) => {
+    expect(coach(line, { phase: "settled", lesson: { goal }, facts: { feedback: "Not yet." } })).toBeUndefined()
+  })
+
+  test("knows the objects of a goal's short forms", () => {
+    const lesson = { goal: { id: "a", condition: "deployment('api', 'shop').ready == 1" } }
+    expect(coach("kubectl create deployment api --image=nginx", { lesson })?.text).toContain("expects it in `shop`")
   })
 })
 
@@ -364,11 +379,71 @@ test.each([
   expect(inserted(coach(line, { cluster, unsavedFiles: ["/home/learner/web.yaml"] }))).toBe(corrected)
 })
 
+const overlay = "mkdir dev; echo 'configMapGenerator: [{name: a}]' > dev/kustomization.yaml"
+const source = "mkdir app; echo {} > app/package.json"
+const dockerfile = (steps: string): string =>
+  String.raw`printf 'FROM node:22-alpine\nWORKDIR /app\n${steps}\n' > Dockerfile`
+const copying = dockerfile("COPY package.json .")
+
 test.each([
-  ["There is no Service yet.", []],
-  ["The Pods are not ready yet.", [{ type: "speed-up" }]],
-])("offers to speed up only if waiting can change the feedback: %s", (feedback, fixes) => {
-  expect(coach("kubectl create cm a", { phase: "settled", facts: { feedback } })?.fixes).toEqual(fixes)
+  [overlay, "kubectl apply -f ~/dev", "kubectl apply -k ~/dev"],
+  [overlay, "kubectl apply -f dev/kustomization.yaml", "kubectl apply -k dev"],
+  [overlay, "kubectl apply -k dev/kustomization.yaml", "kubectl apply -k dev"],
+  [`${source}; ${copying}`, "docker build -t app app", "mv ./Dockerfile app/"],
+  [`${source}; ${copying}`, "docker build -t a .", "docker build -t a -f ./Dockerfile app"],
+  [
+    `${source}; ${dockerfile(String.raw`COPY . .\nRUN npm install`)}`,
+    "docker build .",
+    "docker build -f ./Dockerfile app",
+  ],
+  [`${source}; ${copying}; mv Dockerfile app`, "docker build . -t a && ls .", "docker build app -t a && ls ."],
+  [
+    `${source}; ${copying}; mv Dockerfile app`,
+    "docker build -f app/Dockerfile .",
+    "docker build -f app/Dockerfile app",
+  ],
+])("after `%s`, corrects `%s` to `%s`, which works", (setup, line, corrected) => {
+  const cluster = base.fork()
+  cluster.command(setup)
+  expect(inserted(coach(line, { cluster }))).toBe(corrected)
+  expect(cluster.command(corrected).problem).toBe("")
+})
+
+test.each(["web-", "web…", "web...", ""])("finds the Pod whose name was shortened to %j and its end", (start) => {
+  const cluster = base.fork()
+  cluster.command("kubectl scale deploy web --replicas=3; sleep 2")
+  const name = cluster.command("kubectl get pods -l app=web -o jsonpath='{.items[2].metadata.name}'").output
+  expect(inserted(coach(`kubectl describe pod ${start}${name.slice(-5)}`, { cluster }))).toBe(
+    `kubectl describe pod ${name}`,
+  )
+})
+
+test("says that deleting a Pod does not repair a bad release, and nothing about a healthy one", () => {
+  const [cluster, line] = [base.fork(), "kubectl delete pods -l app=web"]
+  expect(coach(line, { cluster, phase: "settled" })).toBeUndefined()
+  cluster.command("kubectl set image deploy/web nginx=nginx:9.9; sleep 5")
+  expect(coach(line, { cluster, phase: "settled" })?.text).toContain("the same Pod template")
+})
+
+test("names the duplicate key that made kubectl edit change nothing", () => {
+  const output = "Edit cancelled, no changes made.\n"
+  const command = { line: "kubectl edit deploy web", output, exit: 0, phase: "ended", directory: "/" } as const
+  const body = { type: "terminal/edited", run: "a", text: "# Edit\nspec:\n  replicas: 3\n  replicas: 1\n" } as const
+  const inputs = base.recording.inputs.slice(-1).map((input) => ({ ...input, body }))
+  const situation = commandSituation(base.kernel, { command, unsavedFiles: [] }, inputs, false)
+  expect(advise(situation, undefined)?.text).toContain("`replicas` twice")
+})
+
+test("goes to the line of a mistyped value in a list", () => {
+  const stdin = `apiVersion: v1
+kind: Pod
+metadata: {name: a}
+spec:
+  containers:
+  - {name: a, command: [sh]}
+  - name: b
+    command: [sleep, 86400]`
+  expect(coach("kubectl apply -f -", { stdin })?.fixes).toMatchObject([{ type: "show-line", line: 8 }])
 })
 
 test("goes to the line of a malformed quantity", () => {

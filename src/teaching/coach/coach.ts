@@ -29,8 +29,10 @@ export function advise(command: CommandSituation, cluster: ClusterFacts | undefi
     )
   const given = givenIn(command).filter(({ host }) => host === command.host)
   if (given.some(({ fails, place }) => fails && place === "current")) return undefined
-  if (command.phase === "settled")
-    return firstOf(given.length > 0 ? rules.aboutGivenEffects : rules.aboutEffects, situation)
+  if (command.phase === "settled") {
+    if (given.length > 0) return firstOf(rules.aboutGivenEffects, situation)
+    return firstOf(command.lesson?.goal ? rules.aboutEffectsInTask : rules.aboutEffects, situation)
+  }
   const advice =
     firstOf(rules.aboutTheLine, command) ??
     firstOf(rules.aboutTheCluster, situation) ??

@@ -48,6 +48,7 @@ export function commandSituation(
     hasFailed,
     commands: commandsIn(line),
     entered: enteredIn(inputs),
+    edited: editedIn(inputs),
     calls: callsIn(line),
     registry: seesCluster ? resourcesIn(kernel).registry : builtinRegistry,
     machine: machineFacts(kernel, command),
@@ -102,6 +103,11 @@ export function objectFacts(kernel: Kernel, machine: MachineFacts): Pick<Cluster
       return lists.get(key) ?? []
     },
   }
+}
+
+function editedIn(inputs: readonly Input[]): string | undefined {
+  const last = inputs.findLast(({ body }) => /^terminal\/(line|type|edited)$/.test(body.type))?.body
+  return last?.type === "terminal/edited" ? (last.text ?? undefined) : undefined
 }
 
 /** How far back the rules look. */

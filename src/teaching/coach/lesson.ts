@@ -29,7 +29,7 @@ const normalized = (line: string): string =>
 export function givenIn(situation: CommandSituation): readonly Snippet[] {
   const line = normalized(situation.line)
   const manifests = manifestsOf(situation).map(({ text }) => text.trim())
-  return partsOf(situation.lesson).filter(({ language, text }) =>
+  return [...(situation.lesson?.snippets ?? []), ...partsOf(situation.lesson)].filter(({ language, text }) =>
     language === "console" ? normalized(text) === line : manifests.includes(text.trim()),
   )
 }
@@ -40,13 +40,18 @@ export const objectsOfSnippet = ({ language, text }: Snippet, registry: Registry
 /** The objects that a goal's condition needs to exist, where it names them literally. */
 export function objectsOfCondition(condition: string, registry: Registry): readonly Ref[] {
   const literals = condition.replaceAll('"', "'")
-  const reads = literals.matchAll(/(!\s*)?\b(?:get|exists)\('(\w+)',\s*'([^']+)'(?:,\s*'([^']+)')?\)/g)
-  const endpoints = literals.matchAll(/\bendpoints\('([^']+)'(?:,\s*'([^']+)')?\)/g)
+  const reads = literals.matchAll(/(!\s*)?\b(?:get|exists|workload)\('(\w+)',\s*'([^']+)'(?:,\s*'([^']+)')?\)/g)
+  const shortForms = literals.matchAll(
+    /\b(endpoints|deployment|statefulSet|daemonSet|pod)\('([^']+)'(?:,\s*'([^']+)')?\)/g,
+  )
   return [
     ...[...reads].flatMap(([call, not, kind = "", name = "", namespace]) =>
       not && call.includes("exists(") ? [] : (refTo(registry, kind, name, namespace) ?? []),
     ),
-    ...[...endpoints].flatMap(([, name = "", namespace]) => refTo(registry, "service", name, namespace) ?? []),
+    ...[...shortForms].flatMap(
+      ([, form = "", name = "", namespace]) =>
+        refTo(registry, form === "endpoints" ? "service" : form, name, namespace) ?? [],
+    ),
   ]
 }
 

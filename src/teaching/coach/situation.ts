@@ -23,6 +23,8 @@ export interface CommandSituation extends CommandReport {
   readonly commands: readonly (readonly string[])[]
   /** The lines entered so far, oldest first. */
   readonly entered: readonly Entered[]
+  /** The text that the learner saved in the editor that the latest command opened. */
+  readonly edited: string | undefined
   readonly calls: readonly KubectlCall[]
   readonly registry: Registry
   readonly machine: MachineFacts

@@ -6,7 +6,7 @@ import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
-import { forget } from "../coach/ask.ts"
+import { forget, recordHelp } from "../coach/ask.ts"
 import { coachStore } from "../coach/store.ts"
 import { isGuided } from "../state/panes.ts"
 import { scrollIntoView } from "../platform/scroll.ts"
@@ -49,6 +49,7 @@ function FixButton({ fix, here }: { readonly fix: Fix; readonly here: string | u
   const apply = async (): Promise<void> => {
     const { applyFix } = await import("./coach-fixes.ts")
     forget()
+    if (fix.type === "insert" || fix.type === "edit") recordHelp()
     applyFix(fix)
   }
   return (

@@ -5,7 +5,7 @@ import { isEdited } from "../editor/files/tab.ts"
 import { askCoach } from "../engine/connection.ts"
 import { inHistory, world, type World } from "../engine/world.ts"
 import { lessonStore } from "../state/lesson-store.ts"
-import { progressStore } from "../course/progress.ts"
+import { progressStore, setLessonRecord } from "../course/progress.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
 import { onHostEvent } from "../state/host-events.ts"
 import { isLive } from "../state/is-live.ts"
@@ -41,6 +41,14 @@ function openLesson(): LessonReport | undefined {
     record,
     met.map(({ name }) => name),
   )
+}
+
+/** Records that the open task was not done without help. It is stored as a hint that was closed again. */
+export function recordHelp(): void {
+  const id = lessonStore.getState().lesson?.id
+  const goal = openLesson()?.goal?.id
+  if (id !== undefined && goal !== undefined)
+    setLessonRecord(id, { hints: { [goal]: 0, ...progressStore.getState().journeys[id]?.hints } })
 }
 
 async function ask(place: string | undefined, command: CommandReport | undefined): Promise<void> {
@@ -123,7 +131,6 @@ export function commandEnded(place: string, report: CommandReport | undefined): 
 }
 
 const progressOf = ({ scenarioRun }: World): string => scenarioRun?.goals.map(({ state }) => state).join() ?? ""
-const feedbackOf = ({ scenarioRun }: World): string => scenarioRun?.goals.map(({ why }) => why).join() ?? ""
 
 // A note goes as soon as it may no longer be true.
 world.subscribe((state, before) => {
@@ -136,12 +143,8 @@ world.subscribe((state, before) => {
     const hasRunChanged = state.scenarioRun !== before.scenarioRun
     if (hasRunChanged && progressOf(state) !== progressOf(before)) forget()
     else if (state.playing && !before.playing) dismissNote()
-    else if (hasRunChanged && feedbackOf(state) !== feedbackOf(before) && isFeedback(before)) dismissNote()
   }
 })
-
-const isFeedback = ({ scenarioRun }: World): boolean =>
-  scenarioRun?.goals.some(({ why }) => why !== "" && coachStore.getState().note?.text.includes(why)) ?? false
 
 // A lesson's Check button.
 onHostEvent((event) => {
@@ -150,7 +153,7 @@ onHostEvent((event) => {
 
 function watchApply({ applied, applying, path }: Draft, before: Draft): void {
   if (applying && !before.applying) forget()
-  if (!applied || applied === before.applied) return
+  if (!applied || applying || !before.applying) return
   const { line, stdout, stderr, exit } = applied.finished
   const stdin = path === undefined ? applied.text : undefined
   commandEnded("editor", { line, output: stdout + stderr, exit, stdin, phase: "ended", directory: "/home/learner" })

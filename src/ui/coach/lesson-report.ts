@@ -1,9 +1,10 @@
 import type { Block, Lesson, Step } from "../../teaching/lessons/contract.ts"
 import { filledIn, inlinesIn } from "../../teaching/lessons/expressions.ts"
 import { goalsIn, groupAt, waiting, waits } from "../../teaching/lessons/lesson-state.ts"
+import { isObject, type JsonObject } from "../../core/base/json.ts"
 import { listAt, textAt } from "../../core/base/json-path.ts"
 import type { LessonReport, Snippet } from "../../worker/protocol/coach.ts"
-import type { LessonRecord } from "../course/progress.ts"
+import type { LessonRecord } from "../../teaching/lessons/progress.ts"
 
 const codeIn = (blocks: readonly Block[]): readonly Extract<Block, { readonly type: "code" }>[] =>
   blocks.flatMap((block) => {
@@ -13,6 +14,18 @@ const codeIn = (blocks: readonly Block[]): readonly Extract<Block, { readonly ty
   })
 
 const hintsOf = (step: Step): readonly (readonly Block[])[] => ("hints" in step ? step.hints : [])
+
+/** A goal's condition, followed by the named values that it uses. */
+function sourceOf(goal: JsonObject, script: JsonObject): string {
+  const values = [script["let"], goal["let"]].flatMap((named) => (isObject(named) ? Object.entries(named) : []))
+  let source = textAt(goal, "expect")
+  // A value can use only those before it.
+  for (const [name, value] of values.toReversed()) {
+    const words = source.replaceAll(/'[^']*'|"[^"]*"|\.\w+/g, "").split(/\W+/)
+    if (typeof value === "string" && words.includes(name)) source += ` ${value}`
+  }
+  return source
+}
 
 /** Describes a lesson, and the learner's place in it, for the coach. */
 export function reportLesson(
@@ -52,7 +65,7 @@ export function reportLesson(
   const conditionOf = (step: Step | undefined): string => {
     if (step?.type === "run") return step.until
     const goals = listAt(script, "goals").filter((goal) => step && goalsIn(step).includes(textAt(goal, "name")))
-    return goals.map((goal) => textAt(goal, "expect")).join(" ")
+    return goals.map((goal) => sourceOf(goal, script)).join(" ")
   }
   // Of several requirements, the first that is not met is the one that the learner sees opened.
   const open = group.find((i) => goalsIn(steps[i] as Step).some((goal) => !metGoals.includes(goal))) ?? last

@@ -52,8 +52,8 @@ export interface Draft {
 interface Applied {
   readonly text: string
   readonly finished: CommandResult
-  /** Whether validation had already marked the error that kubectl reported. */
-  readonly wasMarked: boolean
+  /** Whether the list of problems shows the error that kubectl reported. */
+  readonly isListed: boolean
 }
 
 export interface Task {
@@ -192,14 +192,17 @@ export async function applyDraft(store = draft): Promise<void> {
   }
   activeDraft.setState({ store })
   store.setState({ applying: true, applied: undefined })
-  if (!store.getState().checked) void validate(store)
   const finished = await (path === undefined ? runLine(`${applyCommand} -`, text) : applyFile(path, text))
-  const { marks } = store.getState()
-  const wasMarked = marks.some(({ severity, message }) => severity === "error" && finished?.stderr.includes(message))
-  store.setState({ applying: false, applied: finished && { text, finished, wasMarked } })
+  store.setState({ applied: finished && { text, finished, isListed: listsErrorOf(finished, store.getState()) } })
   world.subscribe(forgetApplied)
-  await validate(store)
+  // The Apply ends once its errors are marked, so that what is shown next is not pushed out of view by them.
+  await validate(store).finally(() => store.setState({ applying: false }))
 }
+
+/** The list of problems has every refusal by the API server, and what validation has found before. */
+const listsErrorOf = ({ documents, stderr }: CommandResult, state: Draft): boolean =>
+  (isManifest(state) && documents.some(({ status }) => status !== null)) ||
+  state.marks.some(({ severity, message }) => severity === "error" && stderr.includes(message))
 
 async function applyFile(path: string, text: string): Promise<CommandResult | undefined> {
   const line = isOperatorFile(path, text)

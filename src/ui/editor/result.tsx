@@ -17,7 +17,7 @@ export function Result({ hasProblemList }: { readonly hasProblemList: boolean })
   const isApplying = useDraft((state) => state.applying)
   const isPaused = useWorld((state) => !state.playing && !state.skipping)
   const [wantsOutput, setWantsOutput] = useState(false)
-  if (isApplying && isPaused)
+  if (isApplying && isPaused && !applied)
     return (
       <Strip text={t("terminal>paused")}>
         <Press text={t("timeline>play")} press={togglePlaying} icon />
@@ -25,10 +25,10 @@ export function Result({ hasProblemList }: { readonly hasProblemList: boolean })
     )
   if (!applied) return null
   const { line, exit, stdout, stderr } = applied.finished
-  const isRepeat = hasProblemList && applied.wasMarked && stdout === ""
+  const isRepeat = hasProblemList && applied.isListed && stdout === ""
   return (
     <output className="block shrink-0 border-t border-line bg-canvas" data-testid="result" data-exit={exit}>
-      <div className="flex items-center gap-2 px-3 py-1">
+      <div className="flex items-center gap-2 px-3 py-1 text-small">
         <span className={`text-small font-medium ${exit === 0 ? "" : "text-failed"}`}>
           {t(exit === 0 ? "editor>result>done" : "editor>result>failed")}
         </span>

@@ -132,18 +132,36 @@ function homeOf(definition: Definition, key: string): string | undefined {
 const quantityField = /\.(sizeLimit|(requests|limits|hard|capacity|overhead)\.[^.]+)$/
 const quantity = /^[+-]?[\d.]+([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$/
 
-/** The paths of the malformed quantities in a value. Kubernetes' message does not name the field. */
-function badQuantities(value: Json | undefined, path = ""): readonly string[] {
-  if (typeof value === "string") return quantityField.test(path) && !quantity.test(value) ? [path] : []
-  if (Array.isArray(value)) return (value as readonly Json[]).flatMap((item, i) => badQuantities(item, `${path}[${i}]`))
-  if (value === undefined || !isObject(value)) return []
-  return Object.entries(value).flatMap(([key, child]) => badQuantities(child, path === "" ? key : `${path}.${key}`))
+/** Every value in a document, with its path. */
+function valuesIn(value: Json | undefined, path = ""): readonly (readonly [path: string, value: Json])[] {
+  if (value === undefined) return []
+  const inner = Array.isArray(value)
+    ? (value as readonly Json[]).flatMap((item, i) => valuesIn(item, `${path}[${i}]`))
+    : Object.entries(isObject(value) ? value : {}).flatMap(([key, child]) =>
+        valuesIn(child, path === "" ? key : `${path}.${key}`),
+      )
+  return [[path, value], ...inner]
+}
+
+/** The path of the first malformed quantity. Kubernetes' message does not name the field. */
+const badQuantityIn = (document: Json): string | undefined =>
+  valuesIn(document).find(
+    ([path, value]) => typeof value === "string" && quantityField.test(path) && !quantity.test(value),
+  )?.[0]
+
+/** The exact path of the value that a type error of Go is about. Go leaves out list indexes and the keys of maps. */
+function mistypedIn(document: Json, goPath: string, goType: string): string {
+  const goTypeOf = (value: Json): string => (Array.isArray(value) ? "array" : (typeof value).replace("boolean", "bool"))
+  const isInField = (path: string): boolean => `${path.replaceAll(/\[\d+\]/g, "")}.`.startsWith(`${goPath}.`)
+  const candidates = valuesIn(document).filter(([path, value]) => isInField(path) && goTypeOf(value) === goType)
+  const depthOf = (path: string): number => path.split(/[.[]/).length
+  return candidates.map(([path]) => path).toSorted((a, b) => depthOf(a) - depthOf(b))[0] ?? goPath
 }
 
 function valueHint(document: JsonObject, message: string): FieldHint | undefined {
   const [, found, path = "", type = ""] = /unmarshal (\w+).* field \w+\.(\S+) of type (\S+)/.exec(message) ?? []
   const field = `\`${path.split(".").at(-1)}\``
-  const about = (text: string): FieldHint => ({ path, text })
+  const about = (text: string): FieldHint => ({ path: mistypedIn(document, path, found ?? ""), text })
   if (found && found !== "array" && type.startsWith("[]"))
     return about(`${field} is a list. Start each of its items with a dash and a space.`)
   if (found === "array") return about(`${field} is not a list. Remove the dash from the lines under it.`)
@@ -156,7 +174,7 @@ function valueHint(document: JsonObject, message: string): FieldHint | undefined
     return { path: "spec.selector", text: "Every label in `spec.selector` must also be in the Pod template's labels." }
   if (message.includes("quantities must match"))
     return {
-      path: badQuantities(document)[0] ?? "",
+      path: badQuantityIn(document) ?? "",
       text: "A quantity is a number with an optional suffix, such as `250m`, `128Mi` or `1Gi`.",
     }
   const [, at = "", value = "", choices = ""] =

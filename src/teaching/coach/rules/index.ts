@@ -6,10 +6,13 @@ import { busyTerminal } from "./busy-terminal.ts"
 import { deletedEarlier } from "./deleted-earlier.ts"
 import { deletedNeeded } from "./deleted-needed.ts"
 import { differsFromLesson } from "./differs-from-lesson.ts"
+import { duplicateKey } from "./duplicate-key.ts"
 import { emptyResult } from "./empty-result.ts"
 import { endlessCommand } from "./endless-command.ts"
 import { immutableField } from "./immutable-field.ts"
+import { kindlessCreate } from "./kindless-create.ts"
 import { kubectlUsage } from "./kubectl-usage.ts"
+import { kustomizeFlag } from "./kustomize-flag.ts"
 import { manifestMistake } from "./manifest-mistake.ts"
 import { missingArgument } from "./missing-argument.ts"
 import { missingBackend } from "./missing-backend.ts"
@@ -34,15 +37,16 @@ import { pastedText } from "./pasted-text.ts"
 import { pausedClock } from "./paused-clock.ts"
 import { placeholder } from "./placeholder.ts"
 import { readsKeyboard } from "./reads-keyboard.ts"
+import { replacedPod } from "./replaced-pod.ts"
 import { rewound } from "./rewound.ts"
 import { selectsNothing } from "./selects-nothing.ts"
+import { shortenedName } from "./shortened-name.ts"
 import { silentConnection } from "./silent-connection.ts"
 import { singularPath } from "./singular-path.ts"
 import { skippedCommand } from "./skipped-command.ts"
 import { slowCommand } from "./slow-command.ts"
 import { strayObject } from "./stray-object.ts"
 import { stuckPod } from "./stuck-pod.ts"
-import { taskNotDone } from "./task-not-done.ts"
 import { toolUsage } from "./tool-usage.ts"
 import { typoInText } from "./typo-in-text.ts"
 import { unappliedFile } from "./unapplied-file.ts"
@@ -55,6 +59,7 @@ import { unsavedFile } from "./unsaved-file.ts"
 import { unsetVariable } from "./unset-variable.ts"
 import { wholeCpus } from "./whole-cpus.ts"
 import { workloadAsPod } from "./workload-as-pod.ts"
+import { wrongBuildContext } from "./wrong-build-context.ts"
 import { wrongContainer } from "./wrong-container.ts"
 import { wrongMachine } from "./wrong-machine.ts"
 import { yamlAsCommand } from "./yaml-as-command.ts"
@@ -89,11 +94,15 @@ export const aboutTheLine: readonly CommandRule[] = [
   misspeltMachine,
   misspeltCommand,
   missingSeparator,
+  kindlessCreate,
   misspeltFlag,
   misspeltValue,
+  kustomizeFlag,
+  duplicateKey,
   manifestMistake,
   kubectlUsage,
   missingDockerfile,
+  wrongBuildContext,
   missingFile,
 ]
 
@@ -103,6 +112,7 @@ export const aboutTheCluster: readonly Rule[] = [
   brokenContext,
   otherNamespace,
   unappliedManifest,
+  shortenedName,
   workloadAsPod,
   deletedEarlier,
   skippedCommand,
@@ -130,7 +140,10 @@ export const aboutTheCluster: readonly Rule[] = [
 export const lastResorts: readonly CommandRule[] = [misspeltType, missingRepository, toolUsage, missingArgument]
 
 /** Some seconds after a command of the learner's own has ended. */
-export const aboutEffects: readonly Rule[] = [misspeltImage, selectsNothing, stuckPod, pausedClock, taskNotDone]
+export const aboutEffects: readonly Rule[] = [misspeltImage, selectsNothing, stuckPod, replacedPod, pausedClock]
+
+/** The same during a task, whose check explains by itself what is wrong in the cluster. */
+export const aboutEffectsInTask: readonly Rule[] = [replacedPod, pausedClock]
 
 /** Some seconds after a command that the lesson gave, whose effects are the lesson's subject. */
 export const aboutGivenEffects: readonly Rule[] = [pausedClock]

@@ -38,6 +38,22 @@ const usages: readonly Usage[] = [
     say: "On the command line, write a label as `key=value`, without spaces.",
     correct: (line) => line.replace(/(?<=\w)(?:: ?| = )(?=\w)/, "="),
   },
+  {
+    error: /--force cannot be used with --server-side/,
+    say: "`--force` is for deleting an object and creating it again. `--force-conflicts` takes over another manager's fields.",
+    correct: (line) => line.replace(/--force(?!-)/, "--force-conflicts"),
+  },
+  {
+    error: /--force-conflicts only works with --server-side/,
+    say: "Only server-side apply checks who owns a field.",
+    correct: (line) => withFlags(line, "--server-side"),
+  },
+  {
+    error: /exec: "[^" ]+ [^"]+".*(not found|no such file)/,
+    line: /\bexec\b.* -- ['"]/,
+    say: "The quotes make the whole command one program's name. Leave them out, or give the command to `sh -c`.",
+    correct: (line) => line.replace(" -- ", " -- sh -c "),
+  },
   { error: /invalid taint spec/, say: "A taint is written `key=value:Effect`, such as `gpu=true:NoSchedule`." },
   {
     error: /couldn't find port via --port/,

@@ -23,9 +23,9 @@ function backendsOf({ type, object, namespace }: Change): readonly { name: strin
     .map((ref) => ({ name: textAt(ref, "name"), namespace: textAt(ref, "namespace") || namespace }))
 }
 
-/** The API server accepts an Ingress or a route whose Service does not exist. */
+/** The API server accepts an Ingress or a route whose Service does not exist. In a task, the check says so. */
 export const missingBackend: Rule = (situation) => {
-  if (givenIn(situation).length > 0) return undefined
+  if (situation.lesson?.goal || givenIn(situation).length > 0) return undefined
   for (const change of changesOf(situation))
     for (const { name, namespace } of backendsOf(change)) {
       const services = namesOf(objectsNamed(situation, "services", namespace))

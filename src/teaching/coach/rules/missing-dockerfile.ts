@@ -1,17 +1,17 @@
 import { quoted } from "../../../machine/shell/index.ts"
+import { buildIn, folderName, folderWith } from "../docker-build.ts"
 import { advice, insert, type CommandRule } from "../situation.ts"
 import { isNear } from "../../../core/base/spelling.ts"
 
+const sourceName = /^package\.json$|\.([cm]?js|html|py|go)$/
+
 /** `docker build` was given a directory without a Dockerfile. */
 export const missingDockerfile: CommandRule = (situation) => {
-  const { output, commands, machine, line } = situation
-  const typed = commands.find(([program]) => program === "docker")?.at(-1)
-  // Quoting would keep the shell from expanding a tilde.
-  const context = typed?.replace(/^~/, "/home/learner")
-  if (typed === undefined || context === undefined || !output.includes("open Dockerfile: no such file"))
-    return undefined
-  const hasDockerfile = (directory: string): boolean => machine.read(`${directory}/Dockerfile`) !== undefined
-  const here = context === "." ? "the current directory" : `\`${context}\``
+  const { output, machine } = situation
+  const build = buildIn(situation)
+  if (!build || build.namesFile || !output.includes("open Dockerfile: no such file")) return undefined
+  const { context } = build
+  const here = folderName(context)
   const misnamed = machine
     .list(context)
     .find((name) => isNear(name.replace(/\.txt$/, ""), "Dockerfile") || name === "Dockerfile.txt")
@@ -20,14 +20,18 @@ export const missingDockerfile: CommandRule = (situation) => {
       `The file must be named exactly \`Dockerfile\`, but ${here} has \`${misnamed}\`.`,
       insert(situation, quoted(["mv", `${context}/${misnamed}`, `${context}/Dockerfile`])),
     )
-  const meant = [".", ...machine.list(".")].find(hasDockerfile)
-  if (meant !== undefined && line.endsWith(typed))
+  const other = folderWith(situation, "Dockerfile")
+  if (other !== undefined) {
+    // The Dockerfile belongs with the source, so that decides which of the two is in the wrong place.
+    const hasSource = (folder: string): boolean => machine.list(folder).some((name) => sourceName.test(name))
+    const move = quoted(["mv", `${other}/Dockerfile`, `${context}/`])
     return advice(
-      `Docker looked for a Dockerfile in ${here}, but there is one in \`${meant}\`.`,
-      insert(situation, line.slice(0, -typed.length) + quoted([meant])),
+      `Docker looked for a Dockerfile in ${here}, but there is one in ${folderName(other)}.`,
+      hasSource(context) ? !hasSource(other) && insert(situation, move) : insert(situation, build.withContext(other)),
     )
+  }
   return advice(
     `There is no \`Dockerfile\` in ${here}. That file lists the steps that build the image: write and save it first.`,
-    insert(situation, quoted(["edit", `${context.replace(/\/$/, "")}/Dockerfile`])),
+    insert(situation, quoted(["edit", `${context}/Dockerfile`])),
   )
 }

@@ -30,6 +30,10 @@ const usages: readonly (readonly [error: RegExp, say: string, correct?: (line: s
     (line) =>
       line.replace(/docker push (\S+)$/, "docker tag $1 registry.internal/$1 && docker push registry.internal/$1"),
   ],
+  [
+    /the Dockerfile cannot be empty/,
+    "The Dockerfile that this build read has no instructions. Check that you saved your text, and in which folder.",
+  ],
   [/port is already allocated/, "Another container already publishes that port.", () => "docker ps"],
   [
     /'docker (buildx )?build' requires 1 argument/,

@@ -1,7 +1,9 @@
+import { callsIn } from "../command-line.ts"
+import { commandsOf } from "../lesson.ts"
 import { advice, type Rule } from "../situation.ts"
 
 /** A command succeeded without changing anything, which is easy to overlook. */
-export const unchanged: Rule = ({ output, lesson, cluster }) => {
+export const unchanged: Rule = ({ output, lesson, cluster, calls }) => {
   const dropped = /^Warning: unknown field "([^"]+)"/m.exec(output)?.[1]
   if (dropped !== undefined)
     return advice(
@@ -9,8 +11,12 @@ export const unchanged: Rule = ({ output, lesson, cluster }) => {
     )
   if (!lesson?.goal || cluster.feedback === undefined) return undefined
   if (output.includes("Edit cancelled, no changes made"))
-    return advice("Nothing was changed. Save the text before you close the editor.")
-  return /^(\S+ (unchanged|patched \(no change\))\n?)+$/.test(output)
-    ? advice(`Nothing changed, because the cluster already had exactly this. ${cluster.feedback}`.trim())
+    return advice("Nothing was changed. kubectl ignores unsaved text, comments and formatting.")
+  // A step may apply the same files again to show that nothing changes.
+  const isAsked = commandsOf(lesson)
+    .flatMap(({ text, place, isShown }) => (place === "current" && isShown ? callsIn(text) : []))
+    .some(({ verb }) => calls.some((call) => call.verb === verb))
+  return !isAsked && /^(\S+ (unchanged|patched \(no change\))\n?)+$/.test(output)
+    ? advice("Nothing changed, because the cluster already had exactly this.")
     : undefined
 }

@@ -1,6 +1,7 @@
 import { replaceWord } from "../command-line.ts"
 import { missingObject, namesOf, objectsNamed } from "../objects.ts"
 import { advice, insert, type Rule } from "../situation.ts"
+import { nearest } from "../../../core/base/spelling.ts"
 
 const workloads = ["deployment", "statefulset", "daemonset", "job"]
 /** The end of a generated Pod name: a ReplicaSet's hash, if any, and five random characters. */
@@ -25,7 +26,8 @@ export const workloadAsPod: Rule = (situation) => {
     )
   }
   const owner = name.replace(generatedSuffix, "")
-  const sibling = namesOf(pods).find((pod) => pod !== owner && pod.replace(generatedSuffix, "") === owner)
+  const siblings = namesOf(pods).filter((pod) => pod !== owner && pod.replace(generatedSuffix, "") === owner)
+  const sibling = nearest(name, siblings) ?? siblings[0]
   if (owner !== name && sibling !== undefined && !pods.some(({ metadata }) => metadata.name.startsWith(name)))
     return advice(
       `No Pod has that name now. Each new Pod of \`${owner}\` gets a new name; one is \`${sibling}\`.`,

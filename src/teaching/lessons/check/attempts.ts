@@ -71,7 +71,8 @@ function setUp(booted: HeadlessCluster, script: JsonObject, seed: number): Headl
 
 function run(lesson: Lesson, cluster: HeadlessCluster, attempt: Attempt, observer: Observer): string {
   observer.log?.(`--- ${attempt.file || "doing nothing"}`)
-  const learner = new Learner(lesson, cluster, attempt.actions, observer, attempt.pause)
+  const onCommand = isSolution(attempt) ? observer.onCommand : undefined
+  const learner = new Learner(lesson, cluster, attempt.actions, { ...observer, onCommand }, attempt.pause)
   for (const action of attempt.actions) learner.do(action)
   if (isSolution(attempt)) learner.wait(solutionTimeout)
   // Waiting cannot complete the lesson after a mistake in an earlier task.

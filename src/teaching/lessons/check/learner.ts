@@ -4,7 +4,7 @@ import type { JsonObject } from "../../../core/base/json.ts"
 import type { Problem } from "../../../core/base/shape/shape.ts"
 import { minutes, seconds, type Micros } from "../../../core/base/time.ts"
 import type { HostInput } from "../../../core/sim/inputs.ts"
-import type { CommandOptions, HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
+import type { CommandOptions, CommandResult, HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
 import { manualStepPrefix } from "../../../world/scenarios/fault-injection.ts"
 import type { GoalView, StepView } from "../../../world/scenarios/view.ts"
 import type { Lesson, Step } from "../contract.ts"
@@ -38,6 +38,13 @@ const readingTime = seconds(5)
 /** A defect in the lesson, for its author to fix. */
 export class CheckFailure extends Error {}
 
+/** A command that the learner has run. */
+export interface RanCommand extends CommandOptions, CommandResult {
+  readonly line: string
+  readonly lesson: Lesson
+  readonly walk: LessonState
+}
+
 /** Receives a check's output other than its verdict. */
 export interface Observer {
   /** Commands with their output, and the values in the text. */
@@ -46,6 +53,8 @@ export interface Observer {
   readonly warn?: (message: string, quote: string) => void
   /** Called whenever the learner has moved on in the lesson. */
   readonly onProgress?: (cluster: HeadlessCluster, state: LessonState) => void
+  /** Called when a command of a solution has ended. */
+  readonly onCommand?: ((cluster: HeadlessCluster, command: RanCommand) => void) | undefined
   /** A failed scenario step, or a likely mistake in a goal. */
   readonly warnOfScript?: (problem: Problem) => void
 }
@@ -177,7 +186,16 @@ export class Learner {
 
   #command(line: string, { stdin, host }: CommandOptions): string {
     const time = formatDuration(this.#stage.now)
-    const { output, problem } = this.#stage.command(line, { stdin, host, shell: "learner" })
+    const options = { stdin, host, shell: "learner" }
+    const { output, problem } = this.#stage.command(line, options)
+    this.#observer.onCommand?.(this.#stage, {
+      ...options,
+      line,
+      output,
+      problem,
+      lesson: this.#lesson,
+      walk: this.#walk,
+    })
     this.#observer.log?.(`[${time}] ${host ?? ""}$ ${line}\n${output}`.trimEnd())
     return problem
   }
