@@ -1,5 +1,5 @@
 import { wordPattern } from "../command-line.ts"
-import { commandsOf, givenIn, objectsOfCondition, objectsOfSnippet, partsOf } from "../lesson.ts"
+import { commandsOf, givenIn, objectsOfCondition, objectsOfTask, partsOf } from "../lesson.ts"
 import { find, isSame, named, namespaceOfCall, refTo, type Ref } from "../objects.ts"
 import { advice, undoLast, type Rule } from "../situation.ts"
 
@@ -18,15 +18,13 @@ export const deletedNeeded: Rule = (situation) => {
       ({ place, text }) =>
         place === "current" &&
         text.split(/[\s/]+/).some((word) => registry.byName(word) === type) &&
-        /\b(delete|replace)\b/.test(text) &&
+        /\b(delete|replace|patch|edit)\b/.test(text) &&
         wordPattern(name).test(text),
     ) ||
     new RegExp(`!\\s*exists\\('${type.kind}'`).test(lesson.goal?.condition ?? "")
   const isUsed = (ref: Ref): boolean => {
-    const isCreatedNow = ahead.some(
-      (part) =>
-        part.place === "current" && !part.fails && objectsOfSnippet(part, registry).some((each) => isSame(each, ref)),
-    )
+    // Deleting an object and creating another is one way to do a task about that kind of object.
+    const isOfTask = objectsOfTask(lesson, registry).some(({ type }) => type === ref.type)
     const mentions = [lesson.conditions, ...ahead.map(({ text }) => text)].some((text) =>
       wordPattern(ref.name).test(text),
     )
@@ -34,7 +32,7 @@ export const deletedNeeded: Rule = (situation) => {
       (each) => each.type === ref.type && each.name === ref.name && each.namespace !== ref.namespace,
     )
     const isChecked = objectsOfCondition(lesson.conditions, registry).some((each) => isSame(each, ref))
-    return !isCreatedNow && (isChecked || (mentions && !isStray))
+    return !isOfTask && (isChecked || (mentions && !isStray))
   }
   const ref = [...output.matchAll(deleted)]
     .flatMap(
