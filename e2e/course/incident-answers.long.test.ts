@@ -1,4 +1,4 @@
-// Answers that try to get past the goal of an incident: lazy wrong ones, and unusual valid ones.
+// Further answers to incidents: mistakes, and unusual valid ones.
 import { readFileSync } from "node:fs"
 import { load } from "js-yaml"
 import { assert, expect, test } from "vitest"

@@ -1,15 +1,21 @@
 // An instructor should be able to read a built-in goal and copy it.
+import { load } from "js-yaml"
 import { assert, expect, test } from "vitest"
 import { builtinLessons, filesIn, lessonFoldersIn } from "../../src/cli/lesson-folders.ts"
+import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
+import { loadBank } from "../../src/cli/tasks/bank.ts"
 import { listAt } from "../../src/core/base/json-path.ts"
 import { isObject, type JsonObject } from "../../src/core/base/json.ts"
 import { parse, type Node } from "../../src/core/cel/syntax.ts"
 import { readLesson } from "../../src/teaching/lessons/read/lesson.ts"
 import { builtinScenarios } from "../../src/tooling/archive/scenarios.ts"
+import { variantsOf } from "./task-variants.ts"
 
 function expressionsIn(part: JsonObject): readonly string[] {
   const own = [part["expect"], part["when"], ...Object.values(isObject(part["let"]) ? part["let"] : {})]
-  const inner = ["goals", "test", "unless"].flatMap((field) => listAt(part, field)).flatMap(expressionsIn)
+  const inner = ["goals", "tasks", "checks", "guard", "keep", "test", "unless"]
+    .flatMap((field) => listAt(part, field))
+    .flatMap(expressionsIn)
   return [...own.filter((each) => typeof each === "string"), ...inner]
 }
 
@@ -18,7 +24,17 @@ const lessons = lessonFoldersIn(builtinLessons).map((folder) => {
   assert("script" in lesson, folder)
   return lesson
 })
-const expressions = [...lessons, ...builtinScenarios()].flatMap(({ script }) => expressionsIn(script))
+// A placeholder can stand for an operator, so tasks are filled in. Those of incidents are only names and numbers.
+const tasks = loadBank().map((task): JsonObject => {
+  const { checks, guard = [], let: values = {} } = variantsOf(task)[0]!.tasks[0]!.fields
+  return { checks, guard, let: values }
+})
+const { causes, applications, symptoms } = loadCatalogue()
+const incidents = [...causes, ...applications, ...symptoms].map(
+  ({ text }) => load(text.replaceAll(/<<([\w.]+)>>/g, "$1")) as JsonObject,
+)
+const scripts = [...lessons, ...builtinScenarios()].map(({ script }) => script)
+const expressions = [...scripts, ...tasks, ...incidents].flatMap(expressionsIn)
 
 function loopsOverOneItem(part: unknown): boolean {
   if (typeof part !== "object" || part === null) return false

@@ -4,6 +4,7 @@ import { join } from "node:path"
 import { builtinLessons } from "../../src/cli/lesson-folders.ts"
 import { loadBank } from "../../src/cli/tasks/bank.ts"
 import { readScenarioFile } from "../../src/world/cluster/scenario-file.ts"
+import { readScenario } from "../../src/world/scenarios/script/scenario.ts"
 import { exams } from "../../src/messages/exams.ts"
 import { latestEdition as edition } from "../../src/teaching/practice/editions.ts"
 import {
@@ -27,6 +28,10 @@ const alone = (id: string, seed: number) => generateTaskSet(bank, { kind: "pract
 describe("the task bank", () => {
   test("has at least 100 tasks", () => {
     expect(bank.length).toBeGreaterThanOrEqual(100)
+  })
+
+  test("has a hint for every task", () => {
+    expect(bank.map(({ id }) => id).filter((id) => !alone(id, 1).tasks[0]!.fields.hint)).toEqual([])
   })
 
   test("covers every CKAD and CKA competency", () => {
@@ -115,6 +120,20 @@ describe.each(examNames)("a generated %s exam", (exam) => {
     const grown = [...bank.map((task) => ({ ...task, id: `${task.id}-2`, edition: edition + 1 })), ...bank]
     const code = { kind: "exam", exam, edition, seed: 7 } as const
     expect(generateTaskSet(grown, code).scenario).toBe(generateTaskSet(bank, code).scenario)
+  })
+})
+
+test("a released task whose title contradicted it is shown with today's title", () => {
+  const { scenario } = generateTaskSet(loadBank(1), {
+    kind: "practice",
+    ids: ["pod-anti-affinity"],
+    edition: 1,
+    seed: 1,
+  })
+  const file = readScenarioFile(scenario, () => undefined)
+  const { title } = alone("pod-anti-affinity", 1).tasks[0]!.fields
+  expect("scenario" in file && readScenario(file.scenario.script)).toMatchObject({
+    play: { taskList: { tasks: [{ title }] } },
   })
 })
 

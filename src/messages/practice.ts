@@ -20,7 +20,7 @@ export const practice = {
   ended: "The time is up.",
   solution: "Show solution",
   returns: "You used the solution, so this task will come back soon.",
-  summary: "Done for today: {{solved}} of {{all}} solved on your own.",
+  done: "That was the last task for today.",
   options: "Task options",
   restart: "Restart task",
   restartHint: "Try it again in a new cluster",

@@ -80,14 +80,14 @@ function Review({ review, onReopen }: { readonly review: TaskReview; readonly on
   const heading = "text-small font-semibold text-muted"
   return (
     <>
-      <h3 className={heading}>{t("exam>tasks>checks")}</h3>
-      <CheckResults review={review} hasPoints />
       {/* The page that embeds an exam would take the practice for another result of it. */}
       {!isEmbedded && review.checks.some(({ passed }) => !passed) && (
         <Button variant="primary" icon={Repeat} className="justify-self-start" onClick={onReopen}>
           {t("practice>reopen")}
         </Button>
       )}
+      <h3 className={heading}>{t("exam>tasks>checks")}</h3>
+      <CheckResults review={review} hasPoints />
       {hasSolution(review) && <h3 className={heading}>{t("exam>tasks>solution")}</h3>}
       <Solution review={review} />
     </>

@@ -68,22 +68,24 @@ export function CheckResults({
   const t = useText()
   return (
     <>
-      <ul className="grid grid-cols-1 gap-2">
+      <ul className="grid grid-cols-1 gap-3 text-body">
         {checks.map(({ goal, text, points, passed, why }, i) => (
-          <li key={i} className="flex items-start gap-2 [&>svg]:mt-0.75">
-            <Outcome passed={passed} />
-            <span className="min-w-0 flex-1">
-              {!passed && <span className="font-medium">{t("practice>expected")} </span>}
-              <TextWithCode text={text} />
-              {/* Checks that share a requirement fail for the same reason. */}
-              {!passed && (why === "" || why !== checks[i - 1]?.why) && (
-                <span className="mt-1 block border-l-2 border-not-ready pl-2" data-testid="why-not">
-                  <GoalFeedback goal={goal} why={why} />
-                </span>
+          <li key={i}>
+            <p className="flex items-start gap-2 [&>svg]:mt-0.5">
+              <Outcome passed={passed} />
+              <span className="min-w-0 flex-1">
+                {!passed && <span className="font-semibold">{t("practice>expected")} </span>}
+                <TextWithCode text={text} />
+              </span>
+              {hasPoints && (
+                <span className="shrink-0 text-muted tabular-nums">{`${passed ? points : 0}/${points}`}</span>
               )}
-            </span>
-            {hasPoints && (
-              <span className="shrink-0 text-muted tabular-nums">{`${passed ? points : 0}/${points}`}</span>
+            </p>
+            {/* Checks that share a requirement fail for the same reason. */}
+            {!passed && (why === "" || why !== checks[i - 1]?.why) && (
+              <p className="mt-2 ml-1.5 border-l-2 border-not-ready pl-3.75" data-testid="why-not">
+                <GoalFeedback goal={goal} why={why} />
+              </p>
             )}
           </li>
         ))}

@@ -15,6 +15,8 @@ text: |
   Build the image in `~/<<ns>>` with the build argument `RELEASE` set to `<<release>>`. Do not edit the Dockerfile.
   Publish it as `registry.internal/<<ns>>/<<app>>:<<tag>>`, and make the Deployment `<<app>>` run it.
 docs: [https://kubernetes.io/docs/concepts/containers/images/]
+let:
+  app: deployment('<<app>>', '<<ns>>')
 guard:
 - expect: >-
     file('laptop', '<<ns>>/Dockerfile').text.trim().split('\n')
@@ -28,9 +30,9 @@ checks:
     say: The image cannot be pulled, or its page does not name the release.
 - text: All replicas run it, and not an earlier build with the same tag.
   expect: >-
-    <<workload>>.rolledOut
-    && <<workload>>.containers[0].image.matches('^registry.internal/<<ns>>/<<app>>(:<<tag>>|(:<<tag>>)?@sha256:.+)$')
-    && <<workload>>.pods.all(p, file(p.name, '/usr/share/nginx/html/index.html', '<<ns>>').text.trim() == 'Release <<release>>')
+    app.rolledOut
+    && app.containers[0].image.matches('^registry.internal/<<ns>>/<<app>>(:<<tag>>|(:<<tag>>)?@sha256:.+)$')
+    && app.pods.all(p, file(p.name, '/usr/share/nginx/html/index.html', '<<ns>>').text.trim() == 'Release <<release>>')
 hint: You need `docker build`, `docker push` and `kubectl set image`. Nodes pull from the registry, not from the laptop.
 explanation: Nodes pull from a registry and cannot see the images on the laptop. `--build-arg` sets an `ARG` for one build.
 solution:

@@ -12,6 +12,8 @@ deployments:
 text: The Pods of the Deployment `<<app>>` must be able to load `http://<<backend.allowed>>`, and to connect to no other application. Do not restrict other Pods.
 docs: [https://kubernetes.io/docs/concepts/services-networking/network-policies/]
 allow: [NetworkPolicy/* created]
+let:
+  app: deployment('<<app>>', '<<ns>>')
 guard:
 - expect: >-
     !reaches('app=<<app>>', get('Service', '<<backend.other>>', '<<ns>>').spec.clusterIP, '<<ns>>')
@@ -32,7 +34,7 @@ checks:
     say: It can connect to applications outside the cluster.
   - expect: >-
       ['orrery-trial', 'app=store', 'app=cache'].all(from, ['198.51.100.10:80', 'store:80', 'cache:80'].all(to, reaches(from, to, '<<ns>>')))
-      && ['store.<<ns>>:80', 'cache.<<ns>>:80', <<workload>>.pods[0].ip + ':8080'].all(to, reaches('orrery-trial', to, '<<ns>>') && reaches('<<ns>>', to))
+      && ['store.<<ns>>:80', 'cache.<<ns>>:80', app.pods[0].ip + ':8080'].all(to, reaches('orrery-trial', to, '<<ns>>') && reaches('<<ns>>', to))
     say: Connections from other Pods are restricted too.
 - text: It can also use the Service's name.
   expect: reaches('app=<<app>>', 'http://<<backend.allowed>>', '<<ns>>')

@@ -10,15 +10,16 @@ setup: kubectl taint node <<node>> <<taint>>:NoSchedule
 text: Create a Deployment `<<app>>` with <<replicas>> replicas of `nginx:1.27`. The scheduler must place all its Pods on `<<node>>`, and never elsewhere. Keep the node's taints, and tolerate no taint with another key.
 docs: [https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/]
 let:
-  tolerations: <<workload>>.podSpec.?tolerations.orValue([]).filter(t, !has(t.tolerationSeconds))
+  app: deployment('<<app>>', '<<ns>>')
+  tolerations: app.podSpec.?tolerations.orValue([]).filter(t, !has(t.tolerationSeconds))
 guard:
 - expect: sets.equivalent(node('<<node>>').object.spec.taints.map(t, t.key + '=' + t.value + ':' + t.effect), ['<<taint>>:NoSchedule', 'dedicated=<<ns>>:NoSchedule'])
   say: The node's taints have changed.
-- expect: <<workload>>.containers.exists(c, sameImage(c.image, 'nginx:1.27'))
+- expect: app.containers.exists(c, sameImage(c.image, 'nginx:1.27'))
   say: The Deployment is missing, or does not run `nginx:1.27`.
 - expect: >-
-    <<workload>>.rolledOut && <<workload>>.ready == <<replicas>> && !has(<<workload>>.podSpec.nodeName)
-    && <<workload>>.pods.all(p, p.node == '<<node>>') && tolerations.all(t, t.key in node('<<node>>').taints)
+    app.rolledOut && app.ready == <<replicas>> && !has(app.podSpec.nodeName)
+    && app.pods.all(p, p.node == '<<node>>') && tolerations.all(t, t.key in node('<<node>>').taints)
   say: The scheduler has not placed <<replicas>> ready Pods on `<<node>>`, or they tolerate a taint with another key.
 allow: [Deployment/<<app>> pinned]
 checks:

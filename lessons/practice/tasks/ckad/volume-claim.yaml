@@ -10,6 +10,7 @@ text: The Deployment `<<app>>` must keep its files in `<<path>>` when its Pod is
 docs: [https://kubernetes.io/docs/concepts/storage/persistent-volumes/]
 let:
   claimSpec: get('pvc', '<<app>>-data', '<<ns>>').spec
+  app: deployment('<<app>>', '<<ns>>')
 guard:
 - expect: get('pvc', '<<app>>-data', '<<ns>>').status.phase == 'Bound'
   say: The claim `<<app>>-data` is missing or not bound.
@@ -22,8 +23,8 @@ checks:
 - text: A file in `<<path>>` is on the claim, and outlives the Pod.
   points: 2
   expect: >-
-    <<workload>>.rolledOut && <<workload>>.podSpec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue('') == '<<app>>-data'
-    && <<workload>>.containers[0].volumeMounts.exists(m, m.name == v.name && '<<path>>/'.startsWith(m.mountPath)))
+    app.rolledOut && app.podSpec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue('') == '<<app>>-data'
+    && app.containers[0].volumeMounts.exists(m, m.name == v.name && '<<path>>/'.startsWith(m.mountPath)))
   test:
   - run: kubectl -n <<ns>> exec deployment/<<app>> -- touch <<path>>/mark && kubectl -n <<ns>> delete pods --all
     expect: file('app=<<app>>', '<<path>>/mark', '<<ns>>').exists

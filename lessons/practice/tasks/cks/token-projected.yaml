@@ -8,8 +8,10 @@ variables:
 deployments: [{name: <<app>>, image: "nginx:1.27"}]
 text: The Deployment `<<app>>` must prove its identity to another service. Give its container a ServiceAccount token with the audience `<<audience>>` and a lifetime of <<seconds>> seconds, which the kubelet renews, as `/var/run/secrets/tokens/<<audience>>`. It must have no token for the API server.
 docs: [https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/]
+let:
+  app: deployment('<<app>>', '<<ns>>')
 guard:
-- expect: <<workload>>.rolledOut
+- expect: app.rolledOut
   say: The rollout has not finished.
 allow: [Deployment/<<app>> account]
 checks:
@@ -18,19 +20,19 @@ checks:
   test:
   - run: kubectl -n <<ns>> rollout restart deployment <<app>> && kubectl -n <<ns>> rollout status deployment <<app>>
     wait: 5s
-  - let: {pod: "<<workload>>.pods[0].name"}
+  - let: {pod: "app.pods[0].name"}
     run: >-
-      kubectl -n <<ns>> exec {{ pod }} -c {{ <<workload>>.containers[0].name }} -- cat /var/run/secrets/tokens/<<audience>> | jq -R 'split(".")[1] | @base64d | fromjson | [.aud, .exp - .iat, ."kubernetes.io".pod.name]'
+      kubectl -n <<ns>> exec {{ pod }} -c {{ app.containers[0].name }} -- cat /var/run/secrets/tokens/<<audience>> | jq -R 'split(".")[1] | @base64d | fromjson | [.aud, .exp - .iat, ."kubernetes.io".pod.name]'
     expect: yaml(output)[0] == [['<<audience>>'], <<seconds>>, pod]
     say: A new Pod has no token of its own with that audience and lifetime at that path.
   - expect: >-
-      <<workload>>.containers[0].volumeMounts.exists(m, m.mountPath.contains('/run') && !has(m.subPath) && !has(m.subPathExpr)
-      && <<workload>>.podSpec.volumes.exists(v, v.name == m.name && has(v.projected)))
+      app.containers[0].volumeMounts.exists(m, m.mountPath.contains('/run') && !has(m.subPath) && !has(m.subPathExpr)
+      && app.podSpec.volumes.exists(v, v.name == m.name && has(v.projected)))
     within: 0s
     say: The kubelet does not renew a copy of the token, or a file that is mounted with `subPath`.
 - text: The Pod has no token for the API server.
   expect: >-
-    <<workload>>.ready > 0 && <<workload>>.pods.all(p, p.object.spec.?volumes.orValue([]).all(v, !has(v.secret) && v.?projected.?sources.orValue([]).all(source,
+    app.ready > 0 && app.pods.all(p, p.object.spec.?volumes.orValue([]).all(v, !has(v.secret) && v.?projected.?sources.orValue([]).all(source,
     !has(source.secret) && (!has(source.serviceAccountToken) || source.serviceAccountToken.?audience.orValue('') == '<<audience>>'))))
   test: [{survives: NewPods}]
 hint: See `kubectl explain pod.spec.volumes.projected.sources.serviceAccountToken`. Another field of the Pod turns the default token off.

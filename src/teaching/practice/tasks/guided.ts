@@ -4,7 +4,7 @@ import type { Bank } from "./bank.ts"
 import { guidedNameOf, nameOf, type GuidedCode } from "./code.ts"
 import type { Track } from "./curriculum.ts"
 import { DrawError, drawTasks } from "./draw.ts"
-import { fillTasks } from "./fill.ts"
+import { fillTasks, type FilledTask } from "./fill.ts"
 import { clusterOf, taskOf, yamlOf } from "./generate.ts"
 import { practiceFields } from "./practice-script.ts"
 import { isSetUp, setupOf } from "./setup.ts"
@@ -34,7 +34,7 @@ export function generateGuidedTask(bank: Bank, code: GuidedCode): string {
   const [filled] = tasks
   if (!filled) throw new DrawError(`${nameOf(set)} has no task ${number}.`)
   const { namespace, fields } = filled
-  const { text, host, hint, explanation, solution, track } = fields
+  const { text, hint, explanation, solution, track } = fields
   const task = {
     ...taskOf(filled, tasks),
     text: text.trimEnd(),
@@ -46,7 +46,7 @@ export function generateGuidedTask(bank: Bank, code: GuidedCode): string {
     kind: "Scenario",
     metadata: { name: guidedNameOf(code).replace(/_.*/, "") },
     spec: {
-      description: `kubectl is set to the namespace \`${namespace}\`.${host ? ` Connect to the machine with \`ssh ${host}\`.` : ""}`,
+      description: descriptionOf(filled),
       cluster: clusterOf(tasks, set.edition),
       taskSet: guidedNameOf(code),
       diagram: { show: [...applicationParts, ...(trackParts[track] ?? [])], messages: "none" },
@@ -56,3 +56,10 @@ export function generateGuidedTask(bank: Bank, code: GuidedCode): string {
     },
   })
 }
+
+const descriptionOf = ({ namespace, nodes, fields: { host } }: FilledTask): string =>
+  [
+    `kubectl is set to the namespace \`${namespace}\`.`,
+    ...(host === undefined ? [] : [`Connect to the machine with \`ssh ${host}\`.`]),
+    ...(nodes.length === 0 ? [] : ["The taint `dedicated` is not a fault: leave it in place."]),
+  ].join(" ")

@@ -1,4 +1,4 @@
-import { ArrowRight, KeyRound, Lightbulb, PenLine, RotateCcw, SkipForward, SquareTerminal } from "lucide-react"
+import { ArrowRight, KeyRound, Lightbulb, PenLine, RotateCcw, SquareTerminal } from "lucide-react"
 import type { ReactNode } from "react"
 import type { Text } from "../../../messages/format.ts"
 import { solutionHint, type ScenarioRunView, type TaskListView } from "../../../worker/protocol/scenario.ts"
@@ -105,7 +105,7 @@ function OpenTaskButtons({
 function onwardAction(t: Text, { run, list, session }: PracticeProps): Action {
   const action = (name: string, go: () => unknown): Action => ({
     id: "leave-task",
-    icon: SkipForward,
+    icon: ArrowRight,
     name,
     run: () => void go(),
   })
@@ -117,10 +117,7 @@ function onwardAction(t: Text, { run, list, session }: PracticeProps): Action {
 
 function statusText(t: Text, { run: { status, goals, why }, list, session }: PracticeProps): string {
   if (status === "broken") return why
-  if (status === "passed")
-    return session && !session.next
-      ? t("practice>summary", { solved: session.solved.filter(Boolean).length, all: session.solved.length })
-      : t("practice>allPassed")
+  if (status === "passed") return t(session && !session.next ? "practice>done" : "practice>allPassed")
   if (status !== "playing") return t("practice>ended")
   if (list.submittedAt !== undefined) return t("practice>checking")
   if (goals.some(({ decidedAt }) => decidedAt === undefined)) return t("practice>unchecked")

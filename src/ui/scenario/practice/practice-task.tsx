@@ -62,7 +62,7 @@ export function PracticeTask(props: PracticeProps): ReactNode {
           {hasFailed && (
             <div
               key={run.goals[0]?.decidedAt}
-              ref={scrollIntoView}
+              ref={keepInView}
               className="appear grid grid-cols-1 gap-2 rounded-lg border border-line bg-canvas p-3 text-body"
               data-testid="check-results"
             >
@@ -75,6 +75,13 @@ export function PracticeTask(props: PracticeProps): ReactNode {
       <PracticeActions {...props} offersSolution={!showsSolution && hasSolution(review)} />
     </section>
   )
+}
+
+/** The diagnosis arrives after the results, and makes them taller. */
+function keepInView(element: HTMLDivElement): () => void {
+  const observer = new ResizeObserver(() => scrollIntoView(element))
+  observer.observe(element)
+  return () => observer.disconnect()
 }
 
 interface HelpProps {

@@ -29,6 +29,7 @@ export function useSession(name: string): Session | undefined {
 
 export function SessionProgress({ session: { number, solved } }: { readonly session: Session }): ReactNode {
   const t = useText()
+  if (solved.length === 1) return null
   return (
     <ProgressSlot.Content fallbackClassName="border-b border-line px-3">
       <p className="flex items-center gap-3 whitespace-nowrap text-muted compact:text-small">

@@ -14,7 +14,7 @@ import { ScriptReader, type Condition } from "./reader.ts"
 import { readTaskList, type TaskList } from "./tasks.ts"
 import type { Knowledge } from "../knowledge.ts"
 import { readExpectation } from "./test.ts"
-import { withoutWithdrawn } from "./withdrawn.ts"
+import { withErrata } from "./errata.ts"
 
 /** A parsed scenario script, ready to run. All its expressions are compiled and valid. */
 export interface Scenario {
@@ -84,7 +84,7 @@ function parse(value: Json): ParseResult {
   const problems = scriptShape.problems(value, "")
   if (problems.length > 0) return { problems }
   const reader = new ScriptReader()
-  const scenario = scenarioOf(reader, scriptShape.parse(withoutWithdrawn(value)))
+  const scenario = scenarioOf(reader, scriptShape.parse(withErrata(value)))
   return reader.problems.length > 0 ? { problems: reader.problems } : { play: scenario }
 }
 

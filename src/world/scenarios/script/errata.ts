@@ -1,9 +1,19 @@
-// Some incidents of edition 1 refuse a learner who removes the setting that caused them. Their scripts cannot change,
-// because recordings and results are matched by them, so those requirements are left out when a script is read.
+// Corrections of edition 1 of the tasks and incidents. Its scripts cannot change, because recordings and results are
+// matched by them, so they are corrected when they are read.
 import { listAt, textAt } from "../../../core/base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 
-/** A part of the feedback of each withdrawn requirement. */
+/** One variant of this task asks for the opposite of its title. */
+const retitled = {
+  name: "pod-anti-affinity",
+  wrong: "Keep two applications apart",
+  right: "Place Pods relative to another application",
+}
+
+const withRightTitle = (task: JsonObject): JsonObject =>
+  task["name"] === retitled.name && task["title"] === retitled.wrong ? { ...task, title: retitled.right } : task
+
+/** These requirements refused the removal of the setting that caused an incident. Each is a part of its feedback. */
 const withdrawn = [
   "must still choose its nodes by the label",
   "must keep a deadline, or a run that hangs",
@@ -19,8 +29,10 @@ const withdrawn = [
 const isWithdrawn = (requirement: JsonObject): boolean =>
   withdrawn.some((feedback) => textAt(requirement, "say").includes(feedback))
 
-export function withoutWithdrawn(script: Json): Json {
-  if (!isObject(script) || !/^A\d-\d+$/.test(textAt(script, "diagnosis", "incident"))) return script
+export function withErrata(script: Json): Json {
+  if (!isObject(script)) return script
+  if ("tasks" in script) return { ...script, tasks: listAt(script, "tasks").map(withRightTitle) }
+  if (!/^A\d-\d+$/.test(textAt(script, "diagnosis", "incident"))) return script
   return { ...script, goals: listAt(script, "goals").map(amended) }
 }
 
