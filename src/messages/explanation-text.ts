@@ -38,7 +38,13 @@ export function findingsText({ causes, blockers, notes, checked }: Findings): st
 
 /** Formats the root causes behind a failed check as one paragraph. */
 export const causesText = (causes: readonly Reason[]): string =>
-  causes.map((cause) => oneLine({ ...cause, tone: "normal" }).replace(/(?<![.?!])$/, ".")).join(" ")
+  causes
+    .map((cause) =>
+      oneLine({ ...cause, tone: "normal" })
+        .trim()
+        .replace(/(?<![.?!])$/, "."),
+    )
+    .join(" ")
 
 const section = (title: string, reasons: readonly Reason[]): readonly string[] =>
   reasons.length === 0 ? [] : [textOf(title), ...reasons.flatMap((each) => reasonLines(each, "  "))]

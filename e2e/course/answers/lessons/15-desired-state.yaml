@@ -2,7 +2,7 @@
 - goal: cache
   wrong: |
     kubectl create deployment cache --image=redis:6 --replicas=2
-  says: must use the image redis:7
+  says: but should be `redis:7`
 - goal: cache
   valid: |
     kubectl create deployment cache --image=docker.io/library/redis:7 -- redis-server --appendonly no; kubectl scale deployment cache --replicas=2
@@ -24,4 +24,4 @@
 - goal: cache
   wrong: |
     echo '{apiVersion: apps/v1, kind: Deployment, metadata: {name: cache}, spec: {replicas: 2, selector: {matchLabels: {app: cache}}, template: {metadata: {labels: {app: cache}}, spec: {containers: [{name: a, image: "redis:7", livenessProbe: {httpGet: {port: 80}}}]}}}}' | kubectl apply -f -
-  says: keep being restarted
+  says: has 0 of 2 Pods ready

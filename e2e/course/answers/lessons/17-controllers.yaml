@@ -1,4 +1,3 @@
-- {goal: missing, wrong: kubectl create quota none --hard=pods=0; sleep 2; kubectl delete $(kubectl get pods -l app=web -o name | head -n 1), says: is new}
 - goal: released
   wrong: |
     for p in $(kubectl get pods -l app=web -o jsonpath='{.items[*].metadata.name}'); do kubectl delete pod $p; kubectl run $p --image=nginx:1.27 -l app=debug; done

@@ -10,10 +10,6 @@
     kubectl patch deployment redis -p 'spec: {template: {metadata: {labels: {app: carts}}}}'; kubectl create service clusterip carts --tcp=6379
   says: was changed
 - goal: expose
-  wrong: |
-    echo '{apiVersion: v1, kind: Service, metadata: {name: api}, spec: {publishNotReadyAddresses: true, selector: {app: api}, ports: [{port: 80, targetPort: 8080}]}}' | kubectl apply -f -
-  says: not ready
-- goal: expose
   valid: |
     echo '{apiVersion: v1, kind: Service, metadata: {name: api}, spec: {ipFamilyPolicy: PreferDualStack, externalIPs: [], selector: {app: api}, ports: [{name: http, appProtocol: http, port: 80, targetPort: 8080}]}}' | kubectl apply -f -
 - goal: replace

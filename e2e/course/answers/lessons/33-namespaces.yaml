@@ -2,7 +2,7 @@
 - goal: cleanup
   wrong: |
     kubectl -n staging delete all --all
-  says: still exists
+  says: exists, but should not
 - goal: cleanup
   valid: |
     kubectl delete ns -l kubernetes.io/metadata.name=staging --wait=false

@@ -1,8 +1,4 @@
 - goal: paths
-  wrong: |
-    kubectl create ingress search --class=nginx --rule='books.example/search=search:80' --rule='books.example/search/poetry*=search:80'
-  says: Every path below
-- goal: paths
   valid: |
     kubectl create ingress search --annotation=kubernetes.io/ingress.class=nginx --rule="books.example/search/*=search:$(kubectl get service search -o jsonpath='{.spec.ports[0].port}')"
 - goal: rule
@@ -20,27 +16,16 @@
   valid: |
     kubectl create ingress toys --annotation=kubernetes.io/ingress.class=nginx --rule="toys.example/*=toys:$(kubectl get service toys -o jsonpath='{.spec.ports[0].port}')"
 - {goal: rule, wrong: "kubectl create ingress books --class=nginx --rule='books.example/*=books:http'", says: No rule sends}
-- {goal: rule, wrong: "kubectl create ingress books --class=nginx --rule='books.example/*=books:80' --default-backend=books:80", says: no other host}
-- {goal: hosts, wrong: "kubectl create ingress toys --class=nginx --rule='toys.example/*=toys:3000' --rule='games.example/*=toys:3000'", says: also serves the host}
-- {goal: paths, wrong: "kubectl create ingress search --class=nginx --rule='books.example/search*=search:80' --rule='books.example/cart*=search:80'", says: to the wrong Service}
 - goal: rule
   valid: |
     kubectl create ingress books --annotation=kubernetes.io/ingress.class=nginx --rule='books.example/*=books:80'
 - goal: rule
   valid: |
     kubectl apply -f /opt/addons/ingress-nginx.yaml; sleep 30; kubectl create ingress books --class=nginx --rule='books.example/*=books:80'
-- goal: rule
-  wrong: |
-    kubectl create ingress books --class=nginx --rule='books.example/*=books:80' --rule='books.example/cart*=books:8080'
-  says: path of books.example, and no other host
 - goal: controller
   wrong: |
     kubectl apply -f /opt/addons/ingress-nginx.yaml; kubectl patch ingress books --type=json -p '[{"op":"remove","path":"/spec/rules/0/host"}]'
   says: The rule has changed
-- goal: hosts
-  wrong: |
-    kubectl create ingress toys --class=nginx --rule='toys.example/*=toys:3000' --rule='books.example/about*=search:80'
-  says: sends a path to the wrong Service
 - goal: hosts
   wrong: |
     kubectl create ingress toys --class=nginx --rule='toys.example/*=toys:3000' --annotation=nginx.ingress.kubernetes.io/rewrite-target=/

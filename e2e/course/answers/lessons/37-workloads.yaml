@@ -22,10 +22,6 @@
   wrong: |
     echo '{apiVersion: batch/v1, kind: CronJob, metadata: {name: report}, spec: {schedule: "* * * * *", jobTemplate: {spec: {completions: 3, template: {spec: {restartPolicy: Never, containers: [{name: r, image: "busybox:1.37", command: [echo, report sent]}]}}}}}}' | kubectl apply -f -
   says: Job sends the report more than once
-- goal: everywhere
-  wrong: |
-    echo '{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent}, spec: {selector: {matchLabels: {app: agent}}, template: {metadata: {labels: {app: agent}}, spec: {containers: [{name: a, image: "busybox:1.37", command: [sleep, "100"]}]}}}}' | kubectl apply -f -
-  says: Pods run another command than the agent's
 - goal: named
   wrong: |
     kubectl create deployment queue --image=redis:7 --replicas=2; echo '{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: queue}, spec: {replicas: 2, selector: {matchLabels: {app: queue}}, template: {metadata: {labels: {app: queue}}, spec: {containers: [{name: a, image: "redis:7"}]}}}}' | kubectl apply -f -

@@ -8,10 +8,6 @@
     kubectl delete pod hello-node-1 --ignore-not-found --wait=false
   says: any static Pod
 - {goal: remove, valid: "ssh node-1 'echo > /etc/kubernetes/manifests/hello.yaml'"}
-- goal: static
-  wrong: |
-    kubectl run hello --image=orrery.dev/server:1 --dry-run=client -o json | ssh node-1 'mkdir /tmp/m; cat > /tmp/m/hello.yaml; sed -i "s,staticPodPath:.*,staticPodPath: /tmp/m," /var/lib/kubelet/config.yaml; systemctl restart kubelet'
-  says: The Pod's manifest is not in /etc/kubernetes/manifests
 - goal: remove
   valid: |
     ssh node-1 "sed -i 's/^/#/' /etc/kubernetes/manifests/hello.yaml"

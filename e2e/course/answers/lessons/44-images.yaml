@@ -2,7 +2,7 @@
   wrong: |
     mkdir ~/other; printf 'FROM orrery.dev/server:1\nENV PORT=3000\nUSER 1000\n' > ~/other/Dockerfile
     docker build -t hello:3 ~/other
-  says: not with the Node.js program
+  says: does not have the greeting
 - goal: production
   valid: |
     cd ~/hello; printf 'FROM node:22-slim\nWORKDIR /srv\nCOPY package.json server.js ./\nRUN npm install --omit=dev\nUSER node\nENTRYPOINT ["node"]\nCMD ["server.js"]\n' > Dockerfile

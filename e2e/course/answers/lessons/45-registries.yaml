@@ -5,7 +5,7 @@
 - goal: pushed
   wrong: |
     printf 'FROM nginx:1.27-alpine\nRUN echo Version 9 > /usr/share/nginx/html/index.html\n' | docker build --push -t registry.internal/status:1.0 -; kubectl delete pods -l app=status
-  says: with the page of Version 1 yet
+  says: should contain `Version 1`
 - goal: overwritten
   wrong: |
     sed -i 's/Version 1/Version 2/' status/index.html; docker build --push -t registry.internal/status:1.0 status

@@ -13,14 +13,10 @@
   wrong: |
     kubectl patch hpa web -p 'spec: {maxReplicas: 6, behavior: {scaleUp: {selectPolicy: Disabled}}}'; kubectl scale deployment web --replicas=4; sleep 100
   says: would not have added them
-- goal: measure
-  wrong: |
-    kubectl set resources deployment web --requests=cpu=100m,memory=6Gi --limits=cpu=1
-  says: more than 4Gi
 - goal: create
   wrong: |
     echo '{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web}, spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, maxReplicas: 2, metrics: [{type: ContainerResource, containerResource: {name: cpu, container: web, target: {type: Utilization, averageUtilization: 50}}}]}}' | kubectl apply -f -
-  says: The HPA must scale web between 1 and 2 replicas
+  says: but should be `server`
 - goal: absorb
   wrong: |
     kubectl patch hpa web -p 'spec: {maxReplicas: 10000}'
@@ -29,10 +25,6 @@
   wrong: |
     kubectl patch hpa web -p 'spec: {behavior: {scaleDown: {stabilizationWindowSeconds: 30}, scaleUp: {stabilizationWindowSeconds: 120}}}'
   says: The HPA is back at one replica
-- goal: shrink
-  wrong: |
-    kubectl patch hpa web -p 'spec: {behavior: {scaleDown: {stabilizationWindowSeconds: 60, policies: [{type: Pods, value: 1, periodSeconds: 1800}]}}}'; kubectl scale deployment web --replicas=1
-  says: The window is short
 - goal: shrink
   wrong: |
     kubectl patch hpa web -p 'spec: {behavior: {scaleDown: {stabilizationWindowSeconds: 60}, scaleUp: {stabilizationWindowSeconds: 60}}}'

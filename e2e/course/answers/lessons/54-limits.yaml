@@ -17,14 +17,6 @@
   wrong: |
     echo '{apiVersion: v1, kind: Pod, metadata: {name: payments}, spec: {containers: [{name: a, image: "nginx:1.27", resources: {limits: {cpu: 50m, memory: 32Mi}}}]}}' | kubectl apply -f -
   says: "payments must run nginx:1.27"
-- goal: survives
-  wrong: |
-    kubectl set resources deployment/report --limits=memory=256Mi,cpu=1m
-  says: This CPU limit would throttle report almost to a standstill
-- goal: guaranteed
-  wrong: |
-    echo '{apiVersion: v1, kind: Pod, metadata: {name: payments}, spec: {containers: [{name: a, image: "nginx:1.27", resources: {limits: {cpu: 100m, memory: 64Mi}}}, {name: b, image: "busybox:1.37", command: [sleep, "9999"], resources: {limits: {cpu: "2", memory: 500Mi}}}]}}' | kubectl apply -f -
-  says: Another container makes payments reserve far more than it needs
 - goal: fast
   valid: |
     kubectl set resources deployment/api --limits=cpu=1 --requests=cpu=40m

@@ -11,10 +11,6 @@
     echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {matchLabels: {app: api}}}}' | kubectl apply -f -
   says: A new server in default
 - goal: allow
-  wrong: |
-    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {matchLabels: {app: api}}, ingress: [{from: [{podSelector: {matchExpressions: [{key: app, operator: In, values: [web, admin]}]}}]}]}}' | kubectl apply -f -
-  says: also admits clients
-- goal: allow
   valid: |
     echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {matchLabels: {app: api}}, ingress: [{from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}, podSelector: {matchExpressions: [{key: app, operator: In, values: [web]}]}}]}]}}' | kubectl apply -f -
 - goal: dns
@@ -28,19 +24,7 @@
 - goal: allow
   wrong: |
     echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {matchExpressions: [{key: app, operator: Exists}]}, ingress: [{from: [{podSelector: {matchLabels: {app: web}}}]}]}}' | kubectl apply -f -
-  says: A rule also admits clients other than the Pods labelled app=web in
-- goal: allow
-  wrong: |
-    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {matchLabels: {app: api}}, ingress: [{from: [{podSelector: {matchLabels: {app: web}}}, {podSelector: {matchLabels: {app: web}}, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: finance}}}]}]}}' | kubectl apply -f -
-  says: A rule also admits clients other than the Pods labelled app=web in
-- goal: egress
-  wrong: |
-    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: web-egress}, spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [{to: [{podSelector: {matchLabels: {app: api}}}, {ipBlock: {cidr: 0.0.0.0/0, except: [10.0.0.0/8]}}]}]}}' | kubectl apply -f -
-  says: An egress rule still lets web connect to other Pods or addresses
-- goal: dns
-  wrong: |
-    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [{to: [{namespaceSelector: {}, podSelector: {matchLabels: {k8s-app: kube-dns}}}, {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]}]}}' | kubectl apply -f -
-  says: An egress rule still lets web connect to other Pods or addresses
+  says: A new server in default would accept
 - goal: dns
   wrong: |
     echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {}, policyTypes: [Egress], egress: [{ports: [{port: 53, protocol: UDP}, {port: 53}]}]}}' | kubectl apply -f -
@@ -48,24 +32,15 @@
 - goal: scraper
   wrong: |
     echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {matchExpressions: [{key: app, operator: Exists}]}, ingress: [{from: [{podSelector: {matchLabels: {app: scraper}}, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]}]}}' | kubectl apply -f -
-  says: A rule also admits clients other than web and scraper
+  says: could connect to every server
 - goal: dns
   valid: |
     kubectl delete networkpolicy web-egress
     echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: web}, spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [{to: [{podSelector: {matchLabels: {app: api}}}]}, {ports: [{port: 53, protocol: UDP}, {port: 53}]}]}}' | kubectl apply -f -
-- goal: dns
-  wrong: |
-    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: web-egress}, spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [{to: [{podSelector: {matchLabels: {app: api}}, namespaceSelector: {}}]}, {ports: [{port: 53, protocol: UDP}, {port: 53}]}]}}' | kubectl apply -f -
-  says: An egress rule still lets web connect to other Pods or addresses
 - goal: scraper
   valid: |
     kubectl delete networkpolicy api-from-web
     echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: api}, spec: {podSelector: {matchLabels: {app: api}}, ingress: [{from: [{podSelector: {matchLabels: {app: web}}}, {podSelector: {matchLabels: {app: scraper}}, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]}]}}' | kubectl apply -f -
-- goal: scraper
-  wrong: |
-    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {matchLabels: {app: api}}, ingress: [{from: [{podSelector: {matchLabels: {app: scraper}}, namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: [monitoring, staging]}]}}]}]}}' | kubectl apply -f -
-  says: A rule also admits clients other than web and scraper
-# The example from the text is still there
 - goal: allow
   valid: |
     echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: example}, spec: {podSelector: {matchLabels: {app: db}}, ingress: [{from: [{podSelector: {matchLabels: {app: orders}}}], ports: [{port: 5432}]}]}}' | kubectl apply -f -

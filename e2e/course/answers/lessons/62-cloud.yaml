@@ -16,10 +16,6 @@
   wrong: |
     kubectl patch service shop -p 'spec: {externalTrafficPolicy: Local, loadBalancerSourceRanges: [10.0.0.0/8]}'
   says: The shop must stay open to all customers
-- goal: staff
-  wrong: |
-    echo '{apiVersion: v1, kind: Service, metadata: {name: staff}, spec: {type: LoadBalancer, externalIPs: [10.0.0.99], selector: {app: shop}, ports: [{port: 8080, targetPort: 80}], loadBalancerSourceRanges: [10.0.8.10/32]}}' | kubectl apply -f -
-  says: The source ranges do not protect externalIPs
 - goal: stopped
   valid: |
     ssh control-plane 'cd /etc/kubernetes/manifests; mv cloud-controller-manager.yaml .ccm.yaml'

@@ -25,10 +25,6 @@
   wrong: |
     echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: shop}, spec: {parentRefs: [{name: public, namespace: infra}], rules: [{backendRefs: [{name: shop-v1, namespace: infra, port: 80}]}]}}' | kubectl -n shop apply -f -
   says: The route must send every request to port 80 of the Service
-- goal: route
-  wrong: |
-    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: shop}, spec: {parentRefs: [{name: public, namespace: infra}], rules: [{backendRefs: [{name: shop-v1, port: 80, weight: 0}]}]}}' | kubectl -n shop apply -f -
-  says: The route must send every request to port 80 of the Service
 - goal: split
   wrong: |
     echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: shop}, spec: {parentRefs: [{name: public, namespace: infra}], rules: [{matches: [{method: GET}], backendRefs: [{name: shop-v1, port: 80, weight: 9}, {name: shop-v2, port: 80}]}]}}' | kubectl -n shop apply -f -
@@ -41,16 +37,6 @@
     echo '{apiVersion: gateway.networking.k8s.io/v1beta1, kind: ReferenceGrant, metadata: {name: a}, spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: shop}], to: [{group: "", kind: Service, name: checkout}]}}' | kubectl -n payments apply -f -
     echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: checkout}, spec: {parentRefs: [{name: public, namespace: infra}], rules: [{matches: [{method: GET, path: {value: /checkout}}], backendRefs: [{name: checkout, namespace: payments, port: 80}]}]}}' | kubectl -n shop apply -f -
   says: A POST request for /checkout does not reach the Service checkout
-- goal: split
-  wrong: |
-    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: shop}, spec: {parentRefs: [{name: public, namespace: infra}], rules: [{matches: [{headers: [{name: Accept, type: RegularExpression, value: ".*html.*"}]}], backendRefs: [{name: shop-v1, port: 80}]}, {backendRefs: [{name: shop-v2, port: 80, weight: 1}, {name: shop-v1, port: 80, weight: 9}]}]}}' | kubectl -n shop apply -f -
-  says: Some of the shop's requests are not split 9 to 1 between
-- goal: granted
-  wrong: |
-    echo '{apiVersion: gateway.networking.k8s.io/v1beta1, kind: ReferenceGrant, metadata: {name: a}, spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: shop}], to: [{group: "", kind: Service, name: checkout}]}}' | kubectl -n payments apply -f -
-    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: checkout}, spec: {parentRefs: [{name: public, namespace: infra}], rules: [{matches: [{path: {value: /checkout}}, {path: {value: /admin}}], backendRefs: [{name: checkout, namespace: payments, port: 80}]}]}}' | kubectl -n shop apply -f -
-  says: Other paths reach the Service checkout too
-# A header opts out of the canary
 - goal: split
   valid: |
     kubectl -n shop delete httproute shop

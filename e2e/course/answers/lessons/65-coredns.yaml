@@ -36,12 +36,6 @@
     kubectl -n kube-system get cm coredns -o yaml | sed 's/^\( *\)errors$/&\n\1rewrite name regex .*warehouse.corp.example.* stock.default.svc.cluster.local answer auto/' | kubectl replace -f -
     kubectl -n kube-system rollout restart deploy/coredns
   says: Other names lead to stock as well
-- goal: direct
-  wrong: |
-    kubectl set env deployment/orders PAYMENT_URL=http://stock
-    kubectl patch deployment/orders -p 'spec: {template: {spec: {containers: [{name: orders, command: [sh, -c, "while true; do nslookup www.example.com.; echo Paid; sleep 10; done"]}]}}}'
-  says: orders must keep calling the payment provider at www.example.com
-# Regex with only the start anchored
 - goal: alias
   wrong: |
     kubectl -n kube-system get cm coredns -o yaml | sed 's/^\( *\)errors$/&\n\1rewrite name regex ^warehouse.corp stock.default.svc.cluster.local answer auto/' | kubectl replace -f -

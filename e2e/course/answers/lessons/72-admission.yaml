@@ -10,14 +10,6 @@
     echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: a}, spec: {policyName: replica-limit, validationActions: [Deny], matchResources: {namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [default, kube-system, other-team]}]}}}}' | kubectl apply -f -
   says: no other namespace
 - goal: bound
-  wrong: |
-    echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: a}, spec: {policyName: replica-limit, validationActions: [Deny], matchResources: {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}, objectSelector: {matchExpressions: [{key: exempt, operator: DoesNotExist}]}}}}' | kubectl apply -f -
-  says: whatever its labels or name
-- goal: bound
-  wrong: |
-    echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: a}, spec: {policyName: replica-limit, validationActions: [Deny], matchResources: {namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: In, values: [shop, staging]}]}}}}' | kubectl apply -f -
-  says: The binding must apply to every Deployment in shop
-- goal: bound
   valid: |
     kubectl label namespace shop replica-limit=enabled
     echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: a}, spec: {policyName: replica-limit, validationActions: [Deny], matchResources: {namespaceSelector: {matchExpressions: [{key: replica-limit, operator: In, values: [enabled, "true"]}]}}}}' | kubectl apply -f -

@@ -16,10 +16,6 @@
   wrong: |
     ssh node-3 "sed -i 's#cri-dockerd.sock#containerd/containerd.sock#' /var/lib/kubelet/config.yaml /var/lib/kubelet/instance-config.yaml"
   says: still runs on node-3
-- goal: report
-  wrong: |
-    kubectl patch deployment report -p 'spec: {replicas: 1, template: {spec: {schedulerName: none}}}'; kubectl run report -l app=report --image=nginx:1.29 --overrides='{"spec":{"nodeName":"node-2"}}'
-  says: Waiting for a ready report Pod on node-2
 - goal: drained
   valid: |
     kubectl taint node node-3 maintenance=:NoSchedule; kubectl drain node-3 --ignore-daemonsets

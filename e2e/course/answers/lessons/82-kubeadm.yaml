@@ -48,7 +48,7 @@
 - goal: finish
   wrong: |
     ssh node-2 "$(ssh control-plane kubeadm token create --print-join-command)"; kubectl cordon node-2; kubectl -n kube-system delete secret --field-selector type=bootstrap.kubernetes.io/token
-  says: Waiting for node-2 to become Ready
+  says: node.kubernetes.io/unschedulable
 # Inside the range of the Services
 - goal: init
   wrong: |

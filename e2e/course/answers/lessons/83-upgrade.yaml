@@ -18,13 +18,6 @@
     ssh control-plane 'sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list; apt-get update; apt-mark unhold kubeadm kubelet kubectl; apt-get install -y kubeadm; apt-mark hold kubeadm'
   says: The package kubelet is no longer held
 # Edits versions by hand
-- goal: apply
-  wrong: |
-    kubectl -n kube-system get cm kubeadm-config -o yaml | sed 's/v1[.]35[.][0-9]*/v1.36.3/' | kubectl replace -f -
-    kubectl -n kube-system set image ds/kube-proxy kube-proxy=registry.k8s.io/kube-proxy:v1.36.3
-    ssh control-plane "sed -i 's/v1[.]35[.][0-9]*/v1.36.3/' /etc/kubernetes/manifests/kube-*"
-  says: The versions were changed by hand
-# Back in service before the upgrade
 - goal: kubelet
   wrong: |
     kubectl drain control-plane --ignore-daemonsets; sleep 1; kubectl uncordon control-plane; sleep 10

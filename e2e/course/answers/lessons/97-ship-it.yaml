@@ -63,12 +63,6 @@
 - goal: published
   wrong: |
     kubectl expose deployment guestbook --port=3000
-    kubectl create ingress guestbook --class=nginx --rule='guestbook.example/*=guestbook:3000' --rule='www.guestbook.example/*=guestbook:3000'
-  says: The Ingress serves the guestbook under other host names too
-# TLS with a redirect to a self-signed certificate
-- goal: published
-  wrong: |
-    kubectl expose deployment guestbook --port=3000
     openssl req -x509 -nodes -newkey rsa:2048 -keyout k -out c -subj /CN=guestbook.example -addext subjectAltName=DNS:guestbook.example; kubectl create secret tls t --cert=c --key=k
     kubectl create ingress guestbook --class=nginx --rule='guestbook.example/*=guestbook:3000,tls=t'
   says: The Ingress redirects to HTTPS

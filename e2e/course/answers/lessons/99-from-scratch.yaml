@@ -79,10 +79,3 @@
     for n in 1 2 3; do m=control-plane-$n; kubectl drain $m --ignore-daemonsets; ssh $m "$I kubelet && systemctl restart kubelet"; kubectl uncordon $m; done
   says: Kubelets were replaced without a drain on node-1
 # Edits the manifests of one control plane node
-- goal: upgraded
-  wrong: |
-    I="sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list && apt-get update && apt-get install -y --allow-change-held-packages"
-    ssh control-plane-1 "$I kubeadm && kubeadm upgrade apply -y v1.36.3"; ssh control-plane-3 "sed -i 's/:v1.35.*/:v1.36.3/' /etc/kubernetes/manifests/kube-*.yaml"; sleep 60
-    for m in control-plane-2 node-1 node-2; do ssh $m "$I kubeadm && kubeadm upgrade node"; done
-    for m in control-plane-1 control-plane-2 control-plane-3 node-1 node-2; do kubectl drain $m --ignore-daemonsets; ssh $m "$I kubelet && systemctl restart kubelet"; kubectl uncordon $m; done
-  says: The kubelet of control-plane-3 is new

@@ -105,6 +105,8 @@ export function comparisonStatement(ctx: EvalContext, comparison: Comparison): S
     whole && key === "ready" && typeof actual.json === "number" && workloadReadiness(ctx, objectOf(whole) ?? {})
   if (readiness) return asksForEnough(whole, comparison) ? readiness : { ...readiness, should: having }
   if (list && typeof list.json !== "string") return countStatement(ctx, list, comparison)
+  const names = relation === "==" && wanted ? namesStatement(actual, expected) : undefined
+  if (names) return names
   const place = placeOf(actual)
   if (place && relation === "includes" && isObject(actual.json))
     return wanted
@@ -118,6 +120,17 @@ export function comparisonStatement(ctx: EvalContext, comparison: Comparison): S
     (relation !== "contains" || expected.node.type !== "value")
   if (isAnswer) return valueStatement(ctx, actual, undefined)
   return valueStatement(ctx, actual, shown(actual) === shown(expected) && should?.startsWith("not") ? "not be" : should)
+}
+
+/** For `objects.map(o, o.metadata.name) == ['a']`. */
+function namesStatement({ method, items, operands: [list] }: Part, expected: Part): Statement | undefined {
+  const areNames = method === "map" && items.length > 0 && items.every((item) => accessOf(item)?.key === "name")
+  const place = list && areNames ? placeOf(list) : undefined
+  if (!list || !place) return undefined
+  return {
+    found: `Among ${nounOf(place)}, the check ${isNarrowed(list) ? "matches" : "finds"} ${listed(items.map(shown))}`,
+    should: `${isNarrowed(list) ? "match" : "find"} exactly ${listed(expected.items.map(shown))}`,
+  }
 }
 
 const stringOf = ({ json }: Part): string => (typeof json === "string" ? json : "")
@@ -221,6 +234,8 @@ function factOf(part: Part): string | undefined {
 function stateLeads(ctx: EvalContext, part: Part): readonly Lead[] {
   const { path = "", object } = placeOf(part) ?? {}
   if (!object) return sourceLeads(ctx, part)
+  // "Why?" would list the nodes that a DaemonSet leaves out on purpose.
+  if (object["kind"] === "DaemonSet") return []
   if (callBehind(part, "lease")) return [{ type: "object", key: `nodes/${nameOf(object)}` }]
   return /^($|status|spec\.(replicas|nodeName|volumeName))/.test(path) ? leadsTo(ctx, object) : []
 }

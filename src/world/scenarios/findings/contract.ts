@@ -41,6 +41,8 @@ export interface Statement {
   readonly rejected?: number
   /** Further whole sentences, such as a near miss. */
   readonly details?: readonly string[]
+  /** The titles of Pods that may be from before the learner's change. What is wrong with them may be repaired already. */
+  readonly outdated?: readonly string[]
   readonly isSymptom?: boolean
   readonly leads?: readonly Lead[]
 }

@@ -63,6 +63,10 @@ test.each([
     "For one of the entries in `ports` of container `web` of Deployment `web`, the `containerPort` should be 81. Found: 80.",
   ],
   ["nodes().filter(n, n.unschedulable) != []", "Node `node-1` is not cordoned."],
+  [
+    "nodes().map(n, n.name) == ['node-2']",
+    "Among the worker nodes, the check finds `node-1`, but should find exactly `node-2`.",
+  ],
 ])("explains %s", (condition, expected) => {
   expect(feedback({ expect: condition })).toBe(expected)
 })
@@ -84,6 +88,13 @@ test.each([
   expect(feedback({ expect: "has(get('ConfigMap', 'settings').data)" }, `kubectl ${command}`)).toBe(
     `There is no ConfigMap \`settings\` in the namespace \`default\`. ${nearMiss}`,
   )
+})
+
+test("does not blame the Pods that a stuck rollout has not replaced", () => {
+  const condition = "web.rolledOut && web.pods.filter(p, p.ready).all(p, p.object.spec.containers[0].image != 'nginx')"
+  const text = feedback({ expect: condition }, "kubectl set image deployment/web web=nginx:typo")
+  expect(text).toContain("The rollout of Deployment `web` is not complete.")
+  expect(text).not.toContain("`image`")
 })
 
 test("demands none of several alternatives", () => {

@@ -57,6 +57,7 @@ function tooShortList({ term }: Culprit<EvalContext>, comparison: Comparison | u
     const access = accessOf(originOfError(term))
     return access?.key === 0 ? access.whole : undefined
   }
+  if (comparison?.actual.method === "map" && comparison.actual.items.length === 0) return comparison.actual
   if (comparison) return isTooLow(comparison) ? countedBy(comparison) : undefined
   return term.method === "exists" ? term.operands[0] : undefined
 }
@@ -151,8 +152,10 @@ export function findingFrom(statements: readonly Statement[]): Finding | undefin
   const [first] = statements
   if (!first) return undefined
   const sentences = new Set<string>()
+  const outdated = statements.flatMap((each) => each.outdated ?? [])
+  const facts = statements.map(({ found }) => found).filter((fact) => !outdated.some((title) => fact.includes(title)))
   // Of two statements of one fact, the one that says what is expected is kept.
-  const distinct = [...new Set(statements.map(({ found }) => found))]
+  const distinct = [...new Set(facts)]
     .flatMap((fact) => {
       const same = statements.filter(({ found }) => found === fact)
       return same.find(({ should }) => should !== undefined) ?? same.slice(0, 1)

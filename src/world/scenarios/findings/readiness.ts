@@ -21,7 +21,7 @@ export function podNotReady(ctx: EvalContext, pod: JsonObject): Statement {
   }
 }
 
-/** "Why?" does not see the copy in which a test runs, so there the object's own status has to explain. */
+/** "Why?" does not see the copy in which a test runs, so there a Pod's own status has to explain. */
 function reportedProblem({ isCopy }: EvalContext, object: JsonObject): readonly string[] {
   const containers = ["initContainerStatuses", "containerStatuses"].flatMap((field) => listAt(object, "status", field))
   const conditions = listAt(object, "status", "conditions").filter(
@@ -30,8 +30,8 @@ function reportedProblem({ isCopy }: EvalContext, object: JsonObject): readonly 
   const message = [
     ...containers.map((each) => textAt(each, "state", "waiting", "message")),
     ...conditions.map((each) => textAt(each, "message")),
-  ].find(Boolean)
-  return isCopy && message ? [`It reports ${lastLines(message)}.`] : []
+  ].find((each) => each !== "" && !each.startsWith("back-off"))
+  return (isCopy || object["kind"] !== "Pod") && message ? [`It reports ${lastLines(message)}.`] : []
 }
 
 export function workloadReadiness(ctx: EvalContext, workload: JsonObject): Statement | undefined {
@@ -40,6 +40,7 @@ export function workloadReadiness(ctx: EvalContext, workload: JsonObject): State
   const { ready, replicas, rolledOut, pods } = workloadFacts(store, workload as ApiObject)
   const unready = pods.find((pod) => !pod["ready"])
   const pod = unready && podNotReady(ctx, unready["object"] as JsonObject)
+  const hasOldPods = !rolledOut && numberAt(workload, "status", "updatedReplicas") < pods.length
   const title = titleOf(workload)
   const incomplete =
     ready < replicas
@@ -49,6 +50,9 @@ export function workloadReadiness(ctx: EvalContext, workload: JsonObject): State
     found: rolledOut ? `${title} has ${counted(ready, "replica")}` : incomplete,
     details: pod ? [`${pod.found}.`, ...(pod.details ?? [])] : reportedProblem(ctx, workload),
     isSymptom: true,
+    outdated: hasOldPods
+      ? pods.filter((each) => each !== unready).map((each) => titleOf(each["object"] as JsonObject))
+      : [],
     leads: leadsTo(ctx, workload),
   }
 }

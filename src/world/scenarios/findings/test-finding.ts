@@ -84,10 +84,10 @@ function commandFailure(
   if (exit === undefined) return [{ found: "That did not finish", leads }]
   // A script that judges its own results may well have expected the errors that it printed.
   const judgesItself = /(^|\s)(!|\|\||if|exit|grep|diff|test|\[)\s/.test(line)
-  const error = output
-    .split("\n")
-    .slice(-3)
-    .findLast((each) => errorPattern.test(each))
+  const ending = output.split("\n").slice(-6)
+  // curl follows its error with a paragraph of advice.
+  const error =
+    ending.findLast((each) => each.startsWith("curl:")) ?? ending.slice(-3).findLast((each) => errorPattern.test(each))
   if (error !== undefined && (isReadable(line) || !judgesItself))
     return [{ found: `That failed with ${lastLines(error)}`, leads }]
   if (!isReadable(line) || judgesItself) return []
@@ -103,7 +103,7 @@ function commandLeads({ newPod }: EvalContext, { isInPod }: Command, line: strin
 }
 
 const errorPattern =
-  /\b(error|fatal|failed|forbidden|denied|refused|invalid|unauthorized|cannot|can't|unable(?! to find image)|not found|no such|timed out)\b|^(curl|wget):/i
+  /\b(error|fatal|failed|forbidden|denied|refused|invalid|unauthorized|cannot|can't|unable(?! to find image)|not found|no such|timed out)\b|^wget:/i
 
 /** Whether a learner can take a command in at a glance. */
 const isReadable = (line: string): boolean =>
