@@ -1,5 +1,6 @@
 // Statements about Pods, workloads and Services that are not ready.
 import type { ApiObject } from "../../../core/api/meta.ts"
+import { parseInstant } from "../../../core/base/instant.ts"
 import { listAt, numberAt, textAt, valueAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import type { EvalContext } from "../conditions/eval-context.ts"
@@ -38,7 +39,10 @@ export function workloadReadiness(ctx: EvalContext, workload: JsonObject): State
   const { store } = ctx.reader
   if (!store) return undefined
   const { ready, replicas, rolledOut, pods } = workloadFacts(store, workload as ApiObject)
-  const unready = pods.find((pod) => !pod["ready"])
+  const createdAt = (pod: JsonObject): number =>
+    parseInstant(textAt(pod, "object", "metadata", "creationTimestamp")) ?? 0
+  // The newest Pod is the one with the learner's change.
+  const unready = pods.toSorted((a, b) => createdAt(b) - createdAt(a)).find((pod) => !pod["ready"])
   const pod = unready && podNotReady(ctx, unready["object"] as JsonObject)
   const hasOldPods = !rolledOut && numberAt(workload, "status", "updatedReplicas") < pods.length
   const title = titleOf(workload)
