@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import type { Input } from "../../../core/sim/recording.ts"
-import { latestAttempt } from "./attempts.ts"
+import { hasAnswered, latestAttempt } from "./attempts.ts"
 
 const entered = (line: string, stdin?: string): Pick<Input, "body"> => ({
   body: { type: "terminal/line", run: "1", line, ...(stdin !== undefined && { stdin }) },
@@ -28,6 +28,8 @@ test.each([
   "kubectl run try --rm -it --image=busybox -- wget web",
   "kubectl exec web -- cat /etc/resolv.conf",
   "kubectl exec",
+  "kubectl config use-context maple",
+  "kubectl config set-context --current --namespace=shop",
   "kubectl edit deployment web",
   "ssh node-1 systemctl status kubelet",
   "curl -s web > /dev/null",
@@ -40,4 +42,10 @@ test("what the lesson gives is an attempt only once the learner has changed it",
   const apply = entered("kubectl apply -f web.yaml")
   expect(latestAttempt([entered("cat > web.yaml", "kind: Pod\nspec: {}\n"), apply], given)).toBeUndefined()
   expect(latestAttempt([entered("cat > web.yaml", "kind: Pod\nspec: {a: b}\n"), apply], given)).toBe(apply)
+})
+
+test("a manifest that was only written is an answer, but no attempt", () => {
+  const written = [entered("kubectl get pods -o yaml > pods.yaml")]
+  expect([hasAnswered(written), latestAttempt(written, [])]).toEqual([true, undefined])
+  expect(hasAnswered([entered("curl web > /dev/null 2>&1")])).toBe(false)
 })

@@ -3,7 +3,7 @@ import type { Input } from "../../../core/sim/recording.ts"
 import { callsIn, commandsIn, type KubectlCall } from "../../../teaching/coach/command-line.ts"
 
 const changingVerbs =
-  /^(annotate|apply|autoscale|certificate|config (set|use)|cordon|cp|create(?! token)|delete|drain|expose|label|patch|replace|rollout (?!status|history)|run|scale|set|taint|uncordon)/
+  /^(annotate|apply|autoscale|certificate|config set|cordon|cp|create(?! token)|delete|drain|expose|label|patch|replace|rollout (?!status|history)|run|scale|set|taint|uncordon)/
 
 const changingCommands: readonly RegExp[] = [
   /^(apt(-get|-mark)? (?!list|update|show)|(chmod|chown|cp|ln|modprobe|mount|mv|reboot|rm|scp|swapoff|tee|touch|unshare)\b)/,
@@ -25,13 +25,13 @@ function isChangingCall({ verb, flags, words }: KubectlCall): boolean {
         .replace(/^(kubectl|k|(ba)?sh -c) /, ""),
     )
   const isTrial = verb === "run" && (flags.has("rm") || flags.has("stdin") || flags.has("tty"))
-  return changingVerbs.test(verb) && !isTrial && !flags.has("dry-run") && !flags.has("help") && !flags.has("list")
+  return changingVerbs.test(verb) && !isTrial && !["dry-run", "help", "list", "current"].some((flag) => flags.has(flag))
 }
 
 /** A manifest changes nothing until it is applied, unless it is a machine's own configuration. */
 function writesFile(command: string): boolean {
   const [, path] = /(?<!\d)>>? *([^\s>]+)/.exec(command) ?? []
-  return path !== undefined && (/^\/(etc|var)\//.test(path) || !/^\/(dev|tmp)\/|\.(ya?ml|json|log)$/.test(path))
+  return path !== undefined && (/^\/(etc|var)\//.test(path) || !/^\/(dev|tmp)\/|\.(ya?ml|json)$/.test(path))
 }
 
 function changes(line: string): boolean {
@@ -51,6 +51,13 @@ function isChange({ body }: Pick<Input, "body">): boolean {
   if (body.type === "terminal/edited") return body.text !== null
   return /^(host|process|net)\//.test(body.type)
 }
+
+/** For a learner who asks for a verdict, any file that they have written is an answer too. */
+export const hasAnswered = (inputs: readonly Pick<Input, "body">[]): boolean =>
+  inputs.some(
+    ({ body }) =>
+      isChange({ body }) || (body.type === "terminal/line" && /(?<!\d)> *(?!\/dev\/)[\w~/.$"']/.test(body.line)),
+  )
 
 const squeezed = (text: string): string => text.replaceAll(/\\\n|\s/g, "")
 

@@ -4,7 +4,7 @@ import type { Input } from "../../../core/sim/recording.ts"
 import type { GoalView } from "../../../world/scenarios/view.ts"
 import type { GoalDiagnosis, GoalQuestion, GoalReport, ScenarioRunView } from "../../protocol/scenario.ts"
 import type { SessionState } from "../session-state.ts"
-import { latestAttempt } from "./attempts.ts"
+import { hasAnswered, latestAttempt } from "./attempts.ts"
 import { diagnoseGoal, findingIn } from "./diagnose-goal.ts"
 import { forecast, latestTest, type Forecast } from "./forecast.ts"
 
@@ -44,16 +44,16 @@ export class GoalFeedback {
     const symptom = (): GoalReport => ({ ...silence, text: findingIn(history.local.kernel, goal.name)?.symptom ?? "" })
     // An incident asks for its cause even after it has ended.
     if (run.asksCause) return symptom()
-    const isOver =
-      goal.state === "failed" && (run.isOfLesson || run.taskList !== undefined || run.endedAt !== undefined)
+    const isOver = goal.state === "failed" && (run.isOfLesson || run.endedAt !== undefined)
     const settled = (): GoalReport => ({ stage: "settled", ...this.#diagnose(run, goal) })
     if (isOver) return settled()
     const start = taskStart(run, goal, question)
     const inputs = history.receivedInputs.filter(({ at }) => at >= start)
+    if (goal.state === "failed") return hasAnswered(inputs) ? settled() : symptom()
     const attempt = latestAttempt(inputs, question.given ?? [])
     if (!attempt && (await this.#isTakingEffect(latestAttempt(inputs, []), goal))) return settling
     if (!attempt) return goal.why === "" ? symptom() : silence
-    return goal.state === "failed" ? settled() : this.#onceSettled(attempt, goal, settled)
+    return this.#onceSettled(attempt, goal, settled)
   }
 
   #diagnose({ hides, taskList }: ScenarioRunView, { name, decidedAt = never }: GoalView): GoalDiagnosis {
