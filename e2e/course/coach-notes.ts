@@ -12,7 +12,8 @@ export function coachNotesOn(cluster: HeadlessCluster, ran: RanCommand): readonl
     state === "passed" || holdsSince !== undefined ? name : [],
   )
   const lesson = reportLesson(ran.lesson, { walk, hints: {} }, met)
-  const feedback = goals.find(({ name }) => name === lesson.goal?.id && !met.includes(name))?.why
+  // The page can ask before the check has seen the command's effect, so the task counts as open.
+  const feedback = goals.find(({ name }) => name === lesson.goal?.id)?.why
   return (["ended", "settled"] as const).flatMap((phase) => {
     const command = { line, output, stdin, host, shell, phase, exit: problem === "" ? 0 : 1, directory: "~" }
     const situation = commandSituation(
