@@ -71,3 +71,23 @@ test("a missed goal is explained, and a timed goal pauses while the learner edit
   await terminal.press("Enter")
   await terminal.expectText("op=Exists")
 })
+
+test("a run whose event does not happen says so, and a rewind undoes the change that prevented it @content", async ({
+  page,
+}) => {
+  await page.goto("/?lesson=ingress")
+  await skipStep(page)
+  const terminal = await new Terminal(page).open()
+  await terminal.expectPrompt()
+  await terminal.run("kubectl apply -f /opt/addons/ingress-nginx.yaml")
+  await page.getByTestId("choice-c").check()
+  await page.getByTestId("guess").click()
+  await page.getByTestId("ahead").click()
+  await expect(page.getByTestId("missed")).toBeVisible()
+  await expect(page.getByTestId("verdict-alone")).toBeHidden()
+  await savePicture(page, "lesson-missed-event")
+  await page.getByTestId("try-again").click()
+  await expect(page.locator('[data-card^="pods/ingress-nginx/"]')).toHaveCount(0)
+  await page.getByTestId("ahead").click()
+  await expect(page.getByTestId("verdict-alone")).toHaveAttribute("data-verdict", "right")
+})

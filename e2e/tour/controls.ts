@@ -19,6 +19,7 @@ export const selectors = {
   stage: "[data-region=stage]",
   site: "[data-testid=browser]",
   diagram: "[data-testid=diagram-view]",
+  panel: "[data-testid=panel-of-lesson]",
   card: ".react-flow__node",
   namedCard: "[data-named]",
   missingCardsAttribute: "data-missing",
@@ -80,6 +81,12 @@ export class Controls {
   async actOnMachine({ host, process, action }: Extract<Action, { type: "machine" }>): Promise<void> {
     if (await this.#control("tab-diagram").isVisible()) await this.#control("tab-diagram").click()
     if (process === "") return chooseAction(this.#page, host, `host/${action}`)
+    // A task of diagnosis leaves it to the learner to look at the control plane.
+    if ((await this.#page.getByTestId(`card-${host}/${process}`).count()) === 0) {
+      await this.#control("diagram-options").click()
+      await this.#page.getByRole("menuitemcheckbox").first().click()
+      await this.#page.keyboard.press("Escape")
+    }
     return chooseAction(this.#page, `${host}/${process}`, `process/${action}`)
   }
 

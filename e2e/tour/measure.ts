@@ -23,6 +23,8 @@ export interface Measurements {
   readonly taskControls: readonly Sighting[]
   readonly scrollAreas: number
   readonly cutOffCode: readonly string[]
+  /** The panels that are still empty, or wider than their place. */
+  readonly unreadablePanels: readonly string[]
   readonly namedCards: readonly Sighting[]
   /** The controls outside the diagram and the site. */
   readonly controls: readonly string[]
@@ -153,6 +155,9 @@ export function measure(page: typeof selectors): Measurements {
     taskControls: all(page.taskControl).map(sight),
     scrollAreas: all(`${page.lesson}, ${page.lesson} *`).filter(isOnScreen).filter(scrolls).length,
     cutOffCode: all(`${page.lesson} :is(${page.code})`).filter(isCutOff).map(nameOf),
+    unreadablePanels: all(page.panel)
+      .filter((panel) => panel.ariaBusy === "true" || panel.scrollWidth > panel.clientWidth)
+      .map(nameOf),
     namedCards: [
       ...all(page.namedCard).map(sight),
       ...missingCards.map((name) => ({ name, obstacle: "is not drawn" })),

@@ -13,7 +13,7 @@ import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
 import { settings } from "../state/settings.ts"
 import { closeLesson, lessonStore } from "../state/lesson-store.ts"
 import { progressStore, setLessonRecord } from "../course/progress.ts"
-import { skipStep, openLesson, resumeLesson, submitPrediction } from "./lesson-runner.ts"
+import { skipStep, openLesson, resumeLesson, submitPrediction, watch } from "./lesson-runner.ts"
 import { readProgress } from "../../teaching/lessons/progress.ts"
 import { readLibrary } from "../../teaching/lessons/read/library.ts"
 import { readArchive } from "../../tooling/archive/store.ts"
@@ -127,7 +127,7 @@ test("a lesson whose cluster is open in another browser tab is not restarted in 
 })
 
 test("a lesson's bookmark in time (a mark) that was lost when the page closed is set again when the lesson resumes", async () => {
-  setLessonRecord("first-minutes", { walk: { ...toFirstCheck, open: 8, past: { 2: "done", 5: "done" } } })
+  setLessonRecord("first-minutes", { walk: { ...toFirstCheck, open: 10, past: { 2: "done", 5: "done", 8: "done" } } })
   await answered(openLesson("10-first-minutes"))
   expect(requests).toEqual([])
   world.setState({ scenarioRun: { goals: [], marks: [] } as unknown as ScenarioRunView })
@@ -150,12 +150,16 @@ test("a goal is evaluated whichever pane is open, and failing it pauses the simu
   expect(progressStore.getState().journeys["first-minutes"]?.walk.past).toEqual({ 2: "done" })
 })
 
-test("the simulation pauses before the mark that sets off something to watch", async () => {
+test("something to watch is set off only when the learner starts it", async () => {
   setLessonRecord("first-minutes", { walk: { ...toFirstCheck, open: 6, past: { 2: "done" } } })
   await answered(openLesson("10-first-minutes"))
   submitPrediction(lessonStore.getState().lesson!, 5, "b")
-  await expect.poll(() => requests).toContainEqual({ type: "play", input: { type: "play/mark", name: "before" } })
+  const mark = { type: "play", input: { type: "play/mark", name: "before" } }
+  await new Promise((resolve) => setTimeout(resolve))
   expect(requests[0]).toEqual({ type: "pace", playing: false, speed: 1 })
+  expect(requests).not.toContainEqual(mark)
+  void watch(lessonStore.getState().lesson!, 8)
+  expect(requests.slice(-2)).toMatchObject([mark, { type: "until" }])
 })
 
 test("saved progress stays readable even with very long values", async () => {

@@ -251,6 +251,8 @@ export async function watch(lesson: Lesson, step: number, speed?: number): Promi
   lessonStore.setState({ watched: undefined })
   setLessonRecord(lesson.id, { lasted: { ...lessonRecordOf(lesson).lasted, [step]: world.getState().now - from } })
   await advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "done"))
+  const opened = lesson.steps.slice(step, lessonRecordOf(lesson).walk.open)
+  if (isHere(lesson) && !opened.some(({ type }) => type === "explain")) resumeForTask(lesson)
 }
 
 const heldMarks = (lesson: Lesson): readonly string[] =>

@@ -26,6 +26,8 @@ export interface ApplicationFacts {
 
 /** With more rows than this, cards shrink to one line when space is short. */
 const detailedMax = 7
+/** A narrower Service would spread its ports and selector over many lines. */
+const detailedWidthMin = 140
 const widthMax = 1400
 /** Without the padding of the cards. */
 const textWidthMin = { pod: 134, other: 94 }
@@ -168,7 +170,9 @@ function placeRow(
     }
     const traffic = requests.byService.get(own)
     const isBrief =
-      (table.rows.length > detailedMax || density.level === level.packed) &&
+      (table.rows.length > detailedMax ||
+        density.level === level.packed ||
+        (role === "service" && width < detailedWidthMin)) &&
       ["service", "revision", "workload"].includes(role)
     const showsNamespace = appearance.object.namespace !== namespace
     return objectCard(sheet, appearance, {

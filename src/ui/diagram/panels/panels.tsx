@@ -3,6 +3,7 @@ import { useState, type ReactNode } from "react"
 import type { Cell, Panel, PanelContent } from "../../../teaching/lessons/panels/contract.ts"
 import { useText } from "../../text.ts"
 import { usePanelContents } from "./use-contents.ts"
+import { Term } from "../status.tsx"
 
 /** A lesson's panels, one below the other. */
 export function Panels({ panels }: { readonly panels: readonly Panel[] }): ReactNode {
@@ -53,7 +54,7 @@ function Row({ cells, isChange }: { readonly cells: readonly Cell[]; readonly is
   return (
     <tr className={isNew ? "changed-row" : undefined}>
       {cells.map((cell, i) => (
-        <td key={i}>{typeof cell === "boolean" ? <Answer isYes={cell} /> : cell}</td>
+        <td key={i}>{typeof cell === "boolean" ? <Answer isYes={cell} /> : <Term>{cell}</Term>}</td>
       ))}
     </tr>
   )
