@@ -31,8 +31,8 @@ export function TaskFeedback({ lesson, step, goal: name, isAsked, onSettling }: 
   const isPast = useWorld(inHistory)
   const { state = "waiting", why = "", holdsSince } = goal ?? {}
   const isUnmet = state === "failed" || (state === "open" && holdsSince === undefined)
-  const isWanted = isUnmet && (isAsked || state === "failed" || (hasActed && !isPast))
-  const report = useGoalReport(questionAt(lesson, step, name, values), isWanted)
+  const isNeeded = isUnmet && (isAsked || state === "failed" || (hasActed && !isPast))
+  const report = useGoalReport(questionAt(lesson, step, name, values), isNeeded)
   const isSettling = report?.stage === "settling"
   useEffect(() => onSettling?.(isSettling), [onSettling, isSettling])
   if (state === "waiting") return isAsked && <Note>{t(isPast ? "lesson>check>rewound" : "lesson>check>early")}</Note>

@@ -6,8 +6,8 @@ import { useWorld, world } from "../engine/world.ts"
 /** How soon a report is asked for again, if the cluster's clock has moved. Before an attempt, it is not. */
 const refreshMillis = { settling: 700, settled: 5_000 } as const
 
-/** Why a goal is not met. Nothing is asked while `isWanted` is false. */
-export function useGoalReport(question: GoalQuestion, isWanted: boolean): GoalReport | undefined {
+/** Why a goal is not met. Nothing is asked while `isNeeded` is false. */
+export function useGoalReport(question: GoalQuestion, isNeeded: boolean): GoalReport | undefined {
   const [answer, setAnswer] = useState<{ readonly subject: string; readonly report: GoalReport }>()
   const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find(({ name }) => name === question.goal))
   const run = useWorld(({ branch, scenarioRun }) => `${branch} ${scenarioRun?.number} ${scenarioRun?.status}`)
@@ -16,14 +16,14 @@ export function useGoalReport(question: GoalQuestion, isWanted: boolean): GoalRe
   const isOpen = goal?.state === "open"
   const ask = useEffectEvent(() => diagnoseGoal(question))
   useEffect(() => {
-    if (!isWanted) return undefined
+    if (!isNeeded) return undefined
     return followReports(
       () => ask(),
       isOpen,
       (report) => setAnswer({ subject, report }),
     )
-  }, [isWanted, isOpen, subject])
-  return isWanted && answer?.subject === subject ? answer.report : undefined
+  }, [isNeeded, isOpen, subject])
+  return isNeeded && answer?.subject === subject ? answer.report : undefined
 }
 
 /** Asks now and, about an open goal, whenever the answer may have changed. Returns a function that stops it. */

@@ -30,7 +30,7 @@ export interface Comparison {
   readonly actual: Part
   readonly expected: Part
   readonly relation: Relation
-  readonly wanted: boolean
+  readonly desired: boolean
 }
 
 /** The words for each relation if it should hold and if it should not, and the relation with its sides swapped. */
@@ -52,7 +52,7 @@ type Relation = keyof typeof relations
 
 const isRelation = (name: string): name is Relation => Object.hasOwn(relations, name)
 
-export function comparisonOf({ term, wanted }: Culprit<EvalContext>): Comparison | undefined {
+export function comparisonOf({ term, desired }: Culprit<EvalContext>): Comparison | undefined {
   const relation =
     term.node.type === "operator" ? term.node.operator : term.function === "sameImage" ? "==" : term.method
   const [left, right, more] = term.operands
@@ -60,14 +60,14 @@ export function comparisonOf({ term, wanted }: Culprit<EvalContext>): Comparison
   const swapped = inputsOf(left).length === 0 && inputsOf(right).length > 0 && relations[relation][2]
   if (swapped === undefined) return undefined
   return swapped
-    ? { actual: right, expected: left, relation: swapped, wanted }
-    : { actual: left, expected: right, relation, wanted }
+    ? { actual: right, expected: left, relation: swapped, desired }
+    : { actual: left, expected: right, relation, desired }
 }
 
 /** "be at least 3". Undefined if the expected value is unknown. */
-export function expectation({ expected, relation, wanted }: Comparison): string | undefined {
+export function expectation({ expected, relation, desired }: Comparison): string | undefined {
   if (expected.error || expected.json === null) return undefined
-  const verb = relations[relation][wanted ? 0 : 1]
+  const verb = relations[relation][desired ? 0 : 1]
   const place = placeOf(expected)
   if (relation === "in") return `${verb} ${place ? `among ${nounOf(place)}` : listed(expected.items.map(shown), "or")}`
   return `${verb} ${shown(expected)}${place ? ` (${nounOf(place)})` : ""}`
@@ -76,9 +76,9 @@ export function expectation({ expected, relation, wanted }: Comparison): string 
 const isEmptyList = ({ node }: Part): boolean => node.type === "list" && node.items.length === 0
 
 /** Whether a number is lower than it should be, or a list shorter. */
-export function isTooLow({ actual, expected, relation, wanted }: Comparison): boolean {
+export function isTooLow({ actual, expected, relation, desired }: Comparison): boolean {
   if (isEmptyList(expected)) return actual.items.length === 0
-  return Number(actual.json) < Number(expected.json) || relation === (wanted ? ">" : "<=") || actual.json === 0
+  return Number(actual.json) < Number(expected.json) || relation === (desired ? ">" : "<=") || actual.json === 0
 }
 
 /** The list whose length is compared, as in `list.size() > 2` and `list == []`. */
@@ -88,7 +88,7 @@ export function countedBy({ actual, expected }: Comparison): Part | undefined {
 }
 
 export function comparisonStatement(ctx: EvalContext, comparison: Comparison): Statement | undefined {
-  const { actual, expected, relation, wanted } = comparison
+  const { actual, expected, relation, desired } = comparison
   const should = expectation(comparison)
   const list = countedBy(comparison)
   const { whole, key } = accessOf(list ?? actual) ?? {}
@@ -105,14 +105,14 @@ export function comparisonStatement(ctx: EvalContext, comparison: Comparison): S
     whole && key === "ready" && typeof actual.json === "number" && workloadReadiness(ctx, objectOf(whole) ?? {})
   if (readiness) return asksForEnough(whole, comparison) ? readiness : { ...readiness, should: having }
   if (list && typeof list.json !== "string") return countStatement(ctx, list, comparison)
-  const names = relation === "==" && wanted ? namesStatement(actual, expected) : undefined
+  const names = relation === "==" && desired ? namesStatement(actual, expected) : undefined
   if (names) return names
   const place = placeOf(actual)
   if (place && relation === "includes" && isObject(actual.json))
-    return wanted
+    return desired
       ? { found: `${topicOf(place)} has no key ${shown(expected)}`, details: otherKeys(actual, stringOf(expected)) }
       : { found: `${topicOf(place)} has the key ${shown(expected)}`, should: "not" }
-  if (place && relation === "contains" && !wanted)
+  if (place && relation === "contains" && !desired)
     return { found: `${topicOf(place)} contains ${shown(expected)}`, should: "not" }
   // The content of such a file is the answer to a question, which is the learner's to find.
   const isAnswer =
@@ -146,10 +146,10 @@ function trafficStatement(
   ctx: EvalContext,
   call: Part,
   field: unknown,
-  { expected, relation, wanted }: Comparison,
+  { expected, relation, desired }: Comparison,
 ): Statement {
   const outcome = trafficOutcome(ctx, call)
-  const rate = `${relations[relation][wanted ? 0 : 1]} ${valueText(100 * Number(expected.json))}%`
+  const rate = `${relations[relation][desired ? 0 : 1]} ${valueText(100 * Number(expected.json))}%`
   return field === "success" ? { ...outcome, details: [`The success rate should ${rate}.`] } : outcome
 }
 

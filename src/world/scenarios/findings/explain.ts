@@ -31,11 +31,11 @@ const statementsMax = 3
 /** A further statement is added only to a text that is shorter than this. */
 const briefLength = 260
 
-/** What is wrong with each part of a condition that keeps it from having the wanted value. */
-export function statementsOn(ctx: EvalContext, condition: Condition, wanted = true): readonly Statement[] {
+/** What is wrong with each part of a condition that keeps it from having the desired value. */
+export function statementsOn(ctx: EvalContext, condition: Condition, desired = true): readonly Statement[] {
   try {
     const whole = Term.of(condition, new Evaluation(ctx, valueIn(ctx), explanationFuel))
-    return culpritsOf(whole, wanted).flatMap((culprit) => statementsOf(ctx, culprit))
+    return culpritsOf(whole, desired).flatMap((culprit) => statementsOf(ctx, culprit))
   } catch (error) {
     if (error instanceof NoValue) return []
     throw error
@@ -75,13 +75,13 @@ function statementOf(
   culprit: Culprit<EvalContext>,
   comparison: Comparison | undefined,
 ): Statement | undefined {
-  const { term, wanted, among } = culprit
+  const { term, desired, among } = culprit
   if (term.error) {
     const statement = errorStatement(ctx, term)
     const isUnset = comparison && placeOf(comparison.actual) && statement?.found.endsWith(" is not set") && !among
     return statement && isUnset ? { ...statement, should: expectation(comparison) } : statement
   }
-  if (!comparison) return predicateStatement(ctx, term, wanted)
+  if (!comparison) return predicateStatement(ctx, term, desired)
   if (!among || isAboutOneItem(among, comparison)) return comparisonStatement(ctx, comparison)
   return culprit.hasAlternative ? undefined : noItemFits(ctx, among, comparison)
 }
@@ -99,15 +99,15 @@ function isAboutOneItem({ list, terms }: Candidates, { actual }: Comparison): bo
 
 /** No single item is at fault if any of them could have had the value. */
 function noItemFits(ctx: EvalContext, { list, terms }: Candidates, comparison: Comparison): Statement | undefined {
-  const { actual, expected, relation, wanted } = comparison
+  const { actual, expected, relation, desired } = comparison
   const [place, item, key] = [placeOf(list), placeOf(actual), accessOf(unconverted(actual))?.key]
   if (!place || !item) return undefined
   const [selector = "", namespace = "default"] = stringArguments(list)
   const seeksPod =
-    list.function === "pods" && selector === "" && item.path === "" && key === "name" && relation === "==" && wanted
+    list.function === "pods" && selector === "" && item.path === "" && key === "name" && relation === "==" && desired
   if (seeksPod && typeof expected.json === "string") return missingObject(ctx, "Pod", expected.json, namespace)
   const isSelection = key === "name" && list.items.some(objectOf)
-  if (isSelection && relation === "==" && wanted) return { found: `${shown(expected)} is not among ${nounOf(place)}` }
+  if (isSelection && relation === "==" && desired) return { found: `${shown(expected)} is not among ${nounOf(place)}` }
   const field = (place.path === "" ? item.path : item.path.slice(place.path.length))
     .replaceAll(/\[.*?\]/g, "")
     .replace(/^\./, "")
@@ -119,7 +119,7 @@ function noItemFits(ctx: EvalContext, { list, terms }: Candidates, comparison: C
     typeof key === "number" && field === ""
       ? `One of ${items} should ${should}`
       : `For one of ${items}, the ${name} should ${should}`
-  const values = terms.flatMap((term) => comparisonOf({ term, wanted })?.actual ?? []).map(shown)
+  const values = terms.flatMap((term) => comparisonOf({ term, desired })?.actual ?? []).map(shown)
   return {
     found: `${demand}. Found: ${listed(values)}`,
     leads: comparisonStatement(ctx, comparison)?.leads ?? [],
@@ -134,7 +134,7 @@ function whyFilteredOut(ctx: EvalContext, list: Part): readonly Statement[] {
   if (!culprit) return whyFilteredOut(ctx, source)
   if (list.items.length === 0) return statementsOf(ctx, culprit)
   // Others have passed, and this one may be right as it is.
-  return statementsOf(ctx, { term: culprit.term, wanted: culprit.wanted }).map(({ should, ...statement }) => ({
+  return statementsOf(ctx, { term: culprit.term, desired: culprit.desired }).map(({ should, ...statement }) => ({
     ...statement,
     found: should ? `${statement.found}, and would have to ${should} to match` : statement.found,
   }))

@@ -25,44 +25,44 @@ import { podNotReady, workloadReadiness } from "./readiness.ts"
 import { requestOutcome } from "./requests.ts"
 import { capitalized, code, inNamespace, labelsText, lastLines, listed } from "./wording.ts"
 
-export function predicateStatement(ctx: EvalContext, term: Part, wanted: boolean): Statement | undefined {
+export function predicateStatement(ctx: EvalContext, term: Part, desired: boolean): Statement | undefined {
   const [first, second, third] = term.operands
   const lookup = lookupOf(term)
-  if (lookup) return wanted ? missingObject(ctx, ...lookup) : leftover(ctx, ...lookup)
+  if (lookup) return desired ? missingObject(ctx, ...lookup) : leftover(ctx, ...lookup)
   if (!first) return undefined
-  if (accessOf(term)) return flagStatement(ctx, term, first, wanted)
+  if (accessOf(term)) return flagStatement(ctx, term, first, desired)
   switch (term.function || term.method) {
     case "all":
     case "exists":
       return first.items.length === 0 ? emptyList(ctx, first) : valueStatement(ctx, first, undefined)
     case "has":
     case "hasValue":
-      if (!wanted) return valueStatement(ctx, first, "not be set")
+      if (!desired) return valueStatement(ctx, first, "not be set")
       return first.error ? errorStatement(ctx, first) : missingField(ctx, first)
     case "orValue":
-      return valueStatement(ctx, term, `be ${code(String(wanted))}`)
+      return valueStatement(ctx, term, `be ${code(String(desired))}`)
     case "reaches":
-      return reachability(ctx, term, wanted)
+      return reachability(ctx, term, desired)
     case "can":
     case "canAny":
-      return permissionStatement(ctx, term, wanted)
+      return permissionStatement(ctx, term, desired)
     case "hasCondition":
       return conditionStatement(ctx, term, first)
     case "runsLike":
-      return second && wanted ? scheduleStatement(first, second) : undefined
+      return second && desired ? scheduleStatement(first, second) : undefined
     case "matches":
-      return (second && !wanted ? unwantedMatch(first, second) : undefined) ?? valueStatement(ctx, term, undefined)
+      return (second && !desired ? forbiddenMatch(first, second) : undefined) ?? valueStatement(ctx, term, undefined)
     case "selects":
-      return second && selectorStatement(first, second, wanted)
+      return second && selectorStatement(first, second, desired)
     case "contains":
     case "equivalent":
-      return (third && wanted ? setStatement(term) : undefined) ?? valueStatement(ctx, term, undefined)
+      return (third && desired ? setStatement(term) : undefined) ?? valueStatement(ctx, term, undefined)
     default:
       return valueStatement(ctx, term, undefined)
   }
 }
 
-function unwantedMatch(text: Part, pattern: Part): Statement | undefined {
+function forbiddenMatch(text: Part, pattern: Part): Statement | undefined {
   const place = placeOf(text)
   // The evaluation has already paid for this search.
   const match = lenientLibrary["find"]?.([text.value ?? "", pattern.value ?? ""], () => {})
@@ -81,41 +81,41 @@ function leftover(ctx: EvalContext, kind: string, name: string, namespace: strin
     : { found: `${title} exists${inNamespace(object?.metadata.namespace ?? "")}`, should: "not" }
 }
 
-const reachability = (ctx: EvalContext, call: Part, wanted: boolean): Statement => ({
+const reachability = (ctx: EvalContext, call: Part, desired: boolean): Statement => ({
   ...requestOutcome(ctx, call),
-  should: wanted ? undefined : "fail",
+  should: desired ? undefined : "fail",
 })
 
-function flagStatement(ctx: EvalContext, flag: Part, whole: Part, wanted: boolean): Statement | undefined {
+function flagStatement(ctx: EvalContext, flag: Part, whole: Part, desired: boolean): Statement | undefined {
   const [object, place] = [objectOf(whole), placeOf(whole)]
-  if (whole.function === "http") return reachability(ctx, whole, wanted)
-  if (whole.function === "file" && place && !wanted) return { found: `${topicOf(place)} exists`, should: "not" }
-  const is = (state: string): Statement => ({ found: `${titleOf(object ?? {})} is ${wanted ? "not " : ""}${state}` })
+  if (whole.function === "http") return reachability(ctx, whole, desired)
+  if (whole.function === "file" && place && !desired) return { found: `${topicOf(place)} exists`, should: "not" }
+  const is = (state: string): Statement => ({ found: `${titleOf(object ?? {})} is ${desired ? "not " : ""}${state}` })
   switch (object && accessOf(flag)?.key) {
     case "rolledOut":
-      return wanted ? workloadReadiness(ctx, object ?? {}) : is("fully rolled out")
+      return desired ? workloadReadiness(ctx, object ?? {}) : is("fully rolled out")
     case "ready":
-      return wanted ? podNotReady(ctx, object ?? {}) : { ...is("ready"), should: "not be" }
+      return desired ? podNotReady(ctx, object ?? {}) : { ...is("ready"), should: "not be" }
     case "terminating":
-      return wanted ? undefined : is("terminating")
+      return desired ? undefined : is("terminating")
     case "unschedulable":
       return is("cordoned")
     default:
-      return valueStatement(ctx, flag, `be ${code(String(wanted))}`)
+      return valueStatement(ctx, flag, `be ${code(String(desired))}`)
   }
 }
 
-function permissionStatement(ctx: EvalContext, call: Part, wanted: boolean): Statement {
+function permissionStatement(ctx: EvalContext, call: Part, desired: boolean): Statement {
   const [user = "", all = "", target = "", namespace = "default", name = ""] = stringArguments(call)
   const isAllowed = (verb: string): boolean =>
     accessFunctions[call.function]?.run(ctx, user, verb, target, namespace, name) === true
   const verbs = all
     .split(",")
     .map((verb) => verb.trim())
-    .filter((verb) => isAllowed(verb) !== wanted)
-  const action = `${listed(verbs, wanted ? "or" : "and")} ${code(target)}${name && ` named ${code(name)}`}${inNamespace(namespace)}`
+    .filter((verb) => isAllowed(verb) !== desired)
+  const action = `${listed(verbs, desired ? "or" : "and")} ${code(target)}${name && ` named ${code(name)}`}${inNamespace(namespace)}`
   const who = capitalized(userText(user))
-  if (wanted)
+  if (desired)
     return {
       found: `${who} is not allowed to ${action}`,
       details: grantedText(ctx, user, namespace),
@@ -162,10 +162,12 @@ function scheduleStatement(owner: Part, schedule: Part): Statement | undefined {
   }
 }
 
-function selectorStatement(selector: Part, labels: Part, wanted: boolean): Statement | undefined {
+function selectorStatement(selector: Part, labels: Part, desired: boolean): Statement | undefined {
   const [place, labelled] = [placeOf(selector), placeOf(labels)]
   const text = labelsText(labels.json)
   const target =
     text === "empty" ? "an object without labels" : `the labels ${text}${labelled ? ` (${nounOf(labelled)})` : ""}`
-  return place && { found: `${topicOf(place)} is ${shown(selector)}`, should: `${wanted ? "" : "not "}match ${target}` }
+  return (
+    place && { found: `${topicOf(place)} is ${shown(selector)}`, should: `${desired ? "" : "not "}match ${target}` }
+  )
 }
