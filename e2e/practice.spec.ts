@@ -41,6 +41,10 @@ test("tasks open from their link, and each one's result is recorded for daily pr
   await expectAccessible(page)
   await page.getByRole("button", { name: "New CKAD exam" }).click()
   await expect(page.getByText(/\?scenario=ckad-b\d+/)).toBeVisible()
+
+  await page.getByTestId("lessons").click()
+  await page.getByRole("link", { name: /^Daily practice/ }).click()
+  await expect(page.getByTestId("check")).toBeVisible({ timeout: 60_000 })
 })
 
 test("daily practice says what is missing, helps, and lets the learner try again", async ({ page }) => {

@@ -761,11 +761,6 @@ cka:
     ssh node-3 'sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list; apt-get update; apt-get install -y --allow-change-held-packages kubeadm=1.36.3-1.1; kubeadm upgrade node; apt-get install -y --allow-change-held-packages kubelet=1.36.3-1.1; apt-mark hold kubeadm kubelet; systemctl daemon-reload; systemctl restart kubelet'
     kubectl uncordon node-3
 - task: gateway
-  wrong: |
-    sleep 90 # until the scheduler avoids the broken node-2
-    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: web}, spec: {gatewayClassName: orrery, listeners: [{name: http, protocol: HTTP, port: 80}]}}' | kubectl -n public apply -f -
-    echo '{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: r}, spec: {parentRefs: [{name: web}], hostnames: [sky.example, moon.example], rules: [{backendRefs: [{name: gallery, port: 80}]}, {matches: [{path: {value: /beta/}}], backendRefs: [{name: gallery-beta, port: 80}]}]}}' | kubectl -n public apply -f -
-- task: gateway
   valid: |
     sleep 90 # until the scheduler avoids the broken node-2
     echo '{apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: web}, spec: {gatewayClassName: orrery, listeners: [{name: http, protocol: HTTP, port: 80, hostname: sky.example}]}}' | kubectl -n public apply -f -

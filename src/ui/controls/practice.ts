@@ -5,6 +5,7 @@ import { guidedNameOf, parseName } from "../../teaching/practice/tasks/code.ts"
 import { practiceScriptOf } from "../../teaching/practice/tasks/practice-script.ts"
 import type { TaskListView } from "../../worker/protocol/scenario.ts"
 import { scenarioActivity } from "../saved-clusters/activity.ts"
+import { saved } from "../saved-clusters/autosave.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
 import { storage } from "../state/storage.ts"
 import { chooseNamed, exportScenario, startRun } from "./scenario.ts"
@@ -14,6 +15,8 @@ const key = "reopened-task"
 /** Opens a task of the graded exam for practice, in a new cluster. */
 export async function reopenTask({ name: setName = "", tasks }: TaskListView, task: string): Promise<void> {
   const { id: cluster } = savedClusters.getState()
+  // Grading is not an input, so the last automatic save may be from before the results.
+  await saved()
   const set = parseName(setName)
   if (set) {
     const name = guidedNameOf({ set, number: tasks.findIndex((each) => each.name === task) + 1 })
