@@ -59,6 +59,7 @@ test("apply a Deployment and a Service, delete a Pod, then diagnose and fix a mi
   await expect(page.getByTestId("containers")).toContainText("ngnix")
   await page.getByTestId("view-describe").click()
   await expect(page.getByTestId("describe")).toContainText("ngnix:1.27")
+  await page.getByTestId("close-drawer").click()
   await openEditor(page)
   await loadExample(page, "web")
   await loadExample(page, "bad-image")

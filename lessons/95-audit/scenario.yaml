@@ -17,3 +17,6 @@ spec:
               https://control-plane:6443/apis/apps/v1/namespaces/default/deployments/checkout
           }
           { send release '{"metadata": {"labels": {"release": "current"}}}'; send maintenance '{"spec": {"replicas": 0}}'; } > /dev/null 2>&1 || true
+  - name: scale-up
+    when: "since('watching') > duration('0s')"
+    do: {kubectl: scale deployment checkout --replicas=2}

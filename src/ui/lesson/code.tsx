@@ -21,13 +21,23 @@ interface Props {
   readonly file: string | undefined
   /** Whether the lines are inserted as one command, so that none runs before Enter. */
   readonly isScript?: boolean
+  /** Whether a value in the text is not known, so that the command would not work. */
+  readonly hasGaps?: boolean
 }
 
 /** The shell's parser is large, and a step without commands does not need it. */
 const loadTerminal = (): Promise<typeof TypeIn> => import("../terminal/type-in.ts")
 
 /** A manifest or named file is edited in place, a command is inserted into the terminal, and other code is copied. */
-export function Code({ language, text, source = text, host, file, isScript = false }: Props): ReactNode {
+export function Code({
+  language,
+  text,
+  source = text,
+  host,
+  file,
+  isScript = false,
+  hasGaps = false,
+}: Props): ReactNode {
   const t = useText()
   // A review on the course home has no cluster.
   const hasCluster = usePage() === undefined
@@ -45,7 +55,13 @@ export function Code({ language, text, source = text, host, file, isScript = fal
         <WrappedLines text={text} />
       </pre>
       {hasCluster && isCommand ? (
-        <Button icon={SquareTerminal} className="font-medium text-accent!" onClick={insert} data-testid="insert">
+        <Button
+          icon={SquareTerminal}
+          className="font-medium text-accent!"
+          disabled={hasGaps}
+          onClick={insert}
+          data-testid="insert"
+        >
           {host ? t("lesson>typeOn", { host }) : t("lesson>type")}
         </Button>
       ) : (

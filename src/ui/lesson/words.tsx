@@ -65,6 +65,7 @@ function OneBlock({ block, values }: { readonly block: Block; readonly values: V
           language={block.language}
           text={filledIn(block.text, values)}
           source={JSON.stringify(block.text)}
+          hasGaps={block.text.some((part) => typeof part !== "string" && !values.has(part.value))}
           host={block.host}
           file={block.file}
         />

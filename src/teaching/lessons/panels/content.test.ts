@@ -25,7 +25,9 @@ test.each<[Omit<Panel, "title">, unknown]>([
   [{ run: "echo a | grep b" }, { rows: [] }],
   [{ run: "seq 100" }, { omitted: 60 }],
   [{ run: "cat absent" }, { message: "cat: absent: No such file or directory" }],
-  [{ run: "sleep 60" }, { message: "No answer." }],
+  [{ run: "sleep 60" }, { message: "No answer" }],
+  [{ tries: { slow: "sleep 60" } }, { rows: [["slow", "No answer"]] }],
+  [{ needs: "cat absent", tries: { any: "false" } }, { message: "cat: absent: No such file or directory" }],
   [{ run: "ls", host: "node-9" }, { message: "no machine named node-9 has a shell" }],
   [
     { tries: { admin: "kubectl get pods", jane: "kubectl get pods --as=jane" } },

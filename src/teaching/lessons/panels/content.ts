@@ -2,7 +2,7 @@ import type { Json } from "../../../core/base/json.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { readerOfKernel } from "../../../world/cluster/cluster-reader.ts"
 import type { Topology } from "../../../world/cluster/topology.ts"
-import { tryCommands } from "../../../world/cluster/try-commands.ts"
+import { tryCommands, type TriedResult } from "../../../world/cluster/try-commands.ts"
 import { evaluateExpression } from "../../../world/scenarios/evaluate-expression.ts"
 import type { RunnerState } from "../../../world/scenarios/run-state.ts"
 import type { Cell, Panel, PanelContent } from "./contract.ts"
@@ -10,27 +10,34 @@ import type { Cell, Panel, PanelContent } from "./contract.ts"
 const rowsMax = 40
 const cellLengthMax = 300
 
+const noAnswer = "No answer"
+
+const linesOf = ({ output }: TriedResult): readonly string[] => output.split("\n").filter((line) => line.trim() !== "")
+
+const verdictOf = (result: TriedResult | undefined): Cell => (result?.exit === undefined ? noAnswer : result.exit === 0)
+
 const failure = (message: string): PanelContent => ({ type: "error", message: message.slice(0, cellLengthMax) })
 
 /** What a panel shows now. Reading it does not change the cluster. */
 export function panelContent(panel: Panel, kernel: Kernel, topology: Topology): PanelContent {
-  const { run = "", rows, tries, host, columns } = panel
+  const { run = "", needs = "true", rows, tries, host, columns } = panel
   if (rows !== undefined) return evaluatedRows(rows, kernel)
 
-  const commands = (tries ? Object.values(tries) : [run]).map((line) => ({ line, host }))
-  const results = tryCommands(kernel, topology, commands)
-  if (!results) return failure("This cluster is too large to copy, so a panel cannot run commands in it.")
+  const commands = [needs, ...(tries ? Object.values(tries) : [run])].map((line) => ({ line, host }))
+  const [needed, ...results] = tryCommands(kernel, topology, commands) ?? []
+  if (!needed) return failure("This cluster is too large to copy, so a panel cannot run commands in it.")
+  if (needed.exit !== 0) return failure(linesOf(needed).at(-1) ?? noAnswer)
   if (tries)
     return limited(
       "table",
-      Object.keys(tries).map((label, i) => [label, results[i]?.exit === 0]),
+      Object.keys(tries).map((label, i) => [label, verdictOf(results[i])]),
     )
 
-  const { output = "", exit } = results[0] ?? {}
-  const lines = output.split("\n").filter((line) => line.trim() !== "")
-  if (exit === undefined) return failure("No answer.")
+  const [result] = results
+  if (result?.exit === undefined) return failure(noAnswer)
+  const lines = linesOf(result)
   // A command that fails silently, as grep does, has found nothing.
-  if (exit !== 0 && lines.length > 0) return failure(lines.at(-1) ?? "")
+  if (result.exit !== 0 && lines.length > 0) return failure(lines.at(-1) ?? "")
   if (!columns)
     return limited(
       "text",

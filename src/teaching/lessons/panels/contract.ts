@@ -9,6 +9,8 @@ export interface Panel {
   readonly rows?: string | undefined
   /** Commands by their labels. The panel shows which of them succeed. */
   readonly tries?: Readonly<Record<string, string>> | undefined
+  /** A command without whose success the others say nothing. If it fails, the panel shows its error. */
+  readonly needs?: string | undefined
   /** The machine that the commands run on, if not the laptop. */
   readonly host?: string | undefined
   /** The table's headings. With them, the lines that `run` prints are split into cells. */

@@ -16,6 +16,7 @@ const panelShape = record(
     tries: optional(
       described("Commands by their labels; shows which succeed", dictionary(code, { name: /^.{1,80}$/, max: 10 })),
     ),
+    needs: optional(described("A command that must succeed for the others to mean anything", code)),
     host: optional(described("The machine that the commands run on; by default the laptop", label)),
     columns: optional(described("The table's headings", list(label, { min: 1, max: 8 }))),
     empty: optional(described("What the panel says while it has nothing to show", label)),
