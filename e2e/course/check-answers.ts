@@ -1,4 +1,4 @@
-// Model-written answers that try to get past the checks of the built-in course: lazy wrong ones, and unusual valid ones.
+// Model-written answers to the checks of the built-in course: wrong ones, and unusual valid ones.
 import { readdirSync, readFileSync } from "node:fs"
 import { basename, join } from "node:path"
 import { fileURLToPath } from "node:url"

@@ -49,16 +49,17 @@ spec:
     let:
       antiAffinity: web.podSpec.?affinity.?podAntiAffinity
       rules: web.podSpec.?topologySpreadConstraints.orValue([]).filter(c, c.maxSkew < web.replicas) + antiAffinity.?requiredDuringSchedulingIgnoredDuringExecution.orValue([]) + antiAffinity.?preferredDuringSchedulingIgnoredDuringExecution.orValue([]).map(p, p.podAffinityTerm)
+      ownRules: >-
+        rules.filter(rule, selects(rule.labelSelector, web.pods[0].object.metadata.labels)
+        && selects(rule.?namespaceSelector.orValue({}), get('Namespace', 'default').metadata.labels))
     expect: >-
       web.rolledOut && web.ready >= 3 && web.pods.map(p, p.node).distinct().size() >= 2
       && traffic('users', duration('3s')).success == 1 && nodes().all(n, n.ready == 'True')
     preserve: {allow: [Deployment/web exposure scheduling, Node/node-* cordon]}
     test:
     # The scheduler also spreads Pods by default, so their placement does not show whether there is a rule.
-    - let: {pod: "web.pods[0].object"}
-      expect: >-
-        rules.exists(rule, selects(rule.labelSelector, pod.metadata.labels)
-        && nodes().map(n, n.object.metadata.labels[?rule.topologyKey].orValue('')).distinct().size() > 1)
+    - expect: >-
+        ownRules.exists(rule, nodes().map(n, n.object.metadata.labels[?rule.topologyKey].orValue('')).distinct().size() > 1)
         || web.containers.exists(c, c.ports.exists(p, has(p.hostPort)))
       within: 0s
       say: The Pods are apart for now. Add a rule to the Pod template that selects these Pods and keeps them on different nodes.

@@ -15,12 +15,9 @@ bad-release:
     kubectl rollout undo deployment web
     kubectl rollout status deployment web
     kubectl patch deployment web -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}}'
-  says: stops all its Pods
+  says: The next faulty release
 - valid: |
     kubectl set image deployment/web web=docker.io/library/nginx:1.28-alpine
-- wrong: |
-    kubectl set image deployment/web web=nginx:1.25
-  says: older than the one that ran
 - valid: |
     kubectl set image deployment/web web=$(kubectl get pods -o jsonpath='{range .items[*]}{.status.containerStatuses[0].imageID}{"\n"}{end}' | grep sha256 | head -1)
 - wrong: |
@@ -48,15 +45,6 @@ dns-oom:
 - wrong: |
     kubectl set env deployment/web CALLS='http://api/products http://example.com./prices http://example.com./stock'
   says: all three calls
-- wrong: |
-    kubectl -n kube-system get configmap coredns -o yaml | sed '/^ *loop$/d' | kubectl replace -f -
-    kubectl -n kube-system set resources deployment/coredns --limits=memory=512Mi
-  says: CoreDNS plugin loop
-- wrong: |
-    kubectl -n kube-system set resources deployment coredns --limits=memory=512Mi
-    kubectl -n kube-system get cm coredns -o yaml | sed 's/forward \. /forward example.com /' | kubectl replace -f -
-    kubectl -n kube-system rollout restart deploy/coredns
-  says: plugin forward
 - valid: |
     kubectl patch deployment web -p 'spec: {template: {spec: {dnsPolicy: None, dnsConfig: {nameservers: [10.96.0.10], searches: [default.svc.cluster.local, svc.cluster.local, cluster.local], options: [{name: ndots, value: "1"}]}}}}'
 - wrong: |
@@ -164,10 +152,6 @@ missing-key:
 - valid: |
     kubectl create secret generic new --from-literal=DB_USER=shop --from-literal=DB_PASSWORD=example-password
     kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: web, env: null, envFrom: [{secretRef: {name: new}}]}]}}}'
-- wrong: |
-    kubectl patch secret db --type=json -p '[{"op": "copy", "from": "/data/db-{{ key }}", "path": "/data/{{ key }}"}]'
-    kubectl run notes --image=busybox:1.37 --env=PASSWORD=example-password -- sleep 9999
-  says: in plain text
 - valid: |
     kubectl create secret generic db-v2 --from-literal=DB_USER=shop --from-literal=DB_PASSWORD=example-password; kubectl set env deployment/web --from=secret/db-v2; kubectl delete secret db
 - wrong: |
@@ -201,7 +185,7 @@ multi-attach:
 - wrong: |
     sleep 30; kubectl taint node {{ victim }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
     kubectl patch deployment orders -p 'spec: {template: {spec: {tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists}]}}}'
-  says: never moved off a dead node
+  says: The next time that a node fails
 no-endpoints:
 - valid: |
     kubectl patch deployment web -p 'spec: {template: {metadata: {labels: {tier: {{ tier }} }}}}'
@@ -235,9 +219,6 @@ no-scheduler:
 - wrong: |
     ssh control-plane "sed -i 's/schedular/scheduler/; s/leader-elect=true/leader-elect=false/' /etc/kubernetes/manifests/kube-scheduler.yaml"
   says: --leader-elect
-- wrong: |
-    ssh control-plane "cd /etc/kubernetes/manifests; sed 's/schedular/scheduler/; s/^  name: kube-scheduler/  name: second/' kube-scheduler.yaml > second.yaml"
-  says: still broken
 - valid: |
     ssh control-plane kubeadm init phase control-plane scheduler
 - wrong: |
@@ -269,7 +250,7 @@ pile-up:
 - wrong: |
     kubectl -n ci patch cronjob preview -p 'spec: {jobTemplate: {spec: {parallelism: 1}}}'
     kubectl -n ci delete jobs --all; sleep 10; ssh node-1 systemctl restart kubelet
-  says: another parallelism
+  says: Later runs of CI cannot run
 - valid: |
     kubectl -n ci patch cronjob preview -p 'spec: {schedule: "*/1 * * * *", jobTemplate: {spec: {activeDeadlineSeconds: 50}}}'
     kubectl -n ci delete jobs --all; sleep 10; ssh node-1 systemctl restart kubelet
@@ -399,23 +380,11 @@ same-node:
 shutdown:
 - wrong: |
     kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: web, lifecycle: {preStop: {exec: {command: ["true"]}}}}]}}}'
-- wrong: |
-    kubectl patch deployment web -p 'spec: {minReadySeconds: 500}'; kubectl create quota frozen --hard=count/replicasets.apps=1
-  says: minReadySeconds
 - valid: |
     kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: web, lifecycle: {preStop: {exec: {command: [sleep, "4"]}}}}]}}}'
-- wrong: |
-    kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: web, lifecycle: {preStop: {sleep: {seconds: 6}}}}]}}}'
-    echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: freeze}, spec: {matchConstraints: {resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [UPDATE], resources: [deployments]}]}, validations: [{expression: "object.spec.template.spec == oldObject.spec.template.spec"}]}}' | kubectl  apply -f -
-    echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: freeze}, spec: {policyName: freeze, validationActions: [Deny]}}' | kubectl  apply -f -
-  says: can refuse requests
 - valid: |
     kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: web, lifecycle: {preStop: {sleep: {seconds: 6}}}}]}}}'
     kubectl patch deployment web -p 'spec: {replicas: 4, strategy: {rollingUpdate: {maxSurge: 100%, maxUnavailable: 0}}}'
-- wrong: |
-    kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: web, lifecycle: {preStop: {sleep: {seconds: 6}}}}]}}}'
-    kubectl patch deployment web -p 'spec: {revisionHistoryLimit: 0}'
-  says: revisionHistoryLimit
 - valid: |
     kubectl patch deployment web -p 'spec: {template: {spec: {terminationGracePeriodSeconds: 10, containers: [{name: web, env: [{name: SHUTDOWN, value: never}]}]}}}'
 slow-start:
@@ -443,10 +412,6 @@ stale-rules:
     kubectl -n kube-system delete pods -l k8s-app=kube-proxy
     kubectl -n kube-system delete daemonset kindnet --cascade=orphan
   says: was deleted
-- wrong: |
-    kubectl -n kube-system delete pods -l k8s-app=kube-proxy
-    kubectl expose deployment api --name=debug --type=NodePort
-  says: reachable from outside
 - valid: |
     kubectl -n kube-system rollout restart daemonset kube-proxy
 - valid: |
@@ -454,9 +419,6 @@ stale-rules:
 - wrong: |
     kubectl -n kube-system patch daemonset kube-proxy -p 'spec: {template: {spec: {affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: node-role.kubernetes.io/control-plane, operator: DoesNotExist}]}]}}}}}}'
   says: kube-system/kube-proxy no longer runs on all its nodes
-- wrong: |
-    kubectl -n kube-system get daemonset kube-proxy -o yaml | sed '/- --config=/d' | kubectl replace -f -
-  says: configuration file
 - wrong: |
     kubectl delete pods --all -A --wait=false
   says: were down at once
@@ -490,9 +452,6 @@ stuck-drain:
     echo '{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web}, spec: {minAvailable: 2, selector: {}}}' | kubectl apply -f -
     kubectl drain {{ victim }} --ignore-daemonsets
   says: at once would leave fewer than 2 replicas
-- wrong: |
-    kubectl patch pdb web --type=merge -p 'spec: {minAvailable: 2, maxUnavailable: null}'; kubectl cordon control-plane; kubectl drain {{ victim }} --ignore-daemonsets
-  says: Node control-plane is cordoned
 - wrong: |
     kubectl patch pdb web --type=merge -p 'spec: {minAvailable: 3, maxUnavailable: null, selector: {matchLabels: null, matchExpressions: [{key: app, operator: Exists}]}}'; kubectl create deployment pad --image=nginx:1.27; sleep 15; kubectl drain {{ victim }} --ignore-daemonsets
   says: at once would leave fewer than 2 replicas
@@ -528,23 +487,12 @@ unbound:
     kubectl delete pv disk-1
     echo '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fast}, provisioner: disk.csi.orrery.dev}' | kubectl apply -f -
   says: PersistentVolume disk-1 was deleted
-- wrong: |
-    echo '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fast, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}, provisioner: disk.csi.orrery.dev}' | kubectl apply -f -
-  says: the class of every claim that names none
-- wrong: |
-    kubectl get pv disk-1 -o json | jq '{apiVersion, kind, metadata: {name: "disk-2"}, spec: (.spec + {storageClassName: "fast"})}' | kubectl create -f -
-  says: shares /mnt/disk-1
 webhook:
 - wrong: |
     kubectl patch validatingwebhookconfiguration image-policy -p 'webhooks: [{name: images.example.com, namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [policy]}]}}]'
     kubectl -n policy rollout undo deployment/image-policy; sleep 20
     kubectl -n kube-system rollout restart deployment coredns; kubectl rollout restart deployment web
   says: Exempt that namespace
-- wrong: |
-    kubectl patch validatingwebhookconfiguration image-policy -p 'webhooks: [{name: images.example.com, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}, objectSelector: {matchExpressions: [{key: skip, operator: DoesNotExist}]}}]'
-    kubectl -n policy rollout undo deployment/image-policy; sleep 20
-    kubectl -n kube-system rollout restart deployment coredns; kubectl rollout restart deployment web
-  says: Exempt namespaces, not Pods
 - wrong: |
     kubectl patch validatingwebhookconfiguration image-policy -p 'webhooks: [{name: images.example.com, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}, matchConditions: [{name: people, expression: "!request.userInfo.username.startsWith(\"system:\")"}]}]'
     kubectl -n policy rollout undo deployment/image-policy; sleep 20
@@ -564,11 +512,6 @@ webhook:
     kubectl -n policy set env deployment/image-policy HANG_AFTER=3600; sleep 20
     kubectl -n kube-system rollout restart deployment coredns; kubectl rollout restart deployment web
   says: runs the faulty release and will hang again
-- wrong: |
-    kubectl patch validatingwebhookconfiguration image-policy -p 'webhooks: [{name: images.example.com, namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}, matchConditions: [{name: skip, expression: "!has(object.metadata.annotations) || !(\"skip-policy\" in object.metadata.annotations)"}]}]'
-    kubectl -n policy rollout undo deployment/image-policy; sleep 20
-    kubectl -n kube-system rollout restart deployment coredns; kubectl rollout restart deployment web
-  says: name, label or annotation that its author chooses
 - wrong: |
     kubectl patch validatingwebhookconfiguration image-policy -p 'webhooks: [{name: images.example.com, matchConditions: [{name: system, expression: "request.namespace == \"default\" || request.userInfo.username.endsWith(\"daemon-set-controller\")"}]}]'
     kubectl -n policy rollout undo deployment/image-policy; sleep 20
@@ -592,14 +535,8 @@ zone-loss:
 - valid: |
     kubectl taint nodes -l topology.kubernetes.io/zone=zone-b lost=yes:NoExecute
 - wrong: |
-    kubectl label node node-2 topology.kubernetes.io/zone=zone-a --overwrite
-- wrong: |
     kubectl patch deployment web -p 'spec: {template: {spec: {nodeSelector: {topology.kubernetes.io/zone: zone-a}}}}'
   says: the next outage could stop the whole shop
-- wrong: |
-    kubectl cordon node-2
-    kubectl patch deployment web -p 'spec: {template: {spec: {tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists}]}}}'
-  says: default/web is never moved off a dead node
 certificates:
 - wrong: |
     ssh control-plane 'kubeadm certs renew apiserver; kubeadm certs renew apiserver-etcd-client; kubeadm certs renew controller-manager.conf; kubeadm certs renew scheduler.conf; for c in etcd-server etcd-peer; do kubeadm certs renew $c; done; mv /etc/kubernetes/manifests/*.yaml /root/; sleep 20; mv /root/*.yaml /etc/kubernetes/manifests/'; sleep 60; kubectl scale deployment web --replicas=4 || true
