@@ -606,18 +606,8 @@ diverged:
     ssh control-plane-2 'p=/etc/kubernetes/pki/etcd; export ETCDCTL_CACERT=$p/ca.crt ETCDCTL_CERT=$p/server.crt ETCDCTL_KEY=$p/server.key; etcdctl member remove $(etcdctl member list | grep control-plane-1 | cut -d, -f1); etcdctl member add control-plane-1 --peer-urls https://10.0.0.10:2380'
     ssh control-plane-1 'cd /root; sed -i "s|- --initial-cluster=.*|&,control-plane-2=https://10.0.0.11:2380,control-plane-3=https://10.0.0.12:2380\n    - --initial-cluster-state=existing|" etcd.yaml; sed -i "s|--etcd-servers=|--etcd-servers\n    - |" kube-apiserver.yaml; mv etcd.yaml kube-apiserver.yaml /etc/kubernetes/manifests'
 all-deleted:
-- wrong: |
-    kubectl -n platform patch configmap pipeline -p 'data: {namespaces: "shop"}'
-    until kubectl -n shop get deployment web; do sleep 5; done
-    kubectl -n shop patch deployment web -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}}'
-  says: stops all its Pods
 - valid: |
     kubectl -n platform patch configmap pipeline -p 'data: {namespaces: "blog , shop "}'
-- wrong: |
-    kubectl -n platform patch configmap pipeline -p 'data: {namespaces: shop}'
-    until kubectl -n shop get deployment web; do sleep 5; done
-    kubectl -n shop create quota tight --hard=pods=3
-  says: limits what its namespace may run
 - valid: |
     echo shop > namespaces; kubectl -n platform create configmap pipeline --from-file=namespaces --dry-run=client -o yaml | kubectl apply -f -
 - valid: |
@@ -625,10 +615,6 @@ all-deleted:
     echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: keep}, spec: {matchConstraints: {resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [DELETE], resources: [namespaces], resourceNames: [shop]}]}, validations: [{expression: "false"}]}}' | kubectl apply -f -
     echo '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: keep}, spec: {policyName: keep, validationActions: [Deny]}}' | kubectl apply -f -
 no-names:
-- wrong: |
-    kubectl -n kube-system scale deployment coredns --replicas=2
-    kubectl -n kube-system patch service kube-dns -p 'spec: {publishNotReadyAddresses: true}'
-  says: publishNotReadyAddresses
 - valid: |
     kubectl -n kube-system get deployment coredns -o yaml | sed 's/^  replicas: 0/  replicas: 3/' | kubectl replace --force -f -
 - valid: |

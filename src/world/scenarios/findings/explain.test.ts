@@ -74,6 +74,7 @@ test.each([
 test.each([
   "elapsed > duration('1h')",
   "events('Killing').size() > 0",
+  "events('Killing').size() > 0 || has(web.podSpec.nodeName)",
   "web.object.metadata.managedFields.exists(m, m.manager == 'a')",
   "[1].map(x, x > 0, x) == []",
 ])("has nothing to tell a learner about %s", (condition) => {

@@ -35,7 +35,13 @@ const briefLength = 260
 export function statementsOn(ctx: EvalContext, condition: Condition, desired = true): readonly Statement[] {
   try {
     const whole = Term.of(condition, new Evaluation(ctx, valueIn(ctx), explanationFuel))
-    return culpritsOf(whole, desired).flatMap((culprit) => statementsOf(ctx, culprit))
+    const described = culpritsOf(whole, desired).map((culprit) => ({
+      ...culprit,
+      statements: statementsOf(ctx, culprit),
+    }))
+    // To name only some alternatives would steer the learner to those, and the usual one may be missing.
+    const isPartial = described.some(({ hasAlternative, statements }) => hasAlternative && statements.length === 0)
+    return described.flatMap(({ hasAlternative, statements }) => (hasAlternative && isPartial ? [] : statements))
   } catch (error) {
     if (error instanceof NoValue) return []
     throw error
@@ -111,7 +117,7 @@ function noItemFits(ctx: EvalContext, { list, terms }: Candidates, comparison: C
   const field = (place.path === "" ? item.path : item.path.slice(place.path.length))
     .replaceAll(/\[.*?\]/g, "")
     .replace(/^\./, "")
-  const name = field === "" ? String(key) : code(field)
+  const name = field === "" ? String(key).replace(/^ip$/, "IP") : code(field)
   const should = expectation(comparison)
   if (should === undefined) return undefined
   const items = `${place.path === "" ? "" : "the entries in "}${nounOf(place)}`
