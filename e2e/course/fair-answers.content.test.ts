@@ -5,6 +5,7 @@ import { builtinScenario } from "../../src/cli/grade/builtin.ts"
 import { minutes, seconds } from "../../src/core/base/time.ts"
 import { boot } from "../../src/world/cluster/headless-cluster.ts"
 import { readSolution } from "../../src/world/cluster/scenario-file.ts"
+import { withoutAnswers } from "../../src/world/scenarios/student-copy.ts"
 
 test.each([
   ["revert-deadline", "incident-a1-725835"],
@@ -18,7 +19,8 @@ test.each([
   const solved = readSolution(text, () => undefined, scenario)
   assert("script" in solved)
   const cluster = boot(scenario.topology)
-  cluster.sendToRunner({ type: "play/start", script: solved.script, seed: scenario.seed })
+  // The copy that students get in exam mode must be judged as fairly.
+  cluster.sendToRunner({ type: "play/start", script: withoutAnswers(solved.script), seed: scenario.seed })
   cluster.run(minutes(1))
   cluster.sendToRunner({ type: "play/submit" })
   cluster.runUntil(() => cluster.hasEnded, minutes(8), seconds(2))

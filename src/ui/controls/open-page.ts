@@ -10,7 +10,6 @@ import { inHistory, world } from "../engine/world.ts"
 import type { Action } from "../widgets/action.ts"
 import { closePane, revealTab, settings, showTab } from "../state/settings.ts"
 import { isGuided } from "../state/panes.ts"
-import { hasFailed } from "../browser/visit-text.ts"
 
 export function openUrl(url: string): void {
   showTab("browser")
@@ -29,13 +28,6 @@ export function openPage({ url, autoRefresh = false }: PageToOpen): void {
   revealBrowser()
   act({ type: "browser/open", url })
   if (autoRefresh !== world.getState().browser.autoRefresh) act({ type: "browser/auto-refresh", on: autoRefresh })
-}
-
-export function retryFailedPage(): void {
-  const state = world.getState()
-  const { page, autoRefresh } = state.browser
-  if (page && hasFailed(page.visit) && !autoRefresh && state.playing && !inHistory(state))
-    act({ type: "browser/open", url: page.visit.url })
 }
 
 export function closeBrowser(): void {

@@ -9,6 +9,8 @@ import { saved } from "../saved-clusters/autosave.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
 import { storage } from "../state/storage.ts"
 import { chooseNamed, exportScenario, startRun } from "./scenario.ts"
+import { scenarioStore } from "../course/scenario-store.ts"
+import { switchToCluster } from "../saved-clusters/autosave.ts"
 
 const key = "reopened-task"
 
@@ -36,4 +38,9 @@ export function examClusterOf({ name }: TaskListView): string | undefined {
   const reopened = storage.getJson(key)
   if (!isObject(reopened) || reopened["name"] !== name) return undefined
   return savedClusters.getState().clusters.find(({ id }) => id === reopened["cluster"])?.id
+}
+
+export async function returnToExam(cluster: string): Promise<void> {
+  // Otherwise "Run again" would start the practice task.
+  if (await switchToCluster(cluster)) scenarioStore.setState({ lastSetup: undefined })
 }

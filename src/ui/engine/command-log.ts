@@ -3,7 +3,6 @@ import { createStore } from "zustand/vanilla"
 import { run } from "./connection.ts"
 import type { CommandResult } from "./pending-requests.ts"
 import { world, worldOpens } from "./world.ts"
-import { currentDisplay } from "../diagram/direction.ts"
 
 /** A kubectl command that ran on the laptop, and its result. */
 export interface LoggedCommand {
@@ -23,6 +22,9 @@ const log = createStore<{ readonly commands: readonly LoggedCommand[] }>()(() =>
 export const useCommands = (): readonly LoggedCommand[] => useStore(log, ({ commands }) => commands)
 
 let count = 0
+let usesSlowMotion = true
+
+export const allowSlowMotion = (isAllowed: boolean): void => void (usesSlowMotion = isAllowed)
 
 /**
  * Runs a command on the simulated laptop, shows its effects in slow motion and logs its output. Undefined if the
@@ -35,8 +37,7 @@ export async function runLine(line: string, stdin?: string): Promise<CommandResu
     commands: [...commands, { id, line, stdinLines, finished: undefined }].slice(-commandsMax),
   }))
   if (!world.getState().booted) await worldOpens()
-  // Without messages to watch, slow motion looks like a stall.
-  const finished = await run(line, stdin, { follow: currentDisplay().messages !== "none" })
+  const finished = await run(line, stdin, { follow: usesSlowMotion })
   log.setState(({ commands }) => ({
     commands: finished
       ? commands.map((each) => (each.id === id ? { ...each, finished } : each))

@@ -3,9 +3,11 @@ import { urlOfTyped } from "../../core/base/url.ts"
 import type { Lesson } from "../../teaching/lessons/contract.ts"
 import { filledIn } from "../../teaching/lessons/expressions.ts"
 import type { LessonState } from "../../teaching/lessons/lesson-state.ts"
-import { closeBrowser, openPage, retryFailedPage, revealBrowser } from "../controls/open-page.ts"
+import { closeBrowser, openPage, revealBrowser } from "../controls/open-page.ts"
 import { inHistory, useWorld, world } from "../engine/world.ts"
 import { useSavedClusters } from "../saved-clusters/state.ts"
+import { hasFailed } from "../browser/visit-text.ts"
+import { act } from "../engine/connection.ts"
 
 /**
  * Opens the page of the latest step with a `::browser` directive, once. A learner who returns to the lesson keeps the
@@ -40,4 +42,11 @@ export function useStepPage({ steps }: Lesson, { open, values }: LessonState, is
     else revealBrowser()
     handled.current = index
   }, [index, url, autoRefresh, isReady])
+}
+
+function retryFailedPage(): void {
+  const state = world.getState()
+  const { page, autoRefresh } = state.browser
+  if (page && hasFailed(page.visit) && !autoRefresh && state.playing && !inHistory(state))
+    act({ type: "browser/open", url: page.visit.url })
 }

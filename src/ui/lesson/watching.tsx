@@ -35,6 +35,7 @@ export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
   const isReplaying = useSavedClusters(({ until }) => until !== undefined)
   const skipping = useWorld((state) => state.skipping)
   const running = useWorld(({ playing }) => playing) || skipping
+  const isWatching = waits && watched !== undefined && !watched.isMissed && running
   return (
     <Card icon={Eye} title={t("lesson>run>title")} waits={waits}>
       <Blocks blocks={run.blocks} values={values} />
@@ -43,31 +44,28 @@ export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
           {lasted === undefined ? t("lesson>run>passed") : t("lesson>run>arrived", { time: spanText(t, lasted) })}
         </p>
       )}
-      {waits && watched && !watched.isMissed && running && (
-        <>
-          <ElapsedTime from={watched.from} speed={skipping ? undefined : run.speed} />
-          <TaskActions>
-            {!skipping && <SkipAhead lesson={lesson} step={step} />}
+      {isWatching && <ElapsedTime from={watched.from} speed={skipping ? undefined : run.speed} />}
+      {waits && watched?.isMissed && <Missed lesson={lesson} step={step} />}
+      {waits && !watched?.isMissed && (
+        <TaskActions>
+          {isWatching && (
             <Button icon={Square} disappears onClick={() => pace(false, 1)}>
               {t("lesson>run>stop")}
             </Button>
-          </TaskActions>
-        </>
-      )}
-      {waits && watched?.isMissed && <Missed lesson={lesson} step={step} />}
-      {waits && !watched?.isMissed && !(watched && running) && (
-        <TaskActions>
-          <Button
-            icon={Play}
-            variant="primary"
-            disappears
-            disabled={isReplaying}
-            onClick={() => void watch(lesson, step, run.speed)}
-            data-testid="watch"
-          >
-            {t("lesson>run>start")}
-          </Button>
-          <SkipAhead lesson={lesson} step={step} disabled={isReplaying} />
+          )}
+          {!isWatching && (
+            <Button
+              icon={Play}
+              variant="primary"
+              disappears
+              disabled={isReplaying}
+              onClick={() => void watch(lesson, step, run.speed)}
+              data-testid="watch"
+            >
+              {t("lesson>run>start")}
+            </Button>
+          )}
+          {!(isWatching && skipping) && <SkipAhead lesson={lesson} step={step} disabled={isReplaying} />}
         </TaskActions>
       )}
     </Card>

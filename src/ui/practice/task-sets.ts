@@ -57,6 +57,9 @@ export function recordTaskSet({ taskList, status, points, pointsMax }: ScenarioR
   return true
 }
 
+/** By the name of the attempt, because restarting a task closes its solution again. */
+const openedSolutions = new Set<string>()
+
 /**
  * Records how far a task of daily practice has got. Once its solution was opened it counts as failed, so that it comes
  * back soon. A task that was reopened from an exam is not recorded, because the results showed its solution.
@@ -65,6 +68,8 @@ export function recordPractice({ taskList, status, points, pointsMax }: Scenario
   const { set } = parseGuidedName(taskList?.name ?? "") ?? {}
   const task = taskList?.tasks[0]
   if (set?.kind !== "practice" || !task) return
-  const result = taskList.isSolutionOpen ? { passed: false, points: 0 } : { passed: status === "passed", points }
-  addScenarioResult(attemptName(task.name, set.seed), { ...result, pointsMax, endedAt: Date.now() })
+  const name = attemptName(task.name, set.seed)
+  if (taskList.isSolutionOpen) openedSolutions.add(name)
+  const result = openedSolutions.has(name) ? { passed: false, points: 0 } : { passed: status === "passed", points }
+  addScenarioResult(name, { ...result, pointsMax, endedAt: Date.now() })
 }

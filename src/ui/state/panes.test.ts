@@ -23,5 +23,8 @@ test("a maximized pane gives way to a tool that opens elsewhere", () => {
 })
 
 test("closing the pane that fills the screen brings back the diagram", () => {
-  expect(withoutPane({ ...withTab(bare, "details"), maximized: "drawer" }, "drawer")).toEqual(bare)
+  expect(withoutPane({ ...withTab(bare, "details"), maximized: "drawer" }, "drawer")).toEqual({
+    ...bare,
+    closedTabs: ["details"],
+  })
 })

@@ -122,5 +122,10 @@ const redactScenario = (
     !allowed.includes("solutions") && {
       taskList: { ...view.taskList, tasks: view.taskList.tasks.map((task) => ({ ...task, review: undefined })) },
     }),
-  goals: view.goals.map((goal) => ({ ...goal, text: "", evidence: "", why: allowed.includes("why") ? goal.why : "" })),
+  goals: view.goals.map((goal) => ({
+    ...goal,
+    text: "",
+    evidence: "",
+    ...(!allowed.includes("why") && { why: "", remarks: undefined }),
+  })),
 })

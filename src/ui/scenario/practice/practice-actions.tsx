@@ -2,12 +2,11 @@ import { ArrowRight, KeyRound, Lightbulb, PenLine, RotateCcw, SquareTerminal } f
 import type { ReactNode } from "react"
 import type { Text } from "../../../messages/format.ts"
 import { solutionHint, type ScenarioRunView, type TaskListView } from "../../../worker/protocol/scenario.ts"
-import { examClusterOf } from "../../controls/practice.ts"
+import { examClusterOf, returnToExam } from "../../controls/practice.ts"
 import { chooseNamed, runAgain, submitTasks, takeHint } from "../../controls/scenario.ts"
 import { openCourseHome } from "../../course/navigate.ts"
 import { openTerminal } from "../../engine/terminal-tabs.ts"
 import { todaysPractice } from "../../practice/task-sets.ts"
-import { switchToCluster } from "../../saved-clusters/autosave.ts"
 import { showTab } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import type { Action } from "../../widgets/action.ts"
@@ -110,7 +109,7 @@ function onwardAction(t: Text, { run, list, session }: PracticeProps): Action {
     run: () => void go(),
   })
   const [exam, next] = [examClusterOf(list), session?.next]
-  if (exam !== undefined) return action(t("practice>results"), () => switchToCluster(exam))
+  if (exam !== undefined) return action(t("practice>results"), () => returnToExam(exam))
   if (next === undefined) return action(t("practice>finish"), openCourseHome)
   return action(t(run.status === "passed" ? "practice>next" : "practice>skip"), () => chooseNamed(next))
 }

@@ -3,14 +3,14 @@ import type { Input } from "../../../core/sim/recording.ts"
 import { callsIn, commandsIn, type KubectlCall } from "../../../teaching/coach/command-line.ts"
 
 const changingVerbs =
-  /^(annotate|apply|autoscale|certificate|config set|cordon|cp|create(?! token)|delete|drain|expose|label|patch|replace|rollout (?!status|history)|run|scale|set|taint|uncordon)/
+  /^(annotate|apply|autoscale|certificate|config (set|use)|cordon|cp|create(?! token)|delete|drain|expose|label|patch|replace|rollout (?!status|history)|run|scale|set|taint|uncordon)/
 
 const changingCommands: readonly RegExp[] = [
   /^(apt(-get|-mark)? (?!list|update|show)|(chmod|chown|cp|ln|modprobe|mount|mv|reboot|rm|scp|swapoff|tee|touch|unshare)\b)/,
   /^(sed|yq) (.* )?-\w*i|^sysctl (.*=|-p|--system)|^iptables .*-[ADFIP]\b|^ip .*\b(add|del|delete|replace|set)\b/,
   /^curl .*(-X ?(POST|PUT|PATCH|DELETE)|--data| -d )/,
   /^(docker|podman|crictl|nerdctl) (\w+ )?(build|push|restart|rm|run|start|stop|tag)\b/,
-  /^helm .*\b(install|rollback|uninstall|upgrade)\b|^kustomize edit|^cosign sign/,
+  /^helm .*\b(install|rollback|uninstall|upgrade)\b|^kustomize edit|^cosign sign|^openssl .*-out /,
   /^kubeadm (certs renew|init|join|reset|upgrade (apply|node))/,
   /\betcd[cu]tl .*\b(add|compact|defrag|del|disarm|promote|put|remove|restore|save)\b/,
   /^systemctl .*\b(disable|enable|reload|restart|start|stop)\b/,
@@ -52,11 +52,13 @@ function isChange({ body }: Pick<Input, "body">): boolean {
   return /^(host|process|net)\//.test(body.type)
 }
 
-/** For a learner who asks for a verdict, any file that they have written is an answer too. */
+/** For a learner who asks for a verdict, a file that they have written, or a debug container, is an answer too. */
 export const hasAnswered = (inputs: readonly Pick<Input, "body">[]): boolean =>
   inputs.some(
     ({ body }) =>
-      isChange({ body }) || (body.type === "terminal/line" && /(?<!\d)> *(?!\/dev\/)[\w~/.$"']/.test(body.line)),
+      isChange({ body }) ||
+      (body.type === "terminal/line" && /(?<!\d)> *(?!\/dev\/)[\w~/.$"']/.test(body.line)) ||
+      (body.type === "terminal/line" && callsIn(body.line).some(({ verb }) => verb === "debug")),
   )
 
 const squeezed = (text: string): string => text.replaceAll(/\\\n|\s/g, "")

@@ -3,7 +3,6 @@ import { fuelMax } from "../../../core/cel/compile.ts"
 import { culpritsOf, culpritsOfFilter, originOfError, type Culprit } from "../../../core/cel/culprits.ts"
 import { Evaluation } from "../../../core/cel/program.ts"
 import { Term } from "../../../core/cel/term.ts"
-import { NoValue } from "../../../core/cel/values.ts"
 import type { EvalContext } from "../conditions/eval-context.ts"
 import { valueIn } from "../conditions/vocabulary.ts"
 import type { Condition } from "../script/reader.ts"
@@ -42,9 +41,9 @@ export function statementsOn(ctx: EvalContext, condition: Condition, desired = t
     // To name only some alternatives would steer the learner to those, and the usual one may be missing.
     const isPartial = described.some(({ hasAlternative, statements }) => hasAlternative && statements.length === 0)
     return described.flatMap(({ hasAlternative, statements }) => (hasAlternative && isPartial ? [] : statements))
-  } catch (error) {
-    if (error instanceof NoValue) return []
-    throw error
+  } catch {
+    // A finding is only advice. Whatever an author's expression does to it, the run and its grade must stand.
+    return []
   }
 }
 

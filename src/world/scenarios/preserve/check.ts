@@ -21,6 +21,9 @@ import { lostFiles, volumeFilesOf } from "./volume-files.ts"
 /** The step or mark of a goal's baseline. It is "" for the time when the learner first sees the scenario. */
 const baselineOf = ({ preserve, since }: Goal): string => preserve?.since ?? since ?? ""
 
+/** Restoring what the cluster had at the step of this name is never a violation. */
+const healthyStep = "healthy"
+
 /** Records the baselines that are due. Returns whether one is overdue, because etcd is down. */
 export function recordBaselines({ runState, scenario, reader }: RunContext): boolean {
   const isDue = (name: string): boolean =>
@@ -28,7 +31,7 @@ export function recordBaselines({ runState, scenario, reader }: RunContext): boo
   const { store } = reader
   const due = scenario.goals
     .filter((goal) => goal.preserve)
-    .flatMap((goal) => [baselineOf(goal), ...(scenario.diagnosis ? [scenario.diagnosis.began] : [])])
+    .flatMap((goal) => [baselineOf(goal), healthyStep])
     .filter(isDue)
   for (const key of due.map((name) => `@${name}`)) {
     const earlier = runState.baselines?.[key]
@@ -99,7 +102,7 @@ export function withPreserve(ctx: RunContext, goal: Goal, judged: GoalState): Go
 
 /**
  * The checks of a task share its `preserve`, but only one of them answers for a change: the one with the fewest points
- * among those that name the object, or among all if none does. A forbidden change fails all that name the object.
+ * among those that name the object, or among all if none does. A forbidden change fails all of those.
  */
 function answersFor({ scenario }: RunContext, goal: Goal, change: Change): boolean {
   const task = scenario.taskList?.tasks.find(({ checks }) => checks.some((check) => check.goal === goal))
@@ -107,9 +110,9 @@ function answersFor({ scenario }: RunContext, goal: Goal, change: Change): boole
   const checks = task.checks.toReversed().toSorted((a, b) => a.goal.points - b.goal.points)
   const byText = checks.filter(({ text }) => text.includes(`\`${change.name}\``))
   const related = byText.length > 0 ? byText : checks.filter((check) => namesQuotedIn(check.goal.text).has(change.name))
-  if (related.length > 0 && isForbidden(goal.preserve ?? {}, change))
-    return related.some((check) => check.goal === goal)
-  return (related[0] ?? checks[0])?.goal === goal
+  const candidates = (related.length > 0 ? related : checks).map((check) => check.goal)
+  if (isForbidden(goal.preserve ?? {}, change)) return candidates.includes(goal)
+  return (candidates.find(({ points }) => points > 0) ?? candidates[0]) === goal
 }
 
 function reviewOf(ctx: RunContext, goal: Goal): Review {
@@ -157,7 +160,7 @@ function cachedComparison(ctx: RunContext, store: EtcdReader, preserve: Preserve
 }
 
 function compare(
-  { runState, reader, scenario }: RunContext,
+  { runState, reader }: RunContext,
   store: EtcdReader,
   preserve: Preserve,
   baseline: Inventory,
@@ -167,7 +170,7 @@ function compare(
   const openedAt = instantAt(reader.epochMicros as Instant, runState.openedAt ?? runState.startedAt ?? runState.begunAt)
   const since = (earlier: Inventory): readonly Change[] => changesBetween(earlier, objects, runState.script, openedAt)
   const changes = since(baseline)
-  const healthy = scenario.diagnosis && runState.baselines?.[`@${scenario.diagnosis.began}`]?.objects
+  const healthy = runState.baselines?.[`@${healthyStep}`]?.objects
   return {
     baseline,
     revision: store.revision,

@@ -342,13 +342,11 @@ describe("the fields", () => {
   ])("after an incident added a liveness probe, {%s} leaves the goal %s", (fields, state) => {
     const cluster = start.fork()
     const timeline = [
-      { name: "cause", at: "0s", do: { run: patchContainer("livenessProbe: {tcpSocket: {port: 1}}") } },
+      { name: "healthy", at: "0s", do: { run: patchContainer("livenessProbe: {tcpSocket: {port: 1}}") } },
       { name: "alert", at: "1s", do: { say: "web restarts." } },
     ]
-    const choices = [true, false].map((correct) => ({ text: "A probe", correct }))
-    const diagnosis = { began: "cause", choices, causes: [{ evidence: [{ run: "true", shows: "probe" }] }] }
     const goals = [{ name: "goal", since: "alert", expect: "exists('ConfigMap', 'done')", preserve: {} }]
-    cluster.sendToRunner({ type: "play/start", script: { timeline, diagnosis, goals } })
+    cluster.sendToRunner({ type: "play/start", script: { timeline, goals } })
     cluster.enter(`sleep 2; ${patchContainer(fields)}; kubectl create configmap done; sleep 1`)
     expect(cluster.scenarioRun?.goals[0]?.state).toBe(state)
   })
@@ -357,6 +355,7 @@ describe("the fields", () => {
     [scale, [true, false, true]],
     ["kubectl delete networkpolicy deny", [true, true, false]],
     ["kubectl cordon node-1", [true, true, true]],
+    ["kubectl taint node node-1 a=b:NoSchedule", [false, false, false]],
     ["kubectl set env deployment/web LEVEL=debug", [false, false, true]],
   ])("after %s, the checks of a task pass as %j", (command, passed) => {
     const cluster = start.fork()
@@ -365,7 +364,15 @@ describe("the fields", () => {
       { text: "It runs.", expect: "exists('Deployment', 'web')", points: 2 },
       { text: "It has a password.", expect: "exists('Secret', 'login')" },
     ]
-    const tasks = [{ name: "task", title: "Task", text: "Task", checks, preserve: { forbid: ["Deployment/web env"] } }]
+    const tasks = [
+      {
+        name: "task",
+        title: "Task",
+        text: "Task",
+        checks,
+        preserve: { forbid: ["Deployment/web env", "Node/* taints"] },
+      },
+    ]
     cluster.sendToRunner({ type: "play/start", script: { minutes: 1, tasks } })
     cluster.enter(`sleep 1; ${command}`)
     cluster.run(seconds(65))

@@ -29,10 +29,16 @@ const withdrawn = [
 const isWithdrawn = (requirement: JsonObject): boolean =>
   withdrawn.some((feedback) => textAt(requirement, "say").includes(feedback))
 
+/** The students' copy of an incident has no `diagnosis`, so it is recognised by the steps that the generator writes. */
+function isIncident(script: JsonObject): boolean {
+  const steps = new Set(listAt(script, "timeline").map((step) => textAt(step, "name")))
+  return ["prepare", "users", "healthy", "cause", "alert"].every((name) => steps.has(name))
+}
+
 export function withErrata(script: Json): Json {
   if (!isObject(script)) return script
   if ("tasks" in script) return { ...script, tasks: listAt(script, "tasks").map(withRightTitle) }
-  if (!/^A\d-\d+$/.test(textAt(script, "diagnosis", "incident"))) return script
+  if (!isIncident(script)) return script
   return { ...script, goals: listAt(script, "goals").map(amended) }
 }
 
