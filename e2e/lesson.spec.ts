@@ -91,3 +91,12 @@ test("a run whose event does not happen says so, and a rewind undoes the change 
   await page.getByTestId("ahead").click()
   await expect(page.getByTestId("verdict-alone")).toHaveAttribute("data-verdict", "right")
 })
+
+test("a command that is typed on the lesson's text reaches the terminal whole @content", async ({ page }) => {
+  await page.goto("/?lesson=orchestration")
+  const terminal = await new Terminal(page).open()
+  await terminal.expectPrompt()
+  await page.getByTestId("lesson-text").locator("p").first().click()
+  await page.keyboard.type("docker ps\n")
+  await terminal.waitForOutput(/CONTAINER ID/)
+})

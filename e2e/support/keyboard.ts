@@ -43,6 +43,11 @@ export async function pressShortcut(page: Page, ...keys: readonly string[]): Pro
   for (const key of keys) {
     await expect(takesKeys).toHaveCount(0)
     await flushFocusChanges(page)
+    // With the focus on nothing, a letter would go to the terminal.
+    if (/^[a-z]$/.test(key))
+      await page.evaluate(() => {
+        if (document.activeElement === document.body) document.querySelector<HTMLElement>("header a[href]")?.focus()
+      })
     await page.keyboard.press(key)
   }
 }

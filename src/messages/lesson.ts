@@ -83,6 +83,7 @@ export const lesson = {
     passed: "Completed in {{time}}",
     failed: "The time limit has passed on this branch. Rewind, then make your change.",
     open: "Not done yet",
+    checking: "Checking…",
     settling: "Waiting for the cluster…",
     waits: "This check has not started yet",
     early: "This check has not started yet. Make your changes, then resume the simulation.",
@@ -106,6 +107,7 @@ export const lesson = {
   checklist: {
     title: "Requirements",
     count: "{{met}} of {{all}} met, in any order",
+    live: "Updates as you work",
     met: "Met",
     open: "Not met yet",
     failed: "The time limit has passed",

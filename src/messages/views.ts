@@ -204,6 +204,7 @@ export const views = {
     selectsNoPods: "selects no Pods",
     notSimulated: "not simulated",
     noAddress: "no address assigned",
+    noIngressClass: "Names no IngressClass",
     noController: "waiting for a controller",
     anyHost: "any host",
     notAttached: "not attached to a Gateway",

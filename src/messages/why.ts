@@ -190,7 +190,7 @@ export const whyMessages = {
   title: "Why",
   causes: "Cause",
   notes: "Worth checking",
-  goal: { settling: "Waiting for your change to take effect…", causes: "Diagnosis:" },
+  goal: { checking: "Checking…", settling: "Waiting for your change to take effect…", causes: "Diagnosis:" },
   checkedTitle: "No problem found in these checks",
   checked: checkedMessages,
   unchecked: "Nothing was checked: the object does not exist, or its kind has no health checks.",

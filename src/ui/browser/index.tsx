@@ -25,7 +25,7 @@ export function BrowserPreview(): ReactNode {
     isWatched && (
       <div
         inert
-        className="hidden h-28 shrink-0 flex-col overflow-hidden border-t border-line [@container(height>440px)]:flex"
+        className="hidden h-24 shrink-0 flex-col overflow-hidden border-t border-line [@container(height>370px)]:flex"
       >
         <PagePreview />
       </div>

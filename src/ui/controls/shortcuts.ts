@@ -3,6 +3,9 @@ import { shownPage } from "../state/page.ts"
 import { settings } from "../state/settings.ts"
 import { isStartPageShown } from "../course/scenario-store.ts"
 
+const keyConsumers =
+  "[role=dialog], [role=menu], [role=textbox], input:not([type=range]), textarea, select, [contenteditable=true]"
+
 const actions = offeredActions.map(([, action]) => action)
 
 /**
@@ -12,9 +15,13 @@ const actions = offeredActions.map(([, action]) => action)
  */
 export function listenForShortcuts(): void {
   addEventListener("keydown", openPalette, true)
+  addEventListener("pointerdown", ({ target }) => (lastClicked = target), true)
   addEventListener("keydown", (event) => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || (event.repeat && event.key === " "))
       return
+    // The key is then typed where the focus has gone.
+    const terminal = isClusterHidden() || !beginsCommand(event) ? undefined : terminalInput()
+    if (terminal) return terminal.focus()
     const found = actions.find((action) => action.key === event.key.toLowerCase())
     if (!found || isClusterHidden() || !isFree(event)) return
     event.preventDefault()
@@ -42,12 +49,7 @@ function openPalette(event: KeyboardEvent): void {
  */
 function isFree({ key, target }: KeyboardEvent): boolean {
   const element = target instanceof Element ? target : document.body
-  if (
-    element.closest(
-      "[role=dialog], [role=menu], [role=textbox], input:not([type=range]), textarea, select, [contenteditable=true]",
-    )
-  )
-    return false
+  if (element.closest(keyConsumers)) return false
   if (key === "Escape") return true
   if (!settings.getState().singleKeys) return false
   // Someone who types while reading a task means the terminal, and would set off a shortcut with every letter.
@@ -58,5 +60,19 @@ function isFree({ key, target }: KeyboardEvent): boolean {
   if (isReading) return key === "?"
   return key !== " " || element.matches("[data-card]") || !element.closest("button, a, summary, [role=tab], input")
 }
+
+let lastClicked: EventTarget | null = null
+
+/** A letter that is typed on the task or on nothing at all is meant for the terminal, unless the user is in the diagram. */
+function beginsCommand({ key, target }: KeyboardEvent): boolean {
+  if (!/^[a-z]$/i.test(key) || !(target instanceof Element) || target.closest(keyConsumers)) return false
+  if (target !== document.body) return target.closest("[data-pane=task]") !== null
+  return !(lastClicked instanceof Element && lastClicked.closest("[data-pane=diagram]"))
+}
+
+const terminalInput = (): HTMLElement | undefined =>
+  [...document.querySelectorAll<HTMLElement>(".xterm textarea")].find(
+    (input) => input.offsetParent !== null && !input.closest("[inert]"),
+  )
 
 const isClusterHidden = (): boolean => shownPage.getState() !== undefined || isStartPageShown()

@@ -16,6 +16,8 @@ import { useDiagramView } from "../state/diagram-view.ts"
 import type { DiagramView } from "../../teaching/lessons/contract.ts"
 import { KnowledgeGate } from "../knowledge/knowledge-bar.tsx"
 import { useShownPanels } from "./panels/shown.ts"
+import { allowSlowMotion } from "../engine/command-log.ts"
+import { useDirection } from "./direction.ts"
 
 const loading = { placeholder: "views>loading" } as const
 const Menu = lazyComponent(async () => (await import("./menu.tsx")).Menu)
@@ -38,6 +40,7 @@ const views: Readonly<Record<DiagramView, ComponentType>> = {
   }),
 }
 
+const messageViews: readonly DiagramView[] = ["cluster", "control-plane", "sequence"]
 /** These leave no room for a lesson's panels. */
 const wideViews: readonly DiagramView[] = ["sequence", "network", "path"]
 
@@ -58,6 +61,9 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
   useDiagramRequest(view, isPair ? second.id : undefined)
   // A lesson arrives with its cluster. This lets it paint its text and set up the stage before the first layout.
   const hasCluster = useDeferredValue(useWorld(({ booted }) => booted !== undefined))
+  // Without messages to watch, slow motion looks like a stall.
+  const drawsMessages = useDirection(({ display }) => display.messages !== "none") && messageViews.includes(view)
+  useEffect(() => allowSlowMotion(drawsMessages), [drawsMessages])
   const panels = useShownPanels()
   const View = views[view]
   return (

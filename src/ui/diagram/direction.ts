@@ -10,7 +10,6 @@ import {
   type MessageLevel,
   type Wording,
 } from "../../world/scenarios/direction.ts"
-import { allowSlowMotion } from "../engine/command-log.ts"
 
 /** Later sources override earlier ones, field by field. The user's choices come from the diagram's menu, which a lecture hides. */
 const sources = ["embed", "scenario", "lesson", "user", "moment"] as const
@@ -68,9 +67,6 @@ function stateOf(bySource: DirectionState["bySource"], isWhole: boolean): Direct
 }
 
 const directionStore = createStore<DirectionState>()(() => stateOf({}, false))
-
-// Without messages to watch, slow motion looks like a stall.
-directionStore.subscribe(({ display }) => allowSlowMotion(display.messages !== "none"))
 
 export const useDirection = <T>(select: (state: DirectionState) => T): T => useStore(directionStore, select)
 

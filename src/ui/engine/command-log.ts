@@ -1,6 +1,6 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { run } from "./connection.ts"
+import { follow, run } from "./connection.ts"
 import type { CommandResult } from "./pending-requests.ts"
 import { world, worldOpens } from "./world.ts"
 
@@ -38,6 +38,8 @@ export async function runLine(line: string, stdin?: string): Promise<CommandResu
   }))
   if (!world.getState().booted) await worldOpens()
   const finished = await run(line, stdin, { follow: usesSlowMotion })
+  // A command that was refused has no effects to watch.
+  if (finished?.exit && finished.stdout === "") follow(false)
   log.setState(({ commands }) => ({
     commands: finished
       ? commands.map((each) => (each.id === id ? { ...each, finished } : each))

@@ -130,6 +130,7 @@ function Feedback({ children, ...task }: FeedbackProps): ReactNode {
           </Button>
         )}
         {children}
+        {isShown && <span className="self-center text-small text-muted">{t("lesson>checklist>live")}</span>}
       </ButtonRow>
     </>
   )

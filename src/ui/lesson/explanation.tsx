@@ -35,10 +35,13 @@ export function Explanation({
             {t(`lesson>explain>${outcome.verdict}`)}
           </h3>
           {outcome.verdict !== "right" && (
-            <dl className="mt-1.5 grid grid-cols-[auto_1fr] gap-x-2.5 gap-y-0.5 text-body">
+            <dl className="mt-1.5 grid grid-cols-[auto_minmax(0,1fr)] gap-x-2.5 gap-y-0.5 text-body">
               <dt className="text-muted">{t("lesson>explain>yours")}</dt>
               <dd className="text-muted [&_strong]:font-normal">
                 <Guess prediction={outcome.prediction} guess={outcome.guess} values={values} />
+                <div className="mb-1 grid grid-cols-1 gap-1 text-text empty:hidden">
+                  <Blocks blocks={feedback} values={values} />
+                </div>
               </dd>
               <dt className="text-muted">{t("lesson>explain>truth")}</dt>
               <dd>
@@ -48,7 +51,7 @@ export function Explanation({
           )}
         </div>
       )}
-      <Blocks blocks={feedback} values={values} />
+      {outcome?.verdict === "right" && <Blocks blocks={feedback} values={values} />}
       <Blocks blocks={explain.blocks} values={values} />
     </div>
   )

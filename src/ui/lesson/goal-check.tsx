@@ -1,6 +1,6 @@
 import { Flag, RotateCcw } from "lucide-react"
 import { useState, type ReactNode } from "react"
-import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
+import type { GoalReport, ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
 import { follow } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
@@ -33,7 +33,7 @@ type Goal = ScenarioRunView["goals"][number]
 export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }: Props) {
   const t = useText()
   const [showsReason, setShowsReason] = useState(false)
-  const [isSettling, setIsSettling] = useState(false)
+  const [stage, setStage] = useState<GoalReport["stage"]>()
   const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find(({ name }) => name === check.goal))
   const running = useWorld(({ playing, skipping }) => playing || skipping)
   // A task that is one click needs no other button until that click.
@@ -60,13 +60,13 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
           step={step}
           goal={check.goal}
           isAsked={showsReason && !isSlowMotion}
-          onSettling={setIsSettling}
+          onStage={setStage}
         />
       )}
       {waits && (
         <>
           <TaskStatusSlot.Content>
-            {goal && <GoalStatus goal={goal} isSlowMotion={isSlowMotion} isSettling={isSettling} />}
+            {goal && <GoalStatus goal={goal} isSlowMotion={isSlowMotion} stage={stage} />}
             {!running && !failed && ` · ${t("lesson>check>still")}`}
           </TaskStatusSlot.Content>
           <TaskActions>
@@ -98,11 +98,11 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
 interface StatusProps {
   readonly goal: Goal
   readonly isSlowMotion: boolean
-  readonly isSettling: boolean
+  readonly stage: GoalReport["stage"] | undefined
 }
 
 /** The goal's status, updated with the cluster's clock. */
-function GoalStatus({ goal, isSlowMotion, isSettling }: StatusProps): ReactNode {
+function GoalStatus({ goal, isSlowMotion, stage }: StatusProps): ReactNode {
   const { state, openedAt, holdsSince, decidedAt, within, stable } = goal
   const t = useText()
   const now = useWorld((world) => Math.floor(world.now / 1_000_000) * 1_000_000)
@@ -118,9 +118,10 @@ function GoalStatus({ goal, isSlowMotion, isSettling }: StatusProps): ReactNode 
       within === undefined
         ? ""
         : ` · ${t("lesson>check>left", { time: spanText(t, Math.max(0, openedAt + within - now)) })}`
+    if (holdsSince !== undefined && stable === 0 && within === undefined) return t("lesson>check>checking")
     if (holdsSince !== undefined && now - holdsSince > stable) return t("lesson>check>unbroken") + left
     return holdsSince === undefined
-      ? t(isSettling ? "lesson>check>settling" : "lesson>check>open") + left
+      ? t(`lesson>check>${stage === "checking" || stage === "settling" ? stage : "open"}`) + left
       : t("lesson>check>holds", { time: spanText(t, Math.min(stable, holdsSince + stable - now)) })
   }
   return (

@@ -2,7 +2,7 @@ import { useEffect, useState, type ReactNode } from "react"
 import type { Lesson } from "../../teaching/lessons/contract.ts"
 import { filledIn, inlinesIn } from "../../teaching/lessons/expressions.ts"
 import { goalsIn, groupAt, type LessonState } from "../../teaching/lessons/lesson-state.ts"
-import type { GoalQuestion } from "../../worker/protocol/scenario.ts"
+import type { GoalQuestion, GoalReport } from "../../worker/protocol/scenario.ts"
 import { useProgress } from "../course/progress.ts"
 import { onInput } from "../engine/connection.ts"
 import { inHistory, useWorld } from "../engine/world.ts"
@@ -17,12 +17,12 @@ interface Props {
   readonly goal: string
   /** Whether the learner has pressed Check. */
   readonly isAsked: boolean
-  /** Told whether the learner's latest change is still taking effect. */
-  readonly onSettling?: (isSettling: boolean) => void
+  /** Told how far the learner's latest change has got. */
+  readonly onStage?: (stage: GoalReport["stage"] | undefined) => void
 }
 
 /** What is still missing in a task. It appears on request, and by itself once an attempt has settled. */
-export function TaskFeedback({ lesson, step, goal: name, isAsked, onSettling }: Props): ReactNode {
+export function TaskFeedback({ lesson, step, goal: name, isAsked, onStage }: Props): ReactNode {
   const t = useText()
   const [hasActed, setHasActed] = useState(false)
   useEffect(() => onInput(() => setHasActed(true)), [])
@@ -33,8 +33,8 @@ export function TaskFeedback({ lesson, step, goal: name, isAsked, onSettling }: 
   const isUnmet = state === "failed" || (state === "open" && holdsSince === undefined)
   const isNeeded = isUnmet && (isAsked || state === "failed" || (hasActed && !isPast))
   const report = useGoalReport(questionAt(lesson, step, name, values), isNeeded)
-  const isSettling = report?.stage === "settling"
-  useEffect(() => onSettling?.(isSettling), [onSettling, isSettling])
+  const stage = report?.stage
+  useEffect(() => onStage?.(stage), [onStage, stage])
   if (state === "waiting") return isAsked && <Note>{t(isPast ? "lesson>check>rewound" : "lesson>check>early")}</Note>
   const hasNews = report?.stage === "settled" && (why !== "" || report.text !== "")
   if (!isUnmet || !(isAsked || hasNews)) return null

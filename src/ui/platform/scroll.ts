@@ -1,16 +1,19 @@
 const marginPixels = 12
+const settlingMillis = 400
 
 /**
  * A ref for feedback that appears in a `[data-scroller]`. It scrolls as little as it can, and shows the start of an
  * element that does not fit. The element's own `scrollIntoView` would also scroll the page around an embed.
  */
 export function scrollIntoView(element: HTMLElement | null): void {
-  // The buttons below the scroller change in the same render, and with them its height.
-  requestAnimationFrame(() => {
+  const scroll = (): void => {
     const scroller = element?.closest("[data-scroller]")
     if (!element || !scroller) return
     const [inner, outer] = [element.getBoundingClientRect(), scroller.getBoundingClientRect()]
     const below = Math.max(0, inner.bottom + marginPixels - outer.bottom)
     scroller.scrollBy({ top: Math.min(below, inner.top - marginPixels - outer.top) })
-  })
+  }
+  // The buttons below the scroller change in the same render, and an editor above it a little later.
+  requestAnimationFrame(scroll)
+  if (element) setTimeout(scroll, settlingMillis)
 }

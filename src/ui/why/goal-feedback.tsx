@@ -24,9 +24,12 @@ export function FeedbackText({
   report,
 }: Messages & { readonly report: GoalReport | undefined }): ReactNode {
   const t = useText()
-  const found = report?.stage === "settling" ? t("why>goal>settling") : (report?.text ?? "")
   const causes = causesText(report?.causes ?? [])
-  const paragraphs = [report?.why ?? why, found].filter((text) => text !== "")
+  // Until an attempt has settled, the author's message may describe the time before it.
+  const paragraphs =
+    report?.stage === "checking" || report?.stage === "settling"
+      ? [t(`why>goal>${report.stage}`)]
+      : [report?.why ?? why, report?.text ?? ""].filter((text) => text !== "")
   return (
     <span className="grid grid-cols-1 gap-1 wrap-anywhere" data-testid="goal-feedback" data-stage={report?.stage}>
       {report && paragraphs.length === 0 && otherwise}

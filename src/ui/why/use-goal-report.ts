@@ -4,7 +4,7 @@ import { diagnoseGoal, onInput } from "../engine/connection.ts"
 import { useWorld, world } from "../engine/world.ts"
 
 /** How soon a report is asked for again, if the cluster's clock has moved. Before an attempt, it is not. */
-const refreshMillis = { settling: 700, settled: 5_000 } as const
+const refreshMillis = { checking: 700, settling: 700, settled: 5_000 } as const
 
 /** Why a goal is not met. Nothing is asked while `isNeeded` is false. */
 export function useGoalReport(question: GoalQuestion, isNeeded: boolean): GoalReport | undefined {

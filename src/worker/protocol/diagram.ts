@@ -114,6 +114,7 @@ type FactName =
   | "selectsNoPods"
   | "notSimulated"
   | "noAddress"
+  | "noIngressClass"
   | "noController"
   | "anyHost"
   | "notAttached"

@@ -52,7 +52,8 @@ export interface GoalDiagnosis {
 
 /** As much of a diagnosis as the learner may see. Until an attempt has settled, that is at most the symptom. */
 export interface GoalReport extends GoalDiagnosis {
-  readonly stage: "unattempted" | "settling" | "settled"
+  /** "checking": it is too early to say. "settling": waiting will help. */
+  readonly stage: "unattempted" | "checking" | "settling" | "settled"
   /** The author's message, if the goal's own is from before the attempt. */
   readonly why?: string
 }

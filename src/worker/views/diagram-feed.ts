@@ -13,10 +13,13 @@ import { SequenceTracer } from "./sequence-view.ts"
 import { viewDegradations } from "./degradations.ts"
 import { viewDockerContainers, viewImages } from "./images.ts"
 import { runtimeFacts } from "../../teaching/why/not/runtime-facts.ts"
+import { seconds } from "../../core/base/time.ts"
 
 /** While time runs, the views are recomputed at most this often, and less often in a large cluster. */
 const intervalMillis = 90
 const intervalMillisPerObject = 0.1
+/** A server can open its port without any object changing. */
+const portsInterval = seconds(3)
 
 /** A served cluster has no history, and so no Sequence view and no other branches. */
 type Source = History | Pick<History, "local">
@@ -93,7 +96,8 @@ export class DiagramFeed {
       dockerContainers: viewDockerContainers(kernel),
       images: graphOptions.withImages && this.#showsMachines ? viewImages(kernel) : undefined,
     }
-    const changed = this.#isNew("machines", [degradations, machines]) || objectsChanged
+    const portsAge = graphOptions.withoutPods ? 0 : Math.floor(kernel.now / portsInterval)
+    const changed = this.#isNew("machines", [degradations, machines, portsAge]) || objectsChanged
     const runtime = changed && this.#showsMachines && !graphOptions.withoutPods ? runtimeFacts(kernel) : undefined
     return {
       ...(objectsChanged && { desiredPods: desiredPods(this.#objects, hiddenNamespaces) }),

@@ -121,7 +121,8 @@ function titleRows(sheet: Sheet, appearance: Appearance, room: number, showsNode
       : withNames(restarts, node, version, atEnd(state))
     const reduced = [...(isRoutine ? [] : withNames(atEnd(state))), ...withNames(shape)]
     const line =
-      fitting(complete) ?? (density.level >= level.dense || look === "starting" ? fitting(reduced) : undefined)
+      fitting(complete) ??
+      (density.level >= level.dense || (look !== "failed" && !restarts && !showsNode) ? fitting(reduced) : undefined)
     if (line) return [line, facts]
     if (density.level === level.packed) return [row(names.at(-1), shape), facts]
   }

@@ -40,7 +40,7 @@ test("gives only the symptom before an attempt, and the diagnosis once a wrong o
     text: "Deployment `web` has 0 of 1 Pod ready.",
     causes: [],
   })
-  expect(await reportAfter(page, mistake, until(91))).toMatchObject({ stage: "settling", text: "" })
+  expect(await reportAfter(page, mistake, until(91))).toMatchObject({ stage: "checking", text: "" })
   const report = await reportAfter(page, until(97))
   expect(report).toMatchObject({ stage: "settled", causes: [{ say: "cause/no-such-image" }] })
   expect(report.text).toContain("`image` is `nginx:127`, but should be `nginx:1.27`")

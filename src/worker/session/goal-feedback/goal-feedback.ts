@@ -22,6 +22,7 @@ const attemptHorizon = minutes(6)
 const givenHorizon = seconds(45)
 
 const silence: GoalReport = { stage: "unattempted", text: "", causes: [] }
+const checking: GoalReport = { ...silence, stage: "checking" }
 const settling: GoalReport = { ...silence, stage: "settling" }
 
 /** Answers the page's questions about unmet goals. It does no work between them. */
@@ -51,7 +52,9 @@ export class GoalFeedback {
     const inputs = history.receivedInputs.filter(({ at }) => at >= start)
     if (goal.state === "failed") return hasAnswered(inputs) ? settled() : symptom()
     const attempt = latestAttempt(inputs, question.given ?? [])
-    if (!attempt && (await this.#isTakingEffect(latestAttempt(inputs, []), goal))) return settling
+    const change = attempt ?? latestAttempt(inputs, [])
+    if (change && history.now < change.at + settlingMin) return checking
+    if (!attempt && (await this.#isTakingEffect(change, goal))) return settling
     if (!attempt) return goal.why === "" ? symptom() : silence
     return this.#onceSettled(attempt, goal, settled)
   }
@@ -67,7 +70,6 @@ export class GoalFeedback {
   async #isTakingEffect(change: Input | undefined, { name }: GoalView): Promise<boolean> {
     const { history } = this.#state
     if (!change) return false
-    if (history.now < change.at + settlingMin) return true
     const outcome = await this.#forecast(change, name, givenHorizon)
     return outcome !== undefined && "progressesAt" in outcome && history.now <= outcome.progressesAt
   }
@@ -75,7 +77,7 @@ export class GoalFeedback {
   /** An attempt has settled once waiting would neither meet the goal nor change what is wrong. */
   async #onceSettled(attempt: Input, { name, holdsSince }: GoalView, settled: () => GoalReport): Promise<GoalReport> {
     const { history } = this.#state
-    if (history.now < attempt.at + settlingMin || holdsSince !== undefined) return settling
+    if (holdsSince !== undefined) return checking
     const outcome = await this.#forecast(attempt, name, attemptHorizon)
     const { now, local } = history
     if (outcome && "progressesAt" in outcome) return now > outcome.progressesAt ? settled() : settling
@@ -84,12 +86,12 @@ export class GoalFeedback {
       const result = outcome?.retest?.result
       return result
         ? { stage: "settled", why: result.feedback, text: result.finding?.text ?? "", causes: [] }
-        : settling
+        : checking
     }
     const isLate = now >= attempt.at + settlingMax
     return isLate || (outcome && gistOf(outcome.diagnosis) === gistOf(diagnoseGoal(local.kernel, name)))
       ? settled()
-      : settling
+      : checking
   }
 
   async #forecast(attempt: Input, goal: string, horizon: Micros): Promise<Forecast | undefined> {

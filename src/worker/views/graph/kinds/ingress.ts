@@ -13,9 +13,12 @@ export const ingress: GraphKind<Served<IIngress>> = {
     const services = [spec?.defaultBackend, ...paths.map(({ backend }) => backend)].flatMap(
       (backend) => backend?.service?.name ?? [],
     )
+    const hasAddress = Boolean(status?.loadBalancer?.ingress?.length)
+    const className = spec?.ingressClassName ?? metadata.annotations?.["kubernetes.io/ingress.class"]
     return {
       status: paths.map(({ url }) => url).join(", ") || "*",
-      detail: status?.loadBalancer?.ingress?.length ? undefined : { say: "noAddress" },
+      detail: hasAddress ? undefined : { say: "noAddress" },
+      problem: hasAddress || className ? undefined : { say: "noIngressClass" },
       references: services.map((name) => ({ key: `services/${metadata.namespace}/${name}`, type: "routes" })),
     }
   },
