@@ -154,6 +154,8 @@ function checkedIn(folder: string): string {
   const source = files[`${folder}/lesson.md`] ?? ""
   const head = frontMatterOf(source)?.head
   const goals = (head ? goalsOf(head) : []).map((goal) => [
+    head?.let,
+    goal.let,
     goal.expect,
     goal.test,
     goal.unless?.map(({ when }) => when),
