@@ -95,7 +95,7 @@ const reasons = {
   "not/partition": "{{name}} has the partition {{partition}}, so Pods with a lower ordinal keep the old template.",
   "not/controller-off": "The controller manager's --controllers flag turns the {{controller}} controller off.",
   "not/name-server":
-    "{{pod}} sends its DNS queries to {{server}}, but cluster DNS is at {{expected}}. The kubelet on {{node}} gave it that address, from its clusterDNS setting.",
+    "{{pod}} sends its DNS queries to {{server}}, but cluster DNS is at {{expected}}. The kubelet on {{node}} gave it that address when it started, from the clusterDNS setting. A corrected setting reaches only new Pods.",
   "not/suspended": "{{kind}} {{name}} is suspended, so it starts nothing.",
   "not/job-failed": "Job {{name}} has failed: {{message}}",
   "not/jobs-overlap":

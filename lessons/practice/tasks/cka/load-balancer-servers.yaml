@@ -26,7 +26,7 @@ checks:
       ssh load-balancer 'iptables -F OUTPUT; for i in 1 2 3; do test $i = {{ up }} || iptables -A OUTPUT -d 10.0.0.$((9 + i)) -p tcp --dport 6443 -j DROP; done'
       ask() { kubectl --server https://10.0.0.5:6443 --request-timeout 2s get --raw /readyz; }
       for i in $(seq 35); do ask && ask && ask && exit 0; sleep 1; done; exit 1
-    say: Requests fail when the load balancer can reach only the API server on `control-plane-{{ up }}`. HAProxy reads its file only when it starts or reloads.
+    say: Requests fail when the load balancer can reach only the API server on `control-plane-{{ up }}`. Check that server's address and port in HAProxy's file, and reload after any change.
   - let: {up: "3"}
   - *alone
   - let: {up: "1"}
