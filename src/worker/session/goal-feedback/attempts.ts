@@ -3,7 +3,7 @@ import type { Input } from "../../../core/sim/recording.ts"
 import { callsIn, commandsIn, type KubectlCall } from "../../../teaching/coach/command-line.ts"
 
 const changingVerbs =
-  /^(annotate|apply|autoscale|certificate|config (set|use)|cordon|cp|create(?! token)|delete|drain|expose|label|patch|replace|rollout (?!status|history)|run|scale|set|taint|uncordon)/
+  /^(annotate|apply|autoscale|certificate|config set|cordon|cp|create(?! token)|delete|drain|expose|label|patch|replace|rollout (?!status|history)|run|scale|set|taint|uncordon)/
 
 const changingCommands: readonly RegExp[] = [
   /^(apt(-get|-mark)? (?!list|update|show)|(chmod|chown|cp|ln|modprobe|mount|mv|reboot|rm|scp|swapoff|tee|touch|unshare)\b)/,
