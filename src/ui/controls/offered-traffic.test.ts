@@ -21,6 +21,12 @@ it("prefers a Service with ready endpoints to the first one", () => {
   expect(offeredTarget(new Map([kubernetes, dns, empty, service("default", "web", "10.96.12.7:80/TCP")]))).toBe("web")
 })
 
+it("prefers an application's exposed Service to those behind it", () => {
+  const api = service("default", "api", "10.96.12.8:8080/TCP")
+  const web = service("default", "web", "10.96.12.7:80:30080/TCP")
+  expect(offeredTarget(new Map([kubernetes, dns, api, web]))).toBe("web")
+})
+
 it("splits a URL into target and path", () => {
   expect(parseTarget("http://web.shop:8080/cart?id=1", "/")).toEqual({ target: "web.shop:8080", path: "/cart?id=1" })
   expect(parseTarget("http://web/", "/health")).toEqual({ target: "web", path: "/health" })

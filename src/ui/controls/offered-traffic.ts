@@ -5,6 +5,8 @@ const dns = "services/kube-system/kube-dns"
 
 /** The requests are HTTP, which a database would not answer. */
 const webPort = /^[\d.]+:(80|3000|5000|8\d{3})\b/
+/** A NodePort or LoadBalancer Service has a second port number. It is where users enter an application of several tiers. */
+const nodePort = /^[\d.]+:\d+:\d+/
 
 type Offered = Pick<ResourceView, "kind" | "namespace" | "name" | "summary" | "look">
 interface Resources {
@@ -13,15 +15,16 @@ interface Resources {
 }
 
 /**
- * The suggested target for simulated user traffic: a user-created Service, preferably on a usual HTTP port and with
- * ready Pods. Undefined if there is none.
+ * The suggested target for simulated user traffic: a user-created Service, preferably on a usual HTTP port, with
+ * ready Pods and exposed outside the cluster, in that order. Undefined if there is none.
  */
 export function offeredTarget(resources: Resources): string | undefined {
   const own = [...resources.values()].filter(
     ({ kind, namespace, name }) =>
       kind === "Service" && !isSystemNamespace(namespace) && !(namespace === "default" && name === "kubernetes"),
   )
-  const rank = ({ look, summary }: Offered): number => (webPort.test(summary) ? 2 : 0) + (look === "ready" ? 1 : 0)
+  const rank = ({ look, summary }: Offered): number =>
+    (webPort.test(summary) ? 4 : 0) + (look === "ready" ? 2 : 0) + (nodePort.test(summary) ? 1 : 0)
   const [chosen] = own.toSorted((a, b) => rank(b) - rank(a))
   return chosen && targetOf(resources, chosen)
 }
