@@ -10,8 +10,8 @@ it.each(names.filter((name) => name.endsWith(".case")))("%s", (name) => {
 })
 
 it("reports each failed check with its line and the output", () => {
-  expect(runCase("$ echo a\nexpect ^b\nreject ^a\nexpect ^a")).toEqual([
-    "line 2: expect ^b\n$ echo a\na\n[exit 0]",
+  expect(runCase("$ echo a\nexpect ^3/3\nreject ^a\nexpect ^a")).toEqual([
+    "line 2: expect ^3/3\n$ echo a\na\n[exit 0]",
     "line 3: reject ^a\n$ echo a\na\n[exit 0]",
   ])
 })

@@ -14,7 +14,14 @@ interface Command {
   readonly text: string
   readonly typed: string[]
   readonly edits: { readonly pattern: RegExp; readonly replacement: string }[]
-  readonly checks: { readonly line: number; readonly keyword: "expect" | "reject"; readonly pattern: RegExp }[]
+  readonly checks: Check[]
+}
+
+interface Check {
+  readonly line: number
+  readonly keyword: "expect" | "reject"
+  /** A regular expression, as the case writes it. */
+  readonly pattern: string
 }
 
 /** A command, or simulated time to let pass. */
@@ -37,8 +44,8 @@ export function runCase(text: string, topology = defaultTopology): readonly stri
     }
     const output = session.execute(step)
     for (const { line, keyword, pattern } of step.checks)
-      if (pattern.test(output) !== (keyword === "expect"))
-        failures.push(`line ${line}: ${keyword} ${pattern.source}\n$ ${step.text}\n${output}`)
+      if (new RegExp(pattern, "m").test(output) !== (keyword === "expect"))
+        failures.push(`line ${line}: ${keyword} ${pattern}\n$ ${step.text}\n${output}`)
   }
   return failures
 }
@@ -64,7 +71,7 @@ function parseCase(text: string): readonly Step[] {
     else if (command && edit)
       command.edits.push({ pattern: new RegExp(edit[1] ?? "", "m"), replacement: edit[2] ?? "" })
     else if (command && argument !== "" && (keyword === "expect" || keyword === "reject"))
-      command.checks.push({ line: index + 1, keyword, pattern: new RegExp(argument, "m") })
+      command.checks.push({ line: index + 1, keyword, pattern: argument })
     else throw new Error(`line ${index + 1}: invalid directive: ${line}`)
   }
   return steps
