@@ -3,7 +3,7 @@
   wrong: |
     kubectl config set-context --current --namespace=production
     echo 'kubectl get pods --no-headers -o custom-columns=POD:.metadata.name,NODE:.spec.nodeName' > nodes.sh
-  says: with another context
+  says: does not list those of production
 - goal: report
   wrong: |
     printf 'kubectl config set-context --current --namespace=production > /dev/null\nkubectl get pods --no-headers -o custom-columns=POD:.metadata.name,NODE:.spec.nodeName\n' > nodes.sh

@@ -6,7 +6,7 @@
   wrong: |
     kubectl create deployment web --image=nginx:1.27 --dry-run=client -o yaml > web.yaml
     kubectl apply --server-side --field-manager=pipeline -f web.yaml; sed -i 's/replicas: 1/replicas: 2/' web.yaml
-  says: "Waiting for two ready replicas of nginx:1.27"
+  says: "still needs two ready replicas of nginx:1.27"
 - goal: resolved
   wrong: |
     sed 's/replicas: 2/replicas: 4/' web.yaml > four.yaml; sed s/1.27/typo/ four.yaml > web.yaml; kubectl apply --server-side --field-manager=pipeline -f four.yaml
