@@ -13,7 +13,7 @@ import { changesBetween, forbiddenEdits } from "./compare.ts"
 import { handworkIn } from "./handwork.ts"
 import { find, inventoryOf, isManaged, type Inventory } from "./inventory.ts"
 import { machineFindings } from "./machines.ts"
-import { namesQuotedIn } from "./mentions.ts"
+import { namesIn } from "./mentions.ts"
 import { entryFor, isAccepted, isForbidden, type Preserve } from "./rules.ts"
 import { ruleBrokenBy, ruleTexts } from "./violations.ts"
 import { lostFiles, volumeFilesOf } from "./volume-files.ts"
@@ -109,7 +109,7 @@ function answersFor({ scenario }: RunContext, goal: Goal, change: Change): boole
   if (!task) return true
   const checks = task.checks.toReversed().toSorted((a, b) => a.goal.points - b.goal.points)
   const byText = checks.filter(({ text }) => text.includes(`\`${change.name}\``))
-  const related = byText.length > 0 ? byText : checks.filter((check) => namesQuotedIn(check.goal.text).has(change.name))
+  const related = byText.length > 0 ? byText : checks.filter((check) => namesIn(check.goal.expect).has(change.name))
   const candidates = (related.length > 0 ? related : checks).map((check) => check.goal)
   if (isForbidden(goal.preserve ?? {}, change)) return candidates.includes(goal)
   return (candidates.find(({ points }) => points > 0) ?? candidates[0]) === goal

@@ -2,6 +2,7 @@
 import { nameOf } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { derived } from "../../../core/base/memo.ts"
+import type { Condition } from "../script/reader.ts"
 
 const wordsOf = derived((script: JsonObject) => new Set(JSON.stringify(script).split(/[^\w-]+/)))
 
@@ -12,8 +13,14 @@ export const isMentioned = (object: JsonObject, script: JsonObject): boolean =>
     .every((label) => wordsOf(script).has(label))
 
 /** The names that are quoted in expressions, as in 'web', 'pod/web', 'run=web' and 'web:sidecar'. */
-export const namesQuotedIn = (source: string): ReadonlySet<string> =>
+const namesQuotedIn = (source: string): ReadonlySet<string> =>
   new Set(source.match(/(?<=(?:'|\\")(?:\w+[/=])?)[\w.-]+(?=[':]|\\")/g))
+
+/** The names that are quoted in a condition, or in the `let` values that it uses. */
+export function namesIn({ source, uses, vocabulary }: Condition): ReadonlySet<string> {
+  const definitions = [...uses].flatMap((name) => vocabulary.named?.get(name)?.source ?? [])
+  return namesQuotedIn([source, ...definitions].join("\n"))
+}
 
 /** The timeline is left out, because a solution file's commands become part of it. */
 const checkedNamesOf = derived(({ timeline: _timeline, ...script }: JsonObject) =>

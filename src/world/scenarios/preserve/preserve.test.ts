@@ -379,6 +379,25 @@ describe("the fields", () => {
     expect(cluster.scenarioRun?.goals.map(({ state }) => state === "passed")).toEqual(passed)
   })
 
+  test.each([
+    [scale, [true, false, true]],
+    ["kubectl set env deployment/web LEVEL=debug", [false, false, true]],
+  ])("after %s, checks that name the object through let pass as %j", (command, passed) => {
+    const cluster = start.fork()
+    const values = { web: "get('Deployment', 'web')", labels: "web.spec.template.metadata.labels" }
+    const checks = [
+      { text: "It has a Service.", expect: "exists('Service', 'web')", points: 3 },
+      { text: "It has a label.", expect: "has(labels.app)", points: 2 },
+      { text: "It has a password.", expect: "exists('Secret', 'login')" },
+    ]
+    const preserve = { forbid: ["Deployment/web env"] }
+    const tasks = [{ name: "task", title: "Task", text: "Task", let: values, checks, preserve }]
+    cluster.sendToRunner({ type: "play/start", script: { minutes: 1, tasks } })
+    cluster.enter(`sleep 1; ${command}`)
+    cluster.run(seconds(65))
+    expect(cluster.scenarioRun?.goals.map(({ state }) => state === "passed")).toEqual(passed)
+  })
+
   test("a goal that only preserves refuses what would be a remark", () => {
     const cluster = start.fork()
     const goals = [{ name: "goal", mode: "AtEnd", expect: "true", preserve: {} }]
