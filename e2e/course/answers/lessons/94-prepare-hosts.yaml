@@ -1,7 +1,7 @@
 - goal: lasting
   wrong: |
     sleep 20; ssh control-plane 'echo "failSwapOn: false" >> /var/lib/kubelet/config.yaml; echo net.ipv4.ip_forward=1 >> /etc/sysctl.conf; echo br_netfilter >> /etc/modules'
-  says: Not all three settings
+  says: IP forwarding is off now
 # Loses the errors
 - goal: try
   wrong: |
@@ -21,10 +21,10 @@
 - goal: lasting
   wrong: |
     ssh control-plane 'sed -i /swap/d /etc/fstab; echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k.conf; echo br_netfilter > /etc/modules-load.d/k.conf; swapoff -a'
-  says: Not all three settings are in effect on control-plane now
-# Module not loaded now
+  says: On control-plane, IP forwarding is off now
+# Files not applied on the worker
 - goal: worker
   wrong: |
     ssh node-1 'apt-get install -y containerd; sed -i /swap/d /etc/fstab; echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k.conf; echo br_netfilter > /etc/modules-load.d/k.conf; swapoff -a'
     sleep 20; ssh node-1 "$(ssh control-plane kubeadm token create --print-join-command) --ignore-preflight-errors=all"
-  says: Not all three settings are in effect on node-1 now
+  says: On node-1, IP forwarding is off now

@@ -3,7 +3,7 @@
   wrong: |
     sleep 2; printf 'FROM busybox:1.37\nUSER 1000\nCMD echo Listening on port 3000 as user 1000; sleep 9999\n' > guestbook/Dockerfile
     docker build --push -t registry.internal/guestbook:1 guestbook; kubectl create deployment guestbook --image=registry.internal/guestbook:1
-  says: Waiting for the server to answer on port 3000
+  says: still needs the server to answer on port 3000
 # Helper first, user in the manifest
 - goal: running
   valid: |
