@@ -201,7 +201,7 @@ spec:
         claim.status.phase == 'Bound' && claim.spec.accessModes == ['ReadWriteOnce']
         && amount(claim.spec.resources.requests.storage) == amount('2Gi') && has(volumeSpec.csi)
         && volumeSpec.storageClassName == 'standard'
-    - text: Files in `/data` are on the claim, and survive the replacement of the Pod.
+    - text: The files of `logbook` in `/data` are on the claim, and survive the replacement of the Pod.
       points: 3
       expect: >-
         podSpec.volumes.exists(v, v.persistentVolumeClaim.claimName == 'logbook'
@@ -256,7 +256,7 @@ spec:
       booking: deployment('booking', 'booking')
       rollingUpdate: get('Deployment', 'booking', 'booking').spec.strategy.rollingUpdate
     checks:
-    - text: Both replicas run the last working revision, which answers "Booking 2", and the history is kept.
+    - text: Both replicas of `booking` run the last working revision, which answers "Booking 2", and the history is kept.
       points: 3
       expect: >-
         booking.rolledOut && booking.replicas == 2 && sameImage(booking.containers[0].image, 'orrery.dev/server:1')
@@ -593,7 +593,7 @@ spec:
         expect: variables.CURRENCY == 'NOK' && variables.RETRIES == '9'
         within: 30s
         say: After the ConfigMap changes, a new Pod does not get the new values.
-    - text: "`/etc/terminal/token` has its value from the Secret."
+    - text: In `checkout`, the file `/etc/terminal/token` has its value from the Secret.
       points: 4
       expect: >-
         get('Secret', 'terminal', 'payments').data.token == 'Ymx1ZS1hbmNob3ItNzE='

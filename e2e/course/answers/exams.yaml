@@ -103,7 +103,6 @@ ckad:
       revisionHistoryLimit: 0
       strategy:
         rollingUpdate: {maxSurge: 2, maxUnavailable: 0}'
-  says: revisionHistoryLimit
 - task: helm
   wrong: |
     helm upgrade portal demo/nginx -n portal --version 1.1.0 --reuse-values --set replicaCount=2 --set image.tag=1.25

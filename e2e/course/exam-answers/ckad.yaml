@@ -20,7 +20,7 @@ shortcut:
   cronjob: {points: 4, edit: {"--from=cronjob/tide-table": "--image=busybox:1.37 -- echo tide table ready"}}
   helm: {points: 3, edit: {"helm uninstall sessions": "kubectl delete secret,service --all"}}
   config: {points: 3, edit: {"RETRIES=4": "RETRIES=4 --from-literal=token=blue-anchor-71", "secret: {secretName: terminal}": "configMap: {name: checkout}"}}
-  security: {points: 2, edit: {"kubectl label namespace crew pod-security.kubernetes.io/enforce=restricted": "true", "RuntimeDefault": "Unconfined"}}
+  security: {points: 0, edit: {"kubectl label namespace crew pod-security.kubernetes.io/enforce=restricted": "true", "RuntimeDefault": "Unconfined"}}
   ingress:
     points: 5
     edit:

@@ -5,7 +5,7 @@ const dns = "services/kube-system/kube-dns"
 
 /** The requests are HTTP, which a database would not answer. */
 const webPort = /^[\d.]+:(80|3000|5000|8\d{3})\b/
-/** A NodePort or LoadBalancer Service has a second port number. It is where users enter an application of several tiers. */
+/** Matches the summary of a NodePort or LoadBalancer Service, which has a second port number. */
 const nodePort = /^[\d.]+:\d+:\d+/
 
 type Offered = Pick<ResourceView, "kind" | "namespace" | "name" | "summary" | "look">

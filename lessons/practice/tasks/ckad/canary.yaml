@@ -28,7 +28,7 @@ guard:
   say: The canary has another image.
 allow: [Deployment/<<app>> replicas, Deployment/canary serves]
 checks:
-- text: The canary differs only in its label and text, and the other Pods run the old version.
+- text: The Deployment `canary` differs only in its label and text, and the other Pods run the old version.
   expect: <<workload>>.pods.exists(p, env(p.name, '<<ns>>').TEXT == 'Version 1')
   test: [{survives: Time}]
 - text: The Service's endpoints are <<split.stable>> stable Pods and <<split.canary>> of the canary.
