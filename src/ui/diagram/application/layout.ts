@@ -206,7 +206,7 @@ function placeRow(
     const items = cards.map((card) => ({ card, width }))
     const options = {
       name: `${key} ${role}`,
-      parent: `namespace:${namespace}`,
+      parent: role === "volume" && namespace !== "" ? undefined : `namespace:${namespace}`,
       columns: [0],
       gap: Math.max(3, density.cardGap),
     }
