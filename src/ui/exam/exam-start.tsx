@@ -4,10 +4,9 @@ import { isObject, type Json } from "../../core/base/json.ts"
 import { minutes } from "../../core/base/time.ts"
 import { studentMax } from "../../worker/protocol/grading.ts"
 import { useWorld } from "../engine/world.ts"
-import { switchToCluster } from "../saved-clusters/autosave.ts"
+import { latestClusterId, switchToCluster } from "../saved-clusters/autosave.ts"
 import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
 import { savedAtText } from "../saved-clusters/label.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
 import { descriptionIn, scenarioStore, type Scenario } from "../course/scenario-store.ts"
 import { startExam } from "../controls/scenario.ts"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
@@ -111,7 +110,7 @@ const allowsSolutions = (exam: Json = null): boolean =>
 const forbidsPausing = (exam: Json = null): boolean => isObject(exam) && exam["pause"] === false
 
 async function continueAttempt({ id }: SavedCluster): Promise<void> {
-  if (id === savedClusters.getState().id || (await switchToCluster(id))) resume()
+  if (id === latestClusterId() || (await switchToCluster(id))) resume()
 }
 
 function resume(): void {

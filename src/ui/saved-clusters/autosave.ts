@@ -29,6 +29,7 @@ import { savedClusters, type Notice } from "./state.ts"
 import { replayNotice } from "./replay-notice.ts"
 import { saveAfterInputs, saveHiddenExam, scheduleSaves } from "./schedule-saves.ts"
 import { activityIn, isListable, sandboxActivity, type SavedCluster } from "./cluster-store.ts"
+import { queuedClusterId, queueOpen } from "./open-queue.ts"
 import { requestPersistence } from "./persistence.ts"
 import { restartFromSave } from "./restart.ts"
 import { lockCluster, newId } from "./tab-lock.ts"
@@ -115,18 +116,20 @@ export interface ClusterOptions extends WorldContents {
 }
 
 /** Starts a new cluster with its own ID. The previous one stays saved. */
-export async function createCluster(
+export function createCluster(
   seed: number,
   topology: JsonObject,
   { start, activity = sandboxActivity, ...contents }: ClusterOptions = {},
 ): Promise<void> {
   const id = newId()
-  await lockCluster(id)
-  // Cancel any restore in progress.
-  setPendingOpen(undefined)
-  savedClusters.setState({ id, activity })
-  setSelection(undefined)
-  openWorld(seed, topology, start, contents)
+  return queueOpen(id, async () => {
+    await lockCluster(id)
+    // Cancel any restore in progress.
+    setPendingOpen(undefined)
+    savedClusters.setState({ id, activity })
+    setSelection(undefined)
+    openWorld(seed, topology, start, contents)
+  })
 }
 
 /** Whether the open cluster is the new one that this page started with, and has had no inputs. */
@@ -141,10 +144,13 @@ export const canReuseCluster = (topology: JsonObject): boolean =>
   isUntouched() && equalJson(topology, { profile: profileOfFirst })
 
 /** The ID of the cluster that is being opened, or else of the open one. */
-export const latestClusterId = (): string => pendingOpen?.id ?? savedClusters.getState().id
+export const latestClusterId = (): string => queuedClusterId() ?? pendingOpen?.id ?? savedClusters.getState().id
 
 /** Opens a saved cluster. Returns false if it is missing or another tab has it open. */
-export async function openSavedCluster(id: string, playing = false): Promise<boolean> {
+export const openSavedCluster = (id: string, playing = false): Promise<boolean> =>
+  queueOpen(id, () => openFromStorage(id, playing))
+
+async function openFromStorage(id: string, playing: boolean): Promise<boolean> {
   savedClusters.setState({ openingId: id })
   const cluster = await clusterStore.find(id)
   if (!cluster || !(await lockCluster(id))) {

@@ -391,3 +391,37 @@ test("a cluster that is opened as the replay of another ends gets its own ID", a
   await page.respond(opened, booted, opened)
   expect(page.state()).toMatchObject({ id: "second", openingId: undefined })
 })
+
+describe("while a saved cluster is being read from storage", () => {
+  async function pageThatReads() {
+    const page = await loadPage()
+    await page.saveNow()
+    const { id: sandbox } = page.state()
+    await page.clusterStore.put({ ...savedCluster("lesson"), activity: "lesson/pods" })
+    return { page, sandbox, reading: page.openSavedCluster("lesson") }
+  }
+
+  test("it counts as the latest one", async () => {
+    const { page, sandbox, reading } = await pageThatReads()
+    expect(page.latestClusterId()).toBe("lesson")
+    browser.locks.add("orrery/lesson")
+    expect([await reading, page.latestClusterId()]).toEqual([false, sandbox])
+  })
+
+  test("a return to the open cluster ends in that cluster", async () => {
+    const { page, sandbox, reading } = await pageThatReads()
+    expect(await Promise.all([reading, page.openSavedCluster(sandbox)])).toEqual([true, true])
+    await page.respond(booted, booted, opened)
+    expect(page.sent("open").at(-1)).toMatchObject({ from: { snapshotKey: sandbox } })
+    expect(page.state()).toMatchObject({ id: sandbox, openingId: undefined })
+    expect([...browser.locks]).toEqual([`orrery/${sandbox}`])
+  })
+
+  test("a new cluster is not replaced by it", async () => {
+    const { page, reading } = await pageThatReads()
+    await Promise.all([reading, page.createCluster(2, {}, { activity: "lesson/services" })])
+    await page.respond(booted, booted)
+    expect(page.state()).toMatchObject({ activity: "lesson/services", openingId: undefined })
+    expect([...browser.locks]).toEqual([`orrery/${page.state().id}`])
+  })
+})
