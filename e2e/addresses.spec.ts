@@ -72,7 +72,8 @@ test("skipping everything completes nothing, and Back and reload continue the in
     .first()
     .waitFor({ timeout: timeout(60) })
   const title = await page.title()
-  const [url, run] = [page.url(), await page.evaluate(() => history.state as unknown)]
+  const currentEntry = () => page.evaluate(() => [location.href, history.state as unknown, history.length])
+  const entry = await currentEntry()
   await page.goBack()
   await expect(page.getByTestId("earned")).toBeVisible()
   await expect(page.getByTestId("elsewhere")).toBeHidden()
@@ -80,7 +81,7 @@ test("skipping everything completes nothing, and Back and reload continue the in
     await comeBack()
     await expect(page.getByTestId("scenario-pane")).toContainText("Runbook")
     await expect(page).toHaveTitle(title)
-    await expect.poll(() => page.evaluate(() => [location.href, history.state as unknown])).toEqual([url, run])
+    await expect.poll(currentEntry).toEqual(entry)
   }
 
   await openCourseHome(page)

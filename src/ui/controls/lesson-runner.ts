@@ -26,7 +26,7 @@ import {
 import { draft } from "../editor/draft.ts"
 import { evaluate, fork, pace, seek, sendToScenario, until } from "../engine/connection.ts"
 import { inHistory, refuse, world, type World } from "../engine/world.ts"
-import { isUntouched, latestClusterId, openSavedCluster } from "../saved-clusters/autosave.ts"
+import { isUntouched, openSavedCluster } from "../saved-clusters/autosave.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
 import { emitHostEvent } from "../state/host-events.ts"
 import { pageHasCluster, startPrepared, startScenario } from "../saved-clusters/start-scenario.ts"
@@ -86,7 +86,7 @@ async function open(load: () => Promise<LessonOpening | LessonRead | undefined>,
   const isLost = lessonRecord?.cluster === savedClusters.getState().id && isUntouched()
   const begun =
     !restart && !isLost && lessonRecord !== undefined && lessonRecord.walk.open > 0 ? lessonRecord.cluster : undefined
-  if (begun !== undefined && (latestClusterId() === begun || (await openSavedCluster(begun)))) {
+  if (begun !== undefined && (await openSavedCluster(begun))) {
     marksMayBeMissing = true
     return setLostMarks(lesson)
   }

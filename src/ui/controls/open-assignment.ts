@@ -1,7 +1,7 @@
 import type { Assignment } from "../../teaching/lessons/contract.ts"
 import { openLesson } from "./lesson-runner.ts"
 import { returnToScenario } from "../course/navigate.ts"
-import { latestClusterId, switchToCluster } from "../saved-clusters/autosave.ts"
+import { switchToCluster } from "../saved-clusters/autosave.ts"
 
 export async function openAssignment(assignment: Assignment): Promise<void> {
   if (assignment.kind === "lesson") return openLesson(assignment.key)
@@ -11,5 +11,5 @@ export async function openAssignment(assignment: Assignment): Promise<void> {
 
 /** Continues the drill, incident or exam in a saved cluster. An exam's clock waits for the student. */
 export async function resumeRun({ kind }: Assignment, cluster: string): Promise<void> {
-  if (latestClusterId() === cluster || (await switchToCluster(cluster, kind !== "exam"))) returnToScenario()
+  if (await switchToCluster(cluster, kind !== "exam")) returnToScenario()
 }

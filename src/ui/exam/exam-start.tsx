@@ -4,7 +4,7 @@ import { isObject, type Json } from "../../core/base/json.ts"
 import { minutes } from "../../core/base/time.ts"
 import { studentMax } from "../../worker/protocol/grading.ts"
 import { useWorld } from "../engine/world.ts"
-import { latestClusterId, switchToCluster } from "../saved-clusters/autosave.ts"
+import { switchToCluster } from "../saved-clusters/autosave.ts"
 import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
 import { savedAtText } from "../saved-clusters/label.ts"
 import { descriptionIn, scenarioStore, type Scenario } from "../course/scenario-store.ts"
@@ -110,7 +110,7 @@ const allowsSolutions = (exam: Json = null): boolean =>
 const forbidsPausing = (exam: Json = null): boolean => isObject(exam) && exam["pause"] === false
 
 async function continueAttempt({ id }: SavedCluster): Promise<void> {
-  if (id === latestClusterId() || (await switchToCluster(id))) resume()
+  if (await switchToCluster(id)) resume()
 }
 
 function resume(): void {

@@ -141,16 +141,18 @@ export const isUntouched = (): boolean =>
 
 /** Whether a lesson or scenario that asks for this topology can use the open cluster instead of starting another. */
 export const canReuseCluster = (topology: JsonObject): boolean =>
-  isUntouched() && equalJson(topology, { profile: profileOfFirst })
+  isUntouched() && latestClusterId() === first && equalJson(topology, { profile: profileOfFirst })
 
-/** The ID of the cluster that is being opened, or else of the open one. */
+/** The ID of the cluster that was requested last, which may still fail to open, or else of the open one. */
 export const latestClusterId = (): string => queuedClusterId() ?? pendingOpen?.id ?? savedClusters.getState().id
 
-/** Opens a saved cluster. Returns false if it is missing or another tab has it open. */
+/** Opens a saved cluster, unless it is open already. Returns false if it is missing or another tab has it open. */
 export const openSavedCluster = (id: string, playing = false): Promise<boolean> =>
   queueOpen(id, () => openFromStorage(id, playing))
 
 async function openFromStorage(id: string, playing: boolean): Promise<boolean> {
+  if (isAwaitingResponse()) await engineResponds()
+  if (id === savedClusters.getState().id && world.getState().booted) return true
   savedClusters.setState({ openingId: id })
   const cluster = await clusterStore.find(id)
   if (!cluster || !(await lockCluster(id))) {
@@ -161,6 +163,20 @@ async function openFromStorage(id: string, playing: boolean): Promise<boolean> {
   open({ source: { type: "saved", saved: resumed(cluster), snapshotKey: id }, id, playing, cluster })
   return true
 }
+
+/** Whether the engine has yet to boot or refuse a cluster. Its response does not say which cluster it is about. */
+const isAwaitingResponse = (): boolean =>
+  pendingOpen !== undefined && pendingOpen.id !== savedClusters.getState().id && !world.getState().failed
+
+const engineResponds = (): Promise<void> =>
+  new Promise((resolve) => {
+    const check = (): void => {
+      if (isAwaitingResponse()) return
+      for (const stop of stops) stop()
+      resolve()
+    }
+    const stops = [savedClusters.subscribe(check), world.subscribe(check)]
+  })
 
 /** Opens a saved cluster at the user's request, and shows an error and returns false if that fails. */
 export async function switchToCluster(id: string, playing = false): Promise<boolean> {

@@ -410,11 +410,51 @@ describe("while a saved cluster is being read from storage", () => {
 
   test("a return to the open cluster ends in that cluster", async () => {
     const { page, sandbox, reading } = await pageThatReads()
-    expect(await Promise.all([reading, page.openSavedCluster(sandbox)])).toEqual([true, true])
-    await page.respond(booted, booted, opened)
+    const returning = page.openSavedCluster(sandbox)
+    await reading
+    await page.respond(booted)
+    expect(await returning).toBe(true)
+    await page.respond(opened, booted, opened)
     expect(page.sent("open").at(-1)).toMatchObject({ from: { snapshotKey: sandbox } })
     expect(page.state()).toMatchObject({ id: sandbox, openingId: undefined })
     expect([...browser.locks]).toEqual([`orrery/${sandbox}`])
+  })
+
+  test("a return to the open cluster succeeds if another tab has the saved one", async () => {
+    const { page, sandbox, reading } = await pageThatReads()
+    browser.locks.add("orrery/lesson")
+    const results = [reading, page.openSavedCluster("lesson"), page.openSavedCluster(sandbox)]
+    expect(await Promise.all(results)).toEqual([false, false, true])
+    expect(page.sent("open")).toEqual([])
+  })
+
+  test("if it is damaged, the cluster that is requested next keeps its data and its ID", async () => {
+    const { page } = await pageThatReads()
+    await page.clusterStore.put(savedCluster("healthy"))
+    void page.openSavedCluster("healthy")
+    await pass()
+    await page.respond(refused)
+    await page.respond(booted, opened)
+    expect(page.state().id).toBe("healthy")
+    expect(await page.clusterStore.find("healthy")).toBeDefined()
+    expect(await page.clusterStore.find("lesson")).toBeUndefined()
+  })
+
+  test("a failed download does not hold back the cluster that is requested next", async () => {
+    const { page, sandbox } = await pageThatReads()
+    await page.clusterStore.put(savedCluster("next"))
+    const next = page.openSavedCluster("next")
+    await pass()
+    await page.respond({ type: "failed", message: "Failed to fetch", retry: page.sent("open")[0] })
+    expect([page.state().id, await next]).toEqual([sandbox, true])
+  })
+
+  test("no scenario reuses the open cluster", async () => {
+    const { page, reading } = await pageThatReads()
+    browser.locks.add("orrery/lesson")
+    expect(page.canReuseCluster({ profile: latestProfile })).toBe(false)
+    await reading
+    expect(page.canReuseCluster({ profile: latestProfile })).toBe(true)
   })
 
   test("a new cluster is not replaced by it", async () => {
@@ -424,4 +464,13 @@ describe("while a saved cluster is being read from storage", () => {
     expect(page.state()).toMatchObject({ activity: "lesson/services", openingId: undefined })
     expect([...browser.locks]).toEqual([`orrery/${page.state().id}`])
   })
+})
+
+test("a return to the sandbox while a lesson's new cluster waits for its lock ends in the sandbox", async () => {
+  const page = await loadPage()
+  await page.saveNow()
+  const { id } = page.state()
+  await Promise.all([page.openSandboxCluster(), page.createCluster(2, {}, { activity: "lesson/pods" })])
+  await page.respond(booted, booted, opened)
+  expect(page.state()).toMatchObject({ id, activity: "sandbox" })
 })

@@ -22,8 +22,9 @@ export async function openSandboxCluster(isCurrent = (): boolean => true): Promi
 
 /** It also saves the open cluster, which may be about to close. */
 async function isSandboxOpen(): Promise<boolean> {
-  const { openingId, activity } = savedClusters.getState()
-  const saving = openingId === undefined ? saved() : undefined
+  const { id, openingId, activity } = savedClusters.getState()
+  const isSettled = openingId === undefined && latestClusterId() === id
+  const saving = isSettled ? saved() : undefined
   if (saving && activity !== sandboxActivity) return false
   const session = await saving
   const cluster = session ? { saved: session, activity } : await clusterStore.find(latestClusterId())

@@ -87,7 +87,7 @@ async function continueRun(cluster: string, clusterReady: Promise<void>): Promis
   if (!isCurrent()) return true
   const isHere = latestClusterId() === cluster
   if (!isHere && !savedClusters.getState().clusters.some(({ id }) => id === cluster)) return false
-  const isOpen = isHere || (await switchToCluster(cluster))
+  const isOpen = await switchToCluster(cluster)
   if (!isCurrent()) return true
   // Another tab has it open, which the refusal says.
   if (!isOpen) openCourseHome()
