@@ -179,7 +179,9 @@ test("a malformed or hostile link gets a clear error, and leaves the cluster unc
     }, link)
     await expect(page.getByTestId("keep-notice")).toContainText(error)
     await expect(page.getByTestId("elapsed")).toHaveText(elapsed)
-    await page.getByTestId("keep-notice").getByRole("button").last().click()
+    // A click would leave the pointer on Maximize, whose tooltip then covers the next notice's button.
+    await page.getByTestId("keep-notice").getByRole("button", { name: "Close" }).press("Enter")
+    await expect(page.getByTestId("keep-notice")).toBeHidden()
   }
   expect(await page.title()).not.toBe("owned")
   await expectToPlay(page)
