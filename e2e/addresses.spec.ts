@@ -2,7 +2,12 @@
 import type { Page } from "@playwright/test"
 import { openCourseHome, reachInStep, skipStep } from "./support/course.ts"
 import { expect, test } from "./support/fixtures.ts"
-import { expectAccessibleWithForcedColors, expectNoHorizontalOverflow, savePicture } from "./support/page.ts"
+import {
+  clickControl,
+  expectAccessibleWithForcedColors,
+  expectNoHorizontalOverflow,
+  savePicture,
+} from "./support/page.ts"
 import { viewports } from "./support/sample.ts"
 import { timeout } from "./support/timeout.ts"
 
@@ -94,4 +99,49 @@ test("skipping everything completes nothing, and Back and reload continue the in
   await page.setViewportSize(viewports.phone)
   await expectAccessibleWithForcedColors(page)
   await expectNoHorizontalOverflow(page)
+})
+
+test("a saved cluster opens with its lesson, drill or exam, as one history entry @long", async ({ page }) => {
+  const choose = async (name: RegExp): Promise<void> => {
+    await clickControl(page, "clusters")
+    await page.getByTestId("kept").filter({ hasText: name }).click()
+  }
+  const expectLesson = async (): Promise<void> => {
+    await expect(page.getByTestId("step-1")).toHaveAttribute("data-status", "skipped")
+    await expect(page.getByTestId("elsewhere")).toBeHidden()
+    await expectAddress(page, "?lesson=rbac", /^RBAC/)
+  }
+  const expectDrill = async (): Promise<void> => {
+    await expect(page.getByTestId("scenario-pane")).toBeVisible()
+    await expect(page).toHaveTitle(/^New Pods stay Pending/)
+  }
+  await page.goto(`${site}?lesson=rbac`)
+  await skipStep(page)
+  // The lesson shows before the engine has opened and saved its cluster.
+  await clickControl(page, "clusters")
+  await expect(page.getByTestId("kept")).toContainText("RBAC")
+  await page.goto(`${site}?scenario=no-scheduler`)
+  await page.getByTestId("play-scenario").click()
+  await expect(page.getByRole("button", { name: "Run to the end" })).toBeVisible()
+  await page.goto(`${site}?scenario=ckad`)
+  await page.getByRole("button", { name: "Start exam" }).click()
+  await expect(page.getByRole("button", { name: "Finish exam" })).toBeVisible()
+  await page.getByRole("button", { name: "Leave exam" }).click()
+  await page.getByRole("button", { name: "Leave", exact: true }).click()
+  await page.getByTestId("sandbox").click()
+  await expectAddress(page, "", "Sandbox")
+  const entries = await page.evaluate(() => history.length)
+
+  await choose(/^New Pods stay Pending/)
+  await expectDrill()
+  await choose(/^RBAC/)
+  await expectLesson()
+  await choose(/CKAD/)
+  await expect(page.getByRole("button", { name: "Finish exam" })).toBeVisible()
+  await expect(page).toHaveTitle(/CKAD/)
+  expect(await page.evaluate(() => history.length)).toBe(entries + 3)
+  await page.goBack()
+  await expectLesson()
+  await page.goBack()
+  await expectDrill()
 })

@@ -10,9 +10,9 @@ export const exam = {
   of: "Exam: {{student}}",
   leave: { exam: "Leave exam", test: "Leave test", practice: "Leave practice" },
   leaveHint:
-    "Leaving stops the exam's clock and opens a new cluster. To come back, choose the exam under Menu > Clusters.",
+    "Leaving stops the exam's clock. To come back, open the sandbox and choose the exam under Menu > Clusters.",
   leaveRunning:
-    "The exam's clock keeps running while you are away. To come back, choose the exam under Menu > Clusters.",
+    "The exam's clock keeps running while you are away. To come back, open the sandbox and choose the exam under Menu > Clusters.",
   noPause: "You cannot pause this exam. Its clock keeps running even if you close the page.",
   restoringRunning: "Restoring your exam…",
   confirmLeave: "Leave",

@@ -56,6 +56,8 @@ export const share = {
     editorUnsaved:
       "The editor's text could not be saved because browser storage is full. It will be lost when you close this tab.",
     runMissing: "Your earlier attempt is not in this browser, or the assignment has changed, so it starts again.",
+    sandboxBusy:
+      "Your latest sandbox cluster is open in another tab, so this tab shows a different one. Menu > Clusters lists them all.",
     lessonClusterMissing:
       "This lesson's cluster is not in this browser, so you continue in a new one. Your answers are kept, but you may need to repeat earlier changes to the cluster.",
     another_unknown:

@@ -1,9 +1,8 @@
 import { firstLesson } from "../../teaching/lessons/content.ts"
 import { library, loadLibrary } from "../course/library.ts"
-import { openCourseHome } from "../course/navigate.ts"
-import { showTab } from "../state/settings.ts"
+import { beginOpening, openCourseHome } from "../course/navigate.ts"
 import { hasOpening } from "../course/openings.ts"
-import { lessonStore, beginLoad } from "../state/lesson-store.ts"
+import { lessonStore } from "../state/lesson-store.ts"
 
 /** Offers a newcomer a way out of the lesson that opens for them. */
 export const welcome = (): void => lessonStore.setState({ isWelcome: true })
@@ -20,9 +19,7 @@ export function openFirstLesson(clusterReady?: Promise<void>): Promise<void> {
 
 /** Opens the pane at once, which avoids a layout shift, and the lesson when the cluster is ready. */
 export async function openLessonWhenReady(id: string, clusterReady?: Promise<void>): Promise<void> {
-  const isCurrent = beginLoad()
-  lessonStore.setState({ lesson: undefined, preparing: true })
-  showTab("lesson")
+  const isCurrent = beginOpening()
   const [{ openLessonNamed }] = await Promise.all([import("./lesson-runner.ts"), clusterReady])
   if (isCurrent()) await openLessonNamed(id)
 }

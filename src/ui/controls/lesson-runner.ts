@@ -36,7 +36,7 @@ import { settings } from "../state/settings.ts"
 import { scrubTo } from "./scrub.ts"
 import { creditUnaidedTasks } from "../course/credit.ts"
 import { lessonStore, beginLoad, closeLesson } from "../state/lesson-store.ts"
-import { progressStore, setLessonRecord, notStarted, type LessonRecord } from "../course/progress.ts"
+import { lessonWithCluster, progressStore, setLessonRecord, notStarted, type LessonRecord } from "../course/progress.ts"
 import { lessonsIn, library, loadLibrary } from "../course/library.ts"
 import { loadLesson, versionInProgress } from "../course/load-lesson.ts"
 import { keepOpenFiles } from "../editor/files/actions.ts"
@@ -171,10 +171,7 @@ export async function resumeLesson(): Promise<boolean> {
   // a lesson.
   lessonStore.setState({ preparing: Object.keys(progressStore.getState().journeys).length > 0 })
   await pageHasCluster()
-  const [id] =
-    Object.entries(progressStore.getState().journeys).find(
-      ([, { cluster }]) => cluster === savedClusters.getState().id,
-    ) ?? []
+  const id = lessonWithCluster(savedClusters.getState().id)
   const lesson = id === undefined ? undefined : await lessonOf(id)
   if (!isCurrent()) return false
   if (lesson !== undefined && !isAtEnd(lesson, continuedRecord(lesson, lessonRecordOf(lesson)).walk))

@@ -1,9 +1,17 @@
-import { beginLoad, closeLesson } from "../state/lesson-store.ts"
+import { beginLoad, closeLesson, lessonStore } from "../state/lesson-store.ts"
 import { leave, scenarioStore } from "./scenario-store.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { closePage, showPage, type PageName } from "../state/page.ts"
 import { settings, showTab } from "../state/settings.ts"
 import { openSandboxCluster } from "../saved-clusters/sandbox-cluster.ts"
+
+/** Shows the pane's loading state. Returns a function that tells whether nothing else has been opened since. */
+export function beginOpening(): () => boolean {
+  const isCurrent = beginLoad()
+  lessonStore.setState({ lesson: undefined, problems: [], preparing: true })
+  showTab("lesson")
+  return isCurrent
+}
 
 /** Leaves the lesson or scenario, whose progress and cluster are kept, for a page of the site. */
 export function openSitePage(name: PageName, topic?: string): void {

@@ -3,7 +3,7 @@ import { world } from "../engine/world.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
 import { isStartPageShown, scenarioStore } from "./scenario-store.ts"
 import { lessonStore } from "../state/lesson-store.ts"
-import { progressStore } from "./progress.ts"
+import { lessonWithCluster, progressStore } from "./progress.ts"
 
 /** What the pane beside the diagram has to show. */
 export type PaneContent = "exam" | "lesson" | "scenario" | undefined
@@ -11,7 +11,7 @@ export type PaneContent = "exam" | "lesson" | "scenario" | undefined
 /** Whether the open cluster is a lesson's. A shared link may open another user's, which is not in this one's progress. */
 export function isLessonCluster(): boolean {
   const { id } = savedClusters.getState()
-  const isOwn = id !== "" && Object.values(progressStore.getState().journeys).some(({ cluster }) => cluster === id)
+  const isOwn = id !== "" && lessonWithCluster(id) !== undefined
   return isOwn || world.getState().scenarioRun?.isOfLesson === true
 }
 

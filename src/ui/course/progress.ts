@@ -116,3 +116,7 @@ export const notStarted: LessonRecord = {
 /** Records a scenario's result, unless an earlier one was better. */
 export const addScenarioResult = (name: string, result: ScenarioResult): void =>
   progressStore.setState((state) => mergeProgress(state, { ...noProgress, scenarios: { [name]: result } }))
+
+/** The ID of the lesson whose latest attempt has this cluster. */
+export const lessonWithCluster = (clusterId: string): string | undefined =>
+  Object.entries(progressStore.getState().journeys).find(([, { cluster }]) => cluster === clusterId)?.[0]

@@ -6,10 +6,10 @@ import { exampleNames } from "../editor/example-names.ts"
 import { loadExample } from "../editor/load-example.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { clusterText } from "../saved-clusters/label.ts"
-import { switchToCluster } from "../saved-clusters/autosave.ts"
 import { useSavedClusters } from "../saved-clusters/state.ts"
 import { openCourseHome } from "../course/navigate.ts"
 import { openLesson } from "../controls/lesson-runner.ts"
+import { openCluster } from "../controls/open-cluster.ts"
 import { chooseDrill } from "../controls/scenario.ts"
 import { isLive } from "../state/is-live.ts"
 import { setSelection, settings, showTab } from "../state/settings.ts"
@@ -208,7 +208,7 @@ function useContentEntries(t: Text): readonly Entry[] {
           id: `cluster-${each.id}`,
           icon: Library,
           name: t("palette>cluster", { cluster: clusterText(t, each) }),
-          run: () => void switchToCluster(each.id),
+          run: () => void openCluster(each),
         })),
       { id: "shelf", icon: GraduationCap, name: t("palette>shelf"), run: openCourseHome },
       ...lessonsIn(library).map(({ id, title, folder }) => ({

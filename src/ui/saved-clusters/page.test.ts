@@ -378,7 +378,7 @@ test("the sandbox opens its own latest cluster that is free, and never a lesson'
     await pass()
     await Promise.all([opening, page.answerSave()])
     await page.respond(...responses)
-    expect(page.state()).toMatchObject({ id: "with a fault", activity: "sandbox" })
+    expect(page.state()).toMatchObject({ id: "with a fault", activity: "sandbox", notice: { say: "sandboxBusy" } })
     expect(page.sent("open")).toHaveLength(1)
   }
 })
@@ -472,5 +472,5 @@ test("a return to the sandbox while a lesson's new cluster waits for its lock en
   const { id } = page.state()
   await Promise.all([page.openSandboxCluster(), page.createCluster(2, {}, { activity: "lesson/pods" })])
   await page.respond(booted, booted, opened)
-  expect(page.state()).toMatchObject({ id, activity: "sandbox" })
+  expect(page.state()).toMatchObject({ id, activity: "sandbox", notice: undefined })
 })

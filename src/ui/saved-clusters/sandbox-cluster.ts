@@ -13,7 +13,14 @@ import { savedClusters } from "./state.ts"
 export async function openSandboxCluster(isCurrent = (): boolean => true): Promise<void> {
   await worldOpens()
   if (savedClusters.getState().isOpeningLink || (await isSandboxOpen())) return
-  for (const { id } of (await clusterStore.all()).filter(isSandboxCluster)) {
+  const ids = (await clusterStore.all()).filter(isSandboxCluster).map(({ id }) => id)
+  await openFirstAvailable(ids, isCurrent)
+  if (isCurrent() && ids.length > 0 && latestClusterId() !== ids[0])
+    savedClusters.setState({ notice: { say: "sandboxBusy", values: {} } })
+}
+
+async function openFirstAvailable(ids: readonly string[], isCurrent: () => boolean): Promise<void> {
+  for (const id of ids) {
     if (!isCurrent()) return
     if (await openSavedCluster(id, true)) return setSelection(undefined)
   }

@@ -30,6 +30,7 @@ export interface Notice {
     | "backupUnreadable"
     | "lessonClusterMissing"
     | "runMissing"
+    | "sandboxBusy"
     | "damaged"
     | "restarted"
     | "stoodStill"

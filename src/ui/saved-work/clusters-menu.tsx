@@ -7,12 +7,13 @@ import { clusterStore } from "../saved-clusters/claim.ts"
 import { download } from "../platform/download.ts"
 import { chooseBackup } from "../platform/choose-file.ts"
 import { clusterDetails, clusterName, clusterText } from "../saved-clusters/label.ts"
-import { deleteCluster, switchToCluster } from "../saved-clusters/autosave.ts"
+import { deleteCluster } from "../saved-clusters/autosave.ts"
 import { useSavedClusters } from "../saved-clusters/state.ts"
 import type { Backup, SavedCluster } from "../saved-clusters/cluster-store.ts"
 import { downloadBackup } from "./backup/download.ts"
 import { useWorld } from "../engine/world.ts"
 import { MenuItems } from "../widgets/menu-items.tsx"
+import { openCluster } from "../controls/open-cluster.ts"
 import { menuAction, pageActions } from "../controls/page-actions.ts"
 
 const item =
@@ -101,7 +102,7 @@ function Cluster({ kept, isHere }: { readonly kept: SavedCluster; readonly isHer
       <Dropdown.Item
         disabled={isHere}
         className={`${item} min-w-0 flex-1`}
-        onSelect={() => void switchToCluster(id)}
+        onSelect={() => void openCluster(kept)}
         data-testid="kept"
       >
         <span className="grid min-w-0">

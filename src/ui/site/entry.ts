@@ -45,8 +45,10 @@ export function currentEntry(): Entry | undefined {
     return { kind: "page", query: pageQuery(page), title: path?.title ?? translateMessage(pages[page.name].title) }
   }
   const content = paneContent()
+  const { lesson, preparing } = lessonStore.getState()
   // While something loads, the open cluster may still be an exam's.
-  if ((content === "lesson" && !hasLeftLesson()) || lessonStore.getState().preparing) return lessonEntry()
+  const isLeavingExam = content === "exam" && lesson !== undefined && savedClusters.getState().openingId !== undefined
+  if ((content === "lesson" && !hasLeftLesson()) || preparing || isLeavingExam) return lessonEntry()
   if (content === "exam" || (content === "scenario" && settings.getState().lessonOpen)) return scenarioEntry()
   return { kind: "sandbox", query: "", title: translateMessage("course>sandbox") }
 }

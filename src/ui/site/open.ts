@@ -1,17 +1,23 @@
 // Opens what an address asks for.
 import { unreachable } from "../../core/base/assert.ts"
 import { library, lessonsIn, loadLibrary, reportIfUnknown } from "../course/library.ts"
-import { openCourseHome, openSitePage, openSandbox, returnToScenario, showCluster } from "../course/navigate.ts"
+import {
+  beginOpening,
+  openCourseHome,
+  openSitePage,
+  openSandbox,
+  returnToScenario,
+  showCluster,
+} from "../course/navigate.ts"
 import { openGrading } from "../course/grading-store.ts"
 import { openLessonWhenReady } from "../controls/initial-content.ts"
-import { beginLoad, closeLesson, lessonStore } from "../state/lesson-store.ts"
+import { closeLesson } from "../state/lesson-store.ts"
 import { setQuizOpen } from "../quiz/window-state.ts"
 import { latestClusterId, switchToCluster } from "../saved-clusters/autosave.ts"
 import { savedClusters } from "../saved-clusters/state.ts"
 import { leave, scenarioStore } from "../course/scenario-store.ts"
 import { pageHasCluster } from "../saved-clusters/start-scenario.ts"
 import { linkedScenario } from "../state/scenario-link.ts"
-import { showTab } from "../state/settings.ts"
 import { isFileTarget, type Destination } from "./address.ts"
 import type { EntryState } from "./entry.ts"
 
@@ -44,14 +50,6 @@ export async function openDestination(
     default:
       return unreachable(destination)
   }
-}
-
-/** Shows the pane's loading state. Returns a function that tells whether nothing else has been opened since. */
-function beginOpening(): () => boolean {
-  const isCurrent = beginLoad()
-  lessonStore.setState({ lesson: undefined, problems: [], preparing: true })
-  showTab("lesson")
-  return isCurrent
 }
 
 async function openFile(url: string, clusterReady: Promise<void>): Promise<void> {
