@@ -126,7 +126,11 @@ export function createCluster(
     await lockCluster(id)
     // Cancel any restore in progress.
     setPendingOpen(undefined)
-    savedClusters.setState({ id, activity })
+    savedClusters.setState(({ notice }) => ({
+      id,
+      activity,
+      notice: notice?.say === "sandboxBusy" ? undefined : notice,
+    }))
     setSelection(undefined)
     openWorld(seed, topology, start, contents)
   })
@@ -152,7 +156,8 @@ export const openSavedCluster = (id: string, playing = false): Promise<boolean> 
 
 async function openFromStorage(id: string, playing: boolean): Promise<boolean> {
   if (isAwaitingResponse()) await engineResponds()
-  if (id === savedClusters.getState().id && world.getState().booted) return true
+  // An embed has no storage to read. A SCORM package asks for the cluster that it is restoring, before that has booted.
+  if (id === savedClusters.getState().id && (isEmbedded || world.getState().booted)) return true
   savedClusters.setState({ openingId: id })
   const cluster = await clusterStore.find(id)
   if (!cluster || !(await lockCluster(id))) {

@@ -1,5 +1,5 @@
 // Saving as a whole: each test loads the page's modules afresh, with a fake browser, engine and clock.
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest"
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest"
 import { micros } from "../../core/base/time.ts"
 import { firstLesson } from "../../teaching/lessons/content.ts"
 import type { WorkerResponse } from "../../worker/protocol/protocol.ts"
@@ -381,6 +381,17 @@ test("the sandbox opens its own latest cluster that is free, and never a lesson'
     expect(page.state()).toMatchObject({ id: "with a fault", activity: "sandbox", notice: { say: "sandboxBusy" } })
     expect(page.sent("open")).toHaveLength(1)
   }
+  await page.createCluster(1, {}, { activity: "lesson/services" })
+  expect(page.state().notice).toBeUndefined()
+})
+
+test("an embed that is still restoring a cluster counts it as open", async () => {
+  vi.doMock("../state/is-embedded.ts", () => ({ isEmbedded: true }))
+  onTestFinished(() => vi.doUnmock("../state/is-embedded.ts"))
+  const page = await loadPage()
+  page.show({ booted: undefined })
+  page.savedClusters.setState({ id: "restored" })
+  expect([await page.openSavedCluster("restored"), await page.openSavedCluster("other")]).toEqual([true, false])
 })
 
 test("a cluster that is opened as the replay of another ends gets its own ID", async () => {

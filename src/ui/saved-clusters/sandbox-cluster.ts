@@ -13,19 +13,19 @@ import { savedClusters } from "./state.ts"
 export async function openSandboxCluster(isCurrent = (): boolean => true): Promise<void> {
   await worldOpens()
   if (savedClusters.getState().isOpeningLink || (await isSandboxOpen())) return
-  const ids = (await clusterStore.all()).filter(isSandboxCluster).map(({ id }) => id)
-  await openFirstAvailable(ids, isCurrent)
-  if (isCurrent() && ids.length > 0 && latestClusterId() !== ids[0])
-    savedClusters.setState({ notice: { say: "sandboxBusy", values: {} } })
+  const clusters = (await clusterStore.all()).filter(isSandboxCluster)
+  for (const cluster of clusters) {
+    if (!isCurrent()) return
+    if (!(await openSavedCluster(cluster.id, true))) continue
+    if (cluster !== clusters[0]) showBusyNotice()
+    return setSelection(undefined)
+  }
+  if (!isCurrent()) return
+  await createCluster(1, {})
+  if (clusters.length > 0) showBusyNotice()
 }
 
-async function openFirstAvailable(ids: readonly string[], isCurrent: () => boolean): Promise<void> {
-  for (const id of ids) {
-    if (!isCurrent()) return
-    if (await openSavedCluster(id, true)) return setSelection(undefined)
-  }
-  if (isCurrent()) await createCluster(1, {})
-}
+const showBusyNotice = (): void => savedClusters.setState({ notice: { say: "sandboxBusy", values: {} } })
 
 /** It also saves the open cluster, which may be about to close. */
 async function isSandboxOpen(): Promise<boolean> {

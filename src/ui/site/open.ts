@@ -91,7 +91,11 @@ async function continueRun(cluster: string, clusterReady: Promise<void>): Promis
   if (!isOpen) openCourseHome()
   else {
     closeLesson()
-    scenarioStore.setState({ chosen: undefined, broken: undefined, ...(!isHere && { lastSetup: undefined }) })
+    scenarioStore.setState({
+      chosen: undefined,
+      broken: undefined,
+      ...(!isHere && { lastSetup: undefined, preparing: false }),
+    })
     returnToScenario()
   }
   return true
