@@ -90,3 +90,19 @@ test("actions are captioned with reduced motion, and announced to screen readers
   await runFromPalette(page, "freeze node-1")
   await expect(page.getByTestId("announcer")).toContainText("You froze the machine node-1.")
 })
+
+test("on a phone, a step has room to be read until the terminal is tapped, and its task stays in view", async ({
+  browser,
+}) => {
+  const page = await browser.newPage({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true })
+  await page.goto("/?lesson=from-scratch")
+  const task = page.locator("[data-task] li > button").first()
+  const rows = page.locator(".xterm-rows > div")
+  await expect(task).toBeInViewport({ ratio: 1 })
+  await expect.poll(() => rows.count()).toBeLessThan(10)
+  await page.getByTestId("plain-line").tap()
+  await expect.poll(() => rows.count()).toBeGreaterThanOrEqual(10)
+  await expect(task).toBeInViewport({ ratio: 1 })
+  await savePicture(page, "phone-terminal-in-use")
+  await page.close()
+})

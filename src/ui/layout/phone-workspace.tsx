@@ -1,10 +1,10 @@
-import type { ReactNode } from "react"
+import type { FocusEvent, ReactNode } from "react"
 import { BrowserPreview, BrowserResponses } from "../browser/index.tsx"
 import { CaptionStrip } from "../diagram/caption.tsx"
 import { Dock } from "../dock/dock.tsx"
 import { useWorld } from "../engine/world.ts"
 import { listedTabs, paneOf, type Tab } from "../state/panes.ts"
-import { useSettings } from "../state/settings.ts"
+import { settings, useSettings } from "../state/settings.ts"
 import { MaximizeButton } from "../widgets/pane-bar.tsx"
 import { NoticesSlot } from "../widgets/slot.tsx"
 import { DiagramArea } from "./diagram-area.tsx"
@@ -12,11 +12,27 @@ import { TaskPane } from "./task-pane.tsx"
 import { TimeBar } from "./time-bar.tsx"
 import { SavedClusterNotice } from "../saved-work/notice.tsx"
 
+/** A lesson's step has room to be read, until the learner turns to the tool below it. */
+function taskHeight(shown: Tab | "diagram", isSheetInUse: boolean): string {
+  if (shown === "diagram")
+    return "max-h-[54%] has-data-[testid=manifest]:max-h-[68%] has-data-[testid=guess]:max-h-[76%]"
+  return isSheetInUse ? "max-h-[50%]" : "max-h-[50%] has-data-lesson:max-h-[76%]"
+}
+
+const markSheetInUse = (): void => {
+  if (!settings.getState().isSheetInUse) settings.setState({ isSheetInUse: true })
+}
+
+/** A button waits for its click, because it would move from under the finger. */
+function onSheetFocus({ target }: FocusEvent): void {
+  if (target.matches("input, textarea")) markSheetInUse()
+}
+
 /** The task, pinned above one surface. An exam offers `only` some tools, and no diagram. */
 export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): ReactNode {
   const hasDiagram = only === undefined
   const panes = useSettings((state) => state)
-  const { arrangement, maximized, sheet } = panes
+  const { arrangement, maximized, sheet, isSheetInUse } = panes
   // The reason for a failure is shown on the diagram.
   const hasFailed = useWorld(({ failed }) => failed !== undefined)
   const tabs = hasDiagram
@@ -38,7 +54,7 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
       {arrangement !== "sandbox" && (
         <div
           hidden={maximized !== undefined && maximized !== "task"}
-          className={`grid ${shown === "diagram" ? "max-h-[54%] has-data-[testid=manifest]:max-h-[68%]" : "max-h-[50%]"} has-data-[testid=guess]:max-h-[76%] shrink-0 grid-cols-1 grid-rows-1 border-b border-line wide-low:max-h-none! wide-low:w-[44%] wide-low:border-r`}
+          className={`grid ${taskHeight(shown, isSheetInUse)} shrink-0 grid-cols-1 grid-rows-1 border-b border-line wide-low:max-h-none! wide-low:w-[44%] wide-low:border-r`}
           data-region="task"
         >
           <TaskPane />
@@ -46,7 +62,12 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
       )}
       <div className="relative flex min-h-0 min-w-0 flex-1 flex-col">
         {hasDiagram && <SavedClusterNotice />}
-        <div className="min-h-0 flex-1">
+        <div
+          className="min-h-0 flex-1"
+          onClickCapture={markSheetInUse}
+          onInputCapture={markSheetInUse}
+          onFocusCapture={onSheetFocus}
+        >
           <Dock tabs={tabs} shown={shown} diagram={diagram}>
             {arrangement !== "sandbox" && <MaximizeButton pane={paneOf(shown)} />}
           </Dock>

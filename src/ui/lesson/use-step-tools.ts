@@ -48,6 +48,7 @@ export function useStepTools({ steps }: Lesson, part: Part, isFinished: boolean)
   useEffect(
     () => () => {
       forget()
+      settings.setState({ isSheetInUse: false })
       const { arrangement } = settings.getState()
       if (arrangement !== "lesson") return
       closePane("drawer")

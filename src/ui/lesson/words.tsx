@@ -100,7 +100,7 @@ function Table({
   rows: [header = [], ...rows],
   values,
 }: Pick<Extract<Block, { type: "table" }>, "rows"> & { readonly values: Values }) {
-  const cell = "border-b border-line py-1 pe-3 text-start align-top last:pe-0"
+  const cell = "border-b border-line py-1 text-start align-top not-last:pe-3 compact:not-last:pe-2"
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a wide table scrolls by keyboard
     <div className="overflow-x-auto" tabIndex={0}>
