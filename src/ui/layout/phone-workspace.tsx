@@ -3,6 +3,7 @@ import { BrowserPreview, BrowserResponses } from "../browser/index.tsx"
 import { CaptionStrip } from "../diagram/caption.tsx"
 import { Dock } from "../dock/dock.tsx"
 import { useWorld } from "../engine/world.ts"
+import { keepInView } from "../platform/scroll.ts"
 import { listedTabs, paneOf, type Tab } from "../state/panes.ts"
 import { settings, useSettings } from "../state/settings.ts"
 import { MaximizeButton } from "../widgets/pane-bar.tsx"
@@ -19,8 +20,10 @@ function taskHeight(shown: Tab | "diagram", isSheetInUse: boolean): string {
   return isSheetInUse ? "max-h-[50%]" : "max-h-[50%] has-data-lesson:max-h-[76%]"
 }
 
-const markSheetInUse = (): void => {
-  if (!settings.getState().isSheetInUse) settings.setState({ isSheetInUse: true })
+function markSheetInUse(): void {
+  if (settings.getState().isSheetInUse) return
+  keepInView(document.querySelector("[data-lesson] [data-task]"))
+  settings.setState({ isSheetInUse: true })
 }
 
 /** A button waits for its click, because it would move from under the finger. */

@@ -46,11 +46,6 @@ export function PartView({ lesson, record, part, previous, isFinished, isDisable
   const sharesColumn = useSettings(
     (panes) => isTabShown(panes, "details") || (panes.arrangement === "lesson" && isTabShown(panes, "editor")),
   )
-  // A learner who has commands to run in the text keeps their place there.
-  const hasCommands = part.text.some((index) =>
-    lesson.steps[index]?.blocks.some((block) => block.type === "code" && block.language === "console"),
-  )
-  const isWorkingBelow = useSettings(({ isSheetInUse, sheet }) => isSheetInUse && sheet !== "diagram") && !hasCommands
   const isEnding = part.tasks.length === 0
   const isSolved =
     isFinished &&
@@ -86,7 +81,7 @@ export function PartView({ lesson, record, part, previous, isFinished, isDisable
           {!isEnding && (
             <div
               className={`task-band ${column} pt-4 pb-1 not-has-[>:not(:empty)]:hidden compact:pt-2`}
-              ref={(sharesColumn || isWorkingBelow) && !isFinished && !lesson.lab ? scrollIntoView : undefined}
+              ref={sharesColumn && !isFinished && !lesson.lab ? scrollIntoView : undefined}
               data-task
             >
               {render(part.tasks)}

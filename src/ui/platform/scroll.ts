@@ -17,3 +17,10 @@ export function scrollIntoView(element: HTMLElement | null): void {
   requestAnimationFrame(scroll)
   if (element) setTimeout(scroll, settlingMillis)
 }
+
+/** Call this before a `[data-scroller]` shrinks. An element that the reader has not reached yet is left alone. */
+export function keepInView(element: HTMLElement | null): void {
+  const scroller = element?.closest("[data-scroller]")
+  if (element && scroller && element.getBoundingClientRect().top < scroller.getBoundingClientRect().bottom)
+    scrollIntoView(element)
+}

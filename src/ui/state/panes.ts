@@ -34,6 +34,8 @@ export interface Panes {
   readonly closedTabs: readonly Tab[]
   /** What a phone or an embed shows, which have room for one tool. */
   readonly sheet: Tab | "diagram"
+  /** Whether the user has opened or touched a tool since the lesson's step opened. A phone then gives it more room. */
+  readonly isSheetInUse: boolean
   readonly maximized: PaneName | undefined
   readonly timelineOpen: boolean
 }
@@ -53,6 +55,7 @@ export const initialPanes = (arrangement: Arrangement): Panes => ({
   openTabs: initialTabs[arrangement],
   closedTabs: [],
   sheet: arrangement === "exam" || arrangement === "practice" ? "terminal" : "diagram",
+  isSheetInUse: false,
   maximized: undefined,
   timelineOpen: arrangement === "sandbox",
 })
@@ -73,6 +76,7 @@ export const withTab = (panes: Panes, tab: Tab): Panes => ({
   ...panes,
   openTabs: [...panes.openTabs.filter((each) => each !== tab), tab],
   sheet: tab,
+  isSheetInUse: panes.isSheetInUse || tab !== "lesson",
   maximized: panes.maximized === paneOf(tab) ? panes.maximized : undefined,
 })
 

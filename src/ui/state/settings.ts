@@ -56,8 +56,6 @@ export interface Settings extends Panes {
   readonly open: "help" | "glossary" | "palette" | "fresh" | undefined
   /** Whether the list of the history's branches is open. */
   readonly branchesOpen: boolean
-  /** On a phone, whether the user has touched the tool below the task since the lesson's step opened. */
-  readonly isSheetInUse: boolean
 }
 
 const persistedKeys = ["theme", "singleKeys", "screenReader", "followLines", "coach", "lessonOpen", "sizes"] as const
@@ -79,7 +77,6 @@ const defaults: Settings = {
   search: "",
   open: undefined,
   branchesOpen: false,
-  isSheetInUse: false,
 }
 
 /** Releases up to 0.2.0 also stored the sizes that the user had not changed. Only they have the size `lesson`. */
