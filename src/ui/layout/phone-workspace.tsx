@@ -13,7 +13,7 @@ import { TaskPane } from "./task-pane.tsx"
 import { TimeBar } from "./time-bar.tsx"
 import { SavedClusterNotice } from "../saved-work/notice.tsx"
 
-/** A lesson's step has room to be read, until the learner turns to the tool below it. */
+/** The maximum height of the task pane. A lesson gets more of the screen until the learner uses the tool below it. */
 function taskHeight(shown: Tab | "diagram", isSheetInUse: boolean): string {
   if (shown === "diagram")
     return "max-h-[54%] has-data-[testid=manifest]:max-h-[68%] has-data-[testid=guess]:max-h-[76%]"
@@ -26,7 +26,7 @@ function markSheetInUse(): void {
   settings.setState({ isSheetInUse: true })
 }
 
-/** A button waits for its click, because it would move from under the finger. */
+/** Resizing when a button gets the focus would move it before its click event, so only text fields count here. */
 function onSheetFocus({ target }: FocusEvent): void {
   if (target.matches("input, textarea")) markSheetInUse()
 }
