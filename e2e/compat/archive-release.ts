@@ -1,12 +1,20 @@
 // `npm run archive`: adds the version in package.json to archive/. It keeps the parts that exist.
 import type { JsonObject } from "../../src/core/base/json.ts"
 import { orreryVersion } from "../../src/core/base/orrery-version.ts"
+import { translatableMessages } from "../../src/messages/translatable.ts"
 import { latestProfile } from "../../src/world/cluster/profile-ids.ts"
 import { latestEdition } from "../../src/teaching/practice/editions.ts"
 import { builtinTemplates } from "../../src/tooling/archive/editions.ts"
 import { lessonsDirectory } from "../../src/tooling/archive/lessons.ts"
 import { builtinScenarios } from "../../src/tooling/archive/scenarios.ts"
-import { isArchived, writeArchive, type ArchiveParts, type Part } from "../../src/tooling/archive/store.ts"
+import {
+  isArchived,
+  lastReleasedEdition,
+  lastReleasedProfile,
+  writeArchive,
+  type ArchiveParts,
+  type Part,
+} from "../../src/tooling/archive/store.ts"
 import { libraryIn } from "../../src/tooling/site-course.ts"
 import { recordCorpus } from "./corpus/record.ts"
 import { coveringCodes, drawOf } from "./draws.ts"
@@ -52,18 +60,24 @@ await archive("scenarios", () =>
   ),
 )
 
-await archive("practice", () => ({
-  edition: latestEdition,
-  tasks: builtinTemplates("tasks", latestEdition),
-  incidents: builtinTemplates("incidents", latestEdition),
-}))
+await archive("messages", () => Object.fromEntries(translatableMessages(["one", "other"])))
 
-await archive("draws", () => Object.fromEntries(coveringCodes().map((code) => [code, drawOf(code)])))
+if (latestEdition > lastReleasedEdition()) {
+  await archive("draws", () => Object.fromEntries(coveringCodes().map((code) => [code, drawOf(code)])))
+  // This marks the edition as released, so it comes last in case the run is interrupted.
+  await archive("practice", () => ({
+    edition: latestEdition,
+    tasks: builtinTemplates("tasks", latestEdition),
+    incidents: builtinTemplates("incidents", latestEdition),
+  }))
+} else console.log(`Edition ${latestEdition} is already archived`)
 
-await archive("profiles", () =>
-  sampleClusters
-    .map((sample) => ({ profile: latestProfile, ...sample }))
-    .map((cluster) => ({ cluster, data: initialData(cluster) })),
-)
+if (latestProfile > lastReleasedProfile())
+  await archive("profiles", () =>
+    sampleClusters
+      .map((sample) => ({ profile: latestProfile, ...sample }))
+      .map((cluster) => ({ cluster, data: initialData(cluster) })),
+  )
+else console.log(`Profile ${latestProfile} is already archived`)
 
 await archive("corpus", recordCorpus)

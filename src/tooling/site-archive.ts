@@ -1,20 +1,22 @@
-import { editionPath } from "../teaching/practice/editions.ts"
+import { editionPath, latestEdition } from "../teaching/practice/editions.ts"
 import { archiveIndexPath, archivePath } from "../worker/protocol/grading.ts"
 import { archiveOf, builtinScenarios } from "./archive/scenarios.ts"
 import { readArchive } from "./archive/store.ts"
 import { dataScript } from "./site-course.ts"
 import type { SiteFiles } from "./site-files.ts"
 
-/** The archive as files of a site: one per built-in scenario, the list of their names, and the released editions. */
+/** The archive as files of a site: one per built-in scenario, the list of their names, and the earlier editions. */
 export function archiveFiles(): SiteFiles {
   const builtins = builtinScenarios()
   return new Map([
     [archiveIndexPath, dataScript(builtins.map(({ name }) => name))],
     ...builtins.map((scenario) => [archivePath(scenario.name), dataScript(archiveOf(scenario))] as const),
-    ...readArchive("practice").flatMap(({ content }) =>
-      (["tasks", "incidents"] as const).map(
-        (kind) => [editionPath(content.edition, kind), dataScript(content[kind])] as const,
+    ...readArchive("practice")
+      .filter(({ content }) => content.edition < latestEdition)
+      .flatMap(({ content }) =>
+        (["tasks", "incidents"] as const).map(
+          (kind) => [editionPath(content.edition, kind), dataScript(content[kind])] as const,
+        ),
       ),
-    ),
   ])
 }

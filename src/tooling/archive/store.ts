@@ -13,12 +13,14 @@ export interface ArchiveParts {
   readonly lessons: ByName<ByName<string>>
   /** The drills and exams, including their manifests. */
   readonly scenarios: ByName<{ readonly seed: number; readonly topology: JsonObject; readonly script: JsonObject }>
-  /** The templates of the release's edition, by path. */
+  /** The templates of the edition that the release added, by path. */
   readonly practice: { readonly edition: number; readonly tasks: ByName<string>; readonly incidents: ByName<string> }
   /** The seed and hash of the scenario that a code such as "ckad-a1" generates. */
   readonly draws: ByName<string>
   /** Fingerprints of the hosts, units and files that sample clusters start with. */
   readonly profiles: readonly { readonly cluster: JsonObject; readonly data: ByName<string> }[]
+  /** The English text of each of the interface's strings, by the key that translations quote. */
+  readonly messages: ByName<string>
   /** Recorded solutions, by a name such as "drills/no-names". */
   readonly corpus: ByName<{ readonly text: string; readonly identifiers: ByName<string> }>
 }
@@ -53,3 +55,13 @@ export function writeArchive<P extends Part>(release: string, part: P, content: 
   mkdirSync(dirname(path), { recursive: true })
   writeFileSync(path, gzipSync(JSON.stringify(content), { level: 9 }), { flag: "wx" })
 }
+
+/** The number of the newest edition that a release has archived. */
+export const lastReleasedEdition = (): number =>
+  Math.max(...readArchive("practice").map(({ content }) => content.edition))
+
+/** The number of the newest profile that a release has archived. */
+export const lastReleasedProfile = (): number =>
+  Math.max(
+    ...readArchive("profiles").flatMap(({ content }) => content.map(({ cluster }) => Number(cluster["profile"]))),
+  )

@@ -76,7 +76,6 @@ const profile3: Profile = {
   haproxyConfig: true,
 }
 
-/** Not released yet: new hosts, add-ons, files and flags go here. */
 const profile4: Profile = {
   ...profile3,
   gitServer: true,
@@ -88,6 +87,7 @@ const profile4: Profile = {
   }),
 }
 
+/** A profile is kept for ever, so add one only for a change that would alter a released one. */
 const profiles: readonly Profile[] = [profile1, profile2, profile3, profile4]
 
 /** The profile that a topology names. */
