@@ -103,6 +103,11 @@ export type WorkerRequest =
   | FailureImpactRequest
   | RequestsQuery
   | TerminalRequest
+  /**
+   * Interrupts a command that an earlier page left running, so that its shell can continue. The answer is always a
+   * `terminal/end` output. In the past, the command runs on until an `interrupt`, because an input would start a branch.
+   */
+  | { readonly type: "hangup"; readonly run: string }
   | ScenarioRequest
   | LessonRequest
   /** Completes the word before the cursor in a shell. It reads the current state and is not recorded. */

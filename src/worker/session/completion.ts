@@ -11,11 +11,12 @@ import { laptop } from "../../commands/laptop/laptop.ts"
 import { nodeMachine as node, workstation } from "../../world/cluster/node-machine.ts"
 import { programNames } from "../../machine/terminal/commands/index.ts"
 import { foldersOn } from "../../machine/terminal/files.ts"
-import type { Shell, TerminalState } from "../../machine/terminal/types.ts"
+import type { Shell } from "../../machine/terminal/types.ts"
 import { completePath } from "../../machine/terminal/paths.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import { hostOf, slotOf, type ActorId } from "../../core/sim/types.ts"
 import type { Completed, WorkerRequest } from "../protocol/protocol.ts"
+import { terminalStateOf } from "./terminal-state.ts"
 
 /** The most completions returned. */
 const candidatesMax = 1_000
@@ -82,17 +83,9 @@ export function completeAt(
 /** A shell's state after its last command, or its initial state. */
 function shellOn(kernel: Kernel, terminal: ActorId | undefined, shell: string): Shell {
   const host = terminal === undefined ? undefined : kernel.hosts[hostOf(terminal) - 1]
-  // A node's console is addressed as slot 0, the machine itself, which forwards input to its `node-shell` process. That
-  // process may not exist yet.
-  const slot = terminal === undefined ? 0 : slotOf(terminal)
-  const actor =
-    slot === 0
-      ? host?.actors.find((each) => each?.program === "node-shell" && each.condition !== "ended")
-      : host?.actors[slot]
-  return (
-    (actor?.state as TerminalState | undefined)?.shells.get(shell) ??
-    (slot === 0 ? node : laptop).shell(host?.spec.name ?? "")
-  )
+  const machine = terminal === undefined || slotOf(terminal) === 0 ? node : laptop
+  const state = terminal === undefined ? undefined : terminalStateOf(kernel, terminal)
+  return state?.shells.get(shell) ?? machine.shell(host?.spec.name ?? "")
 }
 
 /**

@@ -34,6 +34,7 @@ const requiredFeature: Readonly<Record<Exclude<WorldRequest["type"], "play" | "a
   run: "none",
   type: "none",
   interrupt: "none",
+  hangup: "none",
   eof: "none",
   edited: "none",
   downloaded: "none",

@@ -43,7 +43,7 @@ export async function sendToScenario(state: SessionState, request: RequestOf<"pl
 }
 
 /** Submits an input to the world. A command's output arrives with later frames. */
-async function submit(
+export async function submit(
   state: SessionState,
   requested: ReturnType<typeof inputOf>,
   follow: boolean,

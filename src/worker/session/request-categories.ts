@@ -35,6 +35,7 @@ export const mutatingRequests: readonly WorkerRequest["type"][] = [
   "act",
   "play",
   ...terminalRequests,
+  "hangup",
   "fork",
   "step",
   "skip",

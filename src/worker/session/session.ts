@@ -4,6 +4,7 @@ import { defaultTopology } from "../../world/cluster/topology.ts"
 import { kindFacts } from "../views/kind-facts.ts"
 import type { WorkerEnvironment } from "./environment.ts"
 import { Frames } from "./frames.ts"
+import { hangUp } from "./hang-up.ts"
 import { act, enter, sendToScenario } from "./inputs.ts"
 import { openObservedWorld, type ObservedWorld } from "./observed-world.ts"
 import type { WorldOptions } from "./open-world.ts"
@@ -120,6 +121,8 @@ export class Session {
       case "edited":
       case "downloaded":
         return enter(state, request)
+      case "hangup":
+        return hangUp(state, request)
       case "play":
         return sendToScenario(state, request)
       case "seek":

@@ -18,7 +18,7 @@ const abandonedMax = 100
 /**
  * `interrupted` is a shell's exit code for an interrupted command, and `connectionLost` is ssh's for a lost connection.
  */
-const interrupted = 130
+export const interrupted = 130
 const connectionLost = 255
 
 /** The terminal where a command was entered, and the simulated time just before it was entered. */
@@ -95,6 +95,11 @@ export class Outbox {
     this.#abandoned = new Map([...this.#abandoned, ...this.#open].slice(-abandonedMax))
     this.#open.clear()
     this.#withJobs.clear()
+  }
+
+  /** Registers a command of an earlier page as abandoned, so that it can be interrupted. */
+  adopt(run: string, entered: Entered): void {
+    this.#abandoned = new Map([...this.#abandoned, [run, entered] as const].slice(-abandonedMax))
   }
 
   #push(output: TerminalOutput): void {

@@ -13,7 +13,7 @@ import { completeAt } from "../../../worker/session/completion.ts"
 import { peekAt } from "../../../worker/session/read-only-command.ts"
 import { nextStepFor, refusalResponses } from "../../../worker/session/refusals.ts"
 import { inputOfRequest } from "../../../worker/session/terminal-input.ts"
-import { Outbox } from "../../../worker/session/terminal-output.ts"
+import { interrupted, Outbox } from "../../../worker/session/terminal-output.ts"
 import { engineId } from "../../../world/cluster/engine-id.ts"
 import { laptopOf, terminalAt } from "../../../world/cluster/hosts.ts"
 import { resourcesIn } from "../../../world/cluster/served.ts"
@@ -74,6 +74,12 @@ export class PageSession {
       case "edited":
       case "downloaded":
         return this.#enter(request)
+      case "hangup":
+        // `close` has already interrupted the commands of the earlier page.
+        return this.#respond({
+          type: "output",
+          outputs: [{ type: "terminal/end", run: request.run, exit: interrupted }],
+        })
       case "complete": {
         const terminal = terminalAt(request.host, kernel.hosts, topology)
         return this.#respond({ type: "completed", id: request.id, ...completeAt(kernel, terminal, request) })
