@@ -66,6 +66,11 @@ test("a program and a result of 0.2.0 work with the installed package @content",
   expect(JSON.parse(sheet).results).toMatchObject([{ status: "ok", points: 5 }])
 })
 
+test("a program of 0.3.0 works with the installed package @content", () => {
+  cpSync("e2e/compat/709eb452/library/program.mjs", join(project, "gitops.mjs"))
+  expect(shell(project, "node gitops.mjs")).toBe("ok\n")
+})
+
 test("the installed library runs in Node.js, which then exits @content", () => {
   writeFileSync(join(project, "example.mjs"), libraryExample())
   expect(shell(project, "node example.mjs")).toMatch(libraryOutput)

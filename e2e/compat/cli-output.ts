@@ -1,4 +1,4 @@
-import { vi } from "vitest"
+import { expect, onTestFinished, vi } from "vitest"
 import type { Command } from "../../src/cli/command.ts"
 
 /** Runs a command of the CLI in this process, and returns its exit code and standard output. */
@@ -24,8 +24,25 @@ export function fieldsOf(value: unknown, path = ""): readonly string[] {
   ]
 }
 
+/** Checks that a command succeeded, and that its JSON has every field of `expected`. */
+export function expectFields({ code, output }: { code: number; output: string }, expected: unknown): void {
+  const fields = fieldsOf(JSON.parse(output))
+  expect(fieldsOf(expected).filter((field) => !fields.includes(field))).toEqual([])
+  expect(code).toBe(0)
+}
+
+/** Collects what commands print on standard error until the test ends. */
+export function captureErrors(): readonly string[] {
+  const lines: string[] = []
+  const error = vi.spyOn(console, "error").mockImplementation((text: string) => void lines.push(...text.split("\n")))
+  onTestFinished(() => error.mockRestore())
+  return lines
+}
+
+const commaOutsideQuotes = /,(?=(?:[^"]*"[^"]*")*[^"]*$)/
+
 /** The cells of a CSV file's first row, by column. */
 export function firstRowOf(csv: string): Record<string, string | undefined> {
-  const [header = [], cells = []] = csv.split(/\r?\n/).map((line) => line.split(","))
+  const [header = [], cells = []] = csv.split(/\r?\n/).map((line) => line.split(commaOutsideQuotes))
   return Object.fromEntries(header.map((column, index) => [column, cells[index]]))
 }

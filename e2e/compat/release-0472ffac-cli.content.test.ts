@@ -8,7 +8,7 @@ import { incidentCommand } from "../../src/cli/commands/incident.ts"
 import { scenarioCommand } from "../../src/cli/commands/scenario.ts"
 import { tasksCommand } from "../../src/cli/commands/tasks.ts"
 import { testCommand } from "../../src/cli/commands/test.ts"
-import { fieldsOf, firstRowOf, run } from "./cli-output.ts"
+import { expectFields, firstRowOf, run } from "./cli-output.ts"
 import { fixture, fixturePath } from "./release-0472ffac.ts"
 
 const out = mkdtempSync(join(tmpdir(), "orrery-compat-"))
@@ -16,12 +16,6 @@ afterAll(() => rmSync(out, { recursive: true }))
 
 const course = fixturePath("course")
 const released = (file: string) => JSON.parse(fixture(`cli/${file}`))
-
-function expectFields({ code, output }: { code: number; output: string }, expected: unknown): void {
-  const fields = fieldsOf(JSON.parse(output))
-  expect(fieldsOf(expected).filter((field) => !fields.includes(field))).toEqual([])
-  expect(code).toBe(0)
-}
 
 test.each([
   ["incident.json", incidentCommand, ["--level", "3"]],
