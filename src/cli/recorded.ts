@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs"
 import { decodeLink } from "../worker/history/link.ts"
 import { refusal, success, type Result } from "../core/base/result.ts"
-import { inputsOf } from "../world/cluster/recording/branch-inputs.ts"
+import { commitsOf, inputsOf } from "../world/cluster/recording/branch-inputs.ts"
 import { parseSaved } from "../world/cluster/recording/read.ts"
 import type { Micros } from "../core/base/time.ts"
 import type { Outcomes, Recording, Saved } from "../core/sim/recording.ts"
@@ -48,7 +48,7 @@ function recordedOf(saved: Saved): Recorded {
   const { version, engine, seed, epochMicros, topology, now, hash } = saved
   const inputs = inputsOf(saved, saved.branch).filter(({ at }) => at <= now)
   return {
-    recording: { version, engine, seed, epochMicros, topology, inputs },
+    recording: { version, engine, seed, epochMicros, topology, inputs, commits: commitsOf(saved, saved.branch) },
     now,
     outcomes: saved.outcomes,
     ...(hash === undefined ? {} : { hash }),

@@ -71,7 +71,8 @@ export class Simulation {
     const { inputs, now } = this.#world
     const topology: JsonObject = this.topology
     const recording = { version: 1, engine: engineId, seed: this.topology.seed, epochMicros, topology, inputs } as const
-    return { ...savedAt(recording, now), outcomes: outcomesOf(this.kernel, inputs) }
+    const { commits } = this.kernel
+    return { ...savedAt({ ...recording, commits }, now), outcomes: outcomesOf(this.kernel, inputs) }
   }
 
   /** Records an input, which arrives in the next microsecond. */

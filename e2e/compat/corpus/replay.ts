@@ -2,7 +2,7 @@ import { assert } from "../../../src/core/base/assert.ts"
 import { seconds, type Micros } from "../../../src/core/base/time.ts"
 import { replay } from "../../../src/world/cluster/cluster.ts"
 import { compareOutcomes, type OutcomeDifference } from "../../../src/world/cluster/outcomes.ts"
-import { inputsOf } from "../../../src/world/cluster/recording/branch-inputs.ts"
+import { commitsOf, inputsOf } from "../../../src/world/cluster/recording/branch-inputs.ts"
 import { parseSaved } from "../../../src/world/cluster/recording/read.ts"
 import type { RunnerState } from "../../../src/world/scenarios/run-state.ts"
 import { viewScenarioRun } from "../../../src/world/scenarios/view.ts"
@@ -26,7 +26,7 @@ export function replayFile(text: string): Replayed {
   if (!read.ok) throw new Error(read.error)
   const saved = retime(read.value)
   const inputs = inputsOf(saved, saved.branch)
-  const world = replay({ ...saved, inputs }, 0 as Micros)
+  const world = replay({ ...saved, inputs, commits: commitsOf(saved, saved.branch) }, 0 as Micros)
   if ("error" in world) throw new Error(world.error)
   const [kernel] = world.kernels
   assert(kernel && saved.outcomes, "the recording has outcomes")
@@ -36,10 +36,10 @@ export function replayFile(text: string): Replayed {
     world.takeOutputs()
     log.update(kernel)
   }
-  const runner = kernel.inspect("director")[0] as RunnerState
+  const runner = kernel.inspect("director")[0] as RunnerState | undefined
   return {
     differences: compareOutcomes(saved.outcomes, kernel, inputs),
     identifiers: log.identifiers,
-    points: viewScenarioRun(runner, world.now, "lifted")?.points ?? 0,
+    points: (runner && viewScenarioRun(runner, world.now, "lifted")?.points) ?? 0,
   }
 }

@@ -86,7 +86,7 @@ function printExplanation({ recording }: Recorded, at: Micros, { source, subject
   const topology = readTopology({ ...recording.topology, seed: recording.seed })
   if ("error" in topology) return fail(`${nameOfSource(source)}: ${topology.error}`)
   const past = new TracedWorld(
-    openCluster(topology, { epochMicros: recording.epochMicros, shards: 1 }).setup,
+    openCluster(topology, { epochMicros: recording.epochMicros, shards: 1, commits: recording.commits }).setup,
     viewHosts,
   )
   try {

@@ -4,6 +4,7 @@ import type { Options } from "../../machine/options/getopt.ts"
 import type { Config } from "./repository/config.ts"
 import type { Repository } from "./repository/repository.ts"
 import type { Transaction } from "./repository/transaction.ts"
+import type { DraftDating } from "../../core/git/drafts.ts"
 
 export type ServerAnswer = GitResponse | { readonly type: "unreachable"; readonly message: string }
 
@@ -13,6 +14,8 @@ export interface Session {
   readonly env: Readonly<Record<string, string>>
   /** Since 1970. */
   readonly seconds: number
+  /** Gives the second of a new commit or tag. In a replay, it can differ from `seconds`. */
+  readonly date: DraftDating
   readonly stdin: string
   readonly readsTerminal: boolean
   readonly writesTerminal: boolean

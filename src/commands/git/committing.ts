@@ -11,15 +11,20 @@ import { formatDate, parseDate } from "./format/dates.ts"
 import { formatLongStatus, statusOf } from "./format/status.ts"
 import type { Repository } from "./repository/repository.ts"
 import { setEntry, withWorkingFiles } from "./repository/working-tree.ts"
+import { addDated } from "../../core/git/drafts.ts"
 
-export function signatureOf({ env, config, seconds }: Session, role: "AUTHOR" | "COMMITTER"): Signature {
+type Signer = (seconds: number) => Signature
+
+/** The signature at any second, unless a variable sets the date. */
+export function signerOf({ env, config }: Session, role: "AUTHOR" | "COMMITTER"): Signer {
   const clean = (text = ""): string =>
     text.replaceAll(/[<>\n]/g, "").replaceAll(/^[\s.,:;"'\\]+|[\s.,:;"'\\]{1,100}$/g, "")
   const name = clean(env[`GIT_${role}_NAME`] ?? config.get("user.name"))
   const email = clean(env[`GIT_${role}_EMAIL`] ?? config.get("user.email"))
   if (name === "") throw fatal(`empty ident name (for <${email}>) not allowed`)
   const date = env[`GIT_${role}_DATE`]
-  return { name, email, ...(date ? parseDate(date) : { seconds, zone: "+0000" }) }
+  const given = date ? parseDate(date) : undefined
+  return (seconds) => ({ name, email, seconds, zone: "+0000", ...given })
 }
 
 /** Opens the editor on a message, with `instructions` as comments below it. */
@@ -56,15 +61,16 @@ export function unmergedError(action: string, ending = "Exiting because of an un
 export function record(
   session: Session,
   content: Pick<Commit, "tree" | "parents" | "message">,
-  author = signatureOf(session, "AUTHOR"),
+  author: Signer = signerOf(session, "AUTHOR"),
 ): ObjectId {
   const { repository } = session
-  const id = repository.objects.add({
+  const committer = signerOf(session, "COMMITTER")
+  const id = addDated(repository.objects, session.date, (seconds) => ({
     type: "commit",
     ...content,
-    author,
-    committer: signatureOf(session, "COMMITTER"),
-  })
+    author: author(seconds),
+    committer: committer(seconds),
+  }))
   for (const hook of ["pre-commit", "commit-msg", "post-commit"]) reportHook(session, hook)
   repository.moveHead(id)
   endOperation(repository)
@@ -85,6 +91,7 @@ export interface CommitRequest {
   readonly amends?: boolean
   readonly allowsEmpty?: boolean
   readonly author?: Partial<Signature>
+  readonly resetsAuthor?: boolean
   readonly showsDate?: boolean
 }
 
@@ -130,8 +137,8 @@ export function commitChanges(session: Session, request: CommitRequest): number 
       )
     : cleanMessage(draft)
   if (message === "") throw new GitError("Aborting commit due to empty commit message.")
-  const author = { ...(amended?.author ?? signatureOf(session, "AUTHOR")), ...request.author }
-  const id = record(session, { tree, parents, message }, author)
+  const author = amended && !request.resetsAuthor ? (): Signature => amended.author : signerOf(session, "AUTHOR")
+  const id = record(session, { tree, parents, message }, (seconds) => ({ ...author(seconds), ...request.author }))
   for (const path of paths) setEntry(repository, path, staged.get(path))
   session.report(summaryOf(repository, id, { isFirst: !head, showsDate: request.showsDate === true }))
   return 0

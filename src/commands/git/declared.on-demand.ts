@@ -52,7 +52,7 @@ function create(disk: ServerDisk, { name, files, commits = [], webhooks }: Decla
   const history = commits.map((commit, index) => ({ field: `commits[${index}]`, commit }))
   if (files) history.unshift({ field: "files", commit: { message: "Initial commit", files } })
   for (const [hours, { field, commit }] of history.entries()) {
-    const push = pushOf(disk, { ...commit, repository: name }, firstCommitSeconds + hours * 3_600)
+    const push = pushOf(disk, { ...commit, repository: name }, () => firstCommitSeconds + hours * 3_600)
     if (!push.ok) return `${field}: ${push.error}`
     const response = receivePush(disk, push.value)
     if (response.type !== "push") return `${field}: ${response.message}`

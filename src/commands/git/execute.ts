@@ -14,6 +14,7 @@ import { Config } from "./repository/config.ts"
 import { findRoot, Repository } from "./repository/repository.ts"
 import { Transaction, WriteError } from "./repository/transaction.ts"
 import { subcommands, subcommandsNotSimulated } from "./subcommands/index.ts"
+import type { DraftDating } from "../../core/git/drafts.ts"
 
 export interface Invocation extends Pick<
   Session,
@@ -48,7 +49,7 @@ class Unanswered extends Error {
 
 const outputMax = 5_000_000
 
-export function execute(system: FileSystem, invocation: Invocation): Step {
+export function execute(system: FileSystem, invocation: Invocation, date: DraftDating): Step {
   const files = new Transaction(system)
   const output: Output[] = []
   let length = 0
@@ -59,7 +60,7 @@ export function execute(system: FileSystem, invocation: Invocation): Step {
     output.push({ stream, text: (earlier?.text ?? "") + text })
   }
   try {
-    return { type: "exit", code: run(files, invocation, write), output }
+    return { type: "exit", code: run(files, invocation, date, write), output }
   } catch (error) {
     const isUndone = error instanceof Unanswered || error instanceof WriteError
     if (isUndone) files.undo()
@@ -73,6 +74,7 @@ export function execute(system: FileSystem, invocation: Invocation): Step {
 function run(
   files: Transaction,
   invocation: Invocation,
+  date: DraftDating,
   write: (stream: Output["stream"], text: string) => void,
 ): number {
   const { words, directory, overrides } = readGlobalOptions(files.system, invocation)
@@ -97,6 +99,7 @@ function run(
   let edits = 0
   const session: Session = {
     ...invocation,
+    date,
     files,
     directory,
     config,

@@ -1,5 +1,5 @@
 // The `git` program. Its code is loaded when it first runs.
-import { seconds } from "../../core/base/time.ts"
+import { micros, seconds } from "../../core/base/time.ts"
 import { gitServer, type GitRequest, type GitResponse } from "../../core/git/protocol.ts"
 import type { Context } from "../../core/sim/types.ts"
 import type { NetError } from "../../machine/net/sockets.ts"
@@ -10,11 +10,14 @@ import type { ServerAnswer } from "./command.ts"
 import type { Invocation, Step } from "./execute.ts"
 import { executeGit } from "./git.on-demand.ts"
 import { gitServerHost } from "./server/contract.ts"
+import type { Instant } from "../../core/base/instant.ts"
 
 export const gitOperation = "git"
 
 export function performGitOperation(context: Context, args: readonly unknown[], files: Machine["files"]): Step {
-  const step = executeGit(files(context, "/"), args[0] as Invocation)
+  const [invocation, startedAt] = args as readonly [Invocation, Instant]
+  const at = micros(startedAt - context.epochMicros)
+  const step = executeGit(files(context, "/"), invocation, (draft) => context.dateCommit(draft, at))
   if (step.type !== "request" || gitServerHost(context.machines) !== undefined) return step
   const text = "fatal: this cluster has no Git server. Create a new cluster with at least one worker\n"
   return { type: "exit", code: 128, output: [{ stream: "stderr", text }] }
@@ -34,17 +37,18 @@ function* askServer(message: GitRequest): NetworkRun<ServerAnswer> {
 }
 
 function* run({ argv, stdin = "", interactive }: ProgramArgs): NetworkRun<number> {
+  const startedAt = yield* instantNow()
   let invocation: Invocation = {
     ...((yield { type: "environment" }) as ProcessEnvironment),
     argv,
     stdin,
     readsTerminal: interactive === true,
-    seconds: Math.floor((yield* instantNow()) / 1e6),
+    seconds: Math.floor(startedAt / 1e6),
     edited: {},
     responses: {},
   }
   for (;;) {
-    const step = (yield { type: "operation", operation: gitOperation, args: [invocation] }) as Step
+    const step = (yield { type: "operation", operation: gitOperation, args: [invocation, startedAt] }) as Step
     if (step.type === "exit") {
       for (const output of step.output) if (output.text !== "") yield { type: "out", ...output }
       return step.code

@@ -17,6 +17,6 @@ export function filesAt(disk: GitDisk, name: string, revision: string): readonly
 }
 
 export function whyCannotPush(disk: GitDisk, commit: ScriptedCommit): string | undefined {
-  const push = pushOf(disk, commit, 0)
+  const push = pushOf(disk, commit, () => 0)
   return push.ok ? undefined : push.error
 }

@@ -10,14 +10,14 @@ import { branchPrefix, conflictingName, isValidName, shortName, tagPrefix } from
 import { parentsOf, snapshotOf, writeTree } from "./snapshots.ts"
 import type { ObjectStore, Person, Snapshot } from "./types.ts"
 import type { ScriptedCommit } from "./declared.ts"
+import { addDated, type DraftDating } from "./drafts.ts"
 
 const defaultAuthor: Person = { name: "Platform Team", email: "platform@example.com" }
 
-/** `seconds` is the time of the commit. */
 export function pushOf(
   disk: GitDisk,
   commit: ScriptedCommit,
-  seconds: number,
+  date: DraftDating,
 ): Result<Extract<GitRequest, { type: "push" }>> {
   const { repository, tag } = commit
   const hosted = hostedRepository(disk, repository)
@@ -32,14 +32,11 @@ export function pushOf(
   const parent = references[branch] ?? references[branchPrefix + defaultBranch]
   const files = editedFiles(objects, snapshotOf(objects, parent), commit)
   if (!files.ok) return files
-  const author = { ...(parsePerson(commit.author ?? "") ?? defaultAuthor), seconds, zone: "+0000" }
-  const after = objects.add({
-    type: "commit",
-    tree: writeTree(objects, files.value),
-    parents: parent ? [parent] : [],
-    author,
-    committer: author,
-    message: cleanMessage(commit.message),
+  const person = parsePerson(commit.author ?? "") ?? defaultAuthor
+  const [tree, message] = [writeTree(objects, files.value), cleanMessage(commit.message)]
+  const after = addDated(objects, date, (seconds) => {
+    const author = { ...person, seconds, zone: "+0000" }
+    return { type: "commit", tree, parents: parent ? [parent] : [], author, committer: author, message }
   })
   const updates = names.map((name): ReferenceUpdate => ({ name, before: references[name] ?? null, after }))
   return success({ type: "push", repository, updates, objects: [...objects.added.values()] })

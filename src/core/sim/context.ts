@@ -22,6 +22,7 @@ import {
   type ProcessFacts,
   type State,
 } from "./types.ts"
+import type { CommitDraft } from "../git/drafts.ts"
 
 /**
  * `drawFor` gives each owner (such as one API object) its own random stream, until the actor has this many streams.
@@ -310,6 +311,10 @@ export class ActorContext implements Context {
 
   lost(to: ActorId, body: Body): void {
     this.#kernel.observer?.lost?.(this.self, to, body, this.now)
+  }
+
+  dateCommit(draft: CommitDraft, at: Micros): number {
+    return this.#kernel.dateCommit(draft, at)
   }
 
   output(value: Json): void {

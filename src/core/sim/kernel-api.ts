@@ -3,6 +3,8 @@ import type { Micros } from "../base/time.ts"
 import type { Actor, RandomSeed, Host } from "./host.ts"
 import type { ActorId, Body, Event, EventId, Evidence, Fabric, HostId, HostSpec, Program, State } from "./types.ts"
 import type { Table } from "../base/table.ts"
+import type { CommitDraft } from "../git/drafts.ts"
+import type { CommitDating } from "./commit-times.ts"
 
 /** The part of a host's record that every shard has. A shard is a kernel that runs some of the hosts. */
 export type HostEntry = Pick<Host, "spec" | "removed">
@@ -40,6 +42,8 @@ export interface Setup {
    * keep the table, and no program can read it.
    */
   readonly noteOutcome?: (outcomes: Table<string, string>, output: Json) => void
+  /** Gives the commits of a replay their recorded times. */
+  readonly dateCommit?: CommitDating
   /** Which hosts run in this kernel. Defaults to all. */
   readonly owns?: (host: HostId) => boolean
   /** Skips hashing the events, which is a large part of the cost of handling them. */
@@ -98,6 +102,7 @@ export interface KernelApi {
   readonly tap: Tap | undefined
   /** The event that caused the current work, or `nothing` while the simulation is being created. */
   readonly cause: EventId
+  dateCommit(draft: CommitDraft, at: Micros): number
   /** Sends an event from `host`, and returns its sequence number. */
   emit(host: Host, draft: Draft): number
   /** Returns the record of the actor in `slot` for writing. It is copied first if a checkpoint shares it. */

@@ -37,6 +37,8 @@ import {
   type ProcessEnded,
   type State,
 } from "./types.ts"
+import type { CommitDraft } from "../git/drafts.ts"
+import { clockSeconds, commitsField, commitTimesMax, recordedSeconds, type CommitTime } from "./commit-times.ts"
 
 /**
  * A snapshot of one kernel: its state and pending events. The contents are shared with the running simulation, which
@@ -51,6 +53,7 @@ export interface Checkpoint {
   readonly events: readonly Event[]
   readonly randomSeed: RandomSeed
   readonly outcomes: Table<string, string>
+  readonly commits?: readonly CommitTime[]
   readonly savepoints?: readonly Checkpoint[]
 }
 
@@ -92,6 +95,7 @@ export class Kernel implements KernelApi {
   /** The copy that the next event waits for. It is a cache, and is dropped whenever an event is handled. */
   #fork: Fork | undefined
   #savepoints: readonly Checkpoint[]
+  #commits: readonly CommitTime[]
 
   /** Creates a kernel at time 0, or restores the checkpoint `from`. */
   constructor(setup: Setup, from?: Checkpoint) {
@@ -106,6 +110,7 @@ export class Kernel implements KernelApi {
     this.#randomSeed = from?.randomSeed ?? Object.freeze({ seed: setup.seed, generation: 0 })
     this.#outsideHash = from ? { ...from.outsideHash } : emptyHash()
     this.#savepoints = from?.savepoints ?? []
+    this.#commits = from?.commits ?? []
     this.#queue = new EventQueue(from?.events)
     this.#followedEvents = new Set(from?.events.filter(({ followed }) => followed))
     if (!from)
@@ -145,6 +150,11 @@ export class Kernel implements KernelApi {
 
   get hosts(): readonly Host[] {
     return this.#hosts
+  }
+
+  /** The Git commits and tags so far. */
+  get commits(): readonly CommitTime[] {
+    return this.#commits
   }
 
   owns(host: HostId): boolean {
@@ -249,6 +259,7 @@ export class Kernel implements KernelApi {
       events: this.#queue.snapshot(),
       randomSeed: this.#randomSeed,
       outcomes: this.outcomes.clone(),
+      ...commitsField(this.#commits),
       ...(this.#savepoints.length > 0 && { savepoints: this.#savepoints }),
     }
     return Object.freeze(saved)
@@ -297,6 +308,16 @@ export class Kernel implements KernelApi {
   addOutput(value: Json): void {
     this.#outputs.push(value)
     this.setup.noteOutcome?.(this.outcomes, value)
+  }
+
+  dateCommit(draft: CommitDraft, at: Micros): number {
+    // Git runs a command again after each answer of the editor or the server.
+    const repeated = recordedSeconds(this.#commits, draft.key, at)
+    const byClock = clockSeconds(this.setup.epochMicros, at)
+    if (repeated !== undefined || this.#commits.length >= commitTimesMax) return repeated ?? byClock
+    const seconds = this.setup.dateCommit?.(draft, at, this.#commits) ?? byClock
+    this.#commits = deepFreeze([...this.#commits, { key: draft.key, at, seconds }])
+    return seconds
   }
 
   inspect(program: string): readonly State[] {

@@ -1,6 +1,7 @@
 import type { JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 import type { ActorId, Body } from "./types.ts"
+import type { CommitTime } from "./commit-times.ts"
 
 /**
  * An input from outside the simulation, timestamped for exact replay. A `to` of 0 addresses the simulation as a whole,
@@ -27,6 +28,7 @@ export interface Recording {
   readonly epochMicros: number
   readonly topology: JsonObject
   readonly inputs: readonly Input[]
+  readonly commits?: readonly CommitTime[]
 }
 
 /**
@@ -111,4 +113,6 @@ export interface SavedBranch<To = ActorId> {
   readonly shared: number
   readonly inputs: readonly Input<To>[]
   readonly end: Micros
+  /** All of its Git commits, including those from before the fork. Absent in the recordings of 0.3.0. */
+  readonly commits?: readonly CommitTime[]
 }

@@ -1,6 +1,7 @@
 import type { Brand } from "../base/brand.ts"
 import type { Json, JsonObject } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
+import type { CommitDraft } from "../git/drafts.ts"
 
 /**
  * A host's position in the topology, starting at 1. 0 stands for everything outside the simulation, such as the
@@ -203,6 +204,8 @@ export interface Context {
    * affect it. Owners share a stream once the actor has too many streams, or if `firstRelease` is set.
    */
   drawFor(owner: string, purpose: string, below: number): number
+  /** The second of a Git commit or tag whose command began at `at`. See `commit-times.ts`. */
+  dateCommit(draft: CommitDraft, at: Micros): number
   /** Binds a name on this host, such as a port or socket, until the process exits. Returns false if it is taken. */
   bind(key: string): boolean
   /** Releases a name that this process has bound. */

@@ -1,7 +1,7 @@
 import { textAt, listAt } from "../../core/base/json-path.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
-import { inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
+import { commitsOf, inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
 import { writeSaved } from "../../world/cluster/recording/write.ts"
 import type { ScenarioFile } from "../../world/cluster/scenario-file.ts"
 import { allowsPausing, studentSeed } from "../../world/scenarios/exam.ts"
@@ -17,6 +17,7 @@ import { isVersionOf, scenarioNameIn } from "./sheets/runs.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { readTopology } from "../../world/cluster/topology.ts"
 import { incidentReport } from "../../world/scenarios/incident/report.ts"
+import { recordedPointsOf } from "./recorded-points.ts"
 
 /** A command in the instructor's scenario is malformed, which is never the student's fault. */
 export class ScenarioMistake extends Error {}
@@ -58,21 +59,29 @@ export function gradeRun(
   // With the same rules the start is replayed as recorded, because the history hash depends on its wording too.
   const isAsRecorded = hasSameRules && warnings.length === 0
   const body: Start = isAsRecorded ? start.body : { type: "play/start", script: scenario.script, seed }
-  const screened = screenInputs(scenario, saved, { ...start, body }, isAsRecorded && saved.engine === engineId)
+  const isExact = isAsRecorded && saved.engine === engineId
+  const screened = screenInputs(scenario, saved, { ...start, body }, isExact)
   const inputs = screened.inputs.map((input) => withSameHint(input, start.body.script, body.script))
 
-  const replayed = replayRun({ ...saved, topology: scenario.topology, inputs, now: screened.now })
+  const { now, delays } = screened
+  const commits = commitsOf(saved, saved.branch)
+  const replayed = replayRun({ ...saved, topology: scenario.topology, inputs, commits, now, delays }, isExact)
   const { final } = replayed
   if (final.status === "broken") {
     const message = `the scenario failed to run with seed ${seed}: ${final.why}`
     throw final.mistakeAt === undefined ? new Error(message) : new ScenarioMistake(message)
   }
-  if (isAsRecorded && inputs.length === recorded.length) warnings.push(...checkOutcome(submitted, replayed))
+  const scored = score(final, replayed.inputs)
+  const isComparable = isAsRecorded && inputs.length === recorded.length
+  const recordedPoints = isComparable && !isExact ? recordedPointsOf(submitted, replayed, scored) : scored.points
+  if (isComparable) warnings.push(...checkOutcome(submitted, replayed))
+  if (recordedPoints > scored.points && warnings.length === 0) warnings.push(lostPoints)
   const isOtherVersion = !hasSameRules && warnings.length === 0
   const seen = isOtherVersion ? gradeAsSeen(scenario, submitted, start.body) : undefined
   const isUnexplained = isOtherVersion && !seen
   if (isUnexplained && hasOtherHistory(submitted.saved)) warnings.push(otherHistory)
   const isUnfinished = seen ? seen.isUnfinished : isAsRecorded && (final.endedAt ?? Infinity) > screened.now
+  const differences = isComparable ? replayed.differences : (seen?.differences ?? [])
   const { sitting } = saved
   if (sitting && sitting.pauses > 0 && !allowsPausing(scenario.script))
     warnings.push("the exam forbids pausing, but the result reports a pause")
@@ -86,10 +95,13 @@ export function gradeRun(
     seed,
     verdict: final.status === "passed" ? "passed" : "failed",
     seconds: secondsAt(final, final.endedAt ?? saved.now),
-    ...score(final, replayed.inputs),
+    ...scored,
     ...incidentReport(final),
     forbidden,
     warnings,
+    ...(differences.length > 0 && { differences }),
+    ...(recordedPoints !== scored.points && { recordedPoints }),
+    ...(seen?.recordedPoints !== undefined && { recordedPoints: seen.recordedPoints }),
     ...(release === undefined ? {} : { scenarioRelease: release }),
     ...(seen?.warnings.length === 0 && {
       earlier: {
@@ -162,6 +174,7 @@ function score(
   return { points: Math.max(0, earned - costs), pointsMax: final.pointsMax, goals, hints: hints.length, hintCost }
 }
 
+const lostPoints = "it was recorded with another version of Orrery, and its replay earns fewer points"
 const otherSeed = "the recorded seed does not belong to this name"
 export const otherHistory = "the recording was edited: its history hash does not match"
 

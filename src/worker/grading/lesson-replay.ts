@@ -9,7 +9,7 @@ import type { Topology } from "../../world/cluster/topology.ts"
 import type { Lesson } from "../../teaching/lessons/contract.ts"
 import type { HostEntry } from "../../core/sim/kernel-api.ts"
 import type { Input, Saved, SavedBranch } from "../../core/sim/recording.ts"
-import { openReplay, replayMax, retimeRun, type TrustedRun } from "./replay.ts"
+import { openReplay, redateRun, replayMax, retimeRun, type TrustedRun } from "./replay.ts"
 import { isStart } from "./result.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { rulesHash } from "./rules.ts"
@@ -89,20 +89,24 @@ function passedOnBranch(
   const run: TrustedRun = {
     ...(branch.id === saved.branch ? saved : { engine: saved.engine, now: branch.end }),
     topology,
+    commits: branch.commits ?? [],
     inputs: addressed(topology, script ? withScript(script, recorded) : recorded),
   }
-  const passed = passedInReplay(run, branch.end, claimed)
-  const retimed = passed.length < claimed.size ? retimeRun(run) : undefined
-  return retimed ? [...passed, ...passedInReplay(retimed, branch.end, claimed)] : passed
+  const passed = new Set(passedInReplay(run, branch.end, claimed))
+  for (const adjust of [retimeRun, redateRun]) {
+    const adjusted = passed.size < claimed.size ? adjust(run) : undefined
+    if (adjusted) for (const goal of passedInReplay(adjusted, branch.end, claimed)) passed.add(goal)
+  }
+  return [...passed]
 }
 
 /** Replays until the `claimed` goals have passed, or well past the last action. */
 function passedInReplay(
-  { topology, inputs }: TrustedRun,
+  { topology, inputs, commits }: TrustedRun,
   end: Micros,
   claimed: ReadonlySet<string>,
 ): readonly string[] {
-  const { world, runner } = openReplay(topology, inputs)
+  const { world, runner } = openReplay(topology, inputs, commits)
   const passed = (): readonly string[] =>
     [...claimed].filter((goal) => runner()?.runState?.goals.get(goal)?.state === "passed")
   const limit = Math.min(end + overtime, (inputs.at(-1)?.at ?? 0) + idleMax, replayMax)

@@ -2,6 +2,7 @@ import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { examText, scenarioOf, takeExam } from "../fixtures/exam.ts"
 import { grade } from "./grade.ts"
+import { notesOf } from "./sheets/result-sheet.ts"
 
 const scenario = scenarioOf(examText)
 
@@ -40,4 +41,22 @@ test.each([
   })
   const text = JSON.stringify({ ...result, points, recording: { ...result.recording, engine: "another" } })
   expect(await grade(scenario, { file: "result.json", text })).toMatchObject({ status, points: 5 })
+})
+
+const differentExit = 'the replay differs at Action 2 (LINE): recorded "exit code 0", replayed "exit code 1"'
+
+test.each([
+  ["false", "passed", { status: "flagged", points: 0, recordedPoints: 5 }, "shows 5 of 5, and the replay gives 0"],
+  ["kubectl create ns shop", "failed", { status: "ok", recordedPoints: 0 }, "shows 0 of 5, and the replay gives 5"],
+  ["kubectl create ns shop; false", "passed", { status: "ok", points: 5 }, differentExit],
+])("the sheet says what differs if `%s` had succeeded, and its goal had %s", async (line, goal, expected, note) => {
+  const { recording } = takeExam(scenario, "Student 1", (cluster) => {
+    cluster.command(line)
+    cluster.run(seconds(25))
+  })
+  const outcomes = { actions: { 2: "exit code 0" }, state: { "Goal created": goal } }
+  const text = JSON.stringify({ ...recording, engine: "another", outcomes })
+  const graded = await grade(scenario, { file: "run.json", text })
+  expect(graded).toMatchObject(expected)
+  expect(notesOf(graded).join()).toContain(note.replace("LINE", line))
 })

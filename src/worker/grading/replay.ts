@@ -8,11 +8,13 @@ import { viewScenarioRun, type ScenarioRunView } from "../../world/scenarios/vie
 import type { Input, Saved } from "../../core/sim/recording.ts"
 import { World } from "../../core/sim/world.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
-import { compareOutcomes } from "../../world/cluster/outcomes.ts"
-import { inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
-import { retime } from "../../world/cluster/recording/retime.ts"
+import { compareDecided, compareOutcomes, type OutcomeDifference } from "../../world/cluster/outcomes.ts"
+import { commitsOf, inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
+import { redate, retime } from "../../world/cluster/recording/retime.ts"
 import { savedAt } from "../../world/cluster/recording/saved-at.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
+import type { CommitTime } from "../../core/sim/commit-times.ts"
+import type { Delay } from "../../world/cluster/recording/delays.ts"
 
 /** How long a scenario may go on after the recording has ended. */
 const overtime = minutes(60)
@@ -26,6 +28,9 @@ const stride = seconds(2)
 export interface TrustedRun extends Pick<Saved, "engine" | "now" | "outcomes"> {
   readonly topology: Topology
   readonly inputs: readonly Input[]
+  readonly commits: readonly CommitTime[]
+  /** How the inputs were moved from their recorded times. */
+  readonly delays?: readonly Delay[]
 }
 
 /** The outcome of a replay. */
@@ -33,8 +38,10 @@ export interface Replayed {
   /** The inputs, with the times at which they ran. */
   readonly inputs: readonly Input[]
   readonly final: ScenarioRunView
+  /** From the recorded outcomes. */
+  readonly differences: readonly OutcomeDifference[]
   /** The state at the moment the recording was saved, if the replay went that far. */
-  readonly whenSaved: { readonly points: number; readonly hash: string; readonly hasSameOutcomes: boolean } | undefined
+  readonly whenSaved: { readonly points: number; readonly hash: string } | undefined
 }
 
 interface Replay {
@@ -44,8 +51,8 @@ interface Replay {
 }
 
 /** A new cluster that will receive these inputs. */
-export function openReplay(topology: Topology, inputs: readonly Input[]): Replay {
-  const world = new World(openCluster(topology, { epochMicros, shards: 1 }).setup)
+export function openReplay(topology: Topology, inputs: readonly Input[], commits: readonly CommitTime[] = []): Replay {
+  const world = new World(openCluster(topology, { epochMicros, shards: 1, commits }).setup)
   world.addInputs(inputs)
   const runner = (): RunnerState | undefined => world.kernels[0]?.inspect("director")[0] as RunnerState | undefined
   const view = (): ScenarioRunView | undefined => {
@@ -70,7 +77,7 @@ export function hasOtherHistory(saved: Saved): boolean {
   if (saved.engine !== engineId || saved.hash === undefined || saved.now > replayMax) return false
   const topology = readTopology({ ...saved.topology, seed: saved.seed })
   if ("error" in topology) return true
-  const { world } = openReplay(topology, inputsOf(saved, saved.branch))
+  const { world } = openReplay(topology, inputsOf(saved, saved.branch), commitsOf(saved, saved.branch))
   while (world.now < saved.now) {
     world.run(Math.min(saved.now, plus(world.now, stride)) as Micros)
     world.takeOutputs()
@@ -78,35 +85,49 @@ export function hasOtherHistory(saved: Saved): boolean {
   return world.hash() !== saved.hash
 }
 
-/** The run of another engine with its waits repeated. Undefined if no time moves. */
-export function retimeRun(run: TrustedRun): TrustedRun | undefined {
-  const { engine, topology, inputs, now, outcomes } = run
+/** The run of another engine with its waits repeated, and the ids of its commits. Undefined if nothing changes. */
+export const retimeRun = (run: TrustedRun): TrustedRun | undefined => withTimes(run, retime)
+
+/** The run with the ids of its commits, but without waits. Undefined if nothing changes. */
+export const redateRun = (run: TrustedRun): TrustedRun | undefined => withTimes(run, redate)
+
+function withTimes(run: TrustedRun, adjust: typeof retime): TrustedRun | undefined {
+  const { engine, topology, inputs, commits, now, outcomes } = run
   if (Math.max(now, inputs.at(-1)?.at ?? 0) > replayMax) return undefined
-  const recording = {
-    version: 2,
-    engine,
-    seed: topology.seed,
-    epochMicros,
-    topology,
-    inputs,
-  } as const
+  const recording = { version: 2, engine, seed: topology.seed, epochMicros, topology, inputs, commits } as const
   const saved = { ...savedAt(recording, now), ...(outcomes && { outcomes }) }
-  const retimed = retime(saved)
-  return retimed === saved ? undefined : { ...run, inputs: inputsOf(retimed, retimed.branch), now: retimed.now }
+  const adjusted = adjust(saved, run.delays)
+  if (adjusted === saved) return undefined
+  const { branch } = adjusted
+  return { ...run, inputs: inputsOf(adjusted, branch), commits: commitsOf(adjusted, branch), now: adjusted.now }
 }
 
-/** Replays a run to its scenario's end. It keeps the recorded times unless those no longer give the recorded outcomes. */
-export function replayRun(run: TrustedRun): Replayed {
-  const asRecorded = replayToEnd(run)
-  const retimed = asRecorded.whenSaved?.hasSameOutcomes ? undefined : retimeRun(run)
-  const withWaits = retimed && replayToEnd(retimed)
+/**
+ * Replays a run to its scenario's end. It keeps the recorded times unless those no longer give the recorded outcomes.
+ * A run `isExact` if it has this engine and these rules.
+ */
+export function replayRun(run: TrustedRun, isExact: boolean): Replayed {
+  const plain = replayToSaving(run)
+  if (isExact || (plain.hasEnded && plain.hasSameOutcomes)) return plain.finish()
+  const retimed = plain.hasSameOutcomes ? undefined : retimeRun(run)
+  const withWaits = retimed && replayToSaving(retimed).finish()
+  if (withWaits && withWaits.final.points === withWaits.final.pointsMax) return withWaits
+  const redated = redateRun(run)
+  const withoutWaits = (redated ? replayToSaving(redated) : plain).finish()
   // Waiting can push the last actions past a deadline that they had met.
-  return withWaits && withWaits.final.points >= asRecorded.final.points ? withWaits : asRecorded
+  return withWaits && withWaits.final.points >= withoutWaits.final.points ? withWaits : withoutWaits
 }
 
-/** Replays inputs, then lets the scenario run to its end: handing in early must neither gain nor lose points. */
-function replayToEnd({ topology, inputs, now, outcomes }: TrustedRun): Replayed {
-  const { world, runner, view } = openReplay(topology, inputs)
+/** A replay at the moment when its recording was saved. */
+interface SavedMoment {
+  readonly hasEnded: boolean
+  readonly hasSameOutcomes: boolean
+  /** Lets the scenario run to its end: handing in early must neither gain nor lose points. */
+  finish(): Replayed
+}
+
+function replayToSaving({ topology, inputs, commits, now, outcomes }: TrustedRun): SavedMoment {
+  const { world, runner, view } = openReplay(topology, inputs, commits)
   const runUntilOver = (limit: number): void => {
     while (world.now < limit && runner()?.runState?.endedAt === undefined) {
       if (world.now > replayMax) throw new Error("the run is longer than 12 simulated hours")
@@ -118,11 +139,15 @@ function replayToEnd({ topology, inputs, now, outcomes }: TrustedRun): Replayed 
   runUntilOver(now)
   const isVerified = now - world.now <= verificationMax
   if (isVerified) world.run(now)
-  const hasSameOutcomes =
-    outcomes !== undefined && compareOutcomes(outcomes, world.kernels[0] as Kernel, inputs).length === 0
-  const whenSaved = isVerified ? { points: view()?.points ?? 0, hash: world.hash(), hasSameOutcomes } : undefined
-  runUntilOver(Math.max(now, inputs.at(-1)?.at ?? 0, view()?.taskList?.deadline ?? 0) + overtime)
-  const final = view()
-  assert(final, "the inputs start a scenario")
-  return { inputs, final, whenSaved }
+  const compare = isVerified ? compareOutcomes : compareDecided
+  const differences = outcomes ? compare(outcomes, world.kernels[0] as Kernel, inputs) : []
+  const hasSameOutcomes = isVerified && outcomes !== undefined && differences.length === 0
+  const whenSaved = isVerified ? { points: view()?.points ?? 0, hash: world.hash() } : undefined
+  const finish = (): Replayed => {
+    runUntilOver(Math.max(now, inputs.at(-1)?.at ?? 0, view()?.taskList?.deadline ?? 0) + overtime)
+    const final = view()
+    assert(final, "the inputs start a scenario")
+    return { inputs, final, differences, whenSaved }
+  }
+  return { hasEnded: runner()?.runState?.endedAt !== undefined, hasSameOutcomes, finish }
 }

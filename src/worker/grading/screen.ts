@@ -10,6 +10,7 @@ import { allowedFeatures, isAllowedInput } from "../../world/scenarios/exam.ts"
 import type { HostEntry } from "../../core/sim/kernel-api.ts"
 import type { Input, Saved } from "../../core/sim/recording.ts"
 import { openingTime } from "./replay.ts"
+import type { Delay } from "../../world/cluster/recording/delays.ts"
 
 interface Violation {
   readonly at: Micros
@@ -31,6 +32,7 @@ interface Screened {
   readonly violations: readonly Violation[]
   /** The end of the recording, which moves with its inputs. */
   readonly now: Micros
+  readonly delays: readonly Delay[]
 }
 
 /**
@@ -74,7 +76,8 @@ export function screenInputs(
   const branch = saved.branches.find(({ id }) => id === saved.branch)
   if (branch && branch.id !== 1 && !allowed.includes("rewind"))
     violations.push({ at: branch.forkedAt, type: "rewind", description: "rewound and continued on another branch" })
-  return { inputs, violations: violations.toSorted((a, b) => a.at - b.at), now: micros(saved.now + delay) }
+  const delays = [{ from: start.at, firstInput: start.number + 1, by: micros(delay) }]
+  return { inputs, delays, violations: violations.toSorted((a, b) => a.at - b.at), now: micros(saved.now + delay) }
 }
 
 function describe({ to, body }: Input<string>): string {

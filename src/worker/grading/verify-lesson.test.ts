@@ -152,3 +152,18 @@ test("a goal counts if it passes within minutes of the last save", () => {
   const files = { "lesson.md": text.replace("id: second,", "id: second, stable: 5m,") }
   expect(verified(complete, { files })).toMatchObject({ points: 2 })
 })
+
+test("a task that another engine had passed shows both scores, and the action that differs", () => {
+  const number = half.clusters[0]?.saved.branches[0]?.inputs.find(({ body }) => body.type === "terminal/line")?.number
+  const outcomes = JSON.stringify({ actions: { [number ?? 0]: "exit code 0" }, state: {} })
+  const clusters = clustersOf(half, (json) =>
+    json.replace(/"engine":"\w+"/, `"engine":"another","outcomes":${outcomes}`).replace(/(?<="line":")[^"]+/, "false"),
+  )
+  expect(verified(half, { clusters })).toMatchObject({
+    flags: [expect.stringContaining("another version")],
+    notes: [
+      "the student's file shows 1 of 2, and the replay gives 0",
+      `the replay differs at Action ${number} (false): recorded "exit code 0", replayed "exit code 1"`,
+    ],
+  })
+})

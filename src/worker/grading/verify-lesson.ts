@@ -22,6 +22,8 @@ import { versionOf } from "./rules.ts"
 import type { EarlierVersion } from "../protocol/grading.ts"
 import { otherHistory } from "./grade.ts"
 import { hasOtherHistory } from "./replay.ts"
+import { lessonDifferences } from "./lesson-differences.ts"
+import { replayNotes } from "./sheets/replay-notes.ts"
 
 const titleMax = 160
 
@@ -36,13 +38,19 @@ export function verifyLesson(work: LessonWork): VerifiedWork {
   const pointsMax = tasks.length - namesOf(tasks, "excused").length
   const refuted = namesOf(tasks, "refuted")
   const isConfirmed = refuted.length + namesOf(tasks, "unrecorded").length === 0
-  return {
-    assignment,
+  const differences = recordings.flatMap(lessonDifferences)
+  const score = {
     points,
     pointsMax,
+    ...(differences.length > 0 && { differences }),
+    ...(refuted.length > 0 && hasOtherEngine(recordings) && { recordedPoints: points + refuted.length }),
+  }
+  return {
+    assignment,
+    ...score,
     passed: tasks.length > 0 ? points === pointsMax : record.doneAt !== undefined && current !== undefined,
     flags: [...(isEdited ? [otherHistory] : []), ...(refuted.length > 0 ? [refutation(refuted, recordings)] : [])],
-    notes: notesOn(lesson, record, tasks, recordings),
+    notes: [...replayNotes(score), ...notesOn(lesson, record, tasks, recordings)],
     earlier: isConfirmed ? earlierVersion(lesson, record, tasks, recordings) : undefined,
     // A claim that does not count says nothing about where the student got stuck.
     steps: tasks
@@ -168,11 +176,13 @@ function werePassed(ids: readonly string[], shown: readonly string[], recordings
   )
 }
 
+const hasOtherEngine = (recordings: readonly LessonRecording[]): boolean =>
+  recordings.some(({ saved }) => saved.engine !== engineId)
+
 function refutation(tasks: readonly string[], recordings: readonly LessonRecording[]): string {
   const claim = `the progress claims ${theTasks(tasks)}`
   if (recordings.length === 0) return `${claim}, but the recording is damaged`
-  const isOtherEngine = recordings.some(({ saved }) => saved.engine !== engineId)
-  return `${claim}, which the replay does not confirm${isOtherEngine ? " (it was recorded with another version of Orrery)" : ""}`
+  return `${claim}, which the replay does not confirm${hasOtherEngine(recordings) ? " (it was recorded with another version of Orrery)" : ""}`
 }
 
 /** The instructor's lesson, or the released version of it on which the student began. */

@@ -61,6 +61,8 @@ export function verifyRun({ student, cluster, candidates }: RunWork): Verificati
       ...(graded.hints > 0 ? [`hints opened: ${graded.hints}, at a cost of ${graded.hintCost}`] : []),
     ],
     earlier: graded.earlier,
+    ...(graded.differences && { differences: graded.differences }),
+    ...(graded.recordedPoints !== undefined && { recordedPoints: graded.recordedPoints }),
     selfReported: graded.selfReported,
     // A student did not get stuck at a check that they never had.
     steps: graded.earlier ? [] : stepsOf(scenario, graded, saved),

@@ -4,6 +4,7 @@ import { branchesMax, branchNameMax } from "../../world/cluster/recording/limits
 import type { Input } from "../../core/sim/recording.ts"
 import type { Checkpoint } from "../shards/sharded-world.ts"
 import type { SavedBranch } from "../protocol/time.ts"
+import { commitsField, type CommitTime } from "../../core/sim/commit-times.ts"
 
 /**
  * One timeline of a simulated cluster (a world): its recorded inputs, and how far it has run. A branch shares its first
@@ -16,6 +17,7 @@ export interface Branch {
   readonly forkedAt: Micros
   readonly inputs: readonly Input[]
   readonly end: Micros
+  readonly commits?: readonly CommitTime[]
 }
 
 /** All branches of a world, without simulation state. Inputs that two branches share are identical objects. */
@@ -25,10 +27,11 @@ export class Branches {
 
   /** Starts with one empty branch, or with the saved ones, which must list parents before their children. */
   constructor(saved: readonly SavedBranch[] = []) {
-    for (const { id, name, parent, forkedAt, shared, inputs, end } of saved) {
+    for (const { id, name, parent, forkedAt, shared, inputs, end, commits } of saved) {
       const before = parent === undefined ? [] : this.get(parent).inputs.slice(0, shared)
       const all = Object.freeze([...before, ...inputs])
       this.#put({ id, name, parent, forkedAt, inputs: all, end: Math.max(end, all.at(-1)?.at ?? 0) as Micros })
+      this.noteCommits(id, commits ?? [])
     }
     if (this.#all.size === 0)
       this.#put({
@@ -83,6 +86,12 @@ export class Branches {
       : branch
   }
 
+  /** Records the Git commits that a branch has made so far. A replay of its past has made fewer. */
+  noteCommits(id: number, commits: readonly CommitTime[]): void {
+    const branch = this.get(id)
+    if (commits.length > (branch.commits?.length ?? 0)) this.#put({ ...branch, commits })
+  }
+
   rename(id: number, name: string): void {
     this.#put({ ...this.get(id), name: name.slice(0, branchNameMax) })
   }
@@ -107,7 +116,7 @@ export class Branches {
   }
 
   saved(): readonly SavedBranch[] {
-    return this.all.map(({ id, name, parent, forkedAt, inputs, end }) => {
+    return this.all.map(({ id, name, parent, forkedAt, inputs, end, commits }) => {
       const shared = parent === undefined ? 0 : sharedOf(inputs, this.get(parent).inputs)
       return {
         id,
@@ -117,6 +126,7 @@ export class Branches {
         shared,
         inputs: inputs.slice(shared),
         end: Math.max(end, inputs.at(-1)?.at ?? 0) as Micros,
+        ...commitsField(commits),
       }
     })
   }

@@ -184,6 +184,7 @@ export class History {
     this.#world.close()
     this.#world = world
     this.#branch = branch
+    this.#noteCommits()
     // Discard terminal output from the replay: it has been shown before.
     this.local.kernel.takeOutputs()
     this.onWorld(this.local)
@@ -214,6 +215,7 @@ export class History {
     this.#checkpoints.add(this.#restored)
     this.#branches.extend(this.#branch, inputs, kernel.now)
     this.#world = await this.#world.fork(this.#restored, inputs)
+    this.#noteCommits()
     this.onWorld(this.local)
   }
 
@@ -230,6 +232,7 @@ export class History {
   fork(name?: string): Branch {
     const branch = this.#branches.fork(this.branch, this.#world.inputs, this.now, name)
     this.#branch = branch.id
+    this.#noteCommits()
     this.#world.discardFutureInputs()
     return branch
   }
@@ -328,7 +331,12 @@ export class History {
     }
   }
 
+  #noteCommits(): void {
+    this.#branches.noteCommits(this.#branch, this.local.kernel.commits)
+  }
+
   async #afterRun(): Promise<void> {
+    this.#noteCommits()
     const world = this.#world
     const branch = this.#branches.extend(this.#branch, this.branch.inputs, world.now)
     if (Math.abs(world.eventsHandled - this.#lastChecked) < eventsPerCheckpointCheck) return

@@ -1,10 +1,11 @@
 import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
 import { refusal, success, type Result } from "../../core/base/result.ts"
-import { inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
+import { commitsOf, inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
 import { readSaved } from "../../world/cluster/recording/read.ts"
 import { writeSaved } from "../../world/cluster/recording/write.ts"
 import type { Micros } from "../../core/base/time.ts"
 import type { Saved, SavedBranch } from "../../core/sim/recording.ts"
+import { commitsField } from "../../core/sim/commit-times.ts"
 
 /**
  * The contents of a share link: one branch of a cluster's history up to a point in time, and the sender's view
@@ -66,13 +67,14 @@ function withNeededBranches(stored: Saved<string>): Saved<string> {
 function pack(stored: Saved<string>): object {
   const { engine, seed, epochMicros, topology, now, hash, outcomes } = stored
   const inputs = inputsOf(stored, stored.branch).filter(({ at }) => at <= now)
+  const { commits } = commitsField(commitsOf(stored, stored.branch).filter(({ at }) => at <= now))
   let before = 0
   const rows = inputs.map(({ at, to, body }) => {
     const row = [at - before, to, body]
     before = at
     return row
   })
-  return { e: engine, s: seed, o: epochMicros, t: topology, n: now, h: hash, r: outcomes, i: rows }
+  return { e: engine, s: seed, o: epochMicros, t: topology, n: now, h: hash, r: outcomes, i: rows, g: commits }
 }
 
 /** Decodes a URL fragment, or returns why it cannot be opened. Accepts any text. */
@@ -125,6 +127,7 @@ function unpack(value: Json, version: number): Result<LinkContents> {
     r: outcomes,
     v: view = {},
     i: rows,
+    g: commits = [],
     c: whole,
   } = value
   if (whole !== undefined) return withView(readSaved(whole), view)
@@ -136,7 +139,7 @@ function unpack(value: Json, version: number): Result<LinkContents> {
     return { at, number: index + 1, to, body }
   })
   const saved = readSaved({
-    recording: { version, engine, seed, epochMicros, topology, inputs },
+    recording: { version, engine, seed, epochMicros, topology, inputs, commits },
     now,
     ...(hash === undefined ? {} : { hash }),
     ...(outcomes === undefined ? {} : { outcomes }),

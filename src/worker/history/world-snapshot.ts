@@ -9,6 +9,7 @@ import { readSnapshot } from "../../core/sim/snapshot/read.ts"
 import { writeSnapshot } from "../../core/sim/snapshot/write.ts"
 import type { EventLogData } from "./event-log.ts"
 import type { PortableCheckpoint } from "./history.ts"
+import { clockSeconds, recordedSeconds, type CommitTime } from "../../core/sim/commit-times.ts"
 
 /** Everything that determines a history. */
 export interface Origin {
@@ -39,6 +40,12 @@ export function isOnTheWay(snapshot: WorldSnapshot, { topology, epochMicros, inp
     snapshot.inputsHash === hashInputs(inputs.slice(0, inputCount))
   )
 }
+
+/** Whether a replay with these recorded times would give the snapshot's commits the same ids. */
+export const hasCommitTimes = ({ checkpoint, epochMicros }: WorldSnapshot, recorded: readonly CommitTime[]): boolean =>
+  (checkpoint.kernel.commits ?? []).every(
+    ({ key, at, seconds }) => seconds === (recordedSeconds(recorded, key, at) ?? clockSeconds(epochMicros, at)),
+  )
 
 /** Serialises and compresses a snapshot. `yieldToTasks` is called every few milliseconds. */
 export async function encodeSnapshot(

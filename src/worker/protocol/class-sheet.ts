@@ -4,7 +4,7 @@ import type { Draw } from "../../teaching/lessons/assignments.ts"
 import type { Assignment, Files } from "../../teaching/lessons/contract.ts"
 import type { LessonRecord, Progress } from "../../teaching/lessons/progress.ts"
 import type { ReleasedFiles } from "../../teaching/lessons/versions.ts"
-import type { ScenarioArchive, SelfReported, EarlierVersion } from "./grading.ts"
+import type { GradedRun, ScenarioArchive, SelfReported, EarlierVersion } from "./grading.ts"
 import type { Saved } from "./time.ts"
 
 /** The file that a student hands in. Only what its recordings achieve in a replay earns points. */
@@ -66,7 +66,7 @@ export interface RunWork {
 export type Verification = VerifiedWork | { readonly ignored: string } | { readonly error: string }
 
 /** What a replay found of one student's work on one assignment. */
-export interface VerifiedWork {
+export interface VerifiedWork extends Pick<GradedRun, "differences" | "recordedPoints"> {
   readonly assignment: string
   /** For a lesson, one point for each task. */
   readonly points: number

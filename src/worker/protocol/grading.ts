@@ -3,6 +3,7 @@ import type { ExamFeature } from "../../world/scenarios/exam.ts"
 import type { Saved } from "./time.ts"
 import type { Score } from "../../teaching/lessons/standing.ts"
 import type { IncidentReport } from "../../world/scenarios/incident/report.ts"
+import type { OutcomeDifference } from "../../world/cluster/outcomes.ts"
 
 export { studentMax } from "../../world/cluster/recording/limits.ts"
 
@@ -88,6 +89,10 @@ export interface GradedRun extends IncidentReport {
   readonly hintCost: number
   readonly forbidden: readonly ForbiddenAction[]
   readonly warnings: readonly string[]
+  /** What turned out differently than in the recording, commands first. Absent if nothing did. */
+  readonly differences?: readonly OutcomeDifference[]
+  /** The points that the file of another engine shows, if its replay gives others. They never count. */
+  readonly recordedPoints?: number
   /** The release whose version of a built-in scenario was used, if that is not the instructor's version. */
   readonly scenarioRelease?: string
   /** Set if the run had other checks or another set-up than the instructor's scenario. */

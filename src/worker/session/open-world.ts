@@ -11,7 +11,7 @@ import type { Saved } from "../../core/sim/recording.ts"
 import type { FastForward, SavedBranch } from "../protocol/time.ts"
 import type { ScenarioStart } from "../protocol/scenario.ts"
 import type { SnapshotBytes } from "../protocol/snapshot.ts"
-import { decodeSnapshot, isOnTheWay, type WorldSnapshot } from "../history/world-snapshot.ts"
+import { decodeSnapshot, hasCommitTimes, isOnTheWay, type WorldSnapshot } from "../history/world-snapshot.ts"
 import { firstMinute } from "./timing.ts"
 
 /** The parameters for opening a simulated cluster (a world). */
@@ -77,7 +77,8 @@ export async function openWorld(
   const topology = readTopology({ ...requested, seed })
   if ("error" in topology) return topology
   const workers = options.workers ?? env.workers(topology)
-  const { setup, split } = openCluster(topology, { epochMicros: options.epochMicros, shards: workers })
+  const commits = options.branches.flatMap((branch) => branch.commits ?? [])
+  const { setup, split } = openCluster(topology, { epochMicros: options.epochMicros, shards: workers, commits })
   const local = new LocalShard(new Kernel(split ? { ...setup, owns: (host) => split.shardOf(host) === 0 } : setup))
   const rest =
     workers > 1
@@ -87,6 +88,7 @@ export async function openWorld(
   const history = await History.open([local, ...rest], layout, options.branches, options.branch)
   const snapshot = options.snapshot && workers === 1 ? await decodeSnapshot(options.snapshot) : undefined
   const origin = { topology, epochMicros: options.epochMicros, inputs: history.branch.inputs }
-  const fits = snapshot !== undefined && isOnTheWay(snapshot, origin, options.start.until)
+  const fits =
+    snapshot !== undefined && isOnTheWay(snapshot, origin, options.start.until) && hasCommitTimes(snapshot, commits)
   return { topology, history, snapshot: fits ? snapshot : undefined }
 }

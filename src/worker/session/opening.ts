@@ -1,5 +1,5 @@
-import { withDelays, type Delays } from "../../world/cluster/recording/delays.ts"
-import { findDelays } from "../../world/cluster/recording/retime.ts"
+import type { Delays } from "../../world/cluster/recording/delays.ts"
+import { findTimes } from "../../world/cluster/recording/retime.ts"
 import { readTopology } from "../../world/cluster/topology.ts"
 import type { LinkContents } from "../history/link.ts"
 import type { WorkerEnvironment } from "./environment.ts"
@@ -13,8 +13,8 @@ export interface Opening extends LinkContents {
 export async function prepareOpening({ saved, view }: LinkContents, env: WorkerEnvironment): Promise<Opening> {
   const topology = readTopology(saved.topology)
   if ("error" in topology || env.workers(topology) > 1) return { saved, view }
-  const search = findDelays(saved)
+  const search = findTimes(saved)
   let slice = search.next()
   for (; !slice.done; slice = search.next()) await new Promise<void>(env.soon)
-  return { saved: withDelays(saved, slice.value), view, delays: slice.value }
+  return { ...slice.value, view }
 }

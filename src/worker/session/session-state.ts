@@ -17,6 +17,7 @@ import { sizeOfInput } from "./terminal-input.ts"
 import { Outbox } from "./terminal-output.ts"
 import { Timing } from "./timing.ts"
 import type { Opening } from "./opening.ts"
+import { commitsField } from "../../core/sim/commit-times.ts"
 
 /** How many events run between checks of the wall clock. */
 export const eventsPerPoll = 200
@@ -90,7 +91,7 @@ export class SessionState {
   }
 
   recording(): JsonObject {
-    const { inputs } = this.history.branch
+    const { inputs, commits } = this.history.branch
     const recording: Recording = {
       version: 1,
       engine: engineId,
@@ -98,6 +99,7 @@ export class SessionState {
       epochMicros: this.epochMicros,
       topology: this.topology,
       inputs,
+      ...commitsField(commits),
     }
     return recording as unknown as JsonObject
   }

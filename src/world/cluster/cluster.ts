@@ -18,6 +18,7 @@ import { kubeadmSetup } from "./kubeadm-setup.ts"
 import { runtimeSetup } from "./node-runtime.ts"
 import { withNodeFiles } from "./node-files.ts"
 import { labSetup } from "./lab-environment.ts"
+import { recordedSeconds, type CommitTime } from "../../core/sim/commit-times.ts"
 
 export interface Cluster {
   readonly setup: Setup
@@ -28,11 +29,16 @@ export interface Cluster {
   readonly split: Split | undefined
 }
 
+interface ClusterOptions {
+  readonly epochMicros: number
+  readonly shards: number
+  readonly strict?: boolean
+  /** Those of the recording that the cluster will replay. */
+  readonly commits?: readonly CommitTime[] | undefined
+}
+
 /** Prepares a topology to run: its hosts, programs and network, and its split into shards. */
-export function openCluster(
-  topology: Topology,
-  options: { readonly epochMicros: number; readonly shards: number; readonly strict?: boolean },
-): Cluster {
+export function openCluster(topology: Topology, options: ClusterOptions): Cluster {
   // Actors keep parts of it in their states, and a copy that was posted to a worker is no longer frozen.
   deepFreeze(topology)
   const withSetup = kubeadmSetup(topology)
@@ -52,6 +58,7 @@ export function openCluster(
     fabric: fabric(),
     firstRelease: profileOf(topology).firstRelease ?? false,
     noteOutcome,
+    dateCommit: ({ key }, at) => recordedSeconds(options.commits ?? [], key, at),
     change,
     strict: options.strict ?? false,
   }
@@ -67,7 +74,7 @@ export function openCluster(
 export function replay(recording: Recording, until: Micros): World | { readonly error: string } {
   const topology = readTopology({ ...recording.topology, seed: recording.seed })
   if ("error" in topology) return topology
-  const { setup } = openCluster(topology, { epochMicros: recording.epochMicros, shards: 1 })
+  const { setup } = openCluster(topology, { epochMicros: recording.epochMicros, shards: 1, commits: recording.commits })
   const world = new World(setup)
   world.addInputs(recording.inputs)
   world.run(until)

@@ -23,6 +23,7 @@ import { engineId, openCluster } from "./cluster.ts"
 import { laptopOf, scenarioRunnerOf, terminalAt } from "./hosts.ts"
 import { readerOfKernel } from "./cluster-reader.ts"
 import type { Topology } from "./topology.ts"
+import { commitsField } from "../../core/sim/commit-times.ts"
 
 /**
  * The default interval between the checks of `runUntil`. It equals the interval at which the scenario runner evaluates
@@ -118,6 +119,7 @@ export class HeadlessCluster {
       epochMicros,
       topology: this.#topology,
       inputs: this.#world.inputs,
+      ...commitsField(this.#kernel.commits),
     }
   }
 

@@ -7,6 +7,7 @@ import type { Kernel } from "../../core/sim/kernel.ts"
 import type { Input, Outcomes } from "../../core/sim/recording.ts"
 import { hostOf } from "../../core/sim/types.ts"
 import { servedUnder } from "./observe.ts"
+import { viewOwnOutages } from "../scenarios/incident/outage-state.ts"
 
 // The subjects and values below are compared with those in saved files: their wording is part of the format.
 
@@ -15,6 +16,11 @@ const stateMax = 100
 const interrupted = 130
 /** How much of the end of a failed command's standard error is kept. */
 const stderrMax = 2_000
+
+const stillRunning = "still running"
+
+export const outageCostSubject = "Cost of own outages"
+export const goalSubject = (name: string): string => `Goal ${name}`
 
 /** Notes how each command ends. The exit code alone would hide the failure in `kubectl delete pod x; sleep 1`. */
 export function noteOutcome(notes: Table<string, string>, value: Json): void {
@@ -52,7 +58,9 @@ function stateOf(kernel: Kernel): ReadonlyMap<string, string> {
   const objects = (plural: string) => servedUnder(kernel, `/registry/${plural}/`)
   const runner = kernel.inspect("director")[0] as RunnerState | undefined
   for (const [name, goal] of runner?.runState?.goals.entries() ?? [])
-    state.set(`Goal ${name}`, goal.state === "passed" || goal.state === "failed" ? goal.state : "undecided")
+    state.set(goalSubject(name), goal.state === "passed" || goal.state === "failed" ? goal.state : "undecided")
+  const costMax = numberAt(runner?.runState?.script, "outageCost")
+  if (costMax > 0) state.set(outageCostSubject, `${viewOwnOutages(runner?.runState?.outageWatch, costMax).cost}`)
   for (const workload of ["deployments", "statefulsets", "daemonsets"].flatMap(objects)) {
     const namespace = textAt(workload, "metadata", "namespace")
     const ready = numberAt(workload, "status", "readyReplicas") || numberAt(workload, "status", "numberReady")
@@ -89,7 +97,7 @@ export function compareOutcomes(
   inputs: readonly Input[],
 ): readonly OutcomeDifference[] {
   const state = stateOf(kernel)
-  const commands = commandsIn(kernel, inputs).flatMap(({ number, line, outcome: replayed = "still running" }) => {
+  const commands = commandsIn(kernel, inputs).flatMap(({ number, line, outcome: replayed = stillRunning }) => {
     const recorded = outcomes.actions[number]
     return recorded === undefined ? [] : [{ subject: `Action ${number} (${line.slice(0, 120)})`, recorded, replayed }]
   })
@@ -99,4 +107,16 @@ export function compareOutcomes(
     replayed: state.get(subject) ?? "missing",
   }))
   return [...commands, ...results].filter(({ recorded, replayed }) => recorded !== replayed)
+}
+
+/** Like {@link compareOutcomes}, for a replay that stopped early: only finished commands and decided goals count. */
+export function compareDecided(
+  { actions, state }: Outcomes,
+  kernel: Kernel,
+  inputs: readonly Input[],
+): readonly OutcomeDifference[] {
+  const goals = Object.entries(state).filter(([subject]) => subject.startsWith(goalSubject("")))
+  return compareOutcomes({ actions, state: Object.fromEntries(goals) }, kernel, inputs).filter(
+    ({ replayed }) => replayed !== stillRunning && replayed !== "undecided",
+  )
 }

@@ -78,7 +78,7 @@ function evidenceOf({ disk }: Context, repository: string, { name, after }: Refe
 function pushScripted(state: ServerState, context: Context, commit: ScriptedCommit): void {
   const report = (reason: string): void =>
     context.because({ say: "git/refused", about: { repository: commit.repository, reason }, read: [] })
-  const push = pushOf(context.disk, commit, Math.floor((context.epochMicros + context.now) / 1e6))
+  const push = pushOf(context.disk, commit, (draft) => context.dateCommit(draft, context.now))
   if (!push.ok) return report(push.error)
   const response = accept(state, context, push.value, false)
   if (response.type !== "push") report(response.message)

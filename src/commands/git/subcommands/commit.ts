@@ -4,7 +4,7 @@ import { pathsIn } from "../../../core/git/snapshots.ts"
 import type { Signature } from "../../../core/git/types.ts"
 import { absolute } from "../../../machine/shell/index.ts"
 import { option, quiet, withoutEffect, type Arguments, type Session, type Subcommand } from "../command.ts"
-import { commitChanges, signatureOf } from "../committing.ts"
+import { commitChanges } from "../committing.ts"
 import { parseDate } from "../format/dates.ts"
 import { editOptions, wantsEditor } from "../merging.ts"
 import { selectKnown } from "../pathspec.ts"
@@ -19,11 +19,11 @@ function givenMessage({ files, directory, stdin }: Session, args: Arguments): st
   return text
 }
 
-function givenAuthor(session: Session, args: Arguments): Partial<Signature> {
+function givenAuthor(args: Arguments): Partial<Signature> {
   const [author, date] = [args.value("author"), args.value("date")]
   const person = author === undefined ? {} : parsePerson(author)
   if (!person) throw fatal(`--author '${author}' is not 'Name <email>' and matches no existing author`)
-  return { ...(args.has("reset-author") && signatureOf(session, "AUTHOR")), ...person, ...(date && parseDate(date)) }
+  return { ...person, ...(date && parseDate(date)) }
 }
 
 export const commit: Subcommand = {
@@ -62,7 +62,8 @@ export const commit: Subcommand = {
       isPartial,
       amends,
       allowsEmpty: args.has("allow-empty"),
-      author: givenAuthor(session, args),
+      author: givenAuthor(args),
+      resetsAuthor: args.has("reset-author"),
       showsDate: args.has("date") || (amends && !args.has("reset-author")),
     })
   },

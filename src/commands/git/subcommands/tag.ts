@@ -5,8 +5,9 @@ import { isValidName, shortName, tagPrefix } from "../../../core/git/references.
 import type { ObjectId } from "../../../core/git/types.ts"
 import { matches } from "../../../machine/shell/patterns.ts"
 import { option, type Arguments, type Session, type Subcommand } from "../command.ts"
-import { editMessage, signatureOf } from "../committing.ts"
+import { editMessage, signerOf } from "../committing.ts"
 import { findObject } from "../revisions.ts"
+import { addDated } from "../../../core/git/drafts.ts"
 
 function list(session: Session, args: Arguments): void {
   const { repository } = session
@@ -38,8 +39,9 @@ function annotate(session: Session, args: Arguments, name: string, target: Objec
     ? cleanMessage(withoutComments(args.values("message").join("\n\n")))
     : editMessage(session, "TAG_EDITMSG", "", instructions)
   if (message === "" && !args.has("message")) throw fatal("no tag message?")
-  const tagger = signatureOf(session, "COMMITTER")
-  return objects.add({ type: "tag", target, targetType: readObject(objects, target).type, name, tagger, message })
+  const tagger = signerOf(session, "COMMITTER")
+  const content = { type: "tag", target, targetType: readObject(objects, target).type, name } as const
+  return addDated(objects, session.date, (seconds) => ({ ...content, tagger: tagger(seconds), message }))
 }
 
 export const tag: Subcommand = {

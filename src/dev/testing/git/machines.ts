@@ -126,7 +126,7 @@ export function simulatedMachine(): GitMachine {
       return [[prefix + name, { text, isExecutable: files.isExecutable(path) }] as const]
     })
   const run = (invocation: Invocation): GitOutcome => {
-    const step = execute(files.system, invocation)
+    const step = execute(files.system, invocation, () => invocation.seconds)
     if (step.type === "edit") throw new Error("git opened an editor")
     if (step.type === "request") {
       const { key, request } = step

@@ -18,6 +18,7 @@ import { versionsInUse, withAccepted } from "./earlier-versions.ts"
 import { withSelfReported } from "./self-reported.ts"
 import { shareOf, totalPercent } from "../../../teaching/lessons/standing.ts"
 import { groupBy } from "../../../core/base/group.ts"
+import { replayNotes } from "./replay-notes.ts"
 
 /** Verifies all work by replay. */
 export async function gradeClass(
@@ -137,10 +138,12 @@ function bestOf(attempts: readonly VerifiedWork[]): VerifiedWork | undefined {
   if (!best || others.length === 0) return best
   const passed = attempts.filter((each) => each.passed).length
   const otherFlags = new Set(others.flatMap(({ flags }) => flags).filter((flag) => !best.flags.includes(flag)))
+  const sawMore = others.filter(({ recordedPoints = 0 }) => recordedPoints > best.points)
+  const otherNotes = sawMore.flatMap(replayNotes).map((note) => `in another run, ${note}`)
   return {
     ...best,
     flags: [...best.flags, ...[...otherFlags].map((flag) => `in a run that does not count, ${flag}`)],
-    notes: [...best.notes, `the best of ${attempts.length} runs, of which ${passed} passed`],
+    notes: [...best.notes, `the best of ${attempts.length} runs, of which ${passed} passed`, ...otherNotes],
   }
 }
 

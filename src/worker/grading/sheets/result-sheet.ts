@@ -18,6 +18,7 @@ import { withoutWording } from "../../../teaching/lessons/wording.ts"
 import { equalJson } from "../../../core/base/json.ts"
 import { groupBy } from "../../../core/base/group.ts"
 import { incidentNotes } from "../../../world/scenarios/incident/report.ts"
+import { replayNotes } from "./replay-notes.ts"
 
 /** Grades submissions in parallel and returns the rows in the same order. */
 export async function gradeAll(
@@ -97,7 +98,15 @@ export function notesOf(grade: Grade): readonly string[] {
     ? [`it was taken with other checks or another set-up, which gave ${earlier.points} of ${earlier.pointsMax}`]
     : []
   const broken = grade.hadBrokenVersion ? ["it was taken with another version of the scenario, which fails to run"] : []
-  return [...actions, ...grade.warnings, ...version, ...changed, ...broken, ...incidentNotes(grade)]
+  return [
+    ...actions,
+    ...grade.warnings,
+    ...replayNotes(grade),
+    ...version,
+    ...changed,
+    ...broken,
+    ...incidentNotes(grade),
+  ]
 }
 
 /** The names of the goals that are the columns of a sheet. Versions of a scenario may have different goals. */

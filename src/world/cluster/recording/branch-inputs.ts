@@ -1,4 +1,5 @@
 import type { Input, Saved } from "../../../core/sim/recording.ts"
+import type { CommitTime } from "../../../core/sim/commit-times.ts"
 
 /**
  * All inputs of a branch (one alternative history of a saved cluster), including those that it shares with its
@@ -11,3 +12,7 @@ export function inputsOf<To>({ branches }: Pick<Saved<To>, "branches">, id: numb
     ? branch.inputs
     : [...inputsOf({ branches }, branch.parent).slice(0, branch.shared), ...branch.inputs]
 }
+
+/** The times of a branch's Git commits, which a replay of its inputs needs. */
+export const commitsOf = <To>({ branches }: Pick<Saved<To>, "branches">, id: number): readonly CommitTime[] =>
+  branches.find((each) => each.id === id)?.commits ?? []

@@ -6,6 +6,7 @@ import type { Input } from "../../../core/sim/recording.ts"
 import { hostOf, type HostLost } from "../../../core/sim/types.ts"
 import { World } from "../../../core/sim/world.ts"
 import { isTerminalInput, type TerminalOutput } from "../../../machine/shell/terminal.ts"
+import { isSimulatingPast, type RunnerState } from "../../scenarios/run-state.ts"
 
 /** A recorded command line that has not ended. */
 export interface RunningCommand {
@@ -42,6 +43,11 @@ export class CommandReplay {
 
   get running(): readonly RunningCommand[] {
     return [...this.#running.values()]
+  }
+
+  get isInScenarioPast(): boolean {
+    const runState = (this.kernel.inspect("director")[0] as RunnerState | undefined)?.runState
+    return runState !== undefined && isSimulatingPast(runState)
   }
 
   fork(): CommandReplay {

@@ -14,6 +14,7 @@ import { FieldReader, RecordingError } from "./fields.ts"
 import { InputTracker, readInput } from "./inputs.ts"
 import { branchesMax, branchNameMax, charactersMax, inputsMax, durationMax } from "./limits.ts"
 import { readMoments } from "./moments.ts"
+import { commitsField, commitTimesMax } from "../../../core/sim/commit-times.ts"
 
 /**
  * Validates an untrusted saved cluster from a file, a link or browser storage. The result contains only validated
@@ -49,6 +50,8 @@ function unwrapResult(value: unknown): unknown {
   return value["recording"]
 }
 
+const branchFields = ["id", "name", "parent", "forkedAt", "shared", "inputs", "end", "commits"]
+
 function read(value: unknown): Saved {
   if (!isObject(value)) throw new RecordingError("it is not a recording")
   if (isObject(value["recording"])) return fromRecording(value["recording"], value)
@@ -72,13 +75,7 @@ function read(value: unknown): Saved {
   if (list.length === 0) throw new RecordingError("branches: must not be empty")
   const branches: SavedBranch[] = []
   for (const [i, each] of list.entries())
-    branches.push(
-      readBranch(
-        new FieldReader(`branches[${i}]`, each, ["id", "name", "parent", "forkedAt", "shared", "inputs", "end"]),
-        branches,
-        world.machines(),
-      ),
-    )
+    branches.push(readBranch(new FieldReader(`branches[${i}]`, each, branchFields), branches, world.machines()))
   const branch = fields.integer("branch", 1)
   const shown = branches.find(({ id }) => id === branch)
   if (!shown) throw new RecordingError(`branch: there is no branch ${branch}`)
@@ -103,6 +100,7 @@ function fromRecording(recording: JsonObject, wrapper: JsonObject): Saved {
     "epochMicros",
     "topology",
     "inputs",
+    "commits",
   ])
   const world = readWorld(fields)
   const inputs = readInputs(fields, [], world.machines())
@@ -111,7 +109,9 @@ function fromRecording(recording: JsonObject, wrapper: JsonObject): Saved {
   if (late >= 0) throw new RecordingError(`recording.inputs[${late}].at: is after the end of the recording`)
   return {
     ...world.head,
-    branches: [{ id: 1, name: "main", forkedAt: 0 as Micros, shared: 0, inputs, end: position.now }],
+    branches: [
+      { id: 1, name: "main", forkedAt: 0 as Micros, shared: 0, inputs, end: position.now, ...readCommits(fields) },
+    ],
     branch: 1,
     ...position,
   }
@@ -207,7 +207,21 @@ function readBranch(fields: FieldReader, before: readonly SavedBranch[], tracker
     shared,
     inputs,
     end,
+    ...readCommits(fields),
   }
+}
+
+/** The latest date that a repository can store. */
+const commitSecondsMax = 9e9
+
+function readCommits(outer: FieldReader): Pick<SavedBranch, "commits"> {
+  if (outer.get("commits") === undefined) return {}
+  const commits = outer.list("commits", commitTimesMax).map((value, i) => {
+    const fields = new FieldReader(`${outer.pathOf("commits")}[${i}]`, value, ["key", "at", "seconds"])
+    const at = fields.integer("at", 0) as Micros
+    return { key: fields.text("key", 40), at, seconds: fields.integer("seconds", 0, commitSecondsMax) }
+  })
+  return commitsField(commits)
 }
 
 /**

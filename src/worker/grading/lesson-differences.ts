@@ -1,0 +1,38 @@
+// Compares the recording of a lesson with its replay. Grading itself stops as soon as the claimed goals have passed.
+import { micros, minutes, seconds } from "../../core/base/time.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
+import { engineId } from "../../world/cluster/engine-id.ts"
+import { compareDecided, compareOutcomes, type OutcomeDifference } from "../../world/cluster/outcomes.ts"
+import { commitsOf, inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
+import { topologyOf, type LessonRecording } from "./lesson-recordings.ts"
+import { openReplay, replayMax, retimeRun, type TrustedRun } from "./replay.ts"
+
+/** How long a replay goes on after the last action. A page may have been left open for hours. */
+const idleMax = minutes(10)
+const stride = seconds(2)
+
+/** What turns out differently in the recording of another engine, under the rules that the student had. */
+export function lessonDifferences({ saved }: LessonRecording): readonly OutcomeDifference[] {
+  if (saved.engine === engineId) return []
+  const run: TrustedRun = {
+    ...saved,
+    topology: topologyOf(saved.topology, saved),
+    inputs: inputsOf(saved, saved.branch),
+    commits: commitsOf(saved, saved.branch),
+  }
+  const differences = differencesIn(run)
+  const retimed = differences.length > 0 ? retimeRun(run) : undefined
+  return retimed ? differencesIn(retimed) : differences
+}
+
+function differencesIn({ topology, inputs, commits, now, outcomes }: TrustedRun): readonly OutcomeDifference[] {
+  if (!outcomes) return []
+  const { world } = openReplay(topology, inputs, commits)
+  const end = Math.min(now, (inputs.at(-1)?.at ?? 0) + idleMax, replayMax)
+  while (world.now < end) {
+    world.run(micros(Math.min(end, world.now + stride)))
+    world.takeOutputs()
+  }
+  const compare = end === now ? compareOutcomes : compareDecided
+  return compare(outcomes, world.kernels[0] as Kernel, inputs)
+}
