@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from "node:fs"
 import { assert } from "../../../src/core/base/assert.ts"
 import { readArchive, type ArchiveParts } from "../../../src/tooling/archive/store.ts"
 import listed from "./corrections.json" with { type: "json" }
@@ -30,3 +31,10 @@ export function recordingNamed(name: string): ArchiveParts["corpus"][string] {
 export const corrections: readonly Correction[] = listed
 
 export const ofKind = (kind: string): string[] => recordings.filter((name) => name.includes(`/${kind}/`))
+
+const quotedIds = new URL("quoted-ids/", import.meta.url)
+
+/** The names of the result files whose commands quote the ids of commits. */
+export const quotingResults: readonly string[] = readdirSync(quotedIds).map((file) => file.replace(/\.json$/, ""))
+
+export const quotingResult = (name: string): string => readFileSync(new URL(`${name}.json`, quotedIds), "utf8")

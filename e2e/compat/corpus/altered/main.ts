@@ -1,0 +1,31 @@
+// Reads a list of recordings from standard input, and prints what this engine makes of each.
+import { json } from "node:stream/consumers"
+import { readQuickJs } from "../../../../src/cli/quickjs.ts"
+import { assert } from "../../../../src/core/base/assert.ts"
+import { provideQuickJs } from "../../../../src/machine/javascript/binary.ts"
+import { gradeRun } from "../../../../src/worker/grading/grade.ts"
+import { isStart, readSubmission } from "../../../../src/worker/grading/result.ts"
+import { inputsOf } from "../../../../src/world/cluster/recording/branch-inputs.ts"
+import { readTopology } from "../../../../src/world/cluster/topology.ts"
+import { replayFile, type Replayed } from "../replay.ts"
+
+export interface AlteredReplay extends Replayed {
+  /** The points of a result file, graded against the scenario in it. */
+  readonly graded: number | undefined
+}
+
+async function gradedPoints(text: string): Promise<number | undefined> {
+  const read = await readSubmission(text)
+  if (!read.ok || !read.value.claims) return undefined
+  const { saved } = read.value
+  const start = inputsOf(saved, saved.branch).find(isStart)
+  const topology = readTopology(saved.topology)
+  assert(start && !("error" in topology), "a result has a scenario")
+  return gradeRun({ name: "", seed: 1, topology, script: start.body.script }, undefined, read.value).points
+}
+
+provideQuickJs(readQuickJs)
+const replays: AlteredReplay[] = []
+for (const text of (await json(process.stdin)) as readonly string[])
+  replays.push({ ...replayFile(text), graded: await gradedPoints(text) })
+console.log(JSON.stringify(replays))

@@ -1,0 +1,48 @@
+import { expect, test } from "vitest"
+import { open } from "../headless.ts"
+import { fixture, fixturePath } from "../release-709eb452.ts"
+import { alteredOrrery, replayAltered } from "./altered/engine.ts"
+import { expectSameOutcomes, type NamedText } from "./check-timings.ts"
+import { ofKind, quotingResult, quotingResults, recordingNamed } from "./files.ts"
+import { sample } from "./sample.ts"
+
+const quoting = quotingResults.map((name): NamedText => [name, quotingResult(name)])
+
+test.each(["slower", "slowest", "faster"] as const)("the ids quoted in 0.3.0 are found on the %s engine", (timings) =>
+  expectSameOutcomes(timings, quoting),
+)
+
+test("they are kept once this engine has saved the results", async () => {
+  const resaved: NamedText[] = []
+  for (const [name, text] of quoting) {
+    const page = await open({ type: "file", text })
+    page.send({ type: "result", id: 1 })
+    while (!page.last("result")) await page.advance()
+    const result = page.last("result")?.result
+    expect(result?.recording.branches[0]?.commits).toBeDefined()
+    resaved.push([name, JSON.stringify(result)])
+  }
+  await expectSameOutcomes("slowest", resaved)
+})
+
+test.each(["slower", "faster"] as const)("a sample keeps its outcomes and points on the %s engine", (timings) => {
+  const names = [...sample(ofKind("lessons"), 6), ...sample(ofKind("drills"), 3)]
+  return expectSameOutcomes(
+    timings,
+    names.map((name) => [name, recordingNamed(name).text]),
+  )
+})
+
+test("the student of 0.3.0 keeps every point, without a flag", async () => {
+  const [handIn, course] = [fixturePath("results/student.hand-in.json"), fixturePath("course")]
+  const sheet = await alteredOrrery("slower", "grade", handIn, "--course", course)
+  expect(sheet).toMatch(/ ok .* 10\/10 +5\/10 +62\.5%/)
+  expect(sheet).not.toContain("the replay")
+})
+
+test("the GitOps recording of 0.3.0 keeps its commit and its Pods", async () => {
+  const [replayed] = await replayAltered("slower", [fixture("recording-gitops.json")])
+  expect(replayed?.differences).toEqual([])
+  for (const suffix of ["868vl", "gs9fc"])
+    expect(replayed?.identifiers).toHaveProperty([`Pod default/web-dtw4pnhjc6-${suffix}`])
+})
