@@ -52,7 +52,7 @@ function projectsOf(mode: string): TestUserConfig[] {
       },
       {
         name: "long, alone",
-        include: ["src/ui/diagram/layout/acceptance.test.ts"],
+        include: ["src/ui/diagram/layout/acceptance.test.ts", "src/ui/**/*.property.test.ts"],
         ...longOptions,
       },
     ]

@@ -81,7 +81,6 @@ test("skipping everything completes nothing, and Back and reload continue the in
   const entry = await currentEntry()
   await page.goBack()
   await expect(page.getByTestId("earned")).toBeVisible()
-  await expect(page.getByTestId("elsewhere")).toBeHidden()
   for (const comeBack of [() => page.goForward(), () => page.reload()]) {
     await comeBack()
     await expect(page.getByTestId("scenario-pane")).toContainText("Runbook")
@@ -108,7 +107,6 @@ test("a saved cluster opens with its lesson, drill or exam, as one history entry
   }
   const expectLesson = async (): Promise<void> => {
     await expect(page.getByTestId("step-1")).toHaveAttribute("data-status", "skipped")
-    await expect(page.getByTestId("elsewhere")).toBeHidden()
     await expectAddress(page, "?lesson=rbac", /^RBAC/)
   }
   const expectDrill = async (): Promise<void> => {

@@ -38,7 +38,7 @@ function record(page: Page, run: Run): Promise<Recorded> {
         now = (await answer("frame")).now
       }
     }
-    worker.postMessage({ type: "boot", seed, topology: { nodes: 5 }, workers: 2 })
+    worker.postMessage({ type: "boot", id: 0, seed, topology: { nodes: 5 }, workers: 2 })
     await answer("booted")
     worker.postMessage({ type: "pace", playing: true, speed: 300 })
     for (const action of actions) {

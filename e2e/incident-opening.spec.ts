@@ -17,7 +17,7 @@ async function expectOpensPreloaded(page: Page, button: Locator): Promise<void> 
   await button.click()
   await expectLiveAlert(page)
   const [preload, boot] = (await openingsOf(page)).slice(-2)
-  expect(boot).toEqual({ ...preload, type: "boot" })
+  expect(boot).toEqual({ ...preload, type: "boot", id: expect.any(Number) })
 }
 
 test.beforeEach(async ({ page }) => {

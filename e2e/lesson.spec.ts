@@ -42,13 +42,13 @@ test("a lesson by keyboard: open it, predict, run, read the measured explanation
   await page.goto("/?lesson=silent-node")
   await clickControl(page, "previous-step")
   await expect(page.getByTestId("verdict-first")).toHaveAttribute("data-verdict", "right")
-  // While another cluster is open, the lesson is disabled and offers to return to its own cluster.
+  // A new cluster opens in the sandbox, and Back returns to the lesson with its own.
   await expect(await reachInStep(page.getByTestId("guess"))).toBeEnabled()
   await clickControl(page, "fresh-cluster")
   await page.getByTestId("fresh-cluster-yes").click()
-  await expect(page.getByTestId("guess")).toBeDisabled()
-  await page.getByTestId("elsewhere").getByRole("button", { name: "Back to the lesson's cluster" }).click()
-  await expect(page.getByTestId("guess")).toBeEnabled()
+  await expect(page).toHaveTitle(/^Sandbox/)
+  await page.goBack()
+  await expect(await reachInStep(page.getByTestId("guess"))).toBeEnabled()
 })
 
 test("a missed goal is explained, and a timed goal pauses while the learner edits @content", async ({ page }) => {

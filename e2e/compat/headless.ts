@@ -6,7 +6,7 @@ import { fixture } from "./fixtures.ts"
 /** Opens saved work through the worker's protocol, as the page does. */
 export async function open(from: Source): Promise<FakePage> {
   const page = new FakePage(1)
-  page.send({ type: "open", from })
+  page.send({ type: "open", id: 0, from })
   while (!(page.last("opened") ?? page.last("refused") ?? page.last("failed"))) await page.advance()
   expect(page.last("refused") ?? page.last("failed")).toBeUndefined()
   return page

@@ -8,7 +8,7 @@ import { isLongRun } from "./sample.ts"
 import { timeout } from "./timeout.ts"
 
 /** What {@link installHook} adds to the page. */
-declare const engine: { worker: Worker; frame: Frame | undefined; frames: number; boots: number }
+declare const engine: { worker: Worker; frame: Frame | undefined; frames: number; boots: number; openingId: number }
 
 const pausedAfterFirstMinute = { until: seconds(60), resume: false }
 
@@ -23,6 +23,7 @@ function installHook(start: typeof pausedAfterFirstMinute): void {
     override postMessage(message: WorkerRequest, transfer?: unknown): void {
       if (message.type === "boot" || message.type === "open") {
         engine.worker = this
+        engine.openingId = message.id
         this.addEventListener("message", observe)
       }
       super.postMessage(
@@ -74,8 +75,9 @@ export class EngineDriver {
 
   /** Replaces the cluster with a new one, paused at the end of its first minute. */
   async boot(topology: JsonObject = {}): Promise<void> {
-    const boots = await this.page.evaluate(() => engine.boots)
-    await this.send({ type: "boot", seed: 1, topology, start: pausedAfterFirstMinute })
+    // With the ID of its own last request, the page takes this cluster for the one that it opened.
+    const [boots, id] = await this.page.evaluate(() => [engine.boots, engine.openingId] as const)
+    await this.send({ type: "boot", id, seed: 1, topology, start: pausedAfterFirstMinute })
     await this.#waitForBoot(boots)
   }
 

@@ -3,7 +3,18 @@ export const share = {
   clusters: "Clusters",
   kept: "Saved in this browser",
   here: "current",
-  busy: "this cluster is open in another tab. Continue there, or close that tab first.",
+  deleted: "this cluster has been deleted.",
+  setupHung: "The simulation stopped responding during the setup.",
+  otherTab: {
+    title: "Open in another tab",
+    locked: "A cluster runs in one tab at a time. If you continue here, the other tab saves your work and stops.",
+    handedOver: "You continued this work in another tab. You can close this one, or bring the work back.",
+    noResponse:
+      "The other tab did not respond, or could not save your work. Switch to that tab and check it for a warning. Then close it, and try again.",
+    takeOver: "Continue here",
+    newRun: "Start a separate run",
+    waiting: "Waiting for the other tab…",
+  },
   item: "{{date}} · actions: {{inputs}}",
   itemWithSeed: "{{date}} · actions: {{inputs}} · seed {{seed}}",
   sandbox: "Sandbox",
@@ -82,6 +93,7 @@ export const share = {
     stoodStill:
       "The simulation stopped responding and restarted from its last save at {{time}}. If this happens again, rewind further or undo your last action.",
     back: "Back to my cluster",
+    takeOver: "Continue it here",
     dismiss: "Close",
   },
 } as const

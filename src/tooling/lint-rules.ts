@@ -1,5 +1,5 @@
-// Custom oxlint rules for the engine, which is the modules in the layers below worker/. There, a simulation must depend
-// only on its inputs.
+// Custom oxlint rules. Most are for the engine, which is the modules in the layers below worker/. There, a simulation
+// must depend only on its inputs.
 import type { Context, Node, Visitor } from "./lint-types.ts"
 import { standardTerms } from "./lint-vocabulary.ts"
 
@@ -69,6 +69,19 @@ function onlyDeclarations(context: Context): Visitor {
   }
 }
 
+/** Lets only the module that creates a store write to it, so that other code must use its named actions. */
+function storeActions(context: Context): Visitor {
+  const imported = new Set<unknown>()
+  return {
+    ImportSpecifier: (node) => void imported.add((node["local"] as Node)["name"]),
+    MemberExpression(node) {
+      if ((node["property"] as Node)["name"] !== "setState") return
+      if (imported.has("createStore") && !imported.has((node["object"] as Node)["name"])) return
+      context.report({ node, message: "Add a named action beside this store, and call that." })
+    },
+  }
+}
+
 export default {
   meta: { name: "orrery" },
   rules: {
@@ -76,5 +89,6 @@ export default {
     "no-power": { create: noPower },
     "only-declarations": { create: onlyDeclarations },
     "standard-terms": { create: standardTerms },
+    "store-actions": { create: storeActions },
   },
 }

@@ -85,6 +85,22 @@ test("lint rejects clocks, randomness and other ambient state below worker/, and
   for (const path of Object.keys(allowed)) expect(codes(path)).toEqual([])
 })
 
+test("lint lets only a store's own module write to it", () => {
+  write(
+    "src/ui/stores.ts",
+    `import { createStore, other } from "./elsewhere.ts"
+    const own = createStore()
+    own.setState(1)
+    other.setState(2)`,
+  )
+  const { diagnostics } = JSON.parse(run("oxlint", ["-f", "json", "src/ui/stores.ts"])) as {
+    diagnostics: { code: string }[]
+  }
+  expect(diagnostics.filter(({ code }) => code === "orrery(store-actions)")).toMatchObject([
+    { labels: [{ span: { line: 4 } }] },
+  ])
+})
+
 test("lint names the standard term for an invented one, except in properties and quoted names", () => {
   write(
     "src/ui/terms.test.ts",

@@ -8,7 +8,7 @@ const sourcePath = (path: string): string => normalizePath(fileURLToPath(new URL
 type Roots = Readonly<Record<string, readonly string[]>>
 
 const entryPoints: Roots = { main: ["ui/entry/main.tsx"], frame: ["ui/entry/frame.tsx"] }
-const lessonRoots = ["ui/learning-pane/learning-pane.tsx", "ui/controls/lesson-runner.ts"]
+const lessonRoots = ["ui/learning-pane/learning-pane.tsx", "ui/lesson/runner/route.ts"]
 
 /** The modules that are loaded at the start of a visit, by stage. Each stage has loaded the earlier ones. */
 const stages: readonly Roots[] = [

@@ -23,7 +23,11 @@ type Corpus = ArchiveParts["corpus"]
 /** What the page would download: the result file of an exam, or else the recording. */
 async function download(cluster: HeadlessCluster): Promise<string> {
   const page = new FakePage(1)
-  page.send({ type: "open", from: { type: "saved", saved: writeSaved(savedAt(cluster.recording, cluster.now)) } })
+  page.send({
+    type: "open",
+    id: 0,
+    from: { type: "saved", saved: writeSaved(savedAt(cluster.recording, cluster.now)) },
+  })
   while (!page.last("opened")) await page.advance()
   page.send({ type: "result", id: 1 }, { type: "save", id: 2 })
   while (!page.last("result") || !page.last("saved")) await page.advance()

@@ -197,6 +197,7 @@ startPage({
       queueMicrotask(() =>
         emit({
           type: "booted",
+          id: request.id,
           seed: request.seed,
           epochMicros: Date.parse("2026-01-01T12:00:00Z") * 1000,
           engine: "mock",

@@ -6,7 +6,6 @@ import { openFile, replaceFile } from "../editor/files/actions.ts"
 import { writeFile } from "../editor/files/write-file.ts"
 import { focusEditor, reveal } from "../editor/reveal.ts"
 import { fork, pace, seek } from "../engine/connection.ts"
-import { laptopFiles } from "../engine/laptop-files.ts"
 import { world } from "../engine/world.ts"
 import { showTab } from "../state/settings.ts"
 import { activityOf } from "../state/terminal-activity.ts"
@@ -17,6 +16,7 @@ import { undoName } from "../controls/undo.ts"
 import { askObject } from "../controls/ask-why.ts"
 import { micros } from "../../core/base/time.ts"
 import type { Session } from "../terminal/session.ts"
+import { waitUntil } from "../platform/wait-until.ts"
 
 const fastSpeed = 30
 /** How long "Speed up" lasts if no command is running whose end it could wait for. */
@@ -67,7 +67,7 @@ export function applyFix(fix: Fix): void {
       return void applyDraft(store)
     case "show-line":
       if (store !== draft && fix.path === store.getState().path) return reveal(fix.line, 1, store)
-      if (fix.path !== undefined) openFile(fix.path, laptopFiles.getState().get(fix.path) ?? "")
+      if (fix.path !== undefined) openFile(fix.path, world.getState().files.get(fix.path) ?? "")
       showTab("editor")
       return void requestAnimationFrame(() => reveal(fix.line, 1))
     case "edit":
@@ -102,9 +102,5 @@ function speedUp(): void {
   pace(true, fastSpeed)
   const status = shownSession()?.status
   if (status?.getState().mode.type !== "running") return void setTimeout(slowDown, fastMillis)
-  const stop = status.subscribe(({ mode }) => {
-    if (mode.type === "running") return
-    stop()
-    slowDown()
-  })
+  void waitUntil([status], () => status.getState().mode.type !== "running").then(slowDown)
 }

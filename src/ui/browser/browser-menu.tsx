@@ -9,7 +9,7 @@ import type { MenuProps } from "../widgets/menu-button.tsx"
 import { MenuItems } from "../widgets/menu-items.tsx"
 import { Choice, Menu, MenuSeparator } from "../widgets/menu.tsx"
 import { maximizeAction } from "../widgets/pane-bar.tsx"
-import { responseDetails } from "./response-bar.tsx"
+import { responseDetails, showResponseDetails } from "./response-bar.tsx"
 
 export function BrowserMenu(props: MenuProps): ReactNode {
   const t = useText()
@@ -23,7 +23,7 @@ export function BrowserMenu(props: MenuProps): ReactNode {
           <Choice on={autoRefresh} change={(on) => act({ type: "browser/auto-refresh", on })}>
             <span title={t("browser>autoRefreshHint")}>{t("browser>autoRefresh")}</span>
           </Choice>
-          <Choice on={showsDetails} change={(on) => responseDetails.setState(on)}>
+          <Choice on={showsDetails} change={(on) => showResponseDetails(on)}>
             {t("browser>details")}
           </Choice>
         </>

@@ -97,3 +97,5 @@ function Details({ page: { address, redirects, headers, resources } }: { readonl
     </div>
   )
 }
+
+export const showResponseDetails = (isShown: boolean): void => responseDetails.setState(isShown)

@@ -2,8 +2,7 @@
 import { ArrowRight, Check, Play, Redo2, Undo2, X } from "lucide-react"
 import { useEffect, type ComponentType, type ReactNode } from "react"
 import { text } from "../../core/base/json-path.ts"
-import { scenarioToBuild } from "../course/builder-session.ts"
-import { pageQuery } from "../state/page.ts"
+import { scenarioToBuild, setScenarioToBuild } from "../course/builder-session.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { SiteLink } from "../widgets/site-link.tsx"
 import { t } from "./builder-text.ts"
@@ -23,10 +22,11 @@ import { draftName, draftOfText } from "./sources.ts"
 import { listOf } from "./spec.ts"
 import { TextTab } from "./text-tab.tsx"
 import { Timeline } from "./timeline.tsx"
-import { openTab, showNotice, tabNames, useTab, useView, viewStore, type TabName } from "./view-store.ts"
+import { openTab, showNotice, tabNames, useTab, useView, type TabName, closeNotice } from "./view-store.ts"
 import { YamlPane } from "./yaml-pane.tsx"
 import { Button } from "../widgets/button.tsx"
 import { IncidentTab } from "./incident-tab.tsx"
+import { pageQuery } from "../navigation/destination.ts"
 
 const tabs: Readonly<Record<TabName, { readonly Content: ComponentType<ModelProps>; readonly hasTimeline: boolean }>> =
   {
@@ -60,7 +60,7 @@ function takeDrop(event: DragEvent): void {
 
 function listen(): () => void {
   const handedOver = scenarioToBuild.getState()
-  scenarioToBuild.setState(undefined, true)
+  setScenarioToBuild(undefined)
   if (handedOver !== undefined) newDraft(draftOfText(handedOver))
   addEventListener("keydown", undoByKey)
   document.addEventListener("drop", takeDrop)
@@ -199,12 +199,7 @@ function Notices({ model: { unreadable } }: ModelProps): ReactNode {
       {notice && (
         <div role="alert" className={bar}>
           <p className="max-h-24 flex-1 overflow-y-auto whitespace-pre-line wrap-anywhere">{notice.join("\n")}</p>
-          <IconButton
-            icon={X}
-            label={t("dismiss")}
-            className="size-6!"
-            onClick={() => viewStore.setState({ notice: undefined })}
-          />
+          <IconButton icon={X} label={t("dismiss")} className="size-6!" onClick={closeNotice} />
         </div>
       )}
     </>

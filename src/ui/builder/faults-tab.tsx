@@ -11,7 +11,7 @@ import { t } from "./builder-text.ts"
 import type { Model, ModelProps } from "./model.ts"
 import { Card, Cards, focusForm, NameField, RemoveButton, Section, type CardProps } from "./parts.tsx"
 import { durationText, editSpec, itemsOf, namesOf, objectOf, references, removeItem, secondsOf, under } from "./spec.ts"
-import { editManifest, useView, viewStore } from "./view-store.ts"
+import { editManifest, useView, closeStepForm, openAddedStep } from "./view-store.ts"
 import type { Edit } from "./yaml-edit.ts"
 import { ReleaseFields } from "./release-fields.tsx"
 import { moveEdits, readRelease, releaseAddition, releasesOf } from "./release.ts"
@@ -100,7 +100,7 @@ function StepChoices({ model }: ModelProps): ReactNode {
   const add = (choice: Choice): void => {
     focusForm()
     choice.add(at)
-    viewStore.setState({ step: steps.length, addAt: undefined })
+    openAddedStep(steps.length)
   }
   const search = (
     <input
@@ -176,7 +176,7 @@ function StepForm({
   const edit = (...edits: readonly Edit[]): void => editSpec(...under(["timeline", index], edits))
   const remove = (): void => {
     removeItem(spec, "timeline", index)
-    viewStore.setState({ step: undefined })
+    closeStepForm()
   }
   return (
     <Section

@@ -29,7 +29,7 @@ import { destinationKey, qualified, type Destination } from "./inventory.ts"
 import type { ModelProps } from "./model.ts"
 import { Card, Cards, focusForm, RemoveButton, Section } from "./parts.tsx"
 import { appended, editSpec, itemsOf, namesOf, removeItem, under, uniqueName } from "./spec.ts"
-import { useView, viewStore } from "./view-store.ts"
+import { useView, showGoalForm } from "./view-store.ts"
 import type { Edit } from "./yaml-edit.ts"
 import { destinationLabel } from "./traffic-section.tsx"
 import { stages } from "../../worker/protocol/scenario.ts"
@@ -47,7 +47,7 @@ function GoalChoices({ model: { spec, draft, inventory, targets } }: ModelProps)
   const add = (edits: readonly Edit[]): void => {
     focusForm()
     editSpec(...edits)
-    viewStore.setState({ goal: goals.length })
+    showGoalForm(goals.length)
   }
   const inGit = fixInGit(spec, draft.manifests)
   const custom = {
@@ -102,7 +102,7 @@ function GoalForm({
     editSpec(...under(["goals", index], goalEdits(goal, values)), ...more)
   const remove = (): void => {
     removeItem(spec, "goals", index)
-    viewStore.setState({ goal: undefined })
+    showGoalForm(undefined)
   }
   const feedback = itemsOf(goal, "unless").findIndex(({ when }) => when === "true")
   return (

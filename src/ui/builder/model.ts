@@ -4,7 +4,6 @@ import type { JsonObject } from "../../core/base/json.ts"
 import type { DraftFiles, DraftInspected, DraftProblem } from "../../worker/protocol/builder.ts"
 import type { FaultFacts } from "../../worker/protocol/lesson.ts"
 import { inspectDraft, listFaults } from "../engine/connection.ts"
-import { pageHasCluster } from "../saved-clusters/start-scenario.ts"
 import type { FaultTargets } from "../scenario/fault-fields.tsx"
 import { useDraftStore } from "./draft-store.ts"
 import { inventoryOf, manifestTexts, qualified, type Inventory } from "./inventory.ts"
@@ -40,7 +39,6 @@ function useInspected(draft: DraftFiles): (DraftInspected & { readonly draft: Dr
   useEffect(() => {
     let isCurrent = true
     const inspect = async (): Promise<void> => {
-      await pageHasCluster()
       const answer = await inspectDraft(draft)
       if (isCurrent && answer) setInspected({ ...answer, draft })
     }
@@ -55,13 +53,7 @@ function useInspected(draft: DraftFiles): (DraftInspected & { readonly draft: Dr
 
 function useFaults(): readonly FaultFacts[] {
   const [faults, setFaults] = useState<readonly FaultFacts[]>([])
-  useEffect(
-    () =>
-      void pageHasCluster()
-        .then(listFaults)
-        .then((listed) => setFaults(listed?.faults ?? [])),
-    [],
-  )
+  useEffect(() => void listFaults().then((listed) => setFaults(listed?.faults ?? [])), [])
   return faults
 }
 

@@ -1,11 +1,11 @@
 import { ArrowLeft, Check, Circle } from "lucide-react"
 import type { ReactNode } from "react"
 import { useStore } from "zustand"
-import { builderRun } from "../course/builder-session.ts"
-import { openSitePage } from "../course/navigate.ts"
+import { builderRun, setBuilderRun } from "../course/builder-session.ts"
 import { pace } from "../engine/connection.ts"
 import { useText } from "../text.ts"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { openSitePage } from "../navigation/links.ts"
 
 /** Leads back to the scenario builder from a run that it has started, and saves a recorded solution. */
 export function BuilderRunBar({
@@ -22,7 +22,7 @@ export function BuilderRunBar({
   const save = async (): Promise<void> => (await import("./runs.ts")).saveRecording(run)
   const leave = (): void => {
     pace(false, 1)
-    builderRun.setState(undefined, true)
+    setBuilderRun(undefined)
     openSitePage("builder", isRecording ? "solution" : "check")
   }
   return (

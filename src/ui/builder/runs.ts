@@ -1,15 +1,12 @@
 // Runs the draft in the page: as a student would, or to record a solution.
 import { listAt } from "../../core/base/json-path.ts"
 import type { DraftInspected } from "../../worker/protocol/builder.ts"
-import { runScenario } from "../controls/scenario.ts"
-import { builderRun, type BuilderRun } from "../course/builder-session.ts"
-import { openSitePage } from "../course/navigate.ts"
+import { type BuilderRun, setBuilderRun } from "../course/builder-session.ts"
 import { pageLink } from "../course/page-link.ts"
 import { encodeScenario, linkDataMax } from "../course/scenario-link-data.ts"
-import { scenarioStore, titleIn } from "../course/scenario-store.ts"
+import { titleIn } from "../course/scenario-store.ts"
 import { pace, writeSolution } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
-import { saved } from "../saved-clusters/autosave.ts"
 import { linkedScenario, scenarioFragment } from "../state/scenario-link.ts"
 import { showTab } from "../state/settings.ts"
 import { t } from "./builder-text.ts"
@@ -17,6 +14,9 @@ import { changeDraft, draftStore, openDraft } from "./draft-store.ts"
 import { currentSpec, durationText, namesOf, secondsOf, uniqueName } from "./spec.ts"
 import { openTab, showNotice } from "./view-store.ts"
 import { editYaml } from "./yaml-edit.ts"
+import { openScenario } from "../navigation/links.ts"
+import { saveCluster } from "../saved-clusters/save.ts"
+import { runScenario } from "../scenario/runner/actions.ts"
 
 type ValidDraft = NonNullable<DraftInspected["valid"]>
 
@@ -27,7 +27,7 @@ export function studentLink({ studentText }: ValidDraft): string | undefined {
 }
 
 function beginRun(purpose: BuilderRun["purpose"], { scenario }: ValidDraft): void {
-  builderRun.setState({ purpose, title: titleIn(scenario), draftId: draftStore.getState().id }, true)
+  setBuilderRun({ purpose, title: titleIn(scenario), draftId: draftStore.getState().id })
   showTab("terminal")
   showTab("lesson")
 }
@@ -37,7 +37,7 @@ export function tryAsStudent(valid: ValidDraft): void {
   const link = "exam" in valid.scenario.script ? studentLink(valid) : undefined
   if (link !== undefined) return void window.open(link, "_blank", "noopener")
   beginRun("try", valid)
-  scenarioStore.setState({ chosen: { scenario: valid.scenario, text: valid.studentText }, broken: undefined })
+  openScenario({ source: { scenario: valid.scenario, text: valid.studentText } })
 }
 
 /** The author sees the whole cluster and every step, whatever the scenario hides from students. */
@@ -45,7 +45,7 @@ export function recordSolution(valid: ValidDraft): void {
   const { exam: _exam, knowledge: _knowledge, diagnosis: _diagnosis, ...script } = valid.scenario.script
   beginRun("record", valid)
   const timeline = listAt(script, "timeline").map((step) => ({ ...step, reveal: "Always" }))
-  void runScenario({ ...valid.scenario, script: { ...script, timeline } })
+  runScenario({ ...valid.scenario, script: { ...script, timeline } })
 }
 
 /** Makes the commands of the open run the solution of the draft that started it, and returns to the builder. */
@@ -53,7 +53,7 @@ export async function saveRecording({ draftId }: BuilderRun): Promise<void> {
   const run = world.getState().scenarioRun
   const startedAt = run?.hasPast ? run.openedAt : run?.startedAt
   pace(false, 1)
-  const session = await saved()
+  const session = await saveCluster()
   const { steps = [], omitted = [] } =
     (session && startedAt !== undefined && (await writeSolution(session, startedAt))) || {}
   if (draftStore.getState().id !== draftId) openDraft(draftId)
@@ -65,8 +65,7 @@ export async function saveRecording({ draftId }: BuilderRun): Promise<void> {
     return { ...step, name: uniqueName(`fix-${i + 1}`, taken), at: durationText(previous) }
   })
   if (timeline.length > 0) changeDraft({ solution: editYaml("", [[["timeline"], timeline]]) })
-  builderRun.setState(undefined, true)
-  openSitePage("builder", "solution")
+  setBuilderRun(undefined)
   openTab("solution")
   if (omitted.length > 0) showNotice(t("solution>omitted"), ...omitted)
   else if (timeline.length === 0) showNotice(t("solution>empty"))

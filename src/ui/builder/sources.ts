@@ -8,7 +8,6 @@ import type { DraftFiles } from "../../worker/protocol/builder.ts"
 import { headStart } from "../../worker/protocol/time.ts"
 import { peek } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
-import { saved } from "../saved-clusters/autosave.ts"
 import { addonEdits, flowTo, stepAddition, usualDestination } from "./additions.ts"
 import { changeDraft, draftStore } from "./draft-store.ts"
 import { inventoryOf, manifestOf, manifestTexts, objectsIn } from "./inventory.ts"
@@ -17,6 +16,7 @@ import { appended, currentSpec, listOf, objectOf, removeWithFile, slugOf, under,
 import { editYaml, readYaml, type Edit } from "./yaml-edit.ts"
 import { latestProfile } from "../../worker/protocol/time.ts"
 import { applicationManifest, repositoryAddition } from "./incident-additions.ts"
+import { saveCluster } from "../saved-clusters/save.ts"
 
 function freeFileName(draft: DraftFiles, file: string): string {
   const stemOf = (name: string): string => name.replace(/\.(ya?ml|json)$/, "")
@@ -120,7 +120,7 @@ export async function addSandbox(): Promise<string | undefined> {
   )
   const objects = answers.flatMap((answer) => (answer?.exit === 0 ? objectsIn(answer.text) : []))
   if (objects.length === 0) return undefined
-  const { topology = {} } = (await saved()) ?? {}
+  const { topology = {} } = (await saveCluster()) ?? {}
   const cluster = Object.entries(topology).filter(([field, value]) => !equalJson(value, usualTopology[field]))
   return addManifest("app.yaml", manifestOfObjects(objects), [
     [["cluster"], { profile: latestProfile, ...Object.fromEntries(cluster) }],

@@ -3,8 +3,8 @@ import { parseDuration } from "../../core/base/duration.ts"
 import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
 import { text, textAt } from "../../core/base/json-path.ts"
 import { changeDraft, draftStore } from "./draft-store.ts"
-import { viewStore } from "./view-store.ts"
 import { editYaml, readYaml, type Edit, type Path } from "./yaml-edit.ts"
+import { showEdit } from "./view-store.ts"
 
 export const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {})
 export const listOf = (value: Json | undefined): readonly Json[] =>
@@ -24,7 +24,7 @@ export function editFile(file: "scenario" | "solution", edits: readonly Edit[]):
   const edited = editYaml(draftStore.getState().draft[file], edits)
   const gesture = typeof value === "string" || typeof value === "number" ? `${file} ${path?.join(".")}` : undefined
   changeDraft({ [file]: edited.trim() === "{}" ? "" : edited }, gesture)
-  viewStore.setState({ file, edited: value === undefined ? undefined : path?.slice(0, file === "scenario" ? 3 : 2) })
+  showEdit(file, value === undefined ? undefined : path?.slice(0, file === "scenario" ? 3 : 2))
 }
 
 export const editSpec = (...edits: readonly Edit[]): void => editFile("scenario", under(["spec"], edits))
@@ -116,5 +116,5 @@ export function removeWithFile(edits: readonly Edit[], file: string): void {
     scenario,
     manifests: Object.fromEntries(Object.entries(draft.manifests).filter(([name]) => isUsed(name))),
   })
-  viewStore.setState({ file: "scenario", edited: undefined })
+  showEdit("scenario", undefined)
 }

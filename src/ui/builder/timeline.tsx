@@ -13,7 +13,7 @@ import type { Model, ModelProps } from "./model.ts"
 import { focusForm } from "./parts.tsx"
 import { durationText, editFile, editSpec, itemsOf, listOf, objectOf, removeItem, secondsOf, startOf } from "./spec.ts"
 import { TimelineBar, type Bar, type Scale } from "./timeline-bar.tsx"
-import { openTab, useTab, useView, viewStore } from "./view-store.ts"
+import { openTab, useTab, useView, closeStepForm, showGoalForm } from "./view-store.ts"
 import { moveEdits, readRelease } from "./release.ts"
 
 const joined = (...parts: readonly (string | false)[]): string => parts.filter(Boolean).join(" · ")
@@ -46,7 +46,7 @@ function stepBar({ spec, faults }: Model, step: JsonObject, index: number, selec
     remove() {
       focusForm()
       removeItem(spec, "timeline", index)
-      viewStore.setState({ step: undefined })
+      closeStepForm()
     },
     move: "at" in step ? (to) => editSpec(...moveEdits(spec, index, durationText(to))) : undefined,
     resize: lasts ? (to) => editSpec([["timeline", index, "fault", "duration"], durationText(to)]) : undefined,
@@ -83,7 +83,7 @@ function goalBar({ spec }: Model, goal: JsonObject, index: number, selected: num
     remove() {
       focusForm()
       removeItem(spec, "goals", index)
-      viewStore.setState({ goal: undefined })
+      showGoalForm(undefined)
     },
     resize: mode === "AtEnd" ? undefined : (to) => editSpec([["goals", index, "within"], durationText(to)]),
   }

@@ -1,15 +1,17 @@
 // What the builder shows of the draft.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { showPage, usePage } from "../state/page.ts"
 import { draftStore } from "./draft-store.ts"
+import { openSitePage } from "../navigation/links.ts"
+import { useScreen } from "../navigation/navigate.ts"
+import { pageOn } from "../navigation/screen.ts"
 
 export const tabNames = ["cluster", "faults", "incident", "goals", "text", "solution", "check", "share"] as const
 export type TabName = (typeof tabNames)[number]
 
 /** The open tab is the page's topic, so that it has an address. */
 export function useTab(): TabName {
-  const topic = usePage()?.topic
+  const topic = useScreen(pageOn)?.topic
   return tabNames.find((name) => name === topic) ?? "cluster"
 }
 
@@ -52,9 +54,23 @@ export function openTab(tab: TabName, view: Partial<View> = {}): void {
     notice: undefined,
     ...view,
   })
-  showPage("builder", tab)
+  openSitePage("builder", tab)
 }
 
 export const showNotice = (...notice: readonly string[]): void => viewStore.setState({ notice })
 
 export const editManifest = (file: string): void => viewStore.setState({ file, cursor: { line: 1, column: 1 } })
+
+export const closeNotice = (): void => viewStore.setState({ notice: undefined })
+
+export const openAddedStep = (step: number): void => viewStore.setState({ step, addAt: undefined })
+
+export const closeStepForm = (): void => viewStore.setState({ step: undefined })
+
+export const showGoalForm = (goal: number | undefined): void => viewStore.setState({ goal })
+
+export const showEdit = (file: string, edited: View["edited"]): void => viewStore.setState({ file, edited })
+
+export const showDraftFile = (file: string): void => viewStore.setState({ file, cursor: undefined, edited: undefined })
+
+export const showPosition = (file: string, cursor: View["cursor"]): void => viewStore.setState({ file, cursor })

@@ -5,7 +5,7 @@ import { CodeField, SeverityIcon, showLine } from "../editor/code-field.tsx"
 import { t } from "./builder-text.ts"
 import { changeDraft } from "./draft-store.ts"
 import { obstacleOf, type ModelProps } from "./model.ts"
-import { useTab, useView, viewStore } from "./view-store.ts"
+import { useTab, useView, showDraftFile, showPosition } from "./view-store.ts"
 import { linesAt, type Path } from "./yaml-edit.ts"
 
 const fileLabel = (file: string): string => (file === "scenario" || file === "solution" ? t(`yaml>${file}`) : file)
@@ -65,7 +65,7 @@ export function YamlPane({ model }: ModelProps): ReactNode {
             type="button"
             aria-pressed={each === file}
             className="flex h-8 shrink-0 items-center gap-1.5 border-b-2 border-surface px-2.5 text-muted -outline-offset-2 hover:text-text aria-pressed:border-accent aria-pressed:text-text"
-            onClick={() => viewStore.setState({ file: each, cursor: undefined, edited: undefined })}
+            onClick={() => showDraftFile(each)}
           >
             {fileLabel(each)}
             {errors.some((problem) => problem.file === each) && <SeverityIcon severity="error" />}
@@ -96,7 +96,7 @@ export function YamlPane({ model }: ModelProps): ReactNode {
               key={i}
               type="button"
               className="flex w-full gap-1.5 py-px text-left wrap-anywhere hover:underline [&>svg]:mt-0.5"
-              onClick={() => viewStore.setState({ file: at, cursor: { line, column } })}
+              onClick={() => showPosition(at, { line, column })}
             >
               <SeverityIcon severity={errors.length > 0 ? "error" : "warning"} />
               <span>

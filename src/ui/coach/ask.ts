@@ -4,14 +4,10 @@ import { activeDraft, draft, isManifest, isPlaceholder, type Draft } from "../ed
 import { unsavedPaths } from "../editor/files/copies.ts"
 import { askCoach } from "../engine/connection.ts"
 import { inHistory, world, type World } from "../engine/world.ts"
-import { lessonStore } from "../state/lesson-store.ts"
-import { progressStore, setLessonRecord } from "../course/progress.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
 import { onHostEvent } from "../state/host-events.ts"
 import { isLive } from "../state/is-live.ts"
 import { settings } from "../state/settings.ts"
-import { reportLesson } from "./lesson-report.ts"
-import { coachStore, dismissNote } from "./store.ts"
+import { coachStore, dismissNote, clearAdvice, showGap, showNote } from "./store.ts"
 
 /** When a command that still runs is looked at, and when the effects of one that has ended are. */
 const delaysMillis = { running: [700], waiting: [4_000], settled: [4_000, 10_000] } as const
@@ -30,26 +26,20 @@ let endedAtMillis = -Infinity
 /** Whether the note describes a state that ends by itself: a running command, the past, or a task's progress. */
 let about: CommandReport["phase"] | "past" | undefined
 
-function openLesson(): LessonReport | undefined {
-  const { lesson } = lessonStore.getState()
-  const record = lesson && progressStore.getState().journeys[lesson.id]
-  if (!lesson || !record || record.cluster !== savedClusters.getState().id) return undefined
-  const goals = world.getState().scenarioRun?.goals ?? []
-  const met = goals.filter(({ state, holdsSince }) => state === "passed" || holdsSince !== undefined)
-  return reportLesson(
-    lesson,
-    record,
-    met.map(({ name }) => name),
-  )
+/** What the coach needs from the open lesson. */
+export interface CoachedLesson {
+  readonly report: () => LessonReport | undefined
+  /** Records that the open task was not done without help. */
+  readonly recordHelp: () => void
 }
 
-/** Records that the open task was not done without help. It is stored as a hint that was closed again. */
-export function recordHelp(): void {
-  const id = lessonStore.getState().lesson?.id
-  const goal = openLesson()?.goal?.id
-  if (id !== undefined && goal !== undefined)
-    setLessonRecord(id, { hints: { [goal]: 0, ...progressStore.getState().journeys[id]?.hints } })
+let lesson: CoachedLesson | undefined
+
+export function coachLesson(open: CoachedLesson): void {
+  lesson = open
 }
+
+export const recordHelp = (): void => lesson?.recordHelp()
 
 async function ask(place: string | undefined, command: CommandReport | undefined): Promise<void> {
   const { exam, booted, failed } = world.getState()
@@ -60,7 +50,7 @@ async function ask(place: string | undefined, command: CommandReport | undefined
   const { path, text, task } = edited
   const hasManifest = !task && isManifest(edited) && !isPlaceholder(text) && text.length < manifestMax
   const editor = hasManifest ? { path, text } : undefined
-  const advice = (await askCoach({ command, lesson: openLesson(), unsavedFiles, editor }))?.advice
+  const advice = (await askCoach({ command, lesson: lesson?.report(), unsavedFiles, editor }))?.advice
   // Of several mistakes in a row, the first is usually the cause of the others. Advice on a Check still replaces it.
   const keepsNote = about === "ended" && coachStore.getState().note !== undefined && (command !== undefined || !advice)
   const wasRunning = command?.phase === "running" || command?.phase === "waiting"
@@ -69,7 +59,7 @@ async function ask(place: string | undefined, command: CommandReport | undefined
   const { marks } = activeDraft.getState().store.getState()
   if (place === "editor" && advice && marks.some(({ hint }) => hint === advice.text)) return
   about = command?.phase ?? "past"
-  coachStore.setState({ note: advice && { ...advice, place, host: command?.host } })
+  showNote(advice && { ...advice, place, host: command?.host })
 }
 
 function cancelTimers(): void {
@@ -95,7 +85,7 @@ export function forget(): void {
   action++
   about = undefined
   cancelTimers()
-  coachStore.setState({ note: undefined, gap: undefined })
+  clearAdvice()
 }
 
 /** `report` gives the command's latest state. */
@@ -121,8 +111,7 @@ export function commandEnded(place: string, report: CommandReport | undefined): 
   if (!report) return
   // The editor's own list of problems has these links.
   const line = /^.*\bnot simulated\b.*/im.exec(report.output)?.[0]
-  if (line !== undefined && place !== "editor" && !world.getState().exam)
-    coachStore.setState({ gap: { place, line, command: report.line } })
+  if (line !== undefined && place !== "editor" && !world.getState().exam) showGap({ place, line, command: report.line })
   void ask(place, report)
   if (report.exit === 0) askLater(place, "settled", () => report)
 }

@@ -22,3 +22,9 @@ export const coachStore = createStore<{ readonly note: Note | undefined; readonl
 }))
 
 export const dismissNote = (): void => coachStore.setState({ note: undefined })
+
+export const showNote = (note: Note | undefined): void => coachStore.setState({ note })
+
+export const showGap = (gap: Gap): void => coachStore.setState({ gap })
+
+export const clearAdvice = (): void => coachStore.setState({ note: undefined, gap: undefined })

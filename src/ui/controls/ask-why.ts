@@ -2,14 +2,13 @@ import type { Hop, EventLogLine, PodView } from "../../worker/protocol/protocol.
 import { lineText } from "../../messages/format.ts"
 import { world } from "../engine/world.ts"
 import { subjectOf } from "../state/selection.ts"
-import { settings } from "../state/settings.ts"
+import { settings, showWhy } from "../state/settings.ts"
 import type { Question } from "../../teaching/why/contract.ts"
 import type { WhyQuestion } from "../state/why-question.ts"
-import { withTab } from "../state/panes.ts"
 
 /** Opens the explanation for a "Why?" question in place of the inspector. */
 function ask(whyQuestion: WhyQuestion): void {
-  settings.setState((state) => ({ ...withTab(state, "details"), whyQuestion }))
+  showWhy(whyQuestion)
 }
 
 const nameOf = (key: string): string => key.slice(key.lastIndexOf("/") + 1)
@@ -60,7 +59,7 @@ export function askHop({ id, sentAt, label, kind, from, fromProcess, to, toProce
 export function askSelection(): void {
   const { selection } = settings.getState()
   const key = selection === undefined ? undefined : keyToAsk(selection)
-  if (key === undefined) settings.setState((state) => ({ ...withTab(state, "details"), whyQuestion: "nothing" }))
+  if (key === undefined) showWhy("nothing")
   else askObject(key)
 }
 

@@ -2,12 +2,12 @@ import { ListChecks, MapPlus, PackagePlus, Plus, Trash2 } from "lucide-react"
 import { addonNames, addonPath } from "../../core/base/addons.ts"
 import type { Text } from "../../messages/format.ts"
 import { act } from "../engine/connection.ts"
-import { laptopFiles } from "../engine/laptop-files.ts"
 import { runLine } from "../engine/command-log.ts"
 import { isLive } from "../state/is-live.ts"
 import { showFailureImpact } from "../state/failure-impact.ts"
 import { confirmRemoval, type Zone } from "./machine-removal.ts"
 import type { Action } from "../widgets/action.ts"
+import { world } from "../engine/world.ts"
 
 /**
  * The actions on the whole cluster, in menu groups. The actions that the diagram offers on each zone are included, so
@@ -59,7 +59,7 @@ export const actionsOfCluster = (t: Text, zones: readonly Zone[]): readonly (rea
  */
 const addonActions = (t: Text): readonly Action[] =>
   addonNames
-    .filter((name) => laptopFiles.getState().has(addonPath(name)))
+    .filter((name) => world.getState().files.has(addonPath(name)))
     .map((name) => {
       const line = `kubectl apply -f ${addonPath(name)}`
       return {

@@ -3,34 +3,37 @@ import { asBuiltin } from "../../teaching/lessons/assignments.ts"
 import type { Files, Library } from "../../teaching/lessons/contract.ts"
 import { translateMessage } from "../../messages/format.ts"
 import { listLessons } from "../engine/connection.ts"
-import { lessonStore, beginLoad } from "../state/lesson-store.ts"
-import { openLesson } from "./lesson-runner.ts"
-import { chooseDrill } from "./scenario.ts"
-import { leave } from "../course/scenario-store.ts"
 import { decodeScenario } from "../course/scenario-link-data.ts"
-import { scenarioLinkData } from "../state/scenario-link.ts"
-import { showTab } from "../state/settings.ts"
-import { pageHasCluster } from "../saved-clusters/start-scenario.ts"
-import { addImports, library, loadLibrary, showError, type Imported } from "../course/library.ts"
-import { openCourseHome } from "../course/navigate.ts"
+import { scenarioLinkData, linkedScenario } from "../state/scenario-link.ts"
+import { addImports, library, loadLibrary, type Imported, clearError } from "../course/library.ts"
 import { readLocal, readRemote, type Remote } from "../course/sources.ts"
+import { folderOf } from "../course/load-lesson.ts"
+import { courseHome, type DestinationOf } from "../navigation/destination.ts"
+import type { RouteContext } from "../navigation/navigate.ts"
+import type { SettledScreen } from "../navigation/screen.ts"
 
-/** Opens the lessons and scenarios in a zip, a folder or loose files. */
-export const openLocal = (selection: readonly File[]): Promise<void> =>
-  open(async () => add(await list(await readLocal(selection))))
+/** A single lesson or drill opens at once. Several, a syllabus or an error appear on the course home. */
+export async function routeImport(
+  { from, lesson }: DestinationOf<"import">,
+  { redirect }: RouteContext,
+): Promise<SettledScreen> {
+  clearError()
+  if (lesson !== undefined && (await folderOf(lesson)) !== undefined) return redirect({ type: "lesson", id: lesson })
+  const [first, ...others] = await importFrom(from)
+  const only = others.length === 0 ? first : undefined
+  if (only?.drill) return redirect({ type: "scenario", choice: { drill: only.drill } })
+  return redirect(only?.lesson ? { type: "lesson", id: only.lesson.id } : courseHome)
+}
 
-/** Opens the lessons and scenarios at a URL. */
-export const openUrl = (address: string): Promise<void> => open(() => importUrl(address))
-
-/** Opens the scenario that came in a link. */
-export const openLinked = (): Promise<void> =>
-  open(async () => {
-    // Loading the catalog clears an earlier error.
-    await loadLibrary()
-    const text = decodeScenario(scenarioLinkData())
-    if (text === undefined) throw new Error(translateMessage("scenario>builder>damagedLink"))
-    return add(await list(await readLocal([new File([text], "scenario.yaml")])))
-  })
+async function importFrom(from: string | readonly File[]): Promise<readonly Imported[]> {
+  // Loading the catalog later would clear the error of this import.
+  await loadLibrary()
+  if (typeof from !== "string") return add(await list(await readLocal(from)))
+  if (from !== linkedScenario) return importUrl(from)
+  const text = decodeScenario(scenarioLinkData())
+  if (text === undefined) throw new Error(translateMessage("scenario>builder>damagedLink"))
+  return importFrom([new File([text], "scenario.yaml")])
+}
 
 /** Imports what a URL holds and returns it, or only the lesson or drill that the URL's fragment names. */
 export async function importUrl(
@@ -50,7 +53,7 @@ export async function importUrl(
 }
 
 async function list(files: Files): Promise<Library> {
-  await Promise.all([pageHasCluster(), loadLibrary()])
+  await loadLibrary()
   const { catalog } = library.getState()
   const listed = await listLessons(files, catalog && asBuiltin(catalog))
   if (!listed) throw new Error(translateMessage("course>error>empty"))
@@ -67,17 +70,4 @@ async function add(found: Library, source?: string): Promise<readonly Imported[]
   const added = await addImports(found, source)
   if (added.length === 0) throw new Error(translateMessage("course>error>empty"))
   return added
-}
-
-/** A single lesson or drill opens at once. Several, a syllabus or an error appear on the course home. */
-async function open(load: () => Promise<readonly Imported[]>): Promise<void> {
-  const isCurrent = beginLoad()
-  showTab("lesson")
-  library.setState({ error: undefined })
-  lessonStore.setState({ lesson: undefined, preparing: true })
-  const [first, ...others] = (await load().catch(showError)) ?? []
-  if (!isCurrent()) return
-  if (!first || first.syllabus || others.length > 0) return openCourseHome()
-  leave()
-  await (first.drill ? chooseDrill(first.drill) : openLesson(first.key))
 }

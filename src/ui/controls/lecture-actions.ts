@@ -1,12 +1,12 @@
 import { Film, Flag, Images, ListOrdered, Presentation } from "lucide-react"
 import { world } from "../engine/world.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { lecture, openLectureDialog, startLectureTask } from "../state/lecture.ts"
+import { currentCluster } from "../saved-clusters/current-cluster.ts"
 
 function canLecture(): boolean {
   const { booted, failed, exam } = world.getState()
-  const isOpen = booted !== undefined && !failed && savedClusters.getState().until === undefined
+  const isOpen = booted !== undefined && !failed && currentCluster.getState().until === undefined
   return isOpen && !isEmbedded && !exam && lecture.getState().task === undefined
 }
 

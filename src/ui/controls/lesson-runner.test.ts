@@ -7,17 +7,24 @@ import type { WorkerResponse, Booted, WorkerRequest } from "../../worker/protoco
 import { minutes } from "../../core/base/time.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { connect } from "../engine/connection.ts"
-import { newWorld, refuse, world } from "../engine/world.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
-import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
-import { settings } from "../state/settings.ts"
-import { closeLesson, lessonStore } from "../state/lesson-store.ts"
+import { refuse, world, resetWorld } from "../engine/world.ts"
 import { progressStore, setLessonRecord } from "../course/progress.ts"
-import { skipStep, openLesson, resumeLesson, submitPrediction, watch } from "./lesson-runner.ts"
 import { readProgress } from "../../teaching/lessons/progress.ts"
 import { readLibrary } from "../../teaching/lessons/read/library.ts"
 import { readArchive } from "../../tooling/archive/store.ts"
 import { courseFiles } from "../../tooling/site-course.ts"
+import { skipStep, submitPrediction } from "../lesson/runner/step-actions.ts"
+import { watch } from "../lesson/runner/watch.ts"
+import { FakeBrowser } from "../fixtures/fake-browser.ts"
+import { isUnfinished } from "../lesson/runner/route.ts"
+import { courseHome } from "../navigation/destination.ts"
+import { openCourseHome } from "../navigation/links.ts"
+import { currentScreen, isNavigating, navigate, navigation, setRouter } from "../navigation/navigate.ts"
+import { lessonOn } from "../navigation/screen.ts"
+import { waitUntil } from "../platform/wait-until.ts"
+import { routes } from "../routes/routes.ts"
+import { currentCluster } from "../saved-clusters/current-cluster.ts"
+import { setPreference } from "../state/settings.ts"
 
 const firstLessons = Object.entries(readArchive("lessons")[0]!.content).flatMap(([id, files]) =>
   Object.entries(files).map(([name, text]) => [`10-${id}/${name}`, text]),
@@ -40,7 +47,9 @@ const reading: (() => Promise<void>)[] = []
 let respond: (answer: WorkerResponse) => void = () => undefined
 
 openCatalogue()
-vi.stubGlobal("requestAnimationFrame", () => 0)
+const browser = new FakeBrowser()
+setRouter(routes)
+setPreference("coach", false)
 connect({
   send(request) {
     if (request.type.startsWith("lesson/"))
@@ -51,6 +60,8 @@ connect({
         id: request.id,
         values: request.expressions.map(() => ({ value: longValue, text: longValue })),
       })
+    else if (request.type === "save")
+      respond({ type: "refused", id: request.id, why: { say: "world/over", about: {} }, unopened: true })
     else requests.push(request)
   },
   requestFrame: () => undefined,
@@ -69,6 +80,13 @@ async function answered<T>(promise: Promise<T>): Promise<T> {
   return promise
 }
 
+const open = (restart = false) => answered(navigate({ type: "lesson", id: "first-minutes", restart }))
+
+async function answerBoot() {
+  const { id } = await vi.waitUntil(() => requests.find((request) => request.type === "boot"))
+  respond({ type: "booted", id } as Booted)
+}
+
 /** A long value, like the names of all Pods in a large cluster. */
 const longValue = "web-5d7f ".repeat(1_000)
 
@@ -77,40 +95,39 @@ const runWith = (goal: string, state: "open" | "passed" | "failed"): ScenarioRun
   ({ goals: [{ name: goal, state }], marks: [] }) as unknown as ScenarioRunView
 
 beforeEach(() => {
-  world.setState(newWorld({ type: "booted" } as Booted), true)
-  savedClusters.setState({ id: "mine", clusters: [] })
-  settings.setState({ lessonOpen: false })
+  navigation.setState(navigation.getInitialState())
+  browser.locks.clear()
+  resetWorld({ type: "booted", runs: "lesson" } as Booted)
+  currentCluster.setState({ id: "mine" })
   setLessonRecord("first-minutes", { cluster: "mine", walk: toFirstCheck, doneAt: 1 })
   requests.length = 0
 })
 
 test("a lesson that is closed while it is loading stays closed", async () => {
-  const opening = openLesson("10-first-minutes")
-  await expect.poll(() => reading).toHaveLength(1)
-  closeLesson()
+  const opening = navigate({ type: "lesson", id: "first-minutes" })
+  await expect.poll(() => reading, { timeout: 30_000 }).toHaveLength(1)
+  openCourseHome()
   await answered(opening)
-  expect(lessonStore.getState()).toMatchObject({ lesson: undefined, preparing: false })
+  expect(currentScreen()).toMatchObject(courseHome)
 })
 
 test("a lesson whose setup is refused closes instead of waiting", async () => {
-  const opening = answered(openLesson("10-first-minutes", true))
-  await expect.poll(() => requests).toContainEqual(expect.objectContaining({ type: "boot" }))
-  world.setState(newWorld({ type: "booted" } as Booted), true)
+  const opening = open(true)
+  await answerBoot()
   world.setState({ now: minutes(1) })
   await expect
     .poll(() => requests)
     .toContainEqual(expect.objectContaining({ type: "play", input: expect.objectContaining({ type: "play/start" }) }))
   refuse({ message: "There is no room." })
   await opening
-  expect(lessonStore.getState()).toMatchObject({ lesson: undefined, preparing: false })
+  expect(currentScreen()).toMatchObject(courseHome)
 })
 
 test("a lesson that resumes in a new cluster keeps the learner's answers", async () => {
   const walk = { ...toFirstCheck, past: { 2: "done" }, guesses: { back: "b" } } as const
   setLessonRecord("first-minutes", { cluster: "deleted", walk })
-  const opening = answered(openLesson("10-first-minutes"))
-  await expect.poll(() => requests).toContainEqual(expect.objectContaining({ type: "boot" }))
-  world.setState(newWorld({ type: "booted" } as Booted), true)
+  const opening = open()
+  await answerBoot()
   world.setState({ now: minutes(1) })
   await expect.poll(() => requests).toContainEqual(expect.objectContaining({ type: "play" }))
   world.setState({ scenarioRun: { ...runWith("replaced", "open"), status: "playing" } })
@@ -119,16 +136,17 @@ test("a lesson that resumes in a new cluster keeps the learner's answers", async
 })
 
 test("a lesson whose cluster is open in another browser tab is not restarted in this tab", async () => {
-  savedClusters.setState({ id: "another", clusters: [{ id: "mine" } as SavedCluster] })
-  await answered(openLesson("10-first-minutes"))
-  expect(world.getState().refused?.message).toContain("open in another tab")
+  currentCluster.setState({ id: "another" })
+  browser.locks.add("orrery/mine")
+  await open()
+  expect(currentScreen()).toMatchObject({ type: "other-tab", cluster: "mine" })
   expect(progressStore.getState().journeys["first-minutes"]).toMatchObject({ cluster: "mine", walk: toFirstCheck })
   expect(requests).toEqual([])
 })
 
 test("a lesson's bookmark in time (a mark) that was lost when the page closed is set again when the lesson resumes", async () => {
   setLessonRecord("first-minutes", { walk: { ...toFirstCheck, open: 10, past: { 2: "done", 5: "done", 8: "done" } } })
-  await answered(openLesson("10-first-minutes"))
+  await open()
   expect(requests).toEqual([])
   world.setState({ scenarioRun: { goals: [], marks: [] } as unknown as ScenarioRunView })
   world.setState({ now: minutes(2) })
@@ -138,27 +156,23 @@ test("a lesson's bookmark in time (a mark) that was lost when the page closed is
   ])
 })
 
-test("a goal is evaluated whichever pane is open, and failing it pauses the simulation unless the lesson pane is hidden", async () => {
-  await answered(openLesson("10-first-minutes"))
+test("a goal is evaluated whichever pane is open, and failing it pauses the simulation", async () => {
+  await open()
   world.setState({ scenarioRun: runWith("replaced", "failed") })
   expect(requests).toEqual([{ type: "pace", playing: false, speed: 1 }])
-  settings.setState({ lessonOpen: false })
-  world.setState({ scenarioRun: runWith("replaced", "open") })
-  world.setState({ scenarioRun: runWith("replaced", "failed") })
-  expect(requests).toHaveLength(1)
   world.setState({ scenarioRun: runWith("replaced", "passed") })
   expect(progressStore.getState().journeys["first-minutes"]?.walk.past).toEqual({ 2: "done" })
 })
 
 test("something to watch is set off only when the learner starts it", async () => {
   setLessonRecord("first-minutes", { walk: { ...toFirstCheck, open: 6, past: { 2: "done" } } })
-  await answered(openLesson("10-first-minutes"))
-  submitPrediction(lessonStore.getState().lesson!, 5, "b")
+  await open()
+  submitPrediction(lessonOn(currentScreen())!, 5, "b")
   const mark = { type: "play", input: { type: "play/mark", name: "before" } }
   await new Promise((resolve) => setTimeout(resolve))
   expect(requests[0]).toEqual({ type: "pace", playing: false, speed: 1 })
   expect(requests).not.toContainEqual(mark)
-  void watch(lessonStore.getState().lesson!, 8)
+  void watch(lessonOn(currentScreen())!, 8)
   expect(requests.slice(-2)).toMatchObject([mark, { type: "until" }])
 })
 
@@ -167,17 +181,17 @@ test.each([
   ["stays at a mark", minutes(1), "pace"],
 ])("a prediction that is answered in the past %s", async (_, now, firstRequest) => {
   setLessonRecord("first-minutes", { walk: { ...toFirstCheck, open: 6, past: { 2: "done" } } })
-  await answered(openLesson("10-first-minutes"))
+  await open()
   const scenarioRun = { ...runWith("replaced", "passed"), marks: [{ name: "start", at: minutes(1) }] }
   world.setState({ now, end: minutes(5), scenarioRun })
-  submitPrediction(lessonStore.getState().lesson!, 5, "b")
+  submitPrediction(lessonOn(currentScreen())!, 5, "b")
   await new Promise((resolve) => setTimeout(resolve))
   expect(requests[0]?.type).toBe(firstRequest)
 })
 
 test("saved progress stays readable even with very long values", async () => {
-  await answered(openLesson("10-first-minutes"))
-  const { lesson } = lessonStore.getState()
+  await open()
+  const lesson = lessonOn(currentScreen())
   const run = lesson?.steps.findIndex(({ type }) => type === "run") ?? -1
   setLessonRecord("first-minutes", { walk: { ...toFirstCheck, open: run + 1 } })
   if (lesson) skipStep(lesson, run)
@@ -185,21 +199,17 @@ test("saved progress stays readable even with very long values", async () => {
   expect(readProgress(JSON.stringify(progressStore.getState()))).toHaveProperty("problems", [])
 })
 
-test("a reload resumes a repeated lesson, but not a finished one", async () => {
-  closeLesson()
-  expect(await answered(resumeLesson())).toBe(true)
-  expect(lessonStore.getState().lesson?.id).toBe("first-minutes")
-  const { steps = [] } = lessonStore.getState().lesson ?? {}
-  setLessonRecord("first-minutes", { walk: { ...toFirstCheck, open: steps.length } })
-  expect(await answered(resumeLesson())).toBe(false)
-  expect(lessonStore.getState().preparing).toBe(false)
+test("a repeated lesson counts as unfinished until its last step", async () => {
+  await open()
+  expect(await answered(isUnfinished("first-minutes"))).toBe(true)
+  setLessonRecord("first-minutes", { walk: { ...toFirstCheck, open: lessonOn(currentScreen())!.steps.length } })
+  expect(await answered(isUnfinished("first-minutes"))).toBe(false)
 })
 
-test("a resuming lesson shows as loading, and does not open after the user has left it", async () => {
-  closeLesson()
-  const resuming = resumeLesson()
-  expect(lessonStore.getState().preparing).toBe(true)
-  closeLesson()
-  expect(await answered(resuming)).toBe(false)
-  expect(lessonStore.getState()).toMatchObject({ lesson: undefined, preparing: false })
+test("an open lesson follows its place to another cluster, as after restoring a backup", async () => {
+  await open()
+  browser.locks.add("orrery/restored")
+  setLessonRecord("first-minutes", { cluster: "restored" })
+  await answered(waitUntil([navigation], () => !isNavigating()))
+  expect(currentScreen()).toMatchObject({ cluster: "restored" })
 })

@@ -2,14 +2,15 @@
 import { useEffect } from "react"
 import type { Level } from "../../teaching/practice/incidents/code.ts"
 import type { Family } from "../../teaching/practice/incidents/families.ts"
-import { showError } from "../course/library.ts"
 import { progressStore } from "../course/progress.ts"
 import { preloadScenario, readScenario } from "../engine/connection.ts"
 import { world, worldOpens } from "../engine/world.ts"
 import { fetchComponents } from "../lazy.tsx"
 import { incidentFiles, newIncidentName } from "../practice/generate-incident.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
-import { chooseIncident, clusterSeedOf, startInputOf } from "./scenario.ts"
+import { navigate } from "../navigation/navigate.ts"
+import { clusterSeedOf, startInputOf } from "../scenario/runner/actions.ts"
+import type { Destination } from "../navigation/destination.ts"
 
 /** Scrolling past the offer, or through its topics, preloads nothing. */
 const delayMillis = 500
@@ -28,10 +29,9 @@ function nextIncidentName(level: Level, family: Family | undefined): Promise<str
 }
 
 /** Starts an incident that the learner has not met. */
-export async function startNewIncident(level: Level, family?: Family): Promise<void> {
-  const name = await nextIncidentName(level, family).catch(showError)
+export function startNewIncident(level: Level, family?: Family): void {
+  void navigate(nextIncidentName(level, family).then((name): Destination => ({ type: "scenario", choice: { name } })))
   drawn = undefined
-  if (name !== undefined) await chooseIncident(name)
 }
 
 /** Preloads what {@link startNewIncident} would start. `level` is undefined while no incident is on offer. */

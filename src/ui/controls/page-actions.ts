@@ -46,12 +46,23 @@ import { accelerate, follow, pace, skip, step, togglePlaying } from "../engine/c
 import { inHistory, world } from "../engine/world.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { isLive } from "../state/is-live.ts"
-import { openGrading } from "../course/grading-store.ts"
-import { openSitePage } from "../course/navigate.ts"
 import { chooseFile } from "../platform/choose-file.ts"
-import { share } from "../saved-clusters/autosave.ts"
 import { goToLesson } from "../course/return-to-lesson.ts"
-import { setSelection, nextTheme, settings, showTab, themes, toggleTab, closePane } from "../state/settings.ts"
+import {
+  setSelection,
+  nextTheme,
+  settings,
+  showTab,
+  themes,
+  toggleTab,
+  closePane,
+  closeWhy,
+  leaveMaximized,
+  openDialog,
+  setBranchesOpen,
+  setTheme,
+  setTimelineOpen,
+} from "../state/settings.ts"
 import { openTerminal } from "../engine/terminal-tabs.ts"
 import { continueHere, toNext, toPresent, toPrevious } from "./scrub.ts"
 import { lastUndoable, undo } from "./undo.ts"
@@ -62,6 +73,8 @@ import { lectureActions } from "./lecture-actions.ts"
 import { askSelection } from "./ask-why.ts"
 import type { Action } from "../widgets/action.ts"
 import { shownTab, tabs, type Tab } from "../state/panes.ts"
+import { openGrading, openSitePage } from "../navigation/links.ts"
+import { share } from "../saved-clusters/sharing.ts"
 
 export interface PageAction {
   readonly icon: LucideIcon
@@ -80,7 +93,7 @@ const isPast = (): boolean => inHistory(world.getState())
 
 function openPalette(): void {
   typedAhead.begin()
-  settings.setState({ open: "palette" })
+  openDialog("palette")
 }
 
 /** The page's actions, for buttons, shortcuts and the palette. */
@@ -106,7 +119,7 @@ export const pageActions = {
     icon: GitBranch,
     key: "b",
     does: "help>press>branches",
-    run: () => settings.setState({ branchesOpen: true }),
+    run: () => setBranchesOpen(true),
   },
   undo: {
     icon: Undo2,
@@ -133,7 +146,7 @@ export const pageActions = {
   timeline: {
     icon: History,
     does: "help>press>timeline",
-    run: () => settings.setState(({ timelineOpen }) => ({ timelineOpen: !timelineOpen })),
+    run: () => setTimelineOpen(!settings.getState().timelineOpen),
   },
   terminal: { icon: SquareTerminal, key: "k", does: "help>press>terminal", run: openTerminal },
   lesson: { icon: GraduationCap, key: "o", does: "help>press>lesson", run: goToLesson },
@@ -151,13 +164,13 @@ export const pageActions = {
     icon: Sparkles,
     does: "cluster>fresh",
     isPossible: isStandalone,
-    run: () => settings.setState({ open: "fresh" }),
+    run: () => openDialog("fresh"),
   },
   theme: { icon: SunMoon, key: "t", does: "help>press>theme", run: nextTheme },
-  glossary: { icon: BookA, key: "g", does: "glossary>title", run: () => settings.setState({ open: "glossary" }) },
+  glossary: { icon: BookA, key: "g", does: "glossary>title", run: () => openDialog("glossary") },
   manual: { icon: BookText, does: "help>manual", run: () => visit(manualUrl()) },
   real: { icon: BookOpenCheck, does: "help>real", run: () => visit(siteUrl("real.html")) },
-  help: { icon: CircleQuestionMark, key: "?", does: "help>press>help", run: () => settings.setState({ open: "help" }) },
+  help: { icon: CircleQuestionMark, key: "?", does: "help>press>help", run: () => openDialog("help") },
   close: { icon: CornerUpLeft, key: "escape", shown: "Esc", does: "help>press>close", run: leave },
 } as const satisfies Record<string, PageAction>
 
@@ -233,7 +246,7 @@ export const actionsOfPage = (t: Text): readonly Action[] => [
     id: `theme-${theme}`,
     icon: SunMoon,
     name: `${t("theme>title")}: ${t(`theme>${theme}`)}`,
-    run: () => settings.setState({ theme }),
+    run: () => setTheme(theme),
   })),
 ]
 
@@ -244,8 +257,8 @@ function undoLast(): void {
 
 function leave(): void {
   const { selection, whyQuestion, maximized } = settings.getState()
-  if (maximized) return settings.setState({ maximized: undefined })
-  if (whyQuestion) return settings.setState({ whyQuestion: undefined })
+  if (maximized) return leaveMaximized()
+  if (whyQuestion) return closeWhy()
   if (selection !== undefined) setSelection(undefined)
   closePane("drawer")
   focusDiagram()

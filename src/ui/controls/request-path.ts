@@ -27,3 +27,10 @@ export function showRequestPath(choice: RequestChoice): void {
 }
 
 export const useCanShowPaths = (): boolean => useWorld(({ requests }) => requests?.type === "available")
+
+/** Chooses a request without opening the view or moving the focus. */
+export const chooseRequest = (choice: RequestChoice): void => requestChoice.setState({ choice, isListing: false })
+
+export const showRequestList = (): void => requestChoice.setState({ isListing: true })
+
+export const notePathFocused = (): void => requestChoice.setState({ wantsFocus: false })

@@ -9,8 +9,8 @@ import type {
 } from "../../worker/protocol/protocol.ts"
 import { connect } from "../engine/connection.ts"
 import { linesUpToNow, world } from "../engine/world.ts"
-import { lessonStore } from "../state/lesson-store.ts"
 import { continueHere, startDrag, endDrag, rewindTo, scrub, scrubTo, toNext, toPresent, toPrevious } from "./scrub.ts"
+import { navigation } from "../navigation/navigate.ts"
 
 let requests: WorkerRequest[] = []
 let respond: (response: WorkerResponse) => void = () => undefined
@@ -64,7 +64,7 @@ beforeEach(() => {
   callbacks = []
   vi.stubGlobal("requestAnimationFrame", (callback: () => void) => void callbacks.push(callback))
   connect(engine)
-  respond({ type: "booted", seed: 1, epochMicros: 0, engine: "", kinds: [] })
+  respond({ type: "booted", id: 0, seed: 1, epochMicros: 0, engine: "", kinds: [] })
   respond({ ...emptyFrame, lines: [line(1, 10), line(2, 50), line(3, 90)] })
   scrub.setState({ target: undefined, dragging: false, fixedSpan: undefined })
   requests = []
@@ -166,10 +166,10 @@ test("switching branches replaces the lines, and keeps the old marks for compari
 
 test("in a lesson, rewinding stops at the end of the lesson's setup", () => {
   world.setState({ scenarioRun: { isOfLesson: true, begunAt: seconds(60), startedAt: seconds(70) } as never })
-  lessonStore.setState({ lesson: {} as never })
+  navigation.setState({ screen: { type: "lesson", status: "open", cluster: "", lesson: {} as never } })
   scrubTo(micros(0))
   runAnimationFrame()
-  lessonStore.setState({ lesson: undefined })
+  navigation.setState(navigation.getInitialState())
   scrubTo(micros(0))
   runAnimationFrame()
   expect(playbackRequests()).toEqual([

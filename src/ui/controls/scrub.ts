@@ -3,8 +3,9 @@ import { createStore } from "zustand/vanilla"
 import { micros, type Micros } from "../../core/base/time.ts"
 import { fork, onFrame, pace, seek, skip } from "../engine/connection.ts"
 import { inHistory, world } from "../engine/world.ts"
-import { lessonStore } from "../state/lesson-store.ts"
 import { markAfter, markBefore } from "./timeline-marks.ts"
+import { currentScreen } from "../navigation/navigate.ts"
+import { lessonOn } from "../navigation/screen.ts"
 
 /** The state of the timeline's playhead while the user moves it (scrubbing). The diagram follows it slightly later. */
 interface Scrub {
@@ -33,7 +34,7 @@ let wasPlaying = false
 /** A branch that began before a lesson was set up would never get the lesson's objects, so rewinding stops there. */
 function earliestTime(): Micros {
   const { scenarioRun } = world.getState()
-  const isInLesson = scenarioRun?.isOfLesson === true && lessonStore.getState().lesson !== undefined
+  const isInLesson = scenarioRun?.isOfLesson === true && lessonOn(currentScreen()) !== undefined
   return isInLesson ? (scenarioRun.startedAt ?? scenarioRun.begunAt) : micros(0)
 }
 

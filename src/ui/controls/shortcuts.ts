@@ -1,7 +1,7 @@
 import { offeredActions, pageActions } from "./page-actions.ts"
-import { shownPage } from "../state/page.ts"
 import { settings } from "../state/settings.ts"
-import { isStartPageShown } from "../course/scenario-store.ts"
+import { currentScreen } from "../navigation/navigate.ts"
+import { hidesCluster } from "../navigation/screen.ts"
 
 const keyConsumers =
   "[role=dialog], [role=menu], [role=textbox], input:not([type=range]), textarea, select, [contenteditable=true]"
@@ -75,4 +75,4 @@ const terminalInput = (): HTMLElement | undefined =>
     (input) => input.offsetParent !== null && !input.closest("[inert]"),
   )
 
-const isClusterHidden = (): boolean => shownPage.getState() !== undefined || isStartPageShown()
+const isClusterHidden = (): boolean => hidesCluster(currentScreen())

@@ -39,7 +39,7 @@ test("names the branch after the undone action", () => {
 
 test("an action from before the cluster was saved is not offered for undo again", () => {
   const crash = (at: number) => ({ at, tone: "learner", say: "host/crash", about: {} }) as EventLogLine
-  const booted = { type: "booted", seed: 1, epochMicros: 0, engine: "", kinds: [] } as const
+  const booted = { type: "booted", id: 0, seed: 1, epochMicros: 0, engine: "", kinds: [] } as const
   const reopened = { ...newWorld({ ...booted, until: micros(100) }), branch: 1, openedBranch: 1 }
   expect(newUndoable([crash(50), crash(100)], reopened)).toBeUndefined()
   expect(newUndoable([crash(50), crash(101)], reopened)).toEqual(crash(101))

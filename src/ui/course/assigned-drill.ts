@@ -4,9 +4,9 @@ import { assignedSeed } from "../../teaching/practice/assigned.ts"
 import { assignmentsIn, library, useLibrary } from "./library.ts"
 import { studentStore } from "./student.ts"
 import { codeInName } from "../../teaching/practice/incidents/code.ts"
-import { useSavedClusters } from "../saved-clusters/state.ts"
 import { scenarioOfActivity } from "../../worker/grading/sheets/runs.ts"
 import { savedNameOf } from "../../teaching/lessons/assignments.ts"
+import { useCurrentCluster } from "../saved-clusters/current-cluster.ts"
 
 /** The student's seed for the drill with that name. Undefined if no syllabus lists it, or no name has been entered. */
 export function assignedSeedOf(drill: string): number | undefined {
@@ -27,5 +27,5 @@ export const isGraded = (scenario: string): boolean =>
 /** Whether the open cluster runs such a scenario. */
 export function useIsGradedRun(): boolean {
   useLibrary()
-  return isGraded(useSavedClusters(({ activity }) => scenarioOfActivity(activity)))
+  return isGraded(useCurrentCluster(({ activity }) => scenarioOfActivity(activity)))
 }

@@ -20,3 +20,7 @@ builderRun.subscribe((run) => tabStorage.setItem(key, JSON.stringify(run ?? null
 
 /** The text of a scenario that the builder opens as a new draft when it is next shown. */
 export const scenarioToBuild = createStore<string | undefined>()(() => undefined)
+
+export const setBuilderRun = (run: BuilderRun | undefined): void => builderRun.setState(run, true)
+
+export const setScenarioToBuild = (text: string | undefined): void => scenarioToBuild.setState(text, true)

@@ -24,3 +24,5 @@ export function useChosenPath(): ChosenPath | undefined {
   const path = library.catalog?.paths?.find((each) => each.id === id)
   return path && { path, lessons: lessonsOnPath(path, lessonsIn(library)) }
 }
+
+export const followPath = (id = ""): void => chosenPath.setState(id)

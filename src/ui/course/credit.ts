@@ -3,8 +3,9 @@ import { isUnaided, taskIdOf, unaidedName } from "../../teaching/lessons/unaided
 import { addScenarioResult, progressStore, setLessonRecord } from "./progress.ts"
 import { newlyMet } from "../../teaching/lessons/standing.ts"
 import { world } from "../engine/world.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
-import { lessonStore } from "../state/lesson-store.ts"
+import { currentScreen, navigation } from "../navigation/navigate.ts"
+import { isOpening, lessonOn } from "../navigation/screen.ts"
+import { isRunningCluster } from "../saved-clusters/current-cluster.ts"
 
 /** Records a task or incident that was solved with no hint and no solution, once. */
 export function creditUnaided(source: string, task: string): void {
@@ -24,9 +25,10 @@ export function creditUnaidedTasks(lesson: Lesson): void {
 
 /** A checklist is finished only as a whole, but each of its requirements earns its point as soon as it is met. */
 function creditRequirements(): void {
-  const { lesson, preparing } = lessonStore.getState()
+  const screen = currentScreen()
+  const lesson = lessonOn(screen)
   const record = lesson && progressStore.getState().journeys[lesson.id]
-  if (!record || preparing || record.cluster !== savedClusters.getState().id) return
+  if (!record || isOpening(screen) || !isRunningCluster(record.cluster)) return
   const goals = world.getState().scenarioRun?.goals ?? []
   const earned = newlyMet(
     lesson,
@@ -37,5 +39,5 @@ function creditRequirements(): void {
 }
 
 world.subscribe((state, before) => state.scenarioRun !== before.scenarioRun && creditRequirements())
-lessonStore.subscribe(creditRequirements)
+navigation.subscribe(creditRequirements)
 progressStore.subscribe(creditRequirements)

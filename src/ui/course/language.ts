@@ -55,10 +55,10 @@ export function applyLanguage(): void {
 export const headingText = (text: string): string =>
   messages && Object.hasOwn(messages.course, text) ? (messages.course[text] ?? text) : text
 
-export function chooseLanguage(language: string): void {
+/** Stores the choice, and returns the address at which the page loads in that language. */
+export function chooseLanguage(language: string): URL {
   const url = new URL(location.href)
   const isStored = storage.setItem(storageKey, language)
   if (!isStored || url.searchParams.has(parameter)) url.searchParams.set(parameter, language)
-  history.replaceState(history.state, "", url)
-  location.reload()
+  return url
 }

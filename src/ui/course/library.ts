@@ -14,7 +14,6 @@ import type {
   Syllabus,
 } from "../../teaching/lessons/contract.ts"
 import type { ReleasedFiles } from "../../teaching/lessons/versions.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { loadSiteData } from "../saved-clusters/site-data.ts"
 import { translateMessage } from "../../messages/format.ts"
@@ -23,6 +22,8 @@ import { scope, siteScope } from "../state/storage.ts"
 import { listCourse, switchCourse } from "./other-courses.ts"
 import { translateCatalog, translateSyllabus, translateTitle } from "../../teaching/lessons/translation/catalog.ts"
 import { headingText, requestedLanguage } from "./language.ts"
+import { errorText } from "../platform/error-text.ts"
+import { reportSave } from "../saved-clusters/failed-saves.ts"
 
 /** A lesson, drill or syllabus from a URL, a folder or a zip. */
 export interface Imported {
@@ -73,8 +74,12 @@ export const useLibrary = (): LibraryState => useStore(library, translated)
 
 /** Shows an error on the course home. */
 export function showError(error: unknown): undefined {
-  library.setState({ error: error instanceof Error ? error.message : String(error) })
+  library.setState({ error: errorText(error) })
 }
+
+export const clearError = (): void => library.setState({ error: undefined })
+
+export const replaceCatalog = (catalog: Catalog): void => library.setState({ catalog })
 
 const databaseName = "orrery-imports"
 const database = openDatabase(databaseName, "imports")
@@ -134,11 +139,11 @@ export const courseIdIn = (state: LibraryState): string | undefined =>
 export const assignmentsIn = (state: LibraryState): readonly Assignment[] =>
   syllabusesIn(state).flatMap(({ weeks }) => weeks.flatMap(({ assignments }) => assignments))
 
-/** Shows an error if a link names a lesson or drill that the site does not have. */
+/** Shows an error if a link names a lesson or drill that the site does not have. An embed has its own message. */
 export function reportIfUnknown(name: string): void {
   const state = library.getState()
   const isKnown = lessonsIn(state).some(({ id }) => id === name) || drillsIn(state).some((drill) => drill.name === name)
-  if (state.catalog && !isKnown) showError(translateMessage("course>error>unknown", { name }))
+  if (state.catalog && !isKnown && !isEmbedded) showError(translateMessage("course>error>unknown", { name }))
 }
 
 /** The import with this key, if there is one. */
@@ -185,8 +190,7 @@ export async function addImports(found: Library, source?: string): Promise<reado
   )
   const kept = imported.filter((each) => !outdated.includes(each))
   library.setState({ imported: [...new Map([...kept, ...added].map((each) => [each.key, each])).values()] })
-  if (!(await storeImports(added)) && !isEmbedded)
-    savedClusters.setState({ notice: { say: "importUnsaved", values: {} } })
+  reportSave("importUnsaved", await storeImports(added), added[0]?.key)
   return added
 }
 

@@ -2,14 +2,13 @@ import type { Lesson } from "../../teaching/lessons/contract.ts"
 import { versionFor, wasBegunOn } from "../../teaching/lessons/versions.ts"
 import { requestedLanguage } from "./language.ts"
 import type { LessonRead } from "../../worker/protocol/lesson.ts"
-import { archiveOf, bundleOf, importedAs, lessonsIn, library } from "./library.ts"
+import { archiveOf, bundleOf, importedAs, lessonsIn, library, loadLibrary } from "./library.ts"
 import { readLesson } from "../engine/connection.ts"
-import { pageHasCluster } from "../saved-clusters/start-scenario.ts"
 import { progressStore } from "./progress.ts"
 
 /** Loads the latest version of a lesson. */
 export async function loadLesson(folder: string): Promise<LessonRead | undefined> {
-  const [files] = await Promise.all([bundleOf(folder), pageHasCluster()])
+  const files = await bundleOf(folder)
   const read = files && (await readLesson(files, requestedLanguage()))
   const id = importedAs(folder)?.lesson?.id
   return read?.lesson && id !== undefined ? { ...read, lesson: { ...read.lesson, id } } : read
@@ -38,4 +37,17 @@ export async function releasedVersions(latest: Lesson): Promise<readonly Lesson[
     released.push({ ...lesson, release })
   }
   return released
+}
+
+/** The folder of a lesson; undefined if no lesson has that ID. */
+export async function folderOf(id: string): Promise<string | undefined> {
+  await loadLibrary()
+  return lessonsIn(library.getState()).findLast((lesson) => lesson.id === id)?.folder
+}
+
+/** Loads a lesson by its ID without opening it, in the version that the learner's progress refers to. */
+export async function lessonOf(id: string): Promise<Lesson | undefined> {
+  const folder = await folderOf(id)
+  const lesson = folder === undefined ? undefined : (await loadLesson(folder))?.lesson
+  return lesson && versionInProgress(lesson)
 }

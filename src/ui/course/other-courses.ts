@@ -1,8 +1,8 @@
 // A student may import several courses into one site. A page shows one of them, and each has its own work.
 import { isObject } from "../../core/base/json.ts"
 import type { Syllabus } from "../../teaching/lessons/contract.ts"
-import { pageQuery } from "../state/page.ts"
 import { hostStorage, scope, setNextScope, siteScope } from "../state/storage.ts"
+import { pageQuery } from "../navigation/destination.ts"
 
 export interface ListedCourse {
   readonly id: string

@@ -5,10 +5,10 @@ import { copyText } from "../platform/clipboard.ts"
 import { packageHost } from "../state/package-host.ts"
 import { useText } from "../text.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
-import { openCourseHome } from "./navigate.ts"
 import { pageLink, targetOf, type Linked } from "./page-link.ts"
 import { TitleSlot } from "../widgets/slot.tsx"
 import { isEmbedded } from "../state/is-embedded.ts"
+import { openCourseHome } from "../navigation/links.ts"
 
 interface Props {
   readonly title: string

@@ -72,8 +72,8 @@ test.each(["", "[]", '{"version":2}'])("%j is not a progress file", (text) => {
 test.each([{}, { here: { ...notStarted, cluster: "open" } }])(
   "the open lesson survives a simultaneous write by another tab (%#)",
   async (stale) => {
-    const { savedClusters } = await import("../saved-clusters/state.ts")
-    savedClusters.setState({ id: "open" })
+    const { currentCluster } = await import("../saved-clusters/current-cluster.ts")
+    currentCluster.setState({ id: "open" })
     setLessonRecord("here", { cluster: "open", walk: { ...notStarted.walk, open: 3 } })
     store(key, JSON.stringify({ ...noProgress, journeys: { ...stale, there: notStarted } }))
     expect(JSON.parse(stored.get(key) ?? "")).toMatchObject({

@@ -11,11 +11,11 @@ import {
   withLostWork,
   earnedTasks,
 } from "../../teaching/lessons/progress.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
-import { isEmbedded } from "../state/is-embedded.ts"
 import { storage } from "../state/storage.ts"
 import { micros } from "../../core/base/time.ts"
 import { delayedTime } from "../../worker/protocol/time.ts"
+import { currentCluster } from "../saved-clusters/current-cluster.ts"
+import { reportSave } from "../saved-clusters/failed-saves.ts"
 
 export type { LessonRecord } from "../../teaching/lessons/progress.ts"
 
@@ -58,15 +58,12 @@ function load(): Progress {
   return { ...current, journeys: { ...old.journeys, ...current.journeys }, recaps: [...oldRecaps, ...current.recaps] }
 }
 
-let wasSaved = true
-
 function save(progress: Progress): void {
   const stored = storage.getItem(key)
   const needsBackup = stored !== null && !isFullyReadable(stored)
   const isBackedUp = !needsBackup || storage.setItem(backupKey(backups().length), stored)
   const isSaved = isBackedUp && storage.setItem(key, JSON.stringify(progress))
-  if (wasSaved && !isSaved && !isEmbedded) savedClusters.setState({ notice: { say: "progressUnsaved", values: {} } })
-  wasSaved = isSaved
+  reportSave("progressUnsaved", isSaved)
 }
 
 let loaded = load()
@@ -77,7 +74,7 @@ export const progressStore = createStore<Progress>()(() => loaded)
 progressStore.subscribe((state) => state !== loaded && save(state))
 storage.onOtherTab(key, () => {
   loaded = load()
-  const repaired = withLostWork(loaded, progressStore.getState(), savedClusters.getState().id)
+  const repaired = withLostWork(loaded, progressStore.getState(), currentCluster.getState().id)
   progressStore.setState(repaired, true)
 })
 
@@ -96,7 +93,7 @@ export function setLessonRecord(lesson: string, change: Partial<LessonRecord>): 
 }
 
 // "Restart this step" rewinds to a lesson's checkpoint, so that must move when the times of its cluster do.
-savedClusters.subscribe(({ id, delays }, before) => {
+currentCluster.subscribe(({ id, delays }, before) => {
   if (!delays || delays === before.delays) return
   for (const [lesson, { cluster, checkpoint }] of Object.entries(progressStore.getState().journeys)) {
     if (cluster !== id || !checkpoint) continue
@@ -120,3 +117,18 @@ export const addScenarioResult = (name: string, result: ScenarioResult): void =>
 /** The ID of the lesson whose latest attempt has this cluster. */
 export const lessonWithCluster = (clusterId: string): string | undefined =>
   Object.entries(progressStore.getState().journeys).find(([, { cluster }]) => cluster === clusterId)?.[0]
+
+/** Adds the progress of a backup. */
+export const restoreProgress = (backup: Progress): void =>
+  progressStore.setState((own) => mergeProgress(own, backup), true)
+
+export const addRecaps = (added: Progress["recaps"]): void =>
+  progressStore.setState(({ recaps }) => ({ recaps: [...recaps, ...added] }))
+
+type Recap = Progress["recaps"][number]
+
+/** Schedules a recap question again, or removes it. */
+export const replaceRecap = ({ lesson, prediction }: Recap, next: Recap | undefined): void =>
+  progressStore.setState(({ recaps }) => ({
+    recaps: recaps.flatMap((each) => (each.lesson === lesson && each.prediction === prediction ? (next ?? []) : each)),
+  }))

@@ -1,13 +1,15 @@
-import { openCourseHome } from "./navigate.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { isLive } from "../state/is-live.ts"
-import { paneContent } from "./pane-content.ts"
-import { settings, showTab } from "../state/settings.ts"
-import { lessonStore } from "../state/lesson-store.ts"
+import { showTab } from "../state/settings.ts"
+import { world } from "../engine/world.ts"
+import { openCourseHome, returnToScenario } from "../navigation/links.ts"
+import { currentScreen } from "../navigation/navigate.ts"
+import { lessonOn } from "../navigation/screen.ts"
 
 /** Opens the lesson pane, which loads on demand, and focuses the current step. With nothing open, shows the course. */
 export function goToLesson(): void {
-  if (paneContent() === undefined && !isEmbedded && !isLive) return openCourseHome()
+  if (currentScreen().type === "sandbox" && !isEmbedded && !isLive)
+    return world.getState().scenarioRun?.isOfLesson === false ? returnToScenario() : openCourseHome()
   showTab("lesson")
   requestAnimationFrame(() =>
     (
@@ -18,7 +20,7 @@ export function goToLesson(): void {
 
 /** Returns focus to the lesson when the user tabs out of a field. False if no lesson is shown. */
 export function returnToLesson(): boolean {
-  const isLessonShown = lessonStore.getState().lesson !== undefined && settings.getState().lessonOpen
+  const isLessonShown = lessonOn(currentScreen()) !== undefined
   if (isLessonShown) goToLesson()
   return isLessonShown
 }

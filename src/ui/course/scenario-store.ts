@@ -2,12 +2,13 @@ import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import { text } from "../../core/base/json-path.ts"
 import { isObject } from "../../core/base/json.ts"
-import type { FaultFacts, ScenarioRead, ScenarioSetup } from "../../worker/protocol/lesson.ts"
+import type { FaultFacts, ScenarioSetup } from "../../worker/protocol/lesson.ts"
 import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import type { DrillTitle } from "../../teaching/lessons/contract.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
-
-export type Scenario = NonNullable<ScenarioRead["scenario"]>
+import { listFaults } from "../engine/connection.ts"
+import { navigate, navigation } from "../navigation/navigate.ts"
+import { currentCluster } from "../saved-clusters/current-cluster.ts"
+import type { Scenario } from "../navigation/destination.ts"
 
 /** A scenario's display title. */
 export const titleIn = ({ script }: Pick<Scenario, "script">): string => text(script["title"])
@@ -20,33 +21,15 @@ export function descriptionIn({ script }: Pick<Scenario, "script">): string {
   )
 }
 
-/** A scenario with its source text. */
-export interface ScenarioSource {
-  readonly scenario: Scenario
-  readonly text: string
-}
-
 /** The page's state for scenarios. The run itself comes from the engine. */
 export interface ScenarioState {
   /** The drill (a scenario from the course) that was opened last. */
   readonly drill: DrillTitle | undefined
-  /** The title of the scenario read last, if it fell back on the built-in shop.yaml. */
-  readonly usesBuiltinShop: string | undefined
-  /** The scenario whose introduction is shown, ready to run. */
-  readonly chosen: ScenarioSource | undefined
-  /** A file that cannot be run: its name, its text and its errors. */
-  readonly broken:
-    | { readonly file: string; readonly text: string; readonly problems: ScenarioRead["problems"] }
-    | undefined
-  /** Manifests that were opened with a scenario, by their names. */
-  readonly files: Readonly<Record<string, string>>
-  /** The scenario that was run last; undefined after a reload. */
-  readonly lastSetup: ScenarioSetup | undefined
+  /** The scenario that this page started last, and its cluster. */
+  readonly started: { readonly cluster: string; readonly setup: ScenarioSetup } | undefined
   /** Whether the instructor tools are open, and the faults that they offer. */
   readonly isInstructorOpen: boolean
   readonly faults: readonly FaultFacts[]
-  /** Whether the scenario's cluster and setup are still being prepared. */
-  readonly preparing: boolean
   /** Whether to hide the faults and commands that the scenario performs until it ends. */
   readonly hides: boolean
   /**
@@ -54,42 +37,43 @@ export interface ScenarioState {
    * after a rewind.
    */
   readonly latest: { readonly branch: number; readonly scenarioRun: ScenarioRunView } | undefined
-  /** The ID of the cluster whose scenario pane the user has left. */
-  readonly leftClusterId: string
 }
 
 export const scenarioStore = createStore<ScenarioState>()(() => ({
   drill: undefined,
-  usesBuiltinShop: undefined,
-  chosen: undefined,
-  broken: undefined,
-  files: {},
-  lastSetup: undefined,
+  started: undefined,
   isInstructorOpen: false,
   faults: [],
-  preparing: false,
   hides: false,
   latest: undefined,
-  leftClusterId: "",
 }))
 
 export const useScenarioStore = <T>(select: (state: ScenarioState) => T): T => useStore(scenarioStore, select)
 
-/** The script of the scenario that is starting, while its past is simulated. */
-export const awaitedIncident = ({ preparing, lastSetup }: ScenarioState): Scenario["script"] | undefined =>
-  preparing && lastSetup && "past" in lastSetup.script ? lastSetup.script : undefined
-
-/** Whether a scenario's start page or errors are shown. The open cluster is then still another activity's. */
-export function isStartPageShown(): boolean {
-  const { chosen, broken } = scenarioStore.getState()
-  return chosen !== undefined || broken !== undefined
+/** The scenario that runs in the current cluster; undefined after a reload, or if it came in a link. */
+export function currentSetup(): ScenarioSetup | undefined {
+  const { started } = scenarioStore.getState()
+  return started?.cluster === currentCluster.getState().id ? started.setup : undefined
 }
 
-/** Closes the scenario pane. The scenario keeps running. */
-export const leave = (): void =>
-  scenarioStore.setState({
-    chosen: undefined,
-    broken: undefined,
-    isInstructorOpen: false,
-    leftClusterId: savedClusters.getState().id,
-  })
+export const noteStarted = (cluster: string, setup: ScenarioSetup): void =>
+  scenarioStore.setState({ started: { cluster, setup } })
+
+export const noteDrill = (drill: DrillTitle | undefined): void => scenarioStore.setState({ drill })
+
+export const noteLatestRun = (latest: ScenarioState["latest"]): void => scenarioStore.setState({ latest })
+
+export const setHidesFaults = (hides: boolean): void => scenarioStore.setState({ hides })
+
+export const setInstructorOpen = (isInstructorOpen: boolean): void => scenarioStore.setState({ isInstructorOpen })
+
+export const loadFaults = async (): Promise<void> =>
+  scenarioStore.setState({ faults: (await listFaults())?.faults ?? [] })
+
+/** Opens the instructor tools, with or without a running scenario. */
+export async function openInstructorTools(): Promise<void> {
+  if (await navigate({ type: "current-run" })) setInstructorOpen(true)
+}
+
+currentCluster.subscribe(({ id }, before) => id !== before.id && noteLatestRun(undefined))
+navigation.subscribe(({ screen }) => screen.type !== "scenario" && screen.type !== "exam" && setInstructorOpen(false))

@@ -1,10 +1,10 @@
 import type { Progress } from "../../teaching/lessons/progress.ts"
-import { saved } from "../saved-clusters/autosave.ts"
-import { clusterStore } from "../saved-clusters/claim.ts"
 import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
 import { courseIdIn, library, loadLibrary } from "./library.ts"
 import { progressStore } from "./progress.ts"
 import { studentStore } from "./student.ts"
+import { clusterStore } from "../saved-clusters/cluster-list.ts"
+import { saveCluster } from "../saved-clusters/save.ts"
 
 /** All of a student's work in one course. A backup holds it whole, and a hand-in file the part that can be graded. */
 export interface Work {
@@ -19,7 +19,7 @@ export interface Work {
 
 /** The work in this browser, with the open cluster as it is now. */
 export async function currentWork(): Promise<Work> {
-  await Promise.all([saved(), loadLibrary()])
+  await Promise.all([saveCluster(), loadLibrary()])
   const clusters = await clusterStore.all()
   return {
     course: courseIdIn(library.getState()),

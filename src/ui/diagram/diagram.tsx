@@ -17,8 +17,9 @@ import type { DiagramView } from "../../teaching/lessons/contract.ts"
 import { KnowledgeGate } from "../knowledge/knowledge-bar.tsx"
 import { useShownPanels } from "./panels/shown.ts"
 import { allowSlowMotion } from "../engine/command-log.ts"
-import { awaitedIncident, useScenarioStore } from "../course/scenario-store.ts"
 import { useDirection } from "./direction.ts"
+import { useScreen } from "../navigation/navigate.ts"
+import { awaitedIncident } from "../navigation/screen.ts"
 
 const loading = { placeholder: "views>loading" } as const
 const Menu = lazyComponent(async () => (await import("./menu.tsx")).Menu)
@@ -71,7 +72,7 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
   useEffect(() => allowSlowMotion(drawsMessages), [drawsMessages])
   const panels = useShownPanels()
   // Until an incident opens, there is only the previous cluster to draw, or a past that is too fast to watch.
-  const awaitsIncident = useScenarioStore(awaitedIncident) !== undefined
+  const awaitsIncident = useScreen(awaitedIncident) !== undefined
   if (awaitsIncident)
     return <p className="grid size-full place-items-center bg-canvas p-3 text-muted">{t("scenario>preparing")}</p>
   const View = views[view]

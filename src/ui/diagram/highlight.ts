@@ -16,3 +16,9 @@ export const noHighlight: Highlight = { on: [], action: undefined }
 export const highlight = createStore<Highlight>()(() => noHighlight)
 
 export const useHighlight = <T>(select: (state: Highlight) => T): T => useStore(highlight, select)
+
+export const showHighlight = (shown: Highlight): void => highlight.setState(shown)
+
+export const clearHighlight = (): void => highlight.setState(noHighlight, true)
+
+export const noteHighlightRan = (ranAt: number): void => highlight.setState({ ranAt })

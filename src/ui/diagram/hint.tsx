@@ -2,11 +2,11 @@ import { ArrowUpFromLine, GraduationCap } from "lucide-react"
 import type { HostView } from "../../worker/protocol/protocol.ts"
 import { applyFirstExample } from "../editor/load-example.ts"
 import { useWorld } from "../engine/world.ts"
-import { openFirstLesson } from "../controls/initial-content.ts"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
 import { Button } from "../widgets/button.tsx"
+import { navigate } from "../navigation/navigate.ts"
 
 const lacksApiServer = ({ processes }: HostView): boolean =>
   processes.some(({ name, condition }) => name === "kube-apiserver" && condition === "stopped")
@@ -41,7 +41,7 @@ export function Hint({ className }: { readonly className: string }) {
             variant="secondary"
             className="shrink-0"
             aria-label={t("hint>guide")}
-            onClick={() => void openFirstLesson()}
+            onClick={() => void navigate({ type: "course-start" })}
             data-testid="hint-guide"
           >
             <span className="@max-[800px]:hidden">{t("hint>guide")}</span>

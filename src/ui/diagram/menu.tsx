@@ -12,7 +12,7 @@ import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
 import { useFocusFirstItem } from "../widgets/menu.tsx"
 import { StatusShape } from "../widgets/shape.tsx"
-import { focus, cardElement, useFocus } from "../state/diagram-focus.ts"
+import { focus, cardElement, useFocus, closeMenu } from "../state/diagram-focus.ts"
 import { processCondition, processLook } from "./process-status.ts"
 
 /** The diagram's menu: the actions for a machine, a process or an object in its present state. */
@@ -23,7 +23,7 @@ export function Menu() {
   const close = (open: boolean): void => {
     if (open) return
     const target = menu?.opener ?? cardElement(focus.getState().tabStop)
-    focus.setState({ menu: undefined })
+    closeMenu()
     // Here and not once the menu is gone: the next key may come before that, and would go nowhere.
     // If the chosen item has opened a dialog, the focus stays there.
     if (!document.activeElement?.closest("[role=dialog]")) target?.focus({ preventScroll: true })

@@ -46,3 +46,5 @@ function exists(key: string, { hosts, pods, resources }: World): boolean {
 /** Those of the keys that name something in the cluster, separated by spaces. */
 export const useExistingKeys = (keys: readonly string[]): string =>
   useWorld((state) => keys.filter((key) => exists(key, state)).join(" "))
+
+export const keepCardsInView = (keys: readonly string[]): void => keptInView.setState({ keys })

@@ -4,7 +4,7 @@ import { subjectOf } from "../state/selection.ts"
 import { useSettings } from "../state/settings.ts"
 import { askObject } from "../controls/ask-why.ts"
 import { openMenuAt, useFocus } from "../state/diagram-focus.ts"
-import { highlight, useHighlight, type Highlight } from "./highlight.ts"
+import { highlight, useHighlight, type Highlight, noteHighlightRan } from "./highlight.ts"
 import { minutes } from "../../core/base/time.ts"
 
 /** A button that came back while the cluster is still reacting would look like a failed click. */
@@ -35,8 +35,7 @@ export const isMenuAction = ({ on: [key = ""], action }: Highlight): boolean =>
 
 async function runCommand(line: string): Promise<void> {
   const result = await runLine(line)
-  if (result?.exit === 0 && highlight.getState().action?.line === line)
-    highlight.setState({ ranAt: world.getState().now })
+  if (result?.exit === 0 && highlight.getState().action?.line === line) noteHighlightRan(world.getState().now)
 }
 
 /** Runs the command, or else explains the object or opens the menu. `opener` gets the focus back from the menu. */

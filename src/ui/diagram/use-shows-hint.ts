@@ -1,13 +1,12 @@
-import { useScenarioStore } from "../course/scenario-store.ts"
 import { useWorld } from "../engine/world.ts"
-import { useLessonStore } from "../state/lesson-store.ts"
 import { usePlacement } from "./placement.ts"
+import { useScreen } from "../navigation/navigate.ts"
+import { isOpening } from "../navigation/screen.ts"
 
 /** Whether to suggest a first step: the cluster is up and empty, no lesson or scenario runs, and the user has not acted. */
 export function useShowsHint(): boolean {
   const hasNoPods = usePlacement(({ count }) => count === 0)
-  const preparing = useLessonStore((state) => state.preparing)
-  const startsScenario = useScenarioStore((state) => state.preparing)
+  const isPreparing = useScreen(isOpening)
   const isNew = useWorld(
     ({ booted, skipping, hosts, marks, scenarioRun }) =>
       booted !== undefined &&
@@ -17,5 +16,5 @@ export function useShowsHint(): boolean {
       hasNoPods &&
       !marks.some(({ tone }) => tone === "learner"),
   )
-  return isNew && !preparing && !startsScenario
+  return isNew && !isPreparing
 }

@@ -4,7 +4,7 @@ import type { ReactNode } from "react"
 import { openTerminal } from "../engine/terminal-tabs.ts"
 import { useLessonStore } from "../state/lesson-store.ts"
 import type { Tab } from "../state/panes.ts"
-import { settings, showTab } from "../state/settings.ts"
+import { showTab, showSheet } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { Boundary } from "../widgets/boundary.tsx"
 import { PaneBar } from "../widgets/pane-bar.tsx"
@@ -23,8 +23,7 @@ interface Props {
   readonly children?: ReactNode
 }
 
-const choose = (tab: string): void =>
-  tab === "diagram" ? settings.setState({ sheet: tab, maximized: undefined }) : showTab(tab as Tab)
+const choose = (tab: string): void => (tab === "diagram" ? showSheet(tab) : showTab(tab as Tab))
 
 /** Tools that share a pane. */
 export function Dock({ tabs, shown, diagram, isWide = false, children }: Props): ReactNode {

@@ -5,7 +5,6 @@ import { useShownExam } from "../course/shown-exam.ts"
 import { lazyComponent } from "../lazy.tsx"
 import { TestButton } from "../resilience/test-button.tsx"
 import { isEmbedded } from "../state/is-embedded.ts"
-import { useLessonStore } from "../state/lesson-store.ts"
 import { useText } from "../text.ts"
 import { useCompact } from "../state/use-compact.ts"
 import { FocusEscapeHint } from "../widgets/focus-escape-hint.tsx"
@@ -19,6 +18,7 @@ import {
   isUnaided,
   restorableText,
   useDraft,
+  setLimitExceeded,
 } from "../editor/draft.ts"
 import { checkLimits, type LimitExceeded } from "../editor/limits.ts"
 import { useVimKeys } from "../editor/vim/preference.ts"
@@ -40,6 +40,8 @@ import { actionOf, ApplyButton } from "../editor/apply-button.tsx"
 import { EditorFrame, stop } from "../editor/editor-frame.tsx"
 import { FileTree } from "../editor/files/file-tree.tsx"
 import { PaneBar, PaneButtons } from "../widgets/pane-bar.tsx"
+import { useScreen } from "../navigation/navigate.ts"
+import { lessonOn } from "../navigation/screen.ts"
 
 const FileMenu = lazyComponent(async () => (await import("../editor/files/file-menu.tsx")).FileMenu)
 const CoachNote = lazyComponent(async () => (await import("../advice/coach-note.tsx")).CoachNote, {
@@ -55,7 +57,7 @@ const ExamplesMenu = lazyComponent(async () => (await import("../editor/examples
 /** The editor's own files are on the laptop, which a lab does not use. */
 function LabNotice(): ReactNode {
   const t = useText()
-  const host = useLessonStore(({ lesson }) => lesson?.lab?.host)
+  const host = useScreen(lessonOn)?.lab?.host
   return host && <p className="border-b border-line px-3 py-1.5 text-small">{t("lesson>lab>editor", { host })}</p>
 }
 
@@ -123,7 +125,7 @@ function Toolbar() {
   const before = useDraft(restorableText)
   const action = useDraft(actionOf)
   const isExam = useShownExam() !== undefined
-  const isLab = useLessonStore(({ lesson }) => lesson?.lab !== undefined)
+  const isLab = useScreen(lessonOn)?.lab !== undefined
   return (
     <PaneBar>
       {!isLab && (
@@ -157,6 +159,6 @@ function guardDrop(event: DragEvent): void {
 }
 
 function refuse(refused: LimitExceeded | undefined): boolean {
-  draft.setState({ refused })
+  setLimitExceeded(refused)
   return refused !== undefined
 }

@@ -5,7 +5,7 @@ import type { EventLogLine } from "../../worker/protocol/protocol.ts"
 import { inHistory, linesMax, linesUpToNow, world } from "../engine/world.ts"
 import { lineText, formatLine } from "../../messages/format.ts"
 import { useText } from "../text.ts"
-import { setSelection, settings, useSettings } from "../state/settings.ts"
+import { setSelection, useSettings, hideNamespaces } from "../state/settings.ts"
 import { elapsedText } from "../time.ts"
 import { askLine } from "../controls/ask-why.ts"
 import { WhyButton } from "../why/why-button.tsx"
@@ -68,7 +68,7 @@ export function EventLines() {
             <button
               type="button"
               className="text-accent underline underline-offset-2"
-              onClick={() => settings.setState({ hiddenNamespaces: [] })}
+              onClick={() => hideNamespaces([])}
             >
               {t("dock>showAll")}
             </button>

@@ -125,7 +125,7 @@ export function setDraftText(text: string, store = draft): void {
 }
 
 /** State to merge into the draft to clear the validation and Apply results of the previous text. */
-export const noFeedback = { checked: undefined, applied: undefined, marks: [] } as const
+const noFeedback = { checked: undefined, applied: undefined, marks: [] } as const
 
 /** The text of the active tab. */
 export const bufferText = ({ tabs, path, scratch }: Draft): string =>
@@ -305,3 +305,46 @@ export function watchDraft(store = draft): () => void {
     for (const stop of stops) stop()
   }
 }
+
+/** Points a tab, with its unsaved changes, at another file, unless that file has a tab of its own. */
+export function moveTab(from: string, to: string): void {
+  const { tabs, path } = draft.getState()
+  if (tabs.some((tab) => tab.path === to)) return
+  draft.setState({
+    tabs: tabs.map((tab) => (tab.path === from ? { ...tab, path: to } : tab)),
+    path: path === from ? to : path,
+  })
+}
+
+export const activateDraft = (store: DraftStore): void => activeDraft.setState({ store })
+
+export const deactivateDraft = (store: DraftStore): void =>
+  activeDraft.setState((active) => (active.store === store ? { store: draft } : active))
+
+export const setLimitExceeded = (refused: Draft["refused"], store = draft): void => store.setState({ refused })
+
+export const dismissApplied = (store = draft): void => store.setState({ applied: undefined })
+
+export const setFileTabs = (tabs: Draft["tabs"]): void => draft.setState({ tabs })
+
+/** Keeps a text that is about to be replaced in a tab of its own. */
+export const keepInCopy = (path: string, text: string): void => setFileTabs(withCopy(draft.getState().tabs, path, text))
+
+type Texts = Pick<Draft, "scratch" | "tabs">
+
+/** Starts afresh with the texts of another activity. */
+export const resetDraft = (texts: Texts): void =>
+  draft.setState({ ...draft.getInitialState(), ...texts, text: texts.scratch })
+
+export const restoreTexts = (texts: Texts & Partial<Pick<Draft, "text" | "path">>): void => draft.setState(texts)
+
+export const showTask = (task: Task): void => draft.setState({ ...noFeedback, task, text: task.saved })
+
+export const hideTask = (): void =>
+  draft.setState({ ...noFeedback, task: undefined, text: bufferText(draft.getState()) })
+
+export const updateTask = (change: Partial<Pick<Task, "prompt" | "saved" | "wasWritten">>): void =>
+  draft.setState(({ task }) => ({ task: task && { ...task, ...change } }))
+
+/** Discards the changes since the task's text was last written. */
+export const revertTask = (): void => draft.setState(({ task, text }) => ({ text: task?.saved ?? text }))

@@ -9,7 +9,7 @@ import {
   type SyntheticEvent,
 } from "react"
 import { returnToLesson } from "../course/return-to-lesson.ts"
-import { activeDraft, draft, DraftContext, watchDraft } from "./draft.ts"
+import { draft, DraftContext, watchDraft, activateDraft, setLimitExceeded } from "./draft.ts"
 import { checkLimits } from "./limits.ts"
 import { handleNanoKey } from "./nano.ts"
 
@@ -32,7 +32,7 @@ export function EditorFrame({ onApply, onSave, className = "", ...rest }: Props)
   const leaving = useRef(false)
   useEffect(() => watchDraft(store), [store])
   const onKey = (event: KeyboardEvent): void => {
-    activeDraft.setState({ store })
+    activateDraft(store)
     const leaves = leaving.current && event.key === "Tab"
     leaving.current =
       (event.key === "Escape" && !document.querySelector(".suggest-widget.visible")) ||
@@ -49,7 +49,7 @@ export function EditorFrame({ onApply, onSave, className = "", ...rest }: Props)
   // A text that would freeze the editor is rejected before the editor receives it.
   const guardPaste = (event: ClipboardEvent): void => {
     const refused = checkLimits(event.clipboardData.getData("text/plain"))
-    store.setState({ refused })
+    setLimitExceeded(refused, store)
     if (refused) stop(event)
   }
   // The `nokey` class stops React Flow from capturing the space bar. It does not recognize Monaco as a text field.

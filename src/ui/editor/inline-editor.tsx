@@ -1,15 +1,12 @@
 import { Check, RotateCcw, Undo2 } from "lucide-react"
 import { useEffect, useId, useState, type ReactNode } from "react"
-import { useStore } from "zustand"
 import { hashString } from "../../core/base/hash.ts"
-import { laptopFiles } from "../engine/laptop-files.ts"
 import { useCompact } from "../state/use-compact.ts"
 import { useText } from "../text.ts"
 import { Button } from "../widgets/button.tsx"
 import { FocusEscapeHint } from "../widgets/focus-escape-hint.tsx"
 import { ApplyButton } from "./apply-button.tsx"
 import {
-  activeDraft,
   applyDraft,
   createDraft,
   draft,
@@ -18,10 +15,12 @@ import {
   replaceDraft,
   setDraftText,
   type DraftStore,
+  deactivateDraft,
+  keepInCopy,
 } from "./draft.ts"
 import { EditorFrame } from "./editor-frame.tsx"
 import { openFile } from "./files/actions.ts"
-import { scratchPath, withCopy } from "./files/copies.ts"
+import { scratchPath } from "./files/copies.ts"
 import { resolvePath } from "./files/paths.ts"
 import { writeFile } from "./files/write-file.ts"
 import { beforeResetOf, resetManifests, useKeptText } from "./kept-text.ts"
@@ -33,6 +32,7 @@ import { useLargeEditor } from "./use-large-editor.ts"
 import { settings, showTab } from "../state/settings.ts"
 import { isTabShown } from "../state/panes.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
+import { useWorld } from "../engine/world.ts"
 
 interface Props {
   /** The author's text. */
@@ -54,11 +54,10 @@ export function InlineEditor({ original, source, file }: Props): ReactNode {
   const path = file === undefined ? undefined : resolvePath(file)
   const store = useOwnDraft(text, path, keep)
   const { Large, cursor, requestLoad } = useLargeEditor(useCompact())
-  const onLaptop = useStore(laptopFiles, (files) => files.get(path ?? ""))
+  const onLaptop = useWorld(({ files }) => files.get(path ?? ""))
   const [written, setWritten] = useState(text)
 
-  const keepCopy = (replaced: string): void =>
-    draft.setState(({ tabs }) => ({ tabs: withCopy(tabs, path ?? scratchPath, replaced) }))
+  const keepCopy = (replaced: string): void => keepInCopy(path ?? scratchPath, replaced)
   const handOver = (): void => {
     if (!draft.getState().task) replaceDraft(text)
   }
@@ -126,6 +125,6 @@ function useOwnDraft(text: string, path: string | undefined, onEdit: (text: stri
     setDraftText(text, store)
     return store.subscribe((state, before) => state.text !== before.text && onEdit(state.text))
   }, [store, text, onEdit])
-  useEffect(() => () => activeDraft.setState((active) => (active.store === store ? { store: draft } : active)), [store])
+  useEffect(() => () => deactivateDraft(store), [store])
   return store
 }

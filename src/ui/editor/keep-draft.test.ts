@@ -16,17 +16,22 @@ async function loadPage() {
   vi.resetModules()
   const modules = {
     ...(await import("../engine/laptop-files.ts")),
-    ...(await import("../saved-clusters/state.ts")),
+    ...(await import("../navigation/navigate.ts")),
+    ...(await import("../saved-clusters/current-cluster.ts")),
+    ...(await import("../engine/world.ts")),
     ...(await import("./draft.ts")),
     ...(await import("./files/actions.ts")),
     ...(await import("./keep-draft.ts")),
     ...(await import("./kept-text.ts")),
     ...(await import("./task.ts")),
   }
+  modules.navigation.setState({ screen: { type: "sandbox", status: "open", cluster: "" } })
   modules.keepDraft()
   return {
     ...modules,
-    open: (activity: string): void => modules.savedClusters.setState({ activity }),
+    open: modules.assignActivity,
+    updateFiles: (changes: Parameters<typeof modules.mergeFiles>[1]): void =>
+      modules.world.setState(({ files }) => ({ files: modules.mergeFiles(files, changes) })),
     texts: (): string[] => [modules.draft.getState().scratch, ...modules.draft.getState().tabs.map(({ text }) => text)],
   }
 }

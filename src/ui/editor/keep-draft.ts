@@ -1,16 +1,17 @@
 // Gives each activity its own editor text, and stores it whether or not the editor is shown.
 import sample from "../../../lessons/examples/web.yaml?raw"
-import { openActivity } from "../saved-clusters/activity.ts"
 import { sandboxActivity } from "../saved-clusters/cluster-store.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
-import { draft, isPlaceholder, showBuffer } from "./draft.ts"
+import { draft, isPlaceholder, showBuffer, resetDraft, restoreTexts } from "./draft.ts"
 import { storedActivities, StoredText, type EditorText } from "./stored-text.ts"
 import { tabsWithTask } from "./task.ts"
-import { reportSave } from "./unsaved-notice.ts"
+import { openActivity } from "../navigation/open-activity.ts"
+import { assignActivity, currentCluster } from "../saved-clusters/current-cluster.ts"
+import { reportSave } from "../saved-clusters/failed-saves.ts"
 
 /** An activity's texts and active tab, as of the last save. They stay in memory because storage may be full. */
 interface ActivityEditor {
+  readonly activity: string
   readonly stored: StoredText
   text: EditorText
   path: string | undefined
@@ -25,25 +26,32 @@ function editorOf(activity: string): ActivityEditor {
   const known = editors.get(activity)
   if (known) return known
   const stored = new StoredText(activity, activity === sandboxActivity && !isEmbedded ? sample : "")
-  const editor = { stored, text: stored.initial, path: stored.initialPath() }
+  const editor = { activity, stored, text: stored.initial, path: stored.initialPath() }
   editors.set(activity, editor)
   return editor
 }
 
-function saveShown(): void {
+function save({ activity, stored, text }: ActivityEditor): boolean {
+  const isSaved = stored.save(text)
+  reportSave("editorUnsaved", isSaved, activity)
+  return isSaved
+}
+
+/** Stores what the user has typed since the last pause. */
+export function saveEditorText(): void {
   if (!shown) return
   const state = draft.getState()
   shown.text = { scratch: state.scratch, tabs: tabsWithTask(state) }
   if (state.path !== shown.path) shown.stored.savePath(state.path)
   shown.path = state.path
-  reportSave(shown.stored.save(shown.text))
+  save(shown)
 }
 
 function show(activity: string): void {
   draft.getState().task?.interrupt()
-  saveShown()
+  saveEditorText()
   shown = editorOf(activity)
-  draft.setState({ ...draft.getInitialState(), ...shown.text, text: shown.text.scratch })
+  resetDraft(shown.text)
   showBuffer(shown.path)
 }
 
@@ -55,10 +63,22 @@ export function keepDraft(): void {
   draft.subscribe((state, before) => {
     if ((["text", "tabs", "path", "task"] as const).every((field) => state[field] === before[field])) return
     clearTimeout(timer)
-    timer = setTimeout(saveShown, saveAfterMillis)
+    timer = setTimeout(saveEditorText, saveAfterMillis)
   })
-  addEventListener("pagehide", saveShown)
-  document.addEventListener("visibilitychange", saveShown)
+  addEventListener("pagehide", saveEditorText)
+  document.addEventListener("visibilitychange", saveEditorText)
+}
+
+/** Continues with the texts that another tab has stored, which keeps those of this tab as copies. */
+export function reloadEditorText(activity: string): void {
+  saveEditorText()
+  const editor = editorOf(activity)
+  if (!save(editor)) return
+  editor.stored.forgetOwnText()
+  editors.delete(activity)
+  if (editor !== shown) return
+  shown = undefined
+  show(activity)
 }
 
 /** The activities that may have a text. */
@@ -66,7 +86,7 @@ export const editedActivities = (): readonly string[] => [...new Set([...editors
 
 /** An activity's texts, including those of other browser tabs. */
 export function editorTextOf(activity: string): EditorText {
-  saveShown()
+  saveEditorText()
   const { stored, text } = editorOf(activity)
   return stored.withOtherTabs(text)
 }
@@ -75,12 +95,12 @@ export function editorTextOf(activity: string): EditorText {
 export function updateEditorText(activity: string, update: (text: EditorText) => EditorText): void {
   const editor = editorOf(activity)
   if (editor === shown) {
-    draft.setState(update(draft.getState()))
+    restoreTexts(update(draft.getState()))
     showBuffer(draft.getState().path)
-    return saveShown()
+    return saveEditorText()
   }
   editor.text = update(editor.text)
-  reportSave(editor.stored.save(editor.text))
+  save(editor)
 }
 
 /**
@@ -88,8 +108,8 @@ export function updateEditorText(activity: string, update: (text: EditorText) =>
  * one of theirs, this gives it to `activity` with a copy of that text.
  */
 export function adoptReleasedText(activity: string): void {
-  if (savedClusters.getState().activity !== sandboxActivity) return
-  savedClusters.setState({ activity })
+  if (currentCluster.getState().activity !== sandboxActivity) return
+  assignActivity(activity)
   if (storedActivities().includes(activity)) return
   const { scratch, tabs } = editorTextOf(sandboxActivity)
   updateEditorText(activity, () => ({ scratch: isPlaceholder(scratch) ? "" : scratch, tabs }))

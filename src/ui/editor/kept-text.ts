@@ -2,12 +2,12 @@
 import { useCallback } from "react"
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { openActivity } from "../saved-clusters/activity.ts"
 import { storage } from "../state/storage.ts"
-import { draft } from "./draft.ts"
-import { scratchPath, withCopy } from "./files/copies.ts"
+import { scratchPath } from "./files/copies.ts"
 import { storeText } from "./stored-text.ts"
-import { reportSave } from "./unsaved-notice.ts"
+import { openActivity } from "../navigation/open-activity.ts"
+import { reportSave } from "../saved-clusters/failed-saves.ts"
+import { keepInCopy } from "./draft.ts"
 
 /** Texts by name, which is the activity followed by a key. */
 export type KeptTexts = Readonly<Record<string, string>>
@@ -25,7 +25,7 @@ function write(name: string, text: string | undefined): void {
   if (text === undefined) storage.removeItem(prefix + name)
   const isSaved = text === undefined || storeText(prefix + name, text)
   unstored.setState(isSaved ? others : { ...others, [name]: text }, true)
-  reportSave(isSaved)
+  reportSave("editorUnsaved", isSaved, name)
 }
 
 /** A text that belongs to the open activity, and survives a change of step and a reload. Undefined removes it. */
@@ -46,7 +46,7 @@ export function resetManifests(key?: string, path = scratchPath): void {
     const [, activity, ownKey] = /^(.*)\/(manifest\/[^/]+)$/.exec(name) ?? []
     if (activity !== openActivity.getState() || (key !== undefined && key !== ownKey)) continue
     const older = read(beforeResetOf(name)) ?? text
-    if (older !== text) draft.setState(({ tabs }) => ({ tabs: withCopy(tabs, path, older) }))
+    if (older !== text) keepInCopy(path, older)
     write(beforeResetOf(name), text)
     write(name, undefined)
   }

@@ -1,6 +1,6 @@
 import { use } from "react"
 import { useText } from "../text.ts"
-import { DraftContext, useDraft } from "./draft.ts"
+import { DraftContext, useDraft, setLimitExceeded } from "./draft.ts"
 import { bytesMax, documentsMax, megabytes } from "./limits.ts"
 import { Button } from "../widgets/button.tsx"
 
@@ -23,7 +23,7 @@ export function LimitNotice() {
       <p className="min-w-0 flex-1">
         <strong className="font-semibold">{t("editor>tooMuch>title")}.</strong> {text}
       </p>
-      <Button variant="secondary" className="shrink-0" onClick={() => store.setState({ refused: undefined })}>
+      <Button variant="secondary" className="shrink-0" onClick={() => setLimitExceeded(undefined, store)}>
         {t("editor>tooMuch>dismiss")}
       </Button>
     </div>

@@ -1,5 +1,5 @@
 // nano's keys for saving and leaving, with the prompts that follow them. All other keys are the editor's own.
-import { draft, type Task } from "./draft.ts"
+import { draft, type Task, updateTask } from "./draft.ts"
 import { isTaskModified, quitTask, saveTask, writeTask } from "./task.ts"
 
 type Key = Pick<KeyboardEvent, "key" | "ctrlKey">
@@ -27,5 +27,5 @@ export function handleNanoKey({ key, ctrlKey }: Key): boolean {
 }
 
 function ask(prompt: Task["prompt"]): void {
-  draft.setState(({ task }) => ({ task: task && { ...task, prompt } }))
+  updateTask({ prompt })
 }

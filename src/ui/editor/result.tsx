@@ -4,7 +4,7 @@ import { togglePlaying } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { Press, Strip } from "../widgets/strip.tsx"
-import { DraftContext, useDraft } from "./draft.ts"
+import { DraftContext, useDraft, dismissApplied } from "./draft.ts"
 
 /**
  * Shows the output of the last Apply. If an Apply is waiting because the simulation is paused, says so and offers a
@@ -46,7 +46,7 @@ export function Result({ hasProblemList }: { readonly hasProblemList: boolean })
           aria-label={t("editor>result>dismiss")}
           title={t("editor>result>dismiss")}
           className="inline-flex size-6 items-center justify-center rounded text-muted hover:bg-hover hover:text-text"
-          onClick={() => store.setState({ applied: undefined })}
+          onClick={() => dismissApplied(store)}
         >
           <X size={14} aria-hidden="true" />
         </button>

@@ -64,6 +64,11 @@ export class StoredText {
     for (const each of [tabStorage, storage]) each.setItem(this.#activeKey, path ?? "")
   }
 
+  /** Lets this tab start from the shared texts, as a new tab does. */
+  forgetOwnText(): void {
+    for (const key of [this.#ownKey, this.#activeKey]) tabStorage.removeItem(key)
+  }
+
   /** Stores what this page has changed. Returns false if that failed; the next call then tries again. */
   save({ scratch, tabs }: EditorText): boolean {
     const isScratchChanged = scratch !== this.#saved.scratch

@@ -4,7 +4,7 @@ import { fileTextOfUpload } from "../../core/base/decode-text.ts"
 import { translateMessage } from "../../messages/format.ts"
 import { useText } from "../text.ts"
 import { FileInput } from "../widgets/file-input.tsx"
-import { draft, useDraft } from "./draft.ts"
+import { draft, useDraft, setDraftText, setFileTabs } from "./draft.ts"
 import { reportFileError } from "./files/write-file.ts"
 import { isEditable, megabytes, uploadLimits } from "./limits.ts"
 import { focusEditor } from "./reveal.ts"
@@ -96,7 +96,7 @@ async function upload(file: File): Promise<void> {
     )
   const text = fileTextOfUpload(new Uint8Array(await file.arrayBuffer()))
   if (draft.getState().task?.id !== task.id) return
-  draft.setState({ tabs: tabsWithTask(draft.getState()) })
-  if (isEditable(text)) draft.setState({ text })
+  setFileTabs(tabsWithTask(draft.getState()))
+  if (isEditable(text)) setDraftText(text)
   else finishTask(task, text)
 }

@@ -1,7 +1,7 @@
 import type { EditorChoice } from "../../worker/protocol/protocol.ts"
 import { closePane, settings, showTab } from "../state/settings.ts"
 import { openTerminal } from "../engine/terminal-tabs.ts"
-import { bufferText, draft, noFeedback, type Draft, type Task } from "./draft.ts"
+import { draft, type Draft, type Task, hideTask, setFileTabs, showTask, updateTask } from "./draft.ts"
 import { focusEditor } from "./reveal.ts"
 import { baseName } from "../../core/base/base-name.ts"
 import { scratchPath, withCopy } from "./files/copies.ts"
@@ -27,18 +27,18 @@ export function editText(
   const wasOpen = isTabShown(settings.getState(), "editor")
   const done = (edited: string | null): void => {
     if (draft.getState().task?.done !== done) return
-    draft.setState({ ...noFeedback, task: undefined, text: bufferText(draft.getState()) })
+    hideTask()
     if (!wasOpen) closePane("editor")
     end(edited)
   }
   const interrupt = (): void => {
-    if (draft.getState().task?.done === done) draft.setState({ tabs: tabsWithTask(draft.getState()) })
+    if (draft.getState().task?.done === done) setFileTabs(tabsWithTask(draft.getState()))
     done(null)
   }
   // In Vim, a file's final newline ends the last line and does not start another.
   const shown = editor.program === "vim" ? text.replace(/\r?\n$/, "") : text
   const task: Task = { id: ++latestId, name, editor, saved: shown, wasWritten: false, write, done, interrupt }
-  draft.setState({ ...noFeedback, task, text: shown })
+  showTask(task)
   showTab("editor")
   focusEditor()
   return { text: result, close: interrupt }
@@ -61,7 +61,7 @@ export const isTaskModified = (): boolean => draft.getState().text !== draft.get
 export function writeTask(): string | undefined {
   const { task, text } = draft.getState()
   if (!task || task.editor.file === "unwritable") return undefined
-  draft.setState({ task: { ...task, saved: text, wasWritten: true } })
+  updateTask({ saved: text, wasWritten: true })
   if (task.editor.file) task.write(fileText(task, text))
   return fileText(task, text)
 }

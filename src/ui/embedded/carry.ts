@@ -1,10 +1,10 @@
 import { translateMessage } from "../../messages/format.ts"
 import { refuse, world } from "../engine/world.ts"
 import { saveAfterInputs, scheduleSaves } from "../saved-clusters/schedule-saves.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
 import { activities } from "../state/terminal-activity.ts"
 import { requestFromElement } from "./element.ts"
 import { snapshotToCarry } from "./snapshot.ts"
+import { currentCluster } from "../saved-clusters/current-cluster.ts"
 
 /** Keeps the host page's copy of the cluster up to date, because a page that closes cannot wait for the engine. */
 export function carryToNextPage(host: string): void {
@@ -12,7 +12,7 @@ export function carryToNextPage(host: string): void {
   const keep = async (): Promise<void> => {
     const { booted, failed } = world.getState()
     // A cluster that is still being replayed would be saved at an earlier time.
-    if (!booted || failed || savedClusters.getState().until !== undefined) return
+    if (!booted || failed || currentCluster.getState().until !== undefined) return
     const snapshot = await snapshotToCarry()
     if (!snapshot) return
     const isKept = (await requestFromElement(host, { type: "snapshot/keep", snapshot })) === true
@@ -22,5 +22,5 @@ export function carryToNextPage(host: string): void {
   saveAfterInputs(keep)
   const keepSoon = scheduleSaves(() => void keep())
   activities.subscribe(() => void keep())
-  savedClusters.subscribe(({ until }, before) => until !== before.until && keepSoon())
+  currentCluster.subscribe(({ until }, before) => until !== before.until && keepSoon())
 }

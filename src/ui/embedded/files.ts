@@ -7,7 +7,6 @@ import { uploadLimits } from "../editor/limits.ts"
 import { resolvePath } from "../editor/files/paths.ts"
 import { writeFile } from "../editor/files/write-file.ts"
 import { follow, pace } from "../engine/connection.ts"
-import { laptopFiles } from "../engine/laptop-files.ts"
 import { refuse, world } from "../engine/world.ts"
 import type { Downloaded } from "../terminal/download.ts"
 import { requestFromElement } from "./element.ts"
@@ -51,7 +50,7 @@ const writtenVersions = new Map<string, string>()
 
 /** Writes one of the page's files, unless it is up to date, or the reader or the page's commands have changed it. */
 async function writePageFile(path: string, text: string): Promise<"saved" | "kept" | undefined> {
-  const current = laptopFiles.getState().get(path)
+  const current = world.getState().files.get(path)
   if (current === text) return void writtenVersions.set(path, text)
   if (current !== undefined && readerFiles.has(path)) return "kept"
   if (current !== undefined && writtenVersions.get(path) === text && pageResults.get(path) === current) return undefined

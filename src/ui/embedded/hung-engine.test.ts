@@ -1,34 +1,33 @@
 import { expect, test, vi } from "vitest"
 import { seconds } from "../../core/base/time.ts"
-import type { WorkerResponse } from "../../worker/protocol/protocol.ts"
 import type { Saved } from "../../worker/protocol/time.ts"
 import { connect } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { FakeEngine } from "../fixtures/fake-engine.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
 import { readAddress } from "./address.ts"
 import { openFromOptions } from "./world.ts"
+import { shownNotice } from "../saved-clusters/notices.ts"
 
 test("an embed whose engine hung resumes from its last save, and does not apply its manifest twice", async () => {
   vi.stubGlobal("requestAnimationFrame", () => 0)
   const engine = new FakeEngine()
   connect(engine.handle)
-  const emit = engine.respond
   openFromOptions(engine.handle, readAddress("#manifest=kind:%20Namespace"))
-  const respond = (response: WorkerResponse): void => [emit, engine.respond].forEach((listener) => listener(response))
-  const booted: WorkerResponse = { type: "booted", seed: 1, epochMicros: 0, engine: "", kinds: [] }
+  const { respond } = engine
+  const booted = () =>
+    ({ type: "booted", id: engine.openingId, seed: 1, epochMicros: 0, engine: "", kinds: [] }) as const
   const applied = (): number => engine.requests.filter(({ type }) => type === "run").length
-  respond(booted)
+  respond(booted())
   world.setState({ now: seconds(1), branch: 1 })
   await expect.poll(() => applied()).toBe(1)
   const saveRequest = await vi.waitUntil(() => engine.requests.find((request) => request.type === "save"))
   const saved = { epochMicros: 0, now: seconds(61) } as Saved
-  respond({ type: "saved", id: saveRequest.id, saved })
+  respond({ type: "saved", openingId: engine.openingId, id: saveRequest.id, saved })
   await new Promise((resolve) => setTimeout(resolve))
   respond({ type: "replaced" })
-  expect(engine.requests.at(-1)).toEqual({ type: "open", from: { type: "saved", saved } })
-  expect(savedClusters.getState().notice).toMatchObject({ say: "stoodStill" })
-  respond({ ...booted, until: saved.now })
+  expect(engine.requests.at(-1)).toEqual({ type: "open", id: engine.openingId, from: { type: "saved", saved } })
+  expect(shownNotice.getState()).toMatchObject({ say: "stoodStill" })
+  respond({ ...booted(), until: saved.now })
   world.setState({ now: saved.now })
   await new Promise((resolve) => setTimeout(resolve, 50))
   expect(applied()).toBe(1)

@@ -5,7 +5,7 @@ import type { EngineHandle } from "../../worker/protocol/protocol.ts"
 import type { Saved } from "../../worker/protocol/time.ts"
 import { pace, save, seek } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
-import { settings } from "../state/settings.ts"
+import { showSheet } from "../state/settings.ts"
 
 /** The part of a recording that a looping embed plays, and how fast. */
 export interface Loop {
@@ -46,7 +46,7 @@ export function playInLoop(
 ): void {
   playback.setState({ paused })
   // Captions are hidden while the event log is the open tab.
-  settings.setState({ sheet: "details" })
+  showSheet("details")
   engine.listen((response) => {
     if (response.type !== "opened") return
     void save().then((saved) => {

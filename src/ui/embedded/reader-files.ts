@@ -1,7 +1,6 @@
 // The host page's files replace the laptop's examples and their own earlier versions, but never the reader's work.
-import { laptopFiles } from "../engine/laptop-files.ts"
 import { inHistory, world } from "../engine/world.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
+import { currentCluster } from "../saved-clusters/current-cluster.ts"
 
 /** A change reaches the page with the next frame, a little after its command has ended. */
 const reportMillis = 1_000
@@ -14,8 +13,9 @@ export const pageResults = new Map<string, string>()
 const pageCommands = new Set<{ readonly command: string }>()
 
 export function trackReaderFiles(): void {
-  laptopFiles.subscribe((files, before) => {
-    const isReplay = before.size === 0 || savedClusters.getState().until !== undefined || inHistory(world.getState())
+  world.subscribe(({ files }, { files: before }) => {
+    if (files === before) return
+    const isReplay = before.size === 0 || currentCluster.getState().until !== undefined || inHistory(world.getState())
     if (isReplay) return
     for (const [path, text] of files) {
       if (text === before.get(path)) continue

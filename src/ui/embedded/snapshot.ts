@@ -1,10 +1,10 @@
 import type { Saved } from "../../worker/protocol/time.ts"
 import type { DiagramView } from "../../teaching/lessons/contract.ts"
 import { diagramView, showView } from "../state/diagram-view.ts"
-import { bufferText, draft, type Draft } from "../editor/draft.ts"
+import { bufferText, draft, type Draft, restoreTexts } from "../editor/draft.ts"
 import { newName, save } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
-import { settings } from "../state/settings.ts"
+import { settings, moveSelection, showSheet } from "../state/settings.ts"
 import type { Tab } from "../state/panes.ts"
 import type { Session as TerminalSession, SessionSnapshot } from "../terminal/session.ts"
 import { terminalTabs } from "../engine/terminal-tabs.ts"
@@ -103,8 +103,9 @@ export async function restoreInterface({
   changedFiles,
 }: Session): Promise<void> {
   for (const path of changedFiles) readerFiles.add(path)
-  draft.setState(editor)
-  settings.setState({ sheet, selection })
+  restoreTexts(editor)
+  showSheet(sheet)
+  moveSelection(selection)
   showView(view)
   const shell = await firstShell()
   shell?.restore(terminal)

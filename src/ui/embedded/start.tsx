@@ -8,7 +8,7 @@ import { applyLanguage, loadLanguage } from "../course/language.ts"
 import { connect } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { withSnapshots } from "../saved-clusters/with-snapshots.ts"
-import { settings } from "../state/settings.ts"
+import { settings, arrangePanes, setTheme, showSheet } from "../state/settings.ts"
 import { listenForShortcuts } from "../controls/shortcuts.ts"
 import { startMessages } from "../text.ts"
 import { prefetchComponents } from "../lazy.tsx"
@@ -38,7 +38,6 @@ import { applyNow, openFromOptions, seekTo } from "./world.ts"
 import { keepDraft } from "../editor/keep-draft.ts"
 import { packageHost } from "../state/package-host.ts"
 import { arrangePanesByActivity } from "../layout/arrange.ts"
-import { initialPanes } from "../state/panes.ts"
 import { DockedApp } from "./docked/docked-app.tsx"
 import { followCommands } from "./docked/follow-commands.ts"
 
@@ -55,8 +54,9 @@ export async function startEmbed(handle: EngineHandle): Promise<void> {
       : undefined
   // A SCORM package has no author's page that could name the language.
   await loadLanguage(packageHost ? undefined : options.language)
-  if (options.isDocked) settings.setState(initialPanes("docked"))
-  settings.setState({ theme: options.theme, ...(options.panes[0] && { sheet: options.panes[0] }) })
+  if (options.isDocked) arrangePanes("docked")
+  setTheme(options.theme)
+  if (options.panes[0]) showSheet(options.panes[0])
   if (packageHost) arrangePanesByActivity()
   startMessages()
   keepDraft()
@@ -111,7 +111,7 @@ function handleCommand(command: HostCommand, engine: EngineHandle, begin: () => 
   if (command.type !== "theme") markUsed()
   switch (command.type) {
     case "theme":
-      return settings.setState({ theme: command.theme })
+      return setTheme(command.theme)
     case "reset":
       // After an engine failure, reload the frame, because the engine's worker may be gone.
       if (world.getState().failed) return location.reload()

@@ -2,57 +2,57 @@ import type { Micros } from "../../core/base/time.ts"
 import type { CommandResult } from "../../worker/protocol/embed.ts"
 import { translateMessage } from "../../messages/format.ts"
 import type { WorkerResponse, EngineHandle } from "../../worker/protocol/protocol.ts"
-import { headStart, type Saved, type Source } from "../../worker/protocol/time.ts"
+import type { Saved } from "../../worker/protocol/time.ts"
 import { openPage } from "../controls/open-page.ts"
 import { setDirection } from "../diagram/direction.ts"
 import { showView } from "../state/diagram-view.ts"
-import { applyDraft, draft, replaceDraft } from "../editor/draft.ts"
+import { applyDraft, draft, replaceDraft, setLimitExceeded } from "../editor/draft.ts"
 import { checkLimits } from "../editor/limits.ts"
-import { follow, openSource, openWorld, pace, save } from "../engine/connection.ts"
-import { refuse, world, worldOpens, type World } from "../engine/world.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
+import { follow, pace, save } from "../engine/connection.ts"
+import { world, type World } from "../engine/world.ts"
 import { scheduleSaves } from "../saved-clusters/schedule-saves.ts"
 import { restartFromSave } from "../saved-clusters/restart.ts"
 import { emitHostEvent } from "../state/host-events.ts"
 import { showTab } from "../state/settings.ts"
-import { whyRefused } from "../engine/refusal.ts"
 import type { EmbedOptions } from "./address.ts"
 import { writeListedFiles } from "./files.ts"
 import { dropQueued, enqueue } from "./queue.ts"
 import { readerFiles } from "./reader-files.ts"
 import { whileAwake } from "./visibility.ts"
 import { restoreInterface, type Session } from "./snapshot.ts"
+import { isNavigating, navigate, setRouter } from "../navigation/navigate.ts"
+import { currentCluster } from "../saved-clusters/current-cluster.ts"
+import { embedRoutes, openContent, openEmpty } from "./routes.ts"
 
 /**
  * Opens the simulated cluster (the world) that the options specify, or restores `session`, which an earlier, unloaded
  * frame saved. Returns the function that resets the embed.
  */
 export function openFromOptions(engine: EngineHandle, options: EmbedOptions, session?: Session): () => void {
-  const { seed, manifest, link, recording, lesson, scenario, hasFiles, host } = options
+  const { seed, manifest, link, recording, hasFiles, host } = options
   let restoring = session
   /** Whether a world has booted and is still fast-forwarding to the time at which the user first sees it. */
   let isStarting = false
   let isNew = true
   /** The latest save, in memory only. An embed stores nothing, but resumes from this if its engine hangs. */
   let lastSave: Saved | undefined
-  const replay = (source: Source): void => {
-    savedClusters.setState({ isOpeningLink: true })
-    openSource(source)
-  }
+  /** Whether the content hung the engine during its replay, which it might do again. */
+  let hasHung = false
+  setRouter(
+    embedRoutes((context) => (hasHung ? openEmpty(options, context) : openContent(options, restoring, context))),
+  )
   const begin = (): void => {
+    restoring = undefined
+    hasHung = false
     dropQueued()
     readerFiles.clear()
     showView(options.view ?? "cluster")
     setDirection("embed", options.diagram)
-    if (lesson !== undefined || scenario !== undefined) void openContent(options)
-    else if (link !== undefined) replay({ type: "link", link })
-    else if (recording !== undefined) replay({ type: "file", text: recording })
-    else openEmpty(options)
+    void navigate({ type: "default" })
   }
   engine.listen((response: WorkerResponse) => {
     if (response.type === "booted") {
       isStarting = true
-      savedClusters.setState({ until: response.until, isOpeningLink: false })
       // Only a new world gets the manifest. One that is restored from a session or resumed after a failure already has
       // it.
       isNew = !restoring && (response.until === undefined || (link ?? recording) !== undefined)
@@ -60,28 +60,18 @@ export function openFromOptions(engine: EngineHandle, options: EmbedOptions, ses
       // Pause, so that the manifest is applied at the same instant on every load and its Pods get the same names.
       if (manifest !== undefined && isNew) pace(false, 1)
     }
-    if (response.type === "replaced") {
-      // The engine hung and was replaced. If it was replaying a recording, open an empty cluster,
-      // because the same replay might hang again.
-      const { until, isOpeningLink } = savedClusters.getState()
-      savedClusters.setState({ until: undefined, isOpeningLink: false })
-      if (until !== undefined || isOpeningLink) return openEmpty(options)
+    // A navigation in progress handles a hung engine itself.
+    if (response.type === "replaced" && !isNavigating()) {
+      hasHung = currentCluster.getState().until !== undefined
+      if (hasHung) return void navigate({ type: "default" })
       return lastSave ? restartFromSave(lastSave) : begin()
     }
     if (response.type === "failed") emitHostEvent({ type: "failed", message: response.message })
     if (response.type === "opened") {
-      savedClusters.setState({ until: undefined })
       if (restoring) pace(restoring.playing, restoring.speed)
       restoring = undefined
     }
-    if (response.type === "refused" && response.unopened) {
-      restoring = undefined
-      savedClusters.setState({
-        isOpeningLink: false,
-        notice: { say: "unreadable", values: { message: whyRefused(response.why) } },
-      })
-      continueWithoutContent(options, whyRefused(response.why))
-    }
+    if (response.type === "refused" && response.unopened) restoring = undefined
   })
   world.subscribe((state) => {
     if (!isStarting || !hasBegun(state)) return
@@ -97,44 +87,10 @@ export function openFromOptions(engine: EngineHandle, options: EmbedOptions, ses
   if (session) {
     lastSave = session.saved
     void restoreInterface(session)
-    openSource({ type: "saved", saved: session.saved })
+    void navigate({ type: "default" })
   } else begin()
   return begin
 }
-
-/**
- * Starts a lesson or scenario. If it cannot be opened, the embed still shows a cluster and lists the available lessons
- * and scenarios.
- */
-async function openContent(options: EmbedOptions): Promise<void> {
-  showTab("lesson")
-  const message = await (await import("./content.ts")).startContent(options)
-  if (message === undefined) return
-  continueWithoutContent(options, message)
-  await worldOpens()
-  // A `scenario` with a line break is a scenario's text, not a name. Its errors are already listed in its pane, so show
-  // no other message.
-  if (!options.scenario?.includes("\n")) refuse({ message })
-}
-
-/**
- * Reports to the host page that the content could not be opened, and continues with the current cluster or an empty
- * one.
- */
-function continueWithoutContent(options: EmbedOptions, message: string): void {
-  const { booted } = world.getState()
-  emitHostEvent({ type: "failed", message })
-  if (booted) emitHostEvent({ type: "ready", seed: booted.seed })
-  else openEmpty(options)
-}
-
-/** With a manifest it opens paused: from a snapshot, the first minute is over before a request to pause arrives. */
-const openEmpty = ({ seed, profile, nodes, manifest }: EmbedOptions): void =>
-  openWorld(
-    seed,
-    { ...(profile !== undefined && { profile }), ...(nodes !== undefined && { nodes }) },
-    { until: headStart, resume: manifest === undefined },
-  )
 
 const hasBegun = ({ now, skipping }: World): boolean => now > 0 && !skipping
 
@@ -166,7 +122,7 @@ export async function applyNow(manifest: string): Promise<CommandResult | undefi
   await done
   const { applied } = draft.getState()
   const finished = applied === before ? undefined : applied?.finished
-  if (refused) draft.setState({ refused })
+  if (refused) setLimitExceeded(refused)
   if (refused || finished?.exit) showTab("editor")
   if (finished) return { stdout: finished.stdout, stderr: finished.stderr, exitCode: finished.exit }
   if (world.getState().booted !== booted || world.getState().failed) return undefined

@@ -1,6 +1,6 @@
 // An add-on's namespace is hidden like kube-system, but only with the add-on in it: a learner may use the name too.
 import { optionalAddonNames, type OptionalAddonName } from "../../core/base/addons.ts"
-import { settings } from "../state/settings.ts"
+import { settings, hideNamespaces } from "../state/settings.ts"
 import { world } from "./world.ts"
 
 /** An object that shows each add-on to be installed. */
@@ -22,6 +22,6 @@ export function hideAddonNamespaces(): void {
     if (isInstalled) installed.add(name)
     else installed.delete(name)
     const others = settings.getState().hiddenNamespaces.filter((each) => each !== name)
-    settings.setState({ hiddenNamespaces: isInstalled ? [...others, name] : others })
+    hideNamespaces(isInstalled ? [...others, name] : others)
   }
 }

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from "vitest"
 import type { WorkerResponse, EngineHandle, WorkerRequest } from "../../worker/protocol/protocol.ts"
 import type { Saved } from "../../worker/protocol/time.ts"
-import { act, check, connect, follow, openWorld, peek, run, save, watch } from "./connection.ts"
+import { act, check, connect, follow, peek, run, save, watch, sendOpening } from "./connection.ts"
 import { world } from "./world.ts"
 
 const requests: WorkerRequest[] = []
@@ -19,7 +19,7 @@ const engine: EngineHandle = {
   close: () => undefined,
 }
 
-const booted: WorkerResponse = { type: "booted", seed: 4, epochMicros: 0, engine: "", kinds: [] }
+const booted: WorkerResponse = { type: "booted", id: 0, seed: 4, epochMicros: 0, engine: "", kinds: [] }
 
 beforeEach(() => {
   vi.stubGlobal("requestAnimationFrame", (callback: () => void) => void (runAnimationFrame = callback))
@@ -78,8 +78,8 @@ test("matches check and peek responses to their callers by ID", async () => {
 test("opening another world resets the store and ends pending requests", async () => {
   const pending = [run("kubectl get pods"), check(""), peek("kubectl get pods")]
   world.setState({ eventsHandled: 5 })
-  openWorld(9, { nodes: 5 })
-  expect(lastOf("boot")).toEqual({ type: "boot", seed: 9, topology: { nodes: 5 } })
+  sendOpening({ type: "boot", id: 0, seed: 9, topology: { nodes: 5 } })
+  expect(lastOf("boot")).toEqual({ type: "boot", id: 0, seed: 9, topology: { nodes: 5 } })
   respond({ ...booted, seed: 9 })
   expect(await Promise.all(pending)).toEqual([undefined, undefined, undefined])
   expect(world.getState()).toMatchObject({ eventsHandled: 0, booted: { seed: 9 } })
@@ -90,7 +90,7 @@ test("resolves save requests even after another world has opened", async () => {
   const [first, second] = requests.filter((request) => request.type === "save")
   respond({ ...booted, seed: 9 })
   const respondSaved = (request: typeof first, seed: number): void =>
-    respond({ type: "saved", id: request?.id ?? 0, saved: { seed } as Saved })
+    respond({ type: "saved", openingId: 0, id: request?.id ?? 0, saved: { seed } as Saved })
   respondSaved(second, 2)
   respondSaved(first, 1)
   expect((await Promise.all(saving)).map((saved) => saved?.seed)).toEqual([1, 2])

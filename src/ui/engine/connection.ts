@@ -34,7 +34,7 @@ import type { DraftFiles, DraftInspected, SolutionWritten } from "../../worker/p
 import type { Coached, CoachQuestion } from "../../worker/protocol/coach.ts"
 import type { ExamResult } from "../../worker/protocol/grading.ts"
 import type { FailureImpactResponse, FailureImpactRequest } from "../../worker/protocol/failure-impact.ts"
-import { type Compared, type Explained, type FastForward, type Saved, type Source } from "../../worker/protocol/time.ts"
+import type { Compared, Explained, Saved, SaveResponse } from "../../worker/protocol/time.ts"
 import type { RequestsListed, RequestsQuery } from "../../worker/protocol/request-path.ts"
 import type { Catalog, Files } from "../../teaching/lessons/contract.ts"
 import type { Question } from "../../teaching/why/contract.ts"
@@ -47,10 +47,20 @@ import { ModelClock } from "./model-clock.ts"
 import { shownHops } from "../state/packet-categories.ts"
 import { PendingRequests, type CommandResult, type OutputListener, type RunOptions } from "./pending-requests.ts"
 import { Traffic } from "./traffic.ts"
-import { merge, newWorld, onlyTimePassed, refuse, world, type World } from "./world.ts"
+import {
+  onlyTimePassed,
+  refuse,
+  world,
+  type World,
+  failWorld,
+  loseWorld,
+  mergeFrame,
+  resetWorld,
+  showMoments,
+  showSpeed,
+} from "./world.ts"
 import type { DiagramRequest } from "../../worker/protocol/diagram.ts"
 import { hideAddonNamespaces } from "./addon-namespaces.ts"
-import { laptopFiles, updateFiles } from "./laptop-files.ts"
 import type { Moment, Replayed } from "../../worker/protocol/lecture.ts"
 import type { Knowledge } from "../../worker/protocol/knowledge.ts"
 import type { Panel } from "../../teaching/lessons/panels/contract.ts"
@@ -64,6 +74,7 @@ export const traffic = new Traffic()
 export const clock = new ModelClock()
 
 const pendingRequests = new PendingRequests()
+const responseListeners = new Set<(response: WorkerResponse) => void>()
 const frameListeners = new Set<() => void>()
 const inputListeners = new Set<() => void>()
 /** The requests that add an input to the recording. */
@@ -94,7 +105,10 @@ settings.subscribe(() => frameScheduler.soon())
  * frame, so that its effect shows at once.
  */
 export function connect(engine: EngineHandle): void {
-  engine.listen(onMessage)
+  engine.listen((response) => {
+    onMessage(response)
+    for (const listener of responseListeners) listener(response)
+  })
   handle = {
     ...engine,
     send(request) {
@@ -106,28 +120,26 @@ export function connect(engine: EngineHandle): void {
   frameScheduler.soon()
 }
 
-/**
- * Replaces the open simulation (the world) with a new one. If the topology is invalid, the engine refuses it and keeps
- * the open one. `start` is the initial fast-forward.
- */
-export const openWorld = (seed: number, topology: JsonObject, start?: FastForward, contents?: WorldContents): void =>
-  handle?.send({ type: "boot", seed, topology, ...(start && { start }), ...contents })
-
-export type WorldContents = Pick<Extract<WorkerRequest, { type: "boot" }>, "prepared" | "scenario">
-
-/** Has the engine simulate a scenario's past beside the open world, for a later {@link openWorld}. */
+/** Has the engine simulate a scenario's past beside the open world, for a later `boot`. */
 export const preloadScenario = (seed: number, topology: JsonObject, scenario: ScenarioStart): void =>
   handle?.send({ type: "preload", seed, topology, scenario })
 
-/** Replaces the open world with a saved or shared one. */
-export const openSource = (from: Source): void => handle?.send({ type: "open", from })
+export const nextRequestId = (): number => pendingRequests.nextId()
 
-export const sendAgain = (request: OpeningRequest): void => handle?.send(request)
+/** Asks for a link to the current time. The response is `shared`. */
+export const sendShare = (view: JsonObject, withoutNotes: boolean): void =>
+  handle?.send({ type: "share", view, withoutNotes })
+
+/** Replaces the open simulation (the world). If the engine refuses, the open one stays. */
+export const sendOpening = (request: OpeningRequest): void => handle?.send(request)
 
 /** Asks for a frame now, instead of at the next poll. */
 export const requestFrame = (): void => frameScheduler.soon()
 
 export const pollWhileHidden = (isOn: boolean): void => frameScheduler.pollWhileHidden(isOn)
+
+/** Calls the listener after each of the engine's responses, once `world` is updated. */
+export const onResponse = (listener: (response: WorkerResponse) => void): void => void responseListeners.add(listener)
 
 /** Calls the listener after each frame, once the stores are updated. */
 export function onFrame(listener: () => void): () => void {
@@ -142,7 +154,7 @@ export function onInput(listener: () => void): () => void {
 }
 
 export function pace(playing: boolean, speed: number): void {
-  world.setState({ speed })
+  showSpeed(speed)
   handle?.send({ type: "pace", playing, speed })
 }
 
@@ -195,7 +207,7 @@ export const listRequests = async (query: Omit<RequestsQuery, "type" | "id">): P
 
 /** Replaces the moments that are saved with the cluster. */
 export function setMoments(moments: readonly Moment[]): void {
-  world.setState({ moments })
+  showMoments(moments)
   handle?.send({ type: "moments", moments })
 }
 
@@ -313,9 +325,12 @@ export const readDebrief = async (markdown: string, saved: Saved): Promise<Debri
 export const listFaults = async (): Promise<FaultsListed | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "scenario/faults", id }))
 
-/** The data needed to reopen this world in its current state. A snapshot may follow under `snapshotKey`. */
-export const save = async (snapshotKey?: string): Promise<Saved | undefined> =>
-  handle && (await pendingRequests.request(handle, (id) => ({ type: "save", id, snapshotKey })))?.saved
+/** Saves the world that is open when the engine gets the request. A snapshot may follow under `snapshotKey`. */
+export const requestSave = async (snapshotKey?: string): Promise<SaveResponse | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "save", id, snapshotKey }))
+
+/** The data needed to reopen this world in its current state. */
+export const save = async (): Promise<Saved | undefined> => (await requestSave())?.saved
 
 /** The result file that a student submits for an exam; undefined outside an exam. */
 export const examResult = async (): Promise<ExamResult | undefined> =>
@@ -359,10 +374,9 @@ export function requestDiagram(request: DiagramRequest): void {
 function onMessage(response: WorkerResponse): void {
   switch (response.type) {
     case "booted":
-      world.setState(newWorld(response))
+      resetWorld(response)
       traffic.clear()
       clock.clear()
-      laptopFiles.setState(new Map(), true)
       frameScheduler.soon()
       return pendingRequests.abandon()
     case "arrived":
@@ -399,10 +413,10 @@ function onMessage(response: WorkerResponse): void {
       return pendingRequests.receive(response)
     case "failed":
       pendingRequests.abandon()
-      return world.setState({ failed: response, playing: false })
+      return failWorld(response)
     case "replaced":
       pendingRequests.abandonAll()
-      return world.setState({ booted: undefined, playing: false, skipping: false })
+      return loseWorld()
     case "refused":
       if (response.id !== undefined) pendingRequests.refused(response.id)
       // A failure to open, compare or share is reported by the code that made the request.
@@ -441,8 +455,7 @@ function applyFrame(frame: Frame): void {
   if (frame.now < before.now || frame.branch !== before.branch) traffic.clear()
   const hops = isBooting(before) ? [] : shownHops(frame.hops, settings.getState().hiddenPackets)
   traffic.take(hops, frame.now, wallMillis)
-  world.setState((state) => merge(state, frame, new Set(watched)))
-  updateFiles(frame.files)
+  mergeFrame(frame, new Set(watched))
   hideAddonNamespaces()
   for (const listener of frameListeners) listener()
   if (needsNextFrame(frame, before)) frameScheduler.soon()

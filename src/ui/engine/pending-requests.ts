@@ -111,6 +111,11 @@ export class PendingRequests {
     })
   }
 
+  /** An ID that no other request has. */
+  nextId(): number {
+    return this.#next++
+  }
+
   /** A name that is unique across page loads. */
   name(): string {
     return `${this.#pageLoadId}-${this.#next++}`

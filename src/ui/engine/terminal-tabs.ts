@@ -155,3 +155,8 @@ export function openCommands(): void {
 world.subscribe((state, before) => {
   if (state.booted !== before.booted && before.booted) terminalTabs.setState(begin())
 })
+
+export const selectShell = (shown: string): void => terminalTabs.setState({ shown })
+
+/** Shows a shell for the host page, which keeps the focus. */
+export const showShellUnfocused = (shown: string): void => terminalTabs.setState({ shown, focusRequests: 0 })

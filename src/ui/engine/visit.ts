@@ -1,6 +1,6 @@
 import { translateMessage } from "../../messages/format.ts"
 import { refuse } from "./world.ts"
-import { settings } from "../state/settings.ts"
+import { closeDialog } from "../state/settings.ts"
 
 /** Whether this page is a sandboxed frame, which has no origin and cannot open tabs. */
 export const isSandboxed = (): boolean => origin === "null"
@@ -10,7 +10,7 @@ export function visit(address: string): void {
   const { href } = new URL(address, document.baseURI)
   if (!isSandboxed()) return void open(href, "_blank", "noopener,noreferrer")
   // Close any dialog, which would hide the message.
-  settings.setState({ open: undefined })
+  closeDialog()
   refuse({ message: translateMessage("embedded>closed", { address: href }) })
 }
 

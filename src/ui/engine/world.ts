@@ -12,6 +12,8 @@ import { mergeChanged, noObjects, type ObjectTables } from "./objects.ts"
 import { mergeDiagram, mergeOtherBranch, type Scene } from "./diagram.ts"
 import type { Moment } from "../../worker/protocol/lecture.ts"
 import type { Knowledge } from "../../worker/protocol/knowledge.ts"
+import { waitUntil } from "../platform/wait-until.ts"
+import { mergeFiles } from "./laptop-files.ts"
 
 /**
  * The page's copy of the simulation's state (the world). It is built by merging frames, the updates that the engine's
@@ -55,6 +57,8 @@ export interface World extends ObjectTables {
   readonly moments: readonly Moment[]
   /** The simulated users' traffic, by the ID of each stream of requests. */
   readonly traffic: Flows
+  /** The laptop's files, by absolute path. */
+  readonly files: ReadonlyMap<string, string>
   /** What the laptop's browser shows. */
   readonly browser: BrowserTab
   /** The data that the engine computed for the diagram view that is open. */
@@ -100,6 +104,7 @@ const emptyWorld: World = {
   timeline: undefined,
   moments: [],
   traffic: noFlows,
+  files: new Map(),
   browser: emptyTab,
   diagram: {},
   otherBranch: undefined,
@@ -119,6 +124,22 @@ export const world = createStore<World>()(() => emptyWorld)
 export const refuse = ({ message, next }: { readonly message: string; readonly next?: NextStep }): void =>
   world.setState(({ refused }) => ({ refused: { number: (refused?.number ?? 0) + 1, message, next } }))
 
+export const resetWorld = (booted: Booted): void => world.setState(newWorld(booted))
+
+export const mergeFrame = (frame: Frame, watched: ReadonlySet<string>): void =>
+  world.setState((state) => merge(state, frame, watched))
+
+export const failWorld = (failed: Failed): void => world.setState({ failed, playing: false })
+
+/** The engine hung and was replaced. Its last frame stays on the screen. */
+export const loseWorld = (): void => world.setState({ booted: undefined, playing: false, skipping: false })
+
+export const showSpeed = (speed: number): void => world.setState({ speed })
+
+export const showMoments = (moments: readonly Moment[]): void => world.setState({ moments })
+
+export const dismissRefusal = (): void => world.setState({ refused: undefined })
+
 /** Subscribes a component to a slice of the world. */
 export const useWorld = <T>(select: (state: World) => T): T => useStore(world, select)
 
@@ -126,15 +147,7 @@ export const useWorld = <T>(select: (state: World) => T): T => useStore(world, s
  * Resolves once the page has a world. Right after the page loads, the world is still opening, and requests sent before
  * it is open would be lost.
  */
-export const worldOpens = (): Promise<void> =>
-  new Promise((resolve) => {
-    if (world.getState().booted) return resolve()
-    const stop = world.subscribe(({ booted }) => {
-      if (!booted) return
-      stop()
-      resolve()
-    })
-  })
+export const worldOpens = (): Promise<void> => waitUntil([world], () => world.getState().booted !== undefined)
 
 /** Applies a frame. Unchanged values keep their identity, so that React does not render them again. */
 export function merge(before: World, frame: Frame, watched: ReadonlySet<string>): World {
@@ -163,6 +176,7 @@ export function merge(before: World, frame: Frame, watched: ReadonlySet<string>)
     end: frame.end,
     openedBranch: state.openedBranch ?? frame.branch,
     timeline: frame.timeline ?? state.timeline,
+    files: mergeFiles(state.files, frame.files),
     browser: frame.browser ?? state.browser,
     traffic: mergeFlows(state.traffic, frame.traffic),
     diagram: mergeDiagram(state.diagram, frame.diagram),

@@ -1,23 +1,21 @@
 import { openEngine } from "../../worker/session/handle.ts"
 import { startWorker } from "../../worker/session/start-worker.ts"
 import { reportVisibility } from "../../worker/session/visibility.ts"
-import { claimCluster } from "../saved-clusters/claim.ts"
-import { isSandboxCluster } from "../saved-clusters/label.ts"
 import { isLive } from "../state/is-live.ts"
 import { firstLesson } from "../../teaching/lessons/content.ts"
 import { loadOpening } from "../course/openings.ts"
 import { preloadsEnd } from "../platform/preloads.ts"
-import { destinationOf, type Destination } from "../site/address.ts"
+import { destinationOf } from "../site/address.ts"
 import { isFirstVisit } from "../state/first-visit.ts"
 import "../style.css"
+import type { Destination } from "../navigation/destination.ts"
 
 if (isLive) void import("../live/start.tsx").then(({ startLivePage }) => startLivePage())
 else void start()
 
-/** Starts the worker and looks up the saved cluster while the browser is still loading the page's code. */
+/** Starts the worker while the browser is still loading the page's code. */
 async function start(): Promise<void> {
   const destination = destinationOf(location.search)
-  const claimed = claimCluster(destination.type === "sandbox" ? isSandboxCluster : undefined)
   const page = import("./start.tsx")
   const opening = await loadOpening(lessonAt(destination) ?? "")
   // An opening is shown without the engine, whose download would take most of the bandwidth from the page's.
@@ -27,12 +25,12 @@ async function start(): Promise<void> {
   const engine = openEngine(() => reportVisibility(startWorker()))
   const { loadLanguage, startPage } = await page
   await loadLanguage()
-  startPage(engine, claimed, opening)
+  startPage(engine)
 }
 
 function lessonAt(destination: Destination): string | undefined {
   // A fragment is a shared cluster.
   if (location.hash.length > 1) return undefined
-  if (destination.type === "lesson") return destination.target
+  if (destination.type === "lesson") return destination.id
   return destination.type === "default" && isFirstVisit() ? firstLesson : undefined
 }

@@ -1,11 +1,12 @@
 import { normalizeStudent } from "../../core/base/student-name.ts"
-import { clusterStore } from "../saved-clusters/claim.ts"
 import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
 import { scenarioIn } from "../saved-clusters/label.ts"
 import { storage } from "../state/storage.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { isRunOf } from "../../worker/grading/sheets/runs.ts"
-import { titleIn, type Scenario } from "../course/scenario-store.ts"
+import { titleIn } from "../course/scenario-store.ts"
+import type { Scenario } from "../navigation/destination.ts"
+import { clusterStore } from "../saved-clusters/cluster-list.ts"
 
 type Exam = Pick<Scenario, "name" | "script">
 

@@ -5,16 +5,12 @@ import type { ScenarioRunView, TaskListView } from "../../worker/protocol/scenar
 import { examResult, pace } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { downloadText, fileNameOf } from "../platform/download.ts"
-import { openSandboxCluster } from "../saved-clusters/sandbox-cluster.ts"
-import { useSavedClusters } from "../saved-clusters/state.ts"
 import { Goals } from "../scenario/goals.tsx"
 import { Instructor } from "../scenario/instructor.tsx"
 import { Causes, Hints } from "../scenario/run-pane.tsx"
-import { watchRun } from "../controls/scenario.ts"
 import { TaskClock } from "../scenario/task-clock.tsx"
 import { TaskList } from "../scenario/task-list.tsx"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
-import { openCourseHome } from "../course/navigate.ts"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { TaskScore } from "./task-score.tsx"
@@ -22,6 +18,9 @@ import { occasionOf } from "../course/exam-occasion.ts"
 import { Button, ButtonRow } from "../widgets/button.tsx"
 import { LiveAlerts } from "../scenario/incident/live-alerts.tsx"
 import { OwnOutageNotice } from "../scenario/incident/own-outage.tsx"
+import { navigate } from "../navigation/navigate.ts"
+import { useCurrentCluster } from "../saved-clusters/current-cluster.ts"
+import { watchRun } from "../scenario/runner/watch-run.ts"
 
 /** Slow enough to stop before a deadline. */
 const fastSpeed = 10
@@ -30,7 +29,7 @@ const fastSpeed = 10
 export function ExamPane({ exam }: { readonly exam: ExamView }): ReactNode {
   const t = useText()
   const run = useWorld(({ scenarioRun }) => scenarioRun)
-  const isLoading = useSavedClusters(({ until }) => until !== undefined)
+  const isLoading = useCurrentCluster(({ until }) => until !== undefined)
   const pane = useRef<HTMLElement>(null)
   const endedAt = run?.endedAt
   useEffect(watchRun, [])
@@ -76,7 +75,7 @@ export function ExamPane({ exam }: { readonly exam: ExamView }): ReactNode {
   )
 }
 
-const leave = (): void => void openSandboxCluster().then(() => openCourseHome())
+const leave = (): void => void navigate({ type: "leave-exam" })
 
 /** Asks first while the exam is running, and says how to come back. */
 function Leave({ isOver, canPause }: { readonly isOver: boolean; readonly canPause: boolean }): ReactNode {

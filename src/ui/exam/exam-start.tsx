@@ -4,11 +4,9 @@ import { isObject, type Json } from "../../core/base/json.ts"
 import { minutes } from "../../core/base/time.ts"
 import { studentMax } from "../../worker/protocol/grading.ts"
 import { useWorld } from "../engine/world.ts"
-import { switchToCluster } from "../saved-clusters/autosave.ts"
 import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
 import { savedAtText } from "../saved-clusters/label.ts"
-import { descriptionIn, scenarioStore, type Scenario } from "../course/scenario-store.ts"
-import { startExam } from "../controls/scenario.ts"
+import { descriptionIn } from "../course/scenario-store.ts"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
@@ -19,6 +17,10 @@ import { occasionOf } from "../course/exam-occasion.ts"
 import { Button, ButtonRow } from "../widgets/button.tsx"
 import { NameWarning } from "../course/name-warning.tsx"
 import { savedNameOf } from "../../teaching/lessons/assignments.ts"
+import { runOf, type Scenario, type Destination } from "../navigation/destination.ts"
+import { openCluster, returnToScenario } from "../navigation/links.ts"
+import { navigate } from "../navigation/navigate.ts"
+import { examActivity } from "../saved-clusters/activity.ts"
 
 /** Asks for the student's name. The task is not shown until the exam starts. */
 export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactNode {
@@ -39,12 +41,9 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
     if (earlier) form.current?.scrollIntoView({ block: "end" })
   }, [earlier])
   const name = student.trim() || t("exam>anonymous")
-  const start = (): void => {
-    removeExamLink()
-    void countAttempt(scenario, name).then((attempt) => startExam(scenario, name, attempt))
-  }
+  const start = (): void => void navigate(newAttempt(scenario, name))
   const submit = async (): Promise<void> => {
-    if (earlier) return continueAttempt(earlier)
+    if (earlier) return openCluster(earlier.id)
     const [found] = await savedAttempts(scenario, name)
     if (found) setEarlier(found)
     else start()
@@ -93,7 +92,7 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
         </Button>
         {earlier && <Button onClick={start}>{t("exam>startAgain")}</Button>}
         {current && !earlier && (
-          <Button onClick={resume}>
+          <Button onClick={returnToScenario}>
             {current.student === t("exam>anonymous")
               ? t("exam>resumePractice")
               : t("exam>resume", { student: current.student })}
@@ -109,18 +108,7 @@ const allowsSolutions = (exam: Json = null): boolean =>
 
 const forbidsPausing = (exam: Json = null): boolean => isObject(exam) && exam["pause"] === false
 
-async function continueAttempt({ id }: SavedCluster): Promise<void> {
-  if (await switchToCluster(id)) resume()
-}
-
-function resume(): void {
-  removeExamLink()
-  scenarioStore.setState({ chosen: undefined })
-}
-
-/** From now on a reload must continue the exam, not offer a new one. */
-function removeExamLink(): void {
-  const url = new URL(location.href)
-  for (const parameter of ["exam", "scenario"]) url.searchParams.delete(parameter)
-  history.replaceState(null, "", url)
+async function newAttempt(scenario: Scenario, student: string): Promise<Destination> {
+  const attempt = await countAttempt(scenario, student)
+  return { ...runOf(scenario), activity: examActivity(scenario.name, student, attempt), exam: { student, attempt } }
 }

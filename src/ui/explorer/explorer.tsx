@@ -3,7 +3,7 @@ import { applyFirstExample } from "../editor/load-example.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { SearchField } from "../widgets/search-field.tsx"
-import { settings, useSettings } from "../state/settings.ts"
+import { useSettings, searchFor } from "../state/settings.ts"
 import { Press } from "../widgets/strip.tsx"
 import { KindGroup } from "./kind-group.tsx"
 import { NamespaceFilter } from "./namespace-filter.tsx"
@@ -42,7 +42,7 @@ export function Explorer() {
         {!working && !isGuided && search === "" && <FirstStep />}
         {groups.length === 0 && (
           <p className="p-4 text-muted">
-            {t("explorer>noMatch")} <Press text={t("explorer>clear")} press={() => settings.setState({ search: "" })} />
+            {t("explorer>noMatch")} <Press text={t("explorer>clear")} press={() => searchFor("")} />
           </p>
         )}
         {groups.map(({ kind, roots }) => (

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react"
 import { useWorld } from "../engine/world.ts"
-import { settings, useSettings } from "../state/settings.ts"
+import { useSettings, hideNamespaces } from "../state/settings.ts"
 import { Choice, Menu } from "../widgets/menu.tsx"
 import type { MenuProps } from "../widgets/menu-button.tsx"
 
@@ -8,7 +8,7 @@ export function NamespaceItems(): ReactNode {
   const hidden = useSettings((state) => state.hiddenNamespaces)
   const namespaces = useWorld(({ ofPlural }) => ofPlural.get("namespaces"))
   const toggle = (name: string, show: boolean): void =>
-    settings.setState({ hiddenNamespaces: show ? hidden.filter((each) => each !== name) : [...hidden, name] })
+    hideNamespaces(show ? hidden.filter((each) => each !== name) : [...hidden, name])
   return (
     <>
       {(namespaces?.values() ?? []).map(({ name }) => (

@@ -1,12 +1,10 @@
 import { X } from "lucide-react"
 import { useState, type ReactNode } from "react"
-import { settings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { Window } from "../widgets/window.tsx"
 import { searchGlossary } from "./find.ts"
-
-const close = (): void => settings.setState({ open: undefined })
+import { closeDialog } from "../state/settings.ts"
 
 /** The searchable list of all terms. */
 export function GlossaryDialog(): ReactNode {
@@ -18,7 +16,7 @@ export function GlossaryDialog(): ReactNode {
       title={t("glossary>title")}
       className="flex h-150 w-[min(620px,calc(100vw-24px))] flex-col"
       testId="glossary"
-      close={close}
+      close={closeDialog}
     >
       <input
         type="search"
@@ -28,7 +26,7 @@ export function GlossaryDialog(): ReactNode {
         className="mt-3 rounded-card border border-line bg-canvas px-2.5 py-1.5 placeholder:text-muted"
         onChange={(event) => setQuery(event.currentTarget.value)}
       />
-      <IconButton icon={X} label={t("help>close")} className="absolute top-3 right-4" onClick={close} />
+      <IconButton icon={X} label={t("help>close")} className="absolute top-3 right-4" onClick={closeDialog} />
       <output className="py-2 text-small text-muted">{t("glossary>count", { count: entries.length })}</output>
       <dl key={query} className="min-h-0 overflow-y-auto">
         {entries.map(({ id, term, definition, url }) => (

@@ -2,12 +2,12 @@ import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import { BookA, ExternalLink } from "lucide-react"
 import { useId, type ReactNode } from "react"
 import { MenuItems } from "../widgets/menu-items.tsx"
-import { settings } from "../state/settings.ts"
 import { visit } from "../engine/visit.ts"
 import { useText } from "../text.ts"
 import { findTerm } from "./find.ts"
+import { openDialog } from "../state/settings.ts"
 
-const openGlossary = (): void => settings.setState({ open: "glossary" })
+const openGlossary = (): void => openDialog("glossary")
 
 /** Text that shows the glossary's definition of `name` when clicked. An unknown name leaves the text plain. */
 export function Term({ name, children }: { readonly name: string; readonly children: ReactNode }): ReactNode {

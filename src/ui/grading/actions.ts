@@ -2,21 +2,48 @@ import { accountOf } from "../../worker/grading/sheets/accounts.ts"
 import { gradeClass } from "../../worker/grading/sheets/class-sheet.ts"
 import { gradeAll } from "../../worker/grading/sheets/result-sheet.ts"
 import { isJunk, isSubmission, mayHoldWork, sizeError, unpack, type Found } from "../../worker/grading/sheets/unpack.ts"
-import type { Submission } from "../../worker/protocol/grading.ts"
-import type { Saved } from "../../worker/protocol/time.ts"
+import type { Submission, Grade } from "../../worker/protocol/grading.ts"
 import { translateMessage } from "../../messages/format.ts"
 import type { DrillTitle } from "../../teaching/lessons/contract.ts"
 import { bundleOf, library } from "../course/library.ts"
 import type { Upload } from "../editor/files/uploads.ts"
 import { pace, readScenario } from "../engine/connection.ts"
-import { openText } from "../saved-clusters/autosave.ts"
-import { closeLesson } from "../state/lesson-store.ts"
-import { scenarioStore, type Scenario } from "../course/scenario-store.ts"
-import { showTab } from "../state/settings.ts"
 import { loadArchive } from "./archive.ts"
-import { grading, openGrading } from "../course/grading-store.ts"
 import { gradedCourse } from "./graded-course.ts"
 import { forgetVerifications, startGrader, startVerifier } from "./graders.ts"
+import { createStore } from "zustand/vanilla"
+import type { Scenario } from "../navigation/destination.ts"
+import { openGrading } from "../navigation/links.ts"
+import type { ClassSheet } from "../../worker/protocol/class-sheet.ts"
+
+interface Grading {
+  /** The text of every file that was added, by name, and the name of the scenario among them. */
+  readonly files: Readonly<Record<string, string>>
+  readonly scenarioFile: string | undefined
+  readonly scenario: Scenario | undefined
+  readonly problems: readonly string[]
+  readonly submissions: readonly Found[]
+  /** The earlier versions that the instructor has accepted here, beside those in the course's index. */
+  readonly accepted: readonly string[]
+  /** Set while grading is in progress. */
+  readonly progress: { readonly done: number; readonly total: number } | undefined
+  /** With a scenario, its results; without one, the class sheet of the course. */
+  readonly grades: readonly Grade[]
+  readonly sheet: ClassSheet | undefined
+}
+
+/** The grade sheet. It lasts until the page is reloaded. */
+export const grading = createStore<Grading>()(() => ({
+  files: {},
+  scenarioFile: undefined,
+  scenario: undefined,
+  problems: [],
+  submissions: [],
+  accepted: [],
+  progress: undefined,
+  grades: [],
+  sheet: undefined,
+}))
 
 let queue = Promise.resolve()
 
@@ -77,17 +104,8 @@ export function acceptVersion(id: string, isAccepted: boolean): void {
 export const clearSheet = (): void =>
   regradeAfter(() => {
     forgetVerifications()
-    grading.setState(({ window }) => ({ ...grading.getInitialState(), window }))
+    grading.setState(grading.getInitialState())
   })
-
-/** Opens a student's run in the sandbox. */
-export function openRun(run: Saved, student: string): void {
-  closeLesson()
-  scenarioStore.setState({ chosen: undefined, broken: undefined })
-  openText(JSON.stringify(run))
-  showTab("lesson")
-  grading.setState({ window: "minimized", viewing: student })
-}
 
 async function readFile({ name, file }: Upload): Promise<readonly Found[]> {
   const isOwn = accountOf(name) === undefined && (/\.ya?ml$/i.test(name) || !name.includes("/"))

@@ -3,8 +3,7 @@ import { useStore } from "zustand"
 import { labelOf } from "../../worker/grading/sheets/class-sheet.ts"
 import type { ClassSheet } from "../../worker/protocol/class-sheet.ts"
 import { useText } from "../text.ts"
-import { grading } from "../course/grading-store.ts"
-import { acceptVersion } from "./actions.ts"
+import { acceptVersion, grading } from "./actions.ts"
 
 interface Props {
   readonly sheet: ClassSheet

@@ -5,10 +5,10 @@ import { labelOf } from "../../worker/grading/sheets/class-sheet.ts"
 import { selfReportedText } from "../../worker/grading/sheets/result-sheet.ts"
 import type { ClassSheet, Column, StudentRow, VerifiedWork } from "../../worker/protocol/class-sheet.ts"
 import { useText } from "../text.ts"
-import { openRun } from "./actions.ts"
 import { Button } from "../widgets/button.tsx"
 import { dueText } from "../../worker/grading/sheets/due.ts"
 import { sawMore } from "../../worker/grading/sheets/earlier-versions.ts"
+import { openRun } from "./viewed-run.ts"
 
 /** A cell, or without a column a whole student. */
 interface Selection {

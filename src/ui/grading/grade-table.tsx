@@ -5,10 +5,10 @@ import { goalTitle } from "../../core/base/goal-title.ts"
 import type { Grade } from "../../worker/protocol/grading.ts"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
-import { openRun } from "./actions.ts"
 import { Button } from "../widgets/button.tsx"
 import { listAt, textAt } from "../../core/base/json-path.ts"
-import { grading } from "../course/grading-store.ts"
+import { grading } from "./actions.ts"
+import { openRun } from "./viewed-run.ts"
 
 /** One row per file, and one column per goal. */
 export function GradeTable({ grades }: { readonly grades: readonly Grade[] }): ReactNode {

@@ -10,20 +10,20 @@ import { downloadText } from "../platform/download.ts"
 import { titleIn } from "../course/scenario-store.ts"
 import { useText } from "../text.ts"
 import { Window } from "../widgets/window.tsx"
-import { addFiles, chooseCourse, chooseScenario, clearSheet } from "./actions.ts"
+import { addFiles, chooseCourse, chooseScenario, clearSheet, grading } from "./actions.ts"
 import { ClassSheetView } from "./class-sheet.tsx"
 import { GradeTable } from "./grade-table.tsx"
-import { grading, openGrading } from "../course/grading-store.ts"
 import { FileInput } from "../widgets/file-input.tsx"
 import { Button, ButtonRow } from "../widgets/button.tsx"
-
-const close = (): void => grading.setState({ window: "closed" })
+import { openGrading } from "../navigation/links.ts"
+import { closeGrading, viewedRun } from "./viewed-run.ts"
 
 /** The grade sheet, or the way back to it. */
-export function GradingWindow(): ReactNode {
+export function GradingWindow({ isOpen }: { readonly isOpen: boolean }): ReactNode {
   const t = useText()
-  const { window, viewing, scenario, scenarioFile, problems, submissions, progress, grades, sheet } = useStore(grading)
-  if (window === "minimized")
+  const viewing = useStore(viewedRun) ?? ""
+  const { scenario, scenarioFile, problems, submissions, progress, grades, sheet } = useStore(grading)
+  if (!isOpen)
     return (
       <div className="fixed bottom-14 left-3 z-40 grid max-w-72 gap-1.5 rounded-card border border-line bg-surface p-2 shadow-lg">
         <p className="truncate text-small">{t("grading>viewing", { name: viewing })}</p>
@@ -46,7 +46,7 @@ export function GradingWindow(): ReactNode {
       {...(!sheet && { about: t("grading>about") })}
       className={`flex flex-col gap-2 overflow-y-auto ${sheet ? "h-dvh w-[min(1600px,calc(100vw-24px))]" : "w-[min(1040px,calc(100vw-24px))]"}`}
       testId="grading"
-      close={close}
+      close={closeGrading}
     >
       <Sources isCompact={sheet !== undefined}>
         <output className="font-medium">
@@ -82,7 +82,7 @@ export function GradingWindow(): ReactNode {
         <Button className="ml-auto" onClick={clearSheet}>
           {t("grading>clear")}
         </Button>
-        <Button onClick={close}>{t("grading>close")}</Button>
+        <Button onClick={closeGrading}>{t("grading>close")}</Button>
       </ButtonRow>
     </Window>
   )

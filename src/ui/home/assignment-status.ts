@@ -5,7 +5,6 @@ import { parseCode, scenarioNameOf } from "../../teaching/practice/incidents/cod
 import { useProgress } from "../course/progress.ts"
 import { useStudent } from "../course/student.ts"
 import { useWorld } from "../engine/world.ts"
-import { useSavedClusters } from "../saved-clusters/state.ts"
 import { lessonScore, resultNameOf, type Score } from "../../teaching/lessons/standing.ts"
 import { scenarioNameIn, scenarioOfActivity } from "../../worker/grading/sheets/runs.ts"
 import { savedNameOf } from "../../teaching/lessons/assignments.ts"
@@ -13,6 +12,8 @@ import { normalizeStudent } from "../../core/base/student-name.ts"
 import { gradingCaveat } from "../course/grading-caveat.ts"
 import type { SavedCluster } from "../saved-clusters/cluster-store.ts"
 import { inputBodies, scenarioIn } from "../saved-clusters/label.ts"
+import { useSavedClusters } from "../saved-clusters/cluster-list.ts"
+import { useCurrentCluster } from "../saved-clusters/current-cluster.ts"
 
 export interface AssignmentStatus {
   readonly status: LessonStatus
@@ -30,9 +31,9 @@ export function useAssignmentStatus(syllabus: Syllabus): (assignment: Assignment
   const student = useStudent()
   const incidents = useIncidentNames(syllabus, student)
   // While a saved cluster is replayed, a run that has ended looks as if it were running.
-  const isReplaying = useSavedClusters(({ until }) => until !== undefined)
+  const isReplaying = useCurrentCluster(({ until }) => until !== undefined)
   const clusters = useSavedClusters((state) => state.clusters)
-  const openName = useSavedClusters(({ activity }) => scenarioOfActivity(activity))
+  const openName = useCurrentCluster(({ activity }) => scenarioOfActivity(activity))
   const running = useWorld(({ scenarioRun: run }) => {
     if (!run || run.isOfLesson || run.endedAt !== undefined) return undefined
     const code = parseCode(run.incident ?? "")

@@ -3,17 +3,13 @@ import { useEffect, useRef, useState, type ReactNode } from "react"
 import type { Catalog, DrillTitle } from "../../teaching/lessons/contract.ts"
 import { OnCall } from "./on-call.tsx"
 import { useCompact } from "../state/use-compact.ts"
-import { openGrading } from "../course/grading-store.ts"
 import { useProgress } from "../course/progress.ts"
 import { RecapCard } from "./recap-card.tsx"
 import { PracticeCard } from "./practice-card.tsx"
 import { QuizOffer } from "../quiz/quiz-offer.tsx"
-import { chooseDrill, newSeed, openInstructorTools } from "../controls/scenario.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
-import { openSitePage } from "../course/navigate.ts"
-import { showPage, usePage } from "../state/page.ts"
 import { useText } from "../text.ts"
-import { chosenPath, useChosenPath } from "../course/chosen-path.ts"
+import { useChosenPath, followPath } from "../course/chosen-path.ts"
 import { assignmentsIn, lessonsIn, loadLibrary, removeCourse, removeImports, useLibrary } from "../course/library.ts"
 import { lessonToContinue, pickDrill } from "../course/overview.ts"
 import { ImportForm } from "./import-form.tsx"
@@ -21,12 +17,16 @@ import { Lessons } from "./lessons.tsx"
 import { MasterySection } from "./mastery-section.tsx"
 import { Section } from "./parts.tsx"
 import { Paths } from "./paths.tsx"
-import { ProgressTransfer } from "./progress-transfer.tsx"
 import { CardGrid, Group, LessonRow, type Item } from "./rows.tsx"
 import { SyllabusSection } from "./syllabus.tsx"
 import { UpNext } from "./up-next.tsx"
 import { Button } from "../widgets/button.tsx"
 import { otherCourses, switchCourse } from "../course/other-courses.ts"
+import { openInstructorTools } from "../course/scenario-store.ts"
+import { openGrading, openScenario, openSitePage } from "../navigation/links.ts"
+import { useScreen } from "../navigation/navigate.ts"
+import { pageOn } from "../navigation/screen.ts"
+import { newSeed } from "../scenario/runner/actions.ts"
 
 const isDrill = ({ tasks }: DrillTitle): boolean => tasks === undefined
 
@@ -40,7 +40,7 @@ function takeFocus(element: HTMLElement | null): void {
 }
 
 /** The course's home page. Everything on it comes from the site's catalog, so any course gets the same page. */
-export function CourseHome(): ReactNode {
+export function CourseHome({ backup }: { readonly backup: ReactNode }): ReactNode {
   const t = useText()
   const { catalog, error } = useLibrary()
   useEffect(() => void loadLibrary(), [])
@@ -64,7 +64,7 @@ export function CourseHome(): ReactNode {
           </p>
         )}
         {catalog ? (
-          <Sections catalog={catalog} />
+          <Sections catalog={catalog} backup={backup} />
         ) : (
           error === undefined && <p className="text-muted">{t("late>coming")}</p>
         )}
@@ -74,21 +74,27 @@ export function CourseHome(): ReactNode {
 }
 
 function choosePath(id: string | undefined): void {
-  chosenPath.setState(id ?? "")
-  showPage("course", id)
+  followPath(id)
+  openSitePage("course", id)
 }
 
 /** A link to a path chooses it, and Back undoes the choice. Arriving with no path in the address keeps the stored one. */
 function usePathInAddress(): void {
-  const topic = usePage()?.topic
+  const topic = useScreen(pageOn)?.topic
   const previous = useRef(topic)
   useEffect(() => {
-    if (topic !== undefined || previous.current !== undefined) chosenPath.setState(topic ?? "")
+    if (topic !== undefined || previous.current !== undefined) followPath(topic)
     previous.current = topic
   }, [topic])
 }
 
-function Sections({ catalog: { courses, paths = [], drills, syllabus } }: { readonly catalog: Catalog }): ReactNode {
+function Sections({
+  catalog: { courses, paths = [], drills, syllabus },
+  backup,
+}: {
+  readonly catalog: Catalog
+  readonly backup: ReactNode
+}): ReactNode {
   const t = useText()
   const library = useLibrary()
   const journeys = useProgress((state) => state.journeys)
@@ -135,7 +141,7 @@ function Sections({ catalog: { courses, paths = [], drills, syllabus } }: { read
       )}
       <Practice drills={query === "" && !syllabus ? drills : []} />
       <footer className="grid grid-cols-1 items-start gap-8 border-t border-line pt-6 @4xl:grid-cols-3">
-        <ProgressTransfer />
+        {backup}
         <ImportForm />
         <section className="grid justify-items-start gap-1.5 text-small">
           <h2 className="text-body font-semibold">{t("course>teach")}</h2>
@@ -198,7 +204,7 @@ function Practice({ drills }: { readonly drills: readonly DrillTitle[] }): React
   const results = useProgress((state) => state.scenarios)
   const openRandomDrill = (): void => {
     const drill = pickDrill(drills.filter(isDrill), results, Math.random())
-    if (drill) void chooseDrill(drill, newSeed())
+    if (drill) openScenario({ drill, seed: newSeed() })
   }
   return (
     <Section title={t("practice>title")}>

@@ -2,17 +2,17 @@ import { FileArchive, FolderOpen } from "lucide-react"
 import { useRef, useState } from "react"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { useText } from "../text.ts"
-import { openLocal, openUrl } from "../controls/import-material.ts"
 import { statedLimits } from "../course/sources.ts"
 import { FileInput } from "../widgets/file-input.tsx"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { navigate } from "../navigation/navigate.ts"
 
 /** The form is unmounted while a URL loads. Keeping the text lets the user correct a typo. */
 let lastUrl = ""
 
 function submit(url: string): void {
   lastUrl = url
-  void openUrl(url)
+  void navigate({ type: "import", from: url })
 }
 
 /** Opens lessons and scenarios from files, a folder or a URL. */
@@ -42,14 +42,14 @@ export function ImportForm() {
         ref={files}
         multiple
         aria-label={t("course>own>files")}
-        onFiles={openLocal}
+        onFiles={openFiles}
         data-testid="scenario-file"
       />
       <FileInput
         ref={folder}
         isFolder
         aria-label={t("course>own>folder")}
-        onFiles={openLocal}
+        onFiles={openFiles}
         data-testid="course-folder"
       />
       {!isEmbedded && (
@@ -77,3 +77,5 @@ export function ImportForm() {
     </section>
   )
 }
+
+const openFiles = (files: readonly File[]): void => void navigate({ type: "import", from: files })

@@ -7,11 +7,12 @@ import { latestEdition } from "../../teaching/practice/editions.ts"
 import { nameOf } from "../../teaching/practice/tasks/code.ts"
 import { whenIdle } from "../platform/idle.ts"
 import { useProgress } from "../course/progress.ts"
-import { chooseNamed, newSeed } from "../controls/scenario.ts"
 import { useText } from "../text.ts"
 import { masteredAt, masteryOf, type Mastery, type Sources } from "../course/mastery.ts"
 import { Bar, card, LessonLink, Section, Switch } from "./parts.tsx"
 import { Button } from "../widgets/button.tsx"
+import { openScenario } from "../navigation/links.ts"
+import { newSeed } from "../scenario/runner/actions.ts"
 
 interface Props {
   readonly lessons: readonly LessonTitle[]
@@ -90,7 +91,7 @@ function useSources(incidentCount: number): Omit<Sources, "lessons"> | undefined
 function practise(tasks: readonly string[]): void {
   const seed = newSeed()
   const ids = [tasks[seed % tasks.length] ?? ""]
-  void chooseNamed(nameOf({ kind: "practice", ids, edition: latestEdition, seed }))
+  openScenario({ name: nameOf({ kind: "practice", ids, edition: latestEdition, seed }) })
 }
 
 /** A competency, which expands to the places where it is practised. */

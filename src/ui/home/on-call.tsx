@@ -6,11 +6,11 @@ import { families, type Family } from "../../teaching/practice/incidents/familie
 import { useProgress } from "../course/progress.ts"
 import { startNewIncident, usePreloadedIncident } from "../controls/next-incident.ts"
 import { useIsInView } from "../platform/use-is-in-view.ts"
-import { chooseNamed } from "../controls/scenario.ts"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { pastIncidents, todaysIncident, type PastIncident } from "../practice/generate-incident.ts"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { openScenario } from "../navigation/links.ts"
 
 const select = "min-w-0 rounded-card border border-line-strong bg-canvas px-1.5 py-1 text-text"
 
@@ -53,10 +53,10 @@ export function OnCall(): ReactNode {
         </label>
       </div>
       <ButtonRow>
-        <Button icon={Siren} variant="primary" onClick={() => void startNewIncident(level, family)}>
+        <Button icon={Siren} variant="primary" onClick={() => startNewIncident(level, family)}>
           {t("incident>start")}
         </Button>
-        <Button icon={CalendarDays} onClick={() => void chooseNamed(todaysIncident)}>
+        <Button icon={CalendarDays} onClick={() => openScenario({ name: todaysIncident })}>
           {t("incident>today")}
         </Button>
       </ButtonRow>

@@ -3,10 +3,10 @@ import { Circle, CircleCheck, CircleDashed, CircleDot } from "lucide-react"
 import { useId, type ComponentProps, type ReactNode } from "react"
 import { lessonStatus, type LessonStatus } from "../../teaching/lessons/completion.ts"
 import type { LessonTitle } from "../../teaching/lessons/contract.ts"
-import { openLesson } from "../controls/lesson-runner.ts"
 import { useProgress } from "../course/progress.ts"
 import { SiteLink } from "../widgets/site-link.tsx"
 import { pageLink, targetOf } from "../course/page-link.ts"
+import { openLesson } from "../navigation/links.ts"
 
 export const card = "rounded-xl border border-line bg-raised"
 export const clickableCard = `${card} text-left transition-colors duration-120 hover:border-accent`
@@ -88,5 +88,5 @@ export function StatusIcon({ status }: { readonly status: LessonStatus }): React
 
 export function LessonLink({ lesson, ...rest }: ComponentProps<"a"> & { readonly lesson: LessonTitle }): ReactNode {
   const { parameter, target } = targetOf(lesson)
-  return <SiteLink {...rest} href={pageLink(parameter, target)} onOpen={() => void openLesson(lesson.folder)} />
+  return <SiteLink {...rest} href={pageLink(parameter, target)} onOpen={() => openLesson(lesson.id)} />
 }

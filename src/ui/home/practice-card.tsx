@@ -4,10 +4,10 @@ import { attemptsIn } from "../../teaching/practice/tasks/attempts.ts"
 import { parseName } from "../../teaching/practice/tasks/code.ts"
 import { examNames, trackTitled } from "../../teaching/practice/tasks/curriculum.ts"
 import { useProgress } from "../course/progress.ts"
-import { chooseNamed } from "../controls/scenario.ts"
 import { useText } from "../text.ts"
 import { newSetName } from "../practice/task-sets.ts"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { openScenario } from "../navigation/links.ts"
 
 /** The course home's offer of generated exams. */
 export function PracticeCard(): ReactNode {
@@ -25,7 +25,7 @@ export function PracticeCard(): ReactNode {
             icon={Timer}
             variant="primary"
             key={exam}
-            onClick={() => void chooseNamed(newSetName({ kind: "exam", exam }))}
+            onClick={() => openScenario({ name: newSetName({ kind: "exam", exam }) })}
           >
             {t("practice>exam", { exam: exam.toUpperCase() })}
           </Button>
@@ -51,7 +51,7 @@ export function TrackTest({ title }: { readonly title: string }): ReactNode {
       <Button
         icon={ClipboardCheck}
         aria-label={`${t("practice>test")}: ${title}`}
-        onClick={() => void chooseNamed(newSetName({ kind: "test", track }))}
+        onClick={() => openScenario({ name: newSetName({ kind: "test", track }) })}
       >
         {t("practice>test")}
       </Button>

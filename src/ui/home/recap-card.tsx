@@ -15,14 +15,14 @@ import { attemptsIn } from "../../teaching/practice/tasks/attempts.ts"
 import { latestEdition } from "../../teaching/practice/editions.ts"
 import { nameOf } from "../../teaching/practice/tasks/code.ts"
 import { lessonsIn, useLibrary } from "../course/library.ts"
-import { chooseNamed } from "../controls/scenario.ts"
 import { useText } from "../text.ts"
 import { Card } from "../widgets/card.tsx"
 import { Guess, Question } from "../lesson/prediction.tsx"
-import { progressStore, useProgress } from "../course/progress.ts"
-import { lessonOf } from "../controls/lesson-runner.ts"
+import { progressStore, useProgress, replaceRecap } from "../course/progress.ts"
 import { Blocks, type Values } from "../lesson/words.tsx"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { lessonOf } from "../course/load-lesson.ts"
+import { openScenario } from "../navigation/links.ts"
 
 const keyOf = ({ lesson, prediction }: Recap): string => `${lesson}/${prediction}`
 
@@ -62,7 +62,8 @@ function DueReviews({ lessons }: { readonly lessons: readonly LessonTitle[] }) {
 function startReview(tasks: readonly string[]): void {
   const task = nextReviewTask(tasks, attemptsIn(progressStore.getState().scenarios))
   const seed = Math.floor(Math.random() * 1_000_000)
-  if (task !== undefined) void chooseNamed(nameOf({ kind: "practice", ids: [task], edition: latestEdition, seed }))
+  if (task !== undefined)
+    openScenario({ name: nameOf({ kind: "practice", ids: [task], edition: latestEdition, seed }) })
 }
 
 interface ReviewTaskProps {
@@ -112,11 +113,7 @@ function RecapQuestion({ recap, onLeave }: { readonly recap: Recap; readonly onL
   const settle = (given: string): void => {
     const after = nextRecap(recap, verdictOf(prediction, given, truth) !== "wrong", now)
     setAnswer(given)
-    progressStore.setState(({ recaps }) => ({
-      recaps: recaps.flatMap((each) =>
-        each.lesson !== recap.lesson || each.prediction !== recap.prediction ? [each] : after ? [after] : [],
-      ),
-    }))
+    replaceRecap(recap, after)
   }
   return (
     <Card icon={Repeat2} title={t("lesson>recap>title")} waits={answer === undefined}>

@@ -3,15 +3,15 @@ import { useState, type ReactNode } from "react"
 import type { DrillTitle, LessonTitle } from "../../teaching/lessons/contract.ts"
 import { useWorld } from "../engine/world.ts"
 import { useProgress } from "../course/progress.ts"
-import { chooseDrill, newSeed } from "../controls/scenario.ts"
 import { useText } from "../text.ts"
 import { SiteLink } from "../widgets/site-link.tsx"
 import { importedAs, lessonsIn, useLibrary } from "../course/library.ts"
-import { returnToScenario } from "../course/navigate.ts"
 import { remaining } from "../course/overview.ts"
 import { pageLink, targetOf } from "../course/page-link.ts"
 import { clickableCard, LessonLink, StatusIcon, useLessonStatus } from "./parts.tsx"
 import { TitleText } from "./title-text.tsx"
+import { openScenario, returnToScenario } from "../navigation/links.ts"
+import { newSeed } from "../scenario/runner/actions.ts"
 
 const item = `${clickableCard} flex h-full items-start gap-2.5 p-3 [&>svg]:mt-0.5`
 
@@ -73,7 +73,7 @@ function DrillRow({ drill }: { readonly drill: DrillTitle }): ReactNode {
   )
   const open = (): void => {
     if (isRunning) returnToScenario()
-    else void chooseDrill(drill, importedAs(path) ? undefined : newSeed())
+    else openScenario({ drill, seed: importedAs(path) ? undefined : newSeed() })
   }
   const Icon = result?.passed ? CircleCheck : tasks ? Timer : Siren
   return (

@@ -1,10 +1,10 @@
 import { useId, useState, type ReactNode } from "react"
 import { studentMax } from "../../worker/protocol/grading.ts"
-import { library } from "../course/library.ts"
 import { setStudent, useStudent } from "../course/student.ts"
 import { useText } from "../text.ts"
 import { Button } from "../widgets/button.tsx"
 import { NameWarning } from "../course/name-warning.tsx"
+import { clearError } from "../course/library.ts"
 
 /** Asks once for the name from which the student's assignments are drawn, and then shows it. */
 export function StudentName(): ReactNode {
@@ -32,7 +32,7 @@ function NameForm({ student, onClose }: { readonly student: string; readonly onC
       onSubmit={(event) => {
         event.preventDefault()
         setStudent(name)
-        library.setState({ error: undefined })
+        clearError()
         onClose()
       }}
     >

@@ -1,9 +1,7 @@
 import { ArrowRight, BookOpen, Siren, Timer, Wrench, type LucideIcon } from "lucide-react"
 import { useId, type ComponentProps, type ReactNode } from "react"
 import type { Assignment, Syllabus, Week } from "../../teaching/lessons/contract.ts"
-import { openAssignment, resumeRun } from "../controls/open-assignment.ts"
 import { drillsIn, lessonsIn, useLibrary } from "../course/library.ts"
-import { returnToScenario } from "../course/navigate.ts"
 import { pageLink, targetOf } from "../course/page-link.ts"
 import { useText } from "../text.ts"
 import { SiteLink } from "../widgets/site-link.tsx"
@@ -15,6 +13,8 @@ import { totalPercent } from "../../teaching/lessons/standing.ts"
 import { dueText } from "../../worker/grading/sheets/due.ts"
 import { TitleText } from "./title-text.tsx"
 import { Button } from "../widgets/button.tsx"
+import { openAssignment, returnToScenario } from "../navigation/links.ts"
+import { navigate } from "../navigation/navigate.ts"
 
 type StatusOf = (assignment: Assignment) => AssignmentStatus
 
@@ -162,7 +162,8 @@ function AssignmentRow({ assignment, status }: RowProps): ReactNode {
           variant="secondary"
           className="mr-3"
           aria-label={`${t("course>syllabus>resume")}: ${assignment.title}`}
-          onClick={() => void resumeRun(assignment, unfinished)}
+          // An exam's clock waits for the student.
+          onClick={() => void navigate({ type: "cluster", id: unfinished, plays: assignment.kind !== "exam" })}
         >
           {t("course>syllabus>resume")}
         </Button>
@@ -177,6 +178,6 @@ function AssignmentLink({ assignment, status, ...rest }: ComponentProps<"a"> & R
   const item =
     lessonsIn(library).find(({ folder }) => folder === key) ?? drillsIn(library).find(({ path }) => path === key)
   const { parameter, target } = targetOf(item ?? { path: "", name: assignment.id })
-  const open = (): void => (status.isRunning ? returnToScenario() : void openAssignment(assignment))
+  const open = (): void => (status.isRunning ? returnToScenario() : openAssignment(assignment))
   return <SiteLink {...rest} href={pageLink(parameter, target)} onOpen={open} />
 }

@@ -6,14 +6,13 @@ import { useWorld } from "../engine/world.ts"
 import { todaysIncident } from "../practice/generate-incident.ts"
 import { useProgress } from "../course/progress.ts"
 import { todaysPractice } from "../practice/task-sets.ts"
-import { chooseNamed } from "../controls/scenario.ts"
 import { useText } from "../text.ts"
 import { SiteLink } from "../widgets/site-link.tsx"
-import { returnToScenario } from "../course/navigate.ts"
 import { remaining } from "../course/overview.ts"
 import { pageLink } from "../course/page-link.ts"
 import { Orbits } from "./orbits.tsx"
 import { card, clickableCard, LessonLink } from "./parts.tsx"
+import { openScenario, returnToScenario } from "../navigation/links.ts"
 
 interface Props {
   readonly tracks: readonly Course[]
@@ -78,7 +77,7 @@ function Today(): ReactNode {
   )
   const offer = (name: string): Pick<OfferProps, "href" | "onOpen"> => ({
     href: pageLink("scenario", name),
-    onOpen: () => void chooseNamed(name),
+    onOpen: () => openScenario({ name }),
   })
   return (
     <section aria-label={t("course>today")} className="grid auto-rows-fr grid-cols-1 gap-3 only:col-span-full">

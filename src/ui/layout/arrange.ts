@@ -1,17 +1,18 @@
 import { isRequirement } from "../../teaching/lessons/lesson-state.ts"
-import { isPractice, onPaneContent, paneContent } from "../course/pane-content.ts"
-import { scenarioStore } from "../course/scenario-store.ts"
-import { diagramView } from "../state/diagram-view.ts"
-import { lessonStore } from "../state/lesson-store.ts"
-import { initialPanes, isGuided, paneOf, type Arrangement } from "../state/panes.ts"
-import { settings } from "../state/settings.ts"
+import { isGuided, paneOf, type Arrangement } from "../state/panes.ts"
+import { settings, arrangePanes, resetInspection } from "../state/settings.ts"
+import { isPractice } from "../course/is-practice.ts"
+import { world } from "../engine/world.ts"
+import { currentScreen, navigation } from "../navigation/navigate.ts"
+import { lessonOn } from "../navigation/screen.ts"
+import { forgetVisitedViews, showView } from "../state/diagram-view.ts"
 
 function currentArrangement(): Arrangement {
-  const content = paneContent()
-  if (content === "exam") return content
-  if (content === undefined || !settings.getState().lessonOpen) return "sandbox"
-  if (content === "scenario" && isPractice()) return "practice"
-  return content === "lesson" && lessonStore.getState().lesson?.steps.some(isRequirement) ? "project" : content
+  const screen = currentScreen()
+  if (screen.type === "lesson") return lessonOn(screen)?.steps.some(isRequirement) ? "project" : "lesson"
+  if (isPractice(screen, world.getState().scenarioRun)) return "practice"
+  if (screen.type === "start-page") return "scenario"
+  return screen.type === "scenario" || screen.type === "exam" ? screen.type : "sandbox"
 }
 
 /** Opens each activity with its own set of tools. */
@@ -20,20 +21,20 @@ export function arrangePanesByActivity(): void {
   const arrange = (): void => {
     const before = settings.getState()
     const arrangement = currentArrangement()
-    const lesson = lessonStore.getState().lesson?.id
+    const lesson = lessonOn(currentScreen())?.id
     if (arrangement === before.arrangement && lesson === arrangedLesson) return
     arrangedLesson = lesson
-    const panes = initialPanes(arrangement)
-    // A cluster that is already open, such as a shared one, can turn out to run a scenario. Its stage stays as it is.
-    if (arrangement === "scenario" && before.arrangement === "sandbox" && !scenarioStore.getState().preparing) {
+    // The instructor tools open beside the sandbox's cluster, whose stage stays as it is.
+    if (arrangement === "scenario" && before.arrangement === "sandbox" && "cluster" in currentScreen()) {
       const onStage = before.openTabs.filter((tab) => tab === "browser" || paneOf(tab) === "drawer")
-      return settings.setState({ ...panes, openTabs: [...panes.openTabs, ...onStage] })
+      return arrangePanes(arrangement, onStage)
     }
-    if (isGuided(before) && lesson === undefined) diagramView.setState({ view: "cluster" })
-    diagramView.setState({ visited: [] })
-    settings.setState({ ...panes, selection: undefined, whyQuestion: undefined, search: "" })
+    if (isGuided(before) && lesson === undefined) showView("cluster")
+    forgetVisitedViews()
+    arrangePanes(arrangement)
+    resetInspection()
   }
-  onPaneContent(arrange)
-  settings.subscribe(arrange)
+  navigation.subscribe(arrange)
+  world.subscribe(arrange)
   arrange()
 }

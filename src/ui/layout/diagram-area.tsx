@@ -8,10 +8,11 @@ import { ForkToast } from "../timeline/fork-toast.tsx"
 import { HistoryBanner, HistoryFrame } from "../timeline/history.tsx"
 import { UndoToast } from "../timeline/undo-toast.tsx"
 import { LectureStage } from "../lecture/index.tsx"
-import { awaitedIncident, useScenarioStore } from "../course/scenario-store.ts"
 import { Waiting } from "../widgets/waiting.tsx"
 import { KnowledgeBar } from "../knowledge/knowledge-bar.tsx"
 import { NoticesSlot } from "../widgets/slot.tsx"
+import { useScreen } from "../navigation/navigate.ts"
+import { awaitedIncident } from "../navigation/screen.ts"
 
 /** The diagram, with its banners and notices. */
 export function DiagramArea({ hasNotice = true }: { readonly hasNotice?: boolean }) {
@@ -52,7 +53,7 @@ function Starting() {
   const t = useText()
   const empty = useWorld(({ hosts, failed }) => hosts.size === 0 && !failed)
   // The diagram then has a note of its own.
-  const awaitsIncident = useScenarioStore(awaitedIncident) !== undefined
+  const awaitsIncident = useScreen(awaitedIncident) !== undefined
   return empty && !awaitsIncident ? (
     <Waiting
       text={t("app>starting")}

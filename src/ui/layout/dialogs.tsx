@@ -1,9 +1,10 @@
-import { useSavedClusters } from "../saved-clusters/state.ts"
 import { lazyComponent } from "../lazy.tsx"
 import { useSettings } from "../state/settings.ts"
 import { useFailureImpactDialog } from "../state/failure-impact.ts"
 import { LectureDialog } from "../lecture/index.tsx"
 import { useRemoval } from "../controls/machine-removal.ts"
+import { useStore } from "zustand"
+import { sharing } from "../saved-clusters/sharing.ts"
 
 const Palette = lazyComponent(async () => (await import("../palette/palette.tsx")).Palette)
 const Help = lazyComponent(async () => (await import("./help.tsx")).Help)
@@ -18,7 +19,7 @@ const FailureImpactDialog = lazyComponent(
 /** Renders the open dialog. */
 export function Dialogs() {
   const open = useSettings((state) => state.open)
-  const shares = useSavedClusters(({ shareOpen }) => shareOpen)
+  const shares = useStore(sharing, ({ isOpen }) => isOpen)
   const removal = useRemoval()
   const failureImpact = useFailureImpactDialog()
   return (

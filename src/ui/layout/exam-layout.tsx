@@ -6,7 +6,6 @@ import { Dock } from "../dock/dock.tsx"
 import { Editor } from "../dock/editor-pane.tsx"
 import { openNodeShell } from "../engine/terminal-tabs.ts"
 import { useWorld } from "../engine/world.ts"
-import { useSavedClusters } from "../saved-clusters/state.ts"
 import { OpeningProgress, SavedClusterNotice } from "../saved-work/notice.tsx"
 import { isTabShown } from "../state/panes.ts"
 import { revealTab, useSettings } from "../state/settings.ts"
@@ -27,6 +26,7 @@ import { Pane, useIsOpen } from "./pane.tsx"
 import { PhoneWorkspace } from "./phone-workspace.tsx"
 import { Split } from "./split.tsx"
 import { TaskPane } from "./task-pane.tsx"
+import { useCurrentCluster } from "../saved-clusters/current-cluster.ts"
 
 const tools = ["terminal", "editor", "browser"] as const
 
@@ -36,7 +36,7 @@ export function ExamLayout({ exam }: { readonly exam: ExamView }): ReactNode {
   const isPhone = useIsPhone()
   const hasEvents = exam.allowed.includes("narration")
   // A command typed during the replay would start a branch without the later work.
-  const isReplaying = useSavedClusters(({ until }) => until !== undefined)
+  const isReplaying = useCurrentCluster(({ until }) => until !== undefined)
   useEffect(() => {
     if (hasEvents) revealTab("events")
     revealTab("terminal")

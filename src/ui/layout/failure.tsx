@@ -1,7 +1,7 @@
 import { OctagonAlert, X } from "lucide-react"
 import { failedDownloadIn, type Download } from "../../worker/protocol/downloads.ts"
 import type { Failed } from "../../worker/protocol/protocol.ts"
-import { useWorld, world } from "../engine/world.ts"
+import { useWorld, dismissRefusal } from "../engine/world.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { download } from "../platform/download.ts"
 import { restartBeforeFailure, tryAgain } from "../saved-clusters/restart.ts"
@@ -131,7 +131,7 @@ export function Refusal() {
         type="button"
         aria-label={t("refused>dismiss")}
         className="inline-flex size-6 shrink-0 items-center justify-center rounded text-muted hover:bg-hover"
-        onClick={() => world.setState({ refused: undefined })}
+        onClick={dismissRefusal}
       >
         <X size={14} aria-hidden="true" />
       </button>

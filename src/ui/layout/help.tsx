@@ -5,7 +5,7 @@ import { machineStates } from "../diagram/machine-text.ts"
 import { diagramKeys, keyOf, offeredActions, pageActions } from "../controls/page-actions.ts"
 import { useText } from "../text.ts"
 import { isLive } from "../state/is-live.ts"
-import { settings, useSettings } from "../state/settings.ts"
+import { useSettings, closeDialog, setPreference } from "../state/settings.ts"
 import { siteUrl } from "../state/site-url.ts"
 import { MarkIcon } from "../timeline/mark-icon.tsx"
 import type { MarkCategory } from "../controls/timeline-marks.ts"
@@ -22,8 +22,6 @@ const keys = [
   ...diagramKeys,
 ]
 
-const close = (): void => settings.setState({ open: undefined })
-
 /** The help dialog: keyboard shortcuts and the legend. */
 export function Help() {
   const t = useText()
@@ -34,13 +32,13 @@ export function Help() {
       about={t("help>version", { version: orreryVersion })}
       className="grid w-[min(760px,calc(100vw-24px))] overflow-y-auto"
       testId="help-dialog"
-      close={close}
+      close={closeDialog}
     >
       <button
         type="button"
         aria-label={t("help>close")}
         className="absolute top-5 right-5 inline-flex size-7 items-center justify-center rounded text-muted hover:bg-hover hover:text-text"
-        onClick={close}
+        onClick={closeDialog}
       >
         <X size={16} aria-hidden="true" />
       </button>
@@ -75,7 +73,7 @@ export function Help() {
               type="checkbox"
               className="mt-0.5 size-4 shrink-0 accent-accent"
               checked={singleKeys}
-              onChange={(event) => settings.setState({ singleKeys: event.currentTarget.checked })}
+              onChange={(event) => setPreference("singleKeys", event.currentTarget.checked)}
             />
             <span>
               {t("help>singleKeys")}

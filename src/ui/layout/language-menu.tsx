@@ -6,6 +6,7 @@ import { useLanguages } from "../course/use-languages.ts"
 import { useText } from "../text.ts"
 import type { MenuProps } from "../widgets/menu-button.tsx"
 import { Menu, RadioChoice } from "../widgets/menu.tsx"
+import { reloadAt } from "../site/history.ts"
 
 /** A language's name in that language, so that its readers find it. */
 function nameOf(tag: string): string {
@@ -26,7 +27,7 @@ export function LanguageChoices(): ReactNode {
       aria-label={t("app>language")}
     >
       {languages.map((tag) => (
-        <RadioChoice key={tag} value={tag} onSelect={() => chooseLanguage(tag)}>
+        <RadioChoice key={tag} value={tag} onSelect={() => reloadAt(chooseLanguage(tag))}>
           {tag === undetermined ? (
             t("app>originalLanguage")
           ) : (

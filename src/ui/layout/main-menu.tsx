@@ -2,14 +2,13 @@ import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import { Boxes, Clapperboard, FlaskConical, Languages, SunMoon, Zap } from "lucide-react"
 import type { ReactNode } from "react"
 import { menuAction, offeredActions, tabIcons, type pageActions } from "../controls/page-actions.ts"
-import { openSandbox } from "../course/navigate.ts"
 import { openTerminal } from "../engine/terminal-tabs.ts"
 import { LectureItems } from "../lecture/index.tsx"
 import { ClusterItems } from "../saved-work/clusters-menu.tsx"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { isLive } from "../state/is-live.ts"
 import { tabs } from "../state/panes.ts"
-import { settings, showTab, themes, useSettings } from "../state/settings.ts"
+import { showTab, themes, useSettings, setTheme } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import type { Action } from "../widgets/action.ts"
 import type { MenuProps } from "../widgets/menu-button.tsx"
@@ -17,9 +16,10 @@ import { MenuItems } from "../widgets/menu-items.tsx"
 import { Menu, MenuHeading, MenuSeparator, RadioChoice, Submenu } from "../widgets/menu.tsx"
 import { useLanguages } from "../course/use-languages.ts"
 import { LanguageChoices } from "./language-menu.tsx"
+import { openInstructorTools } from "../course/scenario-store.ts"
+import { openSandbox } from "../navigation/links.ts"
 
-const openFaults = (): void =>
-  void import("../controls/scenario.ts").then(({ openInstructorTools }) => openInstructorTools())
+const openFaults = (): void => void openInstructorTools()
 
 /** Every tool and page, whether or not the activity shows a control for it. */
 export function MainMenu(props: MenuProps): ReactNode {
@@ -75,12 +75,7 @@ export function MainMenu(props: MenuProps): ReactNode {
       <Submenu id="theme-menu" icon={SunMoon} name={t("theme>title")}>
         <Dropdown.RadioGroup value={theme} aria-label={t("theme>title")}>
           {themes.map((each) => (
-            <RadioChoice
-              key={each}
-              value={each}
-              onSelect={() => settings.setState({ theme: each })}
-              data-testid={`theme-${each}`}
-            >
+            <RadioChoice key={each} value={each} onSelect={() => setTheme(each)} data-testid={`theme-${each}`}>
               {t(`theme>${each}`)}
             </RadioChoice>
           ))}

@@ -1,8 +1,6 @@
 import { useState, type FormEvent } from "react"
 import { world } from "../engine/world.ts"
 import { useText } from "../text.ts"
-import { settings } from "../state/settings.ts"
-import { createCluster } from "../saved-clusters/autosave.ts"
 import { EtcdFields, etcdOf } from "./etcd-fields.tsx"
 import { PodNetworkField, podNetworkIn } from "./pod-network-field.tsx"
 import { RuntimeField, runtimesOf } from "./runtime-field.tsx"
@@ -11,17 +9,18 @@ import { ProviderField, providerOf } from "./provider-field.tsx"
 import { Window } from "../widgets/window.tsx"
 import { Button } from "../widgets/button.tsx"
 import { AddonFields, addonsIn } from "./addon-fields.tsx"
+import { navigate } from "../navigation/navigate.ts"
+import { closeDialog } from "../state/settings.ts"
 
 /** The New cluster dialog, which asks for the topology. The open cluster stays saved. */
 export function NewClusterDialog() {
   const t = useText()
   const [isManual, setManual] = useState(false)
-  const close = (): void => settings.setState({ open: undefined })
   const start = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const form = new FormData(event.currentTarget)
     const number = (name: string): number => Number(form.get(name))
-    void createCluster(number("seed"), {
+    const topology = {
       ...providerOf(form),
       zones: number("zones"),
       nodes: number("nodes"),
@@ -31,8 +30,9 @@ export function NewClusterDialog() {
       ...podNetworkIn(form),
       ...setupOf(form),
       ...addonsIn(form),
-    })
-    close()
+    }
+    void navigate({ type: "new-cluster", seed: number("seed"), topology })
+    closeDialog()
   }
   return (
     <Window
@@ -40,7 +40,7 @@ export function NewClusterDialog() {
       about={t("cluster>freshHint")}
       className="w-[min(400px,calc(100vw-24px))] overflow-y-auto"
       testId="fresh"
-      close={close}
+      close={closeDialog}
     >
       <form id="fresh" className="mt-3 grid grid-cols-2 gap-2" onSubmit={start}>
         <NumberField
@@ -61,7 +61,7 @@ export function NewClusterDialog() {
         <AddonFields isManual={isManual} />
       </form>
       <div className="mt-4 flex justify-end gap-2">
-        <Button variant="secondary" onClick={close}>
+        <Button variant="secondary" onClick={closeDialog}>
           {t("cluster>keep")}
         </Button>
         <Button type="submit" form="fresh" variant="primary" data-testid="fresh-cluster-yes">

@@ -5,7 +5,7 @@ import { Dock } from "../dock/dock.tsx"
 import { useWorld } from "../engine/world.ts"
 import { keepInView } from "../platform/scroll.ts"
 import { listedTabs, paneOf, type Tab } from "../state/panes.ts"
-import { settings, useSettings } from "../state/settings.ts"
+import { settings, useSettings, setSheetInUse } from "../state/settings.ts"
 import { MaximizeButton } from "../widgets/pane-bar.tsx"
 import { NoticesSlot } from "../widgets/slot.tsx"
 import { DiagramArea } from "./diagram-area.tsx"
@@ -23,7 +23,7 @@ function taskHeight(shown: Tab | "diagram", isSheetInUse: boolean): string {
 function markSheetInUse(): void {
   if (settings.getState().isSheetInUse) return
   keepInView(document.querySelector("[data-lesson] [data-task]"))
-  settings.setState({ isSheetInUse: true })
+  setSheetInUse(true)
 }
 
 /** Resizing when a button gets the focus would move it before its click event, so only text fields count here. */

@@ -1,6 +1,4 @@
 import type { ReactNode } from "react"
-import { usePaneContent } from "../course/pane-content.ts"
-import { useScenarioStore } from "../course/scenario-store.ts"
 import { useWorld } from "../engine/world.ts"
 import { lazyComponent } from "../lazy.tsx"
 import { LessonTab } from "../learning-pane/index.tsx"
@@ -10,6 +8,7 @@ import { Tips } from "../widgets/tips.tsx"
 import { Dialogs } from "./dialogs.tsx"
 import { Refusal } from "./failure.tsx"
 import { CourseLink, HeaderBar } from "./header.tsx"
+import { useScreen } from "../navigation/navigate.ts"
 
 const ExamLayout = lazyComponent(async () => (await import("./exam-layout.tsx")).ExamLayout, {
   placeholder: "late>coming",
@@ -18,8 +17,7 @@ const ExamLayout = lazyComponent(async () => (await import("./exam-layout.tsx"))
 /** Hides the cluster before a scenario has one of its own, and during an exam without the diagram. */
 export function ScenarioGate({ children }: { readonly children: ReactNode }): ReactNode {
   const exam = useWorld((state) => state.exam)
-  const isChosen = useScenarioStore(({ chosen, broken }) => chosen !== undefined || broken !== undefined)
-  if (usePaneContent() === "scenario" && isChosen) return <StartPage />
+  if (useScreen(({ type }) => type === "start-page")) return <StartPage />
   return exam && !exam.allowed.includes("diagram") ? <ExamLayout exam={exam} /> : children
 }
 

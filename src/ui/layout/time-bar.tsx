@@ -2,12 +2,12 @@ import { useEffect, type ReactNode } from "react"
 import { useWorld } from "../engine/world.ts"
 import { LectureButton } from "../lecture/index.tsx"
 import { isLive } from "../state/is-live.ts"
-import { settings, useSettings } from "../state/settings.ts"
-import { useHistory } from "../timeline/history.tsx"
+import { useSettings, setTimelineOpen } from "../state/settings.ts"
 import { Timeline } from "../timeline/timeline.tsx"
 import { Boundary } from "../widgets/boundary.tsx"
 import { LiveStatusBar } from "./live-status-bar.tsx"
 import { useDelayedFlag } from "../platform/use-delayed-flag.ts"
+import { useHistory } from "../controls/use-history.ts"
 
 const settleMillis = 500
 
@@ -19,7 +19,7 @@ export function TimeBar(): ReactNode {
   // A saved cluster is briefly in the past while it opens.
   const isNeeded = useDelayedFlag(useHistory(), settleMillis) || showsBranches || hasLecture
   useEffect(() => {
-    if (isNeeded) settings.setState({ timelineOpen: true })
+    if (isNeeded) setTimelineOpen(true)
   }, [isNeeded])
   if (isLive) return <LiveStatusBar />
   return <Boundary>{(isOpen || isNeeded) && <Timeline menus={<LectureButton />} />}</Boundary>

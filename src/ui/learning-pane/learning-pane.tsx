@@ -1,14 +1,15 @@
-import { useSyncExternalStore, type ReactNode } from "react"
+import type { ReactNode } from "react"
 import { useLibrary } from "../course/library.ts"
 import { useWorld } from "../engine/world.ts"
-import { openCourseHome } from "../course/navigate.ts"
 import { useShownExam } from "../course/shown-exam.ts"
 import { lazyComponent } from "../lazy.tsx"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { useText } from "../text.ts"
 import { LessonPane } from "../lesson/lesson-pane.tsx"
-import { isLessonCluster, isPractice, onPaneContent, usePaneContent } from "../course/pane-content.ts"
 import { Button } from "../widgets/button.tsx"
+import { isPractice } from "../course/is-practice.ts"
+import { openCourseHome } from "../navigation/links.ts"
+import { useScreen } from "../navigation/navigate.ts"
 
 // A first visit opens a lesson, which needs none of these.
 const ScenarioPane = lazyComponent(async () => (await import("./scenario-pane.tsx")).ScenarioPane, {
@@ -20,25 +21,25 @@ const PracticePane = lazyComponent(async () => (await import("../scenario/practi
 const ExamPane = lazyComponent(async () => (await import("../exam/exam-pane.tsx")).ExamPane, {
   placeholder: "late>coming",
 })
-const CourseHome = lazyComponent(async () => (await import("../home/home.tsx")).CourseHome, {
+const CoursePage = lazyComponent(async () => (await import("./course-page.tsx")).CoursePage, {
   placeholder: "late>coming",
   heavy: true,
 })
 
 /** The pane next to the diagram. An embed has no pages, so it shows the course here when nothing else is open. */
 export function LearningPane(): ReactNode {
-  const content = usePaneContent()
-  const isOfLesson = useSyncExternalStore(onPaneContent, isLessonCluster)
-  const isPractising = useSyncExternalStore(onPaneContent, isPractice)
+  const screen = useScreen((shown) => shown)
+  const isPractising = useWorld(({ scenarioRun }) => isPractice(screen, scenarioRun))
   const exam = useShownExam()
   const hasCluster = useWorld(({ booted }) => booted !== undefined)
   const { error } = useLibrary()
   if (exam) return <ExamPane exam={exam} />
-  if (content === "scenario") return isPractising ? <PracticePane /> : <ScenarioPane isOfLesson={isOfLesson} />
-  if (content === "lesson") return <LessonPane />
+  if (screen.type === "lesson") return <LessonPane />
+  if (isPractising) return <PracticePane />
+  if (screen.type === "scenario" || screen.type === "exam" || screen.type === "start-page") return <ScenarioPane />
   if (!isEmbedded) return <NothingOpen />
   // Until an embed has a cluster, its own lesson or scenario is still on the way.
-  return (hasCluster || error !== undefined) && <CourseHome />
+  return (hasCluster || error !== undefined) && <CoursePage />
 }
 
 function NothingOpen(): ReactNode {

@@ -1,4 +1,4 @@
-import { useEffect } from "react"
+import { useEffect, type ReactNode } from "react"
 import { textAt } from "../../core/base/json-path.ts"
 import { parseCode, scenarioNameOf } from "../../teaching/practice/incidents/code.ts"
 import { inHistory, useWorld } from "../engine/world.ts"
@@ -10,22 +10,31 @@ import { ScenarioIntro } from "../scenario/intro.tsx"
 import { Instructor } from "../scenario/instructor.tsx"
 import { IncidentPreview } from "../scenario/incident/preview.tsx"
 import { RunPane } from "../scenario/run-pane.tsx"
-import { awaitedIncident, titleIn, useScenarioStore } from "../course/scenario-store.ts"
-import { watchRun } from "../controls/scenario.ts"
+import { titleIn, useScenarioStore } from "../course/scenario-store.ts"
 import { drillsIn, loadLibrary, useLibrary } from "../course/library.ts"
 import { BuilderRunBar } from "../builder/run-bar.tsx"
 import { PaneHeader } from "../course/pane-header.tsx"
+import { useScreen } from "../navigation/navigate.ts"
+import { awaitedIncident, comingSetup, isOpening } from "../navigation/screen.ts"
+import { watchRun } from "../scenario/runner/watch-run.ts"
+import { useStore } from "zustand"
+import { lastReadScenario } from "../course/scenario-files.ts"
 
-/**
- * The scenario pane: an introduction, or the run in progress. With `isOfLesson` the run belongs to a lesson, and only
- * the instructor tools are shown.
- */
-export function ScenarioPane({ isOfLesson }: { readonly isOfLesson: boolean }) {
+/** The scenario pane: an introduction, or the run in progress. A lesson's run gets only the instructor tools. */
+export function ScenarioPane(): ReactNode {
   const t = useText()
-  const { chosen, broken, preparing, lastSetup, drill, usesBuiltinShop } = useScenarioStore((state) => state)
-  const incident = useScenarioStore(awaitedIncident)
+  const screen = useScreen((shown) => shown)
+  const chosen = "source" in screen ? screen.source : undefined
+  const broken = "invalid" in screen ? screen.invalid : undefined
+  const preparing = isOpening(screen)
+  const drill = useScenarioStore((state) => state.drill)
+  const { usesBuiltinShop } = useStore(lastReadScenario)
+  const incident = awaitedIncident(screen)
   const shownRun = useShownRun()
-  const scenarioRun = isOfLesson ? undefined : shownRun
+  const isOfLesson = !preparing && shownRun?.isOfLesson === true
+  // Until the scenario has its own cluster, the run is that of the previous one.
+  const isPrevious = preparing && shownRun?.status !== "setting"
+  const scenarioRun = isOfLesson || isPrevious ? undefined : shownRun
   useEffect(watchRun, [])
   useEffect(() => void loadLibrary(), [])
   const title =
@@ -36,7 +45,7 @@ export function ScenarioPane({ isOfLesson }: { readonly isOfLesson: boolean }) {
         : isOfLesson
           ? t("scenario>direct>title")
           : preparing
-            ? textAt(lastSetup?.script, "title")
+            ? textAt(comingSetup(screen)?.script, "title")
             : scenarioRun?.title) || t("scenario>untitled")
   const listed = [drill, ...drillsIn(useLibrary())].find((each) => each?.title === title)
   const code = chosen ? undefined : parseCode(scenarioRun?.incident ?? "")

@@ -22,7 +22,7 @@ import { IconButton } from "../widgets/icon-button.tsx"
 import { MenuButton, type MenuProps } from "../widgets/menu-button.tsx"
 import { MenuItems } from "../widgets/menu-items.tsx"
 import { Choice, Menu, MenuHeading, RadioChoice } from "../widgets/menu.tsx"
-import { blank, endLecture, enterFullScreen, showSpeakerView, toggleNotes, toggleTerminal } from "./keys.ts"
+import { blank, enterFullScreen, showSpeakerView, toggleTerminal } from "./keys.ts"
 import {
   goToMoment,
   next,
@@ -35,6 +35,8 @@ import {
 } from "./presenter.ts"
 import { nameOf } from "./script.ts"
 import { Button } from "../widgets/button.tsx"
+import { toggleNotes } from "./stage-state.ts"
+import { endLecture } from "../state/lecture.ts"
 
 /** The lecturer's buttons, at the end of the title bar. */
 export function Controls(): ReactNode {

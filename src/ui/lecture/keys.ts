@@ -2,20 +2,17 @@
 // a full stop for its blank button.
 import { translateMessage } from "../../messages/format.ts"
 import { refuse, world } from "../engine/world.ts"
-import { lecture } from "../state/lecture.ts"
 import { settings } from "../state/settings.ts"
 import { goToMoment, next, playOrPause, previous, returnToScript } from "./presenter.ts"
 import { session } from "./shell.ts"
 import { openSpeakerWindow } from "./speaker-window.ts"
-import { stage } from "./stage-state.ts"
+import { stage, revealPrediction, setStageBlank, toggleStageTerminal, toggleNotes } from "./stage-state.ts"
+import { endLecture } from "../state/lecture.ts"
 
-export const endLecture = (): void => lecture.setState({ task: undefined })
-export const reveal = (): void => stage.setState({ isRevealed: true })
-export const toggleNotes = (): void => stage.setState(({ showsNotes }) => ({ showsNotes: !showsNotes }))
-export const blank = (): void => stage.setState({ isBlank: true })
+export const blank = (): void => setStageBlank(true)
 
 export function toggleTerminal(): void {
-  stage.setState(({ terminal }) => ({ terminal: terminal === "hidden" ? "below" : "hidden" }))
+  toggleStageTerminal()
 }
 
 export function enterFullScreen(): void {
@@ -48,7 +45,7 @@ const others: Keys = {
 const letters: Keys = {
   k: focusTerminal,
   e: toggleTerminal,
-  r: reveal,
+  r: revealPrediction,
   s: showSpeakerView,
   n: toggleNotes,
   b: blank,
@@ -71,7 +68,7 @@ export function onLectureKey(event: KeyboardEvent): void {
 function actionOf({ key, target }: KeyboardEvent): (() => void) | undefined {
   // The speaker view's elements are not instances of this window's classes.
   const isIn = (selector: string): boolean => Boolean((target as Partial<Element>).closest?.(selector))
-  if (stage.getState().isBlank) return () => stage.setState({ isBlank: false })
+  if (stage.getState().isBlank) return () => setStageBlank(false)
   if (document.querySelector("[role=dialog], [role=menu]")) return undefined
   if (clicker[key]) return clicker[key]
   if (isIn("[data-lecture-terminal]")) {

@@ -1,7 +1,7 @@
 // Moves the cluster through its recording.
 import { micros, type Micros } from "../../core/base/time.ts"
 import { onFrame, pace, seek, until } from "../engine/connection.ts"
-import { world, type World } from "../engine/world.ts"
+import { world, type World, showSpeed } from "../engine/world.ts"
 import { speeds } from "../state/speed.ts"
 import type { Leg } from "./pacing.ts"
 import { isSamePlace, leadsTo, type Place } from "./script.ts"
@@ -45,10 +45,8 @@ export async function play(legs: readonly Leg[], signal: AbortSignal): Promise<b
   for (const { from, to, seconds } of legs) {
     const speed = (to - from) / 1_000_000 / seconds
     // The diagram decides by the chosen speed whether messages are slow enough to be drawn.
-    world.setState({ speed })
-    const hasArrived = await runTo(to, signal, speed > speedMax ? undefined : speed).finally(() =>
-      world.setState({ speed: 1 }),
-    )
+    showSpeed(speed)
+    const hasArrived = await runTo(to, signal, speed > speedMax ? undefined : speed).finally(() => showSpeed(1))
     if (!hasArrived) return false
   }
   pace(false, 1)

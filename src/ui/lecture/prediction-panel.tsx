@@ -3,9 +3,8 @@ import { useLayoutEffect, useRef, type ReactNode } from "react"
 import type { Prediction } from "../../worker/protocol/lecture.ts"
 import { useLecture } from "../state/lecture.ts"
 import { useText } from "../text.ts"
-import { reveal } from "./keys.ts"
 import { letterOf } from "./script.ts"
-import { useStage } from "./stage-state.ts"
+import { useStage, revealPrediction } from "./stage-state.ts"
 
 /** The text sizes, in em, that are tried until the panel holds everything. */
 const sizes = [1.15, 1, 0.9, 0.8, 0.7, 0.6]
@@ -65,7 +64,7 @@ export function PredictionPanel({ prediction }: { readonly prediction: Predictio
             type="button"
             aria-keyshortcuts="R"
             className="mt-auto self-end text-[0.7em] text-muted hover:text-text"
-            onClick={reveal}
+            onClick={revealPrediction}
             data-no-export
           >
             {t("lecture>prediction>reveal")}

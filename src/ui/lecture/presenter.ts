@@ -10,8 +10,9 @@ import { legsOf } from "./pacing.ts"
 import { jumpTo, placeOf, play, precedes } from "./playback.ts"
 import { isSamePlace, nameOf, stepsOf, type Place, type Step } from "./script.ts"
 import { replayedUpTo, showCommands } from "./shell.ts"
-import { forgetLayout, setScene, stage } from "./stage-state.ts"
+import { setScene, stage, setStageStatus, showPrediction } from "./stage-state.ts"
 import { directionOf, viewOf } from "./view.ts"
+import { forgetLayout } from "../state/diagram-view.ts"
 
 interface Presenter {
   readonly steps: readonly Step[]
@@ -45,7 +46,7 @@ export function startLecture(moment: number | undefined): () => void {
   const index = moment ?? state.moments.findIndex((each) => isSamePlace(each, placeOf(state)))
   ownBranches = state.timeline?.branches.map(({ id }) => id) ?? []
   presenter.setState({ steps })
-  stage.setState({ status: translateMessage("lecture>stage>preparing") })
+  setStageStatus(translateMessage("lecture>stage>preparing"))
   pace(false, 1)
   goToMoment(Math.max(0, index))
   const stopListening = onInput(leaveScript)
@@ -64,7 +65,7 @@ function leaveScript(): void {
   presenter.setState({ motion: "none" })
   const step = currentStep(presenter.getState())
   if (step) setDirection("moment", { ...directionOf(viewOf(step.moment)), camera: [], callouts: [] })
-  if (step?.isRevealed) stage.setState({ prediction: undefined })
+  if (step?.isRevealed) showPrediction(undefined)
   pace(true, wasPlaying ? 1 : world.getState().speed)
 }
 
@@ -117,7 +118,7 @@ function goTo(position: number, from?: Place): void {
   const shown = plays ? playToStep(step, from, signal) : jumpToStep(step, signal)
   shown.then(
     () => {
-      stage.setState({ status: undefined })
+      setStageStatus(undefined)
       presenter.setState({ motion: "none" })
       tidyDetours(ownBranches)
     },
@@ -145,12 +146,13 @@ async function playToStep(step: Step, from: Place, signal: AbortSignal): Promise
   const askedAt = prediction && world.getState().moments[index - 1]
   setScene(askedAt ? nameOf(askedAt, index - 1) : nameOf(moment, index), view, false)
   const isRevealed = stage.getState().prediction === prediction && stage.getState().isRevealed
-  stage.setState({ prediction, isRevealed, status: undefined })
+  showPrediction(prediction, isRevealed)
+  setStageStatus(undefined)
   showCommands(replayed, moment)
   if (await play(legsOf(from.at, moment.at, replayed?.activity ?? [], view.seconds), signal)) arriveAt(step)
 }
 
 function arriveAt({ moment, index, prediction, isRevealed }: Step): void {
   setScene(nameOf(moment, index), viewOf(moment), true)
-  stage.setState({ prediction, isRevealed })
+  showPrediction(prediction, isRevealed)
 }

@@ -3,7 +3,6 @@ import { createStore } from "zustand/vanilla"
 import type { Prediction } from "../../worker/protocol/lecture.ts"
 import { setDirection, showWholeCluster } from "../diagram/direction.ts"
 import { moveCamera } from "../state/diagram-focus.ts"
-import { diagramView } from "../state/diagram-view.ts"
 import { directionOf, showMomentView, type MomentView, type TerminalPlace } from "./view.ts"
 
 /** What the projector shows around the diagram. */
@@ -18,7 +17,7 @@ interface Stage {
   readonly status: string | undefined
 }
 
-export const emptyStage: Stage = {
+const emptyStage: Stage = {
   title: "",
   terminal: "hidden",
   prediction: undefined,
@@ -32,9 +31,6 @@ export const stage = createStore<Stage>()(() => emptyStage)
 
 export const useStage = <T>(select: (state: Stage) => T): T => useStore(stage, select)
 
-export const forgetLayout = (): void =>
-  diagramView.setState(({ layoutGeneration }) => ({ layoutGeneration: layoutGeneration + 1 }))
-
 /** Shows a view. A callout describes the moment itself, so it waits until the cluster has arrived there. */
 export function setScene(title: string, view: MomentView, hasArrived: boolean): void {
   stage.setState({ title, terminal: view.terminal ?? "hidden" })
@@ -43,3 +39,19 @@ export function setScene(title: string, view: MomentView, hasArrived: boolean): 
   showWholeCluster(false)
   moveCamera("follow")
 }
+
+export const resetStage = (): void => stage.setState(emptyStage)
+
+export const setStageStatus = (status: string | undefined): void => stage.setState({ status })
+
+export const showPrediction = (prediction: Prediction | undefined, isRevealed = false): void =>
+  stage.setState({ prediction, isRevealed })
+
+export const revealPrediction = (): void => stage.setState({ isRevealed: true })
+
+export const setStageBlank = (isBlank: boolean): void => stage.setState({ isBlank })
+
+export const toggleNotes = (): void => stage.setState(({ showsNotes }) => ({ showsNotes: !showsNotes }))
+
+export const toggleStageTerminal = (): void =>
+  stage.setState(({ terminal }) => ({ terminal: terminal === "hidden" ? "below" : "hidden" }))

@@ -5,22 +5,22 @@ import { useStore } from "zustand"
 import { setDirection } from "../diagram/direction.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { moveCamera } from "../state/diagram-focus.ts"
-import { diagramView } from "../state/diagram-view.ts"
-import { lecture, type LectureTask } from "../state/lecture.ts"
-import { settings } from "../state/settings.ts"
+import { type LectureTask, setLectureZoom, endLecture } from "../state/lecture.ts"
 import { useText } from "../text.ts"
 import { elapsedText } from "../time.ts"
 import { Controls } from "./controls.tsx"
 import { startExport } from "./export/start.ts"
-import { endLecture, onLectureKey } from "./keys.ts"
+import { onLectureKey } from "./keys.ts"
 import { PredictionPanel } from "./prediction-panel.tsx"
 import { startLecture, useStep } from "./presenter.ts"
 import { forgetReplays, session } from "./shell.ts"
 import { SpeakerView } from "./speaker-view.tsx"
 import { closeSpeakerWindow } from "./speaker-window.ts"
-import { emptyStage, stage, useStage } from "./stage-state.ts"
+import { useStage, resetStage, setStageBlank } from "./stage-state.ts"
 import { TerminalPanel } from "./terminal-panel.tsx"
 import { Button } from "../widgets/button.tsx"
+import { setPresenting } from "../state/diagram-view.ts"
+import { showSheet } from "../state/settings.ts"
 
 /** The stage is enlarged as if it had this size, so that every 16:9 screen shows the same picture. */
 const slide = { width: 1200, height: 675 }
@@ -36,11 +36,11 @@ export function Stage({ task }: { readonly task: LectureTask }): ReactNode {
   // A command such as `kubectl edit` needs the page's editor.
   const isEditing = useStore(session.status, ({ mode }) => mode.type === "editing")
   useEffect(() => {
-    diagramView.setState({ presenting: !isEditing })
+    setPresenting(!isEditing)
     if (isLecture && !isEditing) addEventListener("keydown", onLectureKey, true)
     return () => {
       removeEventListener("keydown", onLectureKey, true)
-      diagramView.setState({ presenting: false })
+      setPresenting(false)
     }
   }, [isLecture, isEditing])
   return (
@@ -85,7 +85,7 @@ export function Stage({ task }: { readonly task: LectureTask }): ReactNode {
           type="button"
           aria-label={t("lecture>stage>blanked")}
           className="fixed inset-0 z-40 bg-black"
-          onClick={() => stage.setState({ isBlank: false })}
+          onClick={() => setStageBlank(false)}
         />
       )}
     </div>
@@ -105,7 +105,7 @@ function Notes(): ReactNode {
 /** Starts a task. Returns a function that ends it. */
 function run(task: LectureTask): () => void {
   forgetReplays()
-  settings.setState({ maximized: undefined, sheet: "diagram" })
+  showSheet("diagram")
   const stop = task.type === "lecture" ? startLecture(task.moment) : startExport(task)
   const unsubscribe = world.subscribe(
     ({ booted, failed }, before) => (booted !== before.booted || failed) && endLecture(),
@@ -114,7 +114,7 @@ function run(task: LectureTask): () => void {
     unsubscribe()
     stop()
     closeSpeakerWindow()
-    stage.setState(emptyStage)
+    resetStage()
     setDirection("moment", undefined)
     moveCamera("follow")
     if (document.fullscreenElement) void document.exitFullscreen()
@@ -127,11 +127,11 @@ function watchZoom(area: HTMLElement | null | undefined): () => void {
     if (!area) return
     const zoom = Math.max(1, Math.min(area.offsetWidth / slide.width, area.offsetHeight / slide.height))
     area.style.setProperty("--zoom", String(zoom))
-    lecture.setState({ zoom })
+    setLectureZoom(zoom)
   })
   if (area) observer.observe(area, { box: "border-box" })
   return () => {
     observer.disconnect()
-    lecture.setState({ zoom: undefined })
+    setLectureZoom(undefined)
   }
 }

@@ -15,11 +15,11 @@ import {
   wordings,
 } from "../../world/scenarios/direction.ts"
 import type { Direction } from "../../world/scenarios/direction.ts"
-import { requestChoice } from "../controls/request-path.ts"
+import { requestChoice, chooseRequest } from "../controls/request-path.ts"
 import { chooseDisplay, currentDisplay } from "../diagram/direction.ts"
 import { focus } from "../state/diagram-focus.ts"
-import { diagramView, showView } from "../state/diagram-view.ts"
-import { settings } from "../state/settings.ts"
+import { diagramView, showView, setSideBySide, showSequenceOf } from "../state/diagram-view.ts"
+import { settings, hideNamespaces, resetInspection } from "../state/settings.ts"
 import { isTabShown } from "../state/panes.ts"
 
 export const terminalPlaces = ["below", "beside", "hidden"] as const
@@ -120,13 +120,15 @@ export function showMomentView({
   request,
 }: MomentView): void {
   showView(diagram ?? "cluster")
-  diagramView.setState({ action, sideBySide: false })
-  settings.setState({ selection, whyQuestion: undefined, search: "", ...(hiddenNamespaces && { hiddenNamespaces }) })
+  showSequenceOf(action)
+  setSideBySide(false)
+  resetInspection(selection)
+  if (hiddenNamespaces) hideNamespaces(hiddenNamespaces)
   // As the user's choice, so that the lecturer can still change tabs.
   if (metrics) chooseDisplay({ metrics, workload, query })
   if (!request) return
   const { at, ...choice } = request
-  requestChoice.setState({ choice: { ...choice, ...(at !== undefined && { at: at as Micros }) }, isListing: false })
+  chooseRequest({ ...choice, ...(at !== undefined && { at: at as Micros }) })
 }
 
 /** The parts and facts that a view draws. */

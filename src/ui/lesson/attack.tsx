@@ -8,13 +8,13 @@ import { useText } from "../text.ts"
 import { Card } from "../widgets/card.tsx"
 import { GoalIcon } from "./goal-icon.tsx"
 import { HintButton, Hints } from "./hints.tsx"
-import { startAttack, undoAttack } from "../controls/lesson-runner.ts"
 import type { LessonRecord } from "../course/progress.ts"
 import { Blocks, Words } from "./words.tsx"
 import { Button } from "../widgets/button.tsx"
 import { TaskActions } from "./task-actions.tsx"
 import { TaskStatusSlot } from "../widgets/slot.tsx"
 import { GoalFeedback } from "../why/goal-feedback.tsx"
+import { startAttack, undoAttack } from "./runner/step-actions.ts"
 
 interface Props {
   readonly lesson: Lesson

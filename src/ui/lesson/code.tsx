@@ -4,7 +4,6 @@ import { isManifest } from "../../teaching/lessons/expressions.ts"
 import { InlineEditor } from "../editor/inline-editor.tsx"
 import { showNumberedShell, showShellOn } from "../engine/terminal-tabs.ts"
 import { copyText } from "../platform/clipboard.ts"
-import { usePage } from "../state/page.ts"
 import type * as TypeIn from "../terminal/type-in.ts"
 import { useText } from "../text.ts"
 import { Button } from "../widgets/button.tsx"
@@ -12,6 +11,8 @@ import { splitArguments } from "./arguments.ts"
 import type { CodeAction } from "../../teaching/lessons/contract.ts"
 import { isBusy } from "../../worker/protocol/scenario.ts"
 import { useWorld } from "../engine/world.ts"
+import { useScreen } from "../navigation/navigate.ts"
+import { pageOn } from "../navigation/screen.ts"
 
 const hangColumnsMax = 16
 
@@ -45,7 +46,7 @@ export function Code({
 }: Props): ReactNode {
   const t = useText()
   // A review on the course home has no cluster.
-  const hasCluster = usePage() === undefined
+  const hasCluster = useScreen(pageOn) === undefined
   const isCommand = language === "console"
   useEffect(() => void (isCommand && loadTerminal()), [isCommand])
   if (hasCluster && !isCommand && (file !== undefined || isManifest(language, text)))

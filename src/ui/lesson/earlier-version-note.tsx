@@ -1,7 +1,7 @@
 import type { ReactNode } from "react"
 import type { Lesson } from "../../teaching/lessons/contract.ts"
 import { useText } from "../text.ts"
-import { openLessonNamed } from "../controls/lesson-runner.ts"
+import { restartLesson } from "../navigation/links.ts"
 
 /** Tells a learner who continues on an archived text that the lesson has a newer one. */
 export function EarlierVersionNote({ lesson }: { readonly lesson: Lesson }): ReactNode {
@@ -10,7 +10,7 @@ export function EarlierVersionNote({ lesson }: { readonly lesson: Lesson }): Rea
   return (
     <p className="px-4 pb-2 text-small text-muted" data-testid="earlier-version">
       {t("lesson>earlier>note")}{" "}
-      <button type="button" className="text-accent underline" onClick={() => void openLessonNamed(lesson.id, true)}>
+      <button type="button" className="text-accent underline" onClick={() => restartLesson(lesson.id)}>
         {t("lesson>earlier>restart")}
       </button>
     </p>

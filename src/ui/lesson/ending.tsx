@@ -10,10 +10,9 @@ import { competencyNames, lessonAfter } from "../course/overview.ts"
 import { useChosenPath } from "../course/chosen-path.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { useText } from "../text.ts"
-import { openLessonNamed } from "../controls/lesson-runner.ts"
-import { openAssignment } from "../controls/open-assignment.ts"
 import { useProgress, type LessonRecord } from "../course/progress.ts"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { openAssignment, openScenario, restartLesson } from "../navigation/links.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -79,12 +78,7 @@ export function NextSteps({ lesson, record }: Props): ReactNode {
   return (
     <ButtonRow>
       {next && (
-        <Button
-          variant="primary"
-          className="text-left"
-          onClick={() => void openAssignment(next)}
-          data-testid="next-lesson"
-        >
+        <Button variant="primary" className="text-left" onClick={() => openAssignment(next)} data-testid="next-lesson">
           {t("lesson>next", { title: next.title })}
           <ArrowRight size={13} aria-hidden="true" className="shrink-0" />
         </Button>
@@ -94,14 +88,14 @@ export function NextSteps({ lesson, record }: Props): ReactNode {
           icon={Siren}
           variant="secondary"
 
-          onClick={() => void import("../controls/scenario.ts").then(({ chooseNamed }) => chooseNamed(incident.name))}
+          onClick={() => openScenario({ name: incident.name })}
           data-testid="matching-incident"
         >
           {t(incident.isOfLesson ? "lesson>ending>incident" : "lesson>ending>earlierIncident")}
         </Button>
       )}
       {(!next || !isCompleted(lesson, record.walk)) && (
-        <Button icon={RotateCcw} onClick={() => void openLessonNamed(lesson.id, true)}>
+        <Button icon={RotateCcw} onClick={() => restartLesson(lesson.id)}>
           {t("lesson>again")}
         </Button>
       )}

@@ -8,7 +8,6 @@ import { emitHostEvent } from "../state/host-events.ts"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { Card } from "../widgets/card.tsx"
-import { rewind } from "../controls/lesson-runner.ts"
 import { Blocks, type Values } from "./words.tsx"
 import { Button } from "../widgets/button.tsx"
 import { useSuggestedAction } from "../diagram/suggested-action.ts"
@@ -16,6 +15,7 @@ import { TaskStatusSlot } from "../widgets/slot.tsx"
 import { HintButton, Hints } from "./hints.tsx"
 import { PaceButton, TaskActions } from "./task-actions.tsx"
 import { TaskFeedback } from "./task-feedback.tsx"
+import { rewind } from "./runner/step-actions.ts"
 
 interface Props {
   readonly lesson: Lesson

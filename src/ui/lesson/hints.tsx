@@ -2,10 +2,10 @@ import { Lightbulb } from "lucide-react"
 import type { ReactNode } from "react"
 import type { Block, Lesson } from "../../teaching/lessons/contract.ts"
 import { useText } from "../text.ts"
-import { takeHint } from "../controls/lesson-runner.ts"
 import { Blocks, type Values } from "./words.tsx"
 import { Button } from "../widgets/button.tsx"
 import { scrollIntoView } from "../platform/scroll.ts"
+import { takeHint } from "./runner/step-actions.ts"
 
 interface Props {
   readonly lesson: Lesson

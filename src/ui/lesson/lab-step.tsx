@@ -4,7 +4,6 @@ import type { Lesson } from "../../teaching/lessons/contract.ts"
 import { pitfallsOfRun } from "../../teaching/lessons/labs/pitfalls.ts"
 import { failureOf, outputOf, standInsIn } from "../../teaching/lessons/labs/run-details.ts"
 import { isBusy, isFailedSetup, type LabRun } from "../../worker/protocol/scenario.ts"
-import { finishReading, goalWaitSpeed } from "../controls/lesson-runner.ts"
 import { pace, sendToScenario } from "../engine/connection.ts"
 import { inHistory, useWorld, world } from "../engine/world.ts"
 import { emitHostEvent } from "../state/host-events.ts"
@@ -16,6 +15,8 @@ import { PaceButton, TaskActions } from "./task-actions.tsx"
 import { Note } from "./task-feedback.tsx"
 import { waits } from "../../teaching/lessons/lesson-state.ts"
 import { WrappedLines } from "./code.tsx"
+import { goalWaitSpeed } from "./runner/advance.ts"
+import { finishReading } from "./runner/step-actions.ts"
 
 const useLabRuns = (): readonly LabRun[] => useWorld(({ scenarioRun }) => scenarioRun?.labRuns) ?? []
 

@@ -1,44 +1,35 @@
-import type { Lesson, Problem } from "../../teaching/lessons/contract.ts"
-import { switchToCluster } from "../saved-clusters/autosave.ts"
-import { useSavedClusters } from "../saved-clusters/state.ts"
+import type { Problem } from "../../teaching/lessons/contract.ts"
 import { useText } from "../text.ts"
 import { Waiting } from "../widgets/waiting.tsx"
 import { useLessonStore } from "../state/lesson-store.ts"
 import { LessonView } from "./lesson-view.tsx"
-import { notStarted, useProgress, type LessonRecord } from "../course/progress.ts"
-import { openLessonNamed } from "../controls/lesson-runner.ts"
+import { notStarted, useProgress } from "../course/progress.ts"
 import { EarlierVersionNote } from "./earlier-version-note.tsx"
 import { OpeningText } from "./opening-text.tsx"
 import { PaneHeader } from "../course/pane-header.tsx"
-import { Button, ButtonRow } from "../widgets/button.tsx"
-import { openSandbox } from "../course/navigate.ts"
+import { Button } from "../widgets/button.tsx"
 import { firstLesson } from "../../teaching/lessons/content.ts"
 import { languageAttributes } from "../../core/base/language.ts"
+import { openSandbox } from "../navigation/links.ts"
+import { useScreen } from "../navigation/navigate.ts"
+import { isOpening, lessonOn } from "../navigation/screen.ts"
 
 /** The open lesson. */
 export function LessonPane() {
   const t = useText()
-  const { lesson, problems, preparing, isWelcome, restarts } = useLessonStore((state) => state)
+  const screen = useScreen((shown) => shown)
+  const lesson = lessonOn(screen)
+  const preparing = isOpening(screen)
+  const { isWelcome, restarts } = useLessonStore((state) => state)
   const lessonRecord = useProgress(({ journeys }) => (lesson ? journeys[lesson.id] : undefined)) ?? notStarted
-  const here = useSavedClusters(({ id }) => id)
-  const isElsewhere = lessonRecord.cluster !== "" && lessonRecord.cluster !== here
-  const isReturning = useSavedClusters(({ openingId }) => openingId === lessonRecord.cluster)
   return (
     <div className="flex h-full flex-col bg-canvas" data-testid="lesson-pane">
       <header className="shrink-0">
         <PaneHeader title={lesson?.title ?? t("lesson>title")} />
-        {lesson && !preparing && isElsewhere && !isReturning && (
-          <OtherClusterNotice lesson={lesson} journey={lessonRecord} />
-        )}
         {lesson && !preparing && <EarlierVersionNote lesson={lesson} />}
       </header>
       {lesson && !preparing && lessonRecord.walk.open > 0 ? (
-        <LessonView
-          key={`${lesson.id} ${lessonRecord.attempts} ${restarts}`}
-          lesson={lesson}
-          journey={lessonRecord}
-          isElsewhere={isElsewhere}
-        />
+        <LessonView key={`${lesson.id} ${lessonRecord.attempts} ${restarts}`} lesson={lesson} journey={lessonRecord} />
       ) : (
         <section
           // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
@@ -48,7 +39,7 @@ export function LessonPane() {
           {...(lesson && languageAttributes(lesson.language))}
           data-lesson
         >
-          {problems.length > 0 && <Problems problems={problems} />}
+          {"problems" in screen && <Problems problems={screen.problems} />}
           {lesson && lessonRecord.walk.open === 0 && <OpeningText lesson={lesson} />}
           {preparing && (
             <Waiting
@@ -73,36 +64,6 @@ function SkipLesson() {
         {t("lesson>alone")}
       </Button>
     </footer>
-  )
-}
-
-/** Shown while another cluster is open. It offers to return to the lesson's cluster, or to restart the lesson. */
-function OtherClusterNotice({
-  lesson,
-  journey: { cluster },
-}: {
-  readonly lesson: Lesson
-  readonly journey: LessonRecord
-}) {
-  const t = useText()
-  const isSaved = useSavedClusters(({ clusters }) => clusters.some(({ id }) => id === cluster))
-  return (
-    <div
-      className="m-3 grid gap-1 rounded-card border border-line bg-canvas px-3 py-2 text-small"
-      data-testid="elsewhere"
-    >
-      {t("lesson>elsewhere")}
-      <ButtonRow>
-        {isSaved && (
-          <Button variant="primary" onClick={() => void switchToCluster(cluster)}>
-            {t("lesson>back")}
-          </Button>
-        )}
-        <Button variant={!isSaved ? "primary" : "quiet"} onClick={() => void openLessonNamed(lesson.id, true)}>
-          {t("lesson>again")}
-        </Button>
-      </ButtonRow>
-    </div>
   )
 }
 

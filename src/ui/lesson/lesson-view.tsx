@@ -8,17 +8,15 @@ import { useContinuedTo } from "./use-continued-to.ts"
 import { useLessonDiagram } from "./use-lesson-diagram.ts"
 import { useStepPage } from "./use-step-page.ts"
 import { useStepTools } from "./use-step-tools.ts"
-import { resumeForTask } from "../controls/lesson-runner.ts"
+import { resumeForTask } from "./runner/watch.ts"
 
 interface Props {
   readonly lesson: Lesson
   readonly journey: LessonRecord
-  /** Whether the open cluster is not the lesson's. The lesson can then be read, but its controls are disabled. */
-  readonly isElsewhere: boolean
 }
 
 /** The lesson reader. It shows one part at a time, and stays with a solved one until the learner continues. */
-export function LessonView({ lesson, journey: record, isElsewhere }: Props): ReactNode {
+export function LessonView({ lesson, journey: record }: Props): ReactNode {
   const parts = useMemo(() => partsOf(lesson), [lesson])
   const current = currentPart(parts, record.walk)
   const [continuedTo, continueTo] = useContinuedTo(lesson, current)
@@ -29,15 +27,15 @@ export function LessonView({ lesson, journey: record, isElsewhere }: Props): Rea
   const shown = earlier ?? reached
   const onStage = parts[reached] as Part
   const walk = useMemo(() => walkThrough(onStage, record.walk), [onStage, record.walk])
-  useLessonDiagram(lesson, { ...record, walk }, onStage, isElsewhere)
-  useStepPage(lesson, walk, isElsewhere)
+  useLessonDiagram(lesson, { ...record, walk }, onStage)
+  useStepPage(lesson, walk)
   useStepTools(lesson, onStage, reached < current)
 
   const show = (index: number): void => {
     showEarlier(index < reached ? index : undefined)
     if (index <= reached) return
     continueTo(index)
-    if (index === current && !isElsewhere) resumeForTask(lesson)
+    if (index === current) resumeForTask(lesson)
   }
   return (
     <>
@@ -54,7 +52,6 @@ export function LessonView({ lesson, journey: record, isElsewhere }: Props): Rea
         part={parts[shown] as Part}
         previous={parts[shown - 1]}
         isFinished={shown < current}
-        isDisabled={isElsewhere}
         onMove={(by) => show(shown + by)}
       />
     </>

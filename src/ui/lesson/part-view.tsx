@@ -28,7 +28,6 @@ interface Props {
   readonly part: Part
   readonly previous: Part | undefined
   readonly isFinished: boolean
-  readonly isDisabled: boolean
   readonly onMove: (by: 1 | -1) => void
 }
 
@@ -40,7 +39,7 @@ function takeLostFocus(element: HTMLElement | null): void {
 const column = "grid min-w-0 grid-cols-1 gap-3 compact:gap-2"
 
 /** A part's text, task and feedback scroll together. The task's status and buttons stay in view below them. */
-export function PartView({ lesson, record, part, previous, isFinished, isDisabled, onMove }: Props): ReactNode {
+export function PartView({ lesson, record, part, previous, isFinished, onMove }: Props): ReactNode {
   const t = useText()
   const { walk } = record
   const sharesColumn = useSettings(
@@ -71,7 +70,7 @@ export function PartView({ lesson, record, part, previous, isFinished, isDisable
       data-testid="lesson-text"
     >
       <ReadingArea>
-        <fieldset disabled={isDisabled} className="min-w-0">
+        <fieldset className="min-w-0">
           <div className={`${column} px-(--gutter) py-4 not-has-[>:not(:empty)]:hidden compact:py-2`}>
             {isEnding && <Earned lesson={lesson} record={record} />}
             {previous && <OpenPrediction lesson={lesson} record={record} after={previous} />}
@@ -108,7 +107,7 @@ export function PartView({ lesson, record, part, previous, isFinished, isDisable
             <CoachNote place="task" />
           </div>
         )}
-        <fieldset disabled={isDisabled && !isFinished} className="flex min-w-0 flex-wrap items-center gap-1.5">
+        <fieldset className="flex min-w-0 flex-wrap items-center gap-1.5">
           <TaskActionsSlot.Place className="contents" />
           {isFinished && (
             <Button variant="primary" onClick={() => onMove(1)} data-testid="continue">
@@ -126,7 +125,7 @@ export function PartView({ lesson, record, part, previous, isFinished, isDisable
               {...props}
               lesson={lesson}
               record={record}
-              isOpenTask={!isFinished && !isEnding && !isDisabled}
+              isOpenTask={!isFinished && !isEnding}
               onPrevious={previous && (() => onMove(-1))}
             />
           )}

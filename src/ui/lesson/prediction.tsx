@@ -4,10 +4,10 @@ import { shownChoices } from "../../teaching/lessons/choices.ts"
 import type { Lesson, Prediction as Predicted } from "../../teaching/lessons/contract.ts"
 import { useText } from "../text.ts"
 import { Card } from "../widgets/card.tsx"
-import { submitPrediction } from "../controls/lesson-runner.ts"
 import { Blocks, Words, type Values } from "./words.tsx"
 import { Button } from "../widgets/button.tsx"
 import { TaskActions } from "./task-actions.tsx"
+import { submitPrediction } from "./runner/step-actions.ts"
 
 interface Props {
   readonly lesson: Lesson

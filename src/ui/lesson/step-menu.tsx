@@ -2,7 +2,6 @@ import { ArrowLeft, Bookmark, Link, PenLine, RotateCcw, SkipForward, SquareTermi
 import type { ReactNode } from "react"
 import type { Lesson } from "../../teaching/lessons/contract.ts"
 import { isRequirement, waiting } from "../../teaching/lessons/lesson-state.ts"
-import { openLessonNamed, restartStep, rewind, skipStep } from "../controls/lesson-runner.ts"
 import { lessonsIn, useLibrary } from "../course/library.ts"
 import { linkTo } from "../course/pane-header.tsx"
 import type { LessonRecord } from "../course/progress.ts"
@@ -17,6 +16,8 @@ import type { MenuProps } from "../widgets/menu-button.tsx"
 import { MenuItems } from "../widgets/menu-items.tsx"
 import { Menu, MenuSeparator, Submenu } from "../widgets/menu.tsx"
 import { partsOf } from "./parts.ts"
+import { restartLesson } from "../navigation/links.ts"
+import { restartStep, rewind, skipStep } from "./runner/step-actions.ts"
 
 interface Props extends MenuProps {
   readonly lesson: Lesson
@@ -70,7 +71,7 @@ export function StepMenu({ lesson, record, isOpenTask, onPrevious, ...props }: P
         hint={t("course>restartLessonHint")}
         destructive
         confirmation={t("lesson>confirmRestart")}
-        run={() => void openLessonNamed(lesson.id, true)}
+        run={() => restartLesson(lesson.id)}
       />
       {link !== undefined && (
         <Item

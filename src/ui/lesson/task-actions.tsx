@@ -1,6 +1,5 @@
 import { FastForward, Play } from "lucide-react"
 import type { ReactNode } from "react"
-import { goalWaitSpeed } from "../controls/lesson-runner.ts"
 import { highlight } from "../diagram/highlight.ts"
 import { runSuggestedAction, useSuggestedAction } from "../diagram/suggested-action.ts"
 import { pace } from "../engine/connection.ts"
@@ -8,6 +7,7 @@ import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { Button } from "../widgets/button.tsx"
 import { TaskActionsSlot } from "../widgets/slot.tsx"
+import { goalWaitSpeed } from "./runner/advance.ts"
 
 /** The open task's buttons. The action that the diagram suggests comes first, as an alternative to its button there. */
 export function TaskActions({ children }: { readonly children: ReactNode }): ReactNode {

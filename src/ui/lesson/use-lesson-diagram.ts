@@ -3,27 +3,27 @@ import type { Lesson } from "../../teaching/lessons/contract.ts"
 import { directionAt, panelsAt, partStart } from "../../teaching/lessons/direction.ts"
 import { filledIn } from "../../teaching/lessons/expressions.ts"
 import { useDirectionSource } from "../diagram/direction.ts"
-import { highlight, noHighlight } from "../diagram/highlight.ts"
 import { showView } from "../state/diagram-view.ts"
-import { setSelection, settings } from "../state/settings.ts"
+import { setSelection, moveSelection } from "../state/settings.ts"
 import type { LessonRecord } from "../course/progress.ts"
 import { usePanelSource } from "../diagram/panels/shown.ts"
 import type { Part } from "./parts.ts"
+import { clearHighlight, showHighlight } from "../diagram/highlight.ts"
 
-/** Lets the current step direct the diagram, unless the open cluster is not the lesson's (`isElsewhere`). */
-export function useLessonDiagram(lesson: Lesson, record: LessonRecord, part: Part, isElsewhere: boolean): void {
-  const spotlight = useSpotlight(lesson, record, isElsewhere)
+/** Lets the current step direct the diagram. */
+export function useLessonDiagram(lesson: Lesson, record: LessonRecord, part: Part): void {
+  const spotlight = useSpotlight(lesson, record)
   const { walk } = record
   // The callouts of an explanation end when the learner continues.
   const start = Math.max(partStart(walk), part.text[0] ?? part.tasks[0] ?? 0)
-  useDirectionSource("lesson", isElsewhere ? undefined : directionAt(lesson, walk, start))
-  usePanelSource(useMemo(() => (isElsewhere ? [] : panelsAt(lesson, walk)), [lesson, walk, isElsewhere]))
+  useDirectionSource("lesson", directionAt(lesson, walk, start))
+  usePanelSource(useMemo(() => panelsAt(lesson, walk), [lesson, walk]))
   // Switch to the diagram view that the latest opened step names, or else to the lesson's default view. The switch
   // happens once per such step, so the reader can then choose another view.
   const viewSource = lesson.steps.slice(0, record.walk.open).findLast((step) => step.view) ?? lesson
   useEffect(() => void showView(viewSource.view), [viewSource])
   useEffect(() => {
-    if (viewSource.view === "pod" && spotlight?.startsWith("pods/")) settings.setState({ selection: spotlight })
+    if (viewSource.view === "pod" && spotlight?.startsWith("pods/")) moveSelection(spotlight)
   }, [viewSource, spotlight])
   // In another view, that selection would look like something that the step points at.
   const isPodView = viewSource.view === "pod"
@@ -34,9 +34,8 @@ export function useLessonDiagram(lesson: Lesson, record: LessonRecord, part: Par
  * Highlights the target of the current part's `spotlight` step in the diagram, or else the lesson's `focus`. Returns
  * the first highlighted ID.
  */
-function useSpotlight(lesson: Lesson, { walk }: LessonRecord, isElsewhere: boolean): string | undefined {
+function useSpotlight(lesson: Lesson, { walk }: LessonRecord): string | undefined {
   const shown = useMemo(() => {
-    if (isElsewhere) return noHighlight
     const at = lesson.steps.findLastIndex(
       (step, i) => step.type === "spotlight" && i >= partStart(walk) && i < walk.open,
     )
@@ -50,10 +49,10 @@ function useSpotlight(lesson: Lesson, { walk }: LessonRecord, isElsewhere: boole
       on: [filledIn(step.on, values)],
       action: step.wish && { label: step.wish.words, line: step.wish.line && filledIn(step.wish.line, values) },
     }
-  }, [lesson, walk, isElsewhere])
+  }, [lesson, walk])
   useEffect(() => {
-    highlight.setState(shown)
-    return () => highlight.setState(noHighlight, true)
+    showHighlight(shown)
+    return clearHighlight
   }, [shown])
   return shown.on[0]
 }

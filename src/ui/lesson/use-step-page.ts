@@ -5,15 +5,15 @@ import { filledIn } from "../../teaching/lessons/expressions.ts"
 import type { LessonState } from "../../teaching/lessons/lesson-state.ts"
 import { closeBrowser, openPage, revealBrowser } from "../controls/open-page.ts"
 import { inHistory, useWorld, world } from "../engine/world.ts"
-import { useSavedClusters } from "../saved-clusters/state.ts"
 import { hasFailed } from "../browser/visit-text.ts"
 import { act } from "../engine/connection.ts"
+import { useCurrentCluster } from "../saved-clusters/current-cluster.ts"
 
 /**
  * Opens the page of the latest step with a `::browser` directive, once. A learner who returns to the lesson keeps the
  * page that they have open.
  */
-export function useStepPage({ steps }: Lesson, { open, values }: LessonState, isElsewhere: boolean): void {
+export function useStepPage({ steps }: Lesson, { open, values }: LessonState): void {
   const index = steps.slice(0, open).findLastIndex((step) => step.browser)
   const page = steps[index]?.browser
   const known = new Map(Object.entries(values[index] ?? {}))
@@ -22,7 +22,7 @@ export function useStepPage({ steps }: Lesson, { open, values }: LessonState, is
   const url = page && isComplete ? urlOfTyped(filledIn(page.url, known)) : undefined
   const autoRefresh = page?.autoRefresh
   const hasMachines = useWorld(({ hosts }) => hosts.size > 0)
-  const isReady = useSavedClusters(({ until }) => until === undefined) && hasMachines && !isElsewhere
+  const isReady = useCurrentCluster(({ until }) => until === undefined) && hasMachines
   const closes = page?.url.length === 0
   useEffect(() => {
     if (closes && isReady) closeBrowser()

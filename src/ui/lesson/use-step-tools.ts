@@ -2,7 +2,7 @@ import { useEffect } from "react"
 import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
 import { inlinesIn, isManifest, filledIn } from "../../teaching/lessons/expressions.ts"
 import { isGuided, shownTab, type Tab } from "../state/panes.ts"
-import { closePane, revealTab, settings } from "../state/settings.ts"
+import { closePane, revealTab, settings, setSheetInUse, setTimelineOpen, showSheet } from "../state/settings.ts"
 import { draft } from "../editor/draft.ts"
 import { forget } from "../coach/ask.ts"
 import type { Part } from "./parts.ts"
@@ -48,7 +48,7 @@ export function useStepTools({ steps }: Lesson, part: Part, isFinished: boolean)
   useEffect(
     () => () => {
       forget()
-      settings.setState({ isSheetInUse: false })
+      setSheetInUse(false)
       const { arrangement } = settings.getState()
       if (arrangement !== "lesson") return
       closePane("drawer")
@@ -62,8 +62,7 @@ export function useStepTools({ steps }: Lesson, part: Part, isFinished: boolean)
     const dockTab = shownTab(panes, "dock")
     if (terminal && (dockTab === undefined || !isFinished)) revealTab("terminal")
     if (editor) revealTab("editor")
-    if (timeline) settings.setState({ timelineOpen: true })
-    if ((!isFinished || hasCallout) && !draft.getState().task)
-      settings.setState({ sheet: surface, maximized: undefined })
+    if (timeline) setTimelineOpen(true)
+    if ((!isFinished || hasCallout) && !draft.getState().task) showSheet(surface)
   }, [part, isFinished, terminal, editor, timeline, surface, hasCallout])
 }

@@ -3,16 +3,17 @@ import type { ReactNode } from "react"
 import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
 import { pace } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
-import { useSavedClusters } from "../saved-clusters/state.ts"
 import { useText } from "../text.ts"
 import { spanText } from "../time.ts"
 import { Card } from "../widgets/card.tsx"
 import { useLessonStore } from "../state/lesson-store.ts"
-import { skipStep, restartStep, watch } from "../controls/lesson-runner.ts"
 import { Blocks, type Values } from "./words.tsx"
 import { Button } from "../widgets/button.tsx"
 import { TaskActions } from "./task-actions.tsx"
 import { TaskStatusSlot } from "../widgets/slot.tsx"
+import { useCurrentCluster } from "../saved-clusters/current-cluster.ts"
+import { restartStep, skipStep } from "./runner/step-actions.ts"
+import { watch } from "./runner/watch.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -32,7 +33,7 @@ export function Watching({ lesson, step, run, values, waits, lasted }: Props) {
   const t = useText()
   const watched = useLessonStore((state) => (state.watched?.step === step ? state.watched : undefined))
   // A cluster refuses requests while it is being replayed to its saved time.
-  const isReplaying = useSavedClusters(({ until }) => until !== undefined)
+  const isReplaying = useCurrentCluster(({ until }) => until !== undefined)
   const skipping = useWorld((state) => state.skipping)
   const running = useWorld(({ playing }) => playing) || skipping
   const isWatching = waits && watched !== undefined && !watched.isMissed && running

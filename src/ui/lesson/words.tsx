@@ -9,10 +9,10 @@ import { showView } from "../state/diagram-view.ts"
 import { showRequestPath } from "../controls/request-path.ts"
 import { showTab } from "../state/settings.ts"
 import { useText } from "../text.ts"
-import { rewind } from "../controls/lesson-runner.ts"
 import { Term } from "../glossary/term.tsx"
 import { Code, InlineCommand } from "./code.tsx"
 import { Disclosure } from "./disclosure.tsx"
+import { rewind } from "./runner/step-actions.ts"
 
 /**
  * The value of each expression in a lesson's text, as evaluated in the learner's cluster. An expression without a value

@@ -5,13 +5,28 @@ import { connect } from "../engine/connection.ts"
 import { prefetchComponents } from "../lazy.tsx"
 import { App } from "../layout/app.tsx"
 import { listenForShortcuts } from "../controls/shortcuts.ts"
-import { settings } from "../state/settings.ts"
 import { syncTheme } from "../state/theme.ts"
 import { tolerateTranslator } from "../platform/translator.ts"
 import { startMessages } from "../text.ts"
 import { Disconnected } from "./disconnected.tsx"
 import { openSocketEngine } from "../engine/socket-engine.ts"
 import { keepDraft } from "../editor/keep-draft.ts"
+import { translateMessage } from "../../messages/format.ts"
+import { refuse } from "../engine/world.ts"
+import { navigate, setRouter, type Router } from "../navigation/navigate.ts"
+import { showOnlyTabs } from "../state/settings.ts"
+import type { SettledScreen } from "../navigation/screen.ts"
+
+const served: SettledScreen = { type: "sandbox", status: "open", cluster: "" }
+
+/** The server has one cluster, which the page cannot replace. */
+const liveRoutes: Router = {
+  async open({ type }) {
+    if (type !== "sandbox") refuse({ message: translateMessage("refused>why>live/off") })
+    return served
+  },
+  recover: async () => served,
+}
 
 /** Starts the page of `orrery serve --ui`. It saves no cluster and is not cached for offline use. */
 export function startLivePage(): void {
@@ -22,9 +37,11 @@ export function startLivePage(): void {
   syncTheme()
   tolerateTranslator()
   // The user has a terminal and an editor of their own.
-  settings.setState({ lessonOpen: false, openTabs: ["terminal", "events"] })
+  showOnlyTabs(["terminal", "events"])
   showView(new URLSearchParams(location.search).get("view"))
   listenForShortcuts()
+  setRouter(liveRoutes)
+  void navigate({ type: "sandbox" })
   connect(openSocketEngine())
   // The address of a restarted server may differ only in its token, and then the browser does not load it.
   addEventListener("hashchange", () => location.reload())

@@ -6,13 +6,8 @@ import { exampleNames } from "../editor/example-names.ts"
 import { loadExample } from "../editor/load-example.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { clusterText } from "../saved-clusters/label.ts"
-import { useSavedClusters } from "../saved-clusters/state.ts"
-import { openCourseHome } from "../course/navigate.ts"
-import { openLesson } from "../controls/lesson-runner.ts"
-import { openCluster } from "../controls/open-cluster.ts"
-import { chooseDrill } from "../controls/scenario.ts"
 import { isLive } from "../state/is-live.ts"
-import { setSelection, settings, showTab } from "../state/settings.ts"
+import { setSelection, showTab, closeDialog } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { typedAhead } from "../platform/typed-ahead.ts"
 import { zonesOf } from "../controls/machine-removal.ts"
@@ -23,6 +18,9 @@ import { actionsOfHost, actionsOfProcess, failureImpactAction, isDrawn } from ".
 import { actionsOfNode, actionsOfObject } from "../controls/object-actions.ts"
 import { actionsOfPage } from "../controls/page-actions.ts"
 import { drillsIn, lessonsIn, loadLibrary, useLibrary } from "../course/library.ts"
+import { openCluster, openCourseHome, openLesson, openScenario } from "../navigation/links.ts"
+import { useSavedClusters } from "../saved-clusters/cluster-list.ts"
+import { useCurrentCluster } from "../saved-clusters/current-cluster.ts"
 
 /** The command palette, which finds every available action by name. */
 export function Palette() {
@@ -46,7 +44,7 @@ export function Palette() {
     if (!entry) return
     if (entry.destructive && confirming !== entry) return setConfirming(entry)
     chosen.current = entry
-    settings.setState({ open: undefined })
+    closeDialog()
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     const moves: Readonly<Record<string, number>> = {
@@ -62,7 +60,7 @@ export function Palette() {
     else setActiveIndex(next)
   }
   return (
-    <Dialog.Root open onOpenChange={() => settings.setState({ open: undefined })}>
+    <Dialog.Root open onOpenChange={closeDialog}>
       <Dialog.Portal>
         <Dialog.Overlay className="fixed inset-0 z-40 bg-black/40" />
         <Dialog.Content
@@ -184,16 +182,12 @@ function Row({
 /** Entries for saved clusters, lessons, scenarios and examples. */
 function useContentEntries(t: Text): readonly Entry[] {
   const clusters = useSavedClusters((state) => state.clusters)
-  const here = useSavedClusters(({ id }) => id)
+  const here = useCurrentCluster(({ id }) => id)
   const library = useLibrary()
   useEffect(() => {
     if (!isLive) void loadLibrary()
   }, [])
   return useMemo(() => {
-    const opening = (run: () => void) => (): void => {
-      showTab("lesson")
-      run()
-    }
     const examples = exampleNames.map((name) => ({
       id: `example-${name}`,
       icon: BookOpen,
@@ -208,20 +202,20 @@ function useContentEntries(t: Text): readonly Entry[] {
           id: `cluster-${each.id}`,
           icon: Library,
           name: t("palette>cluster", { cluster: clusterText(t, each) }),
-          run: () => void openCluster(each),
+          run: () => openCluster(each.id),
         })),
       { id: "shelf", icon: GraduationCap, name: t("palette>shelf"), run: openCourseHome },
-      ...lessonsIn(library).map(({ id, title, folder }) => ({
+      ...lessonsIn(library).map(({ id, title }) => ({
         id: `lesson-${id}`,
         icon: GraduationCap,
         name: t("palette>begin", { title }),
-        run: opening(() => void openLesson(folder)),
+        run: () => openLesson(id),
       })),
       ...drillsIn(library).map((drill) => ({
         id: `scenario-${drill.name}`,
         icon: Clapperboard,
         name: t("palette>play", { title: drill.title }),
-        run: opening(() => void chooseDrill(drill)),
+        run: () => openScenario({ drill }),
       })),
       ...examples,
     ]

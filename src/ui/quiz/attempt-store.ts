@@ -11,7 +11,7 @@ import {
 import { addScenarioResult } from "../course/progress.ts"
 import { storage } from "../state/storage.ts"
 import { questionNamed, questions } from "./questions.ts"
-import { quizName } from "./window-state.ts"
+import { quizName } from "./name.ts"
 
 const key = "quiz"
 

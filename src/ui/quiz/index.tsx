@@ -1,11 +1,11 @@
 import type { ReactNode } from "react"
 import { useStore } from "zustand"
 import { lazyComponent } from "../lazy.tsx"
-import { quizWindow } from "./window-state.ts"
+import { navigation } from "../navigation/navigate.ts"
 
 const QuizWindow = lazyComponent(async () => (await import("./quiz-window.tsx")).QuizWindow, { heavy: true })
 
 /** Loads the multiple-choice exam when it is first opened. */
 export function Quiz(): ReactNode {
-  return useStore(quizWindow) && <QuizWindow />
+  return useStore(navigation, ({ overlay }) => overlay === "quiz") && <QuizWindow />
 }

@@ -2,8 +2,9 @@ import { ListChecks } from "lucide-react"
 import type { ReactNode } from "react"
 import { useProgress } from "../course/progress.ts"
 import { useText } from "../text.ts"
-import { quizName, setQuizOpen } from "./window-state.ts"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { navigate } from "../navigation/navigate.ts"
+import { quizName } from "./name.ts"
 
 /** The course home's offer of the multiple-choice exam, and the learner's best result. */
 export function QuizOffer(): ReactNode {
@@ -16,7 +17,7 @@ export function QuizOffer(): ReactNode {
         {best ? t("quiz>best", { points: best.points, all: best.pointsMax }) : t("quiz>offer")}
       </p>
       <ButtonRow>
-        <Button icon={ListChecks} variant="primary" onClick={() => setQuizOpen(true)}>
+        <Button icon={ListChecks} variant="primary" onClick={() => void navigate({ overlay: "quiz" })}>
           {t("quiz>open")}
         </Button>
       </ButtonRow>

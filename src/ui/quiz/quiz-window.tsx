@@ -6,10 +6,8 @@ import { Window } from "../widgets/window.tsx"
 import { attemptStore, startAttempt } from "./attempt-store.ts"
 import { Review } from "./review.tsx"
 import { Sitting } from "./sitting.tsx"
-import { setQuizOpen } from "./window-state.ts"
 import { Button } from "../widgets/button.tsx"
-
-const close = (): void => setQuizOpen(false)
+import { closeOverlay } from "../navigation/links.ts"
 
 /** The multiple-choice exam: its introduction, its questions, or the review of the latest attempt. */
 export function QuizWindow(): ReactNode {
@@ -20,9 +18,9 @@ export function QuizWindow(): ReactNode {
       title={t("quiz>title")}
       className="flex w-[min(860px,calc(100vw-24px))] flex-col gap-3"
       testId="quiz"
-      close={close}
+      close={closeOverlay}
     >
-      <Button className="absolute top-4 right-4" onClick={close}>
+      <Button className="absolute top-4 right-4" onClick={closeOverlay}>
         {t("quiz>close")}
       </Button>
       {!isStored && (

@@ -4,14 +4,13 @@ import { choicesOf, rightChoice, scoreOf, type Attempt, type Item } from "../../
 import type { Demo, Question } from "../../teaching/practice/questions/bank.ts"
 import { domains, passPercent } from "../../teaching/practice/questions/curriculum.ts"
 import { demoScenario } from "../../teaching/practice/questions/demo.ts"
-import { runNamed } from "../controls/scenario.ts"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { showTab } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { startAttempt } from "./attempt-store.ts"
 import { questionNamed } from "./questions.ts"
-import { setQuizOpen } from "./window-state.ts"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { navigate } from "../navigation/navigate.ts"
 
 /** The result of an attempt, and its questions by domain with their explanations. */
 export function Review({ attempt: { items } }: { readonly attempt: Attempt }): ReactNode {
@@ -106,7 +105,6 @@ function Explanation({ item: { id, order, chosen, isFlagged } }: { readonly item
 }
 
 async function openDemo(question: Question, demo: Demo): Promise<void> {
-  setQuizOpen(false)
   showTab("terminal")
-  await runNamed(demoScenario(question, demo))
+  await navigate({ type: "scenario", choice: { text: demoScenario(question, demo) }, skipsStartPage: true })
 }

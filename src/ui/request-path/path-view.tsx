@@ -4,7 +4,7 @@ import { useStore } from "zustand"
 import type { RequestPath } from "../../worker/protocol/request-path.ts"
 import { useText } from "../text.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
-import { requestChoice } from "../controls/request-path.ts"
+import { requestChoice, notePathFocused, showRequestList } from "../controls/request-path.ts"
 import { Drawing } from "./drawing.tsx"
 import { HopDetail, HopList } from "./hop-detail.tsx"
 import { Result } from "./result.tsx"
@@ -22,7 +22,7 @@ export function PathView({ path }: { readonly path: RequestPath }): ReactNode {
   const wantsFocus = useStore(requestChoice, (state) => state.wantsFocus)
   useEffect(() => {
     if (!wantsFocus) return
-    requestChoice.setState({ wantsFocus: false })
+    notePathFocused()
     // The path may appear only after a command has run. The terminal then keeps the focus.
     if (!document.activeElement?.matches("input, textarea")) root.current?.focus({ preventScroll: true })
   }, [wantsFocus])
@@ -42,7 +42,7 @@ export function PathView({ path }: { readonly path: RequestPath }): ReactNode {
       onKeyDown={onKeyDown}
     >
       <div className="flex shrink-0 items-center gap-x-2 border-b border-line px-1 text-small @max-[640px]:flex-wrap">
-        <button type="button" className="diagram-button" onClick={() => requestChoice.setState({ isListing: true })}>
+        <button type="button" className="diagram-button" onClick={showRequestList}>
           <List size={14} aria-hidden="true" />
           {t("requestPath>all")}
         </button>

@@ -2,14 +2,14 @@ import { useEffect, type ReactNode } from "react"
 import { useStore } from "zustand"
 import type { DisruptionResult, Loss, Report } from "../../worker/protocol/resilience.ts"
 import { draft } from "../editor/draft.ts"
-import { openText } from "../saved-clusters/autosave.ts"
-import { closeLesson } from "../state/lesson-store.ts"
 import { isLive } from "../state/is-live.ts"
 import { showTab } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { Window } from "../widgets/window.tsx"
 import { manifestTest, startTest } from "./store.ts"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { recordingFrom } from "../navigation/destination.ts"
+import { navigate } from "../navigation/navigate.ts"
 
 /** Tests the editor's text, and shows the progress and the report. */
 export function TestWindow({ close }: { readonly close: () => void }): ReactNode {
@@ -17,9 +17,8 @@ export function TestWindow({ close }: { readonly close: () => void }): ReactNode
   const answer = useStore(manifestTest, (state) => state.answer)
   useEffect(() => startTest(draft.getState().text), [])
   const open = ({ moment }: Loss): void => {
-    closeLesson()
-    openText(JSON.stringify(moment))
-    showTab("traffic")
+    const recording = recordingFrom({ type: "file", text: JSON.stringify(moment) })
+    void navigate({ ...recording, screen: "sandbox" }).then((isOpen) => isOpen && showTab("traffic"))
     close()
   }
   const result = answer?.type === "result" ? answer.result : undefined

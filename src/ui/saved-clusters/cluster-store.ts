@@ -39,6 +39,8 @@ export class ClusterStore {
   readonly #memory = new Map<string, SavedCluster>()
   /** The IDs of the clusters that `backUpOriginal` has already checked during this page load. */
   readonly #backedUp = new Set<string>()
+  /** The IDs of the clusters whose last write failed. */
+  readonly #failed = new Set<string>()
   #store: UseStore | undefined
   /** Whether IndexedDB has worked so far. */
   isPersistent = true
@@ -48,21 +50,29 @@ export class ClusterStore {
   /** Returns whether the cluster's latest save is now in IndexedDB. */
   async put(cluster: SavedCluster): Promise<boolean> {
     this.#memory.set(cluster.id, cluster)
-    await this.#try(async (store) => {
+    const isWritten = await this.#try(async (store) => {
       if (!this.#backedUp.has(cluster.id)) await backUpOriginal(cluster, store)
       this.#backedUp.add(cluster.id)
       const latest = this.#memory.get(cluster.id)
-      if (!latest) return
+      if (!latest) return true
       await set(cluster.id, latest, store)
       if (this.#memory.get(cluster.id) === latest) this.#memory.delete(cluster.id)
       this.isFull = false
+      return true
     })
+    if (isWritten) this.#failed.delete(cluster.id)
+    else this.#failed.add(cluster.id)
     return !this.#memory.has(cluster.id)
   }
 
   /** The saves that are still being written or could not be written. */
   unwritten(): readonly SavedCluster[] {
     return [...this.#memory.values()]
+  }
+
+  /** The saves that could not be written. */
+  failed(): readonly SavedCluster[] {
+    return this.unwritten().filter(({ id }) => this.#failed.has(id))
   }
 
   /** A cluster's latest save. Another tab may have stored a later one than this tab has in memory. */
@@ -139,14 +149,17 @@ async function backUpOriginal({ id, saved }: SavedCluster, store: UseStore): Pro
 /** Whether a stored session has the fields that the page reads before the engine has validated it. */
 export function isListable(saved: unknown): boolean {
   const { branches, now, epochMicros } = isObject(saved) ? saved : {}
-  const hasInputs = (branch: unknown): boolean => isObject(branch) && Array.isArray(branch["inputs"])
+  const listsInputs = (branch: unknown): boolean => isObject(branch) && Array.isArray(branch["inputs"])
   return (
     Number.isSafeInteger(now) &&
     Number.isSafeInteger(epochMicros) &&
     Array.isArray(branches) &&
-    branches.every(hasInputs)
+    branches.every(listsInputs)
   )
 }
+
+export const hasInputs = (saved: Saved): boolean =>
+  isListable(saved) && saved.branches.some(({ inputs }) => inputs.length > 0)
 
 /** A stored or imported value as a cluster entry, if it is one. */
 export function asSavedCluster(value: unknown): SavedCluster | undefined {

@@ -1,34 +1,18 @@
 import { textAt } from "../../core/base/json-path.ts"
 import { firstLesson } from "../../teaching/lessons/content.ts"
-import { storage } from "../state/storage.ts"
 import type { SavedCluster } from "./cluster-store.ts"
 import { inputBodies } from "./label.ts"
-import { savedClusters } from "./state.ts"
-import { shownPage } from "../state/page.ts"
+import { markEvictable } from "./cluster-list.ts"
 
-const shownKey = "eviction-notice-shown"
 let hasRequested = false
 
 /**
- * Asks the browser not to evict our storage. Firefox prompts for this, so it waits until there is work to lose. If the
- * browser refuses, the warning waits for a page such as the course home, where it interrupts no work.
+ * Asks the browser not to evict our storage. Firefox prompts for this, so it waits until there is work to lose.
  */
 export async function requestPersistence(cluster: SavedCluster): Promise<void> {
   if (hasRequested || !holdsWork(cluster)) return
   hasRequested = true
-  if (await isGranted()) return
-  savedClusters.setState({ isEvictable: true })
-  shownPage.subscribe((page) => (page ? warnOnce() : hideWarning()))
-}
-
-function hideWarning(): void {
-  if (savedClusters.getState().notice?.say === "evictable") savedClusters.setState({ notice: undefined })
-}
-
-function warnOnce(): void {
-  if (savedClusters.getState().notice !== undefined || storage.getItem(shownKey) !== null) return
-  storage.setItem(shownKey, "yes")
-  savedClusters.setState({ notice: { say: "evictable", values: {} } })
+  if (!(await isGranted())) markEvictable()
 }
 
 /** Whether the user has done more than open a lesson with its web page, or take the five minutes of the first one. */

@@ -1,5 +1,5 @@
 import type { Opened } from "../../worker/protocol/time.ts"
-import type { Notice } from "./state.ts"
+import type { Notice } from "./notices.ts"
 
 /** How a replay on this engine compares with the recording. A different hash alone says nothing across engines. */
 export function replayNotice({ same, differences, delays }: Opened): Notice {

@@ -1,11 +1,12 @@
 import type { Micros } from "../../core/base/time.ts"
 import type { Failed } from "../../worker/protocol/protocol.ts"
 import type { Saved, Source } from "../../worker/protocol/time.ts"
-import { openSource, pace, save, sendAgain } from "../engine/connection.ts"
+import { pace, save } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { clockText } from "../time.ts"
 import { beforeFailure } from "./before-failure.ts"
-import { savedClusters } from "./state.ts"
+import { currentCluster, requestCluster, retryOpening } from "./current-cluster.ts"
+import { showNotice } from "./notices.ts"
 
 /** Restarts the cluster from before its failure, and shows a notice. */
 export function restartBeforeFailure(failed: Failed): void {
@@ -21,24 +22,16 @@ export function restartBeforeFailure(failed: Failed): void {
  */
 export async function tryAgain(): Promise<void> {
   const retry = world.getState().failed?.retry
-  if (retry) return sendAgain(retry)
+  if (retry) return retryOpening(retry)
+  const { booted, speed } = world.getState()
   const saved = await save()
-  if (!saved) return
+  if (!saved || world.getState().booted !== booted) return
   // Leave out `hash` and `outcomes`, which a replay is compared with. They describe the cluster in the middle of the
   // event that failed.
   const { hash: _hash, outcomes: _outcomes, ...replayable } = saved
-  // Resume playback after the replay. If the cluster failed while it was still being opened (`until` is set), leave it
-  // playing or paused as that opening would have.
-  if (savedClusters.getState().until === undefined) playWhenLoaded(world.getState().speed)
-  openSource({ type: "saved", saved: replayable })
-}
-
-function playWhenLoaded(speed: number): void {
-  const unsubscribe = savedClusters.subscribe(({ until }, before) => {
-    if (until !== undefined || before.until === undefined) return
-    unsubscribe()
-    pace(true, speed)
-  })
+  // A cluster that failed during its replay has not been playing.
+  const plays = currentCluster.getState().until === undefined
+  replay({ type: "saved", saved: replayable }, () => plays && pace(true, speed))
 }
 
 /** Restarts the cluster from its last save after a hung engine was replaced, and shows a notice. */
@@ -46,6 +39,16 @@ export const restartFromSave = (saved: Saved): void =>
   startAgain({ type: "saved", saved }, "stoodStill", clockText(saved.epochMicros, saved.now))
 
 function startAgain(source: Source, say: "restarted" | "stoodStill", time: string): void {
-  openSource(source)
-  savedClusters.setState({ notice: { say, values: { time } } })
+  replay(source)
+  showNotice({ say, values: { time } })
+}
+
+/** The cluster keeps its ID, so this is not a navigation. It gives way to one that has requested another cluster. */
+function replay(from: Source, onReplayed = (): unknown => undefined): void {
+  const { id, activity, isBeingReplaced } = currentCluster.getState()
+  if (isBeingReplaced) return
+  void requestCluster({ id, activity }, (opening) => ({ type: "open", id: opening, from }), {
+    isStored: true,
+    onReplayed,
+  })
 }

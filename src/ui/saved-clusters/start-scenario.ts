@@ -1,108 +1,65 @@
-import type { JsonObject } from "../../core/base/json.ts"
-import type { ExamAttempt, ScenarioStart } from "../../worker/protocol/scenario.ts"
+import { translateMessage } from "../../messages/format.ts"
 import { headStart } from "../../worker/protocol/time.ts"
+import { waitUntil } from "../platform/wait-until.ts"
 import { pace, sendToScenario } from "../engine/connection.ts"
-import { world, worldOpens, type World } from "../engine/world.ts"
-import { isEmbedded } from "../state/is-embedded.ts"
-import { createCluster, canReuseCluster, type ClusterOptions } from "./autosave.ts"
-import { savedClusters } from "./state.ts"
+import { world, type World } from "../engine/world.ts"
+import { isRunningCluster } from "./current-cluster.ts"
+import { createCluster } from "./open-cluster.ts"
+import type { JsonObject } from "../../core/base/json.ts"
 import type { PreparedCluster } from "../../worker/protocol/protocol.ts"
+import type { ExamAttempt, ScenarioStart } from "../../worker/protocol/scenario.ts"
 
 /** The playback speed during a scenario's setup: slow enough to watch, but fast enough that the wait is short. */
 const setupSpeed = 30
 
-interface StartOptions {
-  /** The cluster's seed. `cluster` is its topology. */
+export interface StartOptions {
+  /** The cluster's seed. */
   readonly seed: number
-  readonly cluster: JsonObject
+  readonly topology: JsonObject
   readonly start: ScenarioStart
   readonly activity: string
   readonly attempt?: ExamAttempt | undefined
-  /** Called with the new cluster's ID before anything happens in it. */
-  readonly opened?: (id: string) => void
+  /** The setup as it ran at build time. It is shown without waiting for the engine. */
+  readonly prepared?: PreparedCluster | undefined
+  /** Called with the new cluster's ID before the user can act in it. */
+  readonly onCreated?: (id: string) => void
 }
 
-let latestStart: StartOptions | undefined
-
-/**
- * Opens a new cluster, or reuses the open one if it is untouched and has this topology, and runs the scenario's setup.
- * Resolves once the scenario's clock has started. False if another cluster is opened first, or if the scenario is
- * refused.
- */
-export async function startScenario(options: StartOptions): Promise<boolean> {
+/** Runs a scenario's setup in a new cluster. Resolves once its clock has started, and throws if it is refused. */
+export async function startScenario(options: StartOptions, signal: AbortSignal): Promise<void> {
+  const { seed, topology, start, activity, attempt, prepared, onCreated } = options
+  const hasPast = "past" in start.script
   // An exam's clock starts with a request of its own.
-  if ("past" in options.start.script && !options.attempt) return openStarted(options, { scenario: options.start })
-  // The terminal holds back commands until the start has been sent, so that none is recorded before it.
-  latestStart = options
-  savedClusters.setState({ isAwaitingStart: true })
-  const isBooted = await bootCluster(options)
-  const { refused: known } = world.getState()
-  if (isBooted) sendToScenario(options.start, options.attempt)
-  if (latestStart === options) savedClusters.setState({ isAwaitingStart: false })
-  if (!isBooted) return false
+  const started = prepared
+    ? { start: { until: prepared.frame.now, resume: true }, prepared }
+    : hasPast && !attempt && { scenario: start }
+  // Pausing after the first minute starts the scenario at the same simulated time on every computer.
+  const contents = started || { start: { until: headStart, resume: false } }
+  const id = await createCluster({ seed, topology, activity, ...contents }, signal)
+  onCreated?.(id)
+  if (started) return worldReaches(isSetUp, signal)
+
+  await worldReaches(({ skipping, now }) => !skipping && now > 0, signal)
+  const { refused: earlier } = world.getState()
+  const refusalIn = ({ scenarioRun, refused }: World): World["refused"] =>
+    scenarioRun || refused === earlier ? undefined : refused
+  sendToScenario(start, attempt)
   // The engine runs a past at full speed by itself.
-  pace(true, "past" in options.start.script ? 1 : setupSpeed)
-  const isRefused = ({ scenarioRun, refused }: World): boolean =>
-    scenarioRun === undefined && refused !== undefined && refused !== known
-  if (
-    !(await waitForWorld(
-      (state) => isRefused(state) || (state.scenarioRun !== undefined && state.scenarioRun.status !== "setting"),
-    ))
-  )
-    return false
-  pace(true, 1)
-  return !isRefused(world.getState())
+  pace(true, hasPast ? 1 : setupSpeed)
+  try {
+    await worldReaches((state) => isSetUp(state) || refusalIn(state) !== undefined, signal)
+  } finally {
+    if (isRunningCluster(id)) pace(true, 1)
+  }
+  const refusal = refusalIn(world.getState())
+  if (refusal) throw new Error(refusal.message)
 }
 
-/** Like {@link startScenario}, for a setup that ran at build time. It resolves without waiting for the engine. */
-export const startPrepared = (options: StartOptions, prepared: PreparedCluster): Promise<boolean> =>
-  openStarted(options, { start: { until: prepared.frame.now, resume: true }, prepared })
+const isSetUp = ({ scenarioRun }: World): boolean => scenarioRun !== undefined && scenarioRun.status !== "setting"
 
-/** Opens a cluster whose scenario has already started. The terminal holds back commands until its setup has ended. */
-async function openStarted(options: StartOptions, contents: ClusterOptions): Promise<boolean> {
-  const { seed, cluster, activity, opened } = options
-  const { booted: before } = world.getState()
-  latestStart = options
-  savedClusters.setState({ isAwaitingStart: true })
-  await createCluster(seed, cluster, { ...contents, activity })
-  opened?.(savedClusters.getState().id)
-  const isShown = await waitForWorld(
-    ({ booted, scenarioRun }) => booted !== before && scenarioRun !== undefined && scenarioRun.status !== "setting",
-  )
-  if (latestStart === options) savedClusters.setState({ isAwaitingStart: false })
-  return isShown
-}
-
-/** Resolves once the scenario's cluster has run its first minute. False if another cluster is opened first. */
-async function bootCluster({ seed, cluster, activity, opened }: StartOptions): Promise<boolean> {
-  const { booted: before } = world.getState()
-  const isReady = canReuseCluster(cluster)
-  // Pause a new cluster when its initial fast-forward ends, so that the scenario always starts at the same simulated
-  // time. A seed then gives the same run on every computer and from the command line.
-  if (isReady) savedClusters.setState({ activity })
-  else await createCluster(seed, cluster, { start: { until: headStart, resume: false }, activity })
-  opened?.(savedClusters.getState().id)
-  if (!(await waitForWorld(({ booted }) => booted !== undefined && (isReady || booted !== before)))) return false
-  return waitForWorld(({ skipping, now }) => !skipping && now > 0)
-}
-
-/**
- * Waits until a freshly loaded page has opened its cluster. An embed need not wait, since it opens only the scenario's
- * cluster.
- */
-export const pageHasCluster = (): Promise<void> => (isEmbedded ? Promise.resolve() : worldOpens())
-
-/** Waits until a predicate holds for the page's copy of the cluster state. False if another cluster is opened first. */
-function waitForWorld(holds: (state: World) => boolean): Promise<boolean> {
-  const { id } = savedClusters.getState()
-  return new Promise((resolve) => {
-    const check = (state: World): void => {
-      const isHere = savedClusters.getState().id === id
-      if (isHere && !holds(state)) return
-      stop()
-      resolve(isHere)
-    }
-    const stop = world.subscribe(check)
-    check(world.getState())
-  })
+/** Throws if the engine hangs first. */
+async function worldReaches(holds: (state: World) => boolean, signal: AbortSignal): Promise<void> {
+  await waitUntil([world], () => !world.getState().booted || holds(world.getState()), signal)
+  signal.throwIfAborted()
+  if (!world.getState().booted) throw new Error(translateMessage("share>setupHung"))
 }

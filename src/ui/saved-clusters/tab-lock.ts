@@ -1,18 +1,13 @@
-import { isEmbedded } from "../state/is-embedded.ts"
-import { randomId } from "../platform/random-id.ts"
+// Keeps two tabs from continuing the same cluster.
 import { broadcastLock } from "../platform/broadcast-lock.ts"
+import { isEmbedded } from "../state/is-embedded.ts"
 
-/** How long to wait for a cluster's lock. After a reload, this tab's previous page may still hold it briefly. */
-const lockTimeoutMillis = 1_500
+/** After a reload, this tab's previous page may hold its cluster's lock for this long. */
+const reloadMillis = 1_500
+const retryMillis = 100
 const sessionKey = "orrery.cluster"
 
-/** Releases this tab's lock. */
-let releaseLock: (() => void) | undefined
-
-/** A unique cluster ID. */
-export const newId = (): string => randomId()
-
-/** The ID of the cluster that this tab had before a reload; undefined in a new tab. */
+/** The ID of the cluster that this tab had last, also before a reload; undefined in a new tab. */
 export function previousClusterId(): string | undefined {
   try {
     return sessionStorage.getItem(sessionKey) ?? undefined
@@ -21,43 +16,75 @@ export function previousClusterId(): string | undefined {
   }
 }
 
-/**
- * Locks a cluster for this tab, so that no two tabs continue the same one. Returns false if another tab holds it. If
- * `waits` is set, it waits briefly for the lock, since the holder may be this tab's previous page. An embed saves
- * nothing and needs no lock.
- */
-export async function lockCluster(id: string, waits = false): Promise<boolean> {
-  if (isEmbedded) return true
-  const held = await lock(id, waits)
-  if (!held) return false
-  releaseLock?.()
-  releaseLock = held
+export function rememberCluster(id: string): void {
   try {
-    sessionStorage.setItem(sessionKey, id)
+    if (!isEmbedded) sessionStorage.setItem(sessionKey, id)
   } catch {
     // Without session storage, a reload behaves like a new tab.
   }
-  return true
 }
 
-/** Resolves to the function that releases the lock, or undefined if another tab holds it. */
-function lock(id: string, waits: boolean): Promise<(() => void) | undefined> {
+export interface ClusterLock {
+  /** False if another tab holds the lock. */
+  readonly isGranted: Promise<boolean>
+  readonly release: () => void
+}
+
+type Unlock = () => unknown
+
+const held = new Map<string, { holders: number; readonly unlock: Promise<Unlock | undefined> }>()
+/** Resolves when the browser has released the locks that this tab gave up. */
+let released: Promise<unknown> = Promise.resolve()
+
+/** Locks a cluster for this tab, until all of its callers have released it. What is not saved needs no lock. */
+export function lockCluster(id: string): ClusterLock {
+  if (isEmbedded || id === "") return { isGranted: Promise.resolve(true), release: () => undefined }
+  const lock = held.get(id) ?? { holders: 0, unlock: released.then(() => requestLock(`orrery/${id}`)) }
+  held.set(id, lock)
+  lock.holders++
+  return {
+    isGranted: lock.unlock.then((unlock) => unlock !== undefined),
+    release() {
+      if (--lock.holders > 0) return
+      held.delete(id)
+      released = released.then(async () => (await lock.unlock)?.())
+    },
+  }
+}
+
+/** Undefined if another tab still holds the lock after `timeoutMillis`. */
+export async function acquireLock(
+  id: string,
+  timeoutMillis = id === previousClusterId() ? reloadMillis : 0,
+): Promise<ClusterLock | undefined> {
+  for (let waitedMillis = 0; ; waitedMillis += retryMillis) {
+    const lock = lockCluster(id)
+    if (await lock.isGranted) return lock
+    lock.release()
+    if (waitedMillis >= timeoutMillis) return undefined
+    await new Promise((resolve) => setTimeout(resolve, retryMillis))
+  }
+}
+
+export async function isInOtherTab(id: string): Promise<boolean> {
+  const lock = await acquireLock(id)
+  lock?.release()
+  return lock === undefined
+}
+
+function requestLock(name: string): Promise<Unlock | undefined> {
+  if (!("locks" in navigator)) return broadcastLock(name)
   return new Promise((resolve) => {
-    if (!("locks" in navigator)) return resolve(broadcastLock(`orrery/${id}`))
-    const options: LockOptions = waits ? { signal: AbortSignal.timeout(lockTimeoutMillis) } : { ifAvailable: true }
-    const granted = (given: Lock | null): Promise<void> | undefined => {
-      if (given) return new Promise<void>((release) => resolve(release))
-      resolve(undefined)
-      return undefined
-    }
-    navigator.locks
-      .request(`orrery/${id}`, options, granted)
-      .catch((error: unknown) =>
-        resolve(
-          error instanceof DOMException && (error.name === "TimeoutError" || error.name === "AbortError")
-            ? undefined
-            : () => {},
-        ),
-      )
+    const hold = (lock: Lock | null): Promise<void> =>
+      new Promise((release) => {
+        const unlock = (): Promise<unknown> => {
+          release()
+          return ended
+        }
+        if (!lock) release()
+        resolve(lock ? unlock : undefined)
+      })
+    // A browser that denies locks denies storage too, so there is nothing to protect.
+    const ended = navigator.locks.request(name, { ifAvailable: true }, hold).catch(() => resolve(() => undefined))
   })
 }

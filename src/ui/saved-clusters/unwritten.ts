@@ -1,7 +1,7 @@
 // IndexedDB drops a write that is still in progress when the page closes. localStorage is synchronous, so such a save
 // waits there until the next page has written it.
 import { storage } from "../state/storage.ts"
-import { asSavedCluster, isListable, type ClusterStore } from "./cluster-store.ts"
+import { asSavedCluster, type ClusterStore, hasInputs } from "./cluster-store.ts"
 
 const prefix = "unwritten/"
 
@@ -9,8 +9,7 @@ const prefix = "unwritten/"
 export function keepUnwritten(store: ClusterStore): void {
   for (const cluster of store.unwritten()) {
     const other = asSavedCluster(storage.getJson(prefix + cluster.id))
-    const hasInputs = isListable(cluster.saved) && cluster.saved.branches.some(({ inputs }) => inputs.length > 0)
-    if (hasInputs && !(other && other.keptAt > cluster.keptAt))
+    if (hasInputs(cluster.saved) && !(other && other.keptAt > cluster.keptAt))
       storage.setItem(prefix + cluster.id, JSON.stringify(cluster))
   }
 }

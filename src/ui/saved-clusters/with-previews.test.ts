@@ -1,11 +1,10 @@
 import { expect, test, vi } from "vitest"
 import type { EngineHandle, PreparedCluster, WorkerResponse } from "../../worker/protocol/protocol.ts"
 import { FakeEngine } from "../fixtures/fake-engine.ts"
-import { withPreviews } from "./with-previews.ts"
-import { savedClusters } from "./state.ts"
+import { withPreviews, isAwaitingEngine } from "./with-previews.ts"
 
 const prepared = { booted: { type: "booted" }, frame: { type: "frame" } } as PreparedCluster
-const caughtUp = { type: "booted", isPrepared: true }
+const caughtUp = { type: "booted", id: 1 }
 
 function openPage() {
   const engine = new FakeEngine()
@@ -15,7 +14,7 @@ function openPage() {
   handle.listen(({ type }) => received.push(type))
   const respond = (...responses: readonly object[]): void =>
     responses.forEach((each) => engine.respond(each as WorkerResponse))
-  const boot = (): void => handle.send({ type: "boot", seed: 1, topology: {}, prepared })
+  const boot = (id = 1): void => handle.send({ type: "boot", id, seed: 1, topology: {}, prepared })
   return { engine, requestFrame, handle, received, respond, boot }
 }
 
@@ -27,9 +26,9 @@ test("a prepared cluster is shown at once, and the engine continues it with the 
   handle.requestFrame([], undefined)
   expect(engine.requests.map(({ type }) => type)).toEqual(["boot", "run"])
   expect(requestFrame).not.toHaveBeenCalled()
-  expect(savedClusters.getState().isAwaitingEngine).toBe(true)
+  expect(isAwaitingEngine.getState()).toBe(true)
   respond(caughtUp, { type: "frame" })
-  expect(savedClusters.getState().isAwaitingEngine).toBe(false)
+  expect(isAwaitingEngine.getState()).toBe(false)
   expect(requestFrame).toHaveBeenCalledOnce()
   expect(received).toEqual(["frame"])
 })
@@ -37,9 +36,16 @@ test("a prepared cluster is shown at once, and the engine continues it with the 
 test("of the clusters that it replaces, only the saves reach the page", () => {
   const { received, respond, boot } = openPage()
   boot()
-  boot()
+  boot(2)
   received.length = 0
-  respond({ type: "booted" }, { type: "saved" }, caughtUp, { type: "frame" }, caughtUp, { type: "arrived" })
+  respond(
+    { type: "booted" },
+    { type: "saved" },
+    caughtUp,
+    { type: "frame" },
+    { ...caughtUp, id: 2 },
+    { type: "arrived" },
+  )
   expect(received).toEqual(["saved", "arrived"])
 })
 

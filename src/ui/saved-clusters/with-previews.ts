@@ -1,5 +1,9 @@
 import type { EngineHandle, WorkerRequest, WorkerResponse } from "../../worker/protocol/protocol.ts"
-import { savedClusters } from "./state.ts"
+import { createStore } from "zustand/vanilla"
+import type { OpeningId } from "../../worker/protocol/time.ts"
+
+/** Whether the user has acted on a cluster that is shown before the engine has opened it. */
+export const isAwaitingEngine = createStore<boolean>()(() => false)
 
 /** The requests whose effect the user waits to see. */
 const actionRequests: ReadonlySet<WorkerRequest["type"]> = new Set(["act", "run", "until", "pace", "boot"])
@@ -15,21 +19,23 @@ const outlastsWorld = ({ type }: WorkerResponse): boolean =>
 export function withPreviews(engine: EngineHandle): EngineHandle {
   const listeners = new Set<(response: WorkerResponse) => void>()
   const notify = (response: WorkerResponse): void => listeners.forEach((listener) => listener(response))
-  /** The number of clusters that the page has been shown and the engine has yet to open. */
-  let awaited = 0
+  /** The cluster that the page has been shown and the engine has yet to open. */
+  let awaited: OpeningId | undefined
   let heldFrame: Parameters<EngineHandle["requestFrame"]> | undefined
   /** A preview would hide this failure, and an engine that did not load would never follow it up. */
   let failure: WorkerResponse | undefined
   const stopWaiting = (): void => {
-    awaited = 0
-    savedClusters.setState({ isAwaitingEngine: false })
+    awaited = undefined
+    isAwaitingEngine.setState(false)
   }
   engine.listen((response) => {
+    // The preview has replaced the cluster that failed to open.
+    if (response.type === "failed" && (response.id ?? Infinity) < (awaited ?? 0)) return
     if (response.type === "failed" || response.type === "replaced") stopWaiting()
     if (response.type === "failed") failure = response
     if (response.type === "booted") failure = undefined
-    if (awaited === 0 || outlastsWorld(response)) return notify(response)
-    if (response.type !== "booted" || !response.isPrepared || --awaited > 0) return
+    if (awaited === undefined || outlastsWorld(response)) return notify(response)
+    if (response.type !== "booted" || response.id !== awaited) return
     stopWaiting()
     if (heldFrame) engine.requestFrame(...heldFrame)
   })
@@ -37,16 +43,15 @@ export function withPreviews(engine: EngineHandle): EngineHandle {
     ...engine,
     send(request) {
       engine.send(request)
-      if (awaited > 0 && actionRequests.has(request.type)) savedClusters.setState({ isAwaitingEngine: true })
+      if (awaited !== undefined && actionRequests.has(request.type)) isAwaitingEngine.setState(true)
       if (request.type !== "boot" || !request.prepared || failure) return
-      awaited++
-      // The page tells worlds apart by the identity of this response.
-      notify({ ...request.prepared.booted })
+      awaited = request.id
+      notify({ ...request.prepared.booted, id: request.id })
       notify(request.prepared.frame)
     },
     requestFrame(...request) {
       heldFrame = request
-      if (awaited === 0) engine.requestFrame(...request)
+      if (awaited === undefined) engine.requestFrame(...request)
     },
     listen(listener) {
       listeners.add(listener)

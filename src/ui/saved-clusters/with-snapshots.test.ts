@@ -14,7 +14,7 @@ test("a saved cluster opens with the snapshot that the engine wrote for it", asy
   engine.respond({ type: "snapshot", key: "a", snapshot })
   await vi.runAllTimersAsync()
   for (const snapshotKey of ["a", "b"])
-    handle.send({ type: "open", from: { type: "saved", saved: savedCluster("").saved, snapshotKey } })
+    handle.send({ type: "open", id: 0, from: { type: "saved", saved: savedCluster("").saved, snapshotKey } })
   await vi.runAllTimersAsync()
   expect(engine.requests).toMatchObject([{ snapshot }, { snapshot: undefined }])
 })

@@ -3,18 +3,17 @@ import { Download, Trash2, Upload } from "lucide-react"
 import { useEffect, useState, type ReactNode } from "react"
 import { useText } from "../text.ts"
 import { MenuHeading } from "../widgets/menu.tsx"
-import { clusterStore } from "../saved-clusters/claim.ts"
 import { download } from "../platform/download.ts"
 import { chooseBackup } from "../platform/choose-file.ts"
 import { clusterDetails, clusterName, clusterText } from "../saved-clusters/label.ts"
-import { deleteCluster } from "../saved-clusters/autosave.ts"
-import { useSavedClusters } from "../saved-clusters/state.ts"
 import type { Backup, SavedCluster } from "../saved-clusters/cluster-store.ts"
 import { downloadBackup } from "./backup/download.ts"
 import { useWorld } from "../engine/world.ts"
 import { MenuItems } from "../widgets/menu-items.tsx"
-import { openCluster } from "../controls/open-cluster.ts"
 import { menuAction, pageActions } from "../controls/page-actions.ts"
+import { openCluster } from "../navigation/links.ts"
+import { clusterStore, deleteCluster, useSavedClusters } from "../saved-clusters/cluster-list.ts"
+import { useCurrentCluster } from "../saved-clusters/current-cluster.ts"
 
 const item =
   "flex items-center gap-2 rounded px-2 py-1 outline-none data-disabled:opacity-60 data-highlighted:bg-hover forced-colors:data-highlighted:outline-2"
@@ -23,7 +22,7 @@ export function ClusterItems(): ReactNode {
   const t = useText()
   const kept = useSavedClusters((state) => state.clusters)
   const seed = useWorld(({ booted }) => booted?.seed)
-  const here = useSavedClusters(({ id }) => id)
+  const here = useCurrentCluster(({ id }) => id)
   return (
     <>
       <MenuItems
@@ -102,7 +101,7 @@ function Cluster({ kept, isHere }: { readonly kept: SavedCluster; readonly isHer
       <Dropdown.Item
         disabled={isHere}
         className={`${item} min-w-0 flex-1`}
-        onSelect={() => void openCluster(kept)}
+        onSelect={() => openCluster(kept.id)}
         data-testid="kept"
       >
         <span className="grid min-w-0">

@@ -5,6 +5,7 @@ import { isLive } from "../state/is-live.ts"
 import { useText } from "../text.ts"
 import { openFileText } from "./open-file.ts"
 import { dropItems, importFiles } from "../editor/files/import.ts"
+import { navigate } from "../navigation/navigate.ts"
 
 /** A single JSON file is a recording or a backup, unless it holds a Kubernetes object. */
 async function openDropped({ files, items }: DataTransfer): Promise<void> {
@@ -18,9 +19,7 @@ async function openDropped({ files, items }: DataTransfer): Promise<void> {
   const [file] = files
   if (files.length === 1 && file && /\.zip$/i.test(file.name)) {
     const { holdsCourse } = await import("../editor/files/uploads.ts")
-    return (await holdsCourse(file))
-      ? (await import("../controls/import-material.ts")).openLocal([file])
-      : importFiles(dropped)
+    return (await holdsCourse(file)) ? void navigate({ type: "import", from: [file] }) : importFiles(dropped)
   }
   if (files.length !== 1 || !file?.name.endsWith(".json")) return dropItems(items)
   const text = await readText(file)

@@ -1,12 +1,16 @@
 import { X } from "lucide-react"
-import { awaitedIncident, useScenarioStore } from "../course/scenario-store.ts"
 import { useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { useDelayedFlag } from "../platform/use-delayed-flag.ts"
 import { clockText } from "../time.ts"
-import { switchToCluster } from "../saved-clusters/autosave.ts"
-import { savedClusters, useSavedClusters, type Notice } from "../saved-clusters/state.ts"
 import { downloadBackup } from "./open-file.ts"
+import { useStore } from "zustand"
+import { openCluster } from "../navigation/links.ts"
+import { navigate, useScreen } from "../navigation/navigate.ts"
+import { awaitedIncident } from "../navigation/screen.ts"
+import { useCurrentCluster } from "../saved-clusters/current-cluster.ts"
+import { dismissNotice, shownNotice, type Notice } from "../saved-clusters/notices.ts"
+import { isAwaitingEngine } from "../saved-clusters/with-previews.ts"
 
 /** The notices about work that may be lost. */
 const offersBackup: ReadonlySet<Notice["say"]> = new Set([
@@ -22,9 +26,9 @@ const button = "shrink-0 rounded px-2 py-1 font-medium text-accent hover:bg-hove
 /** The notice about opening or saving a cluster. It stays until dismissed, so it has its own row above the diagram. */
 export function SavedClusterNotice() {
   const t = useText()
-  const notice = useSavedClusters((state) => state.notice)
+  const notice = useStore(shownNotice)
   if (!notice) return null
-  const { say, values, back } = notice
+  const { say, values, back, takeOver } = notice
   const words = t(`share>notice>${say}`, { ...values })
   return (
     <div
@@ -38,8 +42,13 @@ export function SavedClusterNotice() {
           {t("savedWork>downloadBackup")}
         </button>
       )}
+      {takeOver !== undefined && (
+        <button type="button" className={button} onClick={() => void navigate({ type: "take-over", id: takeOver })}>
+          {t("share>notice>takeOver")}
+        </button>
+      )}
       {back !== undefined && (
-        <button type="button" className={button} onClick={() => void switchToCluster(back)} data-testid="keep-back">
+        <button type="button" className={button} onClick={() => openCluster(back)} data-testid="keep-back">
           {t("share>notice>back")}
         </button>
       )}
@@ -47,7 +56,7 @@ export function SavedClusterNotice() {
         type="button"
         aria-label={t("share>notice>dismiss")}
         className="inline-flex size-6 shrink-0 items-center justify-center rounded text-muted hover:bg-hover hover:text-text"
-        onClick={() => savedClusters.setState({ notice: undefined })}
+        onClick={dismissNotice}
       >
         <X size={14} aria-hidden="true" />
       </button>
@@ -60,17 +69,16 @@ const delayMillis = 500
 
 export function OpeningProgress() {
   const t = useText()
-  const until = useSavedClusters((state) => state.until)
+  const until = useCurrentCluster((state) => state.until)
   const now = useWorld((state) => state.now)
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
-  const label = t(useSavedClusters((state) => state.isAwaitingEngine) ? "share>loadingEngine" : "share>preparing")
+  const isLoadingEngine = useStore(isAwaitingEngine)
+  const label = t(isLoadingEngine ? "share>loadingEngine" : "share>preparing")
   // The recording of another engine is retimed first, so its length is not known at once.
-  const isOpening =
-    useSavedClusters((state) => state.isAwaitingEngine || state.isOpeningLink || state.openingId !== undefined) ||
-    until !== undefined
+  const isOpening = useCurrentCluster((state) => state.isBeingReplaced) || isLoadingEngine || until !== undefined
   const late = useDelayedFlag(isOpening, delayMillis)
   // An incident's pane shows its own progress.
-  const isIncident = useScenarioStore(awaitedIncident) !== undefined
+  const isIncident = useScreen(awaitedIncident) !== undefined
   if (!isOpening || !late || isIncident) return null
   return (
     <div className="floating appear mt-1.5 px-3 py-1.5" data-testid="opening">

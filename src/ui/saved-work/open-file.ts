@@ -1,4 +1,5 @@
-import { openText } from "../saved-clusters/autosave.ts"
+import { recordingFrom } from "../navigation/destination.ts"
+import { navigate } from "../navigation/navigate.ts"
 
 export const downloadBackup = async (): Promise<void> => (await import("./backup/download.ts")).downloadBackup()
 
@@ -10,5 +11,5 @@ export const restoreBackup = async (text: string): Promise<void> =>
 export async function openFileText(text: string): Promise<void> {
   // Quotes inside a recorded string are escaped, so only a backup or an old export of progress matches.
   if (/"kind"\s*:\s*"OrreryBackup"|"journeys"\s*:/.test(text)) await restoreBackup(text)
-  else openText(text)
+  else void navigate(recordingFrom({ type: "file", text }))
 }

@@ -9,13 +9,14 @@ import { save } from "../engine/connection.ts"
 import { useWorld, world } from "../engine/world.ts"
 import { copyText } from "../platform/clipboard.ts"
 import { download } from "../platform/download.ts"
-import { requestLink, saved } from "../saved-clusters/autosave.ts"
-import { savedClusters, useSavedClusters } from "../saved-clusters/state.ts"
 import { grouped } from "../state/speed.ts"
 import { useText } from "../text.ts"
 import { Window } from "../widgets/window.tsx"
 import { exampleLink, materialLink, type ShortLink } from "./short-link.ts"
 import { Button } from "../widgets/button.tsx"
+import { useStore } from "zustand"
+import { saveCluster } from "../saved-clusters/save.ts"
+import { closeSharing, requestLink, sharing } from "../saved-clusters/sharing.ts"
 
 /** The longest message that Discord takes, which is the least among the common chats. */
 const chatCharactersMax = 2_000
@@ -26,19 +27,18 @@ const pageAddress = (): string => location.href.replace(/[?#].*$/, "")
 export function Share(): ReactNode {
   const t = useText()
   const short = useShortLink()
-  const shared = useSavedClusters((state) => state.shared)
+  const shared = useStore(sharing, (state) => state.shared)
   const hasMoments = useWorld(({ moments }) => moments.length > 0)
   const hasNotes = useWorld(({ moments }) => moments.some(({ notes }) => notes))
   const [includesNotes, setIncludesNotes] = useState(true)
   const link = shared?.link === undefined ? undefined : `${pageAddress()}#${shared.link}`
   const isLong = shared !== undefined && (link === undefined || link.length > chatCharactersMax)
-  const close = (): void => savedClusters.setState({ shareOpen: false })
   return (
     <Window
       title={t("share>title")}
       className="w-[min(520px,calc(100vw-24px))] overflow-y-auto"
       testId="share"
-      close={close}
+      close={closeSharing}
     >
       {short && (
         <section className="mt-3 border-b border-line pb-4">
@@ -89,7 +89,7 @@ export function Share(): ReactNode {
         >
           {t("share>save")}
         </Button>
-        <Button variant="secondary" className="shrink-0" onClick={close}>
+        <Button variant="secondary" className="shrink-0" onClick={closeSharing}>
           {t("share>close")}
         </Button>
       </div>
@@ -160,7 +160,7 @@ function LinkField({ link, label, isPrimary, testId }: LinkProps): ReactNode {
 }
 
 async function saveFile(includesNotes: boolean): Promise<void> {
-  const session = await saved()
+  const session = await saveCluster()
   if (!session) return
   const file = includesNotes ? session : withoutNotes(session)
   download(`orrery-${session.seed}-${Math.floor(session.now / 1e6)}s.json`, file as unknown as Json)

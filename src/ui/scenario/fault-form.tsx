@@ -5,10 +5,10 @@ import type { FaultFacts } from "../../worker/protocol/lesson.ts"
 import { useWorld, type World } from "../engine/world.ts"
 import { Fields, SelectField } from "../widgets/form-fields.tsx"
 import { useText } from "../text.ts"
-import { injectFault } from "../controls/scenario.ts"
 import { changedFault, FaultFields, faultName, newFault, type FaultTargets } from "./fault-fields.tsx"
 import { Button, ButtonRow } from "../widgets/button.tsx"
 import { isSystemNamespace } from "../engine/addon-namespaces.ts"
+import { injectFault } from "./runner/actions.ts"
 
 /** A form for injecting a fault into the open cluster. */
 export function FaultForm({ faults }: { readonly faults: readonly FaultFacts[] }): ReactNode {

@@ -6,13 +6,13 @@ import { isEmbedded } from "../state/is-embedded.ts"
 import { downloadText } from "../platform/download.ts"
 import type { MessageKey } from "../../messages/format.ts"
 import { useText } from "../text.ts"
-import { scenarioToBuild } from "../course/builder-session.ts"
-import { openSitePage } from "../course/navigate.ts"
 import { FaultForm } from "./fault-form.tsx"
-import { scenarioStore, useScenarioStore } from "../course/scenario-store.ts"
-import { fastForwardSpeed, openInstructorTools, recover, previewSession, exportScenario } from "../controls/scenario.ts"
+import { useScenarioStore, loadFaults, setInstructorOpen } from "../course/scenario-store.ts"
 import { Button, ButtonRow } from "../widgets/button.tsx"
 import { useIsGradedRun } from "../course/assigned-drill.ts"
+import { setScenarioToBuild } from "../course/builder-session.ts"
+import { openSitePage } from "../navigation/links.ts"
+import { exportScenario, fastForwardSpeed, previewSession, recover } from "./runner/actions.ts"
 
 /** The instructor tools: injecting faults manually, and exporting the session as a scenario. */
 export function Instructor({ scenarioRun }: { readonly scenarioRun: ScenarioRunView | undefined }) {
@@ -21,13 +21,13 @@ export function Instructor({ scenarioRun }: { readonly scenarioRun: ScenarioRunV
   const faults = useScenarioStore((state) => state.faults)
   const isGraded = useIsGradedRun()
   useEffect(() => {
-    if (isInstructorOpen && faults.length === 0) void openInstructorTools()
+    if (isInstructorOpen && faults.length === 0) void loadFaults()
   }, [isInstructorOpen, faults])
   return (
     <details
       open={isInstructorOpen}
       className="group rounded-lg border border-line"
-      onToggle={({ currentTarget }) => scenarioStore.setState({ isInstructorOpen: currentTarget.open })}
+      onToggle={({ currentTarget }) => setInstructorOpen(currentTarget.open)}
       data-testid="instructor"
     >
       <summary className="flex cursor-pointer items-center gap-1.5 rounded-lg px-3 py-2 text-small font-semibold text-muted hover:text-text">
@@ -45,7 +45,7 @@ export function Instructor({ scenarioRun }: { readonly scenarioRun: ScenarioRunV
                 icon={FastForward}
                 className="-ml-2"
                 title={t("scenario>direct>rehearseHint", { speed: fastForwardSpeed })}
-                onClick={() => void previewSession()}
+                onClick={previewSession}
                 data-testid="rehearse"
               >
                 {t("scenario>direct>rehearse", { speed: fastForwardSpeed })}
@@ -88,7 +88,7 @@ function ActiveFaults({ scenarioRun: { steps, hides } }: { readonly scenarioRun:
 }
 
 function openInBuilder(text: string): void {
-  scenarioToBuild.setState(text, true)
+  setScenarioToBuild(text)
   openSitePage("builder", "faults")
 }
 

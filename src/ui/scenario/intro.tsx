@@ -4,10 +4,11 @@ import { goalTitle } from "../../core/base/goal-title.ts"
 import { listAt, textAt } from "../../core/base/json-path.ts"
 import { useText } from "../text.ts"
 import { assignedSeedOf, isGraded } from "../course/assigned-drill.ts"
-import { descriptionIn, scenarioStore, useScenarioStore, type ScenarioSource } from "../course/scenario-store.ts"
-import { fastForwardSpeed, edit, newSeed, runScenario } from "../controls/scenario.ts"
+import { descriptionIn, useScenarioStore, setHidesFaults } from "../course/scenario-store.ts"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import type { ScenarioSource } from "../navigation/destination.ts"
+import { edit, fastForwardSpeed, newSeed, runScenario } from "./runner/actions.ts"
 
 /** A scenario's introduction, with its run options. */
 export function ScenarioIntro({ written: { scenario, text } }: { readonly written: ScenarioSource }) {
@@ -21,7 +22,7 @@ export function ScenarioIntro({ written: { scenario, text } }: { readonly writte
       data-testid="front"
       onSubmit={(event) => {
         event.preventDefault()
-        void runScenario(scenario, seed)
+        runScenario(scenario, seed)
       }}
     >
       {scenario.minutes !== undefined && (
@@ -54,13 +55,13 @@ export function ScenarioIntro({ written: { scenario, text } }: { readonly writte
         <Button
           icon={FastForward}
           title={t("scenario>rehearseHint", { speed: fastForwardSpeed })}
-          onClick={() => void runScenario(scenario, seed, fastForwardSpeed)}
+          onClick={() => runScenario(scenario, seed, fastForwardSpeed)}
           data-testid="rehearse"
         >
           {t("scenario>rehearse", { speed: fastForwardSpeed })}
         </Button>
         {!isGraded(scenario.name) && (
-          <Button icon={PenLine} onClick={() => edit(text)} data-testid="edit-scenario">
+          <Button icon={PenLine} onClick={() => void edit(text)} data-testid="edit-scenario">
             {t("scenario>edit")}
           </Button>
         )}
@@ -99,7 +100,7 @@ export function RunOptions({ seed, onSeed }: { readonly seed: number; readonly o
         <input
           type="checkbox"
           checked={hides}
-          onChange={({ currentTarget }) => scenarioStore.setState({ hides: currentTarget.checked })}
+          onChange={({ currentTarget }) => setHidesFaults(currentTarget.checked)}
           className="size-3.5 shrink-0 accent-accent"
           data-testid="hide-causes"
         />

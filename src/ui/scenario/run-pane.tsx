@@ -3,7 +3,6 @@ import { useEffect, type ReactNode } from "react"
 import type { ScenarioRunView } from "../../worker/protocol/scenario.ts"
 import { formatLine } from "../../messages/format.ts"
 import { useDirectionSource } from "../diagram/direction.ts"
-import { highlight, noHighlight } from "../diagram/highlight.ts"
 import { pace } from "../engine/connection.ts"
 import { inHistory, isBeforeOpening, useWorld } from "../engine/world.ts"
 import { GiveUp } from "./incident/give-up.tsx"
@@ -13,7 +12,6 @@ import { spanText } from "../time.ts"
 import { Debrief } from "./debrief.tsx"
 import { Goals } from "./goals.tsx"
 import { TimeLink } from "./time-link.tsx"
-import { fastForwardSpeed, reveal, takeHint } from "../controls/scenario.ts"
 import { TaskClock } from "./task-clock.tsx"
 import { TaskList } from "./task-list.tsx"
 import { TextWithCode } from "../widgets/text-with-code.tsx"
@@ -26,6 +24,8 @@ import { useDashboard } from "./incident/use-dashboard.ts"
 import { Channel } from "./incident/channel.tsx"
 import { waitFor } from "../controls/wait.ts"
 import { seconds } from "../../core/base/time.ts"
+import { clearHighlight, showHighlight } from "../diagram/highlight.ts"
+import { fastForwardSpeed, reveal, takeHint } from "./runner/actions.ts"
 
 /**
  * The pane for a scenario run: its status, messages, goals and hints, and the faults and commands that it has executed.
@@ -38,8 +38,8 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
   useDirectionSource("scenario", scenarioRun.diagram)
   const focusKeys = focus.join("\n")
   useEffect(() => {
-    highlight.setState({ on: focusKeys === "" ? [] : focusKeys.split("\n"), action: undefined })
-    return () => highlight.setState(noHighlight)
+    showHighlight({ on: focusKeys === "" ? [] : focusKeys.split("\n"), action: undefined })
+    return clearHighlight
   }, [focusKeys])
   const briefing = description !== "" && !diagnosis && (
     <p className="whitespace-pre-line">

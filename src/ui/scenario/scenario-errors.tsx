@@ -1,10 +1,10 @@
 import { useText } from "../text.ts"
-import type { ScenarioState } from "../course/scenario-store.ts"
-import { edit } from "../controls/scenario.ts"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { edit } from "./runner/actions.ts"
+import type { InvalidScenario } from "../navigation/screen.ts"
 
 /** The errors in a scenario file, by line and field. */
-export function ScenarioErrors({ file, text, problems }: NonNullable<ScenarioState["broken"]>) {
+export function ScenarioErrors({ file, text, problems }: InvalidScenario) {
   const t = useText()
   return (
     <div role="alert" className="grid gap-2.5" data-testid="broken">
@@ -18,7 +18,7 @@ export function ScenarioErrors({ file, text, problems }: NonNullable<ScenarioSta
         ))}
       </ul>
       <ButtonRow>
-        <Button variant="primary" onClick={() => edit(text)}>
+        <Button variant="primary" onClick={() => void edit(text)}>
           {t("scenario>fixInEditor")}
         </Button>
       </ButtonRow>

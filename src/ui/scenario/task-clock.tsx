@@ -5,8 +5,8 @@ import { useWorld } from "../engine/world.ts"
 import { occasionOf } from "../course/exam-occasion.ts"
 import { useText } from "../text.ts"
 import { elapsedText } from "../time.ts"
-import { submitTasks } from "../controls/scenario.ts"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { submitTasks } from "./runner/actions.ts"
 
 /** The time left in a timed scenario, and the button that ends it early. Stays in view while the tasks scroll. */
 export function TaskClock({ list: { name, deadline, submittedAt } }: { readonly list: TaskListView }): ReactNode {

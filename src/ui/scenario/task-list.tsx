@@ -1,20 +1,20 @@
 import { Flag, Repeat } from "lucide-react"
 import { useEffect, useRef, type ReactNode } from "react"
 import type { TaskListView, TaskReview, TaskView } from "../../worker/protocol/scenario.ts"
-import { useSavedClusters } from "../saved-clusters/state.ts"
 import { useText } from "../text.ts"
 import { markTasks, useTaskMarks } from "../course/task-marks.ts"
 import { Button } from "../widgets/button.tsx"
 import { reopenTask } from "../controls/practice.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { CheckResults, hasSolution, Outcome, Solution, TaskLinks, TaskText } from "./task-parts.tsx"
+import { useCurrentCluster } from "../saved-clusters/current-cluster.ts"
 
 /** The numbered tasks of a timed scenario, with their results once it is graded. */
 export function TaskList({ list }: { readonly list: TaskListView }): ReactNode {
   return (
     <ol className="grid grid-cols-1 border-t border-line" data-testid="tasks">
       {list.tasks.map((task, i) => (
-        <TaskRow key={task.name} task={task} number={i + 1} onReopen={() => void reopenTask(list, task.name)} />
+        <TaskRow key={task.name} task={task} number={i + 1} onReopen={() => reopenTask(list, task.name)} />
       ))}
     </ol>
   )
@@ -29,7 +29,7 @@ interface RowProps {
 function TaskRow({ task, number, onReopen }: RowProps): ReactNode {
   const t = useText()
   const { name, title, domain, text, points, pointsMax, review } = task
-  const cluster = useSavedClusters(({ id }) => id)
+  const cluster = useCurrentCluster(({ id }) => id)
   const { flagged, open } = useTaskMarks(cluster)
   const isFlagged = flagged.includes(name)
   const isOpen = open === undefined ? number === 1 && points === undefined : open === name

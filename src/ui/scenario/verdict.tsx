@@ -10,10 +10,10 @@ import { RunOptions } from "./intro.tsx"
 import { gradingCaveat, wasEndedByHand, type GradingCaveat } from "../course/grading-caveat.ts"
 import { assignmentsIn, library, useLibrary } from "../course/library.ts"
 import { studentStore } from "../course/student.ts"
-import { saved } from "../saved-clusters/autosave.ts"
 import { inputBodies } from "../saved-clusters/label.ts"
-import { newSeed, runAgain } from "../controls/scenario.ts"
 import { Button, ButtonRow } from "../widgets/button.tsx"
+import { saveCluster } from "../saved-clusters/save.ts"
+import { newSeed, runAgain } from "./runner/actions.ts"
 
 /** A run's outcome, and the options for running it again. */
 export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }) {
@@ -75,10 +75,10 @@ export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
           <Button icon={RotateCcw} variant="primary" onClick={() => scrubTo(startedAt)} data-testid="to-beginning">
             {t("scenario>start")}
           </Button>
-          <Button onClick={() => void runAgain()} data-testid="again">
+          <Button onClick={() => runAgain()} data-testid="again">
             {t("scenario>again")}
           </Button>
-          <Button onClick={() => void runAgain(newSeed())} data-testid="again-new-seed">
+          <Button onClick={() => runAgain(newSeed())} data-testid="again-new-seed">
             {t(isAssigned ? "course>practiseNewSeed" : "course>runNewSeed")}
           </Button>
         </ButtonRow>
@@ -88,7 +88,7 @@ export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
         <div className="mt-2 grid gap-2">
           <RunOptions seed={seed} onSeed={setSeed} />
           <ButtonRow>
-            <Button className="-ml-2" onClick={() => void runAgain(seed)} data-testid="anew">
+            <Button className="-ml-2" onClick={() => runAgain(seed)} data-testid="anew">
               {t("scenario>anew", { seed })}
             </Button>
           </ButtonRow>
@@ -103,7 +103,7 @@ function useGradingCaveat(isGraded: boolean, endedAt: number | undefined): Gradi
   const [found, setFound] = useState<{ readonly endedAt: number; readonly caveat: GradingCaveat | undefined }>()
   useEffect(() => {
     if (!isGraded || endedAt === undefined) return
-    void saved().then((recording) => {
+    void saveCluster().then((recording) => {
       const inputs = recording ? inputBodies({ saved: recording }) : []
       return setFound({
         endedAt,

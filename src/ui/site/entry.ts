@@ -1,33 +1,23 @@
 // Derives the browser's history entry from what is shown.
+import { unreachable } from "../../core/base/assert.ts"
 import { textAt } from "../../core/base/json-path.ts"
 import { translateMessage } from "../../messages/format.ts"
 import { codeInName, parseCode, scenarioNameOf } from "../../teaching/practice/incidents/code.ts"
 import { parseGuidedName, parseName } from "../../teaching/practice/tasks/code.ts"
 import { assignmentsIn, drillsIn, lessonsIn, library } from "../course/library.ts"
 import { targetOf, type Linked } from "../course/page-link.ts"
+import { lessonWithCluster } from "../course/progress.ts"
+import { titleIn } from "../course/scenario-store.ts"
 import { world } from "../engine/world.ts"
-import { isExam } from "../course/shown-exam.ts"
-import { grading } from "../course/grading-store.ts"
-import { lessonStore } from "../state/lesson-store.ts"
-import { paneContent } from "../course/pane-content.ts"
-import { progressStore } from "../course/progress.ts"
-import { quizName, quizWindow } from "../quiz/window-state.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
-import { scenarioStore, titleIn } from "../course/scenario-store.ts"
-import { pageQuery, shownPage } from "../state/page.ts"
-import { settings } from "../state/settings.ts"
+import { pageQuery, type Page, type Scenario } from "../navigation/destination.ts"
+import { lessonOn } from "../navigation/screen.ts"
+import { quizName } from "../quiz/name.ts"
 import { pages } from "./pages.ts"
-
-/** What an entry remembers beyond its address. It survives a reload, and is not part of a link. */
-export interface EntryState {
-  /** The lesson's id here, so that an imported lesson need not be downloaded again. */
-  readonly lesson?: string
-  /** The cluster in which the scenario runs, so that it is continued and not started again. */
-  readonly cluster?: string
-}
+import type { ScenarioSetup } from "../../worker/protocol/lesson.ts"
+import type { NavigationState } from "../navigation/navigate.ts"
+import type { EntryState } from "./address.ts"
 
 export interface Entry {
-  readonly kind: "page" | "lesson" | "scenario" | "exam-start" | "sandbox"
   /** Empty for what no link can open. */
   readonly query: string
   readonly title: string
@@ -35,66 +25,75 @@ export interface Entry {
 }
 
 /** Undefined while something is loading and has no name yet. */
-export function currentEntry(): Entry | undefined {
-  if (grading.getState().window === "open")
-    return { kind: "page", query: "?grade", title: translateMessage("grading>title") }
-  if (quizWindow.getState()) return { kind: "page", query: `?quiz=${quizName}`, title: translateMessage("quiz>title") }
-  const page = shownPage.getState()
-  if (page) {
-    const path = library.getState().catalog?.paths?.find(({ id }) => page.name === "course" && id === page.topic)
-    return { kind: "page", query: pageQuery(page), title: path?.title ?? translateMessage(pages[page.name].title) }
+export function entryOf({ screen, overlay }: NavigationState): Entry | undefined {
+  if (overlay === "grade") return { query: "?grade", title: translateMessage("grading>title") }
+  if (overlay === "quiz") return { query: `?quiz=${quizName}`, title: translateMessage("quiz>title") }
+  switch (screen.type) {
+    case "page":
+      return pageEntry(screen.page)
+    case "sandbox":
+      return {
+        query: "",
+        title: translateMessage("course>sandbox"),
+        state: { sandbox: "cluster" in screen ? screen.cluster : "" },
+      }
+    case "lesson":
+      return lessonEntry(lessonOn(screen)?.id)
+    case "start-page":
+      return screen.status === "open"
+        ? startPageEntry(screen.source.scenario)
+        : { query: "", title: screen.invalid.file }
+    case "scenario":
+      return screen.status === "open" ? runEntry(screen.cluster) : screen.setup && setupEntry(screen.setup)
+    case "exam":
+      // An exam in progress has the site's own address, so that no copy of it offers a second attempt.
+      return screen.status === "open" ? { ...runEntry(screen.cluster), query: "" } : undefined
+    case "other-tab": {
+      const query = lessonEntry(lessonWithCluster(screen.cluster))?.query ?? ""
+      return { query, title: translateMessage("share>otherTab>title"), state: { taken: screen.cluster } }
+    }
+    default:
+      return unreachable(screen)
   }
-  const content = paneContent()
-  const { lesson, preparing } = lessonStore.getState()
-  // While something loads, the open cluster may still be an exam's.
-  const isLeavingExam = content === "exam" && lesson !== undefined && savedClusters.getState().openingId !== undefined
-  if ((content === "lesson" && !hasLeftLesson()) || preparing || isLeavingExam) return lessonEntry()
-  if (content === "exam" || (content === "scenario" && settings.getState().lessonOpen)) return scenarioEntry()
-  return { kind: "sandbox", query: "", title: translateMessage("course>sandbox") }
 }
 
-/** Whether the lesson is hidden and another cluster is open. Its address would reopen the lesson's cluster. */
-function hasLeftLesson(): boolean {
-  const { lesson } = lessonStore.getState()
-  const cluster = lesson && progressStore.getState().journeys[lesson.id]?.cluster
-  return !settings.getState().lessonOpen && Boolean(cluster) && cluster !== savedClusters.getState().id
+function pageEntry(page: Page): Entry {
+  const path = library.getState().catalog?.paths?.find(({ id }) => page.name === "course" && id === page.topic)
+  return { query: pageQuery(page), title: path?.title ?? translateMessage(pages[page.name].title) }
+}
+
+function lessonEntry(lesson: string | undefined): Entry | undefined {
+  const item = lessonsIn(library.getState()).findLast(({ id }) => id === lesson)
+  return item && { query: queryOf(item), title: item.title, state: { lesson: item.id } }
+}
+
+function startPageEntry(scenario: Scenario): Entry {
+  const title = titleIn(scenario)
+  const query = scenarioQuery(scenario.name, title)
+  const isExamLink = new URLSearchParams(location.search).has("exam")
+  return { query: isExamLink ? `${query || "?"}&exam`.replace("?&", "?") : query, title }
+}
+
+function setupEntry({ name, script }: ScenarioSetup): Entry {
+  const title = textAt(script, "title")
+  const taskSet = script["practice"] ? textAt(script, "taskSet") : ""
+  return { query: scenarioQuery(taskSet || name, title), title }
+}
+
+function runEntry(cluster: string): Entry {
+  const { scenarioRun: run } = world.getState()
+  const code = parseCode(run?.incident ?? "")
+  const title = run?.title ?? translateMessage("scenario>direct>title")
+  return {
+    query: scenarioQuery(code ? scenarioNameOf(code) : (run?.taskList?.name ?? ""), title),
+    title,
+    state: { cluster },
+  }
 }
 
 function queryOf(item: Linked): string {
   const { parameter, target } = targetOf(item)
   return `?${parameter}=${encodeURIComponent(target)}`
-}
-
-function lessonEntry(): Entry | undefined {
-  const { lesson } = lessonStore.getState()
-  const item = lessonsIn(library.getState()).findLast(({ id }) => id === lesson?.id)
-  return item && { kind: "lesson", query: queryOf(item), title: item.title, state: { lesson: item.id } }
-}
-
-function scenarioEntry(): Entry {
-  const { chosen, broken, preparing, lastSetup } = scenarioStore.getState()
-  const { exam, scenarioRun: run } = world.getState()
-  if (chosen) {
-    const title = titleIn(chosen.scenario)
-    const query = scenarioQuery(chosen.scenario.name, title)
-    const isExamLink = new URLSearchParams(location.search).has("exam")
-    return {
-      kind: isExam(chosen.scenario) ? "exam-start" : "scenario",
-      query: isExamLink ? `${query || "?"}&exam`.replace("?&", "?") : query,
-      title,
-    }
-  }
-  if (broken) return { kind: "scenario", query: "", title: broken.file }
-  if (preparing && lastSetup) {
-    const title = textAt(lastSetup.script, "title")
-    const name = lastSetup.script["practice"] ? textAt(lastSetup.script, "taskSet") : ""
-    return { kind: "scenario", query: scenarioQuery(name || lastSetup.name, title), title }
-  }
-  const code = parseCode(run?.incident ?? "")
-  const title = run?.title ?? translateMessage("scenario>direct>title")
-  // An exam in progress has the site's own address, so that no copy of it offers a second attempt.
-  const query = exam ? "" : scenarioQuery(code ? scenarioNameOf(code) : (run?.taskList?.name ?? ""), title)
-  return { kind: "scenario", query, title, state: { cluster: savedClusters.getState().id } }
 }
 
 function scenarioQuery(name: string, title: string): string {

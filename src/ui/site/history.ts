@@ -1,150 +1,107 @@
-// Keeps the address, the title and the browser's history in step with what is shown. Code that opens something only
-// changes the stores. An embed never starts this module, so it leaves the history of its host alone.
+// The only module that writes the address, the title and the browser's history. It also opens an address on load, Back
+// and Forward. An embed never starts it, and so leaves the history of its host alone.
 import { translateMessage } from "../../messages/format.ts"
 import { library } from "../course/library.ts"
-import { openCourseHome, openSandbox } from "../course/navigate.ts"
 import { world } from "../engine/world.ts"
-import { grading } from "../course/grading-store.ts"
-import { openFirstLesson, welcome } from "../controls/initial-content.ts"
-import { lessonStore } from "../state/lesson-store.ts"
-import { onPaneContent, paneContent } from "../course/pane-content.ts"
-import { quizWindow, setQuizOpen } from "../quiz/window-state.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
-import { scenarioStore } from "../course/scenario-store.ts"
-import { closePage, shownPage } from "../state/page.ts"
-import { settings, showTab } from "../state/settings.ts"
-import { destinationOf, withDestination } from "./address.ts"
-import { currentEntry, type Entry, type EntryState } from "./entry.ts"
-import { openDestination } from "./open.ts"
-import { isLessonActivity } from "../saved-clusters/activity.ts"
-import { codeInName } from "../../teaching/practice/incidents/code.ts"
+import { recordingFrom, type Destination } from "../navigation/destination.ts"
+import { navigate, navigation, type Overlay } from "../navigation/navigate.ts"
 import { isNewcomer } from "../state/first-visit.ts"
-
-/** The entry written last; undefined while the address is being opened, whose entry is then replaced. */
-let written: Entry | undefined
-/** The cluster of the run that the address continues, until that run is shown. */
-let awaitedCluster: string | undefined
-/** Whether the page has yet to find out what the visitor had open last. */
-let isResuming = false
+import { setWelcome } from "../state/lesson-store.ts"
+import { keepScenarioLink, linkedScenario, scenarioFragment } from "../state/scenario-link.ts"
+import { tabStorage } from "../state/storage.ts"
+import { destinationOf, overlayOf, withDestination, type EntryState } from "./address.ts"
+import { entryOf } from "./entry.ts"
+import type { Screen } from "../navigation/screen.ts"
 
 const storedState = (): EntryState => (history.state as EntryState | null) ?? {}
 
-/** Whether the page's address starts an incident, which has a cluster of its own. */
-export function startsIncident(): boolean {
-  const destination = destinationOf(location.search)
-  const namesIncident = destination.type === "scenario" && codeInName(destination.target) !== undefined
-  return namesIncident && storedState().cluster === undefined && location.hash.length <= 1
-}
+const clusterIn = ({ cluster, sandbox, taken }: EntryState): string | undefined => cluster ?? sandbox ?? taken
+
+/** The navigation that the current entry belongs to. It replaces that entry as it goes, and any other adds one. */
+let entryOwner: object | undefined
+/** The latest navigation, or change of the overlay. */
+let latest: object | undefined
+/** The screen that the latest navigation started from. */
+let leftScreen: Screen | undefined
+/** What the current entry showed when it was last written; undefined while its address is being opened. */
+let written: Screen | undefined
 
 /** Opens the page's address, and follows Back and Forward from then on. Resolves when the address has opened. */
-export function startHistory(clusterReady: Promise<void>): Promise<void> {
-  closePageWhenSomethingOpens()
-  onPaneContent(scheduleWrite)
-  for (const store of [shownPage, library, settings, grading, quizWindow]) store.subscribe(scheduleWrite)
-  addEventListener("popstate", () => {
-    // A fragment is a shared cluster, which autosave opens.
-    if (location.hash.length > 1) return
-    setQuizOpen(false)
-    if (grading.getState().window === "open") grading.setState({ window: "closed" })
-    void openAddress(clusterReady)
-  })
-  const newcomer = isNewcomer()
-  const { type } = destinationOf(location.search)
-  scheduleWrite()
-  if (newcomer && (type === "default" || type === "lesson")) welcome()
-  if (newcomer && type === "default") return openFirstLesson(clusterReady)
-  return type === "default" && storedState().cluster === undefined ? resume(clusterReady) : openAddress(clusterReady)
-}
-
-function openAddress(clusterReady: Promise<void>): Promise<void> {
-  written = undefined
-  awaitedCluster = storedState().cluster
-  return openDestination(destinationOf(location.search), storedState(), clusterReady)
-}
-
-/** Opens the lesson in progress in the open cluster, or its scenario, or the course, unless the pane was closed. */
-async function resume(clusterReady: Promise<void>): Promise<void> {
-  const isSharedCluster = location.hash.length > 1
-  isResuming = true
-  try {
-    await clusterReady
-    if (shownPage.getState()) return
-    if (!settings.getState().lessonOpen) {
-      if (!isSharedCluster && isLessonActivity(savedClusters.getState().activity)) openSandbox()
-      return
-    }
-    const { resumeLesson } = await import("../controls/lesson-runner.ts")
-    if (await resumeLesson()) return showTab("lesson")
-    // A reload stays in the sandbox.
-    if (isSharedCluster || history.state !== null) return
-    await hasCaughtUp()
-    if (paneContent() === undefined && !shownPage.getState() && settings.getState().lessonOpen) openCourseHome()
-  } finally {
-    isResuming = false
+export function startHistory(): Promise<unknown> {
+  navigation.subscribe((state, before) => {
+    if (state.pending && state.pending !== before.pending) {
+      latest = state.pending
+      leftScreen = before.screen
+    } else if (state.overlay !== before.overlay) latest = state
     scheduleWrite()
+  })
+  library.subscribe(scheduleWrite)
+  world.subscribe(({ scenarioRun }, before) => scenarioRun !== before.scenarioRun && scheduleWrite())
+  // Browsers also fire this when the user changes only the fragment.
+  addEventListener("popstate", () => void openAddress(addressedDestination()))
+
+  const destination = addressedDestination()
+  const isWelcome = isNewcomer() && (destination.type === "default" || destination.type === "lesson")
+  setWelcome(isWelcome)
+  if (destination.type !== "default") return openAddress(destination)
+  return isWelcome ? openAddress({ type: "course-start" }) : openAddress(destination, releasedOverlay())
+}
+
+/** Loads the page again with other parameters, and keeps what is open. */
+export function reloadAt(url: URL): void {
+  history.replaceState(history.state, "", url)
+  location.reload()
+}
+
+/** Releases up to 0.3.0 noted an open quiz in the tab's storage. */
+function releasedOverlay(): Overlay | undefined {
+  const wasOpen = tabStorage.getItem("quiz-open") === "true"
+  tabStorage.removeItem("quiz-open")
+  return wasOpen ? "quiz" : undefined
+}
+
+function addressedDestination(): Destination {
+  if (location.hash.startsWith(scenarioFragment)) {
+    keepScenarioLink(location.hash)
+    history.replaceState(null, "", `${location.pathname}?scenario=${linkedScenario}`)
   }
+  if (location.hash.length > 1) return recordingFrom({ type: "link", link: location.hash })
+  return destinationOf(location.search, storedState())
 }
 
-/** Resolves once the open cluster has been replayed to its saved time, when it is known whether it runs a scenario. */
-const hasCaughtUp = (): Promise<void> =>
-  new Promise((resolve) => {
-    const check = (): void => {
-      if (savedClusters.getState().until !== undefined || world.getState().hosts.size === 0) return
-      stop()
-      resolve()
-    }
-    const stop = onPaneContent(check)
-    check()
-  })
-
-function closePageWhenSomethingOpens(): void {
-  lessonStore.subscribe((now, before) => now.preparing && !before.preparing && closePage())
-  scenarioStore.subscribe((now, before) => {
-    const opened = (["chosen", "broken", "preparing", "isInstructorOpen"] as const).some(
-      (key) => now[key] && now[key] !== before[key],
-    )
-    if (opened) closePage()
-  })
-  savedClusters.subscribe((now, before) => now.isOpeningLink && !before.isOpeningLink && closePage())
+function openAddress(destination: Destination, overlay = overlayOf(location.search)): Promise<boolean> {
+  const opening = navigate(destination)
+  if (overlay && destination.type !== "recording") void navigate({ overlay })
+  entryOwner = latest
+  written = undefined
+  return opening
 }
 
-let isScheduled = false
+/** One action can change the state several times, and only the result is an entry. */
+const scheduleWrite = (): void => queueMicrotask(write)
 
-/** One action changes several stores, and only the state after all of them is an entry. */
-function scheduleWrite(): void {
-  if (isScheduled) return
-  isScheduled = true
-  queueMicrotask(() => {
-    isScheduled = false
-    showErrorOnCourseHome()
-    const entry = currentEntry()
-    if (entry && isSettled(entry)) write(entry)
-  })
-}
-
-function showErrorOnCourseHome(): void {
-  const isEmpty = settings.getState().lessonOpen && paneContent() === undefined && !shownPage.getState()
-  if (isEmpty && library.getState().error !== undefined) openCourseHome()
-}
-
-function isSettled({ kind, state }: Entry): boolean {
-  if (isResuming && kind !== "page" && kind !== "lesson") return false
-  // Starting an exam removes its link from the address.
-  if (written?.kind === "exam-start" && scenarioStore.getState().preparing) return false
-  const isOtherRun = kind === "sandbox" ? settings.getState().lessonOpen : state?.cluster !== undefined
-  return awaitedCluster === undefined || !isOtherRun || state?.cluster === awaitedCluster
-}
-
-function write(entry: Entry): void {
-  if (JSON.stringify(entry) === JSON.stringify(written)) return
+function write(): void {
+  const current = navigation.getState()
+  const { screen, pending, overlay } = current
+  // An address stays as it is until it has opened, so that a reload asks for the same. Another navigation gets its
+  // entry with its first screen.
+  const isAddress = latest === entryOwner && written === undefined
+  if (pending && !overlay && (screen === leftScreen || (isAddress && screen.status === "opening"))) return
+  const entry = entryOf(current)
+  if (!entry) return
   const state = entry.state ?? {}
-  const isSameRun = state.cluster !== undefined && state.cluster === storedState().cluster
-  // After a reload, a drill's name is known only once the catalog has loaded.
-  const query = isSameRun && entry.query === "" ? location.search : withDestination(location.search, entry.query)
-  const isStarted = written?.kind === "exam-start" && state.cluster !== undefined
-  const replaces = written === undefined || query === location.search || isSameRun || isStarted
-  history[replaces ? "replaceState" : "pushState"](state, "", location.pathname + query + location.hash)
+  const isSameCluster = clusterIn(state) !== undefined && clusterIn(state) === clusterIn(storedState())
+  // After a reload, a drill's name is known only once its replay has begun and the catalog has loaded.
+  const isNameUnknown = isSameCluster && screen.type === "scenario" && entry.query === ""
+  const query = isNameUnknown ? location.search : withDestination(location.search, entry.query)
+  const isOtherCluster = !isSameCluster && clusterIn(storedState()) !== undefined
+  const isSamePlace = query === location.search && location.hash.length <= 1 && !(entry.query === "" && isOtherCluster)
+  const startsExam = written?.type === "start-page" && screen.type === "exam"
+  if (!isSamePlace || JSON.stringify(state) !== JSON.stringify(history.state)) {
+    const replaces = latest === entryOwner || isSamePlace || isSameCluster || startsExam
+    history[replaces ? "replaceState" : "pushState"](state, "", location.pathname + query)
+  }
   document.title = translateMessage("course>documentTitle", { title: entry.title })
-  written = entry
-  awaitedCluster = undefined
+  entryOwner = latest
+  written = screen
 }

@@ -1,11 +1,9 @@
 import { Languages, Moon, Sun, SunMoon } from "lucide-react"
-import type { ReactNode } from "react"
-import { openSitePage, openSandbox } from "../course/navigate.ts"
+import { type ReactNode, createElement } from "react"
 import { Refusal } from "../layout/failure.tsx"
 import { Title } from "../layout/header.tsx"
 import { DropZone } from "../saved-work/drop-zone.tsx"
 import { SavedClusterNotice } from "../saved-work/notice.tsx"
-import { pageNames, pageQuery, usePage, type PageName } from "../state/page.ts"
 import { nextTheme, useSettings } from "../state/settings.ts"
 import { manualUrl } from "../state/site-url.ts"
 import { useText } from "../text.ts"
@@ -18,19 +16,23 @@ import { useLanguages } from "../course/use-languages.ts"
 import { lazyComponent } from "../lazy.tsx"
 import { barButton } from "../widgets/bar-button.tsx"
 import { MenuButton } from "../widgets/menu-button.tsx"
+import { pageNames, pageQuery, type PageName } from "../navigation/destination.ts"
+import { openSandbox, openSitePage } from "../navigation/links.ts"
+import { useScreen } from "../navigation/navigate.ts"
+import { pageOn } from "../navigation/screen.ts"
+import { OtherTab } from "./other-tab.tsx"
 
 /** Shows the open page of the site, or else the cluster (`children`). */
 export function PageGate({ children }: { readonly children: ReactNode }): ReactNode {
-  const page = usePage()
-  if (!page) return children
-  const { Content } = pages[page.name]
+  const screen = useScreen((shown) => shown)
+  if (screen.type !== "page" && screen.type !== "other-tab") return children
   return (
     <div className="flex h-full flex-col">
-      <SiteHeader current={page.name} />
+      <SiteHeader current={pageOn(screen)?.name} />
       <main className="relative flex min-h-0 flex-1 flex-col">
         <SavedClusterNotice />
         <div className="min-h-0 flex-1">
-          <Content />
+          {screen.type === "page" ? createElement(pages[screen.page.name].Content) : <OtherTab {...screen} />}
         </div>
         <div className="pointer-events-none absolute right-3 bottom-3">
           <Refusal />
@@ -48,7 +50,7 @@ const themeIcons = { system: SunMoon, light: Sun, dark: Moon } as const
 const link =
   "flex items-center border-b-2 border-surface px-2.5 text-muted hover:text-text aria-[current=page]:border-accent aria-[current=page]:font-medium aria-[current=page]:text-text"
 
-function SiteHeader({ current }: { readonly current: PageName }): ReactNode {
+function SiteHeader({ current }: { readonly current: PageName | undefined }): ReactNode {
   const t = useText()
   const hasLanguages = useLanguages().length > 1
   const theme = useSettings((state) => state.theme)

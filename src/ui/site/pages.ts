@@ -1,22 +1,22 @@
 import type { ComponentType } from "react"
 import type { MessageKey } from "../../messages/format.ts"
 import { lazyComponent } from "../lazy.tsx"
-import type { PageName } from "../state/page.ts"
+import type { PageName } from "../navigation/destination.ts"
 
 interface PageEntry {
   /** The document's title, and the page's link in the header. */
   readonly title: MessageKey
-  /** It fills the window below the header, and scrolls itself. `usePage` gives it its topic. */
+  /** It fills the window below the header, and scrolls itself. `useScreen(pageOn)` gives it its topic. */
   readonly Content: ComponentType
 }
 
 const onDemand = { placeholder: "late>coming", heavy: true } as const
 
-/** To add a page, name it in `state/page.ts` and list it here. Its address is "?page=NAME". */
+/** To add a page, name it in `navigation/destination.ts` and list it here. Its address is "?page=NAME". */
 export const pages: Readonly<Record<PageName, PageEntry>> = {
   course: {
     title: "course>title",
-    Content: lazyComponent(async () => (await import("../home/home.tsx")).CourseHome, onDemand),
+    Content: lazyComponent(async () => (await import("../learning-pane/course-page.tsx")).CoursePage, onDemand),
   },
   builder: {
     title: "scenario>builder>title",

@@ -70,3 +70,15 @@ export function moveCamera(command: CameraCommand): void {
 
 /** Undoes the user's zooming and panning. */
 export const fitDiagram = (): void => moveCamera("fit")
+
+export const closeMenu = (): void => focus.setState({ menu: undefined })
+
+export const setTabStop = (tabStop: string): void => focus.setState({ tabStop })
+
+export const setHoveredCard = (hovered: string | undefined): void => focus.setState({ hovered })
+
+/** A card that has had the focus stays the tab stop. */
+export const setFocusedCard = (focused: string | undefined): void =>
+  focus.setState(({ tabStop }) => ({ focused, tabStop: focused ?? tabStop }))
+
+export const setCameraMoved = (isCameraMoved: boolean): void => focus.setState({ isCameraMoved })

@@ -48,3 +48,21 @@ export function showView(id: unknown): boolean {
   if (view) diagramView.setState(({ visited }) => ({ view, visited: [...new Set([...visited, view])] }))
   return view !== undefined
 }
+
+export const forgetVisitedViews = (): void => diagramView.setState({ visited: [] })
+
+export const forgetLayout = (): void =>
+  diagramView.setState(({ layoutGeneration }) => ({ layoutGeneration: layoutGeneration + 1 }))
+
+export const toggleMinimap = (): void => diagramView.setState(({ minimap }) => ({ minimap: !minimap }))
+
+export const setPresenting = (presenting: boolean): void => diagramView.setState({ presenting })
+
+export const setSideBySide = (sideBySide: boolean): void => diagramView.setState({ sideBySide })
+
+export const showSequenceOf = (action: number | undefined): void => diagramView.setState({ action })
+
+export const setGraphOptions = (options: Partial<Pick<ViewState, "rangeMinutes" | "byPod">>): void =>
+  diagramView.setState(options)
+
+export const setTypedQuery = (typedQuery: TypedQuery | undefined): void => diagramView.setState({ typedQuery })

@@ -32,3 +32,7 @@ export const useLecture = <T>(select: (state: LectureState) => T): T => useStore
 export const startLectureTask = (task: LectureTask): void => lecture.setState({ task, dialog: undefined })
 
 export const openLectureDialog = (dialog: LectureState["dialog"]): void => lecture.setState({ dialog })
+
+export const endLecture = (): void => lecture.setState({ task: undefined })
+
+export const setLectureZoom = (zoom: number | undefined): void => lecture.setState({ zoom })

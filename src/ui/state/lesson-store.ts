@@ -1,15 +1,10 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import type { Micros } from "../../core/base/time.ts"
-import type { Lesson, Problem } from "../../teaching/lessons/contract.ts"
+import { navigation } from "../navigation/navigate.ts"
 
 /** The lesson pane's state, apart from the learner's saved progress. */
 export interface LessonState {
-  /** `lesson` is the open lesson. If it could not be loaded, `problems` lists the errors in its files. */
-  readonly lesson: Lesson | undefined
-  readonly problems: readonly Problem[]
-  /** Whether the lesson's files, cluster or workloads are still being set up. */
-  readonly preparing: boolean
   /**
    * The number of times that the learner has restarted a step. A change clears the unsubmitted input in the step's
    * form.
@@ -27,9 +22,6 @@ export interface LessonState {
 }
 
 export const lessonStore = createStore<LessonState>()(() => ({
-  lesson: undefined,
-  problems: [],
-  preparing: false,
   restarts: 0,
   isWelcome: false,
   hasUnseenGoal: false,
@@ -38,15 +30,15 @@ export const lessonStore = createStore<LessonState>()(() => ({
 
 export const useLessonStore = <T>(select: (state: LessonState) => T): T => useStore(lessonStore, select)
 
-let latestLoad = 0
+export const setWelcome = (isWelcome: boolean): void => lessonStore.setState({ isWelcome })
 
-/** Supersedes any lesson that is still loading. Returns a function that tells whether this load is still the latest. */
-export function beginLoad(): () => boolean {
-  const load = ++latestLoad
-  return () => load === latestLoad
-}
+export const setUnseenGoal = (hasUnseenGoal: boolean): void => lessonStore.setState({ hasUnseenGoal })
 
-export function closeLesson(): void {
-  beginLoad()
-  lessonStore.setState({ lesson: undefined, problems: [], preparing: false, watched: undefined, isWelcome: false })
-}
+export const setWatched = (watched: LessonState["watched"]): void => lessonStore.setState({ watched })
+
+export const countRestart = (): void =>
+  lessonStore.setState(({ restarts }) => ({ restarts: restarts + 1, watched: undefined }))
+
+navigation.subscribe(
+  ({ screen }, before) => before.screen.type === "lesson" && screen.type !== "lesson" && setWelcome(false),
+)

@@ -7,12 +7,9 @@ export const scenarioFragment = "#scenario1."
 
 const key = "scenario-link"
 
-/** Moves a scenario out of the address, before the fragment is taken for a shared cluster. */
-export function takeScenarioLink(): void {
-  if (!location.hash.startsWith(scenarioFragment)) return
-  tabStorage.setItem(key, location.hash.slice(scenarioFragment.length))
-  history.replaceState(null, "", `${location.pathname}?scenario=${linkedScenario}`)
-}
+/** Keeps the scenario of a fragment for this tab, so that the address can do without it. */
+export const keepScenarioLink = (fragment: string): void =>
+  void tabStorage.setItem(key, fragment.slice(scenarioFragment.length))
 
 /** The data of the last such link that this tab opened. */
 export const scenarioLinkData = (): string => tabStorage.getItem(key) ?? ""

@@ -12,6 +12,7 @@ import {
   type PaneName,
   type Panes,
   type Tab,
+  type Arrangement,
 } from "./panes.ts"
 import { hostStorage } from "./storage.ts"
 
@@ -35,7 +36,7 @@ export interface Settings extends Panes {
   readonly followLines: boolean
   /** Whether the coach comments on mistakes. */
   readonly coach: boolean
-  /** Whether the user is following the course, as opposed to using the sandbox. */
+  /** Whether the user was last in the course, as opposed to the sandbox. The next visit begins there. */
   readonly lessonOpen: boolean
   /** In pixels. A pane that the user has not resized follows the window. */
   readonly sizes: Readonly<Partial<Record<SizedPane, number>>>
@@ -110,6 +111,8 @@ export const useSettings = <T>(select: (state: Settings) => T): T => useStore(se
 export const resizePane = (pane: SizedPane, pixels: number): void =>
   settings.setState(({ sizes }) => ({ sizes: { ...sizes, [pane]: pixels } }))
 
+export const setFollowsCourse = (lessonOpen: boolean): void => settings.setState({ lessonOpen })
+
 export const nextTheme = (): void =>
   settings.setState(({ theme }) => ({ theme: themes[(themes.indexOf(theme) + 1) % themes.length] ?? "system" }))
 
@@ -123,7 +126,7 @@ export function setSelection(selection: string | undefined): void {
 /** Opens a tool in its pane. */
 export function showTab(tab: Tab): void {
   if (!tabs.includes(tab)) return
-  settings.setState((state) => ({ ...withTab(state, tab), lessonOpen: state.lessonOpen || tab === "lesson" }))
+  settings.setState((state) => withTab(state, tab))
 }
 
 /** Opens a tool that the user has not asked for. It does not replace what a phone or an embed shows. */
@@ -136,6 +139,52 @@ export const toggleTab = (tab: Tab): void =>
 
 export const toggleMaximized = (pane: PaneName): void =>
   settings.setState(({ maximized }) => ({ maximized: maximized === pane ? undefined : pane }))
+
+export const leaveMaximized = (): void => settings.setState({ maximized: undefined })
+
+/** Opens the tools that an arrangement starts with, and `kept`. */
+export function arrangePanes(arrangement: Arrangement, kept: readonly Tab[] = []): void {
+  const panes = initialPanes(arrangement)
+  settings.setState({ ...panes, openTabs: [...panes.openTabs, ...kept] })
+}
+
+export const showOnlyTabs = (openTabs: readonly Tab[]): void => settings.setState({ openTabs, sheet: "diagram" })
+
+/** Chooses what a phone or an embed shows, and leaves a maximized pane. */
+export const showSheet = (sheet: Panes["sheet"]): void => settings.setState({ sheet, maximized: undefined })
+
+export const setSheetInUse = (isSheetInUse: boolean): void => settings.setState({ isSheetInUse })
+
+export const setTimelineOpen = (timelineOpen: boolean): void => settings.setState({ timelineOpen })
+
+export const setBranchesOpen = (branchesOpen: boolean): void => settings.setState({ branchesOpen })
+
+export const openDialog = (open: NonNullable<Settings["open"]>): void => settings.setState({ open })
+
+export const closeDialog = (): void => settings.setState({ open: undefined })
+
+/** Changes the selection without opening or closing the inspector. */
+export const moveSelection = (selection: string | undefined): void => settings.setState({ selection })
+
+/** Clears the search and the "Why?" question, and replaces the selection. */
+export const resetInspection = (selection?: string): void =>
+  settings.setState({ selection, whyQuestion: undefined, search: "" })
+
+export const showWhy = (whyQuestion: WhyQuestion | "nothing"): void =>
+  settings.setState((state) => ({ ...withTab(state, "details"), whyQuestion }))
+
+export const closeWhy = (): void => settings.setState({ whyQuestion: undefined })
+
+export const searchFor = (search: string): void => settings.setState({ search })
+
+export const hideNamespaces = (hiddenNamespaces: readonly string[]): void => settings.setState({ hiddenNamespaces })
+
+export const hidePackets = (hiddenPackets: readonly PacketCategory[]): void => settings.setState({ hiddenPackets })
+
+export const setTheme = (theme: Theme): void => settings.setState({ theme })
+
+export const setPreference = (name: "singleKeys" | "screenReader" | "followLines" | "coach", isOn: boolean): void =>
+  settings.setState({ [name]: isOn })
 
 /** Parses stored settings, ignoring any that are outdated or damaged. */
 export function parseSettings(stored: string | null): Partial<Settings> {

@@ -28,3 +28,12 @@ export interface LatestCommand {
 
 /** The command that was started last, in any tab. */
 export const latestCommand = createStore<LatestCommand>()(() => ({ tab: "", line: "", output: "", hasEnded: true }))
+
+export const setTabActivity = (tab: string, activity: Activity): void => activities.setState({ [tab]: activity })
+
+export function updateLatestCommand(tab: string, change: Partial<LatestCommand>): void {
+  if (latestCommand.getState().tab === tab) latestCommand.setState(change)
+}
+
+export const startLatestCommand = (tab: string, line: string): void =>
+  latestCommand.setState({ tab, line, output: "", hasEnded: false })

@@ -3,7 +3,7 @@ import { History, Keyboard, Link2, Search } from "lucide-react"
 import type { ReactNode } from "react"
 import { openCommands } from "../engine/terminal-tabs.ts"
 import { isLive } from "../state/is-live.ts"
-import { setSelection, settings, useSettings } from "../state/settings.ts"
+import { setSelection, useSettings, setPreference } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { Key } from "../widgets/icon-button.tsx"
 import type { MenuProps } from "../widgets/menu-button.tsx"
@@ -68,7 +68,7 @@ export function OptionsMenu({ screen, onFind, ...props }: Props): ReactNode {
       {preferences
         .filter(({ key }) => !isLive || key === "screenReader")
         .map(({ key, text, testId }) => (
-          <Choice key={key} on={state[key]} change={(on) => settings.setState({ [key]: on })}>
+          <Choice key={key} on={state[key]} change={(on) => setPreference(key, on)}>
             <span className="flex-1" data-testid={testId}>
               {t(text)}
               <span className="block text-tiny text-muted">{t(`${text}Hint`)}</span>

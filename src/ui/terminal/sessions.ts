@@ -4,10 +4,8 @@ import { commandEnded, commandStarted, lineTyped } from "../coach/ask.ts"
 import { editText } from "../editor/task.ts"
 import { complete, newName, onFrame, startLine, sendToCommand } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
-import { savedClusters } from "../saved-clusters/state.ts"
 import { isEmbedded } from "../state/is-embedded.ts"
 import { settings } from "../state/settings.ts"
-import { activities, latestCommand, type LatestCommand } from "../state/terminal-activity.ts"
 import { CommandTracker } from "./command-tracker.ts"
 import { canBePasted, download, downloadFromHost } from "./download.ts"
 import { historyOf } from "./history.ts"
@@ -15,8 +13,9 @@ import type { SessionEnvironment } from "./session-contract.ts"
 import { Session } from "./session.ts"
 import { readTerminal, storeTerminal } from "./stored-terminal.ts"
 import { closeShell, restoreShells, terminalTabs, type TerminalTab } from "../engine/terminal-tabs.ts"
-import { openActivity } from "../saved-clusters/activity.ts"
-import { isUntouched } from "../saved-clusters/autosave.ts"
+import { isNavigating, navigation } from "../navigation/navigate.ts"
+import { currentCluster } from "../saved-clusters/current-cluster.ts"
+import { setTabActivity, startLatestCommand, updateLatestCommand } from "../state/terminal-activity.ts"
 
 const sessions = new Map<string, Session>()
 
@@ -42,37 +41,30 @@ export function createSession(id: string, host?: string): Session {
 /** The transcript of each open tab. */
 export const transcripts = (): readonly Session["entries"][] => [...sessions.values()].map(({ entries }) => entries)
 
-/** Whether a scenario, a link or a saved cluster is about to replace the open cluster. */
-function isAwaitingCluster(): boolean {
-  const { isAwaitingStart, isOpeningLink, openingId } = savedClusters.getState()
-  return isAwaitingStart || isOpeningLink || openingId !== undefined
-}
+/** Whether another cluster may be about to replace the open one, or a scenario is still being set up. */
+const isAwaitingCluster = (): boolean => isNavigating() || currentCluster.getState().isBeingReplaced
 
 export const acceptsCommands = (): boolean =>
-  hasFrame() && savedClusters.getState().until === undefined && !isAwaitingCluster()
+  hasFrame() && currentCluster.getState().until === undefined && !isAwaitingCluster()
 
 const nextObservers = new Map<string, OutputListener>()
 
 /** Also passes the output of a tab's next command to the listener. */
 export const observeNextCommand = (tab: string, listener: OutputListener): void => void nextObservers.set(tab, listener)
 
-function updateLatest(tab: string, change: Partial<LatestCommand>): void {
-  if (latestCommand.getState().tab === tab) latestCommand.setState(change)
-}
-
 const trackerOf = (id: string, host: string | undefined): CommandTracker =>
   new CommandTracker(host, {
     started(report) {
-      latestCommand.setState({ tab: id, line: report().line, output: "", hasEnded: false })
+      startLatestCommand(id, report().line)
       commandStarted(id, report)
     },
-    printed: ({ output }) => updateLatest(id, { output }),
+    printed: ({ output }) => updateLatestCommand(id, { output }),
     typed: (report) => lineTyped(id, report),
     ended(report) {
-      updateLatest(id, { output: report?.output ?? "", hasEnded: true })
+      updateLatestCommand(id, { output: report?.output ?? "", hasEnded: true })
       commandEnded(id, report)
     },
-    activity: (activity) => activities.setState({ [id]: activity }),
+    activity: (activity) => setTabActivity(id, activity),
   })
 
 const environmentOf = (id: string, host: string | undefined, tracker: CommandTracker): SessionEnvironment => ({
@@ -148,7 +140,7 @@ let leftLine: string | undefined
 /** Shows the shells that a cluster had before, once it has opened. */
 function restoreOnce(): void {
   if (cluster !== undefined || !hasFrame()) return
-  cluster = savedClusters.getState().id
+  cluster = currentCluster.getState().id
   const shells = readTerminal(cluster)
   if (shells.length === 0) return
   leftLine = shells.find(({ isShown }) => isShown)?.line
@@ -180,17 +172,18 @@ export function syncSessions(): void {
     for (const session of sessions.values()) session.moved()
     releaseHeld()
   })
-  savedClusters.subscribe((state, before) => {
-    // A line that was waiting for a replay was meant for that cluster, not for a scenario that starts meanwhile.
-    const isReplayAbandoned = state.isAwaitingStart && !before.isAwaitingStart && before.until !== undefined
-    if (isReplayAbandoned) for (const session of sessions.values()) session.cancelHeld()
-    if (state.openingId !== undefined && before.openingId === undefined) noteLeftLine()
+  navigation.subscribe(({ pending }, before) => {
+    if (pending && pending !== before.pending) {
+      // A line that was waiting was meant for the cluster that the user has now left.
+      for (const session of sessions.values()) session.cancelHeld()
+      noteLeftLine()
+    }
     releaseHeld()
   })
+  currentCluster.subscribe(releaseHeld)
   addEventListener("pagehide", () => storeShells())
   // The browser may discard a hidden tab without a `pagehide`.
   document.addEventListener("visibilitychange", () => storeShells())
-  openActivity.subscribe(noteLeftLine)
   terminalTabs.subscribe(({ tabs }, before) => {
     const [first] = tabs
     // Another cluster begins with new tabs.
@@ -209,7 +202,7 @@ export function syncSessions(): void {
 
 function noteLeftLine(): void {
   const status = sessions.get(terminalTabs.getState().shown)?.status.getState()
-  if (cluster !== undefined && !isUntouched() && !status?.isHeld) leftLine = status?.text
+  if (cluster !== undefined && !status?.isHeld) leftLine = status?.text
 }
 
 /** A line that was typed while another cluster was opening is meant for that cluster. */

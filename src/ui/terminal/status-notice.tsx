@@ -10,7 +10,7 @@ import { speedText, traceSpeedMin } from "../state/speed.ts"
 import { useDelayedFlag } from "../platform/use-delayed-flag.ts"
 import { Press, Strip } from "../widgets/strip.tsx"
 import type { Session } from "./session.ts"
-import { useHistory } from "../timeline/history.tsx"
+import { useHistory } from "../controls/use-history.ts"
 
 /** The notice that a command is waiting on a paused or slow simulation appears only after this delay. */
 const delayMillis = 400

@@ -15,6 +15,7 @@ import {
   showTerminalTab,
   useTerminalTabs,
   type TerminalTab,
+  selectShell,
 } from "../engine/terminal-tabs.ts"
 import type { XtermScreen } from "./xterm-screen.ts"
 import { IconMenu } from "../widgets/bar-button.tsx"
@@ -41,7 +42,7 @@ export function TabBar({
     <TerminalBarSlot.Content fallbackClassName="h-8 shrink-0 border-b border-line px-1.5">
       <Tabs.Root
         value={tab.id}
-        onValueChange={(id) => terminalTabs.setState({ shown: id })}
+        onValueChange={(id) => selectShell(id)}
         activationMode="manual"
         className="flex h-full items-center gap-0.5"
       >

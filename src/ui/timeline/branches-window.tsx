@@ -4,7 +4,7 @@ import { useMemo, useState, type KeyboardEvent, type ReactNode } from "react"
 import { deleteBranch, renameBranch } from "../engine/connection.ts"
 import { useWorld } from "../engine/world.ts"
 import { compareWith } from "../engine/compared-branch.ts"
-import { showTab, settings } from "../state/settings.ts"
+import { showTab, setBranchesOpen } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
 import { ExternalTrigger } from "../widgets/external-trigger.tsx"
@@ -18,7 +18,7 @@ export function BranchesWindow({ button }: { readonly button: HTMLElement }) {
   const t = useText()
   const count = useWorld(({ timeline }) => timeline?.branches.length ?? 0)
   return (
-    <Dialog.Root open onOpenChange={() => settings.setState({ branchesOpen: false })} modal={false}>
+    <Dialog.Root open onOpenChange={() => setBranchesOpen(false)} modal={false}>
       <Dialog.Trigger asChild>
         <ExternalTrigger button={button} />
       </Dialog.Trigger>
@@ -139,7 +139,7 @@ function RowButtons({
   const toCompare = (): void => {
     compareWith(id)
     showTab("compare")
-    settings.setState({ branchesOpen: false })
+    setBranchesOpen(false)
   }
   return (
     <div className="flex shrink-0 items-center">

@@ -2,7 +2,7 @@ import { GitBranch } from "lucide-react"
 import { useState } from "react"
 import { useWorld } from "../engine/world.ts"
 import { lazyComponent } from "../lazy.tsx"
-import { settings, useSettings } from "../state/settings.ts"
+import { useSettings, setBranchesOpen } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { barButton } from "../widgets/bar-button.tsx"
 
@@ -26,7 +26,7 @@ export function Branches() {
         aria-keyshortcuts="B"
         title={t("branches>open", { name })}
         className={`${barButton} ml-auto`}
-        onClick={() => settings.setState({ branchesOpen: !open })}
+        onClick={() => setBranchesOpen(!open)}
         data-testid="branches"
       >
         <GitBranch

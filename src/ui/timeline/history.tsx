@@ -1,16 +1,11 @@
 import { GitBranchPlus, History as HistoryIcon, SkipForward } from "lucide-react"
-import { inHistory, isBeforeOpening, useWorld } from "../engine/world.ts"
-import { useSavedClusters } from "../saved-clusters/state.ts"
-import { useLessonStore } from "../state/lesson-store.ts"
+import { isBeforeOpening, useWorld } from "../engine/world.ts"
 import { useText } from "../text.ts"
 import { clockText, spanText } from "../time.ts"
 import { continueHere, toPresent } from "../controls/scrub.ts"
-
-/** Whether the page shows the past. A cluster that is still being replayed does not count. */
-export function useHistory(): boolean {
-  const isOpening = useSavedClusters(({ until }) => until !== undefined)
-  return useWorld(inHistory) && !isOpening
-}
+import { useScreen } from "../navigation/navigate.ts"
+import { lessonOn } from "../navigation/screen.ts"
+import { useHistory } from "../controls/use-history.ts"
 
 /** A border around the diagram while it shows the past. */
 export function HistoryFrame() {
@@ -30,7 +25,7 @@ export function HistoryBanner() {
   const ago = useWorld(({ now, end }) => (now < end ? spanText(t, end - now) : ""))
   // In a lesson, the learner rewinds in order to try again, so "return to the present" is not styled as the primary
   // button.
-  const isInLesson = useLessonStore(({ lesson }) => lesson !== undefined)
+  const isInLesson = useScreen(lessonOn) !== undefined
   const isReadOnly = useWorld(isBeforeOpening)
   if (!useHistory()) return null
   const quiet = "border border-on-accent hover:bg-on-accent hover:text-accent"

@@ -2,7 +2,7 @@ import type { Micros } from "../../core/base/time.ts"
 import { selectionIdOf } from "../engine/selection-id.ts"
 import { seek } from "../engine/connection.ts"
 import { isLive } from "../state/is-live.ts"
-import { settings } from "../state/settings.ts"
+import { moveSelection } from "../state/settings.ts"
 
 /**
  * Selects the object or machine that a sentence of a "Why?" explanation is about in the diagram, keeping the
@@ -10,7 +10,7 @@ import { settings } from "../state/settings.ts"
  */
 export function selectSubject(subject: string): void {
   const part = selectionIdOf(subject)
-  if (part !== undefined) settings.setState({ selection: part })
+  if (part !== undefined) moveSelection(part)
 }
 
 /**

@@ -3,7 +3,6 @@ import { useEffect, useRef, type ReactNode } from "react"
 import { lineText, textOf } from "../../messages/format.ts"
 import type { Explanation } from "../../teaching/why/contract.ts"
 import { useWorld } from "../engine/world.ts"
-import { settings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { clockText } from "../time.ts"
 import type { WhyQuestion } from "../state/why-question.ts"
@@ -11,6 +10,7 @@ import { ChainView } from "./chain.tsx"
 import { Reasons } from "./reasons.tsx"
 import { useExplanation } from "./use-explanation.ts"
 import { useKnowledge } from "../knowledge/level.ts"
+import { closeWhy } from "../state/settings.ts"
 
 /** The explanation for a question, shown in place of the inspector. */
 export function WhyPanel({ asked }: { readonly asked: WhyQuestion | "nothing" }) {
@@ -30,7 +30,7 @@ export function WhyPanel({ asked }: { readonly asked: WhyQuestion | "nothing" })
       <button
         type="button"
         className="-ml-1.5 flex items-center gap-1 rounded px-1.5 py-0.5 text-small text-muted hover:bg-hover hover:text-text"
-        onClick={() => settings.setState({ whyQuestion: undefined })}
+        onClick={closeWhy}
         data-testid="why-back"
       >
         <ArrowLeft size={13} aria-hidden="true" />

@@ -1,15 +1,14 @@
-import { useLessonStore } from "../state/lesson-store.ts"
-import { useSettings } from "../state/settings.ts"
 import { useText } from "../text.ts"
 import { Key } from "./icon-button.tsx"
+import { useScreen } from "../navigation/navigate.ts"
+import { lessonOn } from "../navigation/screen.ts"
 
 /**
  * The keys that move focus out of a field that captures Tab. Shown while focus is inside the enclosing `group/field`.
  */
 export function FocusEscapeHint({ isBrief = false }: { readonly isBrief?: boolean }) {
   const t = useText()
-  const isLesson = useLessonStore(({ lesson }) => lesson !== undefined)
-  const isLessonShown = useSettings(({ lessonOpen }) => lessonOpen) && isLesson
+  const isLessonShown = useScreen(lessonOn) !== undefined
   return (
     <span className="flex min-w-0 flex-1 items-center justify-end gap-1 px-1 text-tiny whitespace-nowrap text-muted">
       <span

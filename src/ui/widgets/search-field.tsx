@@ -1,7 +1,7 @@
 import { Search } from "lucide-react"
 import type { KeyboardEvent } from "react"
 import { useText } from "../text.ts"
-import { settings, useSettings } from "../state/settings.ts"
+import { useSettings, searchFor } from "../state/settings.ts"
 
 /**
  * Filters objects by part of their name. Objects that do not match are dimmed in the diagram and left out of the object
@@ -11,7 +11,7 @@ export function SearchField({ className = "", testId }: { readonly className?: s
   const t = useText()
   const search = useSettings((state) => state.search)
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === "Escape" && search !== "") settings.setState({ search: "" })
+    if (event.key === "Escape" && search !== "") searchFor("")
   }
   return (
     <label
@@ -25,7 +25,7 @@ export function SearchField({ className = "", testId }: { readonly className?: s
         value={search}
         placeholder={t("explorer>search")}
         className="min-w-0 flex-1 bg-transparent py-0.5 outline-none placeholder:text-muted"
-        onChange={(event) => settings.setState({ search: event.currentTarget.value.trim() })}
+        onChange={(event) => searchFor(event.currentTarget.value.trim())}
         onKeyDown={onKeyDown}
         data-testid={testId}
       />

@@ -89,7 +89,7 @@ describe("the explanation of a Pod that replaced a deleted one", () => {
     await page.advance(20)
     expect(explanationLines(await why(page, { type: "object", key }))).toEqual(explanation)
     const again = new FakePage()
-    again.send({ type: "open", from: { type: "saved", saved } })
+    again.send({ type: "open", id: 0, from: { type: "saved", saved } })
     while (!again.last("opened")) await again.advance(20)
     again.send({ type: "seek", at: second(149) }, { type: "seek", at: second(150) })
     await again.advance(50)

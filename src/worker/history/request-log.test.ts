@@ -37,7 +37,7 @@ it("finds the same path after a rewind and after reopening, and none before the 
   expect(await query(page, { search: "recent" })).toMatchObject({ path, canSearch: false })
 
   const reopened = new FakePage(1)
-  reopened.send({ type: "open", from: { type: "saved", saved: page.last("saved")?.saved as never } })
+  reopened.send({ type: "open", id: 0, from: { type: "saved", saved: page.last("saved")?.saved as never } })
   while (!reopened.last("opened")) await reopened.advance()
   await query(reopened)
   expect((await query(reopened, { choice: { text: "kubernetes" }, search: "recent" }))?.path).toEqual(path)

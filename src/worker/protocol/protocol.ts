@@ -24,6 +24,7 @@ import type { Refused } from "./refusal.ts"
 import type { FailureImpactResponse, FailureImpactRequest } from "./failure-impact.ts"
 import type { TrafficInput, TrafficView } from "./traffic.ts"
 import type {
+  OpeningId,
   Compared,
   Explained,
   Opened,
@@ -51,6 +52,7 @@ export type WorkerRequest =
    */
   | {
       readonly type: "boot"
+      readonly id: OpeningId
       readonly seed: number
       readonly topology: JsonObject
       readonly start?: FastForward
@@ -66,7 +68,12 @@ export type WorkerRequest =
    * Opens a saved or shared world by replaying it to the time it was saved. Unreadable data is refused, and the open
    * world stays. As with `boot`, the replay starts from `snapshot` if that lies on its way.
    */
-  | { readonly type: "open"; readonly from: Source; readonly snapshot?: SnapshotBytes | undefined }
+  | {
+      readonly type: "open"
+      readonly id: OpeningId
+      readonly from: Source
+      readonly snapshot?: SnapshotBytes | undefined
+    }
   | { readonly type: "pace"; readonly playing: boolean; readonly speed: number }
   | { readonly type: "step" }
   /**
@@ -191,6 +198,7 @@ export type MachineAction =
 /** Sent once after the world has booted, with facts that the page would otherwise have to hard-code. */
 export interface Booted {
   readonly type: "booted"
+  readonly id: OpeningId
   readonly seed: number
   readonly epochMicros: number
   /** The engine's build. */
@@ -203,8 +211,8 @@ export interface Booted {
   readonly isDefault?: true
   /** The moments that were saved with it, if any. */
   readonly moments?: readonly Moment[]
-  /** Set if the request had a prepared cluster. */
-  readonly isPrepared?: true
+  /** What its recorded inputs start, if anything. */
+  readonly runs?: "lesson" | "scenario" | "exam" | undefined
   readonly kinds: readonly KindFacts[]
 }
 
@@ -590,6 +598,8 @@ export interface Candidate {
 /** The simulation stopped on a failed internal assertion. The recording reproduces it. */
 export interface Failed {
   readonly type: "failed"
+  /** Set if the world failed before it had booted. */
+  readonly id?: OpeningId
   readonly message: string
   readonly seed: number
   readonly eventsHandled: number

@@ -45,7 +45,7 @@ export interface Refused {
   /** The ID of the command line that was not run. */
   readonly run?: string
   readonly next?: NextStep
-  /** Opening another cluster failed, and the current one stays open. */
+  /** A cluster could not be opened, or there is none to save. The code that made the request handles that. */
   readonly unopened?: true
   /**
    * A comparison of branches was refused. The page retries when the branches or the cluster change, so the user is not

@@ -46,9 +46,14 @@ export interface Curve {
   readonly values: readonly number[]
 }
 
+/** The ID of a `boot` or `open` request. The responses about that world repeat it. */
+export type OpeningId = number
+
 export interface SaveResponse {
   readonly type: "saved"
   readonly id: number
+  /** The world that was saved. */
+  readonly openingId: OpeningId
   readonly saved: Saved
 }
 
@@ -71,6 +76,7 @@ export interface Shared {
 /** A saved cluster has been replayed to the time it was saved. */
 export interface Opened {
   readonly type: "opened"
+  readonly id: OpeningId
   /** The engine build that saved it. */
   readonly engine: string
   /** Whether the history matches the saved hash; undefined if none was saved. */

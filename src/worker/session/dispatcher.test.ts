@@ -12,7 +12,7 @@ describe("the dispatcher", () => {
   it("queues requests while a simulated cluster (a world) boots, and runs its first minute", async () => {
     const page = new FakePage()
     page.send(
-      { type: "boot", seed: 1, topology: {} },
+      { type: "boot", id: 0, seed: 1, topology: {} },
       { type: "frame", watch: [] },
       { type: "pace", playing: false, speed: 1 },
     )
@@ -98,7 +98,7 @@ describe("a session", () => {
     expect((await page.frame()).now).toBe(now)
     // The same world can be reopened from before the last action.
     const failed = page.last("failed")
-    page.send({ type: "open", from: { type: "file", text: JSON.stringify(failed && beforeFailure(failed)) } })
+    page.send({ type: "open", id: 0, from: { type: "file", text: JSON.stringify(failed && beforeFailure(failed)) } })
     while (page.last("opened") === undefined) await page.advance(1)
     expect(await page.frame()).toMatchObject({ now: 60_000_000, playing: false })
     expect((await page.record()).recording["inputs"]).toEqual([])

@@ -35,7 +35,9 @@ export class Dispatcher {
     this.#session = this.#session.then((session) => {
       if (request.type === "boot") return this.#boot(request, session)
       if (request.type === "open") return this.#open(request, session)
-      if (request.type !== "preload") session?.handle(request)
+      if (request.type === "save" && !session)
+        this.#env.respond({ type: "refused", id: request.id, why: because("world/over"), unopened: true })
+      else if (request.type !== "preload") session?.handle(request)
       else if (!this.#preload?.isFor(request)) this.#setPreload(new Preload(request, this.#env))
       return session
     })
@@ -66,13 +68,14 @@ export class Dispatcher {
     request: Extract<WorkerRequest, { type: "boot" }>,
     before: Session | undefined,
   ): Promise<Session | undefined> {
-    const { seed, topology, start, workers, snapshot, prepared, scenario } = request
+    const { id, seed, topology, start, workers, snapshot, prepared, scenario } = request
     const preloaded = this.#preload?.isFor(request) ? await this.#preload.stop() : undefined
     this.#setPreload(undefined)
     try {
       const options = {
         ...newWorldOptions(seed, topology, { start, workers }),
         ...(prepared && { branches: [prepared.branch], branch: prepared.branch.id, isPrepared: true }),
+        openingId: id,
         scenario,
         snapshot,
       }
@@ -82,6 +85,7 @@ export class Dispatcher {
       if (this.#offersRetry(error, request)) return before
       this.#env.respond({
         type: "failed",
+        id,
         message: String(error),
         seed,
         eventsHandled: 0,
@@ -100,7 +104,7 @@ export class Dispatcher {
     request: Extract<WorkerRequest, { type: "open" }>,
     before: Session | undefined,
   ): Promise<Session | undefined> {
-    const { from, snapshot } = request
+    const { id, from, snapshot } = request
     this.#setPreload(undefined)
     try {
       const read = await readSource(from)
@@ -109,13 +113,13 @@ export class Dispatcher {
         const { saved } = opening
         // Links, files and the work of another engine are checked by replaying them.
         const isOwn = from.type === "saved" && saved.engine === engineId
-        const options = { ...savedWorldOptions(saved), snapshot: isOwn ? snapshot : undefined }
+        const options = { ...savedWorldOptions(saved), openingId: id, snapshot: isOwn ? snapshot : undefined }
         return this.#replace(await Session.open(this.#env, options, opening), before)
       }
-      this.#env.respond({ type: "refused", why: because("problem", { problem: read.error }), unopened: true })
+      this.#env.respond({ type: "refused", id, why: because("problem", { problem: read.error }), unopened: true })
     } catch (error) {
       if (this.#offersRetry(error, request)) return before
-      this.#env.respond({ type: "refused", why: because("problem", { problem: String(error) }), unopened: true })
+      this.#env.respond({ type: "refused", id, why: because("problem", { problem: String(error) }), unopened: true })
     }
     return before
   }
@@ -124,7 +128,16 @@ export class Dispatcher {
   #offersRetry(error: unknown, retry: OpeningRequest): boolean {
     const message = String(error)
     if (!failedDownloadIn(message)) return false
-    this.#env.respond({ type: "failed", message, seed: 0, eventsHandled: 0, recording: {}, now: 0 as Micros, retry })
+    this.#env.respond({
+      type: "failed",
+      id: retry.id,
+      message,
+      seed: 0,
+      eventsHandled: 0,
+      recording: {},
+      now: 0 as Micros,
+      retry,
+    })
     return true
   }
 

@@ -28,7 +28,7 @@ afterAll(() => void vi.unstubAllGlobals())
 test("the engine answers pings itself until its second worker has loaded, and then only relays that worker's replies", async () => {
   await import("./engine.worker.ts")
   const ping = (): void => page.onmessage({ data: { type: "ping" } })
-  page.onmessage({ data: { type: "boot", seed: 1, topology: {}, workers: 2 } })
+  page.onmessage({ data: { type: "boot", id: 0, seed: 1, topology: {}, workers: 2 } })
   await expect.poll(() => FakeNodesWorker.last).toBeDefined()
   ping()
   expect(pings()).toBe(1)

@@ -50,7 +50,7 @@ test("an exam hides the cause and refuses the sandbox's tools, also when reopene
   const text = JSON.stringify(page.last("result")?.result)
   expect(await grade(scenarioOf(examText), { file: "a", text })).toMatchObject({ warnings: [], points: 5 })
 
-  page.send({ type: "open", from: { type: "file", text } })
+  page.send({ type: "open", id: 0, from: { type: "file", text } })
   while (!page.last("opened")) await page.advance()
   expect(await page.frame()).toMatchObject({ exam: { student: "a" }, lines: [], pods: [], scenarioRun: { points: 5 } })
 })
@@ -114,7 +114,7 @@ async function resultOf(page: FakePage): Promise<string> {
 
 async function reopen(page: FakePage, text: string): Promise<void> {
   page.responses.length = 0
-  page.send({ type: "open", from: { type: "file", text } })
+  page.send({ type: "open", id: 0, from: { type: "file", text } })
   while (!page.last("opened") || (await page.frame()).skipping) await page.advance()
 }
 

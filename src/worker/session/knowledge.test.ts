@@ -54,7 +54,7 @@ test("shows what each command printed, marks it stale, and follows a rewind and 
 
   await look(page, { type: "save", id: 1 })
   const reopened = new FakePage(1)
-  reopened.send({ type: "open", from: { type: "saved", saved: page.last("saved")?.saved } })
+  reopened.send({ type: "open", id: 0, from: { type: "saved", saved: page.last("saved")?.saved } })
   while (!reopened.last("opened")) await reopened.advance()
   expect(reopened.last("opened")?.same).toBe(true)
   expect((await look(reopened)).nodes).toEqual(again.nodes)

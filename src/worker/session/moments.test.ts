@@ -42,7 +42,7 @@ beforeAll(async () => {
 
 it("saves moments with the cluster, and returns them when it is opened", async () => {
   const other = new FakePage(1)
-  other.send({ type: "open", from: { type: "file", text: JSON.stringify(saved) } })
+  other.send({ type: "open", id: 0, from: { type: "file", text: JSON.stringify(saved) } })
   while (!other.last("opened")) await other.advance()
   expect(other.last("booted")?.moments).toEqual(moments)
   expect(other.last("opened")?.same).toBe(true)

@@ -212,7 +212,7 @@ describe("a saved world", () => {
     const timeline = timelineOf(page)
     const again = new FakePage()
     again.send(
-      { type: "open", from: { type: "saved", saved: JSON.parse(JSON.stringify(saved)) } },
+      { type: "open", id: 0, from: { type: "saved", saved: JSON.parse(JSON.stringify(saved)) } },
       { type: "frame", watch: [] },
     )
     while (!again.last("opened")) {
@@ -242,7 +242,7 @@ describe("a saved world", () => {
     while (!page.last("shared")) await page.advance()
     const { link } = page.last("shared") as Shared
     const again = new FakePage()
-    again.send({ type: "open", from: { type: "link", link: `https://example.org/#${link ?? ""}` } })
+    again.send({ type: "open", id: 0, from: { type: "link", link: `https://example.org/#${link ?? ""}` } })
     while (!again.last("opened")) await again.advance(20)
     expect(again.last("booted")).toMatchObject({ until: second(70) })
     expect(again.last("opened")).toMatchObject({ same: true, view })
@@ -253,7 +253,7 @@ describe("a saved world", () => {
     const page = await crashed()
     const { saved } = await roundTrip<SaveResponse>(page, { type: "save", id: 1 }, "saved")
     const again = new FakePage()
-    again.send({ type: "open", from: { type: "saved", saved: { ...saved, hash: "0".repeat(16) } } })
+    again.send({ type: "open", id: 0, from: { type: "saved", saved: { ...saved, hash: "0".repeat(16) } } })
     while (!again.last("opened")) await again.advance(20)
     expect((again.last("opened") as Opened).same).toBe(false)
   })
@@ -268,10 +268,10 @@ describe("a saved world", () => {
       { ...saved, branches: 7 },
       { ...saved, branches: [{ ...saved.branches[0], parent: 4 }] },
     ]
-    for (const each of bad) page.send({ type: "open", from: { type: "saved", saved: each } })
+    for (const each of bad) page.send({ type: "open", id: 0, from: { type: "saved", saved: each } })
     page.send(
-      { type: "open", from: { type: "link", link: "#orrery1.q83vASNFZ4mrze8B" } },
-      { type: "open", from: { type: "file", text: "<script>" } },
+      { type: "open", id: 0, from: { type: "link", link: "#orrery1.q83vASNFZ4mrze8B" } },
+      { type: "open", id: 0, from: { type: "file", text: "<script>" } },
     )
     await page.advance(20)
     expect(

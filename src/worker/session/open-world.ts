@@ -16,6 +16,8 @@ import { firstMinute } from "./timing.ts"
 
 /** The parameters for opening a simulated cluster (a world). */
 export interface WorldOptions {
+  /** The ID of the page's request, if the world is opened for a page. */
+  readonly openingId?: number
   readonly seed: number
   readonly topology: JsonObject
   readonly epochMicros: number

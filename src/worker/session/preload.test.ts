@@ -15,7 +15,7 @@ const justStarted = micros(headStart + 1)
 
 /** Opens the incident paused, and returns its first frame. */
 async function boot(page: FakePage): Promise<Frame> {
-  page.send({ type: "boot", ...incident }, { type: "pace", playing: false, speed: 1 })
+  page.send({ type: "boot", id: 0, ...incident }, { type: "pace", playing: false, speed: 1 })
   return page.frame()
 }
 

@@ -19,6 +19,7 @@ test("with or without the snapshot, the engine reaches the state that the page w
     const page = new FakePage(1)
     page.send({
       type: "boot",
+      id: 0,
       seed: 1,
       topology: lesson.cluster,
       start: { until: now, resume: false },

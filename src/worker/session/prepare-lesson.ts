@@ -49,7 +49,15 @@ export async function prepareLesson(
   const [branch] = state.history.saved()
   const snapshot = state.observed.snapshot({ topology: state.topology, epochMicros })
   assert(branch, "a history has a branch")
-  const booted = { type: "booted", seed: 1, epochMicros, engine: engineId, kinds: kindFacts() } as const
+  const booted = {
+    type: "booted",
+    id: 0,
+    runs: "lesson",
+    seed: 1,
+    epochMicros,
+    engine: engineId,
+    kinds: kindFacts(),
+  } as const
   return {
     start: { walk, cluster: { branch, booted, frame: await firstFrame(run, walk) } },
     takeSnapshot() {

@@ -45,7 +45,7 @@ async function reopened(original: FakePage): Promise<FakePage> {
   const saved = original.last("saved")?.saved
   if (!saved) throw new Error("the cluster was not saved")
   const page = new FakePage(1)
-  page.send({ type: "open", from: { type: "saved", saved }, snapshot: original.last("snapshot")?.snapshot })
+  page.send({ type: "open", id: 0, from: { type: "saved", saved }, snapshot: original.last("snapshot")?.snapshot })
   while (!page.last("opened")) await page.advance()
   expect(page.last("booted")?.restoredAt).toBe(seconds(780))
   return page

@@ -151,6 +151,7 @@ export class RunLoop {
     const same = hash === undefined ? undefined : hash === (await history.hash())
     env.respond({
       type: "opened",
+      id: this.#state.openingId,
       engine,
       same,
       ...(outcomes && !same ? { differences: compareOutcomes(outcomes, local.kernel, receivedInputs) } : {}),

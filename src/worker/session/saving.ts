@@ -44,6 +44,7 @@ export class Saving {
     env.respond({
       type: "saved",
       id,
+      openingId: this.#state.openingId,
       saved: writeSaved(this.#saved(nextAt > now ? await history.hash() : undefined)),
     })
     if (snapshotKey !== undefined && !this.#state.isStopped && !timing.isSkipping) this.#snapshots.offer(snapshotKey)

@@ -4,7 +4,7 @@ import { engineId } from "../../world/cluster/engine-id.ts"
 import type { Topology } from "../../world/cluster/topology.ts"
 import type { History } from "../history/history.ts"
 import { KnowledgeFilter } from "../knowledge/filter.ts"
-import type { WorkerRequest } from "../protocol/protocol.ts"
+import type { Booted, WorkerRequest } from "../protocol/protocol.ts"
 import type { RequestsStatus } from "../protocol/request-path.ts"
 import type { WorkerEnvironment } from "./environment.ts"
 import { ExamClock } from "./exam-clock.ts"
@@ -25,6 +25,7 @@ export const eventsPerPoll = 200
 /** What the parts of a session share: its simulated cluster (a world), and what the user may do with it. */
 export class SessionState {
   readonly env: WorkerEnvironment
+  readonly openingId: number
   readonly topology: Topology
   readonly epochMicros: number
   readonly history: History
@@ -51,6 +52,7 @@ export class SessionState {
   ) {
     const inputs = observed.history.saved().flatMap((branch) => branch.inputs)
     this.env = env
+    this.openingId = options.openingId ?? 0
     this.topology = topology
     this.epochMicros = options.epochMicros
     this.history = observed.history
@@ -66,6 +68,13 @@ export class SessionState {
 
   get isOpening(): boolean {
     return this.opening !== undefined
+  }
+
+  get runs(): Booted["runs"] {
+    if (this.exam) return "exam"
+    const start = this.history.branch.inputs.findLast(({ body }) => body.type === "play/start")?.body
+    if (start?.type !== "play/start") return undefined
+    return "lesson" in start.script ? "lesson" : "scenario"
   }
 
   /** The path of a request would give away a fault that the learner is meant to find. */

@@ -99,7 +99,7 @@ it("a manifest applied on the laptop creates Pods and a Service with endpoints, 
 it("an action during a new cluster's first minute is deferred to the end of that minute, where it is visible", async () => {
   const page = await new FakePage().boot(1)
   page.send(
-    { type: "boot", seed: 2, topology: {} },
+    { type: "boot", id: 0, seed: 2, topology: {} },
     { type: "pace", playing: false, speed: 1 },
     { type: "run", run: "1", line: "kubectl get pods", follow: false },
     { type: "record" },

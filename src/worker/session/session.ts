@@ -45,26 +45,28 @@ export class Session {
   static async open(env: WorkerEnvironment, options: WorldOptions, from?: Opening): Promise<Session | undefined> {
     const world = await openObservedWorld(options, env)
     if (!("refused" in world)) return Session.start(env, options, world, from)
-    env.respond({ type: "refused", why: world.refused, unopened: true })
+    env.respond({ type: "refused", id: options.openingId ?? 0, why: world.refused, unopened: true })
     return undefined
   }
 
   /** Tells the page of a world that was opened with these options, and runs it. */
   static start(env: WorkerEnvironment, options: WorldOptions, world: ObservedWorld, from?: Opening): Session {
     const { observed, restoredAt } = world
+    const state = new SessionState(env, world.topology, options, observed, from)
     env.respond({
       type: "booted",
+      id: state.openingId,
       seed: options.seed,
       epochMicros: options.epochMicros,
       engine: engineId,
       ...(from ? { until: from.saved.now } : {}),
       ...(restoredAt !== undefined && { restoredAt }),
-      ...(options.isPrepared && { isPrepared: true }),
+      ...(state.runs && { runs: state.runs }),
       ...(from?.saved.moments && { moments: from.saved.moments }),
       ...(equalJson(world.topology, defaultTopology) && { isDefault: true }),
       kinds: kindFacts(),
     })
-    const session = new Session(new SessionState(env, world.topology, options, observed, from))
+    const session = new Session(state)
     session.#loop.start()
     return session
   }

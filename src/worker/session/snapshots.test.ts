@@ -58,7 +58,7 @@ describe("a saved cluster", () => {
 
   async function reopen(): Promise<FakePage> {
     const page = new FakePage(1)
-    const opened = await ask(page, { type: "open", from: { type: "saved", saved }, snapshot }, "opened")
+    const opened = await ask(page, { type: "open", id: 0, from: { type: "saved", saved }, snapshot }, "opened")
     expect([page.last("booted")?.restoredAt, opened.same]).toEqual([snapshotAt, true])
     return page
   }
@@ -99,14 +99,16 @@ describe("a saved cluster", () => {
     ["a file", () => ({ from: { type: "file", text: JSON.stringify(saved) } })],
   ])("is replayed given %s", async (_, given) => {
     const { from = asSaved({}), bytes = snapshot } = given()
-    const responses = await firstResponses({ type: "open", from, snapshot: bytes })
+    const responses = await firstResponses({ type: "open", id: 0, from, snapshot: bytes })
     expect(responses).toMatchObject([{ type: "booted" }])
     expect(responses[0]).not.toHaveProperty("restoredAt")
   })
 
   test("is replayed if another engine saved it", async () => {
     const from = asSaved({ engine: "0123456789abcdef" })
-    expect(await ask(new FakePage(1), { type: "open", from, snapshot }, "booted")).not.toHaveProperty("restoredAt")
+    expect(await ask(new FakePage(1), { type: "open", id: 0, from, snapshot }, "booted")).not.toHaveProperty(
+      "restoredAt",
+    )
   })
 })
 
@@ -121,7 +123,7 @@ async function firstResponses(request: WorkerRequest): Promise<readonly WorkerRe
 test("a new cluster is the same whether it boots or starts from the site's snapshot", async () => {
   const snapshot = await bootSnapshot(readTopology(topology) as Topology)
   const [booted, restored] = [new FakePage(1), new FakePage(1)]
-  const request = { type: "boot", seed: 1, topology, start: { until: headStart, resume: false } } as const
+  const request = { type: "boot", id: 0, seed: 1, topology, start: { until: headStart, resume: false } } as const
   await ask(booted, request, "arrived")
   await ask(restored, { ...request, snapshot }, "arrived")
   expect(restored.last("booted")?.restoredAt).toBe(headStart)

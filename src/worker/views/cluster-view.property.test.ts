@@ -91,7 +91,7 @@ it(
         page.send({ type: "save", id: 1 })
         await page.advance()
         const fresh = new FakePage()
-        fresh.send({ type: "open", from: { type: "saved", saved: (page.last("saved") as SaveResponse).saved } })
+        fresh.send({ type: "open", id: 0, from: { type: "saved", saved: (page.last("saved") as SaveResponse).saved } })
         while (!fresh.last("opened")) await fresh.advance(20)
         expect((await drainFrames(fresh)).now).toBe(now)
         expect(pageStateOf(responses)).toEqual(pageStateOf(fresh.responses))

@@ -42,7 +42,7 @@ export class PageSession {
     shard.resendAll()
     view.resendAll()
     const { epochMicros } = cluster.kernel.setup
-    respond({ type: "booted", seed: topology.seed, epochMicros, engine: engineId, kinds: kindFacts() })
+    respond({ type: "booted", id: 0, seed: topology.seed, epochMicros, engine: engineId, kinds: kindFacts() })
   }
 
   /** Interrupts the page's commands and the laptop's background jobs. The next page has new shells, which cannot list them. */

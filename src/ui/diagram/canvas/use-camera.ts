@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef } from "react"
 import { useReactFlow, useStore, type Viewport } from "reactflow"
-import { focus, onCameraCommand, type CameraCommand } from "../../state/diagram-focus.ts"
+import { focus, onCameraCommand, type CameraCommand, setCameraMoved } from "../../state/diagram-focus.ts"
 import { boundsOf, type Rect, type Size } from "../rect.ts"
 import type { Geometry } from "./geometry.ts"
 import { clamped, closeUp, revealing, revealingAll } from "./viewport.ts"
@@ -35,9 +35,9 @@ export function useCamera({ geometry, pane, baseZoom, framed, named }: Options):
   const hasUserMoved = useRef(false)
   const setUserMoved = (isCameraMoved: boolean): void => {
     hasUserMoved.current = isCameraMoved
-    if (focus.getState().isCameraMoved !== isCameraMoved) focus.setState({ isCameraMoved })
+    if (focus.getState().isCameraMoved !== isCameraMoved) setCameraMoved(isCameraMoved)
   }
-  useEffect(() => () => focus.setState({ isCameraMoved: false }), [])
+  useEffect(() => () => setCameraMoved(false), [])
   /** Where the camera is, or is moving to. */
   const goal = useRef<Viewport>(undefined)
   const seen = useRef({ rects: geometry.rects, pane, baseZoom })

@@ -2,7 +2,15 @@ import { useEffect, type FocusEvent, type KeyboardEvent, type MouseEvent } from 
 import type { ReactFlowProps } from "reactflow"
 import { setSelection, useSettings } from "../../state/settings.ts"
 import { isArrowKey, isMenuKey, neighbour, type Target } from "../arrow-keys.ts"
-import { focus, focusCard, openMenu, openMenuAt } from "../../state/diagram-focus.ts"
+import {
+  focus,
+  focusCard,
+  openMenu,
+  openMenuAt,
+  setFocusedCard,
+  setHoveredCard,
+  setTabStop,
+} from "../../state/diagram-focus.ts"
 import { useHighlight } from "../highlight.ts"
 import type { Box } from "../layout/sheet.ts"
 import type { Point, Rect } from "../rect.ts"
@@ -49,7 +57,7 @@ export function useCardEvents({
   const cardAt = ({ target }: KeyboardEvent | FocusEvent): Box | undefined =>
     cardOf((target as HTMLElement).dataset["card"])
   const hover = (hovered: string | undefined): void => {
-    if (focus.getState().hovered !== hovered) focus.setState({ hovered })
+    if (focus.getState().hovered !== hovered) setHoveredCard(hovered)
   }
   return {
     onNodeClick: (_, { data: { box } }) => setSelection(box.selects ?? box.id),
@@ -70,10 +78,10 @@ export function useCardEvents({
     }),
     onFocus: (event) => {
       const card = cardAt(event)
-      if (card) focus.setState({ tabStop: card.id, focused: card.id })
+      if (card) setFocusedCard(card.id)
       if (card && event.target.matches(":focus-visible")) reveal(card.rect)
     },
-    onBlur: () => focus.setState({ focused: undefined }),
+    onBlur: () => setFocusedCard(undefined),
     onKeyDown: (event) => {
       const card = cardAt(event)
       if (!card || event.ctrlKey || event.metaKey || event.altKey) return
@@ -90,6 +98,6 @@ export function useCardEvents({
 
 function useTabStop(id: string | undefined): void {
   useEffect(() => {
-    if (id !== undefined) focus.setState({ tabStop: id })
+    if (id !== undefined) setTabStop(id)
   }, [id])
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react"
 import { minutes } from "../../../core/base/time.ts"
 import type { WorkloadMetrics } from "../../../worker/protocol/metrics.ts"
-import { diagramView, useDiagramView } from "../../state/diagram-view.ts"
+import { useDiagramView, setGraphOptions } from "../../state/diagram-view.ts"
 import { useText } from "../../text.ts"
 import { spanText } from "../../time.ts"
 import { chooseDisplay } from "../direction.ts"
@@ -41,7 +41,7 @@ export function ByPodToggle(): ReactNode {
       <input
         type="checkbox"
         checked={useDiagramView(({ byPod }) => byPod)}
-        onChange={({ target }) => diagramView.setState({ byPod: target.checked })}
+        onChange={({ target }) => setGraphOptions({ byPod: target.checked })}
       />
       {t("byPod")}
     </label>
@@ -55,7 +55,7 @@ export function RangeSelect(): ReactNode {
       aria-label={t("range")}
       value={useDiagramView(({ rangeMinutes }) => rangeMinutes)}
       className={selectStyle}
-      onChange={({ target }) => diagramView.setState({ rangeMinutes: Number(target.value) })}
+      onChange={({ target }) => setGraphOptions({ rangeMinutes: Number(target.value) })}
     >
       {rangesMinutes.map((range) => (
         <option key={range} value={range}>

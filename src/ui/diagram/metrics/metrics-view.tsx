@@ -1,11 +1,9 @@
 import * as Tabs from "@radix-ui/react-tabs"
 import type { ReactNode } from "react"
-import { useStore } from "zustand"
 import { addonPath } from "../../../core/base/addons.ts"
 import type { MetricsFacts } from "../../../worker/protocol/metrics.ts"
 import { metricsTabs } from "../../../world/scenarios/direction.ts"
 import { runLine } from "../../engine/command-log.ts"
-import { laptopFiles } from "../../engine/laptop-files.ts"
 import { useWorld } from "../../engine/world.ts"
 import { setSelection } from "../../state/settings.ts"
 import { Button } from "../../widgets/button.tsx"
@@ -39,7 +37,7 @@ export function MetricsView(): ReactNode {
 
 function NotInstalled(): ReactNode {
   const manifest = addonPath("monitoring")
-  const canInstall = useStore(laptopFiles, (files) => files.has(manifest))
+  const canInstall = useWorld(({ files }) => files.has(manifest))
   return (
     <Notice text={t("notInstalled")}>
       {canInstall && (

@@ -2,7 +2,7 @@ import { Star, X } from "lucide-react"
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from "react"
 import { flushSync } from "react-dom"
 import type { QueryCompletions, TypedQuery } from "../../../worker/protocol/metrics.ts"
-import { diagramView, useDiagramView } from "../../state/diagram-view.ts"
+import { useDiagramView, setTypedQuery } from "../../state/diagram-view.ts"
 import { Button } from "../../widgets/button.tsx"
 import { IconButton } from "../../widgets/icon-button.tsx"
 import { chooseDisplay } from "../direction.ts"
@@ -14,8 +14,7 @@ interface Props {
   readonly completions: QueryCompletions | undefined
 }
 
-const askForCompletions = (typedQuery: TypedQuery | undefined): void => diagramView.setState({ typedQuery })
-const closeCompletions = (): void => askForCompletions(undefined)
+const closeCompletions = (): void => setTypedQuery(undefined)
 const noOption = -1
 
 /** Outlasts the box, so that a look at another tab loses no text. */
@@ -50,7 +49,7 @@ export function QueryBox({ query, completions }: Props): ReactNode {
   const edit = (next: TypedQuery): void => {
     setText(next.text)
     setActive(noOption)
-    askForCompletions(next)
+    setTypedQuery(next)
   }
   const run = (next: string): void => {
     closeCompletions()

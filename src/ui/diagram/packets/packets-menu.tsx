@@ -1,7 +1,7 @@
 import type { ReactNode } from "react"
 import { traffic } from "../../engine/connection.ts"
 import { packetCategories, type PacketCategory } from "../../state/packet-categories.ts"
-import { settings, useSettings } from "../../state/settings.ts"
+import { useSettings, hidePackets } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import { Choice } from "../../widgets/menu.tsx"
 
@@ -9,7 +9,7 @@ export function PacketItems(): ReactNode {
   const t = useText()
   const hidden = useSettings((state) => state.hiddenPackets)
   const toggle = (category: PacketCategory, show: boolean): void => {
-    settings.setState({ hiddenPackets: show ? hidden.filter((each) => each !== category) : [...hidden, category] })
+    hidePackets(show ? hidden.filter((each) => each !== category) : [...hidden, category])
     // Messages in flight may belong to the category that is now hidden.
     traffic.clear()
   }

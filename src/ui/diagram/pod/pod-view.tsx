@@ -1,7 +1,7 @@
 import { useMemo, type ReactNode } from "react"
 import { ViewportPortal } from "reactflow"
 import type { PodDetail } from "../../../worker/protocol/diagram.ts"
-import { settings, useSettings } from "../../state/settings.ts"
+import { useSettings, moveSelection } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import { Canvas } from "../canvas/canvas.tsx"
 import { useAppearances } from "../cards/appearance.ts"
@@ -91,7 +91,7 @@ function Chooser({ rect, chosen, choices }: ChooserProps): ReactNode {
         value={chosen}
         className="nopan pointer-events-auto absolute z-5 rounded-card border border-line bg-canvas px-1.5 text-small"
         style={{ left: rect?.x, top: rect?.y, width: rect?.width, height: rect?.height }}
-        onChange={(event) => settings.setState({ selection: event.currentTarget.value })}
+        onChange={(event) => moveSelection(event.currentTarget.value)}
       >
         {choices.map((key) => (
           <option key={key} value={key}>

@@ -3,7 +3,7 @@ import type { SequenceMessage } from "../../../worker/protocol/diagram.ts"
 import { rewindTo } from "../../controls/scrub.ts"
 import { useText } from "../../text.ts"
 import { latencyText } from "../../traffic/stats.ts"
-import { focus, useFocus } from "../../state/diagram-focus.ts"
+import { useFocus, setTabStop } from "../../state/diagram-focus.ts"
 import { participantName } from "./participants.ts"
 
 interface Props extends SequenceMessage {
@@ -56,7 +56,7 @@ export const MessageRow = memo(function MessageRow({
 
         title={t("views>sequence>go")}
         className={`relative flex h-8 w-full scroll-mt-14 rounded outline-offset-[-2px] hover:bg-text/5 ${isCurrent ? "bg-accent/10" : ""}`}
-        onFocus={() => focus.setState({ tabStop: card })}
+        onFocus={() => setTabStop(card)}
         onClick={() => rewindTo(sentAt)}
       >
         <span className="w-16 shrink-0 self-end pr-2 text-right text-small text-muted">+{time}</span>

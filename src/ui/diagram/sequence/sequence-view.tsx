@@ -5,8 +5,8 @@ import { useText } from "../../text.ts"
 import { elapsedText } from "../../time.ts"
 import { Empty } from "../empty.tsx"
 import { useScene } from "../scene.ts"
-import { focus, focusCard } from "../../state/diagram-focus.ts"
-import { diagramView, useDiagramView } from "../../state/diagram-view.ts"
+import { focus, focusCard, setTabStop } from "../../state/diagram-focus.ts"
+import { useDiagramView, showSequenceOf } from "../../state/diagram-view.ts"
 import { MessageRow, messageId } from "./message-row.tsx"
 import { participantName, participantsOf } from "./participants.ts"
 
@@ -30,7 +30,7 @@ export function SequenceView() {
           aria-label={t("views>sequence>action")}
           value={chosen === action.number ? chosen : ""}
           className="max-w-xl min-w-0 flex-1 truncate rounded-card border border-line bg-canvas px-1.5 py-1"
-          onChange={(event) => diagramView.setState({ action: Number(event.currentTarget.value) || undefined })}
+          onChange={(event) => showSequenceOf(Number(event.currentTarget.value) || undefined)}
         >
           <option value="">
             {chosen === action.number
@@ -73,7 +73,7 @@ function Lifelines({
   const current = useScene(({ now }) => messages.findLast(({ sentAt }) => sentAt <= now)?.id)
   const ids = messages.map(({ id }) => messageId(id))
   useEffect(() => {
-    if (!ids.includes(focus.getState().tabStop)) focus.setState({ tabStop: ids[0] ?? "" })
+    if (!ids.includes(focus.getState().tabStop)) setTabStop(ids[0] ?? "")
   })
   const onKeyDown = (event: KeyboardEvent): void => {
     const step = arrowSteps[event.key]

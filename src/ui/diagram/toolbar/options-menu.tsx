@@ -15,7 +15,14 @@ import type { ReactNode } from "react"
 import { NamespaceItems } from "../../explorer/namespaces-menu.tsx"
 import { KnowledgeChoice } from "../../knowledge/knowledge-choice.tsx"
 import { moveCamera } from "../../state/diagram-focus.ts"
-import { diagramView, offeredViews, showView, useDiagramView } from "../../state/diagram-view.ts"
+import {
+  diagramView,
+  offeredViews,
+  showView,
+  useDiagramView,
+  setPresenting,
+  toggleMinimap,
+} from "../../state/diagram-view.ts"
 import { useText } from "../../text.ts"
 import { MachineItems } from "../../topology/machines-menu.tsx"
 import type { Action } from "../../widgets/action.ts"
@@ -34,10 +41,10 @@ const options = {
   "zoom-in": { icon: ZoomIn, run: () => moveCamera("zoom-in") },
   "zoom-out": { icon: ZoomOut, run: () => moveCamera("zoom-out") },
   "fit-view": { icon: Maximize, run: () => moveCamera("fit") },
-  minimap: { icon: Map, run: () => diagramView.setState(({ minimap }) => ({ minimap: !minimap })) },
+  minimap: { icon: Map, run: toggleMinimap },
   presentation: {
     icon: Presentation,
-    run: () => diagramView.setState(({ presenting }) => ({ presenting: !presenting })),
+    run: () => setPresenting(!diagramView.getState().presenting),
   },
 } as const
 

@@ -7,7 +7,7 @@ import { useText } from "../../text.ts"
 import { elapsedText } from "../../time.ts"
 import { showWholeCluster, useDirection } from "../direction.ts"
 import { fitDiagram, useFocus } from "../../state/diagram-focus.ts"
-import { diagramView, useDiagramView } from "../../state/diagram-view.ts"
+import { useDiagramView, setPresenting, setSideBySide } from "../../state/diagram-view.ts"
 import { lecture } from "../../state/lecture.ts"
 import { ViewTabs } from "./view-tabs.tsx"
 import { SearchField } from "../../widgets/search-field.tsx"
@@ -57,7 +57,7 @@ export function Toolbar({ canPair }: { readonly canPair: boolean }) {
           title={t("views>tools>sideBySideHint")}
           className="diagram-button aria-pressed:text-accent"
           data-testid="side-by-side"
-          onClick={() => diagramView.setState({ sideBySide: !sideBySide })}
+          onClick={() => setSideBySide(!sideBySide)}
         >
           <Columns2 size={15} aria-hidden="true" />
           <span className={label}>{t("views>tools>sideBySide")}</span>
@@ -75,7 +75,7 @@ export function Toolbar({ canPair }: { readonly canPair: boolean }) {
   )
 }
 
-const stopPresenting = (): void => diagramView.setState({ presenting: false })
+const stopPresenting = (): void => setPresenting(false)
 
 /** While this is mounted, diagram.css hides the rest of the page. */
 function PresentationControls() {

@@ -2,15 +2,15 @@ import { createStore } from "zustand/vanilla"
 import { baseName } from "../../../core/base/base-name.ts"
 import { isBinary } from "../../../core/base/binary-text.ts"
 import { translateMessage } from "../../../messages/format.ts"
-import { laptopFiles } from "../../engine/laptop-files.ts"
 import { downloadText } from "../../platform/download.ts"
-import { draft, showBuffer, replaceText } from "../draft.ts"
+import { draft, showBuffer, replaceText, moveTab, setFileTabs } from "../draft.ts"
 import { saveTask } from "../task.ts"
 import { bytesMax, checkLimits, documentsMax, megabytes } from "../limits.ts"
 import { displayPath, resolvePath } from "./paths.ts"
 import { withCopy } from "./copies.ts"
 import { movedTo, syncTab, type FileTab } from "./tab.ts"
 import { clearFileErrors, reportFileError, writeFile } from "./write-file.ts"
+import { world } from "../../engine/world.ts"
 
 type Prompt = { readonly type: "create" | "saveAs" } | { readonly type: "close"; readonly path: string }
 
@@ -28,17 +28,8 @@ export function keepOpenFiles(): void {
   beforeRestart = draft.getState().tabs
 }
 
-/** Points a tab, with its unsaved changes, at another file, unless that file has a tab of its own. */
-function moveTab(from: string, to: string): void {
-  const { tabs, path } = draft.getState()
-  if (tabs.some((tab) => tab.path === to)) return
-  draft.setState({
-    tabs: tabs.map((tab) => (tab.path === from ? { ...tab, path: to } : tab)),
-    path: path === from ? to : path,
-  })
-}
-
-laptopFiles.subscribe((files, before) => {
+world.subscribe(({ files }, { files: before }) => {
+  if (files === before) return
   for (const { path } of draft.getState().tabs) {
     const target = movedTo(path, before, files)
     if (target !== undefined) moveTab(path, target)
@@ -48,14 +39,14 @@ laptopFiles.subscribe((files, before) => {
   const replaced = tabs.filter(({ text }, i) => text !== synced[i]?.text)
   const reset = beforeRestart.filter(({ path, text }) => replaced.some((tab) => tab.path === path && tab.text === text))
   beforeRestart = beforeRestart.filter((tab) => !reset.includes(tab))
-  draft.setState({ tabs: reset.reduce<readonly FileTab[]>((all, { path, text }) => withCopy(all, path, text), synced) })
+  setFileTabs(reset.reduce<readonly FileTab[]>((all, { path, text }) => withCopy(all, path, text), synced))
   showBuffer(draft.getState().path)
 })
 
 /** Shows a file's tab, opening it with `text` if there is none. */
 export function openFile(path: string, text: string): void {
   const { tabs } = draft.getState()
-  if (!tabs.some((tab) => tab.path === path)) draft.setState({ tabs: [...tabs, { path, text, base: text }] })
+  if (!tabs.some((tab) => tab.path === path)) setFileTabs([...tabs, { path, text, base: text }])
   showBuffer(path)
 }
 
@@ -74,7 +65,7 @@ export function replaceFile(name: string, text: string): void {
   const path = resolvePath(name)
   if (path === undefined) return
   draft.getState().task?.interrupt()
-  openFile(path, laptopFiles.getState().get(path) ?? "")
+  openFile(path, world.getState().files.get(path) ?? "")
   replaceText(text)
 }
 
@@ -82,7 +73,7 @@ export function replaceFile(name: string, text: string): void {
 export function closeFile(path: string): void {
   const { tabs, path: active } = draft.getState()
   if (active === path) showBuffer(tabs[tabs.findIndex((tab) => tab.path === path) - 1]?.path)
-  draft.setState({ tabs: tabs.filter((tab) => tab.path !== path) })
+  setFileTabs(tabs.filter((tab) => tab.path !== path))
   showPrompt(undefined)
 }
 
@@ -109,7 +100,7 @@ export async function createFile(name: string, text: string): Promise<boolean> {
   const path = resolvePath(name)
   if (
     path === undefined ||
-    laptopFiles.getState().has(path) ||
+    world.getState().files.has(path) ||
     draft.getState().tabs.some((tab) => tab.path === path)
   ) {
     reportFileError(translateMessage(path === undefined ? "files>invalidName" : "files>exists", { name }))

@@ -1,7 +1,5 @@
 import { Download, FilePlus, FileText, FileUp, FolderUp, Save, SaveAll } from "lucide-react"
 import type { ReactNode } from "react"
-import { useStore } from "zustand"
-import { laptopFiles } from "../../engine/laptop-files.ts"
 import { MenuItems } from "../../widgets/menu-items.tsx"
 import { useText } from "../../text.ts"
 import type { MenuProps } from "../../widgets/menu-button.tsx"
@@ -10,6 +8,7 @@ import { exampleNames } from "../example-names.ts"
 import { downloadFile, filePrompt, openLaptopFile, saveFile, showPrompt } from "./actions.ts"
 import { pickFiles } from "./import.ts"
 import { displayPath, isHidden } from "./paths.ts"
+import { useWorld } from "../../engine/world.ts"
 
 /** Of more files, the menu lists those nearest to the top. */
 const listedMax = 100
@@ -28,7 +27,7 @@ function keepPromptFocused(event: Event): void {
 /** File commands, followed by the laptop's files. */
 export function FileMenu(props: MenuProps): ReactNode {
   const t = useText()
-  const files = [...useStore(laptopFiles)]
+  const files = [...useWorld(({ files }) => files)]
     .filter(([path]) => !isHidden(path))
     .sort(([a], [b]) => rank(a) - rank(b) || a.localeCompare(b))
   const depth = (path: string): number => path.split("/").length

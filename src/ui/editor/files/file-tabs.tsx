@@ -1,19 +1,18 @@
 import { Circle, X } from "lucide-react"
 import type { ReactNode } from "react"
-import { useStore } from "zustand"
 import { baseName } from "../../../core/base/base-name.ts"
-import { laptopFiles } from "../../engine/laptop-files.ts"
 import { useText } from "../../text.ts"
 import { showBuffer, useDraft } from "../draft.ts"
 import { closeFile, showPrompt } from "./actions.ts"
 import { displayPath } from "./paths.ts"
+import { useWorld } from "../../engine/world.ts"
 
 /** The scratch tab and one tab per open file. Hidden while a command waits for the editor. */
 export function FileTabs({ showsLoneTab }: { readonly showsLoneTab: boolean }): ReactNode {
   const t = useText()
   const tabs = useDraft((state) => state.tabs)
   const task = useDraft((state) => state.task)
-  const files = useStore(laptopFiles)
+  const files = useWorld(({ files }) => files)
   if (task || (tabs.length === 0 && !showsLoneTab)) return null
   return (
     <ul

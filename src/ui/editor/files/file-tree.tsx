@@ -1,15 +1,15 @@
 import { ChevronRight, FileText } from "lucide-react"
 import { useEffect, type ReactNode } from "react"
-import { useStore } from "zustand"
 import { groupBy } from "../../../core/base/group.ts"
-import { laptopFiles } from "../../engine/laptop-files.ts"
 import { useDelayedFlag } from "../../platform/use-delayed-flag.ts"
-import { lessonStore } from "../../state/lesson-store.ts"
 import { useText } from "../../text.ts"
 import { draft, useDraft } from "../draft.ts"
 import { exampleNames } from "../example-names.ts"
 import { openLaptopFile } from "./actions.ts"
 import { displayPath, isHidden } from "./paths.ts"
+import { useWorld, world } from "../../engine/world.ts"
+import { useScreen } from "../../navigation/navigate.ts"
+import { isOpening } from "../../navigation/screen.ts"
 
 /** A folder with more files starts collapsed. */
 const expandedMax = 30
@@ -25,12 +25,12 @@ const row =
 export function FileTree(): ReactNode {
   const t = useText()
   const tabs = useDraft((state) => state.tabs)
-  const paths = [...useStore(laptopFiles).keys()].filter((path) => {
+  const paths = [...useWorld(({ files }) => files).keys()].filter((path) => {
     const name = displayPath(path)
     const isExample = exampleNames.some((example) => name === `${example}.yaml`)
     return name !== path && !isHidden(name) && (!isExample || tabs.some((tab) => tab.path === path))
   })
-  const isPreparing = useStore(lessonStore, ({ preparing }) => preparing)
+  const isPreparing = useScreen(isOpening)
   const isEmpty = useDelayedFlag(paths.length === 0 && !isPreparing, emptyAfterMillis)
   const source = isPreparing ? undefined : paths.toSorted().find((path) => sourceName.test(path))
   useEffect(() => {
@@ -49,7 +49,7 @@ export function FileTree(): ReactNode {
 
 function openIfBlank(path: string): void {
   const { tabs, scratch } = draft.getState()
-  if (tabs.length === 0 && scratch === "") openLaptopFile(path, laptopFiles.getState().get(path) ?? "")
+  if (tabs.length === 0 && scratch === "") openLaptopFile(path, world.getState().files.get(path) ?? "")
 }
 
 function Folder({ paths, depth }: { readonly paths: readonly string[]; readonly depth: number }): ReactNode {
@@ -74,7 +74,7 @@ function Folder({ paths, depth }: { readonly paths: readonly string[]; readonly 
                 type="button"
                 aria-current={file === active}
                 className={`${row} aria-[current=true]:bg-hover aria-[current=true]:font-medium`}
-                onClick={() => openLaptopFile(file, laptopFiles.getState().get(file) ?? "")}
+                onClick={() => openLaptopFile(file, world.getState().files.get(file) ?? "")}
               >
                 <FileText size={13} aria-hidden="true" className="shrink-0 text-muted" />
                 <span className="truncate">{name}</span>

@@ -1,10 +1,14 @@
 import { expect, test } from "vitest"
 import { FakePage } from "../../../worker/fixtures/page.ts"
-import { updateFiles } from "../../engine/laptop-files.ts"
 import { draft, replaceDraft, showBuffer, setDraftText } from "../draft.ts"
 import { closeFile, openFile } from "./actions.ts"
 import { resolvePath, saveCommand } from "./paths.ts"
 import { parseTabs } from "./tab.ts"
+import { mergeFiles } from "../../engine/laptop-files.ts"
+import { world } from "../../engine/world.ts"
+
+const updateFiles = (changes: Parameters<typeof mergeFiles>[1]) =>
+  world.setState(({ files }) => ({ files: mergeFiles(files, changes) }))
 
 test("a save writes the exact text under any name while paused, and replays after a rewind", async () => {
   const page = await new FakePage(1).boot()

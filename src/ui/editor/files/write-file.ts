@@ -1,7 +1,6 @@
 import { createStore } from "zustand/vanilla"
 import { translateMessage } from "../../../messages/format.ts"
 import { run } from "../../engine/connection.ts"
-import { laptopFiles } from "../../engine/laptop-files.ts"
 import { world, worldOpens } from "../../engine/world.ts"
 import { displayPath, saveCommand } from "./paths.ts"
 
@@ -18,7 +17,7 @@ export const clearFileErrors = (): void => fileErrors.setState({ messages: [] })
 /** Writes a laptop file with a shell command, so that the save is recorded and replayed. Returns whether it worked. */
 export async function writeFile(path: string, text: string): Promise<boolean> {
   if (!world.getState().booted) await worldOpens()
-  if (laptopFiles.getState().get(path) === text) return true
+  if (world.getState().files.get(path) === text) return true
   return save(path, saveCommand(path), text)
 }
 

@@ -14,7 +14,7 @@ import { startYaml } from "./language.ts"
 import { startTheme } from "./theme.ts"
 import { startOperatorSdk } from "./operator-sdk.ts"
 import { fingerprint } from "../../../core/base/hash.ts"
-import { openActivity } from "../../saved-clusters/activity.ts"
+import { openActivity } from "../../navigation/open-activity.ts"
 
 let started = false
 let inlineCount = 0

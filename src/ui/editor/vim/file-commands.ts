@@ -1,6 +1,6 @@
 // Vim's commands that write the file or leave the editor, with Vim's own messages.
 import { translateMessage } from "../../../messages/format.ts"
-import { draft } from "../draft.ts"
+import { draft, revertTask } from "../draft.ts"
 import { cancelTask, isTaskModified, quitTask, saveTask, writeTask } from "../task.ts"
 
 /** Returns the message for the status line, if any. */
@@ -18,9 +18,7 @@ const quit: FileCommand = (isForced) =>
 const writeAndQuit: FileCommand = () => (saveTask() ? undefined : cannotWrite)
 const exit: FileCommand = (isForced) => (isTaskModified() ? writeAndQuit(isForced) : quitTask())
 const reload: FileCommand = (isForced) =>
-  isForced || !isTaskModified()
-    ? draft.setState(({ task, text }) => ({ text: task?.saved ?? text }))
-    : "E37: No write since last change (add ! to override)"
+  isForced || !isTaskModified() ? revertTask() : "E37: No write since last change (add ! to override)"
 
 /** By name, with the shortest abbreviation of each. */
 export const fileCommands: Readonly<Record<string, readonly [abbreviation: string, run: FileCommand]>> = {

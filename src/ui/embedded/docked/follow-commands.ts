@@ -6,7 +6,7 @@ import { onHostEvent } from "../../state/host-events.ts"
 import { latestCommand } from "../../state/terminal-activity.ts"
 import type { EmbedOptions } from "../address.ts"
 import { touchedBy, type Touched } from "./touched.ts"
-import { keptInView } from "../../diagram/named.ts"
+import { keepCardsInView } from "../../diagram/named.ts"
 
 const usualParts: readonly DiagramPart[] = ["nodes", "workloads", "services", "routes", "config", "storage", "rbac"]
 /** The objects that a command has created reach the page a frame after its output. */
@@ -20,7 +20,7 @@ export function followCommands(options: EmbedOptions): void {
   const show = ({ view, parts, keys }: Touched): void => {
     const named = keys.length > namedMax ? [] : keys
     setDirection("commands", { show: [...usualParts, ...parts], messages: "none", include: named })
-    keptInView.setState({ keys: named })
+    keepCardsInView(named)
     const isOverview = ["cluster", "application"].includes(diagramView.getState().view)
     if (maySwitchViews && isOverview) showView(view)
   }

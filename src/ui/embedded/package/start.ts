@@ -7,39 +7,43 @@ import type { LessonRecord } from "../../../teaching/lessons/progress.ts"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import type { PackageHost, Standing } from "../../../worker/protocol/scorm.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
-import { openLesson } from "../../controls/lesson-runner.ts"
-import { readAssigned, runScenario, watchRun } from "../../controls/scenario.ts"
-import { library, loadLibrary } from "../../course/library.ts"
+import { library, loadLibrary, replaceCatalog } from "../../course/library.ts"
 import { loadLesson, releasedVersions, versionInProgress } from "../../course/load-lesson.ts"
 import { progressStore, setLessonRecord } from "../../course/progress.ts"
 import { titleIn } from "../../course/scenario-store.ts"
 import { setStudent } from "../../course/student.ts"
-import { openSource, pace, save } from "../../engine/connection.ts"
+import { pace, save } from "../../engine/connection.ts"
 import { inHistory, world } from "../../engine/world.ts"
 import { loadArchive } from "../../grading/archive.ts"
 import { scheduleSaves } from "../../saved-clusters/schedule-saves.ts"
-import { savedClusters } from "../../saved-clusters/state.ts"
 import { decodeAttempt, encodeAttempt, resumeAttempt, type Attempt } from "./attempt.ts"
-import { lessonStore } from "../../state/lesson-store.ts"
 import { lessonScore } from "../../../teaching/lessons/standing.ts"
+import { courseHome, runOf } from "../../navigation/destination.ts"
+import { currentScreen, type RouteContext } from "../../navigation/navigate.ts"
+import { lessonOn, type SettledScreen } from "../../navigation/screen.ts"
+import { clusterScreen } from "../../routes/clusters.ts"
+import { lessonActivity } from "../../saved-clusters/activity.ts"
+import { sandboxActivity } from "../../saved-clusters/cluster-store.ts"
+import { currentCluster, type ClusterIdentity } from "../../saved-clusters/current-cluster.ts"
+import { showNotice } from "../../saved-clusters/notices.ts"
+import { openSource } from "../../saved-clusters/open-cluster.ts"
+import { readChoice } from "../../scenario/runner/read.ts"
+import { watchRun } from "../../scenario/runner/watch-run.ts"
 
 let hasStarted = false
 
-/** The first call resumes the student's attempt, and later ones start a new one. False if it cannot be opened. */
-export async function startAssignment(host: PackageHost): Promise<boolean> {
+/** The first call resumes the student's attempt, and later ones start a new one. */
+export async function startAssignment(host: PackageHost, context: RouteContext): Promise<SettledScreen> {
   await loadLibrary()
   const { catalog } = library.getState()
   const assignment = catalog && assignmentsOf(catalog).find(({ id }) => id === host.assignment)
-  if (!assignment) return false
-  library.setState({ catalog: narrowed(catalog, assignment) })
+  if (!assignment) return context.redirect(courseHome)
+  replaceCatalog(narrowed(catalog, assignment))
   setStudent(host.student)
   const isFirst = !hasStarted
-  hasStarted = true
-  const isOpen = await (assignment.kind === "lesson"
-    ? startLesson(host, assignment, isFirst)
-    : startScenario(host, assignment, isFirst))
-  if (isFirst) hasStarted = isOpen
-  return isOpen
+  return assignment.kind === "lesson"
+    ? startLesson(host, assignment, isFirst, context)
+    : startScenario(host, assignment, isFirst, context)
 }
 
 /** The LMS has a result for each assignment and leads from one to the next, so the frame offers no other. */
@@ -52,27 +56,33 @@ function narrowed({ courses, drills }: Catalog, assignment: Assignment): Catalog
   }
 }
 
-async function startLesson(host: PackageHost, { key }: LessonAssignment, isFirst: boolean): Promise<boolean> {
+async function startLesson(
+  host: PackageHost,
+  { key, name }: LessonAssignment,
+  isFirst: boolean,
+  context: RouteContext,
+): Promise<SettledScreen> {
   const latest = isFirst ? (await loadLesson(key))?.lesson : undefined
   const record = latest && decodeAttempt(host.suspended(), latest.script).record
   if (record) setLessonRecord(latest.id, record)
   // The state leaves out its script, which is that of the version on which the student began.
   const lesson = latest && (await versionInProgress(latest))
-  if (latest && !lesson) return false
+  if (latest && !lesson) return context.redirect(courseHome)
   if (lesson) {
     const { saved } = await resumeAttempt(host.suspended(), lesson.script, async () =>
       ((await releasedVersions(lesson)) ?? []).map(({ script }) => script),
     )
     // A restart moves on to the latest version.
-    const lessonNow = (): Lesson => lessonStore.getState().lesson ?? lesson
-    if (record && saved) openRecording(saved, record.cluster)
+    const lessonNow = (): Lesson => lessonOn(currentScreen()) ?? lesson
+    context.signal.throwIfAborted()
+    hasStarted = true
     const recordNow = (): LessonRecord | undefined => progressStore.getState().journeys[lesson.id]
     const suspendSoon = suspendOnChanges(
       host,
       () => lessonNow().script,
       () => {
         const now = recordNow()
-        return now?.cluster === savedClusters.getState().id && now.walk.open > 0 ? { record: now } : undefined
+        return now?.cluster === currentCluster.getState().id && now.walk.open > 0 ? { record: now } : undefined
       },
     )
     progressStore.subscribe(() => {
@@ -80,9 +90,9 @@ async function startLesson(host: PackageHost, { key }: LessonAssignment, isFirst
       if (now) host.report(lessonStanding(lessonNow(), now))
       suspendSoon()
     })
+    if (record && saved) await openRecording(saved, { id: record.cluster, activity: lessonActivity(name) }, context)
   }
-  await openLesson(key, record === undefined)
-  return true
+  return context.redirect({ type: "lesson", id: name, restart: record === undefined })
 }
 
 function lessonStanding(lesson: Lesson, record: LessonRecord): Standing {
@@ -94,9 +104,12 @@ async function startScenario(
   host: PackageHost,
   assignment: Exclude<Assignment, LessonAssignment>,
   isFirst: boolean,
-): Promise<boolean> {
-  const scenario = (await readAssigned(assignment))?.scenario
-  if (!scenario) return false
+  context: RouteContext,
+): Promise<SettledScreen> {
+  const read = await readChoice({ assignment }, false)
+  if (!read) return context.redirect(courseHome)
+  if ("invalid" in read) return { type: "start-page", status: "failed", invalid: read.invalid }
+  const { scenario } = read.source
   const { saved, script } = await resumeAttempt(isFirst ? host.suspended() : "", scenario.script, async () => {
     const archive = await loadArchive(scenario.name).catch(() => undefined)
     return (archive?.released ?? []).map((each) => each.scenario.script)
@@ -104,12 +117,14 @@ async function startScenario(
   // An attempt ends on the version that it began on, and a restart moves on to the latest.
   const titles = [titleIn(scenario), titleIn({ ...scenario, script: script ?? scenario.script })]
   const scriptNow = (): JsonObject =>
-    saved && script && savedClusters.getState().id === assignment.id ? script : scenario.script
+    saved && script && currentCluster.getState().id === assignment.id ? script : scenario.script
   const runNow = (): ScenarioRunView | undefined => {
     const { scenarioRun: run } = world.getState()
     return run && titles.includes(run.title) && run.status !== "setting" ? run : undefined
   }
+  context.signal.throwIfAborted()
   if (isFirst) {
+    hasStarted = true
     const suspendSoon = suspendOnChanges(host, scriptNow, () => runNow() && {})
     world.subscribe((state, before) => {
       const run = runNow()
@@ -119,27 +134,19 @@ async function startScenario(
       if (status !== before.scenarioRun?.status) suspendSoon()
     })
   }
-  if (!saved && isFirst && host.suspended() !== "")
-    savedClusters.setState({ notice: { say: "runMissing", values: {} } })
-  if (!saved) await runScenario(scenario)
-  else {
-    watchRun()
-    openRecording(saved, assignment.id)
-  }
-  return true
+  watchRun()
+  if (saved && (await openRecording(saved, { id: assignment.id, activity: sandboxActivity }, context)))
+    return clusterScreen("scenario")
+  if (isFirst && host.suspended() !== "") showNotice({ say: "runMissing", values: {} })
+  return context.redirect(runOf(scenario))
 }
 
-const isReplaying = (): boolean => savedClusters.getState().until !== undefined
+const isReplaying = (): boolean => currentCluster.getState().until !== undefined
 
 /** The cluster runs again once it has been replayed, unless its scenario has ended. */
-function openRecording(saved: Saved, id: string): void {
-  savedClusters.setState({ id, until: saved.now })
-  openSource({ type: "saved", saved })
-  const stop = savedClusters.subscribe(() => {
-    if (isReplaying()) return
-    stop()
-    pace(world.getState().scenarioRun?.endedAt === undefined, 1)
-  })
+async function openRecording(saved: Saved, cluster: ClusterIdentity, { signal }: RouteContext): Promise<boolean> {
+  const onReplayed = (): void => pace(world.getState().scenarioRun?.endedAt === undefined, 1)
+  return (await openSource({ type: "saved", saved }, cluster, signal, { onReplayed })).type === "booted"
 }
 
 /**
@@ -149,10 +156,10 @@ function openRecording(saved: Saved, id: string): void {
 function suspendOnChanges(host: PackageHost, script: () => JsonObject, current: () => Attempt | undefined): () => void {
   const suspend = async (): Promise<void> => {
     if (isReplaying() || world.getState().failed) return
-    const { id } = savedClusters.getState()
+    const { id } = currentCluster.getState()
     const saved = await save()
     const attempt = current()
-    if (saved && attempt && id === savedClusters.getState().id)
+    if (saved && attempt && id === currentCluster.getState().id)
       host.suspend(encodeAttempt({ ...attempt, saved }, script()))
   }
   // A recording that stops the engine would do so at every launch.

@@ -1,18 +1,18 @@
 import { examples } from "../../editor/examples.ts"
 import { resolvePath } from "../../editor/files/paths.ts"
-import { laptopFiles } from "../../engine/laptop-files.ts"
 import { translateMessage } from "../../../messages/format.ts"
 import type { PageFiles } from "../../../worker/protocol/embed-private.ts"
 import { isPageFile, pathFrom, shownDownloads, writeBlock } from "../files.ts"
 import type { Shell } from "./shell.ts"
 import { run } from "../../engine/connection.ts"
 import { readerFiles } from "../reader-files.ts"
+import { world } from "../../engine/world.ts"
 
 /** The absolute paths of the laptop's unchanged examples. A page may use their names for files of its own. */
 const samplePaths = (): readonly string[] =>
   Object.entries(examples).flatMap(([name, text]) => {
     const path = resolvePath(`~/${name}.yaml`) ?? ""
-    return laptopFiles.getState().get(path) === text ? [path] : []
+    return world.getState().files.get(path) === text ? [path] : []
   })
 
 /** The files and directories that a command passes with `-f`, as it writes them. */

@@ -5,10 +5,8 @@ import { errorIn, type BlockOutcome, type RunBlock } from "../../../worker/proto
 import { translateMessage } from "../../../messages/format.ts"
 import { resolvePath } from "../../editor/files/paths.ts"
 import { follow, pace } from "../../engine/connection.ts"
-import { laptopFiles } from "../../engine/laptop-files.ts"
 import { openTerminal } from "../../engine/terminal-tabs.ts"
 import { world } from "../../engine/world.ts"
-import { savedClusters } from "../../saved-clusters/state.ts"
 import { historyOf } from "../../terminal/history.ts"
 import { lineMax } from "../../terminal/line-editor.ts"
 import { isOpen } from "../../terminal/open-input.ts"
@@ -22,6 +20,8 @@ import { isServer, isWatch, needsLaptop, readsVariable } from "./command-kinds.t
 import { until, type Shell } from "./shell.ts"
 import { suggest, type Suggestion } from "./suggest.ts"
 import { prepareFiles } from "./prepare-files.ts"
+import { navigation } from "../../navigation/navigate.ts"
+import { currentCluster } from "../../saved-clusters/current-cluster.ts"
 
 /** Time for a watch to list its objects, or for a server to listen, before the next command. */
 const startupTime = seconds(1)
@@ -36,7 +36,7 @@ const hasReaderMovedOn = (): boolean => waitingBlocks.getState() > 0
 
 async function prepare(): Promise<void> {
   syncSessions()
-  await until(() => acceptsCommands() || world.getState().failed !== undefined, savedClusters)
+  await until(() => acceptsCommands() || world.getState().failed !== undefined, currentCluster, navigation)
   const { following, speed } = world.getState()
   if (following.on) follow(false)
   pace(true, Math.max(1, speed))
@@ -88,7 +88,7 @@ export async function runBlock({ commands, files, isInside = false }: RunBlock):
       objects: clusterObjects(world.getState()),
       history: historyOf("laptop").lines,
       earlier: earlierSuggestions,
-      kubeconfig: laptopFiles.getState().get(resolvePath("~/.kube/config") ?? ""),
+      kubeconfig: world.getState().files.get(resolvePath("~/.kube/config") ?? ""),
     })
     const adapted = suggestion?.command ?? command
     const role = inner ? undefined : sideRoleOf(adapted)

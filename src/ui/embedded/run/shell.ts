@@ -2,7 +2,7 @@ import { seconds, type Micros } from "../../../core/base/time.ts"
 import type { CommandResult } from "../../../worker/protocol/embed.ts"
 import { isTaskModified } from "../../editor/task.ts"
 import { pace } from "../../engine/connection.ts"
-import { terminalTabs, type TerminalTab } from "../../engine/terminal-tabs.ts"
+import { terminalTabs, type TerminalTab, showShellUnfocused } from "../../engine/terminal-tabs.ts"
 import { world } from "../../engine/world.ts"
 import { emitHostEvent } from "../../state/host-events.ts"
 import { showTab } from "../../state/settings.ts"
@@ -10,10 +10,7 @@ import { activities, activityOf } from "../../state/terminal-activity.ts"
 import type { Session } from "../../terminal/session.ts"
 import { observeNextCommand, sessionOf } from "../../terminal/sessions.ts"
 import { isServer, isWatch, onlyObserves } from "./command-kinds.ts"
-
-interface Store {
-  subscribe(listener: () => void): () => void
-}
+import { waitUntil, type Subscribable } from "../../platform/wait-until.ts"
 
 /** Longer than a Pod's default grace period, for which `kubectl delete` waits. */
 const hurryTimeout = seconds(45)
@@ -28,17 +25,8 @@ const interruptTimeout = seconds(3)
 const outputMax = 1_000_000
 
 /** Resolves once the condition holds, which is tested whenever the cluster or one of the stores changes. */
-export function until(condition: () => boolean, ...stores: readonly Store[]): Promise<void> {
-  return new Promise((resolve) => {
-    const test = (): void => {
-      if (!condition()) return
-      for (const stop of stops) stop()
-      resolve()
-    }
-    const stops = [world, ...stores].map((store) => store.subscribe(test))
-    test()
-  })
-}
+export const until = (condition: () => boolean, ...stores: readonly Subscribable[]): Promise<void> =>
+  waitUntil([world, ...stores], condition)
 
 /** A terminal tab, as the host page's commands use it. */
 export class Shell {
@@ -78,7 +66,7 @@ export class Shell {
   /** Shows the tab, and leaves the focus on the host page. */
   show(): void {
     showTab("terminal")
-    terminalTabs.setState({ shown: this.id, focusRequests: 0 })
+    showShellUnfocused(this.id)
   }
 
   /** Runs a command at the tab's own prompt. Resolves to undefined if the cluster closes first. */
@@ -111,7 +99,7 @@ export class Shell {
   }
 
   /** Resolves at the next prompt, or earlier if the condition holds. */
-  untilPrompt(condition: () => boolean, ...stores: readonly Store[]): Promise<void> {
+  untilPrompt(condition: () => boolean, ...stores: readonly Subscribable[]): Promise<void> {
     return until(
       () => !this.isOpen || this.isAtPrompt || condition(),
       this.session.status,

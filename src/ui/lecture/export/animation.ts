@@ -6,10 +6,11 @@ import { frameTimes, legsOf } from "../pacing.ts"
 import { jumpTo, precedes, runTo, speedMax } from "../playback.ts"
 import { nameOf } from "../script.ts"
 import { replayedUpTo, showCommands } from "../shell.ts"
-import { forgetLayout, setScene, stage } from "../stage-state.ts"
+import { setScene, setStageStatus } from "../stage-state.ts"
 import { viewOf, type MomentView } from "../view.ts"
 import { captureStage, sceneIsDrawn, showProgress, stageSize } from "./capture.ts"
 import { GifEncoder } from "./gif-encoder.ts"
+import { forgetLayout } from "../../state/diagram-view.ts"
 
 const frameMillis = 100
 /** The pause at a moment, and before the animation repeats. */
@@ -53,6 +54,6 @@ export async function recordClip(clip: Clip, view: MomentView, signal: AbortSign
     const canvas = await drawSvg(await captureStage(signal), 1)
     encoder.add(canvas, at === to ? endMillis : hasArrived ? momentMillis : frameMillis)
   }
-  stage.setState({ status: translateMessage("lecture>export>encoding") })
+  setStageStatus(translateMessage("lecture>export>encoding"))
   return encoder.finish()
 }

@@ -3,7 +3,7 @@ import { translateMessage } from "../../../messages/format.ts"
 import { embeddedFont, embeddedPageFont } from "../../diagram/export/image.ts"
 import { screenToSvg } from "../../diagram/export/to-svg.ts"
 import { onFrame, requestFrame } from "../../engine/connection.ts"
-import { stage } from "../stage-state.ts"
+import { stage, setStageStatus } from "../stage-state.ts"
 
 /** The size of the stage during an export (lecture.css). */
 export const stageSize = { width: 1280, height: 720 } as const
@@ -11,7 +11,7 @@ export const stageSize = { width: 1280, height: 720 } as const
 let fonts: Promise<readonly string[]> | undefined
 
 export const showProgress = (done: number, total: number): void =>
-  stage.setState({ status: translateMessage("lecture>export>progress", { done, total }) })
+  setStageStatus(translateMessage("lecture>export>progress", { done, total }))
 
 const animationFrame = (): Promise<unknown> => new Promise(requestAnimationFrame)
 

@@ -2,11 +2,10 @@ import { translateMessage } from "../../../messages/format.ts"
 import { seek } from "../../engine/connection.ts"
 import { refuse, world } from "../../engine/world.ts"
 import { downloadBlob } from "../../platform/download.ts"
-import type { LectureTask } from "../../state/lecture.ts"
-import { endLecture } from "../keys.ts"
-import { stage } from "../stage-state.ts"
+import { type LectureTask, endLecture } from "../../state/lecture.ts"
 import { loadScreen } from "../terminal-panel.tsx"
 import { captureView, showMomentView, type MomentView } from "../view.ts"
+import { setStageStatus } from "../stage-state.ts"
 
 type Export = Exclude<LectureTask, { type: "lecture" }>
 
@@ -21,7 +20,7 @@ export function startExport(task: Export): () => void {
     if (event.key === "Escape") endLecture()
   }
   addEventListener("keydown", onKey, true)
-  stage.setState({ status: translateMessage("lecture>stage>preparing") })
+  setStageStatus(translateMessage("lecture>stage>preparing"))
   save(task, view, cancel.signal).then(endLecture, (error: unknown) => {
     if (cancel.signal.aborted) return
     endLecture()

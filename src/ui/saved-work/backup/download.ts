@@ -13,14 +13,14 @@ import { currentWork } from "../../course/work.ts"
 import { attemptCounts } from "../../exam/attempts.ts"
 import { storedAttempt } from "../../quiz/attempt-store.ts"
 import { chosenPath } from "../../course/chosen-path.ts"
-import { resumed } from "../../saved-clusters/claim.ts"
-import { savedClusters } from "../../saved-clusters/state.ts"
 import { savedQueries } from "../../state/saved-queries.ts"
+import { currentCluster } from "../../saved-clusters/current-cluster.ts"
+import { resumed } from "../../saved-clusters/last-position.ts"
 
 /** Downloads everything as one file, including what could not be stored. */
 export async function downloadBackup(): Promise<void> {
   const work = await currentWork()
-  const { id: openId } = savedClusters.getState()
+  const { id: openId } = currentCluster.getState()
   const contents: BackupContents = {
     ...work,
     clusters: work.clusters.map((cluster) =>

@@ -6,29 +6,30 @@ import { markTasks } from "../../course/task-marks.ts"
 import { FakeBrowser, savedCluster, withInputs } from "../../fixtures/fake-browser.ts"
 import { fakeDatabases } from "../../fixtures/fake-databases.ts"
 import { download } from "../../platform/download.ts"
-import { openText } from "../../saved-clusters/autosave.ts"
-import { clusterStore, saveLastPosition } from "../../saved-clusters/claim.ts"
-import { savedClusters, type Notice } from "../../saved-clusters/state.ts"
-import { lessonStore } from "../../state/lesson-store.ts"
 import { openFileText, restoreBackup } from "../open-file.ts"
 import { downloadBackup } from "./download.ts"
 import { backupHeader } from "./format.ts"
 import { setStudent } from "../../course/student.ts"
 import { library } from "../../course/library.ts"
+import { clusterStore, savedClusters } from "../../saved-clusters/cluster-list.ts"
+import { saveLastPosition } from "../../saved-clusters/last-position.ts"
+import { type Router, setRouter } from "../../navigation/navigate.ts"
+import { type Notice, shownNotice } from "../../saved-clusters/notices.ts"
+import { currentCluster } from "../../saved-clusters/current-cluster.ts"
 
 vi.mock("idb-keyval", async () => (await import("../../fixtures/fake-databases.ts")).fakeDatabases.module)
 vi.mock("../../platform/download.ts")
 // The open cluster is "a". It reaches the store only when it is saved.
-vi.mock("../../saved-clusters/autosave.ts", () => ({
-  saved: () => clusterStore.put(savedCluster("a", 9)),
-  openText: vi.fn<() => void>(),
-}))
+vi.mock("../../saved-clusters/save.ts", () => ({ saveCluster: () => clusterStore.put(savedCluster("a", 9)) }))
+
+const open = vi.fn<Router["open"]>(() => new Promise(() => undefined))
+setRouter({ open, recover: (error) => Promise.reject(error) })
 
 let browser: FakeBrowser
 beforeEach(() => {
   browser = new FakeBrowser()
   progressStore.setState(noProgress, true)
-  savedClusters.setState({ id: "a" })
+  currentCluster.setState({ id: "a" })
 })
 
 async function restore(fields: object): Promise<Notice | undefined> {
@@ -42,7 +43,7 @@ async function restore(fields: object): Promise<Notice | undefined> {
     history: { laptop: [], node: [] },
   }
   await openFileText(JSON.stringify({ ...backupHeader, ...empty, ...fields }, null, 2))
-  return savedClusters.getState().notice
+  return shownNotice.getState()
 }
 
 async function downloaded(): Promise<unknown> {
@@ -91,14 +92,6 @@ test("a backup has the open cluster as it is now, and the others where their tab
   expect(await downloaded()).toMatchObject({ clusters: [{ saved: { now: 100 } }, { saved: { now: 50 } }] })
 })
 
-test("the open lesson closes only if the backup moves its place", async () => {
-  for (const staysOpen of [false, true]) {
-    lessonStore.setState({ lesson: { id: "pods" } as never })
-    await restore({ progress: lessonIn("b") })
-    expect(lessonStore.getState().lesson !== undefined).toBe(staysOpen)
-  }
-})
-
 test.each([
   [{ version: 2 }, { say: "backupUnreadable" }],
   [{ clusters: [1] }, { say: "partlyRestored" }],
@@ -119,7 +112,7 @@ test("a restore that cannot be stored says so", async () => {
 test("a recording that mentions a backup opens as a recording", async () => {
   const text = JSON.stringify({ line: JSON.stringify(backupHeader) })
   await openFileText(text)
-  expect(openText).toHaveBeenCalledWith(text)
+  expect(open.mock.lastCall?.[0]).toMatchObject({ type: "recording", source: { type: "file", text } })
 })
 
 test.each([
@@ -127,7 +120,7 @@ test.each([
   { kind: "OrreryHandIn", version: 1, lessons: lessonIn("old").journeys, clusters: [savedCluster("old")] },
 ])("an export of progress and a hand-in file restore like a backup (%#)", async (file) => {
   await restoreBackup(JSON.stringify(file))
-  expect(savedClusters.getState().notice).toMatchObject({ say: "restored", values: { added: "1" } })
+  expect(shownNotice.getState()).toMatchObject({ say: "restored", values: { added: "1" } })
   expect(progressStore.getState()).toEqual(lessonIn("old"))
 })
 

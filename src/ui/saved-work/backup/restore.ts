@@ -1,15 +1,10 @@
-import { mergeProgress, type Progress, withClusterIds } from "../../../teaching/lessons/progress.ts"
+import { withClusterIds } from "../../../teaching/lessons/progress.ts"
 import { restoreDrafts } from "../../builder/draft-store.ts"
 import { restoreImports } from "../../course/library.ts"
 import { isPlaceholder } from "../../editor/draft.ts"
 import { updateEditorText } from "../../editor/keep-draft.ts"
 import { restoreKeptText } from "../../editor/kept-text.ts"
 import { sandboxActivity } from "../../saved-clusters/cluster-store.ts"
-import { closeLesson } from "../../state/lesson-store.ts"
-import { lessonStore } from "../../state/lesson-store.ts"
-import { progressStore } from "../../course/progress.ts"
-import { clusterStore } from "../../saved-clusters/claim.ts"
-import { savedClusters, type Notice } from "../../saved-clusters/state.ts"
 import { markTasks, parseTaskMarks, readTaskMarks } from "../../course/task-marks.ts"
 import { restoreSettings } from "../../state/settings.ts"
 import { historyOf } from "../../terminal/history.ts"
@@ -18,22 +13,25 @@ import { mergeClusters, mergeEditor } from "./merge.ts"
 import { currentWork, type Work } from "../../course/work.ts"
 import { restoreAttemptCounts } from "../../exam/attempts.ts"
 import { restoreAttempt } from "../../quiz/attempt-store.ts"
-import { chosenPath } from "../../course/chosen-path.ts"
+import { chosenPath, followPath } from "../../course/chosen-path.ts"
 import { setStudent } from "../../course/student.ts"
 import { normalizeStudent } from "../../../core/base/student-name.ts"
 import { unaidedIn } from "../../../teaching/lessons/unaided.ts"
 import { saveQueries } from "../../state/saved-queries.ts"
+import { restoreProgress } from "../../course/progress.ts"
+import { clusterStore, refreshClusters } from "../../saved-clusters/cluster-list.ts"
+import { dismissNotice, showNotice, shownNotice, type Notice } from "../../saved-clusters/notices.ts"
 
 /** The most damaged entries that the notice names. */
 const namedMax = 3
 
 /** Adds a backup's contents to this browser's, and shows the outcome as a notice. */
 export async function restoreBackup(text: string): Promise<void> {
-  savedClusters.setState({ notice: undefined })
+  dismissNotice()
   const notice = await restore(text)
   // A notice that something could not be stored matters more.
-  const { say } = savedClusters.getState().notice ?? {}
-  if (say !== "editorUnsaved" && say !== "progressUnsaved") savedClusters.setState({ notice })
+  const { say } = shownNotice.getState() ?? {}
+  if (say !== "editorUnsaved" && say !== "progressUnsaved") showNotice(notice)
 }
 
 async function restore(text: string): Promise<Notice> {
@@ -45,7 +43,7 @@ async function restore(text: string): Promise<Notice> {
     return { say: "backupOfOtherCourse", values: { theirs: contents.course, ours: own.course } }
   const { added, ids } = mergeClusters(own.clusters, contents.clusters)
   const written = await Promise.all(added.map((cluster) => clusterStore.put(cluster)))
-  savedClusters.setState({ clusters: await clusterStore.all() })
+  await refreshClusters()
   restoreProgress(withClusterIds(contents.progress, ids))
   written.push(await restoreImports(contents.imports), restoreDrafts(contents.drafts ?? []))
   const student = nameAfterRestore(own, contents)
@@ -53,7 +51,7 @@ async function restore(text: string): Promise<Notice> {
   restoreAttemptCounts(contents.attempts ?? {})
   restoreAttempt(contents.quiz ?? null)
   if (contents.queries?.length) saveQueries(contents.queries)
-  if (chosenPath.getState() === "") chosenPath.setState(contents.path ?? "")
+  if (chosenPath.getState() === "") followPath(contents.path)
   restoreEditor(contents)
   restoreTaskMarks(contents, ids)
   restoreSettings(JSON.stringify(contents.settings))
@@ -65,15 +63,6 @@ async function restore(text: string): Promise<Notice> {
   if (other && skipped.length === 0) return { say: "restoredOtherName", values: { name: student, other } }
   const parts = skipped.slice(0, namedMax).join(", ") + (skipped.length > namedMax ? ", …" : "")
   return { say: skipped.length > 0 ? "partlyRestored" : "restored", values: { added: String(added.length), parts } }
-}
-
-function restoreProgress(backup: Progress): void {
-  const own = progressStore.getState()
-  const merged = mergeProgress(own, backup)
-  const { id = "" } = lessonStore.getState().lesson ?? {}
-  // An open lesson, such as that of a first visit, cannot go on if its place is now in another cluster.
-  if (merged.journeys[id]?.walk !== own.journeys[id]?.walk) closeLesson()
-  progressStore.setState(merged, true)
 }
 
 /** Assignments are drawn from the name, so the backup's replaces one under which nothing was finished here. */

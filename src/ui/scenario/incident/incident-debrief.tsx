@@ -7,19 +7,19 @@ import { lessonsIn, useLibrary } from "../../course/library.ts"
 import { pageLink } from "../../course/page-link.ts"
 import { pace, seek, sendToScenario } from "../../engine/connection.ts"
 import { refuse } from "../../engine/world.ts"
-import { openLesson } from "../../controls/lesson-runner.ts"
 import { copyText } from "../../platform/clipboard.ts"
 import { startNewIncident, usePreloadedIncident } from "../../controls/next-incident.ts"
 import { Debrief } from "../debrief.tsx"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { TimeLink } from "../time-link.tsx"
-import { settings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import { spanText } from "../../time.ts"
 import { CauseQuestion, correctAnswer } from "./cause-question.tsx"
 import { firstCommandShowing, type Sighting } from "./evidence.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { diagramView, showView } from "../../state/diagram-view.ts"
+import { openLesson } from "../../navigation/links.ts"
+import { showOnlyTabs } from "../../state/settings.ts"
 
 const answerId = "cause"
 const replaySpeed = 2
@@ -62,7 +62,7 @@ export function IncidentDebrief({ scenarioRun, diagnosis }: Props): ReactNode {
       </output>
       <ButtonRow>
         {code && (
-          <Button icon={Siren} variant="primary" onClick={() => void startNewIncident(code.level)}>
+          <Button icon={Siren} variant="primary" onClick={() => startNewIncident(code.level)}>
             {t("incident>next")}
           </Button>
         )}
@@ -86,7 +86,7 @@ export function IncidentDebrief({ scenarioRun, diagnosis }: Props): ReactNode {
 function replayFrom(time: Micros | undefined): void {
   if (time === undefined) return
   // The diagram needs the room now.
-  settings.setState({ openTabs: [], sheet: "diagram" })
+  showOnlyTabs([])
   if (diagramView.getState().view === "metrics") showView("cluster")
   seek(time)
   pace(true, replaySpeed)
@@ -131,7 +131,7 @@ function DiagnosticPath({
         {sighting && <TimeLink at={sighting.at} />}
       </p>
       {lesson && (
-        <Button className="-ml-2 justify-self-start text-left" onClick={() => void openLesson(lesson.folder)}>
+        <Button className="-ml-2 justify-self-start text-left" onClick={() => openLesson(lesson.id)}>
           <BookOpen size={13} aria-hidden="true" className="shrink-0" />
           {t("incident>lesson", { title: lesson.title })}
         </Button>

@@ -4,16 +4,16 @@ import type { IncidentAlert } from "../../../worker/protocol/metrics.ts"
 import { chooseDisplay } from "../../diagram/direction.ts"
 import { inHistory, useWorld } from "../../engine/world.ts"
 import { showView } from "../../state/diagram-view.ts"
-import { settings } from "../../state/settings.ts"
 import { useText } from "../../text.ts"
 import { clockText } from "../../time.ts"
 import { Button } from "../../widgets/button.tsx"
 import { recoveryTime } from "../../../worker/protocol/scenario.ts"
+import { showSheet } from "../../state/settings.ts"
 
 function showGraphs(entry: string): void {
   chooseDisplay({ metrics: "workloads", workload: entry })
   showView("metrics")
-  settings.setState({ sheet: "diagram", maximized: undefined })
+  showSheet("diagram")
 }
 
 /** The alert that opened the incident, as Prometheus has it now, and the others that have fired. */

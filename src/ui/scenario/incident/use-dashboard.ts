@@ -1,7 +1,7 @@
 import { useEffect } from "react"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import { chooseDisplay } from "../../diagram/direction.ts"
-import { diagramView, showView } from "../../state/diagram-view.ts"
+import { diagramView, showView, setGraphOptions } from "../../state/diagram-view.ts"
 
 /** Long enough that the start of an incident stays in the graphs until its end. */
 const rangeMinutes = 60
@@ -12,7 +12,7 @@ export function useDashboard({ status, alerts, diagram }: ScenarioRunView): void
   useEffect(() => {
     if (!isDue) return
     chooseDisplay({ metrics: undefined, workload: undefined })
-    diagramView.setState({ rangeMinutes, byPod: false })
+    setGraphOptions({ rangeMinutes, byPod: false })
     showView("metrics")
   }, [isDue])
   // The next scenario may have no Prometheus, and the next incident has no graphs until it opens.

@@ -2,9 +2,7 @@ import { ArrowRight, KeyRound, Lightbulb, PenLine, RotateCcw, SquareTerminal } f
 import type { ReactNode } from "react"
 import type { Text } from "../../../messages/format.ts"
 import { solutionHint, type ScenarioRunView, type TaskListView } from "../../../worker/protocol/scenario.ts"
-import { examClusterOf, returnToExam } from "../../controls/practice.ts"
-import { chooseNamed, runAgain, submitTasks, takeHint } from "../../controls/scenario.ts"
-import { openCourseHome } from "../../course/navigate.ts"
+import { examClusterOf } from "../../controls/practice.ts"
 import { openTerminal } from "../../engine/terminal-tabs.ts"
 import { todaysPractice } from "../../practice/task-sets.ts"
 import { showTab } from "../../state/settings.ts"
@@ -15,6 +13,8 @@ import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { MenuItems } from "../../widgets/menu-items.tsx"
 import { Menu } from "../../widgets/menu.tsx"
 import type { Session } from "./session.tsx"
+import { openCluster, openCourseHome, openScenario } from "../../navigation/links.ts"
+import { runAgain, submitTasks, takeHint } from "../runner/actions.ts"
 
 export interface PracticeProps {
   readonly run: ScenarioRunView
@@ -22,7 +22,7 @@ export interface PracticeProps {
   readonly session: Session | undefined
 }
 
-const restart = (): void => void runAgain()
+const restart = (): void => runAgain()
 
 /** The status of a practice task, and its buttons. */
 export function PracticeActions({
@@ -53,7 +53,7 @@ export function PracticeActions({
               <ArrowRight size={14} aria-hidden="true" />
             </Button>
             {session && !session.next && (
-              <Button onClick={() => void chooseNamed(todaysPractice)}>{t("practice>more")}</Button>
+              <Button onClick={() => openScenario({ name: todaysPractice })}>{t("practice>more")}</Button>
             )}
           </>
         ) : (
@@ -109,9 +109,9 @@ function onwardAction(t: Text, { run, list, session }: PracticeProps): Action {
     run: () => void go(),
   })
   const [exam, next] = [examClusterOf(list), session?.next]
-  if (exam !== undefined) return action(t("practice>results"), () => returnToExam(exam))
+  if (exam !== undefined) return action(t("practice>results"), () => openCluster(exam))
   if (next === undefined) return action(t("practice>finish"), openCourseHome)
-  return action(t(run.status === "passed" ? "practice>next" : "practice>skip"), () => chooseNamed(next))
+  return action(t(run.status === "passed" ? "practice>next" : "practice>skip"), () => openScenario({ name: next }))
 }
 
 function statusText(t: Text, { run: { status, goals, why }, list, session }: PracticeProps): string {

@@ -1,21 +1,22 @@
 import { useEffect, type ReactNode } from "react"
 import { textAt } from "../../../core/base/json-path.ts"
 import type { Direction } from "../../../world/scenarios/direction.ts"
-import { watchRun } from "../../controls/scenario.ts"
 import { PaneHeader } from "../../course/pane-header.tsx"
-import { useScenarioStore } from "../../course/scenario-store.ts"
 import { useDirectionSource } from "../../diagram/direction.ts"
 import { useWorld } from "../../engine/world.ts"
 import { useText } from "../../text.ts"
 import { Waiting } from "../../widgets/waiting.tsx"
 import { PracticeTask } from "./practice-task.tsx"
 import { SessionProgress, useSession } from "./session.tsx"
+import { useScreen } from "../../navigation/navigate.ts"
+import { comingSetup } from "../../navigation/screen.ts"
+import { watchRun } from "../runner/watch-run.ts"
 
 /** One task with help: a task of daily practice, or one that was reopened from an exam. */
 export function PracticePane(): ReactNode {
   const t = useText()
   // Until the next task's cluster has opened, the run is still the previous task's.
-  const coming = useScenarioStore(({ preparing, lastSetup }) => (preparing ? lastSetup?.script : undefined))
+  const coming = useScreen(comingSetup)?.script
   const run = useWorld(({ scenarioRun }) => scenarioRun)
   const session = useSession(coming ? textAt(coming, "taskSet") : (run?.taskList?.name ?? ""))
   useDirectionSource("scenario", coming ? (coming["diagram"] as Direction | undefined) : run?.diagram)

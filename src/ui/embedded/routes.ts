@@ -1,0 +1,88 @@
+import { headStart, type Source } from "../../worker/protocol/time.ts"
+import { refuse, world } from "../engine/world.ts"
+import { errorText } from "../platform/error-text.ts"
+import { randomId } from "../platform/random-id.ts"
+import { clusterScreen } from "../routes/clusters.ts"
+import { routes } from "../routes/routes.ts"
+import { sandboxActivity } from "../saved-clusters/cluster-store.ts"
+import { showNotice } from "../saved-clusters/notices.ts"
+import { clusterSettles, createCluster, openSource } from "../saved-clusters/open-cluster.ts"
+import { emitHostEvent } from "../state/host-events.ts"
+import { showTab } from "../state/settings.ts"
+import type { RouteContext, Router } from "../navigation/navigate.ts"
+import type { SettledScreen } from "../navigation/screen.ts"
+import type { Session } from "./snapshot.ts"
+import type { EmbedOptions } from "./address.ts"
+
+/** The site's routes, except that an embed has no pages and no other sandbox, and starts with its author's content. */
+export const embedRoutes = (openDefault: (context: RouteContext) => Promise<SettledScreen>): Router => ({
+  ...routes,
+  async open(destination, context) {
+    if (destination.type === "default") return openDefault(context)
+    if (destination.type !== "page" && destination.type !== "sandbox") return routes.open(destination, context)
+    await clusterSettles(context.signal)
+    return clusterScreen("sandbox")
+  },
+})
+
+/** Opens what the options name, or restores `session`, which an earlier frame saved. */
+export function openContent(
+  options: EmbedOptions,
+  session: Session | undefined,
+  context: RouteContext,
+): Promise<SettledScreen> {
+  const { lesson, scenario, link, recording } = options
+  if (session) return replay({ type: "saved", saved: session.saved }, options, context)
+  if (lesson !== undefined || scenario !== undefined) return openTask(options, context)
+  if (link !== undefined) return replay({ type: "link", link }, options, context)
+  return recording === undefined
+    ? openEmpty(options, context)
+    : replay({ type: "file", text: recording }, options, context)
+}
+
+/** With a manifest it opens paused: from a snapshot, the first minute is over before a request to pause arrives. */
+export async function openEmpty(
+  { seed, profile, nodes, manifest }: EmbedOptions,
+  { signal }: RouteContext,
+): Promise<SettledScreen> {
+  const topology = { ...(profile !== undefined && { profile }), ...(nodes !== undefined && { nodes }) }
+  try {
+    await createCluster({ seed, topology, start: { until: headStart, resume: manifest === undefined } }, signal)
+  } catch (error) {
+    signal.throwIfAborted()
+    emitHostEvent({ type: "failed", message: errorText(error) })
+    refuse({ message: errorText(error) })
+  }
+  return clusterScreen()
+}
+
+async function replay(source: Source, options: EmbedOptions, context: RouteContext): Promise<SettledScreen> {
+  const outcome = await openSource(source, { id: randomId(), activity: sandboxActivity }, context.signal)
+  if (outcome.type === "refused") {
+    await continueWithoutContent(outcome.message, options, context)
+    showNotice({ say: "unreadable", values: { message: outcome.message } })
+  }
+  return clusterScreen()
+}
+
+/** Starts a lesson or scenario. If that fails, the embed still shows a cluster, and lists what it could open. */
+async function openTask(options: EmbedOptions, context: RouteContext): Promise<SettledScreen> {
+  showTab("lesson")
+  const { startTask, failureOf } = await import("./content.ts")
+  const screen = await startTask(options, context).catch((error: unknown) => routes.recover(error, context))
+  const message = failureOf(screen, options)
+  if (message === undefined) return screen
+  await continueWithoutContent(message, options, context)
+  // A `scenario` with a line break is a scenario's text, whose errors are already listed in its pane.
+  if (!options.scenario?.includes("\n")) refuse({ message })
+  return screen.status === "failed" ? screen : clusterScreen("sandbox")
+}
+
+/** Reports a failure to the host page, and continues with the current cluster or an empty one. */
+async function continueWithoutContent(message: string, options: EmbedOptions, context: RouteContext): Promise<void> {
+  context.signal.throwIfAborted()
+  const { booted } = world.getState()
+  emitHostEvent({ type: "failed", message })
+  if (booted) emitHostEvent({ type: "ready", seed: booted.seed })
+  else await openEmpty(options, context)
+}

@@ -1,0 +1,2 @@
+/** The exam's name in links and in the learner's progress. */
+export const quizName = "kcna"
