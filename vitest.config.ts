@@ -16,7 +16,7 @@ const shardCount = 4
 /** Tests that run in `npm test`, and with more cases in `npm run test:long`. */
 const scaled = ["src/**/*.property.test.ts", "src/cli/serve/load.test.ts"]
 /** These tests of the page run whole clusters and change no module's state, so they can share the faster modules. */
-const statelessPageTests = ["src/ui/builder/release.test.ts", "src/ui/home/term.test.ts"]
+const statelessPageTests = ["src/ui/instructor/builder/release.test.ts", "src/ui/learning/home/term.test.ts"]
 /** These tests mock modules or change their state, so each file needs its own copies. */
 const isolated = globSync(["src/ui/**/*.test.ts", "e2e/compat/engine-changes.test.ts", "e2e/options/options.test.ts"], {
   exclude: statelessPageTests,
@@ -52,7 +52,7 @@ function projectsOf(mode: string): TestUserConfig[] {
       },
       {
         name: "long, alone",
-        include: ["src/ui/diagram/layout/acceptance.test.ts", "src/ui/**/*.property.test.ts"],
+        include: ["src/ui/stage/diagram/layout/acceptance.test.ts", "src/ui/**/*.property.test.ts"],
         ...longOptions,
       },
     ]

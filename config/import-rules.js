@@ -21,8 +21,7 @@ function layerRules(root) {
     name: "known-folders",
     comment: `Every folder of ${root}/ belongs to a layer (see config/layers.js)`,
     from: {},
-    // Only ui/ has files beside its folders.
-    to: { path: root === "src/ui" ? `^${root}/[^/]+/` : `^${root}/`, pathNot: folders(layers[root], root) },
+    to: { path: `^${root}/`, pathNot: folders(layers[root], root) },
   }
   return [...ordered, known]
 }
@@ -35,16 +34,6 @@ const directions = [
     from: { path: file },
     to: { path: "^src/", pathNot: [folders(["core", "machine"]), allowed] },
   })),
-  {
-    name: "shared-files-of-ui",
-    comment:
-      "Any folder of src/ui/ may import the files beside it, so those import only the two lowest layers and the button",
-    from: { path: "^src/ui/[^/]+$", pathNot: test },
-    to: {
-      path: "^src/ui/[^/]+/",
-      pathNot: [folders(layers["src/ui"].slice(0, 2), "src/ui"), "^src/ui/widgets/button.tsx$"],
-    },
-  },
   {
     name: "only-apiserver-imports-etcd",
     comment: "As in Kubernetes, only the API server and etcdctl talk to etcd; world/cluster/ connects them",

@@ -4,7 +4,7 @@ import { createServer } from "node:http"
 import type { AddressInfo } from "node:net"
 import { expect, onTestFinished, test } from "vitest"
 import { createCluster } from "../src/library/cluster.ts"
-import { download } from "../src/ui/terminal/download.ts"
+import { download } from "../src/ui/tools/terminal/download.ts"
 
 test("helm adds, searches, updates and installs from a repository on the web", async () => {
   const served = new Map<string, Buffer>()

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from "@playwright/test"
-import { Lanes, pointOn } from "../src/ui/diagram/packets/lanes.ts"
+import { Lanes, pointOn } from "../src/ui/stage/diagram/packets/lanes.ts"
 import { focusAndPress, press, pressShortcut } from "./support/keyboard.ts"
 import {
   expectAccessible,

@@ -1,7 +1,7 @@
 import { advise } from "../../src/teaching/coach/coach.ts"
 import { commandSituation, objectFacts } from "../../src/teaching/coach/facts.ts"
 import type { RanCommand } from "../../src/teaching/lessons/check/learner.ts"
-import { reportLesson } from "../../src/ui/coach/lesson-report.ts"
+import { reportLesson } from "../../src/ui/learning/lesson/runner/lesson-report.ts"
 import type { HeadlessCluster } from "../../src/world/cluster/headless-cluster.ts"
 
 /** What the coach says about a command that has just ended, and about its effects so far. No time passes. */

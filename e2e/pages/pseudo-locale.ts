@@ -2,9 +2,9 @@
 import { openEngine } from "../../src/worker/session/handle.ts"
 import { startWorker } from "../../src/worker/session/start-worker.ts"
 import { en } from "../../src/messages/en.ts"
-import { world } from "../../src/ui/engine/world.ts"
-import { startPage } from "../../src/ui/entry/start.tsx"
-import "../../src/ui/style.css"
+import { world } from "../../src/ui/cluster/engine/world.ts"
+import { startPage } from "../../src/ui/app/entry/start.tsx"
+import "../../src/ui/app/layout/style.css"
 
 interface Catalogue {
   [name: string]: string | Catalogue

@@ -2,12 +2,12 @@
 import { readFileSync } from "node:fs"
 import type { JsonObject } from "../../src/core/base/json.ts"
 import type { DraftFiles } from "../../src/worker/protocol/builder.ts"
-import { goalAddition, stepAddition } from "../../src/ui/builder/additions.ts"
-import { emptyDraft } from "../../src/ui/builder/draft-store.ts"
-import type { GoalKind } from "../../src/ui/builder/goal-kinds.ts"
-import { inventoryOf } from "../../src/ui/builder/inventory.ts"
-import { objectOf, under } from "../../src/ui/builder/spec.ts"
-import { editYaml, readYaml, type Edit } from "../../src/ui/builder/yaml-edit.ts"
+import { goalAddition, stepAddition } from "../../src/ui/instructor/builder/additions.ts"
+import { emptyDraft } from "../../src/ui/instructor/builder/draft-store.ts"
+import type { GoalKind } from "../../src/ui/instructor/builder/goal-kinds.ts"
+import { inventoryOf } from "../../src/ui/instructor/builder/inventory.ts"
+import { objectOf, under } from "../../src/ui/instructor/builder/spec.ts"
+import { editYaml, readYaml, type Edit } from "../../src/ui/instructor/builder/yaml-edit.ts"
 
 const web = readFileSync(new URL("../../lessons/examples/web.yaml", import.meta.url), "utf8")
 const inventory = inventoryOf([web])

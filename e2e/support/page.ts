@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs"
 import AxeBuilder from "@axe-core/playwright"
 import { expect, type FrameLocator, type Locator, type Page } from "@playwright/test"
-import type { Tab } from "../../src/ui/state/panes.ts"
+import type { Tab } from "../../src/ui/view-state/panes.ts"
 import type { EngineDriver } from "./engine-driver.ts"
 import { expectFocusIn, flushFocusChanges, focusAndPress, press, pressShortcut } from "./keyboard.ts"
 import { isLongRun } from "./sample.ts"

@@ -138,7 +138,7 @@ test("the import rules reject upward, sideways, circular and unknown imports, in
     ["ui/c.ts", "worker/protocol/protocol.ts"],
     ["ui/c.ts", "worker/session/pacer.ts", "page-through-worker"],
     ["ui/c.ts", "world/cluster/world.ts", "page-through-worker"],
-    ["ui/widgets/e.ts", "ui/dock/dock.ts", "layer-of-widgets"],
+    ["ui/widgets/e.ts", "ui/app/dock/dock.ts", "layer-of-widgets"],
   ]
   rmSync(join(tree, "src"), { recursive: true, force: true })
   for (const file of imports.flatMap(([from, to]) => [from, to])) {

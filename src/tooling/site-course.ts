@@ -104,7 +104,7 @@ function languageFiles(site: SiteFiles, { courses, messageFiles = [] }: Library)
   return new Map([...pages, ...messages.map((each) => [messagesPath(each.language), dataScript(each)] as const)])
 }
 
-/** The page needs to know its course before it reads anything from storage (see ui/state/course-scope.ts). */
+/** The page needs to know its course before it reads anything from storage (see ui/platform/course-scope.ts). */
 function withIdentity(html: string, { identity }: Library): string {
   const { id = "", title, seed = defaultCourseSeed } = identity ?? {}
   const name = title === undefined ? "" : fingerprint(`${seed}/${title}`, 1)

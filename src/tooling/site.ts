@@ -25,7 +25,7 @@ import type * as LessonArchive from "./archive/lessons.ts"
 import type { Openings } from "./site-openings.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
-const serviceWorkerEntry = join(root, "src/ui/offline/worker.ts")
+const serviceWorkerEntry = join(root, "src/ui/platform/offline/worker.ts")
 const textTypes: Readonly<Record<string, string>> = {
   ".html": "text/html",
   ".css": "text/css",
@@ -205,7 +205,7 @@ async function writeSandboxed(
   )
   write("sandboxed-engine.js", `importScripts(new URL("assets/${engine}", self.siteUrl).href)\n`)
   for (const [path, content] of sandboxedDownloads(readSite(folder))) write(path, String(content))
-  write("sandboxed.js", await classic(join(root, "src/ui/entry/sandboxed.tsx"), [lean, ...plugins]))
+  write("sandboxed.js", await classic(join(root, "src/ui/embedded/sandboxed.tsx"), [lean, ...plugins]))
   const classicTags = '<link rel="stylesheet" href="assets/sandboxed.css" /><script defer src="sandboxed.js"></script>'
   write(
     "sandboxed.html",
@@ -213,7 +213,7 @@ async function writeSandboxed(
       // Allow WebAssembly, because the frame's worker is a blob, which inherits the frame's content security policy.
       .replace("script-src 'self'", "script-src 'self' 'wasm-unsafe-eval'")
       .replace('src="/browser-check.js"', 'src="browser-check.js"')
-      .replace('<script type="module" src="/src/ui/entry/frame.tsx"></script>', classicTags),
+      .replace('<script type="module" src="/src/ui/embedded/frame.tsx"></script>', classicTags),
   )
 }
 

@@ -7,13 +7,13 @@ const sourcePath = (path: string): string => normalizePath(fileURLToPath(new URL
 
 type Roots = Readonly<Record<string, readonly string[]>>
 
-const entryPoints: Roots = { main: ["ui/entry/main.tsx"], frame: ["ui/entry/frame.tsx"] }
-const lessonRoots = ["ui/learning-pane/learning-pane.tsx", "ui/lesson/runner/route.ts"]
+const entryPoints: Roots = { main: ["ui/app/entry/main.tsx"], frame: ["ui/embedded/frame.tsx"] }
+const lessonRoots = ["ui/app/task-pane/learning-pane.tsx", "ui/learning/lesson/runner/route.ts"]
 
 /** The modules that are loaded at the start of a visit, by stage. Each stage has loaded the earlier ones. */
 const stages: readonly Roots[] = [
   entryPoints,
-  { page: ["ui/entry/start.tsx"], embed: ["ui/embedded/start.tsx"], live: ["ui/live/start.tsx"] },
+  { page: ["ui/app/entry/start.tsx"], embed: ["ui/embedded/start.tsx"], live: ["ui/app/live/start.tsx"] },
   { lesson: lessonRoots },
 ]
 
@@ -48,7 +48,7 @@ export function startupChunks(): Rolldown.CodeSplittingOptions {
 }
 
 /** The modules that index.html needs for a lesson's first screen. */
-const firstScreen = ["ui/entry/start.tsx", ...lessonRoots].map(sourcePath)
+const firstScreen = ["ui/app/entry/start.tsx", ...lessonRoots].map(sourcePath)
 
 /** Makes index.html request the files of its first screen at once. Each would otherwise wait for its importer to run. */
 export const preloadFirstScreen = (): Plugin => ({

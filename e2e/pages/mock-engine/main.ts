@@ -8,12 +8,12 @@ import type {
   EventLogLine,
   NodeView,
 } from "../../../src/worker/protocol/protocol.ts"
-import "../../../src/ui/style.css"
+import "../../../src/ui/app/layout/style.css"
 import { MockTime } from "./time.ts"
 import { graphOf, pods, resources } from "./pods.ts"
 import { explain } from "./explanations.ts"
 import { MockTraffic } from "./traffic.ts"
-import { startPage } from "../../../src/ui/entry/start.tsx"
+import { startPage } from "../../../src/ui/app/entry/start.tsx"
 
 const now = seconds(754.321)
 

@@ -1,4 +1,4 @@
-// Writes src/ui/editor/kubernetes-schema.json: the JSON schema for the editor's completion and hover text, with
+// Writes src/ui/tools/editor/kubernetes-schema.json: the JSON schema for the editor's completion and hover text, with
 // Kubernetes' own descriptions. It is a static asset that the page fetches when the editor loads, and is not committed.
 // The engine validates manifests without it.
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
@@ -8,7 +8,7 @@ import type { Documentation, Field, Type } from "./models.ts"
 
 type Schema = Readonly<Record<string, unknown>>
 
-const output = fileURLToPath(new URL("../../ui/editor/kubernetes-schema.json", import.meta.url))
+const output = fileURLToPath(new URL("../../ui/tools/editor/kubernetes-schema.json", import.meta.url))
 
 /**
  * Writes the schema, unless the existing file has the same `stamp`, which identifies the sources that it was generated

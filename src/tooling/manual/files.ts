@@ -19,10 +19,10 @@ export async function manualFiles(
   const add = (path: string, content: string | Buffer): void => void files.set(`manual/${addressOf(path)}`, content)
   for (const page of manual.pages) add(page.path, documentOf(page, manual.parts))
   for (const path of attachmentsOf(manual)) add(path, readFileSync(join(repository, path)))
-  const search = await bundle(join(repository, "src/ui/manual/search-results.ts"))
+  const search = await bundle(join(repository, "src/ui/app/manual/search-results.ts"))
   return files
-    .set("manual/manual.css", readText("src/ui/manual/manual.css"))
-    .set("manual/manual.js", await bundle(join(repository, "src/ui/manual/main.ts")))
+    .set("manual/manual.css", readText("src/ui/app/manual/manual.css"))
+    .set("manual/manual.js", await bundle(join(repository, "src/ui/app/manual/main.ts")))
     .set("manual/search.js", `const manualSections = ${JSON.stringify(sectionsOf(manual))};\n${search}`)
 }
 

@@ -4,8 +4,8 @@ import type { ClusterView } from "../../worker/protocol/embed.ts"
 import { calloutLengthMax, readDirection, type Direction } from "../../world/scenarios/direction.ts"
 import { latestProfile } from "../../worker/protocol/time.ts"
 import { diagramViews } from "../../teaching/lessons/contract.ts"
-import { themes, type Theme } from "../state/settings.ts"
-import { tabs, type Tab } from "../state/panes.ts"
+import { themes, type Theme } from "../view-state/settings.ts"
+import { tabs, type Tab } from "../view-state/panes.ts"
 
 /**
  * The host page's options for an embed. They are passed in the fragment of the frame's URL, which is never sent to a

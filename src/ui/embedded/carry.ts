@@ -1,10 +1,10 @@
 import { translateMessage } from "../../messages/format.ts"
-import { refuse, world } from "../engine/world.ts"
-import { saveAfterInputs, scheduleSaves } from "../saved-clusters/schedule-saves.ts"
-import { activities } from "../state/terminal-activity.ts"
+import { refuse, world } from "../cluster/engine/world.ts"
+import { saveAfterInputs, scheduleSaves } from "../cluster/saving/schedule-saves.ts"
+import { activities } from "../view-state/terminal-activity.ts"
 import { requestFromElement } from "./element.ts"
 import { snapshotToCarry } from "./snapshot.ts"
-import { currentCluster } from "../saved-clusters/current-cluster.ts"
+import { currentCluster } from "../cluster/saving/current-cluster.ts"
 
 /** Keeps the host page's copy of the cluster up to date, because a page that closes cannot wait for the engine. */
 export function carryToNextPage(host: string): void {

@@ -1,7 +1,7 @@
 import { isObject } from "../../core/base/json.ts"
 import type { ClusterOrder } from "../../worker/protocol/embed.ts"
 import type { RunBlock } from "../../worker/protocol/embed-private.ts"
-import { themes } from "../state/settings.ts"
+import { themes } from "../view-state/settings.ts"
 
 export type HostCommand = ClusterOrder | RunBlock
 

@@ -1,10 +1,10 @@
-import { Diagram } from "../diagram/diagram.tsx"
-import { Announcer } from "../layout/announcer.tsx"
-import { Failure, Refusal } from "../layout/failure.tsx"
-import { SavedClusterNotice } from "../saved-work/notice.tsx"
+import { Diagram } from "../stage/diagram/diagram.tsx"
+import { Announcer } from "../app/layout/announcer.tsx"
+import { Failure, Refusal } from "../app/layout/failure.tsx"
+import { SavedClusterNotice } from "../app/saved-work/notice.tsx"
 import { Tips } from "../widgets/tips.tsx"
-import { useDiagramView } from "../state/diagram-view.ts"
-import { HistoryBanner } from "../timeline/history.tsx"
+import { useDiagramView } from "../view-state/diagram-view.ts"
+import { HistoryBanner } from "../stage/timeline/history.tsx"
 
 /** A bare figure: only the diagram. The host page supplies its buttons. */
 export function FigureApp() {

@@ -1,4 +1,4 @@
-import { emitHostEvent } from "../state/host-events.ts"
+import { emitHostEvent } from "../platform/host-events.ts"
 
 /** Below this width the machines are stacked vertically and need more height. */
 const narrow = 560

@@ -1,5 +1,5 @@
 import type { SnapshotMessage } from "../../worker/protocol/embed-snapshot.ts"
-import { onHostEvent } from "../state/host-events.ts"
+import { onHostEvent } from "../platform/host-events.ts"
 import { readCommand, type HostCommand } from "./commands.ts"
 import { postToElement } from "./element.ts"
 

@@ -1,12 +1,12 @@
 import { expect, test, vi } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import type { Saved } from "../../worker/protocol/time.ts"
-import { connect } from "../engine/connection.ts"
-import { world } from "../engine/world.ts"
-import { FakeEngine } from "../fixtures/fake-engine.ts"
+import { connect } from "../cluster/engine/connection.ts"
+import { world } from "../cluster/engine/world.ts"
+import { FakeEngine } from "../cluster/fixtures/fake-engine.ts"
 import { readAddress } from "./address.ts"
 import { openFromOptions } from "./world.ts"
-import { shownNotice } from "../saved-clusters/notices.ts"
+import { shownNotice } from "../cluster/saving/notices.ts"
 
 test("an embed whose engine hung resumes from its last save, and does not apply its manifest twice", async () => {
   vi.stubGlobal("requestAnimationFrame", () => 0)

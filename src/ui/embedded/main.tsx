@@ -1,10 +1,10 @@
-import { CaptionStrip } from "../diagram/caption.tsx"
-import { Dock } from "../dock/dock.tsx"
-import { useSettings } from "../state/settings.ts"
-import { DiagramArea } from "../layout/diagram-area.tsx"
-import { paneOf, type Tab } from "../state/panes.ts"
+import { CaptionStrip } from "../stage/diagram/caption.tsx"
+import { Dock } from "../app/dock/dock.tsx"
+import { useSettings } from "../view-state/settings.ts"
+import { DiagramArea } from "../app/layout/diagram-area.tsx"
+import { paneOf, type Tab } from "../view-state/panes.ts"
 import { MaximizeButton } from "../widgets/pane-bar.tsx"
-import { BrowserResponses } from "../browser/index.tsx"
+import { BrowserResponses } from "../tools/browser/index.tsx"
 
 /**
  * The height classes of the tabbed pane below the diagram (the sheet). `writing` is for the editor, charts and

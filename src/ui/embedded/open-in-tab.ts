@@ -1,7 +1,7 @@
 import type { EngineHandle } from "../../worker/protocol/protocol.ts"
-import { refuse } from "../engine/world.ts"
-import { whyRefused } from "../engine/refusal.ts"
-import { isSandboxed, visit } from "../engine/visit.ts"
+import { refuse } from "../cluster/engine/world.ts"
+import { whyRefused } from "../cluster/engine/refusal.ts"
+import { isSandboxed, visit } from "../cluster/engine/visit.ts"
 
 /**
  * Returns a function that opens the embed's current state in the full Orrery page, in a new tab. Returns undefined in a

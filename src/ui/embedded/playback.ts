@@ -3,9 +3,9 @@ import { createStore } from "zustand/vanilla"
 import { micros, seconds, type Micros } from "../../core/base/time.ts"
 import type { EngineHandle } from "../../worker/protocol/protocol.ts"
 import type { Saved } from "../../worker/protocol/time.ts"
-import { pace, save, seek } from "../engine/connection.ts"
-import { world } from "../engine/world.ts"
-import { showSheet } from "../state/settings.ts"
+import { pace, save, seek } from "../cluster/engine/connection.ts"
+import { world } from "../cluster/engine/world.ts"
+import { showSheet } from "../view-state/settings.ts"
 
 /** The part of a recording that a looping embed plays, and how fast. */
 export interface Loop {

@@ -1,6 +1,6 @@
 // The host page's files replace the laptop's examples and their own earlier versions, but never the reader's work.
-import { inHistory, world } from "../engine/world.ts"
-import { currentCluster } from "../saved-clusters/current-cluster.ts"
+import { inHistory, world } from "../cluster/engine/world.ts"
+import { currentCluster } from "../cluster/saving/current-cluster.ts"
 
 /** A change reaches the page with the next frame, a little after its command has ended. */
 const reportMillis = 1_000

@@ -1,13 +1,13 @@
 import type { Saved } from "../../worker/protocol/time.ts"
 import type { DiagramView } from "../../teaching/lessons/contract.ts"
-import { diagramView, showView } from "../state/diagram-view.ts"
-import { bufferText, draft, type Draft, restoreTexts } from "../editor/draft.ts"
-import { newName, save } from "../engine/connection.ts"
-import { world } from "../engine/world.ts"
-import { settings, moveSelection, showSheet } from "../state/settings.ts"
-import type { Tab } from "../state/panes.ts"
-import type { Session as TerminalSession, SessionSnapshot } from "../terminal/session.ts"
-import { terminalTabs } from "../engine/terminal-tabs.ts"
+import { diagramView, showView } from "../view-state/diagram-view.ts"
+import { bufferText, draft, type Draft, restoreTexts } from "../tools/editor/draft.ts"
+import { newName, save } from "../cluster/engine/connection.ts"
+import { world } from "../cluster/engine/world.ts"
+import { settings, moveSelection, showSheet } from "../view-state/settings.ts"
+import type { Tab } from "../view-state/panes.ts"
+import type { Session as TerminalSession, SessionSnapshot } from "../tools/terminal/session.ts"
+import { terminalTabs } from "../cluster/engine/terminal-tabs.ts"
 import type { EmbedOptions } from "./address.ts"
 import { readerFiles } from "./reader-files.ts"
 import { playsWhenVisible } from "./visibility.ts"
@@ -63,7 +63,7 @@ export async function snapshotToCarry(): Promise<Snapshot | undefined> {
   const last = entries.pop()
   // The next page starts with a prompt.
   if (last) entries.push({ ...last, text: last.text.replace(/[^\n]$/, "$&\n") })
-  const { lines: history } = (await import("../terminal/history.ts")).historyOf("laptop")
+  const { lines: history } = (await import("../tools/terminal/history.ts")).historyOf("laptop")
   const session = (await snapshotWith({ shell: scrollback.shell ?? newName(), entries, history, line: "" }))?.session
   return (
     session && { session: { ...session, speed: 1, sheet: session.sheet === "editor" ? "terminal" : session.sheet } }
@@ -113,7 +113,7 @@ export async function restoreInterface({
 
 /** The shell that the reader sees, unless a watch or a server occupies it. */
 async function shellInUse(): Promise<TerminalSession | undefined> {
-  const { sessionOf } = await import("../terminal/sessions.ts")
+  const { sessionOf } = await import("../tools/terminal/sessions.ts")
   const { tabs, shown } = terminalTabs.getState()
   const tab = tabs.find(({ id, type }) => id === shown && type === "laptop")
   const session = tab && sessionOf(tab)
@@ -123,7 +123,7 @@ async function shellInUse(): Promise<TerminalSession | undefined> {
 }
 
 async function firstShell(): Promise<TerminalSession | undefined> {
-  const { sessionOf } = await import("../terminal/sessions.ts")
+  const { sessionOf } = await import("../tools/terminal/sessions.ts")
   const [place] = terminalTabs.getState().tabs
   return place && sessionOf(place)
 }

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest"
 import type { EngineHandle, WorkerRequest } from "../../worker/protocol/protocol.ts"
-import { connect } from "../engine/connection.ts"
-import { world } from "../engine/world.ts"
+import { connect } from "../cluster/engine/connection.ts"
+import { world } from "../cluster/engine/world.ts"
 import { pauseWhileHidden } from "./visibility.ts"
 
 test("pauses while the embed is out of sight, then resumes at the same speed and follows the last action again", () => {

@@ -1,5 +1,5 @@
-import { follow, pace, pollWhileHidden } from "../engine/connection.ts"
-import { world } from "../engine/world.ts"
+import { follow, pace, pollWhileHidden } from "../cluster/engine/connection.ts"
+import { world } from "../cluster/engine/world.ts"
 
 /**
  * Set while time is paused only because the embed is out of sight. `following` records whether the diagram was

@@ -1,10 +1,10 @@
 import { expect, test, vi } from "vitest"
 import type { WorkerRequest } from "../../worker/protocol/protocol.ts"
-import { connect } from "../engine/connection.ts"
-import { world } from "../engine/world.ts"
-import { FakeEngine } from "../fixtures/fake-engine.ts"
-import { draft } from "../editor/draft.ts"
-import { settings } from "../state/settings.ts"
+import { connect } from "../cluster/engine/connection.ts"
+import { world } from "../cluster/engine/world.ts"
+import { FakeEngine } from "../cluster/fixtures/fake-engine.ts"
+import { draft } from "../tools/editor/draft.ts"
+import { settings } from "../view-state/settings.ts"
 import { applyText } from "./world.ts"
 
 test("shows the editor with the error if a manifest is too large or is refused", async () => {

@@ -1,5 +1,5 @@
 import { randomId } from "../platform/random-id.ts"
-import { scenarioActivity } from "../saved-clusters/activity.ts"
+import { scenarioActivity } from "../cluster/saving/activity.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import type { Assignment, DrillTitle, LessonAssignment } from "../../teaching/lessons/contract.ts"
 import type { ScenarioRead, ScenarioSetup } from "../../worker/protocol/lesson.ts"

@@ -1,7 +1,7 @@
 import { createStore } from "zustand/vanilla"
-import { lessonActivity } from "../saved-clusters/activity.ts"
-import { sandboxActivity } from "../saved-clusters/cluster-store.ts"
-import { currentCluster } from "../saved-clusters/current-cluster.ts"
+import { lessonActivity } from "../cluster/saving/activity.ts"
+import { sandboxActivity } from "../cluster/saving/cluster-store.ts"
+import { currentCluster } from "../cluster/saving/current-cluster.ts"
 import { currentScreen, navigation } from "./navigate.ts"
 import { lessonOn, type Screen } from "./screen.ts"
 

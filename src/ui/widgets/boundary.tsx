@@ -1,6 +1,6 @@
 import type { ReactNode } from "react"
 import { ErrorBoundary } from "react-error-boundary"
-import { useText } from "../text.ts"
+import { useText } from "./text.ts"
 import { Button } from "./button.tsx"
 
 /** Keeps an error in one part of the page from taking the rest with it. */

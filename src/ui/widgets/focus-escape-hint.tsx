@@ -1,4 +1,4 @@
-import { useText } from "../text.ts"
+import { useText } from "./text.ts"
 import { Key } from "./icon-button.tsx"
 import { useScreen } from "../navigation/navigate.ts"
 import { lessonOn } from "../navigation/screen.ts"

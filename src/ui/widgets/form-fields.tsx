@@ -1,7 +1,7 @@
 // Labelled form controls whose value lives elsewhere, and which pass on only valid input.
 import { useId, useState, type ReactNode } from "react"
 import { parseDuration } from "../../core/base/duration.ts"
-import { useText } from "../text.ts"
+import { useText } from "./text.ts"
 
 const control =
   "w-full min-w-0 rounded-card border border-line-strong bg-canvas px-2 text-body text-text placeholder:text-muted aria-invalid:border-failed"

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import { manualUrl } from "../state/site-url.ts"
+import { manualUrl } from "../platform/site-url.ts"
 
 interface Props {
   /** A page of docs/ without its extension, and optionally an anchor: "storage#simplifications". */

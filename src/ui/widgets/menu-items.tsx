@@ -1,6 +1,6 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import { useState } from "react"
-import { useText } from "../text.ts"
+import { useText } from "./text.ts"
 import { Key } from "./icon-button.tsx"
 import type { Action } from "./action.ts"
 

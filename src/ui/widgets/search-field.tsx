@@ -1,7 +1,7 @@
 import { Search } from "lucide-react"
 import type { KeyboardEvent } from "react"
-import { useText } from "../text.ts"
-import { useSettings, searchFor } from "../state/settings.ts"
+import { useText } from "./text.ts"
+import { useSettings, searchFor } from "../view-state/settings.ts"
 
 /**
  * Filters objects by part of their name. Objects that do not match are dimmed in the diagram and left out of the object

@@ -1,7 +1,7 @@
 import * as Tabs from "@radix-ui/react-tabs"
 import { ChevronLeft, ChevronRight } from "lucide-react"
 import { useEffect, useRef, type ComponentProps, type ReactNode } from "react"
-import { useText } from "../text.ts"
+import { useText } from "./text.ts"
 import { IconButton } from "./icon-button.tsx"
 import { useOverflow } from "./use-overflow.ts"
 

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react"
-import { lazyComponent } from "../lazy.tsx"
+import { lazyComponent } from "./lazy.tsx"
 
 const Tip = lazyComponent(async () => (await import("./tip.tsx")).Tip, { silent: true })
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest"
 import { replay } from "../../world/cluster/cluster.ts"
-import { beforeFailure } from "../../ui/saved-clusters/before-failure.ts"
+import { beforeFailure } from "../../ui/cluster/opening/before-failure.ts"
 import type { Recording } from "../../core/sim/recording.ts"
 import { FakePage } from "../fixtures/page.ts"
 import type { Frame } from "../protocol/protocol.ts"

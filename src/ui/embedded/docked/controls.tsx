@@ -1,8 +1,8 @@
 import { Menu } from "lucide-react"
 import type { ReactNode } from "react"
-import { lazyComponent } from "../../lazy.tsx"
-import { useText } from "../../text.ts"
-import { PlayButton } from "../../timeline/playback.tsx"
+import { lazyComponent } from "../../widgets/lazy.tsx"
+import { useText } from "../../widgets/text.ts"
+import { PlayButton } from "../../stage/timeline/playback.tsx"
 import { IconMenu } from "../../widgets/bar-button.tsx"
 import type { ClusterActions } from "./dock-menu.tsx"
 

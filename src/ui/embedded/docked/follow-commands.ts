@@ -1,12 +1,12 @@
 import type { DiagramPart } from "../../../world/scenarios/direction.ts"
-import { setDirection } from "../../diagram/direction.ts"
-import { world } from "../../engine/world.ts"
-import { diagramView, showView } from "../../state/diagram-view.ts"
-import { onHostEvent } from "../../state/host-events.ts"
-import { latestCommand } from "../../state/terminal-activity.ts"
+import { setDirection } from "../../stage/diagram/direction.ts"
+import { world } from "../../cluster/engine/world.ts"
+import { diagramView, showView } from "../../view-state/diagram-view.ts"
+import { onHostEvent } from "../../platform/host-events.ts"
+import { latestCommand } from "../../view-state/terminal-activity.ts"
 import type { EmbedOptions } from "../address.ts"
 import { touchedBy, type Touched } from "./touched.ts"
-import { keepCardsInView } from "../../diagram/named.ts"
+import { keepCardsInView } from "../../stage/diagram/named.ts"
 
 const usualParts: readonly DiagramPart[] = ["nodes", "workloads", "services", "routes", "config", "storage", "rbac"]
 /** The objects that a command has created reach the page a frame after its output. */

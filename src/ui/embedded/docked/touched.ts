@@ -1,7 +1,7 @@
 // What a command is about, and how the diagram shows that.
 import type { DiagramPart } from "../../../world/scenarios/direction.ts"
-import { linksIn } from "../../terminal/links.ts"
-import { namesOf, type Named } from "../../terminal/names.ts"
+import { linksIn } from "../../tools/terminal/links.ts"
+import { namesOf, type Named } from "../../tools/terminal/names.ts"
 
 export interface Touched {
   /** Undefined if either view will do. */

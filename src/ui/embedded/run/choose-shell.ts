@@ -1,5 +1,5 @@
 // Pages ask for "a second terminal", or continue "inside the container". This chooses the tab for each command.
-import { openShell, terminalTabs } from "../../engine/terminal-tabs.ts"
+import { openShell, terminalTabs } from "../../cluster/engine/terminal-tabs.ts"
 import { replaces } from "./command-kinds.ts"
 import { Shell } from "./shell.ts"
 

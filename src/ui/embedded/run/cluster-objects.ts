@@ -1,5 +1,5 @@
 import type { PodView, ResourceView } from "../../../worker/protocol/protocol.ts"
-import type { World } from "../../engine/world.ts"
+import type { World } from "../../cluster/engine/world.ts"
 import type { ClusterObject } from "./cluster-object.ts"
 
 /** The cluster's objects in the order in which to suggest them: workers, running Pods and new objects first. */

@@ -1,12 +1,12 @@
-import { examples } from "../../editor/examples.ts"
-import { resolvePath } from "../../editor/files/paths.ts"
+import { examples } from "../../tools/editor/examples.ts"
+import { resolvePath } from "../../tools/editor/files/paths.ts"
 import { translateMessage } from "../../../messages/format.ts"
 import type { PageFiles } from "../../../worker/protocol/embed-private.ts"
 import { isPageFile, pathFrom, shownDownloads, writeBlock } from "../files.ts"
 import type { Shell } from "./shell.ts"
-import { run } from "../../engine/connection.ts"
+import { run } from "../../cluster/engine/connection.ts"
 import { readerFiles } from "../reader-files.ts"
-import { world } from "../../engine/world.ts"
+import { world } from "../../cluster/engine/world.ts"
 
 /** The absolute paths of the laptop's unchanged examples. A page may use their names for files of its own. */
 const samplePaths = (): readonly string[] =>

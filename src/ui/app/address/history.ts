@@ -1,0 +1,107 @@
+// The only module that writes the address, the title and the browser's history. It also opens an address on load, Back
+// and Forward. An embed never starts it, and so leaves the history of its host alone.
+import { translateMessage } from "../../../messages/format.ts"
+import { library } from "../../learning/course/library.ts"
+import { world } from "../../cluster/engine/world.ts"
+import { recordingFrom, type Destination } from "../../navigation/destination.ts"
+import { navigate, navigation, type Overlay } from "../../navigation/navigate.ts"
+import { isNewcomer } from "../../platform/first-visit.ts"
+import { setWelcome } from "../../learning/lesson/lesson-store.ts"
+import { keepScenarioLink, linkedScenario, scenarioFragment } from "../../navigation/scenario-link.ts"
+import { tabStorage } from "../../platform/storage.ts"
+import { destinationOf, overlayOf, withDestination, type EntryState } from "./address.ts"
+import { entryOf } from "./entry.ts"
+import type { Screen } from "../../navigation/screen.ts"
+
+const storedState = (): EntryState => (history.state as EntryState | null) ?? {}
+
+const clusterIn = ({ cluster, sandbox, taken }: EntryState): string | undefined => cluster ?? sandbox ?? taken
+
+/** The navigation that the current entry belongs to. It replaces that entry as it goes, and any other adds one. */
+let entryOwner: object | undefined
+/** The latest navigation, or change of the overlay. */
+let latest: object | undefined
+/** The screen that the latest navigation started from. */
+let leftScreen: Screen | undefined
+/** What the current entry showed when it was last written; undefined while its address is being opened. */
+let written: Screen | undefined
+
+/** Opens the page's address, and follows Back and Forward from then on. Resolves when the address has opened. */
+export function startHistory(): Promise<unknown> {
+  navigation.subscribe((state, before) => {
+    if (state.pending && state.pending !== before.pending) {
+      latest = state.pending
+      leftScreen = before.screen
+    } else if (state.overlay !== before.overlay) latest = state
+    scheduleWrite()
+  })
+  library.subscribe(scheduleWrite)
+  world.subscribe(({ scenarioRun }, before) => scenarioRun !== before.scenarioRun && scheduleWrite())
+  // Browsers also fire this when the user changes only the fragment.
+  addEventListener("popstate", () => void openAddress(addressedDestination()))
+
+  const destination = addressedDestination()
+  const isWelcome = isNewcomer() && (destination.type === "default" || destination.type === "lesson")
+  setWelcome(isWelcome)
+  if (destination.type !== "default") return openAddress(destination)
+  return isWelcome ? openAddress({ type: "course-start" }) : openAddress(destination, releasedOverlay())
+}
+
+/** Loads the page again with other parameters, and keeps what is open. */
+export function reloadAt(url: URL): void {
+  history.replaceState(history.state, "", url)
+  location.reload()
+}
+
+/** Releases up to 0.3.0 noted an open quiz in the tab's storage. */
+function releasedOverlay(): Overlay | undefined {
+  const wasOpen = tabStorage.getItem("quiz-open") === "true"
+  tabStorage.removeItem("quiz-open")
+  return wasOpen ? "quiz" : undefined
+}
+
+function addressedDestination(): Destination {
+  if (location.hash.startsWith(scenarioFragment)) {
+    keepScenarioLink(location.hash)
+    history.replaceState(null, "", `${location.pathname}?scenario=${linkedScenario}`)
+  }
+  if (location.hash.length > 1) return recordingFrom({ type: "link", link: location.hash })
+  return destinationOf(location.search, storedState())
+}
+
+function openAddress(destination: Destination, overlay = overlayOf(location.search)): Promise<boolean> {
+  const opening = navigate(destination)
+  if (overlay && destination.type !== "recording") void navigate({ overlay })
+  entryOwner = latest
+  written = undefined
+  return opening
+}
+
+/** One action can change the state several times, and only the result is an entry. */
+const scheduleWrite = (): void => queueMicrotask(write)
+
+function write(): void {
+  const current = navigation.getState()
+  const { screen, pending, overlay } = current
+  // An address stays as it is until it has opened, so that a reload asks for the same. Another navigation gets its
+  // entry with its first screen.
+  const isAddress = latest === entryOwner && written === undefined
+  if (pending && !overlay && (screen === leftScreen || (isAddress && screen.status === "opening"))) return
+  const entry = entryOf(current)
+  if (!entry) return
+  const state = entry.state ?? {}
+  const isSameCluster = clusterIn(state) !== undefined && clusterIn(state) === clusterIn(storedState())
+  // After a reload, a drill's name is known only once its replay has begun and the catalog has loaded.
+  const isNameUnknown = isSameCluster && screen.type === "scenario" && entry.query === ""
+  const query = isNameUnknown ? location.search : withDestination(location.search, entry.query)
+  const isOtherCluster = !isSameCluster && clusterIn(storedState()) !== undefined
+  const isSamePlace = query === location.search && location.hash.length <= 1 && !(entry.query === "" && isOtherCluster)
+  const startsExam = written?.type === "start-page" && screen.type === "exam"
+  if (!isSamePlace || JSON.stringify(state) !== JSON.stringify(history.state)) {
+    const replaces = latest === entryOwner || isSamePlace || isSameCluster || startsExam
+    history[replaces ? "replaceState" : "pushState"](state, "", location.pathname + query)
+  }
+  document.title = translateMessage("course>documentTitle", { title: entry.title })
+  entryOwner = latest
+  written = screen
+}

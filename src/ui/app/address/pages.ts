@@ -1,0 +1,28 @@
+import type { ComponentType } from "react"
+import type { MessageKey } from "../../../messages/format.ts"
+import { lazyComponent } from "../../widgets/lazy.tsx"
+import type { PageName } from "../../navigation/destination.ts"
+
+interface PageEntry {
+  /** The document's title, and the page's link in the header. */
+  readonly title: MessageKey
+  /** It fills the window below the header, and scrolls itself. `useScreen(pageOn)` gives it its topic. */
+  readonly Content: ComponentType
+}
+
+const onDemand = { placeholder: "late>coming", heavy: true } as const
+
+/** To add a page, name it in `navigation/destination.ts` and list it here. Its address is "?page=NAME". */
+export const pages: Readonly<Record<PageName, PageEntry>> = {
+  course: {
+    title: "course>title",
+    Content: lazyComponent(async () => (await import("../task-pane/course-page.tsx")).CoursePage, onDemand),
+  },
+  builder: {
+    title: "scenario>builder>title",
+    Content: lazyComponent(
+      async () => (await import("../../instructor/builder/builder.tsx")).ScenarioBuilder,
+      onDemand,
+    ),
+  },
+}

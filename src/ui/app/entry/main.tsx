@@ -1,0 +1,36 @@
+import { openEngine } from "../../../worker/session/handle.ts"
+import { startWorker } from "../../../worker/session/start-worker.ts"
+import { reportVisibility } from "../../../worker/session/visibility.ts"
+import { isLive } from "../../platform/is-live.ts"
+import { firstLesson } from "../../../teaching/lessons/content.ts"
+import { loadOpening } from "../../learning/lesson/runner/openings.ts"
+import { preloadsEnd } from "../../platform/preloads.ts"
+import { destinationOf } from "../address/address.ts"
+import { isFirstVisit } from "../../platform/first-visit.ts"
+import "../layout/style.css"
+import type { Destination } from "../../navigation/destination.ts"
+
+if (isLive) void import("../live/start.tsx").then(({ startLivePage }) => startLivePage())
+else void start()
+
+/** Starts the worker while the browser is still loading the page's code. */
+async function start(): Promise<void> {
+  const destination = destinationOf(location.search)
+  const page = import("./start.tsx")
+  const opening = await loadOpening(lessonAt(destination) ?? "")
+  // An opening is shown without the engine, whose download would take most of the bandwidth from the page's.
+  if (opening) await Promise.race([page, preloadsEnd()])
+  // The font then arrives while the page's code runs, and not after the first text is drawn.
+  document.fonts.load('1em "Inter Variable"').catch(() => undefined)
+  const engine = openEngine(() => reportVisibility(startWorker()))
+  const { loadLanguage, startPage } = await page
+  await loadLanguage()
+  startPage(engine)
+}
+
+function lessonAt(destination: Destination): string | undefined {
+  // A fragment is a shared cluster.
+  if (location.hash.length > 1) return undefined
+  if (destination.type === "lesson") return destination.id
+  return destination.type === "default" && isFirstVisit() ? firstLesson : undefined
+}

@@ -1,0 +1,62 @@
+import { StrictMode } from "react"
+import { createRoot } from "react-dom/client"
+import type { EngineHandle } from "../../../worker/protocol/protocol.ts"
+import { App } from "../layout/app.tsx"
+import { showView } from "../../view-state/diagram-view.ts"
+import { connect, onFrame } from "../../cluster/engine/connection.ts"
+import { ScenarioGate } from "../layout/scenario-gate.tsx"
+import { Grading } from "../../instructor/grading/index.tsx"
+import { applyLanguage } from "../../learning/course/language.ts"
+import { startMessages } from "../../widgets/text.ts"
+import { PageGate } from "../layout/page-gate.tsx"
+import { withSnapshots } from "../../cluster/opening/with-snapshots.ts"
+import { enableOffline } from "../../platform/offline/register.ts"
+import { Quiz } from "../../learning/quiz/index.tsx"
+import { listenForShortcuts } from "../../tools/actions/shortcuts.ts"
+import { prefetchComponents } from "../../widgets/lazy.tsx"
+import { arrangePanesByActivity } from "../layout/arrange.ts"
+import { syncTheme } from "../../view-state/theme.ts"
+import { tolerateTranslator } from "../../platform/translator.ts"
+import { keepDraft } from "../../tools/editor/keep-draft.ts"
+import { withPreviews } from "../../cluster/opening/with-previews.ts"
+import { startSite } from "./start-site.ts"
+
+export { loadLanguage } from "../../learning/course/language.ts"
+
+/** Renders the page at once, while the engine boots the simulated cluster. */
+export function startPage(handle: EngineHandle): void {
+  const root = document.getElementById("root")
+  if (!root) throw new Error("index.html has no element with the id root")
+  const engine = withPreviews(withSnapshots(handle))
+  startMessages()
+  applyLanguage()
+  syncTheme()
+  tolerateTranslator()
+  arrangePanesByActivity()
+  showView(new URLSearchParams(location.search).get("view"))
+  listenForShortcuts()
+  keepDraft()
+  connect(engine)
+  // Until the engine has answered, the components would compete with it for the network and the CPU.
+  void startSite().then(nextFrame).then(prefetchComponents)
+  enableOffline()
+  createRoot(root).render(
+    <StrictMode>
+      <PageGate>
+        <ScenarioGate>
+          <App />
+        </ScenarioGate>
+      </PageGate>
+      <Grading />
+      <Quiz />
+    </StrictMode>,
+  )
+}
+
+const nextFrame = (): Promise<void> =>
+  new Promise((resolve) => {
+    const stop = onFrame(() => {
+      stop()
+      resolve()
+    })
+  })

@@ -1,0 +1,37 @@
+import { lazyComponent } from "../../widgets/lazy.tsx"
+import { useSettings } from "../../view-state/settings.ts"
+import { useFailureImpactDialog } from "../../view-state/failure-impact.ts"
+import { LectureDialog } from "../../instructor/lecture/index.tsx"
+import { useRemoval } from "../../tools/actions/machine-removal.ts"
+import { useStore } from "zustand"
+import { sharing } from "../../cluster/sharing/sharing.ts"
+
+const Palette = lazyComponent(async () => (await import("../palette/palette.tsx")).Palette)
+const Help = lazyComponent(async () => (await import("./help.tsx")).Help)
+const Glossary = lazyComponent(async () => (await import("../../tools/glossary/glossary-dialog.tsx")).GlossaryDialog)
+const NewClusterDialog = lazyComponent(async () => (await import("./new-cluster.tsx")).NewClusterDialog)
+const Share = lazyComponent(async () => (await import("../saved-work/share.tsx")).Share)
+const Remove = lazyComponent(async () => (await import("../../stage/machines/remove.tsx")).Remove)
+const FailureImpactDialog = lazyComponent(
+  async () => (await import("../../tools/failure-impact/dialog.tsx")).FailureImpactDialog,
+)
+
+/** Renders the open dialog. */
+export function Dialogs() {
+  const open = useSettings((state) => state.open)
+  const shares = useStore(sharing, ({ isOpen }) => isOpen)
+  const removal = useRemoval()
+  const failureImpact = useFailureImpactDialog()
+  return (
+    <>
+      {open === "palette" && <Palette />}
+      {open === "help" && <Help />}
+      {open === "glossary" && <Glossary />}
+      {open === "fresh" && <NewClusterDialog />}
+      {shares && <Share />}
+      <LectureDialog />
+      {removal && <Remove removal={removal} />}
+      {failureImpact.open && <FailureImpactDialog component={failureImpact.component} />}
+    </>
+  )
+}

@@ -1,0 +1,161 @@
+import { Menu } from "lucide-react"
+import type { ReactNode } from "react"
+import { useShallow } from "zustand/react/shallow"
+import { pageActions, tabIcons } from "../../tools/actions/page-actions.ts"
+import { useWorld } from "../../cluster/engine/world.ts"
+import { lazyComponent } from "../../widgets/lazy.tsx"
+import { isEmbedded } from "../../platform/is-embedded.ts"
+import { isLive } from "../../platform/is-live.ts"
+import { isGuided, isTabShown, type Panes, type Tab } from "../../view-state/panes.ts"
+import { showTab, toggleTab, useSettings } from "../../view-state/settings.ts"
+import { useCompact, useIsPhone } from "../../platform/use-compact.ts"
+import { useText } from "../../widgets/text.ts"
+import { clockText } from "../../platform/time.ts"
+import { PlayButton, UnusualSpeed } from "../../stage/timeline/playback.tsx"
+import { barButton } from "../../widgets/bar-button.tsx"
+import { MenuButton } from "../../widgets/menu-button.tsx"
+import { SiteLink } from "../../widgets/site-link.tsx"
+import { ProgressSlot, TitleSlot } from "../../widgets/slot.tsx"
+import { pageQuery } from "../../navigation/destination.ts"
+import { openCourseHome } from "../../navigation/links.ts"
+
+const MainMenu = lazyComponent(async () => (await import("./main-menu.tsx")).MainMenu)
+
+export const HeaderBar = ({ children }: { readonly children: ReactNode }): ReactNode => (
+  <header className="flex h-(--header) shrink-0 items-center gap-1 border-b border-line bg-surface pr-1.5 pl-4 compact:pl-2">
+    <Title />
+    {children}
+  </header>
+)
+
+function offeredTools(panes: Panes): readonly Tab[] {
+  if (!isGuided(panes)) return ["editor", "terminal", "browser", "objects"]
+  if (panes.arrangement === "project") return ["editor", "terminal", "browser"]
+  return panes.closedTabs.filter((tab) => tab === "terminal")
+}
+
+/** Where the user is, and the few controls that apply everywhere. A lesson leaves the tools to the menu. */
+export function Header({ children }: { readonly children?: ReactNode }): ReactNode {
+  const t = useText()
+  const isSandbox = useSettings(({ arrangement }) => arrangement === "sandbox")
+  const tools = useSettings(useShallow(offeredTools))
+  const compact = useCompact()
+  const isReady = useWorld(({ booted }) => booted !== undefined)
+  return (
+    <HeaderBar>
+      {!isLive && !isEmbedded && (
+        <>
+          <CourseLink />
+          <span aria-hidden="true" className="text-line-strong">
+            /
+          </span>
+          {isSandbox && <h2 className="px-2 font-semibold">{t("course>sandbox")}</h2>}
+        </>
+      )}
+      <TitleSlot.Place className="flex min-w-0 items-center" />
+      <ProgressSlot.Place className="mr-auto shrink-0 px-4 compact:px-0" />
+      {!isLive && <UnusualSpeed />}
+      {tools.length > 0 && !compact && (
+        <div className="mr-2 flex gap-1 border-r border-line pr-3">
+          {tools.map((tab) => (
+            <ToolToggle key={tab} tab={tab} />
+          ))}
+        </div>
+      )}
+      {!compact && <Clock />}
+      {!isLive && <PlayButton />}
+      {isSandbox && !isLive && !compact && (
+        <button
+          type="button"
+          disabled={!isReady}
+          className={barButton}
+          onClick={pageActions.share.run}
+          data-testid="share-open"
+        >
+          <pageActions.share.icon size={15} strokeWidth={1.75} aria-hidden="true" />
+          {t("share>open")}
+        </button>
+      )}
+      {children}
+      <MenuButton menu={MainMenu} className={barButton} data-testid="main-menu">
+        <Menu size={16} strokeWidth={1.75} aria-hidden="true" />
+        <span className="compact:sr-only">{t("app>menu")}</span>
+      </MenuButton>
+    </HeaderBar>
+  )
+}
+
+export function ToolToggle({ tab }: { readonly tab: Tab }): ReactNode {
+  const t = useText()
+  const isPhone = useIsPhone()
+  const isShown = useSettings((state) => (isPhone ? state.sheet === tab : isTabShown(state, tab)))
+  const Icon = tabIcons[tab]
+  return (
+    <button
+      type="button"
+      aria-pressed={isShown}
+      title={t(`dock>${tab}`)}
+      className={`${barButton} text-muted aria-pressed:bg-hover aria-pressed:text-text forced-colors:aria-pressed:border`}
+      onClick={() => (isShown ? toggleTab(tab) : showTab(tab))}
+      data-testid={`toggle-${tab}`}
+    >
+      <Icon size={15} strokeWidth={1.75} aria-hidden="true" />
+      <span className="max-[1200px]:sr-only">{t(`dock>${tab}`)}</span>
+    </button>
+  )
+}
+
+export function Title(): ReactNode {
+  const t = useText()
+  return (
+    <h1
+      className="flex shrink-0 items-center gap-2 text-[15px] font-semibold tracking-tight compact:text-body"
+      translate="no"
+    >
+      <Logo />
+      <span className="mr-2 compact:max-[560px]:sr-only">{t("app>name")}</span>
+    </h1>
+  )
+}
+
+export function Clock(): ReactNode {
+  const t = useText()
+  const clock = useWorld(({ booted, now }) => booted && clockText(booted.epochMicros, now))
+  return (
+    <span
+      className="px-2 text-muted tabular-nums empty:hidden"
+      title={t("app>clockHint")}
+      translate="no"
+      data-testid="clock"
+    >
+      {clock}
+    </span>
+  )
+}
+
+export function CourseLink(): ReactNode {
+  const t = useText()
+  return (
+    <SiteLink
+      href={pageQuery({ name: "course" })}
+      onOpen={openCourseHome}
+      className={`${barButton} text-muted hover:text-text`}
+      data-testid="lessons"
+    >
+      {t("course>title")}
+    </SiteLink>
+  )
+}
+
+/** The logo: orbits around a hub, like an orrery. */
+function Logo() {
+  return (
+    <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true" fill="none" stroke="currentColor">
+      <circle cx="10" cy="10" r="8.25" strokeOpacity=".45" />
+      <circle cx="10" cy="10" r="4.75" strokeOpacity=".7" />
+      <circle cx="10" cy="10" r="1.75" fill="var(--accent)" stroke="none" />
+      <circle cx="15.8" cy="4.2" r="1.75" fill="currentColor" stroke="none" />
+      <circle cx="6.2" cy="12.9" r="1.4" fill="currentColor" stroke="none" />
+    </svg>
+  )
+}

@@ -1,0 +1,83 @@
+import type { FocusEvent, ReactNode } from "react"
+import { BrowserPreview, BrowserResponses } from "../../tools/browser/index.tsx"
+import { CaptionStrip } from "../../stage/diagram/caption.tsx"
+import { Dock } from "../dock/dock.tsx"
+import { useWorld } from "../../cluster/engine/world.ts"
+import { keepInView } from "../../platform/scroll.ts"
+import { listedTabs, paneOf, type Tab } from "../../view-state/panes.ts"
+import { settings, useSettings, setSheetInUse } from "../../view-state/settings.ts"
+import { MaximizeButton } from "../../widgets/pane-bar.tsx"
+import { NoticesSlot } from "../../widgets/slot.tsx"
+import { DiagramArea } from "./diagram-area.tsx"
+import { TaskPane } from "./task-pane.tsx"
+import { TimeBar } from "./time-bar.tsx"
+import { SavedClusterNotice } from "../saved-work/notice.tsx"
+
+/** The maximum height of the task pane. A lesson gets more of the screen until the learner uses the tool below it. */
+function taskHeight(shown: Tab | "diagram", isSheetInUse: boolean): string {
+  if (shown === "diagram")
+    return "max-h-[54%] has-data-[testid=manifest]:max-h-[68%] has-data-[testid=guess]:max-h-[76%]"
+  return isSheetInUse ? "max-h-[50%]" : "max-h-[50%] has-data-lesson:max-h-[76%]"
+}
+
+function markSheetInUse(): void {
+  if (settings.getState().isSheetInUse) return
+  keepInView(document.querySelector("[data-lesson] [data-task]"))
+  setSheetInUse(true)
+}
+
+/** Resizing when a button gets the focus would move it before its click event, so only text fields count here. */
+function onSheetFocus({ target }: FocusEvent): void {
+  if (target.matches("input, textarea")) markSheetInUse()
+}
+
+/** The task, pinned above one surface. An exam offers `only` some tools, and no diagram. */
+export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): ReactNode {
+  const hasDiagram = only === undefined
+  const panes = useSettings((state) => state)
+  const { arrangement, maximized, sheet, isSheetInUse } = panes
+  // The reason for a failure is shown on the diagram.
+  const hasFailed = useWorld(({ failed }) => failed !== undefined)
+  const tabs = hasDiagram
+    ? (["diagram", ...listedTabs(panes)] as const)
+    : listedTabs(panes).filter((tab) => only.includes(tab))
+  const shown = tabs.find((tab) => tab === sheet && !hasFailed) ?? tabs[0] ?? "terminal"
+  const diagram = hasDiagram && (
+    <div className="flex h-full flex-col [container-type:size]" data-region="stage">
+      <div className="min-h-0 flex-1">
+        <DiagramArea hasNotice={false} />
+      </div>
+      {shown === "diagram" && <BrowserPreview />}
+      {shown === "diagram" && <BrowserResponses />}
+      {arrangement === "sandbox" && <CaptionStrip />}
+    </div>
+  )
+  return (
+    <main className="flex min-h-0 flex-1 flex-col wide-low:flex-row">
+      {arrangement !== "sandbox" && (
+        <div
+          hidden={maximized !== undefined && maximized !== "task"}
+          className={`grid ${taskHeight(shown, isSheetInUse)} shrink-0 grid-cols-1 grid-rows-1 border-b border-line wide-low:max-h-none! wide-low:w-[44%] wide-low:border-r`}
+          data-region="task"
+        >
+          <TaskPane />
+        </div>
+      )}
+      <div className="relative flex min-h-0 min-w-0 flex-1 flex-col">
+        {hasDiagram && <SavedClusterNotice />}
+        <div
+          className="min-h-0 flex-1"
+          onClickCapture={markSheetInUse}
+          onInputCapture={markSheetInUse}
+          onFocusCapture={onSheetFocus}
+        >
+          <Dock tabs={tabs} shown={shown} diagram={diagram}>
+            {arrangement !== "sandbox" && <MaximizeButton pane={paneOf(shown)} />}
+          </Dock>
+        </div>
+        <NoticesSlot.Place className="notices inset-x-1 top-7" />
+        {hasDiagram && shown === "diagram" && <TimeBar />}
+      </div>
+    </main>
+  )
+}

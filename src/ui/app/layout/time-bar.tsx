@@ -1,0 +1,26 @@
+import { useEffect, type ReactNode } from "react"
+import { useWorld } from "../../cluster/engine/world.ts"
+import { LectureButton } from "../../instructor/lecture/index.tsx"
+import { isLive } from "../../platform/is-live.ts"
+import { useSettings, setTimelineOpen } from "../../view-state/settings.ts"
+import { Timeline } from "../../stage/timeline/timeline.tsx"
+import { Boundary } from "../../widgets/boundary.tsx"
+import { LiveStatusBar } from "./live-status-bar.tsx"
+import { useDelayedFlag } from "../../platform/use-delayed-flag.ts"
+import { useHistory } from "../../tools/actions/use-history.ts"
+
+const settleMillis = 500
+
+/** The timeline. It opens by itself when the user first travels in time. */
+export function TimeBar(): ReactNode {
+  const isOpen = useSettings(({ timelineOpen }) => timelineOpen)
+  const showsBranches = useSettings(({ branchesOpen }) => branchesOpen)
+  const hasLecture = useWorld(({ moments }) => moments.length > 0)
+  // A saved cluster is briefly in the past while it opens.
+  const isNeeded = useDelayedFlag(useHistory(), settleMillis) || showsBranches || hasLecture
+  useEffect(() => {
+    if (isNeeded) setTimelineOpen(true)
+  }, [isNeeded])
+  if (isLive) return <LiveStatusBar />
+  return <Boundary>{(isOpen || isNeeded) && <Timeline menus={<LectureButton />} />}</Boundary>
+}

@@ -1,0 +1,94 @@
+import type { ReactNode } from "react"
+import { BrowserTab } from "../../tools/browser/index.tsx"
+import { Editor } from "../dock/editor-pane.tsx"
+import { useDiagramView } from "../../view-state/diagram-view.ts"
+import { useSettings } from "../../view-state/settings.ts"
+import { useIsPhone, useIsWide } from "../../platform/use-compact.ts"
+import { NoticesSlot } from "../../widgets/slot.tsx"
+import { DiagramArea } from "./diagram-area.tsx"
+import { useText } from "../../widgets/text.ts"
+import { Pane, TabbedPane, useIsOpen } from "./pane.tsx"
+import { PhoneWorkspace } from "./phone-workspace.tsx"
+import { Split } from "./split.tsx"
+import { TaskPane } from "./task-pane.tsx"
+import { TimeBar } from "./time-bar.tsx"
+
+/** Everything below the header. */
+export const Workspace = (): ReactNode => (useIsPhone() ? <PhoneWorkspace /> : <ThreeRegions />)
+
+/** The task, the editor and the inspector on the left; on the right, the stage above the terminal. */
+function ThreeRegions(): ReactNode {
+  const t = useText()
+  const arrangement = useSettings((state) => state.arrangement)
+  const isPresenting = useDiagramView(({ presenting }) => presenting)
+  const editor = useIsOpen("editor") && (
+    <Pane name="editor">
+      <Editor />
+    </Pane>
+  )
+  const dock = useIsOpen("dock") && (
+    <div className="h-full" data-region="terminal">
+      {/* Notices lie on the empty part of the bar, where they hide neither a card nor a line of output. */}
+      {!isPresenting && <NoticesSlot.Place className="notices right-25 left-1/3 h-8.5 justify-end" />}
+      <TabbedPane name="dock" />
+    </div>
+  )
+  // A project needs the full height both for its requirements and for its files.
+  const isEditorBeside = useIsWide() && arrangement === "project"
+  const task = arrangement !== "sandbox" && (
+    <Split size="editor" at="bottom" side={!isEditorBeside && editor}>
+      <TaskPane />
+    </Split>
+  )
+  // At the foot of the left column, the inspector neither covers nor moves anything on the stage.
+  const drawer = useIsOpen("drawer") && (
+    <aside aria-label={t("panel>title")} className="h-full">
+      <TabbedPane name="drawer" />
+    </aside>
+  )
+  const above = task || editor
+  const column = (above || drawer) && (
+    <div className="h-full" data-region="task">
+      {above ? (
+        <Split size="panel" at="bottom" side={drawer}>
+          {above}
+        </Split>
+      ) : (
+        drawer
+      )}
+    </div>
+  )
+  return (
+    <main className="min-h-0 flex-1">
+      <Split size={isEditorBeside ? "brief" : task ? "reader" : "sandbox"} at="left" side={column}>
+        <Split size="files" at="left" side={isEditorBeside && editor}>
+          <div className="flex h-full flex-col">
+            <div className="relative min-h-0 flex-1">
+              <Split size="dock" at="bottom" side={dock}>
+                <Stage />
+              </Split>
+            </div>
+            <TimeBar />
+          </div>
+        </Split>
+      </Split>
+    </main>
+  )
+}
+
+function Stage(): ReactNode {
+  const browser = useIsOpen("browser") && (
+    <Pane name="browser">
+      <BrowserTab />
+    </Pane>
+  )
+  return (
+    <div className="relative h-full" data-region="stage">
+      <Split size="browser" at="right" side={browser}>
+        <Pane name="diagram">
+          <DiagramArea />
+        </Pane>
+      </Split>
+    </div>
+  )
+}

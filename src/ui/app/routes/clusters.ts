@@ -1,0 +1,111 @@
+// The routes that open a cluster, and then show what runs in it.
+import { translateMessage } from "../../../messages/format.ts"
+import { folderOf } from "../../learning/lesson/runner/load-lesson.ts"
+import { lessonWithCluster } from "../../learning/course/progress.ts"
+import { refuse, world } from "../../cluster/engine/world.ts"
+import { currentScreen, type RouteContext } from "../../navigation/navigate.ts"
+import { hidesCluster, inOtherTab, type Screen, type SettledScreen } from "../../navigation/screen.ts"
+import { errorText } from "../../platform/error-text.ts"
+import { isLessonActivity } from "../../cluster/saving/activity.ts"
+import { clustersToContinue, openSandboxCluster } from "../../cluster/opening/choose-cluster.ts"
+import { clusterStore } from "../../cluster/saving/cluster-list.ts"
+import { activityIn, isListable, sandboxActivity } from "../../cluster/saving/cluster-store.ts"
+import { currentCluster, isRunningCluster } from "../../cluster/saving/current-cluster.ts"
+import { isSandboxCluster, scenarioIn } from "../../cluster/saving/label.ts"
+import { showNotice } from "../../cluster/saving/notices.ts"
+import { clusterSettles, createCluster, openSavedCluster, openSource } from "../../cluster/opening/open-cluster.ts"
+import { replayNotice } from "../../cluster/opening/replay-notice.ts"
+import { saveUnlessFailed } from "../../cluster/saving/save.ts"
+import { applySharedView } from "../../cluster/sharing/shared-view.ts"
+import { showTab } from "../../view-state/settings.ts"
+import type { DestinationOf } from "../../navigation/destination.ts"
+
+const openingSandbox = (): Screen => ({ type: "sandbox", status: "opening" })
+
+/** The screen of the current cluster. An exam is always shown as one, whatever is `preferred`. */
+export function clusterScreen(preferred?: "sandbox" | "scenario"): SettledScreen {
+  const { booted, exam, scenarioRun } = world.getState()
+  const runsScenario = scenarioRun ? !scenarioRun.isOfLesson : booted?.runs === "scenario"
+  const type = exam || booted?.runs === "exam" ? "exam" : (preferred ?? (runsScenario ? "scenario" : "sandbox"))
+  return { type, status: "open", cluster: currentCluster.getState().id }
+}
+
+export async function routeSandbox({ signal, show }: RouteContext): Promise<SettledScreen> {
+  const { type, status } = currentScreen()
+  if (type !== "sandbox" || status !== "open") show(openingSandbox())
+  await openSandboxCluster(signal)
+  return clusterScreen("sandbox")
+}
+
+export async function routeNewCluster(
+  { seed, topology }: DestinationOf<"new-cluster">,
+  { signal, cancel }: RouteContext,
+): Promise<SettledScreen> {
+  try {
+    await createCluster({ seed, topology }, signal)
+    return clusterScreen()
+  } catch (error) {
+    const screen = await cancel()
+    refuse({ message: errorText(error) })
+    return screen
+  }
+}
+
+export async function routeCurrentRun({ signal }: RouteContext): Promise<SettledScreen> {
+  await clusterSettles(signal)
+  const { id } = currentCluster.getState()
+  if (id === "" || (await openSavedCluster(id, signal)) !== "open") await openSandboxCluster(signal)
+  showTab("lesson")
+  return clusterScreen("scenario")
+}
+
+export async function routeSavedCluster(
+  { id, plays, screen, ifMissing }: DestinationOf<"cluster">,
+  { signal, show, redirect, cancel }: RouteContext,
+): Promise<SettledScreen> {
+  const lesson = screen ? undefined : lessonWithCluster(id)
+  if (lesson !== undefined && (await folderOf(lesson)) !== undefined) return redirect({ type: "lesson", id: lesson })
+  const stored = await clusterStore.find(id)
+  // An earlier attempt at a lesson, or a lesson that was removed, has no progress to show.
+  const isPlain = stored && (isSandboxCluster(stored) || isLessonActivity(activityIn(stored)))
+  const preferred = screen ?? (isPlain ? "sandbox" : undefined)
+  if (stored && isListable(stored.saved) && !isRunningCluster(id)) {
+    const type = scenarioIn(stored).student === "" ? "scenario" : "exam"
+    show(preferred === "sandbox" ? openingSandbox() : { type, status: "opening", activity: activityIn(stored) })
+  }
+  const outcome = await openSavedCluster(id, signal, plays)
+  if (outcome === "open") return clusterScreen(preferred)
+  if (outcome === "in-other-tab") return inOtherTab(id)
+  if (ifMissing) return redirect(ifMissing)
+  const previous = await cancel()
+  // A damaged cluster has its own notice.
+  if (!stored) refuse({ message: translateMessage("share>deleted") })
+  return previous
+}
+
+/** The previous screen stays until the engine has accepted the recording, so that a bad one disturbs nothing. */
+export async function routeRecording(
+  { id, source, screen }: DestinationOf<"recording">,
+  { signal, show, cancel }: RouteContext,
+): Promise<SettledScreen> {
+  if (hidesCluster(currentScreen())) show(openingSandbox())
+  const own = currentCluster.getState().id || (await clustersToContinue())[0]?.id
+  const wayBack = source.type === "link" && own !== undefined && own !== id && { back: own }
+  const outcome = await openSource(source, { id, activity: sandboxActivity }, signal, {
+    onReplayed(response) {
+      if (signal.aborted) return
+      applySharedView(response.view)
+      const isOtherEngine = response.engine !== world.getState().booted?.engine
+      if (isOtherEngine || response.differences?.length) showNotice({ ...replayNotice(response), ...wayBack })
+    },
+  })
+  if (outcome.type === "refused") {
+    const previous = await cancel()
+    showNotice({ say: "unreadable", values: { message: outcome.message } })
+    return previous
+  }
+  if (source.type === "link") showNotice({ say: "linked", values: {}, ...wayBack })
+  // The link leaves the address now, so a reload needs the cluster in storage.
+  void saveUnlessFailed()
+  return clusterScreen(screen)
+}

@@ -1,0 +1,32 @@
+// Where a visit begins if its address names nothing.
+import { firstLesson } from "../../../teaching/lessons/content.ts"
+import { library } from "../../learning/course/library.ts"
+import { folderOf } from "../../learning/lesson/runner/load-lesson.ts"
+import { hasOpening } from "../../learning/lesson/runner/openings.ts"
+import { lessonWithCluster } from "../../learning/course/progress.ts"
+import { courseHome, type Destination } from "../../navigation/destination.ts"
+import { isLessonActivity } from "../../cluster/saving/activity.ts"
+import { clustersToContinue } from "../../cluster/opening/choose-cluster.ts"
+import { activityIn } from "../../cluster/saving/cluster-store.ts"
+import { isSandboxCluster } from "../../cluster/saving/label.ts"
+import { settings } from "../../view-state/settings.ts"
+
+/** The unfinished lesson or the scenario that was open last, or else the course, unless the user had left it. */
+export async function lastVisit(): Promise<Destination> {
+  const { lessonOpen: followsCourse } = settings.getState()
+  const start: Destination = followsCourse ? courseHome : { type: "sandbox" }
+  const [cluster] = await clustersToContinue()
+  if (!cluster || isSandboxCluster(cluster)) return start
+  const lesson = lessonWithCluster(cluster.id)
+  if (lesson === undefined)
+    return isLessonActivity(activityIn(cluster)) ? start : { type: "cluster", id: cluster.id, ifMissing: start }
+  const resumes = followsCourse && (await (await import("../../learning/lesson/runner/route.ts")).isUnfinished(lesson))
+  return resumes ? { type: "lesson", id: lesson } : start
+}
+
+/** The first lesson. A site with a syllabus shows that instead, since it sets its own order. */
+export async function courseStart(): Promise<Destination> {
+  // A site with openings has the built-in course, which has no syllabus.
+  const hasFirstLesson = hasOpening(firstLesson) || (await folderOf(firstLesson)) !== undefined
+  return hasFirstLesson && !library.getState().catalog?.syllabus ? { type: "lesson", id: firstLesson } : courseHome
+}

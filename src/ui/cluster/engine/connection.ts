@@ -1,0 +1,497 @@
+import { unreachable } from "../../../core/base/assert.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import type { Micros } from "../../../core/base/time.ts"
+import type {
+  Debriefed,
+  FaultsListed,
+  LessonRead,
+  Listed,
+  ScenarioRead,
+  ScenarioWritten,
+} from "../../../worker/protocol/lesson.ts"
+import type {
+  ExamAttempt,
+  Diagnosed,
+  Evaluated,
+  GoalQuestion,
+  PanelsRead,
+  ScenarioInput,
+  ScenarioStart,
+  Reached,
+} from "../../../worker/protocol/scenario.ts"
+import type {
+  Action,
+  WorkerResponse,
+  Checked,
+  Completed,
+  EngineHandle,
+  Frame,
+  WorkerRequest,
+  OpeningRequest,
+  Peeked,
+} from "../../../worker/protocol/protocol.ts"
+import type { DraftFiles, DraftInspected, SolutionWritten } from "../../../worker/protocol/builder.ts"
+import type { Coached, CoachQuestion } from "../../../worker/protocol/coach.ts"
+import type { ExamResult } from "../../../worker/protocol/grading.ts"
+import type { FailureImpactResponse, FailureImpactRequest } from "../../../worker/protocol/failure-impact.ts"
+import type { Compared, Explained, Saved, SaveResponse } from "../../../worker/protocol/time.ts"
+import type { RequestsListed, RequestsQuery } from "../../../worker/protocol/request-path.ts"
+import type { Catalog, Files } from "../../../teaching/lessons/contract.ts"
+import type { Question } from "../../../teaching/why/contract.ts"
+import { subjectOf } from "../../view-state/selection.ts"
+import { settings } from "../../view-state/settings.ts"
+import { whyRefused } from "./refusal.ts"
+import { speedAway, traceSpeedMin } from "../../view-state/speed.ts"
+import { FrameScheduler, isBooting } from "./frame-scheduler.ts"
+import { ModelClock } from "./model-clock.ts"
+import { shownHops } from "../../view-state/packet-categories.ts"
+import { PendingRequests, type CommandResult, type OutputListener, type RunOptions } from "./pending-requests.ts"
+import { Traffic } from "./traffic.ts"
+import {
+  onlyTimePassed,
+  refuse,
+  world,
+  type World,
+  failWorld,
+  loseWorld,
+  mergeFrame,
+  resetWorld,
+  showMoments,
+  showSpeed,
+} from "./world.ts"
+import type { DiagramRequest } from "../../../worker/protocol/diagram.ts"
+import { hideAddonNamespaces } from "./addon-namespaces.ts"
+import type { Moment, Replayed } from "../../../worker/protocol/lecture.ts"
+import type { Knowledge } from "../../../worker/protocol/knowledge.ts"
+import type { Panel } from "../../../teaching/lessons/panels/contract.ts"
+
+/**
+ * The page's connection to the simulation engine in the worker. The engine sends frames, which are the changes since
+ * the previous frame. They update `world`, the store with the simulated cluster's state. Only the canvas needs the
+ * messages in flight, which go to `traffic`, and the smoothed time, which goes to `clock`.
+ */
+export const traffic = new Traffic()
+export const clock = new ModelClock()
+
+const pendingRequests = new PendingRequests()
+const responseListeners = new Set<(response: WorkerResponse) => void>()
+const frameListeners = new Set<() => void>()
+const inputListeners = new Set<() => void>()
+/** The requests that add an input to the recording. */
+const inputRequests: ReadonlySet<WorkerRequest["type"]> = new Set([
+  "act",
+  "play",
+  "run",
+  "type",
+  "interrupt",
+  "eof",
+  "edited",
+  "downloaded",
+])
+let handle: EngineHandle | undefined
+/** The keys of the objects and logs that React components watch, in addition to those of the selection. */
+const watches = new Set<{ readonly keys: readonly string[] }>()
+let watched: readonly string[] = []
+let diagram: DiagramRequest | undefined
+const frameScheduler = new FrameScheduler(() => {
+  if (!world.getState().booted || world.getState().failed) return
+  watched = [...new Set([...watchedBy(settings.getState().selection), ...[...watches].flatMap(({ keys }) => keys)])]
+  handle?.requestFrame(watched, diagram)
+}, world.getState)
+settings.subscribe(() => frameScheduler.soon())
+
+/**
+ * Listens to the engine and starts requesting frames. Every request that the page sends to the engine also schedules a
+ * frame, so that its effect shows at once.
+ */
+export function connect(engine: EngineHandle): void {
+  engine.listen((response) => {
+    onMessage(response)
+    for (const listener of responseListeners) listener(response)
+  })
+  handle = {
+    ...engine,
+    send(request) {
+      engine.send(request)
+      if (inputRequests.has(request.type)) for (const listener of inputListeners) listener()
+      frameScheduler.soon()
+    },
+  }
+  frameScheduler.soon()
+}
+
+/** Has the engine simulate a scenario's past beside the open world, for a later `boot`. */
+export const preloadScenario = (seed: number, topology: JsonObject, scenario: ScenarioStart): void =>
+  handle?.send({ type: "preload", seed, topology, scenario })
+
+export const nextRequestId = (): number => pendingRequests.nextId()
+
+/** Asks for a link to the current time. The response is `shared`. */
+export const sendShare = (view: JsonObject, withoutNotes: boolean): void =>
+  handle?.send({ type: "share", view, withoutNotes })
+
+/** Replaces the open simulation (the world). If the engine refuses, the open one stays. */
+export const sendOpening = (request: OpeningRequest): void => handle?.send(request)
+
+/** Asks for a frame now, instead of at the next poll. */
+export const requestFrame = (): void => frameScheduler.soon()
+
+export const pollWhileHidden = (isOn: boolean): void => frameScheduler.pollWhileHidden(isOn)
+
+/** Calls the listener after each of the engine's responses, once `world` is updated. */
+export const onResponse = (listener: (response: WorkerResponse) => void): void => void responseListeners.add(listener)
+
+/** Calls the listener after each frame, once the stores are updated. */
+export function onFrame(listener: () => void): () => void {
+  frameListeners.add(listener)
+  return () => frameListeners.delete(listener)
+}
+
+/** Calls the listener after each request that adds an input to the recording. Returns a function that unsubscribes. */
+export function onInput(listener: () => void): () => void {
+  inputListeners.add(listener)
+  return () => inputListeners.delete(listener)
+}
+
+export function pace(playing: boolean, speed: number): void {
+  showSpeed(speed)
+  handle?.send({ type: "pace", playing, speed })
+}
+
+/** Toggles playback. During a fast-forward (`skipping`), it pauses. */
+export function togglePlaying(): void {
+  const { playing, skipping, speed } = world.getState()
+  pace(!playing && !skipping, speed)
+}
+
+/** Moves the playback speed by `steps` positions in the list of selectable speeds; negative is slower. */
+export const accelerate = (steps: number): void =>
+  pace(world.getState().playing, speedAway(world.getState().speed, steps))
+
+/** Moves to another time on this or another branch, and pauses. */
+export const seek = (at: Micros, branch?: number): void =>
+  handle?.send({ type: "seek", at, ...(branch === undefined ? {} : { branch }) })
+
+/** Runs at full speed to a time that may be after the end of the history, and pauses. */
+export const runTo = (at: Micros): void => handle?.send({ type: "seek", at, beyond: true })
+
+/**
+ * Starts a new branch of the history at the current time. It leaves out the inputs that were recorded after that time.
+ */
+export const fork = (name?: string): void => handle?.send({ type: "fork", ...(name === undefined ? {} : { name }) })
+
+export const renameBranch = (branch: number, name: string): void => handle?.send({ type: "branch/name", branch, name })
+
+export const deleteBranch = (branch: number): void => handle?.send({ type: "branch/delete", branch })
+
+/** Compares the current branch with another at the current time. Undefined if the world closes first. */
+export const compare = async (branch: number): Promise<Compared | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "compare", id, branch }))
+
+/**
+ * Tests what still works, now or while a component is down, in a copy of the current state. Undefined if the world
+ * closes first.
+ */
+export const measureFailureImpact = async (
+  of: FailureImpactRequest["of"],
+  more: Pick<FailureImpactRequest, "address" | "component"> = {},
+): Promise<FailureImpactResponse | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "survey", id, of, ...more }))
+
+export const sendKnowledge = (level: Knowledge, runStart: Micros | null): void =>
+  handle?.send({ type: "knowledge", level, run: runStart })
+
+/** Lists the recent requests, with the path of one. Undefined if the world closes first. */
+export const listRequests = async (query: Omit<RequestsQuery, "type" | "id">): Promise<RequestsListed | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "requests", id, ...query }))
+
+/** Replaces the moments that are saved with the cluster. */
+export function setMoments(moments: readonly Moment[]): void {
+  showMoments(moments)
+  handle?.send({ type: "moments", moments })
+}
+
+/** Replays a branch in a copy of the cluster. Undefined if the world closes first. */
+export const replayBranch = async (branch: number, upTo: Micros): Promise<Replayed | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "replay", id, branch, until: upTo }))
+
+export const step = (): void => handle?.send({ type: "step" })
+
+export const skip = (to: "interesting" | "busy"): void => handle?.send({ type: "skip", to })
+
+/**
+ * Performs an action and follows its effects, which shows each resulting message in slow motion. A `traffic/` action is
+ * not followed, because its requests repeat for as long as it runs, and neither is the loading of a page.
+ */
+export const act = (action: Action): void =>
+  handle?.send({ type: "act", action, follow: !/^(traffic|browser)\//.test(action.type) })
+
+/** Starts or stops following the last action hop by hop. */
+export const follow = (on: boolean): void => handle?.send({ type: "follow", on })
+
+/**
+ * Runs a command on the learner's simulated laptop. It is recorded, and by default its effects are followed in slow
+ * motion. Undefined if the world closes first.
+ */
+export const run = async (
+  line: string,
+  stdin?: string,
+  options: RunOptions = { follow: true },
+): Promise<CommandResult | undefined> =>
+  handle && pendingRequests.run(handle, line, { ...options, ...(stdin === undefined ? {} : { stdin }) })
+
+/** Starts a shell command and streams its output to the listener. Returns the command's ID. */
+export const startLine = (line: string, options: RunOptions, onMessage: OutputListener): string =>
+  handle ? pendingRequests.start(handle, line, options, onMessage) : ""
+
+/** Returns a unique name for a shell session. */
+export const newName = (): string => pendingRequests.name()
+
+/**
+ * Sends input to a running command: text that the user enters, Ctrl-C, Ctrl-D, or the result of an edit or download.
+ */
+export const sendToCommand = (
+  request: Extract<WorkerRequest, { type: "type" | "interrupt" | "eof" | "edited" | "downloaded" }>,
+): void => handle?.send(request)
+
+/** Requests completions at a position in a command line, without affecting the world. */
+export const complete = async (
+  request: Omit<Extract<WorkerRequest, { type: "complete" }>, "type" | "id">,
+): Promise<Completed | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "complete", id, ...request }))
+
+/** Validates a manifest or scenario, without affecting the world. */
+export const check = async (text: string, files?: Files): Promise<Checked | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "check", id, text, ...(files && { files }) }))
+
+/** Asks the coach about a command, without affecting the world. */
+export const askCoach = async (question: CoachQuestion): Promise<Coached | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "coach", id, ...question }))
+
+/** Asks why a goal is not met. */
+export const diagnoseGoal = async (question: GoalQuestion): Promise<Diagnosed | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "diagnose", id, ...question }))
+
+/** Returns what a read-only kubectl command would print now, without affecting the world. */
+export const peek = async (line: string): Promise<Peeked | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "peek", id, line }))
+
+/** Returns what a lesson's panels show now, without affecting the world. */
+export const readPanels = async (panels: readonly Panel[]): Promise<PanelsRead | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "panels", id, panels }))
+
+/** Evaluates expressions at the current time, without affecting the world. */
+export const evaluate = async (expressions: readonly string[]): Promise<Evaluated | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "evaluate", id, expressions }))
+
+/**
+ * Runs the simulation until the expression `when` is true, for at most `within` of simulated time. If `speed` is
+ * undefined, it runs at full speed.
+ */
+export const until = async (when: string, within: Micros, speed?: number): Promise<Reached | undefined> =>
+  handle &&
+  pendingRequests.request(handle, (id) => ({
+    type: "until",
+    id,
+    when,
+    within,
+    ...(speed === undefined ? {} : { speed }),
+  }))
+
+/** Sends an input to the scenario runner. */
+export const sendToScenario = (input: ScenarioInput, attempt?: ExamAttempt): void =>
+  handle?.send({ type: "play", input, ...(attempt && { attempt }) })
+
+/** Lists the lessons in these files. */
+export const listLessons = async (files: Files, builtin?: Catalog): Promise<Listed | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "lesson/list", id, files, builtin }))
+
+/** Parses a lesson from the files of its folder. */
+export const readLesson = async (files: Files, language: string): Promise<LessonRead | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "lesson/read", id, files, language }))
+
+/** Parses a scenario from its text and the files next to it. */
+export const readScenario = async (text: string, files: Files): Promise<ScenarioRead | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "scenario/read", id, text, files }))
+
+/**
+ * Has the engine parse the Markdown that is shown after a troubleshooting drill (its debrief), and list the commands in
+ * the recording `saved`.
+ */
+export const readDebrief = async (markdown: string, saved: Saved): Promise<Debriefed | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "scenario/debrief", id, markdown, saved }))
+
+/** Lists the faults that can be injected, with their settings. */
+export const listFaults = async (): Promise<FaultsListed | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "scenario/faults", id }))
+
+/** Saves the world that is open when the engine gets the request. A snapshot may follow under `snapshotKey`. */
+export const requestSave = async (snapshotKey?: string): Promise<SaveResponse | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "save", id, snapshotKey }))
+
+/** The data needed to reopen this world in its current state. */
+export const save = async (): Promise<Saved | undefined> => (await requestSave())?.saved
+
+/** The result file that a student submits for an exam; undefined outside an exam. */
+export const examResult = async (): Promise<ExamResult | undefined> =>
+  handle && (await pendingRequests.request(handle, (id) => ({ type: "result", id })))?.result
+
+/** Validates the files of the scenario builder. */
+export const inspectDraft = async (draft: DraftFiles): Promise<DraftInspected | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "scenario/inspect", id, draft }))
+
+/** Exports the user's actions in a recording since `from` as the steps of a solution. */
+export const writeSolution = async (saved: Saved, from: Micros): Promise<SolutionWritten | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "scenario/solution", id, saved, from }))
+
+/** Exports a recording as a scenario. */
+export const writeScenario = async (saved: Saved, from: Micros | undefined): Promise<ScenarioWritten | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "scenario/write", id, saved, from }))
+
+/**
+ * Explains what caused the subject of `question`, and what that subject is waiting for. Undefined if the world closes
+ * first.
+ */
+export const why = async (question: Question): Promise<Explained | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "why", id, question }))
+
+/**
+ * Watches objects or container logs ("logs/default/web-5d7f-x2k/nginx") by key. Returns a function that stops watching.
+ */
+export function watch(...keys: readonly string[]): () => void {
+  const entry = { keys }
+  watches.add(entry)
+  frameScheduler.soon()
+  return () => void watches.delete(entry)
+}
+
+/** Sets what the engine computes for the diagram with each frame. */
+export function requestDiagram(request: DiagramRequest): void {
+  diagram = request
+  frameScheduler.soon()
+}
+
+function onMessage(response: WorkerResponse): void {
+  switch (response.type) {
+    case "booted":
+      resetWorld(response)
+      traffic.clear()
+      clock.clear()
+      frameScheduler.soon()
+      return pendingRequests.abandon()
+    case "arrived":
+      return frameScheduler.soon()
+    case "frame":
+      return applyFrame(response)
+    case "output":
+      // Request another frame, because the engine may have more output queued.
+      frameScheduler.soon()
+      return pendingRequests.receive(response)
+    case "checked":
+    case "coached":
+    case "diagnosed":
+    case "peeked":
+    case "completed":
+    case "compared":
+    case "surveyed":
+    case "explained":
+    case "requests":
+    case "replayed":
+    case "lesson/listed":
+    case "lesson/read":
+    case "scenario/read":
+    case "scenario/debrief":
+    case "scenario/write":
+    case "scenario/faults":
+    case "scenario/inspect":
+    case "scenario/solution":
+    case "reached":
+    case "evaluated":
+    case "panels":
+    case "result":
+    case "saved":
+      return pendingRequests.receive(response)
+    case "failed":
+      pendingRequests.abandon()
+      return failWorld(response)
+    case "replaced":
+      pendingRequests.abandonAll()
+      return loseWorld()
+    case "refused":
+      if (response.id !== undefined) pendingRequests.refused(response.id)
+      // A failure to open, compare or share is reported by the code that made the request.
+      if (response.unopened || response.compared || response.shared || response.why.say === "paths/off") return
+      if (response.run !== undefined)
+        pendingRequests.receive({
+          type: "output",
+          outputs: [
+            { type: "terminal/out", run: response.run, stream: "stderr", text: `${whyRefused(response.why)}\n` },
+          ],
+        })
+      // The terminal has its own button for that.
+      if (response.run !== undefined && response.next === "present") return
+      return refuse({ message: whyRefused(response.why), ...(response.next && { next: response.next }) })
+    case "recorded":
+    case "shared":
+    case "opened":
+    case "snapshot":
+      return
+  }
+}
+
+function applyFrame(frame: Frame): void {
+  const wallMillis = performance.now()
+  const running = frame.playing || frame.skipping
+  clock.set(
+    frame.now,
+    running && !frame.skipping,
+    frame.actualSpeed,
+    wallMillis,
+    frame.following.on ? frame.following.until : undefined,
+  )
+  const before = world.getState()
+  // After a rewind or a branch switch, drop the messages in flight, because they do not belong to the history now
+  // shown.
+  if (frame.now < before.now || frame.branch !== before.branch) traffic.clear()
+  const hops = isBooting(before) ? [] : shownHops(frame.hops, settings.getState().hiddenPackets)
+  traffic.take(hops, frame.now, wallMillis)
+  mergeFrame(frame, new Set(watched))
+  hideAddonNamespaces()
+  for (const listener of frameListeners) listener()
+  if (needsNextFrame(frame, before)) frameScheduler.soon()
+}
+
+/**
+ * Whether to request the next frame at once, because it will differ by more than the time. A skip is too fast to watch,
+ * and finishes sooner with fewer frames.
+ */
+function needsNextFrame({ playing, skipping, following }: Frame, before: World): boolean {
+  if (skipping) return false
+  const after = world.getState()
+  if (!playing) return !onlyTimePassed(before, after)
+  if (following.on || after.speed < traceSpeedMin) return true
+  // Heartbeats, revisions and user traffic change all the time, and can wait for the next poll.
+  if (after.browser.loading !== before.browser.loading) return true
+  return after.pods !== before.pods || after.lines !== before.lines || after.playing !== before.playing
+}
+
+/** The keys of the objects that the inspector shows for a selection. */
+function watchedBy(selection: string | undefined): readonly string[] {
+  if (selection === undefined) return []
+  const { hosts, nodes } = world.getState()
+  const subject = subjectOf(selection, hosts)
+  switch (subject.type) {
+    case "host": {
+      const node = [...nodes.values()].find(({ host }) => host === subject.host)
+      return node ? [`nodes/${node.name}`, `leases/kube-node-lease/${node.name}`] : [`nodes/${subject.host}`]
+    }
+    case "process": {
+      const lease = hosts.get(subject.host)?.processes.find(({ name }) => name === subject.process)?.lease
+      return lease === undefined ? [] : [lease]
+    }
+    case "object":
+      return [subject.key]
+    default:
+      return unreachable(subject)
+  }
+}

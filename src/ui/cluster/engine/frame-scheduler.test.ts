@@ -1,0 +1,67 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest"
+import { seconds } from "../../../core/base/time.ts"
+import { FrameScheduler, type Playback } from "./frame-scheduler.ts"
+
+const realTime: Playback = { now: seconds(70), playing: true, skipping: false, speed: 1 }
+
+let callbacks: (() => void)[] = []
+/** Runs the pending animation frame callbacks. */
+const runAnimationFrame = (): void => callbacks.splice(0).forEach((each) => each())
+
+beforeEach(() => {
+  vi.useFakeTimers()
+  callbacks = []
+  vi.stubGlobal("requestAnimationFrame", (callback: () => void) => void callbacks.push(callback))
+})
+afterEach(() => {
+  vi.useRealTimers()
+})
+
+test("polls once on the next animation frame, however often that is requested", () => {
+  const poll = vi.fn()
+  const scheduler = new FrameScheduler(poll, () => realTime)
+  scheduler.soon()
+  scheduler.soon()
+  runAnimationFrame()
+  expect(poll).toHaveBeenCalledTimes(1)
+})
+
+test("waits before requesting another animation frame while idle", () => {
+  const poll = vi.fn()
+  new FrameScheduler(poll, () => realTime).soon()
+  runAnimationFrame()
+  vi.advanceTimersByTime(90)
+  expect(callbacks).toHaveLength(0)
+  vi.advanceTimersByTime(20)
+  runAnimationFrame()
+  expect(poll).toHaveBeenCalledTimes(2)
+})
+
+test("polls a booting cluster less often, but on the next animation frame if requested", () => {
+  const scheduler = new FrameScheduler(vi.fn(), () => ({ ...realTime, now: seconds(1), skipping: true }))
+  scheduler.soon()
+  runAnimationFrame()
+  vi.advanceTimersByTime(500)
+  expect(callbacks).toHaveLength(0)
+  scheduler.soon()
+  expect(callbacks).toHaveLength(1)
+})
+
+test.each([
+  ["in real time", realTime, 40],
+  ["at a higher speed", { ...realTime, speed: 5 }, 100],
+  ["while paused", { ...realTime, playing: false }, 10],
+])("polls at a steady rate %s once nothing changes", (_, playback, pollsInTenSeconds) => {
+  const poll = vi.fn()
+  const run = (millis: number): void => {
+    for (let elapsed = 0; elapsed < millis; elapsed += 10) {
+      runAnimationFrame()
+      vi.advanceTimersByTime(10)
+    }
+  }
+  new FrameScheduler(poll, () => playback).soon()
+  run(3_000)
+  poll.mockClear()
+  run(10_000)
+  expect(poll).toHaveBeenCalledTimes(pollsInTenSeconds)
+})

@@ -1,0 +1,19 @@
+import type { JsonObject } from "../../../core/base/json.ts"
+import { bootIndexPath, bootKey, type BootIndex, type SnapshotBytes } from "../../../worker/protocol/snapshot.ts"
+import { loadSiteData } from "../../platform/site-data.ts"
+
+let index: BootIndex | undefined
+
+/** The site's snapshot of this new cluster after its first minute, if it has one. Rejects if a file cannot be loaded. */
+export async function loadBootSnapshot(seed: number, topology: JsonObject): Promise<SnapshotBytes | undefined> {
+  index ??= await loadSiteData<BootIndex>(bootIndexPath)
+  const path = index[bootKey(seed, topology)]
+  return path === undefined ? undefined : loadSnapshot(path)
+}
+
+export async function loadSnapshot(path: string): Promise<SnapshotBytes> {
+  const binary = atob((await loadSiteData<{ readonly base64: string }>(path)).base64)
+  const bytes = new Uint8Array(binary.length)
+  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i)
+  return bytes
+}

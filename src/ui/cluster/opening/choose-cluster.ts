@@ -1,0 +1,50 @@
+// Chooses a cluster for a destination that names none.
+import { world } from "../engine/world.ts"
+import { isEmbedded } from "../../platform/is-embedded.ts"
+import { setSelection } from "../../view-state/settings.ts"
+import { clusterStore, refreshClusters } from "../saving/cluster-list.ts"
+import { sandboxActivity, type SavedCluster } from "../saving/cluster-store.ts"
+import { currentCluster, isRunningCluster } from "../saving/current-cluster.ts"
+import { isSandboxCluster } from "../saving/label.ts"
+import { showNotice } from "../saving/notices.ts"
+import { clusterSettles, createCluster, openSavedCluster } from "./open-cluster.ts"
+import { saveCluster, savesEnd } from "../saving/save.ts"
+import { previousClusterId } from "../saving/tab-lock.ts"
+
+/** The saved clusters in the order in which this tab would continue them: its own, and then the most recent. */
+export async function clustersToContinue(): Promise<readonly SavedCluster[]> {
+  await savesEnd()
+  const clusters = await refreshClusters()
+  // The list leaves out a damaged one, which the user should hear about.
+  const own = await clusterStore.find(previousClusterId() ?? "")
+  return own ? [own, ...clusters.filter(({ id }) => id !== own.id)] : clusters
+}
+
+/** Opens the first of these clusters that is free, or else a new one. Returns those that other tabs have. */
+async function openFirstFree(clusters: readonly SavedCluster[], signal: AbortSignal): Promise<readonly string[]> {
+  const taken: string[] = []
+  for (const { id } of clusters) {
+    const outcome = await openSavedCluster(id, signal, true)
+    if (outcome === "open") return taken
+    if (outcome === "in-other-tab") taken.push(id)
+  }
+  await createCluster({ seed: 1, topology: {} }, signal)
+  return taken
+}
+
+/** Keeps the running cluster if it is a sandbox, or else opens the sandbox's most recent one. */
+export async function openSandboxCluster(signal: AbortSignal): Promise<void> {
+  await clusterSettles(signal)
+  const { id, activity } = currentCluster.getState()
+  const saved = id !== "" && activity === sandboxActivity && isRunningCluster(id) ? await saveCluster() : undefined
+  if (saved && isSandboxCluster({ saved, activity })) return
+  const [takeOver] = await openFirstFree((await clustersToContinue()).filter(isSandboxCluster), signal)
+  setSelection(undefined)
+  if (takeOver !== undefined) showNotice({ say: "sandboxBusy", values: {}, takeOver })
+}
+
+/** A screen that shows no cluster still keeps one running, so that the user can return to it at once. */
+export async function ensureCluster(signal: AbortSignal): Promise<void> {
+  const hasCluster = world.getState().booted !== undefined || currentCluster.getState().isBeingReplaced
+  if (!hasCluster && !isEmbedded) await openFirstFree(await clustersToContinue(), signal)
+}

@@ -1,0 +1,31 @@
+import { expect, test, vi } from "vitest"
+import { savedCluster } from "../fixtures/fake-browser.ts"
+import { FakeEngine } from "../fixtures/fake-engine.ts"
+import { withSnapshots } from "./with-snapshots.ts"
+
+vi.mock("idb-keyval", async () => (await import("../fixtures/fake-databases.ts")).fakeDatabases.module)
+vi.mock("../../platform/site-data.ts", () => ({ loadSiteData: () => new Promise(() => undefined) }))
+vi.useFakeTimers()
+
+test("a saved cluster opens with the snapshot that the engine wrote for it", async () => {
+  const engine = new FakeEngine()
+  const handle = withSnapshots(engine.handle)
+  const snapshot = new Uint8Array([1])
+  engine.respond({ type: "snapshot", key: "a", snapshot })
+  await vi.runAllTimersAsync()
+  for (const snapshotKey of ["a", "b"])
+    handle.send({ type: "open", id: 0, from: { type: "saved", saved: savedCluster("").saved, snapshotKey } })
+  await vi.runAllTimersAsync()
+  expect(engine.requests).toMatchObject([{ snapshot }, { snapshot: undefined }])
+})
+
+test("requests that need the cluster wait for its snapshot in order, for up to 3 seconds", async () => {
+  const engine = new FakeEngine()
+  const handle = withSnapshots(engine.handle)
+  for (const type of ["boot", "step", "lesson/read", "scenario/read"]) handle.send({ type } as never)
+  await vi.advanceTimersByTimeAsync(2_999)
+  expect(engine.requests).toHaveLength(2)
+  await vi.advanceTimersByTimeAsync(1)
+  handle.send({ type: "fork" })
+  expect(engine.requests.map(({ type }) => type)).toEqual(["lesson/read", "scenario/read", "boot", "step", "fork"])
+})

@@ -1,0 +1,55 @@
+import type { EngineHandle } from "../../../worker/protocol/protocol.ts"
+import type { SnapshotBytes } from "../../../worker/protocol/snapshot.ts"
+import { loadBootSnapshot, loadSnapshot } from "./boot-snapshots.ts"
+import { findSnapshot, storeSnapshot } from "../saving/snapshot-store.ts"
+
+type SentRequest = Parameters<EngineHandle["send"]>[0]
+
+/** After this long, running the cluster from its start is likely to be faster than waiting. */
+const timeoutMillis = 3_000
+
+/**
+ * Adds a snapshot to each request that opens a world, if there is one, and stores those that the engine writes. Later
+ * requests wait for it, so that the engine gets them in order.
+ */
+export function withSnapshots(engine: EngineHandle): EngineHandle {
+  let waiting = 0
+  let queue: Promise<void> = Promise.resolve()
+  engine.listen((response) => {
+    if (response.type === "snapshot") void storeSnapshot(response.key, response.snapshot)
+  })
+  return {
+    ...engine,
+    send(request) {
+      const loading = addSnapshot(request)
+      if (!loading && (waiting === 0 || needsNoWorld(request))) return engine.send(request)
+      waiting++
+      queue = queue.then(async () => {
+        const complete = (await loading) ?? request
+        waiting--
+        engine.send(complete)
+      })
+    },
+  }
+}
+
+const needsNoWorld = ({ type }: SentRequest): boolean => /^(lesson|scenario)\//.test(type)
+
+/** Returns undefined for a request that takes no snapshot. */
+function addSnapshot(request: SentRequest): Promise<SentRequest> | undefined {
+  if (request.type === "boot") {
+    const path = request.prepared?.snapshotPath
+    const loadBooted = (): Promise<SnapshotBytes | undefined> => loadBootSnapshot(request.seed, request.topology)
+    const loading = path === undefined ? loadBooted() : loadSnapshot(path).catch(loadBooted)
+    return inTime(loading).then((snapshot) => ({ ...request, snapshot }))
+  }
+  if (request.type === "open" && request.from.type === "saved" && request.from.snapshotKey !== undefined)
+    return inTime(findSnapshot(request.from.snapshotKey)).then((snapshot) => ({ ...request, snapshot }))
+  return undefined
+}
+
+const inTime = (loading: Promise<SnapshotBytes | undefined>): Promise<SnapshotBytes | undefined> =>
+  new Promise((resolve) => {
+    setTimeout(resolve, timeoutMillis)
+    loading.then(resolve, () => resolve(undefined))
+  })

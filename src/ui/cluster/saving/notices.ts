@@ -1,0 +1,71 @@
+import { createStore } from "zustand/vanilla"
+import { storage } from "../../platform/storage.ts"
+
+/**
+ * A one-time notice about saving, opening or sharing. `say` names its text under `share>notice` in the message
+ * catalogue, and `values` fills in that text. For example, "memory" means that clusters are kept only in memory,
+ * "another_…" that another engine version made the recording, and "stoodStill" that the engine hung.
+ */
+export interface Notice {
+  readonly say:
+    | "unreadable"
+    | "memory"
+    | "linked"
+    | `another_${"same" | "differs" | "unknown"}`
+    | "sameOutcomes"
+    | "sameOutcomesLater"
+    | "full"
+    | "progressUnsaved"
+    | "editorUnsaved"
+    | "importUnsaved"
+    | "evictable"
+    | "restored"
+    | "partlyRestored"
+    | "restoredUnsaved"
+    | "restoredOtherName"
+    | "backupOfOtherCourse"
+    | "backupUnreadable"
+    | "lessonClusterMissing"
+    | "runMissing"
+    | "sandboxBusy"
+    | "damaged"
+    | "restarted"
+    | "stoodStill"
+  readonly values: Readonly<Record<string, string>>
+  /** The ID of the cluster that the notice offers to return to. */
+  readonly back?: string
+  /** The ID of the cluster that the notice offers to take over from another tab. */
+  readonly takeOver?: string
+}
+
+export const shownNotice = createStore<Notice | undefined>()(() => undefined)
+
+export const showNotice = (notice: Notice): void => shownNotice.setState(notice, true)
+
+export const dismissNotice = (): void => shownNotice.setState(undefined, true)
+
+/** Shows a notice once in this browser, and never over another. `key` remembers that. */
+export function showNoticeOnce(say: Notice["say"], key: string): void {
+  if (shownNotice.getState() || storage.getItem(key) !== null) return
+  storage.setItem(key, "yes")
+  showNotice({ say, values: {} })
+}
+
+const aboutOneCluster: ReadonlySet<Notice["say"] | undefined> = new Set([
+  "linked",
+  "unreadable",
+  "another_same",
+  "another_differs",
+  "another_unknown",
+  "sameOutcomes",
+  "sameOutcomesLater",
+  "lessonClusterMissing",
+  "sandboxBusy",
+  "restarted",
+  "stoodStill",
+] as const)
+
+/** Dismisses a notice that would be wrong for the next cluster. */
+export function dismissClusterNotice(): void {
+  if (aboutOneCluster.has(shownNotice.getState()?.say)) dismissNotice()
+}

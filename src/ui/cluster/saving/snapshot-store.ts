@@ -1,0 +1,48 @@
+// Snapshots are a cache, so every failure here is ignored. They have a database of their own, which earlier releases
+// never open.
+import { clear, del, delMany, get, set, type UseStore } from "idb-keyval"
+import type { SnapshotBytes } from "../../../worker/protocol/snapshot.ts"
+import { isQuotaError, scope } from "../../platform/storage.ts"
+import { databaseIn } from "../../platform/database.ts"
+
+/** A snapshot takes about a megabyte. Clusters that were used less recently are replayed. */
+const snapshotsMax = 10
+/** The entry that lists the clusters with a snapshot, the most recent first. */
+const recentKey = "recent/"
+
+let store: UseStore | undefined
+
+async function attempt<T>(action: (store: UseStore) => Promise<T>): Promise<T | undefined> {
+  try {
+    return await action((store ??= databaseIn(scope, "orrery-snapshots", "snapshots")))
+  } catch {
+    return undefined
+  }
+}
+
+export async function findSnapshot(clusterId: string): Promise<SnapshotBytes | undefined> {
+  const found = await attempt((snapshots) => get<unknown>(clusterId, snapshots))
+  return found instanceof Uint8Array ? (found as SnapshotBytes) : undefined
+}
+
+export const storeSnapshot = (clusterId: string, snapshot: SnapshotBytes): Promise<void> =>
+  attempt(async (snapshots) => {
+    const before = await get<unknown>(recentKey, snapshots)
+    const recent = [...new Set([clusterId, ...(Array.isArray(before) ? before.map(String) : [])])]
+    await delMany(recent.splice(snapshotsMax), snapshots)
+    await set(recentKey, recent, snapshots)
+    await set(clusterId, snapshot, snapshots)
+  })
+
+export const removeSnapshot = (clusterId: string): Promise<void> => attempt((snapshots) => del(clusterId, snapshots))
+
+/** Runs a write of the user's work. If the disk is full, deletes all snapshots and tries once more. */
+export async function withRoomFromSnapshots<T>(write: () => Promise<T>): Promise<T> {
+  try {
+    return await write()
+  } catch (error) {
+    if (!isQuotaError(error)) throw error
+    await attempt(clear)
+    return write()
+  }
+}

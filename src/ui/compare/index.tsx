@@ -1,6 +1,0 @@
-import { lazyComponent } from "../lazy.tsx"
-
-/** The branch comparison and its chart library, loaded on demand. */
-export const Compare = lazyComponent(async () => (await import("./comparison.tsx")).Comparison, {
-  placeholder: "comparison>waiting",
-})

@@ -1,8 +1,0 @@
-import type { NodeView } from "../../worker/protocol/protocol.ts"
-
-/** As kubectl writes a taint: "node.kubernetes.io/unreachable:NoExecute". */
-export const taintText = ({ key, effect }: NodeView["taints"][number]): string => `${key}:${effect}`
-
-/** Without the prefix of Kubernetes' own node taints: "unreachable:NoExecute". */
-export const shortTaintText = (taint: NodeView["taints"][number]): string =>
-  taintText(taint).replace(/^node\.(cloudprovider\.)?kubernetes\.io\//, "")

@@ -1,6 +1,0 @@
-import { lazyComponent } from "../lazy.tsx"
-
-export const Terminal = lazyComponent(async () => (await import("./terminal-view.tsx")).TerminalView, {
-  placeholder: "terminal>loading",
-  heavy: true,
-})

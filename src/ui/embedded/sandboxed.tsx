@@ -1,0 +1,10 @@
+import { openEngine } from "../../worker/session/handle.ts"
+import { startSandboxedWorker } from "../../worker/session/sandboxed-worker.ts"
+import { hostOrigin, postToElement } from "./element.ts"
+import { startEmbed } from "./start.tsx"
+
+// The entry point for an embed in a sandboxed iframe. Unlike the ordinary embed (frame.tsx), it is built as a single
+// script, to which the build adds the styles.
+const host = hostOrigin()
+if (host !== undefined) postToElement(host, { type: "loaded" })
+void startEmbed(openEngine(startSandboxedWorker))

@@ -1,0 +1,190 @@
+import { accountOf } from "../../../worker/grading/sheets/accounts.ts"
+import { gradeClass } from "../../../worker/grading/sheets/class-sheet.ts"
+import { gradeAll } from "../../../worker/grading/sheets/result-sheet.ts"
+import {
+  isJunk,
+  isSubmission,
+  mayHoldWork,
+  sizeError,
+  unpack,
+  type Found,
+} from "../../../worker/grading/sheets/unpack.ts"
+import type { Submission, Grade } from "../../../worker/protocol/grading.ts"
+import { translateMessage } from "../../../messages/format.ts"
+import type { DrillTitle } from "../../../teaching/lessons/contract.ts"
+import { bundleOf, library } from "../../learning/course/library.ts"
+import type { Upload } from "../../tools/editor/files/uploads.ts"
+import { pace, readScenario } from "../../cluster/engine/connection.ts"
+import { loadArchive } from "./archive.ts"
+import { gradedCourse } from "./graded-course.ts"
+import { forgetVerifications, startGrader, startVerifier } from "./graders.ts"
+import { createStore } from "zustand/vanilla"
+import type { Scenario } from "../../navigation/destination.ts"
+import { openGrading } from "../../navigation/links.ts"
+import type { ClassSheet } from "../../../worker/protocol/class-sheet.ts"
+
+interface Grading {
+  /** The text of every file that was added, by name, and the name of the scenario among them. */
+  readonly files: Readonly<Record<string, string>>
+  readonly scenarioFile: string | undefined
+  readonly scenario: Scenario | undefined
+  readonly problems: readonly string[]
+  readonly submissions: readonly Found[]
+  /** The earlier versions that the instructor has accepted here, beside those in the course's index. */
+  readonly accepted: readonly string[]
+  /** Set while grading is in progress. */
+  readonly progress: { readonly done: number; readonly total: number } | undefined
+  /** With a scenario, its results; without one, the class sheet of the course. */
+  readonly grades: readonly Grade[]
+  readonly sheet: ClassSheet | undefined
+}
+
+/** The grade sheet. It lasts until the page is reloaded. */
+export const grading = createStore<Grading>()(() => ({
+  files: {},
+  scenarioFile: undefined,
+  scenario: undefined,
+  problems: [],
+  submissions: [],
+  accepted: [],
+  progress: undefined,
+  grades: [],
+  sheet: undefined,
+}))
+
+let queue = Promise.resolve()
+
+/** Applies a change and grades again. Files that are dropped during grading wait their turn. */
+function regradeAfter(change: () => void | Promise<void>): void {
+  queue = queue
+    .then(() => grading.setState({ problems: [] }))
+    .then(change)
+    .then(regrade)
+    .catch((error: unknown) => grading.setState({ problems: [String(error)], sheet: undefined, progress: undefined }))
+}
+
+/** Adds a scenario, manifests, students' files and zips of them, in any order and in any number of batches. */
+export function addFiles(uploads: Iterable<Upload> | AsyncIterable<Upload>): void {
+  openGrading()
+  regradeAfter(async () => {
+    const read: Found[] = []
+    for await (const upload of uploads) if (!isJunk(upload.name)) read.push(...(await readFile(upload)))
+    const sources = read.filter(isSourceFile)
+    const scenarios = sources.filter(({ text }) => /\bkind"?:\s*["']?Scenario\b/.test(text))
+    const results = read.filter((each) => !isSourceFile(each))
+    grading.setState((state) => ({
+      files: { ...state.files, ...Object.fromEntries(sources.map(({ file, text }) => [file, text])) },
+      scenarioFile: scenarios[0]?.file ?? state.scenarioFile,
+      submissions: [...state.submissions.filter((old) => !results.some((each) => isSame(each, old))), ...results],
+    }))
+    if (scenarios.length <= 1) return loadScenario()
+    grading.setState({
+      scenario: undefined,
+      scenarioFile: undefined,
+      problems: [translateMessage("grading>manyScenarios")],
+    })
+  })
+}
+
+/** Grades against a scenario from the course home. */
+export const chooseScenario = ({ path, file }: DrillTitle): void =>
+  regradeAfter(async () => {
+    const files = await bundleOf(path)
+    if (!files) throw new Error(library.getState().error)
+    grading.setState({ files, scenarioFile: file })
+    await loadScenario()
+  })
+
+/** Grades against the whole course instead of one scenario. */
+export const chooseCourse = (): void =>
+  regradeAfter(() => grading.setState({ scenario: undefined, scenarioFile: undefined }))
+
+/** Counts the work on an earlier version as the students saw it, or stops doing so. */
+export function acceptVersion(id: string, isAccepted: boolean): void {
+  grading.setState(({ accepted }) => ({
+    accepted: isAccepted ? [...accepted, id] : accepted.filter((each) => each !== id),
+  }))
+  regradeAfter(() => {})
+}
+
+/** Empties the sheet. */
+export const clearSheet = (): void =>
+  regradeAfter(() => {
+    forgetVerifications()
+    grading.setState(grading.getInitialState())
+  })
+
+async function readFile({ name, file }: Upload): Promise<readonly Found[]> {
+  const isOwn = accountOf(name) === undefined && (/\.ya?ml$/i.test(name) || !name.includes("/"))
+  if (!isOwn && !mayHoldWork(name)) return [{ file: name, isOtherType: true }]
+  const error = sizeError(name, file.size)
+  if (error !== undefined) return [{ file: name, error }]
+  try {
+    return unpack(name, new Uint8Array(await file.arrayBuffer()))
+  } catch {
+    return [{ file: name, error: translateMessage("grading>unreadable") }]
+  }
+}
+
+/** Whether a file is the instructor's scenario or manifest, in YAML or JSON. A student's submission never is. */
+const isSourceFile = (read: Found): read is Extract<Submission, { readonly text: string }> =>
+  "text" in read &&
+  accountOf(read.file) === undefined &&
+  !/\.zip\//i.test(read.file) &&
+  (/\.ya?ml$/i.test(read.file) || (read.text.includes('"apiVersion"') && !read.text.includes('"epochMicros"')))
+
+/** Different students' files may have the same name. */
+const isSame = (a: Found, b: Found): boolean => a.file === b.file && JSON.stringify(a) === JSON.stringify(b)
+
+async function loadScenario(): Promise<void> {
+  const { files, scenarioFile } = grading.getState()
+  if (scenarioFile === undefined) return
+  const text = files[scenarioFile] ?? ""
+  const folder = scenarioFile.slice(0, scenarioFile.lastIndexOf("/") + 1)
+  // Loose files have no folder, so "app/web.yaml" is also looked up as "web.yaml".
+  const manifests = (text.match(/[\w./-]+/g) ?? []).flatMap((path) => {
+    const name = [folder + path, path.slice(path.lastIndexOf("/") + 1)].find((each) => Object.hasOwn(files, each))
+    return name ? [[path, files[name] ?? ""] as const] : []
+  })
+  const { scenario, problems = [] } = (await readScenario(text, Object.fromEntries(manifests))) ?? {}
+  grading.setState({ scenario, problems: problems.map(({ line, message }) => `${scenarioFile}:${line}: ${message}`) })
+}
+
+const pool = {
+  size: navigator.hardwareConcurrency,
+  onProgress: (done: number, total: number): void => grading.setState({ progress: { done, total } }),
+}
+
+async function regrade(): Promise<void> {
+  const { scenario, problems, submissions, accepted } = grading.getState()
+  const canGrade = submissions.length > 0 && problems.length === 0
+  // The class sheet stays in view while it is brought up to date.
+  grading.setState({ grades: [], ...((scenario ?? !canGrade) && { sheet: undefined }) })
+  if (!canGrade) return
+  // Otherwise the cluster behind the sheet would occupy a CPU core.
+  pace(false, 1)
+  pool.onProgress(0, submissions.length)
+  const sorted = submissions.toSorted((a, b) => a.file.localeCompare(b.file))
+  if (scenario) return gradeResults(scenario, sorted.filter(isSubmission))
+  const sheet = await gradeClass(await gradedCourse(accepted), sorted, { ...pool, start: startVerifier })
+  const isEmpty = sheet.students.every(({ work }) => work.length === 0)
+  grading.setState({
+    sheet,
+    progress: undefined,
+    problems: isEmpty ? [translateMessage("classSheet>otherCourse")] : [],
+  })
+}
+
+async function gradeResults(scenario: Scenario, submissions: readonly Submission[]): Promise<void> {
+  const { archive, failed } = await loadArchive(scenario.name).then(
+    (loaded) => ({ archive: loaded, failed: false }),
+    () => ({ archive: undefined, failed: true }),
+  )
+  const grades = await gradeAll({ scenario, archive }, submissions, { ...pool, start: startGrader })
+  const mayNeedArchive = failed && grades.some((grade) => grade.status === "flagged" || "earlier" in grade)
+  grading.setState({
+    grades,
+    progress: undefined,
+    problems: mayNeedArchive ? [translateMessage("grading>noArchive")] : [],
+  })
+}

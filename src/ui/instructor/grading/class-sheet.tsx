@@ -1,0 +1,44 @@
+import { useState, type ReactNode } from "react"
+import { isFlagged } from "../../../worker/grading/sheets/class-report.ts"
+import type { ClassSheet } from "../../../worker/protocol/class-sheet.ts"
+import { useText } from "../../widgets/text.ts"
+import { EarlierVersions, FlagList, StuckSteps, WrongPredictions } from "./class-lists.tsx"
+import { ClassTable } from "./class-table.tsx"
+import { Button, ButtonRow } from "../../widgets/button.tsx"
+
+const views = ["students", "flags", "versions", "stuck", "predictions"] as const
+
+/** The class sheet: students by assignments, and what their work shows. */
+export function ClassSheetView({ sheet }: { readonly sheet: ClassSheet }): ReactNode {
+  const t = useText()
+  const [view, setView] = useState<(typeof views)[number]>("students")
+  const counts = {
+    students: sheet.students.length,
+    versions: sheet.versions.length,
+    flagged: sheet.students.filter(isFlagged).length + sheet.unreadable.length,
+  }
+  return (
+    <>
+      <ButtonRow>
+        {views
+          .filter((each) => each !== "versions" || counts.versions > 0)
+          .map((each) => (
+            <Button
+              variant="secondary"
+              key={each}
+              aria-pressed={each === view}
+              className="aria-pressed:border-accent aria-pressed:font-medium aria-pressed:text-text"
+              onClick={() => setView(each)}
+            >
+              {t(`classSheet>view>${each}`, counts)}
+            </Button>
+          ))}
+      </ButtonRow>
+      {view === "students" && <ClassTable sheet={sheet} />}
+      {view === "flags" && <FlagList sheet={sheet} />}
+      {view === "versions" && <EarlierVersions sheet={sheet} />}
+      {view === "stuck" && <StuckSteps sheet={sheet} />}
+      {view === "predictions" && <WrongPredictions sheet={sheet} />}
+    </>
+  )
+}

@@ -1,0 +1,33 @@
+import { fingerprint } from "../../../core/base/hash.ts"
+import type { DrillTitle, LessonTitle } from "../../../teaching/lessons/contract.ts"
+import { importedAs } from "./library.ts"
+
+/** A second name for a drill, for links. Its own name, such as "no-scheduler", often gives its cause away. */
+export const neutralNameOf = (drill: string): string => `drill-${fingerprint(drill, 1).slice(0, 6)}`
+
+/** The address of the full page with a lesson or scenario open, also from within an embed. */
+export function pageLink(parameter: "lesson" | "scenario", target: string): string {
+  const page = location.pathname.replace(/(frame|sandboxed)(\.html)?$/, "index.html")
+  const exam = parameter === "scenario" && new URLSearchParams(location.search).has("exam") ? "&exam" : ""
+  return new URL(`${page}?${parameter}=${encodeURIComponent(target)}${exam}`, location.href).href
+}
+
+export type Linked = LessonTitle | Pick<DrillTitle, "path" | "name" | "difficulty">
+
+export interface LinkTarget {
+  readonly parameter: "lesson" | "scenario"
+  readonly target: string
+  /** Whether it was imported from local files, so that only this browser knows it. */
+  readonly isLocal: boolean
+}
+
+/** How a link names a lesson or scenario. */
+export function targetOf(item: Linked): LinkTarget {
+  const imported = importedAs("id" in item ? item.folder : item.path)
+  const name = "id" in item ? item.id : "difficulty" in item ? neutralNameOf(item.name) : item.name
+  return {
+    parameter: "id" in item ? "lesson" : "scenario",
+    target: imported?.url ?? name,
+    isLocal: imported !== undefined && imported.url === undefined,
+  }
+}

@@ -1,0 +1,134 @@
+import { useStore } from "zustand"
+import { createStore } from "zustand/vanilla"
+import {
+  mergeProgress,
+  noProgress,
+  readProgress,
+  type LessonRecord,
+  type Progress,
+  type ScenarioResult,
+  changeRecord,
+  withLostWork,
+  earnedTasks,
+} from "../../../teaching/lessons/progress.ts"
+import { storage } from "../../platform/storage.ts"
+import { micros } from "../../../core/base/time.ts"
+import { delayedTime } from "../../../worker/protocol/time.ts"
+import { currentCluster } from "../../cluster/saving/current-cluster.ts"
+import { reportSave } from "../../cluster/saving/failed-saves.ts"
+
+export type { LessonRecord } from "../../../teaching/lessons/progress.ts"
+
+const key = "progress.v2"
+/**
+ * The storage key that the first Orrery release used. It is read but never written, because a tab that still runs that
+ * release would erase any fields there that it does not know.
+ */
+const version1Key = "progress"
+const backupKey = (index: number): string => `progress.backup/${index}`
+
+function isFullyReadable(text: string): boolean {
+  const read = readProgress(text)
+  return "progress" in read && read.problems.length === 0
+}
+
+function backups(): readonly string[] {
+  const found: string[] = []
+  for (;;) {
+    const text = storage.getItem(backupKey(found.length))
+    if (text === null) return found
+    found.push(text)
+  }
+}
+
+/** The original texts of stored progress that could not be read in full. */
+export function unreadableProgress(): readonly string[] {
+  const stored = [version1Key, key].flatMap((name) => storage.getItem(name) ?? [])
+  return [...new Set([...backups(), ...stored])].filter((text) => !isFullyReadable(text))
+}
+
+function storedAt(name: string): Progress {
+  const read = readProgress(storage.getItem(name) ?? "")
+  return "error" in read ? noProgress : read.progress
+}
+
+function load(): Progress {
+  const [current, old] = [storedAt(key), storedAt(version1Key)]
+  const oldRecaps = old.recaps.filter(({ lesson }) => !Object.hasOwn(current.journeys, lesson))
+  return { ...current, journeys: { ...old.journeys, ...current.journeys }, recaps: [...oldRecaps, ...current.recaps] }
+}
+
+function save(progress: Progress): void {
+  const stored = storage.getItem(key)
+  const needsBackup = stored !== null && !isFullyReadable(stored)
+  const isBackedUp = !needsBackup || storage.setItem(backupKey(backups().length), stored)
+  const isSaved = isBackedUp && storage.setItem(key, JSON.stringify(progress))
+  reportSave("progressUnsaved", isSaved)
+}
+
+let loaded = load()
+
+/** The learner's progress, stored on every change and shared between tabs. */
+export const progressStore = createStore<Progress>()(() => loaded)
+
+progressStore.subscribe((state) => state !== loaded && save(state))
+storage.onOtherTab(key, () => {
+  loaded = load()
+  const repaired = withLostWork(loaded, progressStore.getState(), currentCluster.getState().id)
+  progressStore.setState(repaired, true)
+})
+
+export const useProgress = <T>(select: (state: Progress) => T): T => useStore(progressStore, select)
+
+export function setLessonRecord(lesson: string, change: Partial<LessonRecord>): void {
+  const { journeys } = progressStore.getState()
+  const before = journeys[lesson] ?? notStarted
+  const after = changeRecord(before, change)
+  const hasEarned = Object.keys(after.earned ?? {}).length > Object.keys(earnedTasks(before)).length
+  // A change of `steps` adds to `earned` only by renaming a task.
+  const isNewWork = hasEarned && before !== notStarted && change.steps === undefined
+  progressStore.setState({
+    journeys: { ...journeys, [lesson]: isNewWork ? { ...after, earnedAt: Date.now() } : after },
+  })
+}
+
+// "Restart this step" rewinds to a lesson's checkpoint, so that must move when the times of its cluster do.
+currentCluster.subscribe(({ id, delays }, before) => {
+  if (!delays || delays === before.delays) return
+  for (const [lesson, { cluster, checkpoint }] of Object.entries(progressStore.getState().journeys)) {
+    if (cluster !== id || !checkpoint) continue
+    const at = delayedTime(micros(checkpoint.at), delays[checkpoint.branch])
+    setLessonRecord(lesson, { checkpoint: { ...checkpoint, at } })
+  }
+})
+
+export const notStarted: LessonRecord = {
+  cluster: "",
+  attempts: 0,
+  lasted: {},
+  walk: { open: 0, past: {}, guesses: {}, values: {} },
+  hints: {},
+}
+
+/** Records a scenario's result, unless an earlier one was better. */
+export const addScenarioResult = (name: string, result: ScenarioResult): void =>
+  progressStore.setState((state) => mergeProgress(state, { ...noProgress, scenarios: { [name]: result } }))
+
+/** The ID of the lesson whose latest attempt has this cluster. */
+export const lessonWithCluster = (clusterId: string): string | undefined =>
+  Object.entries(progressStore.getState().journeys).find(([, { cluster }]) => cluster === clusterId)?.[0]
+
+/** Adds the progress of a backup. */
+export const restoreProgress = (backup: Progress): void =>
+  progressStore.setState((own) => mergeProgress(own, backup), true)
+
+export const addRecaps = (added: Progress["recaps"]): void =>
+  progressStore.setState(({ recaps }) => ({ recaps: [...recaps, ...added] }))
+
+type Recap = Progress["recaps"][number]
+
+/** Schedules a recap question again, or removes it. */
+export const replaceRecap = ({ lesson, prediction }: Recap, next: Recap | undefined): void =>
+  progressStore.setState(({ recaps }) => ({
+    recaps: recaps.flatMap((each) => (each.lesson === lesson && each.prediction === prediction ? (next ?? []) : each)),
+  }))

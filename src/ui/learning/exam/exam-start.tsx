@@ -1,0 +1,114 @@
+import { useEffect, useRef, useState, type ReactNode } from "react"
+import { numberAt, textAt } from "../../../core/base/json-path.ts"
+import { isObject, type Json } from "../../../core/base/json.ts"
+import { minutes } from "../../../core/base/time.ts"
+import { studentMax } from "../../../worker/protocol/grading.ts"
+import { useWorld } from "../../cluster/engine/world.ts"
+import type { SavedCluster } from "../../cluster/saving/cluster-store.ts"
+import { savedAtText } from "../../cluster/saving/label.ts"
+import { descriptionIn } from "../scenario/scenario-store.ts"
+import { TextWithCode } from "../../widgets/text-with-code.tsx"
+import { useText } from "../../widgets/text.ts"
+import { spanText } from "../../platform/time.ts"
+import { countAttempt, savedAttempts } from "./attempts.ts"
+import { assignmentsIn, useLibrary } from "../course/library.ts"
+import { useStudent } from "../course/student.ts"
+import { occasionOf } from "../scenario/exam-occasion.ts"
+import { Button, ButtonRow } from "../../widgets/button.tsx"
+import { NameWarning } from "../course/name-warning.tsx"
+import { savedNameOf } from "../../../teaching/lessons/assignments.ts"
+import { runOf, type Scenario, type Destination } from "../../navigation/destination.ts"
+import { openCluster, returnToScenario } from "../../navigation/links.ts"
+import { navigate } from "../../navigation/navigate.ts"
+import { examActivity } from "../../cluster/saving/activity.ts"
+
+/** Asks for the student's name. The task is not shown until the exam starts. */
+export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactNode {
+  const t = useText()
+  const known = useStudent()
+  const [student, setStudent] = useState(known)
+  // The class sheet expects an assigned exam under the name that the rest of the course was drawn for.
+  const isAssigned = assignmentsIn(useLibrary()).some(
+    (each) => each.kind === "exam" && savedNameOf(each) === scenario.name,
+  )
+  const [earlier, setEarlier] = useState<SavedCluster>()
+  const current = useWorld(({ exam }) => exam)
+  const { script } = scenario
+  const isPractice = allowsSolutions(script["exam"])
+  const form = useRef<HTMLFormElement>(null)
+  // The question pushes the buttons down, on a low screen out of sight.
+  useEffect(() => {
+    if (earlier) form.current?.scrollIntoView({ block: "end" })
+  }, [earlier])
+  const name = student.trim() || t("exam>anonymous")
+  const start = (): void => void navigate(newAttempt(scenario, name))
+  const submit = async (): Promise<void> => {
+    if (earlier) return openCluster(earlier.id)
+    const [found] = await savedAttempts(scenario, name)
+    if (found) setEarlier(found)
+    else start()
+  }
+  return (
+    <form
+      ref={form}
+      className="grid scroll-mb-3 gap-3"
+      onSubmit={(event) => {
+        event.preventDefault()
+        void submit()
+      }}
+    >
+      <p className="whitespace-pre-line">
+        {isPractice ? <TextWithCode text={descriptionIn(scenario)} /> : t("exam>about")}
+      </p>
+      {"tasks" in script && (
+        <p>
+          {t("exam>tasks>rules", {
+            time: spanText(t, minutes(numberAt(script, "minutes"))),
+            percent: numberAt(script, "passPercent") || 100,
+          })}
+        </p>
+      )}
+      {forbidsPausing(script["exam"]) && <p className="font-medium">{t("exam>noPause")}</p>}
+      <label className="grid gap-1 text-small font-medium">
+        {t(isPractice ? "exam>optionalStudent" : "exam>student")}
+        <input
+          required={!isPractice}
+          readOnly={isAssigned && known !== ""}
+          pattern=".*\S.*"
+          maxLength={studentMax}
+          value={student}
+          onChange={({ currentTarget }) => {
+            setStudent(currentTarget.value)
+            setEarlier(undefined)
+          }}
+          className="rounded-card border border-line-strong bg-canvas px-2 py-1.5 font-normal"
+        />
+      </label>
+      <NameWarning typed={student} />
+      {earlier && <p role="alert">{t("exam>earlier", { date: savedAtText(earlier) })}</p>}
+      <ButtonRow>
+        <Button variant="primary" type="submit">
+          {t(earlier ? "exam>continueEarlier" : `exam>start>${occasionOf(textAt(script, "taskSet"))}`)}
+        </Button>
+        {earlier && <Button onClick={start}>{t("exam>startAgain")}</Button>}
+        {current && !earlier && (
+          <Button onClick={returnToScenario}>
+            {current.student === t("exam>anonymous")
+              ? t("exam>resumePractice")
+              : t("exam>resume", { student: current.student })}
+          </Button>
+        )}
+      </ButtonRow>
+    </form>
+  )
+}
+
+const allowsSolutions = (exam: Json = null): boolean =>
+  isObject(exam) && Array.isArray(exam["allow"]) && exam["allow"].includes("solutions")
+
+const forbidsPausing = (exam: Json = null): boolean => isObject(exam) && exam["pause"] === false
+
+async function newAttempt(scenario: Scenario, student: string): Promise<Destination> {
+  const attempt = await countAttempt(scenario, student)
+  return { ...runOf(scenario), activity: examActivity(scenario.name, student, attempt), exam: { student, attempt } }
+}

@@ -1,0 +1,91 @@
+import { useEffect, useState } from "react"
+import { lessonStatus, type LessonStatus } from "../../../teaching/lessons/completion.ts"
+import type { Assignment, Syllabus } from "../../../teaching/lessons/contract.ts"
+import { parseCode, scenarioNameOf } from "../../../teaching/practice/incidents/code.ts"
+import { useProgress } from "../course/progress.ts"
+import { useStudent } from "../course/student.ts"
+import { useWorld } from "../../cluster/engine/world.ts"
+import { lessonScore, resultNameOf, type Score } from "../../../teaching/lessons/standing.ts"
+import { scenarioNameIn, scenarioOfActivity } from "../../../worker/grading/sheets/runs.ts"
+import { savedNameOf } from "../../../teaching/lessons/assignments.ts"
+import { normalizeStudent } from "../../../core/base/student-name.ts"
+import { gradingCaveat } from "../scenario/grading-caveat.ts"
+import type { SavedCluster } from "../../cluster/saving/cluster-store.ts"
+import { inputBodies, scenarioIn } from "../../cluster/saving/label.ts"
+import { useSavedClusters } from "../../cluster/saving/cluster-list.ts"
+import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
+
+export interface AssignmentStatus {
+  readonly status: LessonStatus
+  /** The tasks passed in a lesson, or the best result of a drill, incident or exam. */
+  readonly result?: Score | undefined
+  /** Whether it is running in the open cluster. */
+  readonly isRunning?: boolean
+  /** The id of its latest saved cluster, if it has no result yet and is not open. */
+  readonly unfinished?: string | undefined
+}
+
+/** Returns a function that tells how far the student is with each assignment of a syllabus. */
+export function useAssignmentStatus(syllabus: Syllabus): (assignment: Assignment) => AssignmentStatus {
+  const { journeys, scenarios } = useProgress((state) => state)
+  const student = useStudent()
+  const incidents = useIncidentNames(syllabus, student)
+  // While a saved cluster is replayed, a run that has ended looks as if it were running.
+  const isReplaying = useCurrentCluster(({ until }) => until !== undefined)
+  const clusters = useSavedClusters((state) => state.clusters)
+  const openName = useCurrentCluster(({ activity }) => scenarioOfActivity(activity))
+  const running = useWorld(({ scenarioRun: run }) => {
+    if (!run || run.isOfLesson || run.endedAt !== undefined) return undefined
+    const code = parseCode(run.incident ?? "")
+    return code ? scenarioNameOf(code) : openName || run.title
+  })
+  return (assignment) => {
+    if (assignment.kind === "lesson") {
+      const record = journeys[assignment.name]
+      const score = record && lessonScore(record)
+      return { status: score?.passed ? "completed" : lessonStatus(record), result: score }
+    }
+    const isIncident = assignment.kind === "incident"
+    const name = isIncident ? incidents.get(assignment.id) : resultNameOf(assignment, student)
+    const result = name !== undefined && Object.hasOwn(scenarios, name) ? scenarios[name] : undefined
+    const names = isIncident ? [name] : [savedNameOf(assignment), assignment.title]
+    const isRunning = !isReplaying && running !== undefined && names.includes(running)
+    // An exam is over once it is graded, whatever the score.
+    const isDone = assignment.kind === "exam" ? result !== undefined : result?.passed
+    const runs = result || isRunning ? [] : clusters.filter((cluster) => names.includes(scenarioNameIn(cluster)))
+    const unfinished = runs.find((run) => countsFor(run, assignment, student))?.id
+    return {
+      status: isDone ? "completed" : result || isRunning || unfinished ? "begun" : "new",
+      result,
+      isRunning,
+      unfinished,
+    }
+  }
+}
+
+const countsFor = (run: SavedCluster, assignment: Assignment, student: string): boolean =>
+  normalizeStudent(scenarioIn(run).student || student) === normalizeStudent(student) &&
+  gradingCaveat(inputBodies(run), [assignment], student, scenarioNameIn(run)) === undefined
+
+/** The scenario name of each of the student's incidents, by the id of its assignment. */
+function useIncidentNames(syllabus: Syllabus, student: string): ReadonlyMap<string, string> {
+  const [names, setNames] = useState<ReadonlyMap<string, string>>(new Map())
+  useEffect(() => {
+    const incidents = syllabus.weeks
+      .flatMap(({ assignments }) => assignments)
+      .filter((each) => each.kind === "incident")
+    if (incidents.length === 0 || student === "") return
+    const find = async (): Promise<void> => {
+      const { assignedIncident, catalogueOf } = await import("../practice/incident-catalogue.ts")
+      const found = new Map<string, string>()
+      for (const each of incidents) {
+        const { code } = assignedIncident(await catalogueOf(each.pool.edition), each, student)
+        found.set(each.id, scenarioNameOf(code))
+      }
+      setNames(found)
+    }
+    // Opening the incident reports why it cannot be drawn.
+    find().catch(() => {})
+  }, [syllabus, student])
+  return names
+}

@@ -1,0 +1,84 @@
+import type { JsonObject } from "../../../core/base/json.ts"
+import { orreryVersion } from "../../../core/base/orrery-version.ts"
+import { type LessonRecord, clustersOf, earnedTasks } from "../../../teaching/lessons/progress.ts"
+import type { HandIn } from "../../../worker/protocol/class-sheet.ts"
+import type { SavedCluster } from "../../cluster/saving/cluster-store.ts"
+import { resultNameOf } from "../../../teaching/lessons/standing.ts"
+import type { Assignment } from "../../../teaching/lessons/contract.ts"
+import { codeInName } from "../../../teaching/practice/incidents/code.ts"
+import { scriptIn, lessonIn } from "../../../worker/grading/sheets/runs.ts"
+import type { Work } from "../course/work.ts"
+
+/** The part of a student's work that can be handed in. */
+export interface Gradable extends Pick<HandIn, "course" | "results"> {
+  readonly lessons: readonly LessonWork[]
+  /** The clusters of drills, incidents and exams. */
+  readonly runs: readonly SavedCluster[]
+}
+
+interface LessonWork {
+  readonly id: string
+  readonly record: LessonRecord
+  readonly clusters: readonly SavedCluster[]
+}
+
+/** Daily practice, or a task that was reopened from an exam. */
+const isOwnPractice = (script: JsonObject): boolean => "practice" in script && "taskSet" in script
+
+export function gradableIn({ course, progress, clusters }: Work): Gradable {
+  const all = clusters.map((cluster) => ({ cluster, script: scriptIn(cluster) }))
+  const lessons = Object.entries(progress.journeys).map(([id, record]) => {
+    // Releases up to 0.2.0 did not save in which attempt a lesson was completed.
+    const mayNeedAll = record.doneAt !== undefined && record.attempts > 1
+    const ids = clustersOf(record)
+    return {
+      id,
+      record,
+      clusters: clusters.filter((each) => ids.includes(each.id) || (mayNeedAll && lessonIn(each) === id)),
+    }
+  })
+  const runs = all.filter(
+    ({ script }) =>
+      !("lesson" in script) &&
+      !isOwnPractice(script) &&
+      ("goals" in script || "tasks" in script || "stopWhen" in script),
+  )
+  return { course, results: progress.scenarios, lessons, runs: runs.map(({ cluster }) => cluster) }
+}
+
+/** Whether the cluster in which a task was passed has been deleted. */
+export const lacksProof = ({ record, clusters }: LessonWork): boolean =>
+  clusters.length === 0 || Object.values(earnedTasks(record)).some((proof) => !clusters.some(({ id }) => id === proof))
+
+/** The file has each assigned lesson under its assignment's id, and only the results that can count. */
+export function handInFile(
+  student: string,
+  { course, results = {}, lessons, runs }: Gradable,
+  assignments: readonly Assignment[],
+): HandIn {
+  const idOf = (name: string): string =>
+    assignments.find((each) => each.kind === "lesson" && each.name === name)?.id ?? name
+  const isAssigned = (name: string): boolean =>
+    assignments.some((each) =>
+      each.kind === "incident"
+        ? codeInName(name) !== undefined
+        : each.kind !== "lesson" && resultNameOf(each, student) === name,
+    )
+  // An imported lesson with the id of a built-in one has another name here, and takes that one's place.
+  const ordered = lessons.toSorted((a, b) => Number(idOf(a.id) !== a.id) - Number(idOf(b.id) !== b.id))
+  return {
+    kind: "OrreryHandIn",
+    version: 1,
+    orreryVersion,
+    course,
+    student,
+    createdAt: Date.now(),
+    lessons: Object.fromEntries(ordered.map(({ id, record }) => [idOf(id), record])),
+    results: Object.fromEntries(Object.entries(results).filter(([name]) => isAssigned(name))),
+    clusters: [...lessons.flatMap(({ clusters }) => clusters), ...runs].map(({ id, saved, activity }) => ({
+      id,
+      saved,
+      activity,
+    })),
+  }
+}

@@ -1,0 +1,137 @@
+import { ArrowRight, Award, Flag, RotateCcw, Siren } from "lucide-react"
+import { useEffect, useState, type ReactNode } from "react"
+import { lessonAssignment } from "../../../teaching/lessons/assignments.ts"
+import { isCompleted } from "../../../teaching/lessons/completion.ts"
+import type { Assignment, Lesson } from "../../../teaching/lessons/contract.ts"
+import { verdictIn } from "../../../teaching/lessons/lesson-state.ts"
+import { isGuided, isUnaided } from "../../../teaching/lessons/unaided.ts"
+import { assignmentsIn, lessonsIn, useLibrary } from "../course/library.ts"
+import { competencyNames, lessonAfter } from "../course/overview.ts"
+import { useChosenPath } from "../course/chosen-path.ts"
+import { isEmbedded } from "../../platform/is-embedded.ts"
+import { useText } from "../../widgets/text.ts"
+import { useProgress, type LessonRecord } from "../course/progress.ts"
+import { Button, ButtonRow } from "../../widgets/button.tsx"
+import { openAssignment, openScenario, restartLesson } from "../../navigation/links.ts"
+
+interface Props {
+  readonly lesson: Lesson
+  readonly record: LessonRecord
+}
+
+/** What the learner earned in this attempt. */
+export function Earned({ lesson, record }: Props): ReactNode {
+  const t = useText()
+  const { walk } = record
+  const tasks = lesson.steps.flatMap((step, index) => (step.type === "check" || step.type === "attack" ? [index] : []))
+  const done = tasks.filter((task) => walk.past[task] === "done").length
+  const unaided = tasks.filter((task) => isUnaided(lesson, record, task)).length
+  const questions = lesson.steps.filter((step) => step.type === "predict")
+  const right = questions.filter(({ id }) => verdictIn(lesson, walk, id)?.verdict === "right").length
+  const completed = isCompleted(lesson, walk)
+  const Icon = completed ? Award : Flag
+  const names = competencyNames(lesson.exam ?? []).join(", ")
+  const figures = [
+    { label: t("lesson>ending>tasks"), count: done, all: tasks.length },
+    { label: t("lesson>ending>unaided"), count: unaided, all: tasks.filter((task) => !isGuided(lesson, task)).length },
+    { label: t("lesson>ending>predictions"), count: right, all: questions.length },
+  ].filter(({ all }) => all > 0)
+  return (
+    <div
+      className={`grid gap-2.5 rounded-lg border bg-canvas p-3 ${completed ? "border-ready" : "border-line"}`}
+      data-testid="earned"
+    >
+      <h3 className="flex items-center gap-2 text-[16px] font-semibold">
+        <Icon size={20} aria-hidden="true" className={completed ? "text-ready" : "text-muted"} />
+        {t(completed ? "lesson>ending>completed" : "lesson>ending>skimmed")}
+      </h3>
+      <dl className="flex gap-6 empty:hidden">
+        {figures.map(({ label, count, all }) => (
+          <div key={label} className="flex flex-col-reverse justify-end">
+            <dt className="text-small text-muted">{label}</dt>
+            <dd className="text-[16px] font-semibold">{t("course>count", { done: count, all })}</dd>
+          </div>
+        ))}
+      </dl>
+      {!completed && (
+        <p className="text-small">
+          {t(record.doneAt === undefined ? "lesson>ending>skipped" : "lesson>ending>stillCompleted")}
+        </p>
+      )}
+      {completed && [...lesson.recap, ...(lesson.review ?? [])].length > 0 && (
+        <p className="text-small text-muted">{t("lesson>debrief>returns")}</p>
+      )}
+      {names !== "" && (
+        <p className="text-small text-muted">
+          {t(unaided > 0 ? "lesson>ending>mastery" : "lesson>ending>noMastery", { names })}
+        </p>
+      )}
+    </div>
+  )
+}
+
+/** Offers the next lesson or assignment, an incident on what this one taught, and another attempt if tasks were skipped. */
+export function NextSteps({ lesson, record }: Props): ReactNode {
+  const t = useText()
+  const next = useNext(lesson)
+  const incident = useMatchingIncident(lesson)
+  return (
+    <ButtonRow>
+      {next && (
+        <Button variant="primary" className="text-left" onClick={() => openAssignment(next)} data-testid="next-lesson">
+          {t("lesson>next", { title: next.title })}
+          <ArrowRight size={13} aria-hidden="true" className="shrink-0" />
+        </Button>
+      )}
+      {incident && (
+        <Button
+          icon={Siren}
+          variant="secondary"
+
+          onClick={() => openScenario({ name: incident.name })}
+          data-testid="matching-incident"
+        >
+          {t(incident.isOfLesson ? "lesson>ending>incident" : "lesson>ending>earlierIncident")}
+        </Button>
+      )}
+      {(!next || !isCompleted(lesson, record.walk)) && (
+        <Button icon={RotateCcw} onClick={() => restartLesson(lesson.id)}>
+          {t("lesson>again")}
+        </Button>
+      )}
+    </ButtonRow>
+  )
+}
+
+function useNext({ id }: Lesson): Assignment | undefined {
+  const library = useLibrary()
+  const journeys = useProgress((state) => state.journeys)
+  const path = useChosenPath()?.lessons ?? []
+  const assignments = assignmentsIn(library)
+  const at = assignments.findLastIndex((each) => each.kind === "lesson" && each.name === id)
+  if (at >= 0) return assignments[at + 1]
+  const next = lessonAfter(id, path, lessonsIn(library), journeys)
+  return next && lessonAssignment(next)
+}
+
+interface Match {
+  readonly name: string
+  readonly isOfLesson: boolean
+}
+
+/** An incident whose cause the lesson teaches, or else one of its prerequisites. An embed stays with its lesson. */
+function useMatchingIncident({ id, needs }: Lesson): Match | undefined {
+  const [match, setMatch] = useState<Match>()
+  useEffect(() => {
+    if (isEmbedded) return
+    const find = async (): Promise<void> => {
+      const { incidentAbout } = await import("../practice/matching-incident.ts")
+      const own = incidentAbout([id])
+      const name = own ?? incidentAbout(needs)
+      setMatch(name === undefined ? undefined : { name, isOfLesson: own !== undefined })
+    }
+    // The ending works without the offer.
+    find().catch(() => {})
+  }, [id, needs])
+  return match
+}

@@ -1,0 +1,132 @@
+import { Flag, RotateCcw } from "lucide-react"
+import { useState, type ReactNode } from "react"
+import type { GoalReport, ScenarioRunView } from "../../../worker/protocol/scenario.ts"
+import type { Lesson, Step } from "../../../teaching/lessons/contract.ts"
+import { follow } from "../../cluster/engine/connection.ts"
+import { useWorld } from "../../cluster/engine/world.ts"
+import { emitHostEvent } from "../../platform/host-events.ts"
+import { useText } from "../../widgets/text.ts"
+import { spanText } from "../../platform/time.ts"
+import { Card } from "../../widgets/card.tsx"
+import { Blocks, type Values } from "./words.tsx"
+import { Button } from "../../widgets/button.tsx"
+import { useSuggestedAction } from "../../stage/diagram/suggested-action.ts"
+import { TaskStatusSlot } from "../../widgets/slot.tsx"
+import { HintButton, Hints } from "./hints.tsx"
+import { PaceButton, TaskActions } from "./task-actions.tsx"
+import { TaskFeedback } from "./task-feedback.tsx"
+import { rewind } from "./runner/step-actions.ts"
+
+interface Props {
+  readonly lesson: Lesson
+  readonly step: number
+  readonly check: Extract<Step, { type: "check" }>
+  readonly values: Values
+  readonly waits: boolean
+  readonly skipped: boolean
+  readonly hints: number
+}
+
+type Goal = ScenarioRunView["goals"][number]
+
+/** A goal for the learner, with its live status. */
+export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }: Props) {
+  const t = useText()
+  const [showsReason, setShowsReason] = useState(false)
+  const [stage, setStage] = useState<GoalReport["stage"]>()
+  const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find(({ name }) => name === check.goal))
+  const running = useWorld(({ playing, skipping }) => playing || skipping)
+  // A task that is one click needs no other button until that click.
+  const isOneClick = useSuggestedAction() !== undefined && goal?.holdsSince === undefined
+  const isSlowMotion = useWorld(({ following, playing }) => following.on && playing)
+  const failed = goal?.state === "failed"
+  const mark = lesson.steps.slice(0, step).findLast((each) => each.type === "mark")?.id
+  const ask = (): void => {
+    if (isSlowMotion) follow(false)
+    setShowsReason(true)
+    emitHostEvent({ type: "check", lesson: lesson.id, goal: check.goal, passed: false })
+  }
+  return (
+    <Card icon={Flag} title={t("lesson>check>title")} waits={waits}>
+      <div className="task-statement flex flex-col gap-2.5">
+        <Blocks blocks={check.blocks} values={values} />
+      </div>
+      <Hints hints={check.hints} opened={hints} values={values} />
+      {skipped && <p className="text-body text-muted">{t("lesson>run>passed")}</p>}
+      {/* In slow motion, the reason is from before the learner's change: goals are evaluated on the cluster's clock. */}
+      {waits && (
+        <TaskFeedback
+          lesson={lesson}
+          step={step}
+          goal={check.goal}
+          isAsked={showsReason && !isSlowMotion}
+          onStage={setStage}
+        />
+      )}
+      {waits && (
+        <>
+          <TaskStatusSlot.Content>
+            {goal && <GoalStatus goal={goal} isSlowMotion={isSlowMotion} stage={stage} />}
+            {!running && !failed && ` · ${t("lesson>check>still")}`}
+          </TaskStatusSlot.Content>
+          <TaskActions>
+            {failed && mark !== undefined && (
+              <Button
+                variant="primary"
+                icon={RotateCcw}
+                disappears
+                onClick={() => rewind(mark)}
+                data-testid="try-again"
+              >
+                {t("lesson>check>back")}
+              </Button>
+            )}
+            {!failed && !isOneClick && (
+              <Button variant="secondary" onClick={ask} data-testid="check">
+                {t("lesson>check>ask")}
+              </Button>
+            )}
+            <HintButton lesson={lesson} id={check.goal} hints={check.hints} opened={hints} />
+            {!failed && !isOneClick && <PaceButton />}
+          </TaskActions>
+        </>
+      )}
+    </Card>
+  )
+}
+
+interface StatusProps {
+  readonly goal: Goal
+  readonly isSlowMotion: boolean
+  readonly stage: GoalReport["stage"] | undefined
+}
+
+/** The goal's status, updated with the cluster's clock. */
+function GoalStatus({ goal, isSlowMotion, stage }: StatusProps): ReactNode {
+  const { state, openedAt, holdsSince, decidedAt, within, stable } = goal
+  const t = useText()
+  const now = useWorld((world) => Math.floor(world.now / 1_000_000) * 1_000_000)
+  const text = (): string => {
+    if (state === "passed")
+      return within === undefined
+        ? t("lesson>done")
+        : t("lesson>check>passed", { time: spanText(t, (holdsSince ?? decidedAt ?? 0) - (openedAt ?? 0)) })
+    if (state === "failed") return t("lesson>check>failed")
+    if (isSlowMotion) return t("lesson>check>slowMotion")
+    if (openedAt === undefined) return t(within === undefined ? "lesson>check>open" : "lesson>check>waits")
+    const left =
+      within === undefined
+        ? ""
+        : ` · ${t("lesson>check>left", { time: spanText(t, Math.max(0, openedAt + within - now)) })}`
+    if (holdsSince !== undefined && stable === 0 && within === undefined) return t("lesson>check>checking")
+    if (holdsSince !== undefined && now - holdsSince > stable) return t("lesson>check>unbroken") + left
+    return holdsSince === undefined
+      ? t(`lesson>check>${stage === "checking" || stage === "settling" ? stage : "open"}`) + left
+      : t("lesson>check>holds", { time: spanText(t, Math.min(stable, holdsSince + stable - now)) })
+  }
+  return (
+    <span className="tabular-nums" data-testid="standing" data-state={state}>
+      {text()}
+    </span>
+  )
+}

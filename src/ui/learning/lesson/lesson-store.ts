@@ -1,0 +1,44 @@
+import { useStore } from "zustand"
+import { createStore } from "zustand/vanilla"
+import type { Micros } from "../../../core/base/time.ts"
+import { navigation } from "../../navigation/navigate.ts"
+
+/** The lesson pane's state, apart from the learner's saved progress. */
+export interface LessonState {
+  /**
+   * The number of times that the learner has restarted a step. A change clears the unsubmitted input in the step's
+   * form.
+   */
+  readonly restarts: number
+  /** Whether the lesson was opened automatically for a newcomer, who is offered a way to skip it. */
+  readonly isWelcome: boolean
+  /** Whether a goal was reached while a small screen showed a tab other than the lesson. */
+  readonly hasUnseenGoal: boolean
+  /**
+   * The step that is running the simulation until a condition is true (a `run` step): its index, its start time, and
+   * whether it has ended without its event.
+   */
+  readonly watched: { readonly step: number; readonly from: Micros; readonly isMissed: boolean } | undefined
+}
+
+export const lessonStore = createStore<LessonState>()(() => ({
+  restarts: 0,
+  isWelcome: false,
+  hasUnseenGoal: false,
+  watched: undefined,
+}))
+
+export const useLessonStore = <T>(select: (state: LessonState) => T): T => useStore(lessonStore, select)
+
+export const setWelcome = (isWelcome: boolean): void => lessonStore.setState({ isWelcome })
+
+export const setUnseenGoal = (hasUnseenGoal: boolean): void => lessonStore.setState({ hasUnseenGoal })
+
+export const setWatched = (watched: LessonState["watched"]): void => lessonStore.setState({ watched })
+
+export const countRestart = (): void =>
+  lessonStore.setState(({ restarts }) => ({ restarts: restarts + 1, watched: undefined }))
+
+navigation.subscribe(
+  ({ screen }, before) => before.screen.type === "lesson" && screen.type !== "lesson" && setWelcome(false),
+)

@@ -1,0 +1,55 @@
+import { expect, test } from "vitest"
+import type { Lesson, Step } from "../../../teaching/lessons/contract.ts"
+import { splitArguments } from "./arguments.ts"
+import { currentPart, partsOf, hasOutcome, statusOf, walkThrough, type Part } from "./parts.ts"
+
+const words: Step = { type: "words", blocks: [] }
+const check: Step = { type: "check", goal: "a", blocks: [], hints: [] }
+const requirement: Step = { ...check, title: "A requirement" }
+const explain: Step = { type: "explain", for: "a", blocks: [] }
+const steps = [words, check, explain, words, requirement, requirement, explain]
+const parts = partsOf({ steps })
+
+test("a part has a task or a whole checklist with its explanation, and the last is the ending", () => {
+  expect(parts).toEqual([
+    { results: [2], text: [0], tasks: [1] },
+    { results: [6], text: [3], tasks: [4, 5] },
+    { results: [], text: [], tasks: [] },
+  ])
+})
+
+test("the learner's place, and which parts were skipped", () => {
+  const walk = { open: 6, past: { 1: "skipped" }, guesses: {}, values: {} } as const
+  expect(parts.map((_, index) => statusOf(parts, index, walk))).toEqual(["skipped", "current", "ahead"])
+  expect(currentPart(parts, { ...walk, open: 7, past: { 1: "done", 4: "done", 5: "done" } })).toBe(2)
+})
+
+test.each([
+  ["done", true],
+  ["skipped", false],
+] as const)("a task that is %s waits for Continue: %s", (how, stays) => {
+  const lesson: Pick<Lesson, "steps"> = { steps }
+  expect(hasOutcome(lesson as Lesson, parts[0] as Part, { open: 6, past: { 1: how }, guesses: {}, values: {} })).toBe(
+    stays,
+  )
+})
+
+test("the stage stays with a solved task, even if later tasks were solved too", () => {
+  const walk = { open: 7, past: { 1: "done", 4: "done", 5: "done" }, guesses: {}, values: {} } as const
+  expect(walkThrough(parts[0] as Part, walk)).toEqual({ ...walk, open: 3, past: { 1: "done" } })
+  expect(walkThrough(parts[2] as Part, walk)).toBe(walk)
+})
+
+test("a command may wrap only between its arguments", () => {
+  const line = String.raw`kubectl patch x --as=a:b -p '{"a": 1}' --from-literal=k="a \" b" a\ b`
+  expect(splitArguments(line).filter((_, i) => i % 2 === 1)).toEqual([
+    "kubectl",
+    "patch",
+    "x",
+    "--as=a:b",
+    "-p",
+    `'{"a": 1}'`,
+    String.raw`--from-literal=k="a \" b"`,
+    String.raw`a\ b`,
+  ])
+})

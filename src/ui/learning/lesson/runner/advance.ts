@@ -1,0 +1,143 @@
+// Moves a lesson on to its next step, and to its end.
+import { isCompleted } from "../../../../teaching/lessons/completion.ts"
+import {
+  finishStep,
+  goalsAt,
+  goalsIn,
+  isAtEnd,
+  verdictIn,
+  waiting,
+  withValues,
+  type Effect,
+  type Transition,
+} from "../../../../teaching/lessons/lesson-state.ts"
+import { firstRecap, wholeLesson } from "../../../../teaching/lessons/recap.ts"
+import { knownValues, type ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
+import { creditUnaidedTasks } from "../../course/credit.ts"
+import { addRecaps, setLessonRecord, type LessonRecord } from "../../course/progress.ts"
+import { evaluate, pace, seek, sendToScenario } from "../../../cluster/engine/connection.ts"
+import { inHistory, world, type World } from "../../../cluster/engine/world.ts"
+import { emitHostEvent } from "../../../platform/host-events.ts"
+import { setUnseenGoal, setWelcome } from "../lesson-store.ts"
+import { settings } from "../../../view-state/settings.ts"
+import { checkpointNow, currentStep, heldMarks, isHere, lessonRecordOf } from "./position.ts"
+import type { Lesson } from "../../../../teaching/lessons/contract.ts"
+
+/** The speed for fast-forwarding while waiting for a goal. */
+export const goalWaitSpeed = 30
+
+/**
+ * Saves the learner's new position in the lesson (`walk`), and applies the effects of the newly opened steps to the
+ * cluster.
+ */
+export async function advance(lesson: Lesson, [walk, effects]: Transition): Promise<void> {
+  if (Object.keys(walk.past).length > 0) setWelcome(false)
+  const isNewStep = walk.open > lessonRecordOf(lesson).walk.open
+  const endsPrediction = isNewStep && currentStep(lesson)?.type === "predict"
+  // A run that went wrong is retried from before its prediction, which undoes what the learner changed meanwhile.
+  const testsPrediction = endsPrediction && lesson.steps[walk.open - 1]?.type === "run"
+  const checkpoint = endsPrediction ? leaveHistory() : checkpointNow()
+  setLessonRecord(lesson.id, isNewStep && !testsPrediction ? { walk, checkpoint } : { walk })
+  creditUnaidedTasks(lesson)
+  // What the learner is asked to watch must not happen while they are still reading.
+  if (isNewStep && Object.keys(walk.past).length > 0 && currentStep(lesson)?.type === "run") pace(false, 1)
+  const { attempts } = lessonRecordOf(lesson)
+  for (const effect of effects) {
+    await applyEffect(lesson, effect)
+    // Stop if another cluster was opened or the lesson was restarted in the meantime. The remaining effects were meant
+    // for the old cluster.
+    if (!isHere(lesson) || lessonRecordOf(lesson).attempts !== attempts) return
+  }
+  if (isAtEnd(lesson, walk)) finish(lesson)
+  else checkGoal(lesson, world.getState())
+}
+
+/** Checks the current step's goals, which may have been reached before the step opened. */
+export function checkGoal(lesson: Lesson, before: Pick<World, "scenarioRun">): void {
+  const step = waiting(lesson, lessonRecordOf(lesson).walk) ?? -1
+  const goals = goalsAt(lesson, step)
+  if (goals.length === 0) return
+  const isAttack = lesson.steps[step]?.type === "attack"
+  const goalsThatAre = (
+    expected: ScenarioRunView["goals"][number]["state"],
+    { scenarioRun }: Pick<World, "scenarioRun">,
+  ): readonly string[] =>
+    goals.filter((goal) => scenarioRun?.goals.some(({ name, state }) => name === goal && state === expected))
+  /** An attack goes on after a failure, so that its report is complete. */
+  const hasFailed = (state: Pick<World, "scenarioRun">): boolean => {
+    const failed = goalsThatAre("failed", state).length
+    return failed > 0 && (!isAttack || failed + goalsThatAre("passed", state).length === goals.length)
+  }
+  const now = world.getState()
+  if (hasFailed(now) && !hasFailed(before)) {
+    for (const goal of goalsThatAre("failed", now))
+      emitHostEvent({ type: "check", lesson: lesson.id, goal, passed: false })
+    // Pause after a failure, so that the learner has time to think.
+    pace(false, 1)
+  } else if (goalsThatAre("passed", now).length === goals.length) {
+    for (const goal of goals) emitHostEvent({ type: "check", lesson: lesson.id, goal, passed: true })
+    setUnseenGoal(settings.getState().sheet !== "lesson")
+    if (isAttack || now.speed === goalWaitSpeed) pace(true, 1)
+    void advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "done"))
+  }
+}
+
+/**
+ * Sends the learner's predictions so far to the scenario runner, where a lesson's expressions read them with
+ * `answer()`.
+ */
+export function resendAnswers(walk: LessonRecord["walk"]): void {
+  for (const [id, answer] of Object.entries(walk.guesses)) sendToScenario({ type: "play/answer", id, answer })
+}
+
+/**
+ * Returns to the present after the learner has looked for an answer in the past, where sending it would start a branch.
+ * A learner who followed a link to a mark is meant to continue from there. Returns the resulting checkpoint.
+ */
+function leaveHistory(): NonNullable<LessonRecord["checkpoint"]> {
+  const state = world.getState()
+  const isAtMark = state.scenarioRun?.marks.some(({ at }) => at === state.now)
+  if (!inHistory(state) || isAtMark) return checkpointNow()
+  seek(state.end)
+  return { at: state.end, branch: state.branch }
+}
+
+async function applyEffect(lesson: Lesson, effect: Effect): Promise<void> {
+  switch (effect.type) {
+    case "mark": {
+      // A learner who went back for an added task passes the later marks again.
+      const isSet = world.getState().scenarioRun?.marks.some(({ name }) => name === effect.id)
+      return isSet || heldMarks(lesson).includes(effect.id)
+        ? undefined
+        : sendToScenario({ type: "play/mark", name: effect.id })
+    }
+    case "answer":
+      return sendToScenario({ type: "play/answer", id: effect.id, answer: effect.guess })
+    case "ask": {
+      const evaluated = await evaluate(effect.expressions)
+      if (!evaluated) return
+      return setLessonRecord(lesson.id, {
+        walk: withValues(lessonRecordOf(lesson).walk, effect.step, knownValues(effect.expressions, evaluated)),
+      })
+    }
+  }
+}
+
+/** Completes a lesson, and schedules its review: a task, or else its recap questions and wrong predictions. */
+function finish(lesson: Lesson): void {
+  const { walk, doneAt } = lessonRecordOf(lesson)
+  const now = Date.now()
+  const wrong = lesson.steps.flatMap((step) =>
+    step.type === "predict" && verdictIn(lesson, walk, step.id)?.verdict === "wrong" ? [step.id] : [],
+  )
+  if (doneAt === undefined && isCompleted(lesson, walk)) {
+    setLessonRecord(lesson.id, { doneAt: now })
+    const asked = lesson.review?.length ? [wholeLesson] : [...new Set([...lesson.recap, ...wrong])]
+    addRecaps(asked.map((id) => firstRecap(lesson.id, id, now)))
+  }
+  const tasks = lesson.steps.flatMap((step, i) => (goalsIn(step).length > 0 ? [walk.past[i]] : []))
+  const points = tasks.filter((outcome) => outcome === "done").length
+  const passed = points === tasks.length
+  if (passed) emitHostEvent({ type: "passed", lesson: lesson.id })
+  emitHostEvent({ type: "finished", lesson: lesson.id, passed, points, pointsMax: tasks.length })
+}

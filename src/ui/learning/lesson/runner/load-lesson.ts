@@ -1,0 +1,53 @@
+import type { Lesson } from "../../../../teaching/lessons/contract.ts"
+import { versionFor, wasBegunOn } from "../../../../teaching/lessons/versions.ts"
+import { requestedLanguage } from "../../course/language.ts"
+import type { LessonRead } from "../../../../worker/protocol/lesson.ts"
+import { archiveOf, bundleOf, importedAs, lessonsIn, library, loadLibrary } from "../../course/library.ts"
+import { readLesson } from "../../../cluster/engine/connection.ts"
+import { progressStore } from "../../course/progress.ts"
+
+/** Loads the latest version of a lesson. */
+export async function loadLesson(folder: string): Promise<LessonRead | undefined> {
+  const files = await bundleOf(folder)
+  const read = files && (await readLesson(files, requestedLanguage()))
+  const id = importedAs(folder)?.lesson?.id
+  return read?.lesson && id !== undefined ? { ...read, lesson: { ...read.lesson, id } } : read
+}
+
+/**
+ * The version of a lesson on which the learner's progress continues. Undefined if the archive is needed and cannot be
+ * loaded, because moving the progress to another version would lose part of it.
+ */
+export async function versionInProgress(latest: Lesson): Promise<Lesson | undefined> {
+  const record = progressStore.getState().journeys[latest.id]
+  if (!record || record.walk.open === 0 || wasBegunOn(latest, record)) return latest
+  const released = await releasedVersions(latest)
+  return released && versionFor(record, latest, released)
+}
+
+/** The released versions of a lesson, oldest first. Undefined if they cannot be loaded. */
+export async function releasedVersions(latest: Lesson): Promise<readonly Lesson[] | undefined> {
+  if (!lessonsIn(library.getState()).findLast(({ id }) => id === latest.id)?.isArchived) return []
+  const archive = await archiveOf(latest.id)
+  if (!archive) return undefined
+  const released: Lesson[] = []
+  for (const { release, files } of archive) {
+    const lesson = (await readLesson(files, requestedLanguage()))?.lesson
+    if (!lesson) return undefined
+    released.push({ ...lesson, release })
+  }
+  return released
+}
+
+/** The folder of a lesson; undefined if no lesson has that ID. */
+export async function folderOf(id: string): Promise<string | undefined> {
+  await loadLibrary()
+  return lessonsIn(library.getState()).findLast((lesson) => lesson.id === id)?.folder
+}
+
+/** Loads a lesson by its ID without opening it, in the version that the learner's progress refers to. */
+export async function lessonOf(id: string): Promise<Lesson | undefined> {
+  const folder = await folderOf(id)
+  const lesson = folder === undefined ? undefined : (await loadLesson(folder))?.lesson
+  return lesson && versionInProgress(lesson)
+}

@@ -1,0 +1,80 @@
+// What the learner can do in a step.
+import { micros } from "../../../../core/base/time.ts"
+import { translateMessage } from "../../../../messages/format.ts"
+import { finishStep, guess } from "../../../../teaching/lessons/lesson-state.ts"
+import { scrubTo } from "../../../tools/actions/scrub.ts"
+import { setLessonRecord } from "../../course/progress.ts"
+import { keepOpenFiles } from "../../../tools/editor/files/actions.ts"
+import { fork, pace, seek, sendToScenario } from "../../../cluster/engine/connection.ts"
+import { world } from "../../../cluster/engine/world.ts"
+import { emitHostEvent } from "../../../platform/host-events.ts"
+import { countRestart, setWatched } from "../lesson-store.ts"
+import { advance, resendAnswers } from "./advance.ts"
+import { currentStep, isTimed, lessonRecordOf } from "./position.ts"
+import type { Attack, Lesson } from "../../../../teaching/lessons/contract.ts"
+
+/** Submits the learner's prediction. */
+export function submitPrediction(lesson: Lesson, step: number, answer: string): void {
+  const prediction = lesson.steps[step]
+  if (prediction?.type === "predict")
+    emitHostEvent({ type: "predicted", lesson: lesson.id, prediction: prediction.id, guess: answer })
+  void advance(lesson, guess(lesson, lessonRecordOf(lesson).walk, step, answer))
+}
+
+/** Starts an attack: the scenario's faults wait for its mark. */
+export function startAttack({ id, speed }: Attack): void {
+  sendToScenario({ type: "play/mark", name: id })
+  pace(true, speed)
+}
+
+/** Returns to the moment before an attack, on a new branch. */
+export function undoAttack({ id }: Attack): void {
+  const at = world.getState().scenarioRun?.marks.find(({ name }) => name === id)?.at
+  if (at === undefined) return
+  seek(micros(at - 1))
+  fork(translateMessage("lesson>attack>branch"))
+  pace(true, 1)
+}
+
+/** Leaves a page of a lab that has nothing to check. */
+export function finishReading(lesson: Lesson, step: number): void {
+  void advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "done"))
+}
+
+/** Skips a step. */
+export function skipStep(lesson: Lesson, step: number): void {
+  setWatched(undefined)
+  const passed = world.getState().scenarioRun?.goals.flatMap(({ name, state }) => (state === "passed" ? [name] : []))
+  void advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "skipped", passed))
+}
+
+export function takeHint(lesson: Lesson, goal: string): void {
+  const { hints } = lessonRecordOf(lesson)
+  setLessonRecord(lesson.id, { hints: { ...hints, [goal]: (hints[goal] ?? 0) + 1 } })
+}
+
+/**
+ * Rewinds the cluster to the start of the current step, and resets the step's input and hints. The attempt so far stays
+ * on its own branch of the history.
+ */
+export function restartStep(lesson: Lesson): void {
+  const { checkpoint, hints, walk } = lessonRecordOf(lesson)
+  const step = currentStep(lesson)
+  if (!checkpoint || !step) return
+  const branch = world.getState().timeline?.branches.find(({ id }) => id === checkpoint.branch)
+  keepOpenFiles()
+  seek(micros(checkpoint.at), branch?.id)
+  fork(translateMessage("course>restartBranch"))
+  // Send the learner's predictions again. The one that opened this step reached the cluster just after the checkpoint,
+  // so the new branch lacks it. `restoreMarks` restores the step's marks for the same reason.
+  resendAnswers(walk)
+  pace(step.type === "read" || (step.type === "check" && !isTimed(step)), 1)
+  if (step.type === "check" && hints[step.goal]) setLessonRecord(lesson.id, { hints: { ...hints, [step.goal]: 0 } })
+  countRestart()
+}
+
+/** Rewinds to a mark (a named point in time that a lesson's `mark` step recorded), and pauses. */
+export function rewind(mark: string): void {
+  const at = world.getState().scenarioRun?.marks.find(({ name }) => name === mark)?.at
+  if (at !== undefined) scrubTo(at)
+}

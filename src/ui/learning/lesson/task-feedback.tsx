@@ -1,0 +1,71 @@
+import { useEffect, useState, type ReactNode } from "react"
+import type { Lesson } from "../../../teaching/lessons/contract.ts"
+import { filledIn, inlinesIn } from "../../../teaching/lessons/expressions.ts"
+import { goalsIn, groupAt, type LessonState } from "../../../teaching/lessons/lesson-state.ts"
+import type { GoalQuestion, GoalReport } from "../../../worker/protocol/scenario.ts"
+import { useProgress } from "../course/progress.ts"
+import { onInput } from "../../cluster/engine/connection.ts"
+import { inHistory, useWorld } from "../../cluster/engine/world.ts"
+import { scrollIntoView } from "../../platform/scroll.ts"
+import { useText } from "../../widgets/text.ts"
+import { FeedbackText } from "../../tools/why/goal-feedback.tsx"
+import { useGoalReport } from "../../tools/why/use-goal-report.ts"
+
+interface Props {
+  readonly lesson: Lesson
+  readonly step: number
+  readonly goal: string
+  /** Whether the learner has pressed Check. */
+  readonly isAsked: boolean
+  /** Told how far the learner's latest change has got. */
+  readonly onStage?: (stage: GoalReport["stage"] | undefined) => void
+}
+
+/** What is still missing in a task. It appears on request, and by itself once an attempt has settled. */
+export function TaskFeedback({ lesson, step, goal: name, isAsked, onStage }: Props): ReactNode {
+  const t = useText()
+  const [hasActed, setHasActed] = useState(false)
+  useEffect(() => onInput(() => setHasActed(true)), [])
+  const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find((each) => each.name === name))
+  const values = useProgress(({ journeys }) => journeys[lesson.id]?.walk.values)
+  const isPast = useWorld(inHistory)
+  const { state = "waiting", why = "", holdsSince } = goal ?? {}
+  const isUnmet = state === "failed" || (state === "open" && holdsSince === undefined)
+  const isNeeded = isUnmet && (isAsked || state === "failed" || (hasActed && !isPast))
+  const report = useGoalReport(questionAt(lesson, step, name, values), isNeeded)
+  const stage = report?.stage
+  useEffect(() => onStage?.(stage), [onStage, stage])
+  if (state === "waiting") return isAsked && <Note>{t(isPast ? "lesson>check>rewound" : "lesson>check>early")}</Note>
+  const hasNews = report?.stage === "settled" && (why !== "" || report.text !== "" || report.causes.length > 0)
+  if (!isUnmet || !(isAsked || hasNews)) return null
+  return (
+    // The note grows when the attempt has settled, and is then scrolled into view again.
+    <Note key={String(hasNews)}>
+      <FeedbackText why={why} report={report} otherwise={t("lesson>check>whyUnknown")} />
+    </Note>
+  )
+}
+
+function questionAt(lesson: Lesson, step: number, goal: string, values: LessonState["values"] = {}): GoalQuestion {
+  const [first = step] = groupAt(lesson, step)
+  // To repeat a command of an earlier task is the learner's own idea.
+  const previous = lesson.steps.slice(0, first).findLastIndex((each) => goalsIn(each).length > 0)
+  const given = lesson.steps.flatMap(({ blocks }, i) =>
+    inlinesIn(i > previous && i <= step ? blocks : []).flatMap((inline) =>
+      typeof inline !== "string" && "type" in inline && inline.type === "code"
+        ? [filledIn(inline.text, new Map(Object.entries(values[i] ?? {})))]
+        : [],
+    ),
+  )
+  return { goal, after: lesson.steps.slice(0, first).flatMap(goalsIn), given }
+}
+
+export const Note = ({ children }: { readonly children: ReactNode }): ReactNode => (
+  <output
+    ref={scrollIntoView}
+    className="appear rounded-lg border border-l-3 border-line border-l-not-ready bg-canvas px-3 py-2"
+    data-testid="why-not"
+  >
+    {children}
+  </output>
+)

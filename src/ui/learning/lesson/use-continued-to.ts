@@ -1,0 +1,11 @@
+import { useEffect, useState } from "react"
+import type { Lesson } from "../../../teaching/lessons/contract.ts"
+
+const continuedParts = new WeakMap<Lesson, number>()
+
+/** The last part that the learner has continued to. It outlasts the reader, which a change of layout replaces. */
+export function useContinuedTo(lesson: Lesson, current: number): readonly [number, (part: number) => void] {
+  const [part, continueTo] = useState(Math.min(current, continuedParts.get(lesson) ?? current))
+  useEffect(() => void continuedParts.set(lesson, part), [lesson, part])
+  return [part, continueTo]
+}

@@ -1,0 +1,177 @@
+import { BookOpen, Check, ClipboardCopy, RotateCcw, Siren } from "lucide-react"
+import { useEffect, useRef, useState, type ReactNode } from "react"
+import { micros, type Micros } from "../../../../core/base/time.ts"
+import {
+  formatCode,
+  parseCode,
+  scenarioNameOf,
+  type IncidentCode,
+} from "../../../../teaching/practice/incidents/code.ts"
+import type { DiagnosisView, ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
+import { lessonsIn, useLibrary } from "../../course/library.ts"
+import { pageLink } from "../../course/page-link.ts"
+import { pace, seek, sendToScenario } from "../../../cluster/engine/connection.ts"
+import { refuse } from "../../../cluster/engine/world.ts"
+import { copyText } from "../../../platform/clipboard.ts"
+import { startNewIncident, usePreloadedIncident } from "../runner/next-incident.ts"
+import { Debrief } from "../debrief.tsx"
+import { TextWithCode } from "../../../widgets/text-with-code.tsx"
+import { TimeLink } from "../time-link.tsx"
+import { useText } from "../../../widgets/text.ts"
+import { spanText } from "../../../platform/time.ts"
+import { CauseQuestion, correctAnswer } from "./cause-question.tsx"
+import { firstCommandShowing, type Sighting } from "./evidence.ts"
+import { Button, ButtonRow } from "../../../widgets/button.tsx"
+import { diagramView, showView } from "../../../view-state/diagram-view.ts"
+import { openLesson } from "../../../navigation/links.ts"
+import { showOnlyTabs } from "../../../view-state/settings.ts"
+
+const answerId = "cause"
+const replaySpeed = 2
+
+interface Props {
+  readonly scenarioRun: ScenarioRunView
+  readonly diagnosis: DiagnosisView
+}
+
+/** The end of a scenario with a diagnosis: the question of its cause, and then the debrief. */
+export function IncidentDebrief({ scenarioRun, diagnosis }: Props): ReactNode {
+  const t = useText()
+  const answer = scenarioRun.answers[answerId]
+  const { beganAt, requests, causes, choices } = diagnosis
+  const code = parseCode(scenarioRun.incident ?? "")
+  usePreloadedIncident(answer === undefined ? undefined : code?.level)
+  // The replay starts once the answer is recorded. An input in the past would fork the history.
+  const isAnswering = useRef(false)
+  useEffect(() => {
+    if (answer !== undefined && isAnswering.current) replayFrom(beganAt)
+    isAnswering.current = false
+  }, [answer, beganAt])
+  if (answer === undefined)
+    return (
+      <CauseQuestion
+        diagnosis={diagnosis}
+        onAnswer={(given) => {
+          // A post-mortem shows the same at a glance.
+          isAnswering.current = !scenarioRun.hasPast
+          sendToScenario({ type: "play/answer", id: answerId, answer: given })
+        }}
+      />
+    )
+  const named = choices.flatMap(({ text, correct }) => (correct ? [`${text}.`] : [])).join(" ")
+  return (
+    <div className="grid grid-cols-1 gap-3" data-testid="incident-debrief">
+      <output>
+        <strong>{t(answer === correctAnswer(diagnosis) ? "incident>right" : "incident>wrong")}</strong> {named}{" "}
+        {t("incident>lost", { count: requests.failed, all: requests.answered + requests.failed })}
+      </output>
+      <ButtonRow>
+        {code && (
+          <Button icon={Siren} variant="primary" onClick={() => startNewIncident(code.level)}>
+            {t("incident>next")}
+          </Button>
+        )}
+        {code && <ShareResult code={code} scenarioRun={scenarioRun} />}
+        {beganAt !== undefined && (
+          <Button icon={RotateCcw} onClick={() => replayFrom(beganAt)}>
+            {t("incident>replay")}
+          </Button>
+        )}
+      </ButtonRow>
+      <Debrief scenarioRun={scenarioRun}>
+        <h3 className="text-small font-semibold text-muted">{t("incident>path")}</h3>
+        {causes.map((cause, index) => (
+          <DiagnosticPath key={index} cause={cause} scenarioRun={scenarioRun} />
+        ))}
+      </Debrief>
+    </div>
+  )
+}
+
+function replayFrom(time: Micros | undefined): void {
+  if (time === undefined) return
+  // The diagram needs the room now.
+  showOnlyTabs([])
+  if (diagramView.getState().view === "metrics") showView("cluster")
+  seek(time)
+  pace(true, replaySpeed)
+}
+
+function DiagnosticPath({
+  cause: { evidence, lesson: lessonId },
+  scenarioRun: { begunAt, endedAt = micros(Number.MAX_SAFE_INTEGER) },
+}: {
+  readonly cause: DiagnosisView["causes"][number]
+  readonly scenarioRun: ScenarioRunView
+}): ReactNode {
+  const t = useText()
+  const lesson = lessonsIn(useLibrary()).find(({ id }) => id === lessonId)
+  const shows = evidence.at(-1)?.shows ?? ""
+  const [sighting, setSighting] = useState<Sighting>()
+  useEffect(
+    () =>
+      void import("../../../tools/terminal/sessions.ts").then(({ transcripts }) =>
+        setSighting(firstCommandShowing(transcripts(), shows, [begunAt, endedAt])),
+      ),
+    [shows, begunAt, endedAt],
+  )
+  return (
+    <div className="grid grid-cols-1 gap-1.5 text-small" data-testid="diagnostic-path">
+      <ol className="grid list-decimal gap-1 pl-4.5">
+        {evidence.map(({ run }) => (
+          <li key={run}>
+            <code translate="no" className="font-mono text-tiny wrap-anywhere">
+              {run}
+            </code>
+          </li>
+        ))}
+      </ol>
+      <p className="wrap-anywhere">
+        <TextWithCode
+          text={t(sighting ? "incident>firstShown" : "incident>neverShown", {
+            shows: shows.trim(),
+            line: sighting?.line ?? "",
+          })}
+        />{" "}
+        {sighting && <TimeLink at={sighting.at} />}
+      </p>
+      {lesson && (
+        <Button className="-ml-2 justify-self-start text-left" onClick={() => openLesson(lesson.id)}>
+          <BookOpen size={13} aria-hidden="true" className="shrink-0" />
+          {t("incident>lesson", { title: lesson.title })}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+/** Copies a line with the outcome and a link. It names neither the symptom nor the cause. */
+function ShareResult({
+  code,
+  scenarioRun: { status, timeToMitigate, points, pointsMax, openedAt = micros(0), endedAt = openedAt },
+}: {
+  readonly code: IncidentCode
+  readonly scenarioRun: ScenarioRunView
+}): ReactNode {
+  const t = useText()
+  const [isCopied, setCopied] = useState(false)
+  const Icon = isCopied ? Check : ClipboardCopy
+  const unresolved = timeToMitigate === undefined ? "failed" : "mitigated"
+  const line = t(`incident>result>${status === "passed" ? status : unresolved}`, {
+    code: formatCode(code),
+    time: spanText(t, endedAt - openedAt),
+    points,
+    of: pointsMax,
+    link: pageLink("scenario", scenarioNameOf(code)),
+  })
+  const copy = (): void =>
+    void copyText(line).then(
+      () => setCopied(true),
+      () => refuse({ message: t("incident>copyFailed", { line }) }),
+    )
+  return (
+    <Button icon={Icon} onClick={copy} onBlur={() => setCopied(false)}>
+      <span aria-live="polite">{t(isCopied ? "incident>copied" : "incident>share")}</span>
+    </Button>
+  )
+}

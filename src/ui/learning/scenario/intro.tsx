@@ -1,0 +1,111 @@
+import { FastForward, PenLine, Play } from "lucide-react"
+import { useState } from "react"
+import { goalTitle } from "../../../core/base/goal-title.ts"
+import { listAt, textAt } from "../../../core/base/json-path.ts"
+import { useText } from "../../widgets/text.ts"
+import { assignedSeedOf, isGraded } from "./assigned-drill.ts"
+import { descriptionIn, useScenarioStore, setHidesFaults } from "./scenario-store.ts"
+import { TextWithCode } from "../../widgets/text-with-code.tsx"
+import { Button, ButtonRow } from "../../widgets/button.tsx"
+import type { ScenarioSource } from "../../navigation/destination.ts"
+import { edit, fastForwardSpeed, newSeed, runScenario } from "./runner/actions.ts"
+
+/** A scenario's introduction, with its run options. */
+export function ScenarioIntro({ written: { scenario, text } }: { readonly written: ScenarioSource }) {
+  const t = useText()
+  const [seed, setSeed] = useState(scenario.seed)
+  const assigned = assignedSeedOf(scenario.name)
+  const goals = listAt(scenario.script, "goals").map((goal) => goalTitle(textAt(goal, "name"), textAt(goal, "title")))
+  return (
+    <form
+      className="grid gap-3"
+      data-testid="front"
+      onSubmit={(event) => {
+        event.preventDefault()
+        runScenario(scenario, seed)
+      }}
+    >
+      {scenario.minutes !== undefined && (
+        <p className="text-small text-muted">{t("lesson>minutes", { minutes: scenario.minutes })}</p>
+      )}
+      <p className="whitespace-pre-line">
+        <TextWithCode text={descriptionIn(scenario)} />
+      </p>
+      {goals.length > 0 && (
+        <div className="text-small text-muted">
+          <h3 className="font-medium">{t("scenario>goals>title")}</h3>
+          <ul className="list-disc pl-4.5">
+            {goals.map((title, i) => (
+              <li key={i}>
+                <bdi>{title}</bdi>
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+      <p className="text-small text-muted">{t("scenario>notStarted")}</p>
+      <RunOptions seed={seed} onSeed={setSeed} />
+      {assigned !== undefined && assigned !== seed && (
+        <output className="text-small font-medium">{t("course>student>otherSeed", { seed: String(assigned) })}</output>
+      )}
+      <ButtonRow>
+        <Button icon={Play} variant="primary" type="submit" data-testid="play-scenario">
+          {t("scenario>play")}
+        </Button>
+        <Button
+          icon={FastForward}
+          title={t("scenario>rehearseHint", { speed: fastForwardSpeed })}
+          onClick={() => runScenario(scenario, seed, fastForwardSpeed)}
+          data-testid="rehearse"
+        >
+          {t("scenario>rehearse", { speed: fastForwardSpeed })}
+        </Button>
+        {!isGraded(scenario.name) && (
+          <Button icon={PenLine} onClick={() => void edit(text)} data-testid="edit-scenario">
+            {t("scenario>edit")}
+          </Button>
+        )}
+      </ButtonRow>
+    </form>
+  )
+}
+
+const seedMax = 2 ** 31 - 1
+
+/** The run options: the seed, and whether to hide the faults and commands that the scenario performs. */
+export function RunOptions({ seed, onSeed }: { readonly seed: number; readonly onSeed: (seed: number) => void }) {
+  const t = useText()
+  const hides = useScenarioStore((state) => state.hides)
+  return (
+    <div className="grid gap-2 text-small">
+      <ButtonRow>
+        <label className="flex items-center gap-2" title={t("scenario>seedHint")}>
+          {t("scenario>seed")}
+          <input
+            type="number"
+            min={0}
+            max={seedMax}
+            required
+            value={seed}
+            onChange={({ currentTarget }) => onSeed(currentTarget.valueAsNumber)}
+            className="w-28 rounded-card border border-line-strong bg-canvas px-2 py-1 text-right tabular-nums"
+            data-testid="scenario-seed"
+          />
+        </label>
+        <Button onClick={() => onSeed(newSeed())} data-testid="new-seed">
+          {t("course>newSeed")}
+        </Button>
+      </ButtonRow>
+      <label className="flex items-center gap-2">
+        <input
+          type="checkbox"
+          checked={hides}
+          onChange={({ currentTarget }) => setHidesFaults(currentTarget.checked)}
+          className="size-3.5 shrink-0 accent-accent"
+          data-testid="hide-causes"
+        />
+        {t("scenario>hides")}
+      </label>
+    </div>
+  )
+}

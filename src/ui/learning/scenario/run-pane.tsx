@@ -1,0 +1,224 @@
+import { EyeOff, FastForward, Flag, Lightbulb, Play } from "lucide-react"
+import { useEffect, type ReactNode } from "react"
+import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
+import { formatLine } from "../../../messages/format.ts"
+import { useDirectionSource } from "../../stage/diagram/direction.ts"
+import { pace } from "../../cluster/engine/connection.ts"
+import { inHistory, isBeforeOpening, useWorld } from "../../cluster/engine/world.ts"
+import { GiveUp } from "./incident/give-up.tsx"
+import { IncidentDebrief } from "./incident/incident-debrief.tsx"
+import { useText } from "../../widgets/text.ts"
+import { spanText } from "../../platform/time.ts"
+import { Debrief } from "./debrief.tsx"
+import { Goals } from "./goals.tsx"
+import { TimeLink } from "./time-link.tsx"
+import { TaskClock } from "./task-clock.tsx"
+import { TaskList } from "./task-list.tsx"
+import { TextWithCode } from "../../widgets/text-with-code.tsx"
+import { Verdict } from "./verdict.tsx"
+import { Button, ButtonRow } from "../../widgets/button.tsx"
+import { Card } from "../../widgets/card.tsx"
+import { LiveAlerts } from "./incident/live-alerts.tsx"
+import { OwnOutageNotice } from "./incident/own-outage.tsx"
+import { useDashboard } from "./incident/use-dashboard.ts"
+import { Channel } from "./incident/channel.tsx"
+import { waitFor } from "./runner/wait.ts"
+import { seconds } from "../../../core/base/time.ts"
+import { clearHighlight, showHighlight } from "../../stage/diagram/highlight.ts"
+import { fastForwardSpeed, reveal, takeHint } from "./runner/actions.ts"
+
+/**
+ * The pane for a scenario run: its status, messages, goals and hints, and the faults and commands that it has executed.
+ */
+export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }) {
+  const t = useText()
+  const { description, status, said, goals, focus, taskList, asksCause, diagnosis, alerts, ownOutages } = scenarioRun
+  const isOnCall = asksCause || alerts !== undefined
+  useDashboard(scenarioRun)
+  useDirectionSource("scenario", scenarioRun.diagram)
+  const focusKeys = focus.join("\n")
+  useEffect(() => {
+    showHighlight({ on: focusKeys === "" ? [] : focusKeys.split("\n"), action: undefined })
+    return clearHighlight
+  }, [focusKeys])
+  const briefing = description !== "" && !diagnosis && (
+    <p className="whitespace-pre-line">
+      <TextWithCode text={description} />
+    </p>
+  )
+  return (
+    <div className={`grid grid-cols-1 ${alerts ? "gap-3" : "gap-4"}`}>
+      {status === "setting" ? (
+        <p className="text-muted" data-testid="setting">
+          {t(scenarioRun.hasPast ? "incident>preparing" : "scenario>preparing")}
+        </p>
+      ) : (
+        status !== "playing" && <Verdict scenarioRun={scenarioRun} />
+      )}
+      {alerts && status === "playing" && <LiveAlerts />}
+      {ownOutages && <OwnOutageNotice {...ownOutages} />}
+      {diagnosis && status !== "broken" && <IncidentDebrief scenarioRun={scenarioRun} diagnosis={diagnosis} />}
+      {!isOnCall && briefing}
+      {!asksCause && (scenarioRun.debrief !== undefined || scenarioRun.endedAt !== undefined) && (
+        <Debrief scenarioRun={scenarioRun} />
+      )}
+      {alerts && status === "playing" && <Channel messages={said} />}
+      {!alerts && said.length > 0 && (
+        <Part title={t("scenario>said")}>
+          <ul className="grid gap-2" aria-live="polite">
+            {said.map(({ at, text }) => (
+              <li key={`${at} ${text}`} className="appear border-l-2 border-accent pl-2.5 wrap-anywhere">
+                <TimeLink at={at} /> <TextWithCode text={text} />
+              </li>
+            ))}
+          </ul>
+        </Part>
+      )}
+      {taskList && (
+        <div>
+          {status === "playing" && <TaskClock list={taskList} />}
+          <TaskList list={taskList} />
+        </div>
+      )}
+      <div className="task-band -mx-(--gutter) grid grid-cols-1 gap-3 py-4 empty:hidden">
+        {!taskList && !diagnosis && goals.length > 0 && (
+          <Card icon={Flag} title={t("scenario>goals>title")} waits={status === "playing"}>
+            <Goals scenarioRun={scenarioRun} />
+          </Card>
+        )}
+        {!diagnosis && <Hints scenarioRun={scenarioRun} />}
+        {status === "playing" && <Clock scenarioRun={scenarioRun} />}
+      </div>
+      {/* An incident's runbook is long, and would push the alert and the goal out of view. */}
+      {isOnCall && briefing && <Part title={t("incident>runbook")}>{briefing}</Part>}
+      {status === "playing" && (asksCause || goals.some(({ stage }) => stage)) && <GiveUp />}
+      {!asksCause && <Causes scenarioRun={scenarioRun} />}
+    </div>
+  )
+}
+
+export const Part = ({ title, children }: { readonly title: string; readonly children: ReactNode }) => (
+  <section className="grid gap-2">
+    <h3 className="text-body font-semibold text-muted">{title}</h3>
+    {children}
+  </section>
+)
+
+/** About as long as a change takes to show in the graphs. */
+const waitSeconds = 30
+
+/** The elapsed time, and buttons to resume or fast-forward. */
+function Clock({
+  scenarioRun: { goals, asksCause, incident, begunAt, startedAt = begunAt, openedAt = startedAt },
+}: {
+  readonly scenarioRun: ScenarioRunView
+}) {
+  const t = useText()
+  const running = useWorld(({ playing, skipping }) => playing || skipping)
+  const isPast = useWorld(inHistory)
+  const isReadOnly = useWorld(isBeforeOpening)
+  const time = useWorld(({ now }) => spanText(t, Math.max(0, Math.floor((now - openedAt) / 1_000_000) * 1_000_000)))
+  if (isReadOnly) return <p className="text-small text-muted">{t("incident>readOnly")}</p>
+  return (
+    <div className="grid gap-2">
+      <p className="text-small text-muted tabular-nums" data-testid="play-clock">
+        {incident !== undefined && `${t("incident>code", { code: incident })} · `}
+        {t("scenario>since", { time })}
+        {!running && ` · ${t("scenario>stands")}`}
+      </p>
+      {isPast && <p className="text-small text-muted">{t("scenario>verdict>history")}</p>}
+      <ButtonRow>
+        {!running && (
+          <Button icon={Play} variant="primary" disappears onClick={() => pace(true, 1)} data-testid="go-on">
+            {t("scenario>goOn")}
+          </Button>
+        )}
+        {asksCause && running && (
+          <Button icon={FastForward} className="-ml-2" onClick={() => waitFor(seconds(waitSeconds))} data-testid="wait">
+            {t("incident>wait", { seconds: waitSeconds })}
+          </Button>
+        )}
+        {goals.length > 0 && !asksCause && (
+          <Button
+            icon={FastForward}
+            className={running ? "-ml-2" : ""}
+            onClick={() => pace(true, fastForwardSpeed)}
+            data-testid="decide"
+          >
+            {t("scenario>decide")}
+          </Button>
+        )}
+      </ButtonRow>
+    </div>
+  )
+}
+
+/** The hints that are available now, and those already taken. */
+export function Hints({ scenarioRun: { hints } }: { readonly scenarioRun: ScenarioRunView }) {
+  const t = useText()
+  if (hints.length === 0) return null
+  return (
+    <Part title={t("scenario>hints>title")}>
+      {hints.map(({ hint, cost, text }) =>
+        text === undefined ? (
+          <ButtonRow key={hint}>
+            <Button
+              icon={Lightbulb}
+              disappears
+              className="-ml-2"
+              onClick={() => takeHint(hint)}
+              data-testid={`hint-${hint}`}
+            >
+              {cost > 0 ? t("scenario>hints>cost", { count: cost }) : t("scenario>hints>take")}
+            </Button>
+          </ButtonRow>
+        ) : (
+          <p key={hint} className="appear rounded-card bg-hover px-2.5 py-2 wrap-anywhere" data-testid="hint-text">
+            <TextWithCode text={text} />
+          </p>
+        ),
+      )}
+    </Part>
+  )
+}
+
+/** Lists the faults and commands that the scenario has performed. If it hides them (`hides`), a button reveals them. */
+export function Causes({ scenarioRun: { steps, hides, endedAt } }: { readonly scenarioRun: ScenarioRunView }) {
+  const t = useText()
+  const lines = useWorld((state) => state.lines)
+  const causeLines = lines.filter(({ say }) => /^(fault\/|play\/(entered|recovered)$)/.test(say))
+  return (
+    <Part title={t("scenario>causes>title")}>
+      {causeLines.length === 0 && !hides && <p className="text-small text-muted">{t("scenario>causes>none")}</p>}
+      <ul className="grid gap-1.5 text-small" data-testid="causes">
+        {causeLines.map((line) => (
+          <li key={line.id} className="wrap-anywhere">
+            <TimeLink at={line.at} /> {formatLine(line).who} {formatLine(line).what}
+          </li>
+        ))}
+        {steps.flatMap(({ name, problem }) =>
+          problem === ""
+            ? []
+            : [
+                <li key={name} className="text-muted wrap-anywhere">
+                  {t("scenario>causes>problem", { problem })}
+                </li>,
+              ],
+        )}
+      </ul>
+      {hides && (
+        <div className="grid gap-2 rounded-card border border-dashed border-line-strong p-2.5 text-small">
+          <p className="flex gap-1.5 text-muted">
+            <EyeOff size={14} aria-hidden="true" className="mt-0.5 shrink-0" />
+            {t(endedAt === undefined ? "scenario>causes>hidden" : "scenario>causes>unlisted")}
+          </p>
+          <ButtonRow>
+            <Button disappears className="-ml-2" onClick={reveal} data-testid="reveal">
+              {t("scenario>causes>reveal")}
+            </Button>
+          </ButtonRow>
+        </div>
+      )}
+    </Part>
+  )
+}

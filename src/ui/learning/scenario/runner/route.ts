@@ -1,0 +1,66 @@
+import { noteStarted } from "../scenario-store.ts"
+import { isExam } from "../../../navigation/shown-exam.ts"
+import { pace } from "../../../cluster/engine/connection.ts"
+import { courseHome, runOf, type DestinationOf, type Scenario } from "../../../navigation/destination.ts"
+import { inOtherTab, type SettledScreen } from "../../../navigation/screen.ts"
+import { scenarioActivity } from "../../../cluster/saving/activity.ts"
+import { ensureCluster } from "../../../cluster/opening/choose-cluster.ts"
+import { refreshClusters } from "../../../cluster/saving/cluster-list.ts"
+import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
+import { startScenario } from "../../../cluster/opening/start-scenario.ts"
+import { isInOtherTab } from "../../../cluster/saving/tab-lock.ts"
+import { isEmbedded } from "../../../platform/is-embedded.ts"
+import { clusterSeedOf, startInputOf } from "./actions.ts"
+import { readChoice } from "./read.ts"
+import { watchRun } from "./watch-run.ts"
+import type { RouteContext } from "../../../navigation/navigate.ts"
+
+/** Shows a scenario's start page, or runs it. */
+export async function routeScenario(
+  { choice, skipsStartPage = false }: DestinationOf<"scenario">,
+  { signal, show, redirect }: RouteContext,
+): Promise<SettledScreen> {
+  const read = await readChoice(choice, !skipsStartPage)
+  if (!read) return redirect(courseHome)
+  if ("source" in read) {
+    const { source, startsAtOnce } = read
+    const run = skipsStartPage || startsAtOnce ? runOf(source.scenario) : undefined
+    const taken = "source" in choice ? undefined : await runInOtherTab(source.scenario)
+    if (taken !== undefined) return { ...inOtherTab(taken), newRun: run ?? { type: "scenario", choice: { source } } }
+    if (run) return redirect(run)
+  }
+  const screen: SettledScreen =
+    "source" in read
+      ? { type: "start-page", status: "open", source: read.source }
+      : { type: "start-page", status: "failed", invalid: read.invalid }
+  show(screen)
+  await ensureCluster(signal)
+  return screen
+}
+
+/** The cluster of the scenario's latest run, if another tab has it. An exam finds its attempts by the student's name. */
+async function runInOtherTab(scenario: Scenario): Promise<string | undefined> {
+  if (isEmbedded || isExam(scenario)) return undefined
+  const latest = (await refreshClusters()).find(({ activity }) => activity === scenarioActivity(scenario.name))
+  return latest && (await isInOtherTab(latest.id)) ? latest.id : undefined
+}
+
+export async function routeRun(
+  { setup, activity, speed = 1, exam }: DestinationOf<"run">,
+  { signal }: RouteContext,
+): Promise<SettledScreen> {
+  watchRun()
+  await startScenario(
+    {
+      seed: clusterSeedOf(setup.cluster),
+      topology: setup.cluster,
+      activity,
+      attempt: exam && { scenario: setup.name, attempt: exam.attempt },
+      start: { ...startInputOf(setup), ...(exam && { student: exam.student }) },
+      onCreated: (cluster) => noteStarted(cluster, setup),
+    },
+    signal,
+  )
+  if (speed !== 1) pace(true, speed)
+  return { type: exam ? "exam" : "scenario", status: "open", cluster: currentCluster.getState().id }
+}

@@ -1,0 +1,26 @@
+import { isEmbedded } from "../platform/is-embedded.ts"
+import { isLive } from "../platform/is-live.ts"
+import { showTab } from "../view-state/settings.ts"
+import { world } from "../cluster/engine/world.ts"
+import { openCourseHome, returnToScenario } from "./links.ts"
+import { currentScreen } from "./navigate.ts"
+import { lessonOn } from "./screen.ts"
+
+/** Opens the lesson pane, which loads on demand, and focuses the current step. With nothing open, shows the course. */
+export function goToLesson(): void {
+  if (currentScreen().type === "sandbox" && !isEmbedded && !isLive)
+    return world.getState().scenarioRun?.isOfLesson === false ? returnToScenario() : openCourseHome()
+  showTab("lesson")
+  requestAnimationFrame(() =>
+    (
+      document.querySelector<HTMLElement>("[data-here]") ?? document.querySelector<HTMLElement>("[data-lesson]")
+    )?.focus(),
+  )
+}
+
+/** Returns focus to the lesson when the user tabs out of a field. False if no lesson is shown. */
+export function returnToLesson(): boolean {
+  const isLessonShown = lessonOn(currentScreen()) !== undefined
+  if (isLessonShown) goToLesson()
+  return isLessonShown
+}

@@ -1,0 +1,156 @@
+import { useEffect, useState } from "react"
+import type { Compared } from "../../../worker/protocol/time.ts"
+import { compare } from "../../cluster/engine/connection.ts"
+import { useWorld, world } from "../../cluster/engine/world.ts"
+import { pageActions } from "../../tools/actions/page-actions.ts"
+import { PageOffer } from "../../tools/actions/page-button.tsx"
+import { useText } from "../../widgets/text.ts"
+import { clockText } from "../../platform/time.ts"
+import { Waiting } from "../../widgets/waiting.tsx"
+import { Chart } from "./chart.tsx"
+import { TrafficComparison } from "./traffic-comparison.tsx"
+import { compareWith, usePair } from "../../cluster/engine/compared-branch.ts"
+import { trendText } from "./trend-text.ts"
+import { trendOf } from "./curves.ts"
+import { Differences } from "./differences.tsx"
+
+/**
+ * Compares the current branch of the simulation's history with another at the same simulated time: their ready Pods
+ * over time, and the objects that differ.
+ */
+export function Comparison() {
+  const t = useText()
+  const { first, others, second } = usePair()
+  const compared = useCompared(second?.id)
+  const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
+  if (!first || !second) return <SingleBranchHint />
+  const names = [first.name, second.name] as const
+  return (
+    <div className="@container flex h-full flex-col" data-testid="comparison">
+      <div className="flex shrink-0 flex-wrap items-center gap-x-4 gap-y-1 px-3 pt-2">
+        <label className="flex min-w-0 items-center gap-2">
+          <span className="truncate">{t("comparison>with", { name: first.name })}</span>
+          <select
+            value={second.id}
+            className="rounded-card border border-line bg-canvas px-1.5 py-1"
+            onChange={(event) => compareWith(Number(event.currentTarget.value))}
+            data-testid="compare-with"
+          >
+            {others.map(({ id, name }) => (
+              <option key={id} value={id}>
+                {name}
+              </option>
+            ))}
+          </select>
+        </label>
+        {compared && (
+          <span className="text-small text-muted">
+            {t("comparison>at", { clock: clockText(epoch, compared.at), fork: clockText(epoch, compared.forkedAt) })}
+          </span>
+        )}
+      </div>
+      {compared ? (
+        <Outcome compared={compared} names={names} />
+      ) : (
+        <Waiting text={t("comparison>waiting")} className="p-3 text-muted" />
+      )}
+    </div>
+  )
+}
+
+/** Shown while there is only one branch. It offers to rewind, which is how another is created. */
+function SingleBranchHint() {
+  const t = useText()
+  return (
+    <div className="max-w-[80ch] p-3 text-muted">
+      <p>{t("comparison>none")}</p>
+      <PageOffer action={pageActions.previous} />
+    </div>
+  )
+}
+
+function Outcome({ compared, names }: { readonly compared: Compared; readonly names: readonly [string, string] }) {
+  const t = useText()
+  const { ready, forkedAt, ends } = compared
+  return (
+    <section
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
+      tabIndex={0}
+      aria-label={t("comparison>title")}
+      className="grid min-h-0 flex-1 gap-x-4 [container:outcome/size] overflow-y-auto px-3 py-2 outline-offset-[-2px] @[720px]:grid-cols-[3fr_2fr] @[720px]:grid-rows-[minmax(0,1fr)] @[720px]:overflow-hidden"
+    >
+      <figure className="flex min-h-44 min-w-0 flex-col @[720px]:min-h-0">
+        <figcaption className="flex flex-wrap gap-x-4">
+          <span className="sr-only">{t("comparison>ready")}</span>
+          {([0, 1] as const).map((i) => (
+            <span key={i} className="flex items-center gap-2" data-testid={`course-${i}`}>
+              <LineLegend dashed={i === 1} />
+              {trendText(t, names[i], trendOf(ready[i], forkedAt, ends[i]))}
+            </span>
+          ))}
+        </figcaption>
+        <Chart compared={compared} names={names} />
+        <TrafficComparison compared={compared} names={names} />
+      </figure>
+      <Differences compared={compared} names={names} />
+    </section>
+  )
+}
+
+/**
+ * The legend for a branch's curve. The first branch's curve is solid and the second's is dashed, so that colour is not
+ * the only difference.
+ */
+function LineLegend({ dashed }: { readonly dashed: boolean }) {
+  return (
+    <svg
+      width="22"
+      height="8"
+      viewBox="0 0 22 8"
+      aria-hidden="true"
+      className={`shrink-0 ${dashed ? "text-text" : "text-accent"}`}
+    >
+      <path d="M1 4h20" stroke="currentColor" strokeWidth="2" strokeDasharray={dashed ? "5 3" : "none"} />
+    </svg>
+  )
+}
+
+/** The shortest interval between refreshes while time runs. */
+const gapMillis = 1_500
+
+/**
+ * Compares the current branch with `branch`. The result is refreshed, at most once per `gapMillis`, when the simulated
+ * time or the current branch has changed.
+ */
+function useCompared(branch: number | undefined): Compared | undefined {
+  const [compared, setCompared] = useState<Compared>()
+  useEffect(() => {
+    if (branch === undefined) return undefined
+    let cancelled = false
+    let timer: ReturnType<typeof setTimeout> | undefined
+    let requestedPosition: string | undefined
+    const position = (): string => `${world.getState().branch} ${world.getState().now}`
+    const refresh = async (): Promise<void> => {
+      timer = undefined
+      requestedPosition = position()
+      const response = await compare(branch)
+      if (cancelled) return
+      if (response) setCompared(response)
+      timer = setTimeout(poll, gapMillis)
+    }
+    const poll = (): void => {
+      // Another cluster may have been opened, in which this branch ID is missing or means something else.
+      const { branch: shown, timeline } = world.getState()
+      if (shown === branch || !timeline?.branches.some(({ id }) => id === branch)) return
+      if (requestedPosition === position()) timer = setTimeout(poll, gapMillis / 5)
+      else void refresh()
+    }
+    poll()
+    return () => {
+      cancelled = true
+      clearTimeout(timer)
+    }
+  }, [branch])
+  const shown = useWorld((state) => state.branch)
+  return compared && compared.branches[0] === shown && compared.branches[1] === branch ? compared : undefined
+}

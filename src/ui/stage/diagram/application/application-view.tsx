@@ -1,0 +1,28 @@
+import { useMemo, type ReactNode } from "react"
+import { useText } from "../../../widgets/text.ts"
+import { Canvas } from "../canvas/canvas.tsx"
+import { useAppearances } from "../cards/appearance.ts"
+import { useDisplay } from "../direction.ts"
+import { Empty } from "../empty.tsx"
+import { useHasManyPods } from "../request.ts"
+import { useRequests } from "../requests.ts"
+import { useGraph } from "../scene.ts"
+import { applicationSubject, shownGraph } from "./layout.ts"
+import { withSampledPods } from "./table.ts"
+
+/** How an application's objects refer to each other, whichever nodes they run on. */
+export function ApplicationView(): ReactNode {
+  const t = useText()
+  const whole = useGraph()
+  const isSampled = useHasManyPods()
+  const { parts } = useDisplay()
+  const graph = useMemo(() => shownGraph(isSampled ? withSampledPods(whole) : whole, parts), [whole, isSampled, parts])
+  const appearances = useAppearances(whole)
+  const requests = useRequests(whole)
+  const subject = useMemo(
+    () => applicationSubject({ graph, appearances, requests, isSampled }),
+    [graph, appearances, requests, isSampled],
+  )
+  const isEmpty = graph.objects.every(({ key }) => key === "services/default/kubernetes")
+  return isEmpty ? <Empty text={t("views>application>empty")} /> : <Canvas subject={subject} />
+}

@@ -1,0 +1,79 @@
+import { expect, test } from "vitest"
+import { seconds } from "../../../core/base/time.ts"
+import type { EventLogLine } from "../../../worker/protocol/protocol.ts"
+import { nextCaptions, noCaptions, type Captions } from "./captions.ts"
+
+let id = 0
+const line = (say: string, more: Partial<EventLogLine> = {}): EventLogLine => ({
+  id: ++id,
+  at: seconds(1),
+  event: 0,
+  say,
+  about: {},
+  subject: "",
+  tone: "normal",
+  interesting: true,
+  ...more,
+})
+
+/** What is shown every 100 ms while `frames` come, one each, and then nothing new for five seconds. */
+function shownDuring(frames: readonly (readonly EventLogLine[])[], following: boolean): readonly string[] {
+  let captions: Captions = noCaptions
+  const lines: EventLogLine[] = []
+  const shown: string[] = []
+  for (let i = 0; i < frames.length + 50; i++) {
+    lines.push(...(frames[i] ?? []))
+    captions = nextCaptions(captions, lines, following, 10_000 + i * 100)
+    shown.push(captions.shown?.say ?? "")
+  }
+  return shown
+}
+
+const turns = (shown: readonly string[]): readonly string[] => shown.filter((say, i) => say !== shown[i - 1])
+
+test("shows the steps of a followed action in turn, each long enough to be read", () => {
+  const frames = [
+    [line("terminal/line", { tone: "learner" })],
+    [line("replicaset/scaled", { interesting: false }), line("replicaset/too-few")],
+    [line("pod/scheduled")],
+  ]
+  const shown = shownDuring(frames, true)
+  expect(turns(shown)).toEqual(["terminal/line", "replicaset/scaled", "replicaset/too-few", "pod/scheduled"])
+  expect(shown.filter((say) => say === "replicaset/scaled")).toHaveLength(13)
+})
+
+test("shows a line about several Pods once, and minor steps only while following", () => {
+  const pods = [
+    line("pod/scheduled", { about: { name: "a" } }),
+    line("pod/scheduled", { about: { name: "b" } }),
+    line("pod/gone", { interesting: false }),
+  ]
+  expect(turns(shownDuring([pods], true))).toEqual(["pod/scheduled", "pod/gone"])
+  expect(turns(shownDuring([pods], false))).toEqual(["pod/scheduled"])
+})
+
+test("shows the learner's own action at once", () => {
+  const shown = shownDuring([[line("a"), line("b"), line("c")], [line("host/crash", { tone: "learner" })]], true)
+  expect(shown.slice(0, 2)).toEqual(["a", "host/crash"])
+  expect(turns(shown)).toEqual(["a", "host/crash"])
+})
+
+test("shows lines about system Pods only while following", () => {
+  const frames = [
+    [line("node/unknown", { subject: "nodes/node-2" })],
+    [line("event/warning", { subject: "pods/kube-system/kube-proxy-a" })],
+  ]
+  expect(turns(shownDuring(frames, false))).toEqual(["node/unknown"])
+  expect(turns(shownDuring(frames, true))).toEqual(["node/unknown", "event/warning"])
+})
+
+test("an Event does not replace its component's caption", () => {
+  const frames = [[line("node/unknown")], [line("event/warning")]]
+  expect(turns(shownDuring(frames, false))).toEqual(["node/unknown"])
+})
+
+test("a passed goal does not replace the caption", () => {
+  expect(turns(shownDuring([[line("replicaset/too-few")], [line("play/goal-passed")]], false))).toEqual([
+    "replicaset/too-few",
+  ])
+})

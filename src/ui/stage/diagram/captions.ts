@@ -1,0 +1,107 @@
+import { createStore } from "zustand/vanilla"
+import { useStore } from "zustand"
+import type { EventLogLine } from "../../../worker/protocol/protocol.ts"
+import { onFrame } from "../../cluster/engine/connection.ts"
+import { linesUpToNow, world } from "../../cluster/engine/world.ts"
+import { currentDisplay } from "./direction.ts"
+import { diagramParts, type DiagramPart } from "../../../world/scenarios/direction.ts"
+import { isSystemNamespace } from "../../cluster/engine/addon-namespaces.ts"
+
+/** The caption that is shown, and those that wait for their turn. */
+export interface Captions {
+  readonly shown: EventLogLine | undefined
+  /** When it appeared, in wall-clock milliseconds. */
+  readonly since: number
+  readonly waiting: readonly EventLogLine[]
+  /** The id of the newest line that has been handled. */
+  readonly lastId: number
+}
+
+export const noCaptions: Captions = { shown: undefined, since: 0, waiting: [], lastId: 0 }
+
+/** How long a caption stays while others wait: enough for a dozen words. */
+const readMillis = 1_300
+/** A longer queue would lag too far behind the cluster. */
+const waitingMax = 4
+
+/** Lines that get a caption only while an action is followed. */
+const steps: readonly string[] = ["replicaset/scaled", "pod/deleting", "pod/gone", "service/endpoints"]
+
+/** An image pull counts too, because it takes longest. */
+const isStep = ({ say, about }: EventLogLine): boolean =>
+  steps.includes(say) || (say === "event/normal" && about["reason"] === "Pulling")
+
+/** The lesson or scenario reports its own goals. */
+const isAboutGoal = ({ say }: EventLogLine): boolean => say.startsWith("play/goal-")
+
+/** A Pod reaches the phase Running even if its container cannot start, and the kubelet's Events repeat raw errors. */
+const isNoise = ({ say, about }: EventLogLine): boolean =>
+  say === "pod/running" || (say === "event/warning" && about["reason"] === "Failed")
+
+/** System Pods come and go with their machines, which have captions of their own. */
+const isAboutSystem = ({ subject }: EventLogLine): boolean => isSystemNamespace(subject.split("/")[1])
+
+/**
+ * The captions after these lines. While an action is followed they queue, each long enough to be read, and only the
+ * last of each type is kept. Otherwise, and for the learner's own actions, the newest shows at once. A Service gets
+ * a caption only if it is drawn.
+ */
+export function nextCaptions(
+  captions: Captions,
+  lines: readonly EventLogLine[],
+  following: boolean,
+  wallMillis: number,
+  parts: readonly DiagramPart[] = diagramParts,
+): Captions {
+  const lastId = lines.at(-1)?.id ?? captions.lastId
+  const fresh = lines.filter(
+    (line) =>
+      line.id > captions.lastId &&
+      !isAboutGoal(line) &&
+      (parts.includes("services") || !line.say.startsWith("service/")) &&
+      (following ? line.interesting || isStep(line) : line.interesting && !isAboutSystem(line) && !isNoise(line)),
+  )
+  let { shown, since, waiting } = captions
+  for (const line of fresh) {
+    // An Event only repeats the line of the component that has just recorded it.
+    if (!following && line.say.startsWith("event/") && shown && wallMillis - since < readMillis) continue
+    if (following && line.tone !== "learner")
+      waiting = [...waiting.filter(({ say }) => say !== line.say), line].slice(-waitingMax)
+    else [shown, since, waiting] = [line, wallMillis, []]
+  }
+  const [next, ...rest] = waiting
+  if (next && wallMillis - since >= readMillis) [shown, since, waiting] = [next, wallMillis, rest]
+  if (shown === captions.shown && waiting === captions.waiting && lastId === captions.lastId) return captions
+  return { shown, since, waiting, lastId }
+}
+
+const captions = createStore<Captions>()(() => noCaptions)
+
+/** The line that the caption shows now. */
+export const useCaption = (): EventLogLine | undefined => useStore(captions, ({ shown }) => shown)
+
+/** Updates the captions with each frame. Returns a function that stops it. */
+export function trackCaptions(): () => void {
+  let booted = world.getState().booted
+  return onFrame(() => {
+    const state = world.getState()
+    const before = state.booted === booted ? captions.getState() : noCaptions
+    booted = state.booted
+    const lines = linesUpToNow(state)
+    const { parts, exclude, showsCauses } = currentDisplay()
+    const wentBack = (lines.at(-1)?.id ?? 0) < before.lastId
+    // What happened during a fast-forward gets no caption. Nor does what the learner is to diagnose.
+    if (state.skipping || !showsCauses) captions.setState({ ...noCaptions, lastId: lines.at(-1)?.id ?? 0 }, true)
+    else
+      captions.setState(
+        nextCaptions(
+          wentBack ? noCaptions : before,
+          exclude.length > 0 ? lines.filter(({ subject }) => !exclude.includes(subject.split("/")[1] ?? "")) : lines,
+          state.following.on,
+          performance.now(),
+          parts,
+        ),
+        true,
+      )
+  })
+}

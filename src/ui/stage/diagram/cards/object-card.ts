@@ -1,0 +1,160 @@
+import type { Text } from "../../../../messages/format.ts"
+import type { Seen } from "../../../../worker/protocol/knowledge.ts"
+import type { GraphObject, Revision } from "../../../../worker/protocol/diagram.ts"
+import type { CardFact } from "../../../../world/scenarios/direction.ts"
+import { atEnd, badge, icon, phrase, present, row, status, text } from "../layout/content.ts"
+import type { Card, Mark, Phrase, Row, Span } from "../layout/content.ts"
+import { level, textSizeMin } from "../layout/density.ts"
+import type { Sheet } from "../layout/sheet.ts"
+import { textWidth } from "../layout/text-width.ts"
+import { factText, sentences } from "../scene.ts"
+import type { Appearance } from "./appearance.ts"
+
+/** The frame of an API object: its workload's colour, and how it marks problems and revisions. */
+export function objectFrame({ object, colour, description }: Appearance): Omit<Card, "rows"> {
+  const { key, name, workload, problem, missing, revision, look, seen } = object
+  return {
+    id: key,
+    frame: "card",
+    marks: present<Mark>(
+      colour && "identity",
+      problem || missing ? "problem" : revision?.stage === "new" && "tint",
+      (missing || look === "terminating" || revision?.stage === "retired") && "dashed",
+      seen?.stale && "stale",
+    ),
+    colour,
+    description,
+    selects: missing && workload,
+    object: { name, workload, look },
+  }
+}
+
+/** "Deployment web", with the namespace unless it is the default one. */
+export function titleOf(
+  { density }: Sheet,
+  { kind, name, namespace }: GraphObject,
+  { showsKind = true, showsNamespace = true, size = density.body } = {},
+): Phrase {
+  return phrase(
+    showsKind && text(kind, "muted", size),
+    text(name, "name", size),
+    showsNamespace && namespace !== "default" && namespace !== "" && text(`· ${namespace}`, "reference", density.small),
+  )
+}
+
+/** A status as a shape and words. */
+export const statusOf = ({ density }: Sheet, look: GraphObject["look"], words: string): Phrase =>
+  phrase(status(look), text(words, look === "failed" ? "problem" : "muted", density.small))
+
+export const detailRow = ({ density }: Sheet, words: string, tone: "muted" | "label" | "plain" = "muted"): Row =>
+  row(phrase(text(words, tone, density.small)))
+
+/** The reason why something is broken. No level of detail hides it. */
+export const problemRow = ({ density }: Sheet, words: string): Row =>
+  words === "" ? [] : row(phrase(icon("warning", 12, "problem"), text(words, "problem", density.small)))
+
+/** How an object differs from Git. No level of detail hides it. */
+export const driftRows = ({ t, density }: Sheet, { drift = [], role }: GraphObject): readonly Row[] =>
+  drift.map((fact, index) =>
+    row(
+      index === 0 && role !== "application" && phrase(status("notReady"), text("OutOfSync", "muted", density.small)),
+      phrase(text(factText(t, fact), "label", density.small)),
+    ),
+  )
+
+export const revisionBadge = ({ t }: Sheet, revision: Revision | undefined): Span | undefined =>
+  revision &&
+  badge(t(`views>revision>${revision.stage}`, { number: revision.number }), revision.stage === "new" ? "new" : "quiet")
+
+/** Says how long ago a command showed an object. It has room for the longest age. */
+export const seenSpan = (t: Text, seen: Seen): Span => ({
+  type: "seen",
+  seen,
+  width: textWidth(t(seen.stale ? "knowledge>stale" : "knowledge>seen", { age: "00 min" }), textSizeMin),
+})
+
+/** When the object was seen, if only commands reveal it, and the facts that the lesson or the user has asked for. */
+export function factRow({ t, display, density }: Sheet, { pod, address, facts, seen }: GraphObject): Row {
+  const clusterIp = /^[\d.]+/.exec(address ?? "")?.[0]
+  const values: Readonly<Record<Exclude<CardFact, "processes">, string | false | undefined>> = {
+    ips: pod ? pod.ip || (!seen && t("views>card>noIp")) : clusterIp,
+    ports: facts?.ports,
+    labels: facts?.labels,
+    requests: facts && (facts.requests || t("views>card>noRequests")),
+    limits: facts?.limits,
+    priority: facts?.priority,
+    owners: facts?.owner,
+    images: facts?.images,
+    digests: facts?.digests,
+  }
+  return row(
+    seen && phrase(seenSpan(t, seen)),
+    ...display.facts
+      .filter((fact) => fact !== "processes")
+      .map((fact) => {
+        const value = values[fact]
+        return (
+          value &&
+          phrase(
+            fact !== "labels" && text(t(`views>card>name>${fact}`), "muted", density.small),
+            text(value, "label", density.small),
+          )
+        )
+      }),
+  )
+}
+
+const gaugeRows = ({ density }: Sheet, { gauges = [] }: GraphObject): readonly Row[] =>
+  gauges.flatMap(({ name, percent, text: amounts }): readonly Row[] => [
+    row(phrase(text(name, "reference", density.small)), atEnd(phrase(text(amounts, "label", density.small)))),
+    [{ spans: [{ type: "bar", percent, hint: `${name} ${amounts}` }], align: "fill" }],
+  ])
+
+export interface ObjectCardOptions {
+  /** One of many: as space runs out it shrinks to its name and count. */
+  readonly isBrief?: boolean
+  /** False where a heading names the kind. */
+  readonly showsKind?: boolean
+  /** False where a heading names the namespace. */
+  readonly showsNamespace?: boolean
+  /** Live figures, such as the request rate. */
+  readonly note?: string | undefined
+}
+
+/** The card of any object but a Pod. */
+export function objectCard(sheet: Sheet, appearance: Appearance, options: ObjectCardOptions = {}): Card {
+  const { t, density, display } = sheet
+  const { object, tags = [] } = appearance
+  const { isBrief = false, showsKind = true, showsNamespace = true, note = "" } = options
+  const isMinimal = isBrief && !object.missing && density.level >= level.snug
+  const isAskedFor = object.role === "service" && display.facts.some((fact) => fact === "ports" || fact === "labels")
+  // A Service's ports and its selector each stay on one line where they can.
+  const details = factText(t, object.detail).split(/(?<= ·) /)
+  // The problem of a Service without endpoints says why it has none.
+  const repeatsProblem = object.role === "service" && object.look === "failed" && object.problem !== undefined
+  const showsDetail = isAskedFor || !(isMinimal || (repeatsProblem && density.level >= level.tight))
+  const state = repeatsProblem ? "" : isMinimal ? (object.count ?? "") : factText(t, object.status)
+  return {
+    ...objectFrame(appearance),
+    description: sentences(appearance.description, note),
+    rows: [
+      row(
+        phrase(...tags, ...titleOf(sheet, object, { showsKind, showsNamespace }).spans),
+        atEnd(statusOf(sheet, object.look, state)),
+      ),
+      factRow(sheet, object),
+      ...gaugeRows(sheet, object),
+      showsDetail
+        ? row(
+            phrase(revisionBadge(sheet, object.revision)),
+            ...details.map((words) =>
+              phrase(text(words, object.role === "service" ? "reference" : "muted", density.small)),
+            ),
+          )
+        : [],
+      density.level < level.packed ? detailRow(sheet, note, "label") : [],
+      ...driftRows(sheet, object),
+      problemRow(sheet, factText(t, object.problem)),
+    ],
+  }
+}

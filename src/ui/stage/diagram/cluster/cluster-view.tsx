@@ -1,0 +1,23 @@
+import { useMemo, type ReactNode } from "react"
+import { lazyComponent } from "../../../widgets/lazy.tsx"
+import { Canvas } from "../canvas/canvas.tsx"
+import { MessageLayer } from "../packets/message-layer.tsx"
+import { useIsLarge } from "../request.ts"
+import { clusterSubject } from "./layout.ts"
+import { useClusterFacts } from "./use-facts.ts"
+
+const Overview = lazyComponent(async () => (await import("../overview/overview.tsx")).Overview, {
+  placeholder: "views>loading",
+})
+
+/** What runs where. A large cluster is drawn at the lowest level of detail, with its Pods on a canvas. */
+export function ClusterView(): ReactNode {
+  return useIsLarge() ? <Overview /> : <Cards />
+}
+
+function Cards(): ReactNode {
+  const facts = useClusterFacts()
+  const subject = useMemo(() => clusterSubject(facts), [facts])
+  if (facts.hosts.length === 0) return null
+  return <Canvas subject={subject}>{(geometry) => <MessageLayer geometry={geometry} />}</Canvas>
+}

@@ -1,0 +1,47 @@
+import type { EtcdView, ObjectGraph, Role } from "../../../../worker/protocol/diagram.ts"
+import type { HostView, NodeView } from "../../../../worker/protocol/protocol.ts"
+import type { Appearance } from "../cards/appearance.ts"
+import type { Requests } from "../requests.ts"
+
+/** What the Cluster view is laid out from. */
+export interface ClusterFacts {
+  readonly hosts: readonly HostView[]
+  readonly nodes: ReadonlyMap<string, NodeView>
+  readonly graph: ObjectGraph
+  readonly appearances: ReadonlyMap<string, Appearance>
+  readonly etcd: EtcdView | undefined
+  readonly requests: Requests
+  /** The keys that a lesson names. Their cards are never dropped for space. */
+  readonly named: readonly string[]
+  /** Set for a large cluster, whose Pods are squares on a canvas. The graph then has no Pods. */
+  readonly overview?: PodCounts | undefined
+}
+
+export interface PodCounts {
+  /** The most Pods that a node has had, or is expected to get. */
+  readonly perNode: number
+  readonly unscheduled: number
+}
+
+export const withRole = ({ appearances }: ClusterFacts, role: Role): readonly Appearance[] =>
+  [...appearances.values()].filter(({ object }) => object.role === role)
+
+export const podsOn = (facts: ClusterFacts, node: string): readonly Appearance[] =>
+  withRole(facts, "pod").filter(({ object }) => object.pod?.node === node)
+
+/** The overview draws at most this many workloads, and as many Services. */
+const summarisedMax = 12
+
+/** The objects that the overview draws, broken ones first, and the number that it leaves out. */
+export function summarise(
+  { overview }: ClusterFacts,
+  all: readonly Appearance[],
+): { readonly shown: readonly Appearance[]; readonly omitted: number } {
+  if (!overview || all.length <= summarisedMax) return { shown: all, omitted: 0 }
+  const brokenFirst = all.toSorted((a, b) => Number(!a.object.problem) - Number(!b.object.problem))
+  const chosen = new Set(brokenFirst.slice(0, summarisedMax))
+  return { shown: all.filter((each) => chosen.has(each)), omitted: all.length - summarisedMax }
+}
+
+/** Whether the page hides what the learner has not looked at, so that an empty place may not be empty. */
+export const isUnobserved = ({ hosts }: ClusterFacts): boolean => hosts.some(({ unobserved }) => unobserved)

@@ -1,0 +1,192 @@
+import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
+import { isHealthy, machineMarks } from "../cards/machine-cards.ts"
+import { nodeFooter, nodeHeading, nodeMeters, type Worker } from "../cards/node-cards.ts"
+import { podCard, podHeight, podWidthMin } from "../cards/pod-card.ts"
+import { columnsOf, slots, type Area } from "../layout/arrange.ts"
+import { phrase, row, text, type Card } from "../layout/content.ts"
+import { level } from "../layout/density.ts"
+import type { Sheet } from "../layout/sheet.ts"
+import { textWidth } from "../layout/text-width.ts"
+import type { Rect, Size } from "../rect.ts"
+import { isNamed } from "../named.ts"
+import { podsOn, type ClusterFacts } from "./facts.ts"
+import { hasTags, podServices } from "./membership.ts"
+import { podAreaId } from "./routes.ts"
+
+/** Nodes keep their arrangement at every level of detail. */
+const widthsMin = { inHighPane: 240, inLowPane: 170 }
+/** By level of detail. */
+const paddings = [12, 10, 8, 7, 6]
+const sectionGaps = [10, 8, 6, 5, 5]
+/** The width from which Pods stand side by side. Long names need more. */
+const podWidths = [236, 200, 230, 170, 110]
+/** Between Pods that stand side by side. */
+const podColumnGap = 6
+
+/** The worker machines. One that was removed keeps its place while it has Pods, or a lesson names it. */
+export function workersOf(facts: ClusterFacts): readonly Worker[] {
+  const { hosts, nodes, graph, named } = facts
+  const zones = new Set<string>()
+  const workers: Worker[] = hosts
+    .filter(({ role }) => role === "worker")
+    .map((host) => ({
+      host,
+      node: nodes.get(host.name),
+      allocation: graph.allocation[host.name],
+      images: graph.images?.[host.name],
+      isFirstOfZone: zones.size < zones.add(host.zone).size,
+    }))
+  for (const name of graph.removedMachines ?? []) {
+    const isRelevant = podsOn(facts, name).length > 0 || isNamed(named, name)
+    if (!isRelevant || hosts.some((host) => host.name === name)) continue
+    const next = workers.findIndex(({ host }) => host.name.localeCompare(name, "en", { numeric: true }) > 0)
+    workers.splice(next < 0 ? workers.length : next, 0, {
+      host: { name, role: "worker", zone: "", address: "", condition: "down", cut: false, processes: [] },
+      node: nodes.get(name),
+      allocation: undefined,
+      isFirstOfZone: false,
+      isRemoved: true,
+    })
+  }
+  return workers
+}
+
+/** The space to the left of a node's Pods, in which the wires from Services climb. */
+function gutterOf(sheet: Sheet, facts: ClusterFacts): number {
+  if (!sheet.shows("services")) return paddings[sheet.density.level] ?? 0
+  return hasTags(facts) ? 14 : podServices(facts).length > 1 ? 28 : 22
+}
+
+/** A few nodes fill a pane that is about as high as wide better from top to bottom. */
+export const prefersStack = ({ width, height }: Size, count: number): boolean => count <= 3 && height > 0.8 * width
+
+/** The worker nodes with their Pods. They share the height that `area` has to spare. Returns the height. */
+export function placeNodes(sheet: Sheet, facts: ClusterFacts, area: Rect): number {
+  const { gap } = sheet.density
+  const workers = workersOf(facts)
+  const gutter = gutterOf(sheet, facts)
+  const longestName = Math.max(0, ...workers.map(({ host }) => textWidth(host.name, sheet.density.body, "bold")))
+  const isHigh = prefersStack(sheet.pane, workers.length)
+  const widthMin = Math.max(
+    isHigh ? widthsMin.inHighPane : widthsMin.inLowPane,
+    gutter + 96,
+    Math.min(200, longestName + 60),
+  )
+  const columnsMax = Math.max(1, Math.floor((area.width + gap) / (widthMin + gap)))
+  const columns = columnsOf(workers.length, columnsMax)
+  const rowCount = Math.ceil(workers.length / columns)
+  const width = Math.floor((area.width + gap) / columns - gap)
+  const rows = Array.from({ length: rowCount }, (_, i) => workers.slice(i * columns, (i + 1) * columns))
+  const needs = rows.map((cells) =>
+    Math.max(
+      ...cells.map((worker) =>
+        sheet.measure((scratch) => placeNode(scratch, facts, worker, { x: 0, y: 0, width, height: 0 }, gutter)),
+      ),
+    ),
+  )
+  const heights = rowHeights(sheet, needs, area.height - gap * (rowCount - 1))
+  let y = area.y
+  for (const [index, cells] of rows.entries()) {
+    const height = heights[index] ?? 0
+    for (const [i, worker] of cells.entries())
+      placeNode(sheet, facts, worker, { x: area.x + i * (width + gap), y, width, height }, gutter)
+    y += height + gap
+  }
+  return Math.max(0, y - gap - area.y)
+}
+
+/** Rows keep their heights, so that a new Pod uses the room in its own node. The lowest rows give way first. */
+function rowHeights(sheet: Sheet, needs: readonly number[], available: number): readonly number[] {
+  const total = (heights: readonly number[]): number => heights.reduce((sum, height) => sum + height, 0)
+  const share = Math.max(0, Math.floor((available - total(needs)) / needs.length))
+  const name = (index: number): string => `node row ${index} of ${needs.length}`
+  const heights = needs.map((need, index) => Math.max(need, sheet.recall(name(index)) ?? need + share))
+  for (let index = needs.length - 1; index >= 0; index--) {
+    const height = heights[index] ?? 0
+    heights[index] = sheet.remember(name(index), Math.max(needs[index] ?? 0, height - (total(heights) - available)))
+  }
+  return heights
+}
+
+/** Places one node in `rect`. Returns the height that it needs. */
+function placeNode(sheet: Sheet, facts: ClusterFacts, worker: Worker, rect: Rect, gutter: number): number {
+  const { t, density } = sheet
+  const { host, node } = worker
+  const [padding = 0, gap = 0] = [paddings[density.level], sectionGaps[density.level]]
+  const inner = { x: rect.x + gutter, width: rect.width - gutter - padding }
+  // A narrow node lets its heading start above the wires.
+  const head = inner.width < 170 ? { x: rect.x + padding, width: rect.width - padding - 2 } : inner
+  let y = rect.y + padding
+  y += sheet.place(nodeHeading(sheet, worker, head.width), { ...head, y }, host.name).height + gap
+  const meters = nodeMeters(sheet, worker, inner.width)
+  if (meters) y += sheet.place(meters, { ...inner, y }, host.name).height + gap
+  const pods = placePods(sheet, facts, worker, { ...inner, y })
+  const footer = nodeFooter(sheet, worker, staleNote(sheet, facts, host.name))
+  const footerHeight = sheet.heightOf(footer, inner.width)
+  const below = padding + (footerHeight > 0 ? footerHeight + gap : 0)
+  const bottom = rect.y + rect.height
+  if (footerHeight > 0) sheet.place(footer, { ...inner, y: bottom - padding - footerHeight }, host.name)
+  const isUnlisted = host.unobserved && (!node || node.seen)
+  const rows = [
+    row(phrase(text(t(isUnlisted ? "views>cluster>listPods" : "views>cluster>noPods"), "muted", density.small))),
+  ]
+  const empty: Card = { id: `empty:${host.name}`, frame: "none", isCentred: true, rows }
+  if (pods.isEmpty && !worker.isRemoved && sheet.heightOf(empty, inner.width) <= bottom - below - y)
+    sheet.place(empty, { ...inner, y, height: bottom - below - y }, host.name)
+  const isBroken = !isHealthy(host) || (node !== undefined && node.status !== "ready")
+  sheet.group(host.name, rect, { frame: "group", marks: machineMarks(isBroken) })
+  // A broken node gets no more Pods, so its footer can have their place.
+  return y - rect.y + Math.max(isBroken ? pods.height : pods.heightWithReserve, podHeight(sheet)) + below
+}
+
+const isUnreachable = ({ problem }: GraphObject): boolean =>
+  typeof problem === "object" && (problem.say === "nodeUnreachable" || problem.say === "evictionDue")
+
+/** What an unreachable node means for its Pods, said once for all of them. */
+function staleNote({ t }: Sheet, facts: ClusterFacts, node: string): string {
+  const pods = podsOn(facts, node).filter(({ object }) => isUnreachable(object))
+  const times = pods.flatMap(
+    ({ object: { problem } }) => (typeof problem === "object" && problem.about?.["time"]) || [],
+  )
+  const [time] = times.map(String).toSorted()
+  if (time !== undefined) return t("views>cluster>eviction", { time })
+  return pods.length > 0 ? t("views>cluster>stalePods") : ""
+}
+
+interface PlacedPods {
+  readonly isEmpty: boolean
+  readonly height: number
+  readonly heightWithReserve: number
+}
+
+function placePods(sheet: Sheet, facts: ClusterFacts, { host: { name }, isRemoved }: Worker, area: Area): PlacedPods {
+  const { level: current, cardGap } = sheet.density
+  const pods = podsOn(facts, name)
+  const needs = pods.map((pod) => podWidthMin(sheet, pod)).toSorted((a, b) => a - b)
+  const typical = Math.max(
+    podWidths[current] ?? 0,
+    needs[Math.floor(needs.length / 2)] ?? 0,
+    sheet.display.facts.length > 0 || pods.length <= 2 ? 160 : 0,
+  )
+  const fitting = Math.max(1, Math.floor((area.width + podColumnGap) / (typical + podColumnGap)))
+  const preferred = current >= level.dense ? Math.min(fitting, Math.max(1, pods.length)) : fitting
+  const columnsName = `${name} columns in ${area.width}`
+  const count = sheet.remember(columnsName, sheet.recall(columnsName) ?? preferred)
+  const narrow = Math.floor((area.width + podColumnGap) / count - podColumnGap)
+  const items = pods.map((pod) => {
+    const showsProblem = !isRemoved && !isUnreachable(pod.object)
+    const needsRow = (current >= level.dense && showsProblem && pod.object.problem) || podWidthMin(sheet, pod) > narrow
+    const width = needsRow ? area.width : narrow
+    return { card: podCard(sheet, pod, width, { showsProblem }), width }
+  })
+  sheet.rects.set(podAreaId(name), { ...area, height: 0 })
+  const columns = Array.from({ length: count }, (_, i) => i * (narrow + podColumnGap))
+  const height = slots(sheet, items, area, {
+    name,
+    parent: name,
+    columns,
+    gap: count > 1 ? Math.max(5, cardGap) : cardGap,
+  })
+  const reservedRows = Math.ceil((pods.length + sheet.reserve) / count) - Math.ceil(pods.length / count)
+  return { isEmpty: pods.length === 0, height, heightWithReserve: height + reservedRows * (podHeight(sheet) + cardGap) }
+}

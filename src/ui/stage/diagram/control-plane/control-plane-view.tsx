@@ -1,0 +1,54 @@
+import { useMemo, type ReactNode } from "react"
+import { useShallow } from "zustand/react/shallow"
+import type { ControlPlaneView as Facts, EtcdView } from "../../../../worker/protocol/diagram.ts"
+import { Canvas } from "../canvas/canvas.tsx"
+import { WithTables } from "../canvas/with-tables.tsx"
+import { useDisplay } from "../direction.ts"
+import { MessageLayer } from "../packets/message-layer.tsx"
+import { useScene } from "../scene.ts"
+import { controlPlaneSubject } from "./layout.ts"
+import { RequestTable } from "./request-table.tsx"
+import { KeyTable, SchedulingTable } from "./tables.tsx"
+
+const singleMachineWidth = 420
+
+/** The control plane's components, Raft and leader election, etcd's keys and the scheduler's last decision. */
+export function ControlPlaneView(): ReactNode {
+  const facts = useScene(({ diagram }) => diagram.controlPlane)
+  const etcd = useScene(({ diagram }) => diagram.etcd)
+  return facts && etcd ? <ControlPlane facts={facts} etcd={etcd} /> : null
+}
+
+function ControlPlane({ facts, etcd }: { readonly facts: Facts; readonly etcd: EtcdView }): ReactNode {
+  const hosts = useScene((scene) => scene.hosts)
+  const nodes = useScene(useShallow((scene) => [...scene.nodes.keys()]))
+  const { parts } = useDisplay()
+  const { members, leases } = facts
+  const subject = useMemo(
+    () => controlPlaneSubject({ hosts: [...hosts.values()], members, leases, etcd, registered: new Set(nodes) }),
+    [hosts, members, leases, etcd, nodes],
+  )
+  const drawing = (heightHint?: number): ReactNode => (
+    <Canvas subject={subject} heightHint={heightHint}>
+      {(geometry) => <MessageLayer geometry={geometry} />}
+    </Canvas>
+  )
+  const requests = parts.includes("api-request") && <RequestTable requests={facts.requests} />
+  const scheduling = parts.includes("scheduling") && <SchedulingTable decision={facts.scheduling} />
+  const keys = parts.includes("keys") && <KeyTable keys={facts.keys} revision={etcd.revision} />
+  if (!requests && !scheduling && !keys) return drawing()
+  const count = (role: string): number => [...hosts.values()].filter((host) => host.role === role).length
+  const isSingle = Math.max(count("control-plane"), count("etcd")) <= 1
+  // The scheduler keeps its place until there is a refusal to explain.
+  const hasRefusal = facts.requests.some(({ refused }) => refused)
+  return (
+    <WithTables drawingWidth={isSingle ? singleMachineWidth : undefined} drawing={drawing}>
+      <div className="grid grid-cols-1 gap-3">
+        {hasRefusal && requests}
+        {scheduling}
+        {!hasRefusal && requests}
+        {keys}
+      </div>
+    </WithTables>
+  )
+}

@@ -1,0 +1,141 @@
+import type { ControlPlaneView, EtcdView } from "../../../../worker/protocol/diagram.ts"
+import type { HostView, ProcessView } from "../../../../worker/protocol/protocol.ts"
+import {
+  balancerCard,
+  cloudCard,
+  componentCard,
+  describeControlPlane,
+  externalCard,
+  isHealthy,
+} from "../cards/machine-cards.ts"
+import { machineFault, machineMarks, quorumProblem } from "../cards/machine-cards.ts"
+import { lineWidth, type Area } from "../layout/arrange.ts"
+import { phrase, present, row, text, type Card } from "../layout/content.ts"
+import { level } from "../layout/density.ts"
+import type { Drawing, Subject } from "../layout/layout.ts"
+import type { Sheet } from "../layout/sheet.ts"
+import { etcdMemberCard, etcdSummary } from "./etcd-cards.ts"
+import { controlPlaneWires } from "./routes.ts"
+
+export interface ControlPlaneFacts extends Pick<ControlPlaneView, "members" | "leases"> {
+  readonly hosts: readonly HostView[]
+  readonly etcd: EtcdView
+  /** The names of the Nodes. */
+  readonly registered: ReadonlySet<string>
+}
+
+const machineWidth = { min: 272, max: 480 }
+const machineGap = 24
+/** Room for an arrow between two components. */
+const arrowGap = 18
+const controllers = ["kube-controller-manager", "kube-scheduler", "cloud-controller-manager"]
+
+/** The control plane's machines and components, with Raft and leader election. */
+export const controlPlaneSubject = (facts: ControlPlaneFacts): Subject => ({
+  load: facts.hosts.length + Number(facts.etcd.state !== "healthy"),
+  comfortableWidth: () => 100 + 340 * Math.max(1, facts.etcd.size),
+  draw: (sheet) => drawControlPlane(sheet, facts),
+})
+
+function drawControlPlane(sheet: Sheet, facts: ControlPlaneFacts): Drawing {
+  const { density, pane } = sheet
+  const { hosts, etcd, members } = facts
+  const { margin } = density
+  const withRole = (role: HostView["role"]): readonly HostView[] => hosts.filter((host) => host.role === role)
+  const rows = [withRole("control-plane"), withRole("etcd")].filter((machines) => machines.length > 0)
+  const count = Math.max(1, ...rows.map((machines) => machines.length))
+  const fitting = (pane.width - 2 * margin + machineGap) / count - machineGap
+  const cell = Math.floor(Math.min(machineWidth.max, Math.max(machineWidth.min, fitting)))
+  const area = { x: margin, width: count * (cell + machineGap) - machineGap }
+  let y = margin
+  if (sheet.shows("external"))
+    y += placeExternals(sheet, hosts, { ...area, y }) + (density.level < level.tight ? 24 : 16)
+  for (const [index, machines] of rows.entries()) {
+    const left = area.x + ((count - machines.length) * (cell + machineGap)) / 2
+    const cells = machines.map((host, i) => ({ host, x: left + i * (cell + machineGap), y, width: cell }))
+    const height = Math.max(...cells.map(({ host, ...each }) => placeMachine(sheet, facts, host, each)))
+    for (const { host, ...each } of cells)
+      sheet.group(host.name, { ...each, height }, { frame: "group", marks: machineMarks(!isHealthy(host)) })
+    y += height + (index < rows.length - 1 ? 28 : 0)
+  }
+  // Below the machines, so that they stay in place when etcd loses its quorum. Replication passes above it.
+  y += count > 2 ? 24 : 10
+  const summary = (etcd.size > 1 || members.length > 1 || sheet.shows("keys")) && etcdSummary(sheet, etcd, members)
+  const note = etcd.state === "healthy" ? summary : quorumProblem(sheet, etcd, facts.registered.size > 0)
+  const noteHeight = note
+    ? sheet.place(note, { ...area, y, width: Math.min(area.width, pane.width - 2 * margin) }).height
+    : 0
+  const height = y + sheet.hold("note", noteHeight) + margin
+  return { width: area.width + 2 * margin, height, wires: controlPlaneWires(hosts, members, sheet.rects) }
+}
+
+function placeExternals(sheet: Sheet, hosts: readonly HostView[], area: Area): number {
+  const find = (role: HostView["role"]): HostView | undefined => hosts.find((host) => host.role === role)
+  const cards = present(
+    externalCard(sheet, find("laptop")),
+    balancerCard(sheet, find("load-balancer")),
+    cloudCard(sheet, find("cloud")),
+  )
+  const items = cards.map((card) => ({ card, width: sheet.naturalWidth(card) }))
+  const gap = Math.max(4, Math.min(40, (area.width - lineWidth(items, 0)) / 2))
+  const height = Math.max(0, ...items.map(({ card, width }) => sheet.heightOf(card, width)))
+  let x = area.x + Math.max(0, area.width - lineWidth(items, gap)) / 2
+  for (const { card, width } of items) x += sheet.place(card, { x, y: area.y, width, height }).width + gap
+  return height
+}
+
+/** Places a machine's cards. A card's height is shared by all machines, and stays when its text gets shorter. */
+function placeMachine(sheet: Sheet, facts: ControlPlaneFacts, host: HostView, area: Area): number {
+  const { t, density } = sheet
+  const padding = density.level < level.tight ? 10 : 6
+  const inner = { x: area.x + padding, width: area.width - 2 * padding }
+  const apiServerWidth = Math.max(density.level < level.tight ? 112 : 92, Math.floor(inner.width * 0.32))
+  const widthOf = (name: string): number =>
+    name === "etcd" ? inner.width : name === "kube-apiserver" ? apiServerWidth : inner.width - apiServerWidth - arrowGap
+  const heightOf = (name: string): number => {
+    const heights = facts.hosts.flatMap((each) =>
+      each.processes
+        .filter((process) => process.name === name)
+        .map((process) => sheet.heightOf(cardOf(sheet, facts, each, process), widthOf(name))),
+    )
+    return sheet.hold(`${name} height`, Math.max(...heights))
+  }
+  const place = (process: ProcessView, x: number, y: number, height = 0): number => {
+    const rect = { x, y, width: widthOf(process.name), height: Math.max(height, heightOf(process.name)) }
+    return sheet.place(cardOf(sheet, facts, host, process), rect, host.name).height
+  }
+  const named = (...names: readonly string[]): readonly ProcessView[] =>
+    host.processes.filter(({ name }) => names.includes(name))
+
+  const rows = [row(phrase(text(host.name, "name", density.body)), machineFault(sheet, host))]
+  const heading: Card = { id: host.name, frame: "none", description: describeControlPlane(t, host), rows }
+  const top =
+    area.y + padding + sheet.place(heading, { ...inner, y: area.y + padding, height: 18 }, host.name).height + 4
+  let bottom = top - density.cardGap
+  for (const process of named(...controllers))
+    bottom += density.cardGap + place(process, inner.x, bottom + density.cardGap)
+  for (const process of named("kube-apiserver"))
+    bottom = top + place(process, inner.x + inner.width - apiServerWidth, top, bottom - top)
+  const etcdTop = bottom > top ? bottom + 16 : top
+  for (const process of named("etcd")) bottom = etcdTop + place(process, inner.x, etcdTop)
+  return Math.max(top, bottom) + padding - area.y
+}
+
+function cardOf(
+  sheet: Sheet,
+  { leases, members, etcd, registered }: ControlPlaneFacts,
+  host: HostView,
+  process: ProcessView,
+): Card {
+  const { t } = sheet
+  const isRegistered = registered.has(host.name)
+  if (process.name === "etcd")
+    return etcdMemberCard(sheet, host, process, { members, quorum: etcd.quorum, isRegistered })
+  if (process.lease === undefined)
+    return componentCard(sheet, host, process, { note: t("process>running"), isRegistered })
+  const lease = leases.find(({ name, expired, holder }) => name === process.name && !expired && holder !== "")
+  const note = t(
+    !lease ? "views>lease>none" : lease.holder === host.name ? "views>lease>holder" : "views>activity>standby",
+  )
+  return componentCard(sheet, host, process, { note, isRegistered, isStalled: !lease })
+}

@@ -1,0 +1,113 @@
+import { useDeferredValue, useEffect, type ComponentType } from "react"
+import { usePair } from "../../cluster/engine/compared-branch.ts"
+import { useWorld } from "../../cluster/engine/world.ts"
+import { lazyComponent } from "../../widgets/lazy.tsx"
+import { useText } from "../../widgets/text.ts"
+import { OrphanedNodes } from "../machines/orphaned-nodes.tsx"
+import { Caption } from "./caption.tsx"
+import { trackCaptions } from "./captions.ts"
+import { ClusterView } from "./cluster/cluster-view.tsx"
+import { useFocus } from "../../view-state/diagram-focus.ts"
+import { trackPlacement } from "./placement.ts"
+import { useDiagramRequest, useFirstHeartbeatMark, useIsLarge } from "./request.ts"
+import { Toolbar } from "./toolbar/toolbar.tsx"
+import { Boundary, RenderError } from "../../widgets/boundary.tsx"
+import { useDiagramView } from "../../view-state/diagram-view.ts"
+import type { DiagramView } from "../../../teaching/lessons/contract.ts"
+import { KnowledgeGate } from "../../tools/knowledge/knowledge-bar.tsx"
+import { useShownPanels } from "./panels/shown.ts"
+import { allowSlowMotion } from "../../cluster/engine/command-log.ts"
+import { useDirection } from "./direction.ts"
+import { useScreen } from "../../navigation/navigate.ts"
+import { awaitedIncident } from "../../navigation/screen.ts"
+
+const loading = { placeholder: "views>loading" } as const
+const Menu = lazyComponent(async () => (await import("./menu.tsx")).Menu)
+const Panels = lazyComponent(async () => (await import("./panels/panels.tsx")).Panels)
+const SideBySide = lazyComponent(async () => (await import("./side-by-side.tsx")).SideBySide, loading)
+
+const views: Readonly<Record<DiagramView, ComponentType>> = {
+  cluster: ClusterView,
+  application: lazyComponent(async () => (await import("./application/application-view.tsx")).ApplicationView, loading),
+  pod: lazyComponent(async () => (await import("./pod/pod-view.tsx")).PodView, loading),
+  "control-plane": lazyComponent(
+    async () => (await import("./control-plane/control-plane-view.tsx")).ControlPlaneView,
+    loading,
+  ),
+  sequence: lazyComponent(async () => (await import("./sequence/sequence-view.tsx")).SequenceView, loading),
+  network: lazyComponent(async () => (await import("./network/network-view.tsx")).NetworkView, loading),
+  path: lazyComponent(async () => (await import("../request-path/requests-view.tsx")).RequestsView, {
+    ...loading,
+    heavy: true,
+  }),
+  metrics: lazyComponent(async () => (await import("./metrics/metrics-view.tsx")).MetricsView, {
+    ...loading,
+    heavy: true,
+  }),
+}
+
+const messageViews: readonly DiagramView[] = ["cluster", "control-plane", "sequence"]
+/** These leave no room for a lesson's panels. */
+const wideViews: readonly DiagramView[] = ["sequence", "network", "path"]
+
+/** The toolbar, the selected view, a lesson's panels and the caption. */
+export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }) {
+  const t = useText()
+  useEffect(trackPlacement, [])
+  useEffect(trackCaptions, [])
+  useFirstHeartbeatMark()
+  const view = useDiagramView((state) => state.view)
+  const wantsPair = useDiagramView((state) => state.sideBySide)
+  const hasMenu = useFocus(({ menu }) => menu !== undefined)
+  const error = useWorld(({ diagram }) => diagram.error)
+  const isLarge = useIsLarge()
+  const { second } = usePair()
+  const canPair = second !== undefined && !isLarge && (view === "cluster" || view === "application")
+  const isPair = canPair && wantsPair
+  useDiagramRequest(view, isPair ? second.id : undefined)
+  // A lesson arrives with its cluster. This lets it paint its text and set up the stage before the first layout.
+  const hasCluster = useDeferredValue(useWorld(({ booted }) => booted !== undefined))
+  // Without messages to watch, slow motion looks like a stall.
+  const drawsMessages = useDirection(({ display }) => display.messages !== "none") && messageViews.includes(view)
+  useEffect(() => allowSlowMotion(drawsMessages), [drawsMessages])
+  const panels = useShownPanels()
+  // Until an incident opens, there is only the previous cluster to draw, or a past that is too fast to watch.
+  const awaitsIncident = useScreen(awaitedIncident) !== undefined
+  if (awaitsIncident)
+    return <p className="grid size-full place-items-center bg-canvas p-3 text-muted">{t("scenario>preparing")}</p>
+  const View = views[view]
+  return (
+    <section
+      aria-label={t("diagram>title")}
+      className="flex size-full flex-col overflow-hidden bg-canvas [container:diagram/size]"
+    >
+      {hasToolbar && <Toolbar canPair={canPair} />}
+      <p className="sr-only">{t("diagram>hint")}</p>
+      {view === "cluster" && <OrphanedNodes />}
+      <div className="flex min-h-0 flex-1 flex-col @min-[760px]/diagram:flex-row">
+        <div
+          id="diagram-view"
+          role="tabpanel"
+          aria-label={t(`views>name>${view}`)}
+          className="relative isolate min-h-0 min-w-0 flex-1"
+          data-testid="diagram-view"
+          data-view={view}
+        >
+          <Boundary key={view}>
+            <KnowledgeGate>
+              {error ? <RenderError error={error} /> : isPair ? <SideBySide view={View} /> : hasCluster && <View />}
+            </KnowledgeGate>
+          </Boundary>
+        </div>
+        {panels.length > 0 && !isPair && !wideViews.includes(view) && (
+          // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must take the focus
+          <section className="stage-panels" tabIndex={0} aria-label={t("views>panel>title")}>
+            <Panels panels={panels} />
+          </section>
+        )}
+      </div>
+      <Caption />
+      {hasMenu && <Menu />}
+    </section>
+  )
+}

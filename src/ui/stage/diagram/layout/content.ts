@@ -1,0 +1,146 @@
+// What a card contains, as plain data. `typeset.ts` breaks it into lines, and `canvas/span.tsx` draws it.
+import type { Look } from "../../../../worker/protocol/diagram.ts"
+import type { Seen } from "../../../../worker/protocol/knowledge.ts"
+
+/** "name" is bold, "label" and "problem" are medium, and the others are regular. A "reference" is a muted name. */
+export type Tone = "name" | "label" | "plain" | "muted" | "reference" | "problem"
+
+export type IconName =
+  | "pod"
+  | "placeholder"
+  | "container"
+  | "network"
+  | "disk"
+  | "key"
+  | "warning"
+  | "up"
+  | "down"
+  | "etcd"
+  | "server"
+  | "controller"
+  | "scheduler"
+  | "process"
+  | "laptop"
+  | "registry"
+  | "load-balancer"
+  | "users"
+  | "cloud"
+  | "internet"
+  | "off"
+  | "frozen"
+  | "partitioned"
+
+export interface TextSpan {
+  readonly type: "text"
+  readonly text: string
+  /** A muted continuation, such as the generated part of a Pod's name. */
+  readonly rest?: string | undefined
+  readonly tone: Tone
+  readonly size: number
+}
+
+export interface BadgeSpan {
+  readonly type: "badge"
+  readonly text: string
+  readonly tone: "new" | "quiet" | "flag" | "fault"
+  readonly icon?: IconName | undefined
+}
+
+/** A Service's letter, on its own card and on those of the Pods that it selects. */
+export interface TagSpan {
+  readonly type: "tag"
+  readonly text: string
+  readonly colour: string | undefined
+  /** False on a Pod that is not a ready endpoint. */
+  readonly isActive: boolean
+}
+
+export type Span =
+  | TagSpan
+  | TextSpan
+  | BadgeSpan
+  | {
+      readonly type: "icon"
+      readonly icon: IconName
+      readonly size: number
+      readonly tone: "identity" | "muted" | "problem"
+    }
+  | { readonly type: "status"; readonly look: Look }
+  /** Takes the spare width of its phrase. */
+  | { readonly type: "bar"; readonly percent: number; readonly hint: string }
+  /** These three follow the clock by themselves, so that time passes without a new layout. */
+  | { readonly type: "ring"; readonly node: string; readonly size: number }
+  | { readonly type: "heartbeat"; readonly node: string; readonly width: number; readonly size: number }
+  | { readonly type: "seen"; readonly seen: Seen; readonly width: number }
+  /** A button that adds a node to the zone. It shows while the pointer is over the card. */
+  | { readonly type: "add-node"; readonly zone: string }
+  | { readonly type: "log-entry"; readonly index: string; readonly state: "absent" | "appended" | "committed" }
+
+/** Spans that stay on one line, unless they are wider than the card. */
+export interface Phrase {
+  readonly spans: readonly Span[]
+  /** "end": pushed to the right. "fill": takes a share of the line's spare width. */
+  readonly align?: "end" | "fill" | undefined
+  /** Lets a wire start at this phrase. */
+  readonly anchor?: string | undefined
+  readonly testId?: string | undefined
+}
+
+/** Phrases that wrap like words. Each row starts a new line. */
+export type Row = readonly Phrase[]
+
+export type Frame = "none" | "card" | "quiet" | "group" | "tray" | "pod"
+export type Mark = "identity" | "tint" | "problem" | "alert" | "dashed" | "strong" | "leader" | "stale"
+
+/** A card before it has a size and a place. */
+export interface Card {
+  readonly id: string
+  readonly rows: readonly Row[]
+  /** An icon to the left of all rows. */
+  readonly lead?: Span | undefined
+  readonly frame: Frame
+  readonly marks?: readonly Mark[] | undefined
+  /** The identity colour of its workload. */
+  readonly colour?: string | undefined
+  /** Has almost no padding above and below. */
+  readonly isFlat?: boolean | undefined
+  readonly isCentred?: boolean | undefined
+  /** The accessible name. A card without one is a label, which takes no focus or clicks. */
+  readonly description?: string | undefined
+  /** What a click selects, if not `id`. Such a card has no menu. */
+  readonly selects?: string | undefined
+  /** For the search, and for marking the cards of a workload that is pointed at. */
+  readonly object?: { readonly name: string; readonly workload: string; readonly look: Look | "none" } | undefined
+}
+
+type Optional<T> = T | false | undefined | ""
+
+export const present = <T>(...items: readonly Optional<T>[]): readonly T[] => items.filter(Boolean) as readonly T[]
+
+export const text = (content: string, tone: Tone, size: number): TextSpan | undefined =>
+  content === "" ? undefined : { type: "text", text: content, tone, size }
+
+export const status = (look: Look | "none"): Span | undefined =>
+  look === "none" ? undefined : { type: "status", look }
+
+export const icon = (name: IconName, size: number, tone: "identity" | "muted" | "problem" = "muted"): Span => ({
+  type: "icon",
+  icon: name,
+  size,
+  tone,
+})
+
+export const badge = (content: string, tone: BadgeSpan["tone"], name?: IconName): BadgeSpan => ({
+  type: "badge",
+  text: content,
+  tone,
+  icon: name,
+})
+
+export const phrase = (...spans: readonly Optional<Span>[]): Phrase => ({ spans: present(...spans) })
+
+export const atEnd = (content: Phrase): Phrase => ({ ...content, align: "end" })
+
+/** A row without its absent and empty phrases. */
+export const row = (...phrases: readonly Optional<Phrase>[]): Row =>
+  present(...phrases).filter(({ spans }) => spans.length > 0)

@@ -1,0 +1,117 @@
+import type { Text } from "../../../../messages/format.ts"
+import type { Display } from "../direction.ts"
+import type { Rect, Size } from "../rect.ts"
+import { densities, level, scales, type Scale } from "./density.ts"
+import { groupId, Sheet, type Box, type Memory } from "./sheet.ts"
+import type { Wire } from "./wire.ts"
+
+/** What a view reports after it has placed its boxes. */
+export interface Drawing extends Size {
+  readonly wires: readonly Wire[]
+}
+
+/** One view of one state of the cluster. */
+export interface Subject {
+  /** Places the boxes at the sheet's level of detail. */
+  readonly draw: (sheet: Sheet) => Drawing
+  /** How much there is to draw, in any unit. When it falls, detail that was dropped may return. */
+  readonly load: number
+  /** The previous layout is kept only while this stays the same. */
+  readonly key?: string
+  /** The most detail that the view has, if not all. */
+  readonly firstLevel?: number
+  /** The view is enlarged only while it keeps this width. */
+  readonly comfortableWidth: (pane: Size) => number
+}
+
+export interface Layout extends Drawing, Scale {
+  /** Groups come before their cards. */
+  readonly boxes: readonly Box[]
+  readonly rects: ReadonlyMap<string, Rect>
+  readonly fits: boolean
+  readonly memory: Memory
+  readonly key: string
+  readonly load: number
+  readonly paneHeight: number
+}
+
+export interface Viewport {
+  readonly t: Text
+  readonly pane: Size
+  readonly display: Display
+}
+
+/** How much height a view that the user must pan may spend on keeping its cards in place. */
+const wasteMax = 60
+/** A pane that grows by more than this, as when the terminal closes, is laid out again. */
+const growthMax = 60
+const mostCompact: Scale = { level: level.packed, zoom: 1 }
+const noMemory: Memory = new Map()
+
+/**
+ * A pure function of the facts, the previous layout and the viewport. Cards stay in place while everything fits. If it
+ * does not, the view drops detail; if it never does, it is larger than its pane and the user pans.
+ */
+export function layOut(subject: Subject, previous: Layout | undefined, viewport: Viewport): Layout {
+  const { pane, display } = viewport
+  const { load, firstLevel = level.spacious } = subject
+  const comfortableWidth = subject.comfortableWidth(pane)
+  const key = [subject.key, pane.width, display.parts, display.facts].join(" ")
+  const attempt = ({ level: detail, zoom }: Scale, memory: Memory, reserve: number): Layout => {
+    const room = { width: Math.floor(pane.width / zoom), height: Math.floor(pane.height / zoom) }
+    const density = densities[detail] ?? densities[0]
+    const sheet = new Sheet({ ...viewport, pane: room, density, previous: memory, reserve })
+    const drawing = subject.draw(sheet)
+    return {
+      ...drawing,
+      boxes: inReadingOrder(sheet.boxes),
+      rects: sheet.rects,
+      level: detail,
+      zoom,
+      fits: drawing.height <= room.height && drawing.width <= room.width,
+      memory: sheet.memory,
+      key,
+      load,
+      paneHeight: pane.height,
+    }
+  }
+  const firstThatFits = (candidates: readonly Scale[], reserve: number): Layout | undefined => {
+    for (const scale of candidates) {
+      // At the two most compact levels, a free place is not worth the detail that it costs.
+      const layout = attempt(scale, noMemory, scale.level >= level.dense ? reserve - 1 : reserve)
+      if (layout.fits) return layout
+    }
+    return undefined
+  }
+  const isCurrent = (scale: Scale): boolean =>
+    previous?.key === key && scale.level === previous.level && scale.zoom === previous.zoom
+  const isWideEnough = ({ zoom }: Scale): boolean => zoom === 1 || pane.width / zoom >= comfortableWidth
+  const usable = scales.filter((scale) => isCurrent(scale) || (scale.level >= firstLevel && isWideEnough(scale)))
+  const fresh = (from = 0): Layout | undefined => firstThatFits(usable.slice(from), 1)
+  const overflowing = (): Layout => attempt(mostCompact, noMemory, 0)
+
+  const current = usable.findIndex(isCurrent)
+  if (previous?.key !== key || pane.height > previous.paneHeight + growthMax) return fresh() ?? overflowing()
+  const hasMoreSpace = load < previous.load || pane.height > previous.paneHeight
+  // Detail returns only with room to spare, so that the view does not flip while one Pod replaces another.
+  const roomier = hasMoreSpace ? firstThatFits(usable.slice(0, current), 2) : undefined
+  if (roomier) return roomier
+  const unchanged = attempt(previous, previous.memory, 0)
+  if (unchanged.fits) return unchanged
+  if (previous.fits) return fresh(current) ?? overflowing()
+  // The places that were kept free may be all that makes the view too high.
+  const compact = overflowing()
+  if (compact.fits || hasMoreSpace) return fresh() ?? compact
+  return compact.height < unchanged.height - wasteMax ? compact : unchanged
+}
+
+/** Groups first, as React Flow requires. Then the cards, group by group, each group's heading before the rest. */
+function inReadingOrder(boxes: readonly Box[]): readonly Box[] {
+  const groups = new Map(boxes.filter(({ subject }) => subject !== undefined).map((group) => [group.id, group]))
+  const placeOf = (box: Box): Rect => (groups.get(box.parent ?? "") ?? box).rect
+  const isHeading = ({ id, parent }: Box): number => Number(parent === groupId(id))
+  const cards = boxes
+    .filter(({ subject }) => subject === undefined)
+    .toSorted((a, b) => placeOf(a).y - placeOf(b).y || placeOf(a).x - placeOf(b).x || isHeading(b) - isHeading(a))
+  return [...groups.values(), ...cards]
+}

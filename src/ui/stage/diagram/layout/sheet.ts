@@ -1,0 +1,165 @@
+import type { Text } from "../../../../messages/format.ts"
+import { diagramParts, type DiagramPart } from "../../../../world/scenarios/direction.ts"
+import type { Display } from "../direction.ts"
+import type { Rect, Size } from "../rect.ts"
+import type { Card } from "./content.ts"
+import type { Density } from "./density.ts"
+import { lineHeightOf, phraseGap, rowWidth, spanWidth, typeset, type Line } from "./typeset.ts"
+
+export interface Padding {
+  readonly left: number
+  readonly right: number
+  readonly y: number
+}
+
+/** A card or a group in its place. Each becomes one React Flow node. */
+export interface Box extends Omit<Card, "rows"> {
+  /** In the diagram's coordinates, also for a box in a group. */
+  readonly rect: Rect
+  readonly lines: readonly Line[]
+  readonly padding: Padding
+  /** The id of the group that it is in. */
+  readonly parent?: string | undefined
+  /** Set on a group: the key of what it stands for, which is also the id of its heading. */
+  readonly subject?: string | undefined
+}
+
+/** Sizes and places of the previous layout, by names that each view chooses. */
+export type Memory = ReadonlyMap<string, number>
+
+export interface SheetOptions {
+  readonly t: Text
+  readonly pane: Size
+  readonly display: Display
+  readonly density: Density
+  readonly previous: Memory
+  /** How many more Pods should fit into each node, and into the tray, without moving anything. */
+  readonly reserve: number
+}
+
+export const groupId = (subject: string): string => `group:${subject}`
+
+const unusedMax = 36
+const stripeWidth = 3
+/** A heading always shows the button of its menu. */
+const menuWidth = 24
+
+/** Collects the boxes of one layout, and what the next layout needs to leave them in place. */
+export class Sheet {
+  readonly t: Text
+  readonly pane: Size
+  readonly display: Display
+  readonly density: Density
+  readonly reserve: number
+  readonly boxes: Box[] = []
+  /** Where wires and messages start and end, by id. A group's rectangle replaces that of its heading. */
+  readonly rects = new Map<string, Rect>()
+  readonly memory = new Map<string, number>()
+  readonly #previous: Memory
+
+  constructor({ t, pane, display, density, previous, reserve }: SheetOptions) {
+    this.t = t
+    this.pane = pane
+    this.display = display
+    this.density = density
+    this.reserve = reserve
+    this.#previous = previous
+  }
+
+  shows(part: DiagramPart): boolean {
+    return this.display.parts.includes(part)
+  }
+
+  /** Whether a lesson or the user has picked this part, rather than showing everything. */
+  isPicked(part: DiagramPart): boolean {
+    return this.shows(part) && this.display.parts.length < diagramParts.length
+  }
+
+  /** Whether to draw a detail of this part. Unless the part was picked, it is dropped after `lastLevel`. */
+  showsDetail(part: DiagramPart, lastLevel: number): boolean {
+    return this.isPicked(part) || (this.shows(part) && this.density.level <= lastLevel)
+  }
+
+  recall(name: string): number | undefined {
+    return this.#previous.get(name)
+  }
+
+  remember(name: string, value: number): number {
+    this.memory.set(name, value)
+    return value
+  }
+
+  /** A size that never shrinks. When it must grow, it takes `slack` more, so that the next small change fits. */
+  hold(name: string, needed: number, slack = 0): number {
+    const before = this.recall(name) ?? -1
+    return this.remember(name, before >= needed ? before : needed + slack)
+  }
+
+  /** Like `hold`, but shrinks when much of the size is unused, as after a long message has gone. */
+  holdLoosely(name: string, needed: number, slack = 0): number {
+    const unused = (this.recall(name) ?? -1) - needed
+    return this.remember(name, unused >= 0 && unused <= unusedMax ? needed + unused : needed + slack)
+  }
+
+  paddingOf({ frame, marks, description, isFlat }: Card): Padding {
+    if (frame === "none") return { left: 0, right: description === undefined ? 0 : menuWidth, y: 0 }
+    const { padX, padY } = this.density
+    return { left: padX + (marks?.includes("identity") ? stripeWidth : 0), right: padX, y: isFlat ? 2 : padY }
+  }
+
+  /** The part of a card's width that its lines cannot use. */
+  insetOf(card: Card): number {
+    const { left, right } = this.paddingOf(card)
+    return left + right + (card.lead ? spanWidth(card.lead) + phraseGap : 0)
+  }
+
+  /** The width at which no row wraps. */
+  naturalWidth(card: Card): number {
+    return this.insetOf(card) + Math.max(0, ...card.rows.map(rowWidth))
+  }
+
+  /** The height of a card with one line of text. */
+  get oneLineHeight(): number {
+    return 2 * this.density.padY + lineHeightOf(this.density.body)
+  }
+
+  heightOf(card: Card, width: number): number {
+    return this.#heightOf(card, typeset(card.rows, width - this.insetOf(card)))
+  }
+
+  #heightOf(card: Card, lines: readonly Line[]): number {
+    const linesHeight = lines.reduce((total, { height }) => total + height, 0)
+    return 2 * this.paddingOf(card).y + Math.max(linesHeight, card.lead ? spanWidth(card.lead) : 0)
+  }
+
+  /** Places a card. It is as high as its lines, or as `area` if that is higher. */
+  place(card: Card, area: Omit<Rect, "height"> & { readonly height?: number }, parent?: string): Rect {
+    const { rows, ...rest } = card
+    const width = Math.floor(area.width)
+    const lines = typeset(rows, width - this.insetOf(card))
+    const height = Math.max(Math.floor(area.height ?? 0), this.#heightOf(card, lines))
+    const rect = { x: Math.round(area.x), y: Math.round(area.y), width, height }
+    const padding = this.paddingOf(card)
+    this.boxes.push({ ...rest, rect, lines, padding, parent: parent && groupId(parent) })
+    if (!this.rects.has(card.id)) this.rects.set(card.id, rect)
+    let y = rect.y + (height - lines.reduce((total, line) => total + line.height, 0)) / 2
+    for (const line of lines) {
+      for (const { anchor } of line.phrases) if (anchor) this.rects.set(anchor, { ...rect, y, height: line.height })
+      y += line.height
+    }
+    return rect
+  }
+
+  /** Places the frame around the cards that name `subject` as their parent. */
+  group(subject: string, area: Rect, style: Pick<Card, "frame" | "marks" | "colour" | "description">): void {
+    const rect = { ...area, x: Math.round(area.x), y: Math.round(area.y), width: Math.ceil(area.width) }
+    this.boxes.push({ ...style, id: groupId(subject), subject, rect, lines: [], padding: { left: 0, right: 0, y: 0 } })
+    this.rects.set(subject, rect)
+  }
+
+  /** The height that `draw` needs, without placing anything. */
+  measure(draw: (sheet: Sheet) => number): number {
+    const { t, pane, display, density, reserve } = this
+    return draw(new Sheet({ t, pane, display, density, reserve, previous: this.#previous }))
+  }
+}

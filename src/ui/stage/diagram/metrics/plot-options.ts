@@ -1,0 +1,123 @@
+import type uPlot from "uplot"
+import { micros, seconds, type Micros } from "../../../../core/base/time.ts"
+import type { Graph, GraphUnit, TimeAxis } from "../../../../worker/protocol/metrics.ts"
+import { plotFont, themeColour, themedAxis, type PlotOptions } from "../../../widgets/plot.ts"
+import { timeText } from "./text.ts"
+import { valueText } from "./units.ts"
+
+/** A vertical line. `colour` is the name of a CSS variable. */
+export interface Mark {
+  readonly at: Micros
+  readonly label: string | undefined
+  readonly colour: string
+}
+
+/** What a chart draws now. */
+export interface Drawn {
+  readonly axis: TimeAxis
+  readonly marks: readonly Mark[]
+  /** The cluster's time, if it is in the past. */
+  readonly rewoundTo: Micros | undefined
+}
+
+const fontPixels = 12
+const timeSteps = [60, 120, 300, 600, 900, 1_800, 3_600, 7_200].map(seconds)
+const byteSteps = Array.from({ length: 42 }, (_, power) => 2 ** power)
+/** Without a floor, noise would fill the graph. */
+const topMin: Partial<Record<GraphUnit, number>> = { ratio: 0.1, rate: 1, cores: 0.01 }
+const identityColours = 8
+
+/** The name of the CSS variable with a series' colour. */
+export function colourOf({ unit, series }: Graph, index: number): string {
+  if (series[index]?.isLimit) return "muted"
+  const legendIndex = series[index]?.legendIndex
+  return unit === "ratio" && legendIndex === undefined
+    ? "failed"
+    : `identity-${(legendIndex ?? index) % identityColours}`
+}
+
+export function plotOptions(graph: Graph, drawn: () => Drawn, onCursor: (plot: uPlot) => void): PlotOptions {
+  const { unit } = graph
+  const valueRange = (_: uPlot, min: number | null, max: number | null): uPlot.Range.MinMax => [
+    Math.min(0, (min ?? 0) * 1.25),
+    Math.max((max ?? 0) * 1.25, topMin[unit] ?? 0) || 1,
+  ]
+  const lines = graph.series.map(({ isLimit }, index): uPlot.Series => ({
+    stroke: () => themeColour(colourOf(graph, index)),
+    width: isLimit ? 1 : 1.75,
+    dash: isLimit ? [5, 4] : [],
+    points: { show: false, size: 4, filter: isolatedPoints },
+  }))
+  return {
+    padding: [8, 20, 0, 0],
+    legend: { show: false },
+    cursor: { y: false, drag: { x: false, y: false }, points: { size: 6 }, sync: { key: "metrics" } },
+    scales: { x: { time: false, range: () => [drawn().axis.from, drawn().axis.until] }, y: { range: valueRange } },
+    axes: [
+      {
+        ...themedAxis(fontPixels),
+        grid: { show: false },
+        size: 20,
+        space: 48,
+        incrs: timeSteps,
+        values: (_, times) => times.map((time) => timeText(micros(time)).slice(0, "12:00".length)),
+      },
+      {
+        ...themedAxis(fontPixels),
+        size: 52,
+        space: 20,
+        ...(unit === "bytes" && { incrs: byteSteps }),
+        values: (_, values) => values.map((value) => tickText(value, unit)),
+      },
+    ],
+    series: [{}, ...lines],
+    hooks: { draw: [(plot) => drawMarks(plot, drawn())], setCursor: [onCursor] },
+  }
+}
+
+function tickText(value: number, unit: GraphUnit): string {
+  if (unit === "ratio" && value > 1) return ""
+  return value === 0 ? "0" : valueText(value, unit)
+}
+
+/** The samples between two gaps, which no line would show. */
+function isolatedPoints({ data }: uPlot, series: number): number[] {
+  const values = [...(data[series] ?? [])]
+  return values.flatMap((value, i) => (value != null && values[i - 1] == null && values[i + 1] == null ? [i] : []))
+}
+
+/** Draws a numbered line for each mark, and fades what comes after the cluster's time. */
+function drawMarks(plot: uPlot, { axis, marks, rewoundTo }: Drawn): void {
+  const { ctx, bbox } = plot
+  const ratio = devicePixelRatio
+  const xOf = (at: Micros): number => Math.round(plot.valToPos(at, "x", true))
+  const drawLine = (x: number, colour: string, width: number): void => {
+    ctx.fillStyle = themeColour(colour)
+    ctx.fillRect(x - (width * ratio) / 2, bbox.top, width * ratio, bbox.height)
+  }
+  ctx.save()
+  Object.assign(ctx, { font: plotFont(fontPixels * ratio), textAlign: "center", textBaseline: "middle" })
+  for (const { at, colour } of marks) drawLine(xOf(at), colour, 1)
+  const diameter = 16 * ratio
+  let last = { x: -Infinity, row: 0 }
+  for (const { at, label, colour } of marks) {
+    if (label === undefined) continue
+    // A label that would cover the one before goes below it.
+    last = { x: xOf(at), row: xOf(at) - last.x < diameter * 0.8 ? (last.row + 1) % 3 : 0 }
+    const y = bbox.top + last.row * diameter
+    ctx.fillStyle = themeColour(colour)
+    ctx.beginPath()
+    ctx.arc(last.x, y, diameter / 2, 0, 2 * Math.PI)
+    ctx.fill()
+    ctx.fillStyle = themeColour("canvas")
+    ctx.fillText(label, last.x, y + ratio)
+  }
+  if (rewoundTo !== undefined && rewoundTo <= axis.until) {
+    const x = Math.max(bbox.left, xOf(rewoundTo))
+    Object.assign(ctx, { globalAlpha: 0.6, fillStyle: themeColour("canvas") })
+    ctx.fillRect(x, 0, ctx.canvas.width - x, bbox.top + bbox.height + 2 * ratio)
+    ctx.globalAlpha = 1
+    drawLine(x, "accent", 2)
+  }
+  ctx.restore()
+}

@@ -1,0 +1,26 @@
+import type { ReactNode } from "react"
+import { traffic } from "../../../cluster/engine/connection.ts"
+import { packetCategories, type PacketCategory } from "../../../view-state/packet-categories.ts"
+import { useSettings, hidePackets } from "../../../view-state/settings.ts"
+import { useText } from "../../../widgets/text.ts"
+import { Choice } from "../../../widgets/menu.tsx"
+
+export function PacketItems(): ReactNode {
+  const t = useText()
+  const hidden = useSettings((state) => state.hiddenPackets)
+  const toggle = (category: PacketCategory, show: boolean): void => {
+    hidePackets(show ? hidden.filter((each) => each !== category) : [...hidden, category])
+    // Messages in flight may belong to the category that is now hidden.
+    traffic.clear()
+  }
+  return (
+    <>
+      {packetCategories.map((category) => (
+        <Choice key={category} on={!hidden.includes(category)} change={(show) => toggle(category, show)}>
+          {t(`packets>${category}`)}
+        </Choice>
+      ))}
+      <p className="max-w-52 px-2 py-1 text-tiny text-muted">{t("packets>hint")}</p>
+    </>
+  )
+}

@@ -1,0 +1,83 @@
+import { useEffect, useMemo } from "react"
+import { useShallow } from "zustand/react/shallow"
+import { partsOf } from "../../../worker/protocol/diagram.ts"
+import { requestDiagram } from "../../cluster/engine/connection.ts"
+import { useWorld } from "../../cluster/engine/world.ts"
+import { useSettings } from "../../view-state/settings.ts"
+import { useDirection, useDisplay } from "./direction.ts"
+import { usePlacement } from "./placement.ts"
+import { useDiagramView } from "../../view-state/diagram-view.ts"
+import type { DiagramView } from "../../../teaching/lessons/contract.ts"
+import type { MetricsRequest } from "../../../worker/protocol/metrics.ts"
+
+const podsMax = 200
+/** Cards for hundreds of arriving Pods would stall the page, so a cluster that is going to be large switches early. */
+const podsMaxWhileGrowing = 12
+const hostsMax = 64
+
+/** Whether the workloads ask for more Pods than get a card each. */
+const useExpectsManyPods = (): boolean => useWorld(({ diagram }) => (diagram.desiredPods ?? 0) > podsMax)
+
+/** Whether there are too many Pods for a card each, or soon will be. */
+export function useHasManyPods(): boolean {
+  const isGrowing = useExpectsManyPods()
+  return usePlacement(({ count }) => count > (isGrowing ? podsMaxWhileGrowing : podsMax))
+}
+
+/** Whether the cluster is too large for cards, and is drawn on a canvas instead. */
+export function useIsLarge(): boolean {
+  const hasManyPods = useHasManyPods()
+  return useWorld(({ hosts }) => hosts.size > hostsMax) || hasManyPods
+}
+
+function useMetricsRequest(): MetricsRequest {
+  const { metrics: tab, workload, query } = useDisplay()
+  const rangeMinutes = useDiagramView((state) => state.rangeMinutes)
+  const byPod = useDiagramView((state) => state.byPod)
+  const typed = useDiagramView((state) => state.typedQuery)
+  return useMemo(
+    () => ({ tab, workload, query, rangeMinutes, byPod, typed }),
+    [tab, workload, query, rangeMinutes, byPod, typed],
+  )
+}
+
+/** Tells the engine which facts to compute for the visible view. */
+export function useDiagramRequest(view: DiagramView, otherBranch: number | undefined): void {
+  const excluded = useDirection(({ display }) => display.exclude)
+  const hiddenNamespaces = useSettings(useShallow((state) => [...state.hiddenNamespaces, ...excluded]))
+  const selection = useSettings((state) => state.selection)
+  const action = useDiagramView((state) => state.action)
+  const withoutPods = useIsLarge() && view === "cluster"
+  const include = useDirection(useShallow(({ display }) => display.include))
+  const withImages = useDirection(({ display }) => display.facts.includes("images"))
+  const withoutCauses = useDirection(({ display }) => !display.showsCauses)
+  const metrics = useMetricsRequest()
+  useEffect(
+    () =>
+      requestDiagram({
+        parts: partsOf[view],
+        hiddenNamespaces,
+        include,
+        withoutPods,
+        withImages,
+        withoutCauses,
+        selection,
+        action,
+        otherBranch,
+        metrics,
+      }),
+    [view, hiddenNamespaces, include, withoutPods, withImages, withoutCauses, selection, action, otherBranch, metrics],
+  )
+}
+
+/** Marks the first paint with a node's heartbeat. Lazy loading and the start-up benchmark wait for it. */
+export function useFirstHeartbeatMark(): void {
+  const hasHeartbeat = useWorld(({ nodes }) => nodes.values().next().value?.lastHeartbeatAt !== undefined)
+  // At this level of knowledge no heartbeat is drawn.
+  const hidesNodes = useWorld(({ knowledge, skipping }) => knowledge === "Commands" && !skipping)
+  const isUp = hasHeartbeat || hidesNodes
+  useEffect(() => {
+    if (isUp && performance.getEntriesByName("first-heartbeat").length === 0)
+      requestAnimationFrame(() => performance.mark("first-heartbeat"))
+  }, [isUp])
+}

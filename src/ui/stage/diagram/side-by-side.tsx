@@ -1,0 +1,67 @@
+import { GitBranch } from "lucide-react"
+import type { ComponentType, ReactNode } from "react"
+import { OtherBranchContext } from "./scene.ts"
+import { useWorld } from "../../cluster/engine/world.ts"
+import { useText } from "../../widgets/text.ts"
+import { elapsedText } from "../../platform/time.ts"
+import { compareWith, usePair } from "../../cluster/engine/compared-branch.ts"
+
+/** One view of two branches at the same simulated time. Actions apply to the current branch, on the left. */
+export function SideBySide({ view: View }: { readonly view: ComponentType }) {
+  const t = useText()
+  const { first, second, others } = usePair()
+  const isReady = useWorld(({ otherBranch }) => otherBranch?.branch === second?.id)
+  if (!first || !second) return null
+  const chooser = others.length > 1 && (
+    <select
+      data-no-export
+      aria-label={t("views>pair>choose")}
+      value={second.id}
+      className="rounded border border-line bg-canvas"
+      onChange={(event) => compareWith(Number(event.currentTarget.value))}
+    >
+      {others.map(({ id, name }) => (
+        <option key={id} value={id}>
+          {name}
+        </option>
+      ))}
+    </select>
+  )
+  return (
+    <div data-export className="grid size-full grid-cols-2 grid-rows-1 divide-x divide-line-strong">
+      <Half title={t("views>pair>current", { name: first.name })} testId="branch-current">
+        <View />
+      </Half>
+      <Half title={t("views>pair>other", { name: second.name })} testId="branch-other" control={chooser}>
+        <OtherBranchContext value>
+          {isReady ? <View /> : <p className="p-3 text-muted">{t("views>loading")}</p>}
+        </OtherBranchContext>
+      </Half>
+    </div>
+  )
+}
+
+function Half({
+  title,
+  testId,
+  control,
+  children,
+}: {
+  readonly title: string
+  readonly testId: string
+  readonly control?: ReactNode
+  readonly children: ReactNode
+}) {
+  const elapsed = useWorld(({ now }) => elapsedText(now))
+  return (
+    <section aria-label={title} data-testid={testId} className="flex min-w-0 flex-col">
+      <div className="flex h-6 shrink-0 items-center gap-1.5 bg-surface px-2 text-small">
+        <GitBranch size={13} aria-hidden="true" />
+        <strong className="truncate font-semibold">{title}</strong>
+        {control}
+        <span className="ml-auto text-muted">{elapsed}</span>
+      </div>
+      <div className="min-h-0 flex-1">{children}</div>
+    </section>
+  )
+}

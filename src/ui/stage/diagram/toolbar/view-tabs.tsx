@@ -1,0 +1,33 @@
+import * as Tabs from "@radix-ui/react-tabs"
+import type { ReactNode } from "react"
+import { offeredViews, showView, useDiagramView } from "../../../view-state/diagram-view.ts"
+import { isCalm } from "../../../view-state/panes.ts"
+import { useSettings } from "../../../view-state/settings.ts"
+import { useText } from "../../../widgets/text.ts"
+import { TabList, TabTrigger } from "../../../widgets/tab-list.tsx"
+
+/** In a lesson, a view gets its tab when it is first shown. The diagram's menu has the others. */
+export function ViewTabs(): ReactNode {
+  const t = useText()
+  const view = useDiagramView((state) => state.view)
+  const visited = useDiagramView((state) => state.visited)
+  const listed = useSettings(isCalm) ? offeredViews.filter((id) => id === view || visited.includes(id)) : offeredViews
+  if (listed.length === 1) return <h2 className="flex-1 px-2.5 font-medium">{t(`views>name>${view}`)}</h2>
+  return (
+    <Tabs.Root value={view} onValueChange={showView} className="h-full min-w-0 flex-1">
+      <TabList label={t("views>title")} value={view}>
+        {listed.map((id) => (
+          <TabTrigger
+            key={id}
+            value={id}
+            aria-controls="diagram-view"
+            title={t(`views>hint>${id}`)}
+            data-testid={`view-${id}`}
+          >
+            {t(`views>name>${id}`)}
+          </TabTrigger>
+        ))}
+      </TabList>
+    </Tabs.Root>
+  )
+}

@@ -1,0 +1,27 @@
+import type { ReactNode } from "react"
+import { useStore } from "zustand"
+import { useWorld } from "../../cluster/engine/world.ts"
+import { useText } from "../../widgets/text.ts"
+import { requestChoice, useCanShowPaths } from "../../tools/actions/request-path.ts"
+import { PathView } from "./path-view.tsx"
+import { RequestList } from "./request-list.tsx"
+import { useRequests } from "./use-requests.ts"
+
+/** The Requests view: the path of the chosen request, or the list to choose from. */
+export function RequestsView(): ReactNode {
+  const t = useText()
+  const status = useWorld(({ requests }) => requests?.type)
+  if (useCanShowPaths()) return <Requests />
+  return status === "hidden" || status === "split" ? (
+    <p className="p-4 text-muted">{t(`requestPath>${status}`)}</p>
+  ) : null
+}
+
+function Requests(): ReactNode {
+  const { choice, isListing } = useStore(requestChoice)
+  const { listed, isSearching, searchEarlier } = useRequests(choice)
+  if (!listed) return null
+  if (listed.path && !isListing) return <PathView key={listed.path.id} path={listed.path} />
+  const missing = isListing ? undefined : choice.text
+  return <RequestList listed={listed} missing={missing} isSearching={isSearching} onSearch={searchEarlier} />
+}

@@ -1,0 +1,98 @@
+import {
+  Eraser,
+  ListChecks,
+  OctagonX,
+  Play,
+  Plug,
+  PowerOff,
+  RotateCcw,
+  Snowflake,
+  Square,
+  SquareTerminal,
+  Trash2,
+  Unplug,
+  type LucideIcon,
+} from "lucide-react"
+import type { HostView, MachineAction, ProcessView } from "../../../worker/protocol/protocol.ts"
+import type { Text } from "../../../messages/format.ts"
+import { hostActions, processActions } from "./machine-faults.ts"
+import { act } from "../../cluster/engine/connection.ts"
+import { showFailureImpact } from "../../view-state/failure-impact.ts"
+import { openNodeShell } from "../../cluster/engine/terminal-tabs.ts"
+import { confirmRemoval } from "./machine-removal.ts"
+import type { Action } from "../../widgets/action.ts"
+
+const icons: Readonly<Record<MachineAction["type"], LucideIcon>> = {
+  "host/crash": PowerOff,
+  "host/hang": Snowflake,
+  "host/resume": Play,
+  "host/restart": RotateCcw,
+  "host/reimage": Eraser,
+  "link/partition": Unplug,
+  "link/heal": Plug,
+  "process/kill": OctagonX,
+  "process/stop": Square,
+  "process/start": Play,
+  "process/hang": Snowflake,
+  "process/resume": Play,
+}
+
+/** Adds names, hints and icons to machine actions. */
+export const machineActions = (t: Text, actions: readonly MachineAction[]): readonly Action[] =>
+  actions.map((action) => ({
+    id: `action-${action.type}`,
+    icon: icons[action.type],
+    name: t(`action>${action.type}`, "process" in action ? { process: action.process } : {}),
+    hint: t(`action>${action.type}.hint`),
+    run: () => act(action),
+  }))
+
+/** The actions available for a machine in its current state. */
+export function actionsOfHost(t: Text, host: HostView): readonly Action[] {
+  const { name, role } = host
+  return [
+    ...machineActions(t, hostActions(host)),
+    ...(role === "worker" && host.hasImage ? machineActions(t, [{ type: "host/reimage", host: name }]) : []),
+    ...(role === "worker"
+      ? [
+          {
+            id: "remove-machine",
+            icon: Trash2,
+            name: t("topology>removeNode"),
+            hint: t("topology>removeNodeHint"),
+            run: () => confirmRemoval({ type: "node", name }),
+          },
+        ]
+      : []),
+    ...(host.console
+      ? [
+          {
+            id: "open-shell",
+            icon: SquareTerminal,
+            name: t("terminal>openHere"),
+            hint: t("terminal>openHereHint"),
+            run: () => openNodeShell(name),
+          },
+        ]
+      : []),
+  ]
+}
+
+export const actionsOfProcess = (t: Text, host: HostView, process: ProcessView): readonly Action[] =>
+  machineActions(t, processActions(host, process))
+
+/**
+ * Whether the diagram draws a process with its own menu, as it does for control plane components. The actions on other
+ * processes are in their machine's menu.
+ */
+export const isDrawn = ({ role }: HostView, { inContainer }: ProcessView): boolean =>
+  role === "control-plane" && !inContainer
+
+/** The action that tests the impact of a control plane component's failure. */
+export const failureImpactAction = (t: Text, component: string): Action => ({
+  id: "survey-open",
+  icon: ListChecks,
+  name: t("surveyed>ask"),
+  hint: t("surveyed>openHint"),
+  run: () => showFailureImpact(true, component),
+})

@@ -1,0 +1,36 @@
+import { createStore } from "zustand/vanilla"
+import type { RequestChoice } from "../../../worker/protocol/request-path.ts"
+import { diagramView, showView } from "../../view-state/diagram-view.ts"
+import { useWorld } from "../../cluster/engine/world.ts"
+
+interface ChoiceState {
+  readonly choice: RequestChoice
+  /** Whether the list is shown instead of the chosen request. */
+  readonly isListing: boolean
+  /** Set until the path that the user asked for has taken the focus, so that the arrow keys step through it. */
+  readonly wantsFocus: boolean
+}
+
+/** The view opens on the learner's latest request. */
+const initial: ChoiceState = { choice: {}, isListing: false, wantsFocus: false }
+
+export const requestChoice = createStore<ChoiceState>()(() => initial)
+
+diagramView.subscribe(({ view }, before) => {
+  if (before.view === "path" && view !== "path") requestChoice.setState(initial)
+})
+
+/** Opens the Requests view on a request. */
+export function showRequestPath(choice: RequestChoice): void {
+  requestChoice.setState({ choice, isListing: false, wantsFocus: true })
+  showView("path")
+}
+
+export const useCanShowPaths = (): boolean => useWorld(({ requests }) => requests?.type === "available")
+
+/** Chooses a request without opening the view or moving the focus. */
+export const chooseRequest = (choice: RequestChoice): void => requestChoice.setState({ choice, isListing: false })
+
+export const showRequestList = (): void => requestChoice.setState({ isListing: true })
+
+export const notePathFocused = (): void => requestChoice.setState({ wantsFocus: false })

@@ -1,0 +1,92 @@
+import type { ReactNode } from "react"
+import { groupBy } from "../../../core/base/group.ts"
+import { hashString } from "../../../core/base/hash.ts"
+import type { Visit } from "../../../worker/protocol/browser.ts"
+import { useText } from "../../widgets/text.ts"
+import { hasFailed, resultText, serverOf, versionOf } from "./visit-text.ts"
+import { useWorld } from "../../cluster/engine/world.ts"
+
+const columns = 30
+const lanesMax = 7
+
+/** None is red, which marks a failure. */
+const versionColors = ["#3b82f6", "#10b981", "#8b5cf6", "#06b6d4", "#84a31c", "#d19a0b", "#64748b"]
+
+/** A version keeps its colour, and consecutive versions differ. */
+function colorOf(version: string): string | undefined {
+  const [major = 0, minor = 0, patch = 0] = version.match(/\d{1,6}/g)?.map(Number) ?? []
+  const index = /^v?\d[\d.]*$/.test(version) ? major + 6 + minor * 3 + patch * 5 : hashString(version) >>> 0
+  return versionColors[index % versionColors.length]
+}
+
+const siteOf = (visit: Visit | undefined): string | undefined => visit?.url.split("/", 3).join("/")
+
+const laneOf = (visit: Visit): string =>
+  `${serverOf(visit) ?? (typeof visit.result === "string" ? "" : visit.result)} ${versionOf(visit)}`
+
+/** The latest visits to the current site that fit into the columns and lanes. */
+function fitting(visits: readonly Visit[]): readonly Visit[] {
+  const site = siteOf(visits.at(-1))
+  let shown = visits.filter((visit) => siteOf(visit) === site).slice(-columns)
+  while (new Set(shown.map(laneOf)).size > lanesMax) shown = shown.slice(1)
+  return shown
+}
+
+/** Recent responses from left to right, with a lane for each Pod and a colour for each version. */
+export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] }): ReactNode {
+  const t = useText()
+  const pods = useWorld((state) => state.pods)
+  // Where only listed objects are known, a Pod that is absent may still exist.
+  const knowsAll = useWorld(({ knowledge, exam }) => knowledge !== "Commands" && !exam)
+  const isGone = ({ origin }: Visit): boolean =>
+    knowsAll && origin?.machine !== "laptop" && origin?.pod?.includes("/") === true && !pods.has(`pods/${origin.pod}`)
+  const shown = fitting(visits)
+  const lanes = [...groupBy(shown, laneOf)].toSorted(([a], [b]) => a.localeCompare(b))
+  return (
+    <div className="max-h-2/5 shrink-0 overflow-y-auto border-t border-line bg-surface px-3 py-1.5 text-small">
+      <p className="mb-0.5 font-medium compact:hidden">{t("browser>visits")}</p>
+      <ul aria-label={t("browser>responses")} data-testid="browser-responses">
+        {lanes.map(([lane, own]) => {
+          const first = own[0] as Visit
+          return (
+            <li key={lane} className="flex h-4 items-center gap-1.5">
+              {/* Pods of one workload differ at the end of their names, so the start is cut. */}
+              <span dir="rtl" className="min-w-0 flex-1 truncate text-left text-muted">
+                {first.origin ? (
+                  <bdi translate="no" className={isGone(first) ? "line-through" : "text-text"}>
+                    {serverOf(first)}
+                  </bdi>
+                ) : (
+                  <bdi className="text-failed">
+                    {typeof first.result === "string" ? t("browser>noAnswer") : first.result}
+                  </bdi>
+                )}
+              </span>
+              <span className="max-w-14 shrink-0 truncate font-medium">{versionOf(first)}</span>
+              <span className="sr-only">
+                {t("browser>laneSummary", { count: own.length, failed: own.filter(hasFailed).length })}
+              </span>
+              <span
+                aria-hidden="true"
+                className="grid h-2.5 w-2/5 shrink-0 gap-px bg-hover"
+                style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}
+              >
+                {own.map((visit) => (
+                  <span
+                    key={visit.number}
+                    title={`${resultText(visit)}, ${t("browser>took", { millis: Math.round(visit.tookMicros / 1_000) })}`}
+                    className={hasFailed(visit) ? "rounded-full border-2 border-failed" : "rounded-[1px]"}
+                    style={{
+                      gridColumn: columns - shown.length + shown.indexOf(visit) + 1,
+                      background: hasFailed(visit) ? undefined : colorOf(versionOf(visit)),
+                    }}
+                  />
+                ))}
+              </span>
+            </li>
+          )
+        })}
+      </ul>
+    </div>
+  )
+}

@@ -1,0 +1,35 @@
+import { ArrowUpFromLine, Play, Save } from "lucide-react"
+import type { ReactNode } from "react"
+import { useText } from "../../widgets/text.ts"
+import { Button } from "../../widgets/button.tsx"
+import { hasNoObjects, isOnlySaved, isOperator, isScenario, useDraft, type Draft } from "./draft.ts"
+
+const icons = { play: Play, deploy: ArrowUpFromLine, save: Save, apply: ArrowUpFromLine } as const
+
+/** What submitting a text does with it. */
+export function actionOf(state: Draft): keyof typeof icons {
+  if (isScenario(state)) return "play"
+  if (isOperator(state)) return "deploy"
+  return isOnlySaved(state) ? "save" : "apply"
+}
+
+export function ApplyButton({ onClick }: { readonly onClick: () => void }): ReactNode {
+  const t = useText()
+  const action = useDraft(actionOf)
+  const isApplying = useDraft(({ applying }) => applying)
+  const isEmpty = useDraft(hasNoObjects)
+  const isFile = useDraft(({ path }) => path !== undefined)
+  return (
+    <Button
+      variant="primary"
+      icon={icons[action]}
+      disabled={isApplying || isEmpty}
+      title={t(action === "apply" && isFile ? "files>applyHint" : `editor>${action}Hint`)}
+      className="shrink-0"
+      onClick={onClick}
+      data-testid={action === "play" ? "play-draft" : "apply"}
+    >
+      {t(isApplying ? "editor>applying" : `editor>${action}`)}
+    </Button>
+  )
+}

@@ -1,0 +1,116 @@
+import { isMap, isScalar, isSeq, parseDocument, type Node, type Pair } from "yaml"
+import { normalizeYaml } from "../../../core/base/yaml-normalize.ts"
+import { splitDocuments } from "../../../core/base/yaml-split.ts"
+
+/** A range within one line. Lines and columns are 1-based, and `endColumn` is exclusive. */
+export interface TextRange {
+  readonly line: number
+  readonly column: number
+  readonly endColumn: number
+}
+
+/** Locates a field of a document by its Kubernetes field path. `line` is the document's first line, after its `---`. A field with a plain value is located at that value, unless `isKey` is set. */
+export type FieldLocator = (line: number, path: string, isKey?: boolean) => TextRange
+
+/**
+ * Locates the fields that messages refer to. Each document is parsed once, on first use. A missing field maps to its
+ * nearest existing ancestor: "spec.selector: Required value" is marked at `spec`. This module is loaded only when there
+ * is something to mark.
+ */
+export function createFieldLocator(text: string): FieldLocator {
+  const sources = new Map(splitDocuments(text).map((document) => [document.line, document.text]))
+  const documents = new Map<number, FieldLocator>()
+  return (line, path, isKey) => {
+    const find = documents.get(line) ?? findIn(sources.get(line) ?? "", line)
+    documents.set(line, find)
+    return find(line, path, isKey)
+  }
+}
+
+function findIn(source: string, first: number): FieldLocator {
+  const own = source.split("\n")
+  const { text, sourceOffset } = normalizeYaml(source)
+  const starts = [0]
+  for (const line of own) starts.push((starts.at(-1) ?? 0) + line.length + 1)
+  const { contents } = parseDocument(text, {
+    version: "1.1",
+    strict: false,
+    uniqueKeys: false,
+    logLevel: "silent",
+  })
+  const placeAt = (from: number, to: number): TextRange => {
+    const index = Math.max(
+      0,
+      starts.findLastIndex((start) => start <= from),
+    )
+    const end = Math.min(to, (starts[index] ?? 0) + (own[index]?.length ?? 0))
+    const column = from - (starts[index] ?? 0) + 1
+    return { line: first + index, column, endColumn: Math.max(column + 1, column + end - from) }
+  }
+  return (_, path, isKey = false) => {
+    const found = contents && walk(contents, segmentsOf(path), firstKey(contents), isKey)
+    return found
+      ? placeAt(sourceOffset(found[0]), sourceOffset(found[1]))
+      : placeAt(firstText(own, starts), firstText(own, starts) + 1)
+  }
+}
+
+type Range = readonly [from: number, to: number]
+
+/** A document as a whole is marked at its first key. */
+const firstKey = (node: Node): Range => (isMap(node) && node.items[0] ? rangeOf(node.items[0].key) : rangeOf(node))
+
+const rangeOf = (node: unknown): Range => {
+  const range = (node as Node | null)?.range
+  return range ? [range[0], range[1]] : [0, 1]
+}
+
+function firstText(lines: readonly string[], starts: readonly number[]): number {
+  const index = lines.findIndex((line) => /^\s*[^\s#]/.test(line))
+  return index < 0 ? 0 : (starts[index] ?? 0) + (lines[index]?.search(/\S/) ?? 0)
+}
+
+/** Follows the path as far as possible. `above` is the range to mark if it goes no further. */
+function walk(node: unknown, path: readonly string[], above: Range, isKey: boolean): Range {
+  const [segment, ...rest] = path
+  if (segment === undefined) return isScalar(node) && node.value !== null ? rangeOf(node) : above
+  if (isSeq(node) && !/^\d+$/.test(segment)) {
+    // Go's type errors omit list indexes, so use the first item that has the field.
+    const item = node.items.find((each) => isMap(each) && pairOf(each.items, path).pair) ?? node.items[0]
+    return item === undefined ? above : walk(item, path, above, isKey)
+  }
+  if (isSeq(node)) {
+    const item = node.items[Number(segment)]
+    return item === undefined ? above : walk(item, rest, isScalar(item) ? rangeOf(item) : firstKey(item as Node), isKey)
+  }
+  if (!isMap(node)) return above
+  const { pair, after } = pairOf(node.items, path)
+  if (!pair) return above
+  const key = rangeOf(pair.key)
+  return after.length === 0 && (isKey || !isScalar(pair.value)) ? key : walk(pair.value, after, key, isKey)
+}
+
+/**
+ * The map entry for the next part of the path. Keys may contain dots ("index.html"), so the longest match wins. Of
+ * duplicate keys the last wins, as in Kubernetes.
+ */
+function pairOf(
+  items: readonly Pair[],
+  path: readonly string[],
+): { readonly pair: Pair | undefined; readonly after: readonly string[] } {
+  for (let length = path.length; length > 0; length--) {
+    const key = path.slice(0, length).join(".")
+    const pair = items.findLast((item) => isScalar(item.key) && String(item.key.value) === key)
+    if (pair) return { pair, after: path.slice(length) }
+  }
+  return { pair: undefined, after: [] }
+}
+
+/**
+ * "spec.containers[0].ports[name]" → spec, containers, 0, ports, name. Text in brackets is one segment, even with dots.
+ */
+function segmentsOf(path: string): string[] {
+  return [...path.matchAll(/\[([^\]]*)\]|[^.[\]]+/g)].map(([whole, inner]) =>
+    (inner ?? whole).replace(/^"(.*)"$/, "$1"),
+  )
+}

@@ -1,0 +1,85 @@
+import { isObject, type JsonObject } from "../../../core/base/json.ts"
+import type { Checked, CheckedProblem } from "../../../worker/protocol/protocol.ts"
+import type { FieldLocator, TextRange } from "./field-locator.ts"
+
+/** A message attached to a range of the text. */
+export interface Mark extends TextRange {
+  readonly severity: CheckedProblem["severity"]
+  readonly message: string
+  /** Set for an "info" mark, which says that a field is not simulated: the message without the field's path. */
+  readonly note?: string
+  /** The coach's advice, in which `backticks` mark code. */
+  readonly hint?: string
+}
+
+/** The result of applying each document: the server's error Status, or null. */
+export type Outcomes = ReadonlyMap<number, JsonObject | null>
+
+/** The order of marks on the same line. */
+const order = ["error", "warning", "info"] as const
+
+/**
+ * Merges the engine's validation problems and the server's Apply errors into marks, without duplicates. `find` locates
+ * fields in the same text.
+ */
+export function marksOf(checked: Checked, outcomes: Outcomes, find: FieldLocator): readonly Mark[] {
+  const { syntax, documents } = checked
+  const validated = documents.flatMap(({ line, problems }) =>
+    problems.map(({ path, at, message, severity, hint }) => ({
+      ...(at ? { ...at, endColumn: at.column + 1 } : find(line, path, message.startsWith("unknown field"))),
+      severity,
+      ...(hint && { hint }),
+      message: withPath(path, message),
+      ...(severity === "info" && { note: message }),
+    })),
+  )
+  const refused = documents.flatMap(({ index, line, problems }) =>
+    refusals(outcomes.get(index) ?? null, problems).map(({ path, message }) => ({
+      ...find(line, path),
+      severity: "error" as const,
+      message,
+    })),
+  )
+  const unreadable = syntax
+    ? [
+        {
+          line: syntax.line,
+          column: syntax.column,
+          endColumn: syntax.column + 1,
+          severity: "error" as const,
+          message: syntax.message,
+          ...(syntax.hint && { hint: syntax.hint }),
+        },
+      ]
+    : []
+  const seen = new Set<string>()
+  return [...unreadable, ...validated, ...refused]
+    .filter(({ line, message }) => seen.size < seen.add(`${line} ${message}`).size)
+    .sort((a, b) => a.line - b.line || order.indexOf(a.severity) - order.indexOf(b.severity) || a.column - b.column)
+}
+
+/**
+ * Splits the API server's error Status into one error per field. If the Status names no field, its message applies to
+ * the whole document, and is omitted if validation (`known`) already found an error there.
+ */
+function refusals(
+  status: JsonObject | null,
+  known: readonly CheckedProblem[],
+): { readonly path: string; readonly message: string }[] {
+  if (status === null) return []
+  const details = status["details"]
+  const causes =
+    isObject(details) && Array.isArray(details["causes"]) ? (details["causes"] as readonly JsonObject[]) : []
+  const fields = causes.filter(({ field }) => typeof field === "string" && field !== "")
+  if (fields.length === 0)
+    return known.some(({ severity }) => severity === "error") ? [] : [{ path: "", message: textOf(status["message"]) }]
+  return fields.map((cause) => ({
+    path: textOf(cause["field"]),
+    message: withPath(textOf(cause["field"]), textOf(cause["message"])),
+  }))
+}
+
+/** Prefixes a message with its field, as Kubernetes does, unless it already names the field. */
+const withPath = (path: string, message: string): string => (message.includes(path) ? message : `${path}: ${message}`)
+
+const textOf = (value: unknown): string => (typeof value === "string" ? value : "")

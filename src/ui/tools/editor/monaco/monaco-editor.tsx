@@ -1,0 +1,211 @@
+import * as monaco from "monaco-editor/editor"
+// oxlint-disable-next-line import/default -- Vite generates the default export
+import EditorWorker from "monaco-editor/editor/editor.worker.js?worker"
+import { settings } from "../../../view-state/settings.ts"
+import { use, useEffect, useLayoutEffect, useRef } from "react"
+import { useText } from "../../../widgets/text.ts"
+import { DraftContext, isJavaScript, isManifest, useDraft, setDraftText, type Draft } from "../draft.ts"
+import { isDockerfile } from "../files/paths.ts"
+import type { Mark } from "../marks.ts"
+import { onReveal } from "../reveal.ts"
+// oxlint-disable-next-line import/no-unassigned-import -- Monaco's features register themselves
+import "./features.ts"
+import { startYaml } from "./language.ts"
+import { startTheme } from "./theme.ts"
+import { startOperatorSdk } from "./operator-sdk.ts"
+import { fingerprint } from "../../../../core/base/hash.ts"
+import { openActivity } from "../../../navigation/open-activity.ts"
+
+let started = false
+let inlineCount = 0
+
+function start(): void {
+  if (started) return
+  started = true
+  Object.assign(globalThis, { MonacoEnvironment: { getWorker: () => new EditorWorker() } })
+  startTheme()
+  startYaml()
+  startOperatorSdk()
+}
+
+interface Props {
+  /**
+   * The cursor position in the plain textarea editor that Monaco replaces; undefined if the textarea did not have
+   * focus.
+   */
+  readonly cursor: number | undefined
+  readonly extension?: Extension
+  /** Whether the editor is as high as its text, so that nothing scrolls. */
+  readonly fits?: boolean
+}
+
+/** Adds behaviour to a new editor, and returns the cleanup. */
+export type Extension = (editor: monaco.editor.IStandaloneCodeEditor) => () => void
+
+/** The full editor. Completion and hover come from the Kubernetes schema, and validation from the engine. */
+export function MonacoEditor({ cursor, extension, fits = false }: Props) {
+  const t = useText()
+  const store = use(DraftContext)
+  const box = useRef<HTMLDivElement>(null)
+  const editor = useRef<monaco.editor.IStandaloneCodeEditor>(undefined)
+  const marks = useDraft((state) => state.marks)
+  const label = t("editor>label")
+  const placeholder = t("editor>empty")
+  const firstCursor = useRef(cursor)
+
+  // A layout effect, so that the editor exists before the next key event arrives.
+  useLayoutEffect(() => {
+    if (!box.current) return undefined
+    start()
+    const ownModel = fits
+      ? createModel(
+          store.getState(),
+          monaco.Uri.file(`/inline/${++inlineCount}${store.getState().path ?? "/manifest.yaml"}`),
+        )
+      : undefined
+    const instance = open(box.current, label, placeholder)
+    const sync = (state: Draft): void => syncText(instance, ownModel ?? modelOf(state), state.text)
+    sync(store.getState())
+    instance.onDidChangeModelContent(() => setDraftText(instance.getValue(), store))
+    if (fits) growWithText(instance, box.current)
+    editor.current = instance
+    if (firstCursor.current !== undefined) {
+      instance.focus()
+      const position = instance.getModel()?.getPositionAt(firstCursor.current)
+      if (position) instance.setPosition(position)
+    }
+    const stops = [
+      onReveal((lineNumber, column) => show(instance, lineNumber, column), store),
+      store.subscribe(sync),
+      ...(extension ? [extension(instance)] : []),
+    ]
+    return () => {
+      for (const stop of stops) stop()
+      instance.dispose()
+      ownModel?.dispose()
+    }
+  }, [label, placeholder, extension, fits, store])
+
+  useEffect(() => {
+    const model = editor.current?.getModel()
+    if (model) monaco.editor.setModelMarkers(model, "orrery", marks.map(marker))
+  }, [marks])
+
+  return <div ref={box} className="size-full" translate="no" data-testid="monaco" />
+}
+
+/**
+ * Returns the Monaco text model for the draft, creating it on first use. Each file has its own model, and so its own
+ * undo history, which outlives the editor.
+ */
+function modelOf(state: Draft): monaco.editor.ITextModel {
+  const { task, path } = state
+  const folder = `/activities/${fingerprint(openActivity.getState(), 1)}`
+  const uri = monaco.Uri.file(
+    task
+      ? `/tasks/${task.id}/${task.name}`
+      : path === undefined
+        ? `${folder}/manifests.yaml`
+        : `${folder}/files${path}`,
+  )
+  const existing = monaco.editor.getModel(uri)
+  if (existing) return existing
+  for (const old of monaco.editor.getModels())
+    if (old.uri.path.startsWith("/tasks/") && !old.isAttachedToEditor()) old.dispose()
+  return createModel(state, uri)
+}
+
+function createModel(state: Draft, uri: monaco.Uri): monaco.editor.ITextModel {
+  const { task, path, text } = state
+  const language = isManifest(state)
+    ? "yaml"
+    : isJavaScript(state)
+      ? "javascript"
+      : isDockerfile(task?.name ?? path)
+        ? "dockerfile"
+        : "plaintext"
+  const model = monaco.editor.createModel(text, language, uri)
+  model.updateOptions({ tabSize: 2, insertSpaces: true })
+  return model
+}
+
+function open(element: HTMLElement, ariaLabel: string, placeholder: string): monaco.editor.IStandaloneCodeEditor {
+  return monaco.editor.create(element, {
+    model: null,
+    ariaLabel,
+    placeholder,
+    automaticLayout: true,
+    detectIndentation: false,
+    fixedOverflowWidgets: true,
+    folding: true,
+    fontFamily: '"JetBrains Mono Variable", ui-monospace, monospace',
+    fontSize: 12,
+    lineHeight: 18,
+    lineNumbersMinChars: 3,
+    lineDecorationsWidth: 6,
+    links: false,
+    minimap: { enabled: false },
+    overviewRulerLanes: 1,
+    padding: { top: 8, bottom: 8 },
+    quickSuggestions: { other: true, strings: true, comments: false },
+    // Draw the line number of an empty last line normally. By default it is dimmed, which is unreadable even in high
+    // contrast mode.
+    renderFinalNewline: "on",
+    renderLineHighlight: "line",
+    renderLineHighlightOnlyWhenFocus: true,
+    overviewRulerBorder: false,
+    hideCursorInOverviewRuler: true,
+    scrollBeyondLastLine: false,
+    scrollbar: { verticalScrollbarSize: 10, horizontalScrollbarSize: 10, alwaysConsumeMouseWheel: false },
+    stickyScroll: { enabled: false },
+    unicodeHighlight: { ambiguousCharacters: false },
+    wordBasedSuggestions: "off",
+    wordWrap: "on",
+    wrappingIndent: "indent",
+  })
+}
+
+function growWithText(editor: monaco.editor.IStandaloneCodeEditor, element: HTMLElement): void {
+  editor.updateOptions({
+    folding: false,
+    lineNumbersMinChars: 4,
+    lineDecorationsWidth: 11,
+    scrollbar: { handleMouseWheel: false, verticalScrollbarSize: 0 },
+  })
+  const resize = (): void => {
+    element.style.height = `${editor.getContentHeight()}px`
+    editor.layout()
+  }
+  editor.onDidContentSizeChange(resize)
+  resize()
+}
+
+/** Syncs external text (an example, an object to edit) into the editor as a single undoable edit. */
+function syncText(editor: monaco.editor.IStandaloneCodeEditor, model: monaco.editor.ITextModel, text: string): void {
+  if (editor.getModel() !== model) editor.setModel(model)
+  if (model.getValue() === text) return
+  model.pushEditOperations([], [{ range: model.getFullModelRange(), text }], () => null)
+  editor.setPosition({ lineNumber: 1, column: 1 })
+  editor.setScrollTop(0)
+}
+
+function show(editor: monaco.editor.IStandaloneCodeEditor, lineNumber: number, column: number): void {
+  editor.setPosition({ lineNumber, column })
+  editor.revealLineInCenterIfOutsideViewport(lineNumber)
+  editor.focus()
+}
+
+const severities = {
+  error: monaco.MarkerSeverity.Error,
+  warning: monaco.MarkerSeverity.Warning,
+  info: monaco.MarkerSeverity.Info,
+} as const
+
+const marker = ({ line, column, endColumn, severity, message, hint }: Mark): monaco.editor.IMarkerData => ({
+  startLineNumber: line,
+  startColumn: column,
+  endLineNumber: line,
+  endColumn,
+  severity: severities[severity],
+  message: hint && settings.getState().coach ? `${message}\n${hint}` : message,
+})

@@ -1,0 +1,67 @@
+import { X } from "lucide-react"
+import { use, useState, type ReactNode } from "react"
+import { togglePlaying } from "../../cluster/engine/connection.ts"
+import { useWorld } from "../../cluster/engine/world.ts"
+import { useText } from "../../widgets/text.ts"
+import { Press, Strip } from "../../widgets/strip.tsx"
+import { DraftContext, useDraft, dismissApplied } from "./draft.ts"
+
+/**
+ * Shows the output of the last Apply. If an Apply is waiting because the simulation is paused, says so and offers a
+ * Play button. Output that only repeats the list of problems above it is shown on request.
+ */
+export function Result({ hasProblemList }: { readonly hasProblemList: boolean }): ReactNode {
+  const t = useText()
+  const store = use(DraftContext)
+  const applied = useDraft((state) => state.applied)
+  const isApplying = useDraft((state) => state.applying)
+  const isPaused = useWorld((state) => !state.playing && !state.skipping)
+  const [wantsOutput, setWantsOutput] = useState(false)
+  if (isApplying && isPaused && !applied)
+    return (
+      <Strip text={t("terminal>paused")}>
+        <Press text={t("timeline>play")} press={togglePlaying} icon />
+      </Strip>
+    )
+  if (!applied) return null
+  const { line, exit, stdout, stderr } = applied.finished
+  const isRepeat = hasProblemList && applied.isListed && stdout === ""
+  return (
+    <output className="block shrink-0 border-t border-line bg-canvas" data-testid="result" data-exit={exit}>
+      <div className="flex items-center gap-2 px-3 py-1 text-small">
+        <span className={`text-small font-medium ${exit === 0 ? "" : "text-failed"}`}>
+          {t(exit === 0 ? "editor>result>done" : "editor>result>failed")}
+        </span>
+        <code translate="no" className="min-w-0 flex-1 wrap-anywhere text-tiny text-muted">
+          {(!isRepeat || wantsOutput) && line}
+        </code>
+        {isRepeat && (
+          <Press
+            text={t(wantsOutput ? "editor>result>hideOutput" : "editor>result>showOutput")}
+            press={() => setWantsOutput(!wantsOutput)}
+          />
+        )}
+        <button
+          type="button"
+          aria-label={t("editor>result>dismiss")}
+          title={t("editor>result>dismiss")}
+          className="inline-flex size-6 items-center justify-center rounded text-muted hover:bg-hover hover:text-text"
+          onClick={() => dismissApplied(store)}
+        >
+          <X size={14} aria-hidden="true" />
+        </button>
+      </div>
+      <pre
+        hidden={isRepeat && !wantsOutput}
+        translate="no"
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
+        tabIndex={0}
+        aria-label={t("editor>result>title")}
+        className="max-h-28 overflow-y-auto in-data-scroller:max-h-none px-3 pb-2 text-small leading-[17px] break-words whitespace-pre-wrap"
+      >
+        {stdout}
+        {stderr !== "" && <span className="text-failed">{stderr}</span>}
+      </pre>
+    </output>
+  )
+}

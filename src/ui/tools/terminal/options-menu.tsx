@@ -1,0 +1,95 @@
+import * as Dropdown from "@radix-ui/react-dropdown-menu"
+import { History, Keyboard, Link2, Search } from "lucide-react"
+import type { ReactNode } from "react"
+import { openCommands } from "../../cluster/engine/terminal-tabs.ts"
+import { isLive } from "../../platform/is-live.ts"
+import { setSelection, useSettings, setPreference } from "../../view-state/settings.ts"
+import { useText } from "../../widgets/text.ts"
+import { Key } from "../../widgets/icon-button.tsx"
+import type { MenuProps } from "../../widgets/menu-button.tsx"
+import { itemStyle, MenuItems } from "../../widgets/menu-items.tsx"
+import { Choice, Menu, MenuSeparator, Submenu } from "../../widgets/menu.tsx"
+import type { XtermScreen } from "./xterm-screen.ts"
+
+const keyNames = [
+  "complete",
+  "history",
+  "search",
+  "words",
+  "kill",
+  "killWord",
+  "yank",
+  "clear",
+  "interrupt",
+  "end",
+  "find",
+  "copy",
+  "leave",
+] as const
+
+const preferences = [
+  { key: "screenReader", text: "terminal>screenReader", testId: "screen-reader" },
+  { key: "followLines", text: "terminal>followLines", testId: "follow-lines" },
+  { key: "coach", text: "coach>setting", testId: "coach-setting" },
+] as const
+
+interface Props extends MenuProps {
+  readonly screen: XtermScreen | undefined
+  readonly onFind: (() => void) | undefined
+}
+
+/** The terminal's tools, preferences and shortcuts. */
+export function OptionsMenu({ screen, onFind, ...props }: Props): ReactNode {
+  const t = useText()
+  const state = useSettings((all) => all)
+  const find = onFind
+    ? [{ id: "terminal-search", icon: Search, name: t("terminal>find"), press: "Ctrl F", run: onFind }]
+    : []
+  return (
+    <Menu {...props} className="w-80 max-w-[calc(100vw-16px)]">
+      <MenuItems
+        actions={[...find, { id: "ui-commands", icon: History, name: t("terminal>page"), run: openCommands }]}
+      />
+      {screen && (
+        <Submenu id="terminal-objects" icon={Link2} name={t("terminal>objects")}>
+          <Objects screen={screen} />
+        </Submenu>
+      )}
+      <Submenu id="terminal-keys" icon={Keyboard} name={t("help>keys")}>
+        {keyNames.map((name) => (
+          <p key={name} className="flex items-baseline justify-between gap-3 px-2 py-px text-small">
+            {t(`terminal>key>${name}>does`)}
+            <Key>{t(`terminal>key>${name}>keys`)}</Key>
+          </p>
+        ))}
+        <p className="px-2 pt-1.5 pb-1 text-tiny text-muted">{t("terminal>ctrlW")}</p>
+      </Submenu>
+      <MenuSeparator />
+      {preferences
+        .filter(({ key }) => !isLive || key === "screenReader")
+        .map(({ key, text, testId }) => (
+          <Choice key={key} on={state[key]} change={(on) => setPreference(key, on)}>
+            <span className="flex-1" data-testid={testId}>
+              {t(text)}
+              <span className="block text-tiny text-muted">{t(`${text}Hint`)}</span>
+            </span>
+          </Choice>
+        ))}
+    </Menu>
+  )
+}
+
+/** The objects in recent output, to select them without a pointer. */
+function Objects({ screen }: { readonly screen: XtermScreen }): ReactNode {
+  const t = useText()
+  const named = screen.recentObjects()
+  if (named.length === 0) return <p className="px-2 py-1 text-small text-muted">{t("terminal>noObjects")}</p>
+  return named.map(({ key, name }) => (
+    <Dropdown.Item key={key} className={itemStyle} onSelect={() => setSelection(key)} translate="no">
+      <span className="min-w-0">
+        <span className="block truncate font-mono text-small">{name}</span>
+        <span className="block truncate text-tiny text-muted">{key}</span>
+      </span>
+    </Dropdown.Item>
+  ))
+}

@@ -1,0 +1,629 @@
+import { createStore, type StoreApi } from "zustand/vanilla"
+import { unreachable } from "../../../core/base/assert.ts"
+import { micros, type Micros } from "../../../core/base/time.ts"
+import type { TerminalOutput, EditorChoice } from "../../../worker/protocol/protocol.ts"
+import { listing } from "./candidates.ts"
+import type { History } from "./history.ts"
+import { keysOf, type Key } from "./keys.ts"
+import { applyCompletions, lineMax, newLine, applyKey, type LineEffect, type LineState } from "./line-editor.ts"
+import { linesTogether } from "./open-input.ts"
+import { drawLine, eraseLine, leaveLine, notDrawn, continuationPrompt, type Drawn } from "./line-view.ts"
+import { homeOf, promptOf } from "./prompt.ts"
+import type { Mode, SessionEnvironment, Screen, SessionStatus } from "./session-contract.ts"
+import { Transcript, type Entry } from "./transcript.ts"
+import { textWidth } from "./width.ts"
+import { canBePasted } from "./download.ts"
+
+/**
+ * The limits of a paste. Most large pastes are manifests, and a manifest that exceeds these limits belongs in a file.
+ */
+export const pasteMax = { characters: lineMax, lines: 5_000 } as const
+/**
+ * Undoes modes that an interrupted program may leave: resets attributes, shows the cursor and enables bracketed paste.
+ */
+const softReset = "\x1b[!p\x1b[?2004h"
+/** Resets the terminal and clears its scrollback. */
+const fullReset = "\x1bc"
+const never = micros(Number.MAX_SAFE_INTEGER)
+/** A shell's exit code for an interrupted command. */
+const interruptedExit = 130
+
+/** The state that a newly loaded page needs to continue a session in the same cluster. */
+export interface SessionSnapshot {
+  readonly shell: string
+  readonly entries: readonly Entry[]
+  readonly history: readonly string[]
+  readonly line: string
+}
+
+/** What a reloaded page needs to show a session again. */
+export interface Scrollback {
+  /** Undefined if a command occupied the shell. */
+  readonly shell?: string | undefined
+  readonly entries: readonly Entry[]
+  readonly line: string
+}
+
+/** A shell session: line editing, running commands and showing their output. It does not depend on the browser. */
+export class Session {
+  readonly status: StoreApi<SessionStatus> = createStore<SessionStatus>()(() => ({
+    mode: { type: "ready" },
+    isHeld: false,
+    text: "",
+    cursor: 0,
+  }))
+  /** The node that the shell runs on; undefined for the user's simulated laptop. */
+  readonly host: string | undefined
+  readonly #env: SessionEnvironment
+  readonly #history: History
+  readonly #transcript = new Transcript()
+  /** The hosts of the URLs in the commands that the user has entered. `#download` contacts no others. */
+  readonly #typedHosts = new Set<string>()
+  #shell: string
+  #directory: string
+  #screen: Screen | undefined
+  #line: LineState
+  #drawn: Drawn = notDrawn
+  /**
+   * Whether the line being edited is on the screen. While a command runs, that line is the input being typed for the
+   * command.
+   */
+  #lineShown = false
+  /** The printed text after the last newline. */
+  #tail = ""
+  /** The IDs of the transcript entries on the screen. */
+  #shown: number[] = []
+  /** The simulation's branch of history and its time, at the last call of `moved`. */
+  #lastPosition: { readonly branch: number; readonly now: Micros }
+  /** Whether this branch has transcript entries after the current time. */
+  #hasFutureEntries = false
+  /** Pasted lines that have not been entered yet. */
+  #waiting: string[] = []
+  /** An Enter that came before the cluster accepted commands, and the keys after it. */
+  #heldKeys: Key[] = []
+  /** Whether the user interrupted the running command. */
+  #stopping = false
+  /**
+   * The ID of a command that the page stopped tracking because the user moved to another time (a seek). It may still be
+   * running at the new time, and occupy the shell.
+   */
+  #abandonedRun: string | undefined
+
+  constructor(env: SessionEnvironment, history: History, host?: string) {
+    this.#env = env
+    this.#history = history
+    this.host = host
+    this.#lastPosition = env.position()
+    this.#shell = env.newShell()
+    this.#directory = homeOf(this.host)
+    this.#line = newLine(history.lines)
+  }
+
+  /** Everything that the session has shown. */
+  get entries(): readonly Entry[] {
+    return this.#transcript.entries
+  }
+
+  get directory(): string {
+    return this.#directory
+  }
+
+  get #mode(): Mode {
+    return this.status.getState().mode
+  }
+
+  get #prompt(): string {
+    return promptOf(this.host, this.#directory)
+  }
+
+  /** Attaches the session to a screen, and redraws it from scratch. */
+  attach(screen: Screen): void {
+    this.#screen = screen
+    this.#drawAll(this.#visibleEntries())
+  }
+
+  /** Returns the state that `restore` needs, or undefined while a command runs. */
+  snapshot(): SessionSnapshot | undefined {
+    if (this.#mode.type !== "ready") return undefined
+    return {
+      shell: this.#shell,
+      entries: this.#transcript.entries,
+      history: this.#history.lines,
+      line: this.#line.text,
+    }
+  }
+
+  restore({ shell, entries, history, line }: SessionSnapshot): void {
+    this.#shell = shell
+    this.#transcript.restore(entries)
+    for (const each of history) this.#history.add(each)
+    this.#drawAll(this.#visibleEntries())
+    this.write(line, line.length)
+  }
+
+  scrollback(): Scrollback {
+    // Another cluster may have opened already.
+    const { branch, now } = this.#lastPosition
+    const entries = this.#transcript.entries.map((entry) => ({ ...entry, at: entry.at ?? now }))
+    if (this.#mode.type === "ready") return { shell: this.#shell, entries, line: this.#line.text }
+    // The next page cannot reach the running command, so it starts a new shell in the home directory.
+    const id = (entries.at(-1)?.id ?? 0) + 1
+    const text = this.#mode.type === "editing" ? `${this.#env.messages.editInterrupted(this.#mode.name)}\n` : ""
+    const home: Entry = { id, text, directory: homeOf(this.host), branch, at: now, after: now }
+    return { entries: [...entries, home], line: this.#line.text }
+  }
+
+  /** Continues from before a reload. Whatever has been typed since then stays on the line. */
+  restoreScrollback({ shell, entries, line }: Scrollback): void {
+    this.#shell = shell ?? this.#shell
+    this.#transcript.restore(entries)
+    this.#drawAll(this.#visibleEntries())
+    if (this.#line.text === "") this.write(line, line.length)
+  }
+
+  /** Runs the line that was entered before the cluster accepted commands, if it does now. */
+  releaseHeld(): void {
+    if (this.#heldKeys.length === 0 || !this.#env.acceptsCommands()) return
+    const keys = this.#heldKeys
+    this.#setHeld([])
+    for (const key of keys) this.#pressKey(key)
+  }
+
+  /** Forgets a held Enter. Its line stays at the prompt. */
+  cancelHeld(): void {
+    this.#setHeld([])
+  }
+
+  /** Moves what was typed but has not run to the session that replaces this one. */
+  handOver(next: Session): void {
+    next.write(this.#line.text, this.#line.cursor)
+    next.#waiting = this.#waiting
+    next.#setHeld(this.#heldKeys)
+  }
+
+  #setHeld(keys: Key[]): void {
+    this.#heldKeys = keys
+    this.status.setState({ isHeld: keys.length > 0 })
+  }
+
+  detach(): void {
+    this.#screen = undefined
+  }
+
+  /** Handles keyboard input from the terminal. */
+  press(data: string): void {
+    for (const key of keysOf(data)) this.#pressKey(key)
+  }
+
+  #pressKey(key: Key): void {
+    const name = key.type === "press" ? key.name : undefined
+    if (this.#heldKeys.length > 0) {
+      if (name !== "interrupt") return void this.#heldKeys.push(key)
+      this.#setHeld([])
+    }
+    // If pasted lines are queued and the last has no newline, Enter adds that newline, so that the line runs too.
+    if (name === "enter" && this.#line.text === "" && this.#waiting.at(-1)) this.#waiting.push("")
+    else this.#handleKey(key)
+  }
+
+  /** Replaces the line being edited, for example when the text changes in the input field that touch devices use. */
+  write(text: string, cursor: number): void {
+    // A held Enter must not run a different line.
+    if (this.#heldKeys.length > 0 && text !== this.#line.text) this.#setHeld([])
+    this.#line = { ...newLine(this.#history.lines), text, cursor }
+    this.#draw()
+  }
+
+  /** Runs a line as if it had been typed and entered. Does nothing while a command runs. */
+  enter(text: string): void {
+    if (this.#mode.type !== "ready") return
+    this.write(text, text.length)
+    this.#handleKey({ type: "press", name: "enter" })
+  }
+
+  /** Pastes lines and presses Enter. With `interrupts`, Ctrl-C comes first, and the lines wait for the prompt. */
+  enterLines(text: string, interrupts: boolean): void {
+    this.setLineAside()
+    const mode = this.#mode
+    if (!interrupts || mode.type === "ready") return this.#paste(`${text}\n`)
+    this.#handleKey({ type: "press", name: "interrupt" })
+    // A remote shell survives Ctrl-C, and reads the lines itself.
+    if (/^\s*ssh \S+\s*$| -(it|ti) .*sh\s*$/.test(mode.line)) this.#paste(`${text}\n`)
+    else this.#waiting = `${text}\n`.split("\n")
+  }
+
+  /** Abandons what is typed at the prompt, as Ctrl-C does, so that it stays readable. */
+  clearLine(): void {
+    if (this.#mode.type === "ready" && this.#line.text !== "") this.#handleKey({ type: "press", name: "interrupt" })
+  }
+
+  /** Empties the line for a command from the page. Its text goes to the history, where the Up key finds it. */
+  setLineAside(): void {
+    this.#history.add(this.#line.text)
+    this.clearLine()
+    this.write("", 0)
+  }
+
+  /** Prints a dimmed line above the prompt. It comes from the page, not from a command. */
+  printNote(text: string): void {
+    this.#append(`${this.#tail === "" ? "" : "\n"}\x1b[2m# ${text.replaceAll(/\p{Cc}/gu, "")}\x1b[0m\n`)
+  }
+
+  /** Cancels the edit that a command is waiting for. */
+  cancelEdit(): void {
+    const mode = this.#mode
+    if (mode.type === "editing") mode.close()
+  }
+
+  /** Erases the line before the screen is resized, and redraws it afterwards. */
+  readonly resized = {
+    before: (): void => this.#erase(),
+    after: (columns: number, rows: number): void => {
+      if (this.#screen) this.#screen = { ...this.#screen, columns, rows }
+      this.#draw()
+    },
+  }
+
+  /** Closes the session and ends its running command, like closing a terminal window. */
+  leave(): void {
+    const mode = this.#mode
+    if (mode.type === "editing") mode.close()
+    if (mode.type !== "ready") this.#hangUp(mode.run)
+  }
+
+  /**
+   * Ends a command with two interrupts. If the command runs a process in a container, as `kubectl exec` does, the first
+   * interrupt goes to that process. The second ends kubectl even if the process did not respond.
+   */
+  #hangUp(run: string): void {
+    this.#env.interrupt(run)
+    this.#env.interrupt(run)
+  }
+
+  /** Updates the screen after the simulation has advanced, or has moved to another time or branch. */
+  moved(): void {
+    const { branch, now, branches } = this.#env.position()
+    const on = branch === this.#lastPosition.branch && now >= this.#lastPosition.now
+    // Timestamp the new output. If time has jumped back, the output was printed before the jump, so it gets the
+    // previous time.
+    if (now < this.#lastPosition.now) this.#transcript.stamp(this.#lastPosition.branch, this.#lastPosition.now)
+    else this.#transcript.stamp(branch, now)
+    this.#lastPosition = { branch, now }
+    // There is nothing to redraw if time simply advanced and the transcript has no future entries. Also wait if the
+    // branch is not listed yet, since a new branch reaches `branches` slightly later.
+    if ((on && !this.#hasFutureEntries) || !branches.some(({ id }) => id === branch)) return
+    const entries = this.#visibleEntries()
+    const known = this.#shown.length <= entries.length && this.#shown.every((id, i) => entries[i]?.id === id)
+    if (!known) return this.#drawAll(entries)
+    const fresh = entries.slice(this.#shown.length)
+    if (fresh.length === 0) return
+    this.#remember(entries)
+    this.#print(fresh.map(({ text }) => text).join(""))
+    this.#draw()
+  }
+
+  /** The transcript entries up to the current simulated time. It also updates `#hasFutureEntries`. */
+  #visibleEntries(): readonly Entry[] {
+    const { branch, now, branches } = this.#env.position()
+    const entries = this.#transcript.upTo(branch, now, branches)
+    this.#hasFutureEntries =
+      this.#transcript.upTo(branch, never, branches).length > entries.length ||
+      !branches.some(({ id }) => id === branch)
+    return entries
+  }
+
+  #remember(entries: readonly Entry[]): void {
+    this.#shown = entries.map(({ id }) => id)
+    this.#directory = entries.findLast(({ directory }) => directory !== undefined)?.directory ?? homeOf(this.host)
+  }
+
+  #drawAll(entries: readonly Entry[]): void {
+    this.#remember(entries)
+    this.#screen?.write(fullReset + softReset)
+    this.#lineShown = false
+    this.#tail = ""
+    this.#print(entries.map(({ text }) => text).join(""))
+    this.#draw()
+  }
+
+  /** Prints text and records it in the transcript. */
+  #append(text: string, directory?: string): void {
+    this.#shown.push(
+      this.#transcript.add(text, this.#env.position().branch, directory === undefined ? {} : { directory }),
+    )
+    this.#print(text)
+  }
+
+  #print(text: string): void {
+    if (text === "") return
+    const again = this.#lineShown
+    const tail = this.#tail
+    this.#erase()
+    this.#screen?.write((again ? tail : "") + text)
+    const end = (tail + text).slice((tail + text).lastIndexOf("\n") + 1)
+    // After control characters the cursor's position is unknown, so keep no `#tail` to redraw in front of the line
+    // being edited.
+    this.#tail = /\p{Cc}/u.test(end) ? "" : end
+    if (again) this.#draw()
+  }
+
+  #erase(): void {
+    if (this.#lineShown) this.#screen?.write(eraseLine(this.#drawn))
+    this.#lineShown = false
+    this.#drawn = notDrawn
+  }
+
+  /**
+   * Draws the line being edited. While a command runs there is no prompt, and nothing is drawn until the user types.
+   */
+  #draw(): void {
+    const { mode, text, cursor } = this.status.getState()
+    if (text !== this.#line.text || cursor !== this.#line.cursor)
+      this.status.setState({ text: this.#line.text, cursor: this.#line.cursor })
+    if (mode.type !== "ready" && this.#line.text === "" && !this.#lineShown) return
+    if (!this.#screen) return
+    if (!this.#lineShown && textWidth(this.#tail) >= this.#screen.columns) {
+      this.#screen.write("\r\n")
+      this.#tail = ""
+    }
+    const { data, drawn } = drawLine(
+      this.#drawn,
+      this.#tail + (mode.type === "ready" ? this.#prompt : ""),
+      this.#line,
+      this.#screen.columns,
+      this.#screen.rows,
+    )
+    this.#screen.write(data)
+    this.#drawn = drawn
+    this.#lineShown = true
+  }
+
+  #handleKey(key: Key): void {
+    if (key.type === "paste") return this.#paste(key.text)
+    const { state, effects } = applyKey(this.#line, key, this.#mode.type === "ready")
+    const runs = this.#mode.type === "ready" && effects.some((each) => each.type === "enter" && each.text.trim() !== "")
+    if (runs && !this.#env.acceptsCommands()) return this.#setHeld([key])
+    const before = this.#line
+    this.#line = state
+    for (const effect of effects) this.#applyEffect(effect, before)
+    this.#draw()
+  }
+
+  /** Commits the line to the screen and the transcript, and moves below it. */
+  #commitLine(line: LineState, sign = ""): void {
+    this.#line = { ...line, cursor: line.text.length, search: undefined, text: line.text + sign }
+    this.#draw()
+    this.#screen?.write(leaveLine(this.#drawn))
+    const prompt = this.#mode.type === "ready" ? this.#prompt : ""
+    const { branch, now } = this.#env.position()
+    this.#shown.push(
+      this.#transcript.add(`${prompt}${this.#line.text.replaceAll("\n", `\n${continuationPrompt}`)}\n`, branch, {
+        after: now,
+      }),
+    )
+    this.#lineShown = false
+    this.#drawn = notDrawn
+    this.#tail = ""
+    this.#line = newLine(this.#history.lines)
+  }
+
+  #applyEffect(effect: LineEffect, before: LineState): void {
+    switch (effect.type) {
+      case "enter":
+        return this.#entered(effect.text, before)
+      case "complete":
+        return void this.#complete(effect.list)
+      case "clear":
+        return this.#clear()
+      case "interrupt":
+        return this.#interrupted(before)
+      case "end":
+        return this.#ended()
+      case "full":
+        this.#waiting = []
+        return this.#below(`${this.#env.messages.tooLong()}\n`)
+      case "bell":
+        return
+      default:
+        return unreachable(effect)
+    }
+  }
+
+  #entered(text: string, before: LineState): void {
+    const mode = this.#mode
+    this.#commitLine({ ...before, text })
+    if (mode.type !== "ready") return this.#env.type(mode.run, `${text}\n`)
+    this.#history.add(text)
+    this.#line = newLine(this.#history.lines)
+    if (text.trim() !== "") this.#run(text)
+  }
+
+  #run(line: string): void {
+    if (this.#abandonedRun !== undefined) this.#hangUp(this.#abandonedRun)
+    this.#abandonedRun = undefined
+    this.#stopping = false
+    for (const [origin] of line.matchAll(/https?:\/\/[\w.:-]+/g)) this.#typedHosts.add(URL.parse(origin)?.host ?? "")
+    const run = this.#env.run(line, this.#shell, (output) => this.#onOutput(run, line, output))
+    this.status.setState({ mode: { type: "running", run, line } })
+  }
+
+  #onOutput(run: string, line: string, output: TerminalOutput | undefined): void {
+    if (output === undefined) return this.#finish(undefined)
+    switch (output.type) {
+      case "terminal/out":
+        return this.#append(output.text)
+      case "terminal/clear":
+        this.#append("\x1b[H\x1b[J")
+        return
+      case "terminal/edit":
+        return this.#edit(run, line, output.name, output.text, "edited", output.editor)
+      case "terminal/download":
+        return void this.#download(run, line, output.url)
+      case "terminal/document":
+        return
+      case "terminal/end":
+        if (output.exit === interruptedExit && !this.#stopping) this.#abandonedRun = run
+        if (output.lost) this.#append(`${this.#env.messages.lost()}\n`)
+        if (output.unread !== undefined && !this.#stopping) this.#queueUnread(output.unread)
+        this.#finish(output.lost ? homeOf(this.host) : output.directory)
+        return /^\s*(exit|logout)(\s+\d+)?\s*$/.test(line) ? this.#onShellExit() : undefined
+      default:
+        return unreachable(output)
+    }
+  }
+
+  /**
+   * Queues the lines that the user entered while a command ran, but that the command did not read. They run after any
+   * pasted lines. A line that the user has not finished then returns to the prompt.
+   */
+  #queueUnread(unread: string): void {
+    this.#waiting = (this.#waiting.join("\n") + unread + this.#line.text).split("\n")
+    this.#line = newLine(this.#history.lines)
+  }
+
+  #finish(directory: string | undefined): void {
+    const mode = this.#mode
+    if (mode.type === "editing") mode.close()
+    if (this.#abandonedRun !== undefined) this.#waiting = []
+    this.#screen?.write(softReset)
+    if (directory !== undefined && directory !== this.#directory) {
+      this.#directory = directory
+      this.#append("", directory)
+    }
+    this.status.setState({ mode: { type: "ready" } })
+    this.#draw()
+    this.#next()
+  }
+
+  /**
+   * Downloads a URL for a command, or else asks the user to paste its text into the editor. Only hosts that the user
+   * typed in this session are contacted, because a file from another user's recording could name any URL.
+   */
+  async #download(run: string, line: string, url: string): Promise<void> {
+    const host = URL.parse(url)?.host
+    const result = host && this.#typedHosts.has(host) ? await this.#env.download(url) : undefined
+    const mode = this.#mode
+    if (mode.type !== "running" || mode.run !== run) return
+    if (result && "text" in result) return this.#env.downloaded(run, result.text)
+    this.#append(`${this.#env.messages.notDownloaded(url, result?.problem)}\n`)
+    if (this.#env.offersPaste === false || !canBePasted(url)) this.#env.downloaded(run, null)
+    else this.#edit(run, line, url, "", "downloaded")
+  }
+
+  #edit(
+    run: string,
+    line: string,
+    name: string,
+    text: string,
+    method: "edited" | "downloaded",
+    editor?: EditorChoice,
+  ): void {
+    const { text: edited, close } = this.#env.edit(name, text, editor, (written) => this.#env.written(run, written))
+    this.status.setState({ mode: { type: "editing", run, line, name, close } })
+    void edited.then((result) => {
+      const mode = this.#mode
+      if (mode.type !== "editing" || mode.run !== run) return
+      this.status.setState({ mode: { type: "running", run, line } })
+      // kubectl reads its temporary file whether or not it was saved. Null would mean that no editor could start.
+      const isTemporary = editor !== undefined && !editor.file
+      this.#env[method](run, result ?? (isTemporary ? text : null))
+    })
+  }
+
+  #interrupted(before: LineState): void {
+    const mode = this.#mode
+    this.#waiting = []
+    this.#commitLine(before, "^C")
+    if (mode.type === "ready") return
+    this.status.setState({ mode: { type: "running", run: mode.run, line: mode.line } })
+    if (mode.type === "editing") mode.close()
+    this.#stopping = true
+    this.#env.interrupt(mode.run)
+  }
+
+  #ended(): void {
+    const mode = this.#mode
+    if (mode.type !== "ready") return this.#env.eof(mode.run)
+    this.#commitLine({ ...newLine([]), text: "exit", cursor: 4 })
+    this.#onShellExit()
+  }
+
+  /** Handles the shell's exit: closes the session, or starts a new shell. */
+  #onShellExit(): void {
+    if (this.#env.close()) return
+    this.#shell = this.#env.newShell()
+    this.#directory = homeOf(this.host)
+    this.#append("", homeOf(this.host))
+    this.#draw()
+  }
+
+  #clear(): void {
+    // Keep the last printed line while a command runs, because a program such as ssh prints its own prompt.
+    const prompt = this.#mode.type === "ready" ? "" : this.#tail
+    this.#erase()
+    this.#tail = ""
+    this.#append("\x1b[H\x1b[J")
+    if (prompt !== "") this.#append(prompt)
+  }
+
+  async #complete(list: boolean): Promise<void> {
+    const { text, cursor } = this.#line
+    if (this.#mode.type !== "ready") return
+    const result = await this.#env.complete(this.#shell, text, cursor)
+    if (!result || this.#line.text !== text || this.#line.cursor !== cursor || this.#mode.type !== "ready") return
+    const { from, candidates } = result
+    if (list && candidates.length > 1)
+      this.#below(
+        listing(candidates, this.#screen?.columns ?? 80)
+          .map((line) => `${line}\n`)
+          .join(""),
+      )
+    this.#line = applyCompletions(
+      this.#line,
+      from,
+      candidates.map((each) => each.text),
+    ).state
+    this.#draw()
+  }
+
+  /** Prints a message below the line being edited, and keeps the line for redrawing under it. */
+  #below(text: string): void {
+    const line = this.#line
+    this.#commitLine(line)
+    this.#line = line
+    this.#append(text)
+  }
+
+  /**
+   * Enters pasted lines as commands, one at a time, or as input if a command is running. A last line without a newline
+   * waits for Enter. An oversized paste is rejected whole, since half a script could do harm.
+   */
+  #paste(text: string): void {
+    const lines =
+      text.length > pasteMax.characters ? [] : text.replaceAll("\r\n", "\n").replaceAll("\r", "\n").split("\n")
+    if (lines.length === 0 || lines.length > pasteMax.lines) {
+      this.#below(`${this.#env.messages.pasteTooLong(pasteMax)}\n`)
+      return this.#draw()
+    }
+    this.#waiting.push(...lines)
+    if (this.#mode.type === "ready") this.#next()
+    else this.#typeWaiting()
+  }
+
+  #next(): void {
+    while (this.#mode.type === "ready" && this.#heldKeys.length === 0 && this.#waiting.length > 0) this.#typeLine()
+  }
+
+  /** Sends the queued pasted lines to the running command as input, as if they had been typed. */
+  #typeWaiting(): void {
+    while (this.#mode.type !== "ready" && this.#waiting.length > 0) this.#typeLine()
+  }
+
+  #typeLine(): void {
+    const lines =
+      this.#mode.type === "ready" ? linesTogether(this.#line.text, this.#waiting) : this.#waiting.slice(0, 1)
+    this.#waiting = this.#waiting.slice(lines.length)
+    this.#handleKey({ type: "text", text: lines.join("\n") })
+    if (this.#waiting.length > 0) this.#handleKey({ type: "press", name: "enter" })
+  }
+}

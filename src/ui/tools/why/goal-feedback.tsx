@@ -1,0 +1,70 @@
+import { ChevronRight } from "lucide-react"
+import { useState, type ReactNode } from "react"
+import { causesText } from "../../../messages/explanation-text.ts"
+import type { GoalReport } from "../../../worker/protocol/scenario.ts"
+import { useText } from "../../widgets/text.ts"
+import { TextWithCode } from "../../widgets/text-with-code.tsx"
+import { useGoalReport } from "./use-goal-report.ts"
+
+const briefLength = 80
+
+interface Messages {
+  /** The author's message. */
+  readonly why: string
+  /** Shown if there is nothing else to say. */
+  readonly otherwise?: string
+}
+
+/** Why the goal of that name has failed, or is not met yet. */
+export function GoalFeedback({ goal, ...messages }: Messages & { readonly goal: string }): ReactNode {
+  return <FeedbackText report={useGoalReport({ goal }, true)} {...messages} />
+}
+
+/** The author's message, what the check found, and what "Why?" adds. */
+export function FeedbackText({
+  why,
+  otherwise = "",
+  report,
+}: Messages & { readonly report: GoalReport | undefined }): ReactNode {
+  const t = useText()
+  const [isOpen, setIsOpen] = useState(false)
+  const { stage, text: finding = "" } = report ?? {}
+  // Until an attempt has settled, the author's message may describe the time before it.
+  const message = stage === "checking" || stage === "settling" ? t(`why>goal>${stage}`) : (report?.why ?? why)
+  const causes = causesText(report?.causes ?? [])
+  // Between a message and a diagnosis, a long finding is mostly repetition.
+  const isFolded = message !== "" && causes !== "" && finding.length > briefLength
+  const evidence = (
+    <span className={message === "" ? undefined : "text-muted"}>
+      <TextWithCode text={finding} />
+    </span>
+  )
+  return (
+    <span className="grid grid-cols-1 gap-1 wrap-anywhere" data-testid="goal-feedback" data-stage={stage}>
+      {report && message + finding + causes === "" && otherwise}
+      {message !== "" && (
+        <span>
+          <TextWithCode text={message} />
+        </span>
+      )}
+      {finding !== "" && !isFolded && evidence}
+      {causes !== "" && (
+        <span>
+          <strong className="font-semibold">{t("why>goal>causes")}</strong> {causes}
+        </span>
+      )}
+      {isFolded && (
+        <button
+          type="button"
+          className="flex min-h-6 items-center gap-1 justify-self-start text-muted hover:underline"
+          aria-expanded={isOpen}
+          onClick={() => setIsOpen(!isOpen)}
+        >
+          <ChevronRight size={14} aria-hidden="true" className={isOpen ? "rotate-90" : undefined} />
+          {t("why>goal>finding")}
+        </button>
+      )}
+      {isFolded && isOpen && evidence}
+    </span>
+  )
+}

@@ -1,0 +1,53 @@
+import { useEffect, useState } from "react"
+import type { Micros } from "../../../core/base/time.ts"
+import type { Question, Explanation } from "../../../teaching/why/contract.ts"
+import { why } from "../../cluster/engine/connection.ts"
+import { world } from "../../cluster/engine/world.ts"
+
+/**
+ * After `slowMillis` without an answer, a loading message appears. After `verySlowMillis`, the engine is presumably
+ * replaying history to find the answer.
+ */
+const slowMillis = 500
+const verySlowMillis = 3_000
+
+export interface ExplanationState {
+  /**
+   * "asked", "slow" and "very slow" are the stages of waiting. "lost" means that the cluster was closed before the
+   * response arrived, and "interrupted" that the user moved to another time.
+   */
+  readonly state: "asked" | "slow" | "very slow" | "answered" | "lost" | "interrupted"
+  /** Undefined until the answer arrives, and if the engine has no explanation. */
+  readonly explanation: Explanation | undefined
+  readonly askedAt: Micros
+}
+
+/** The explanation for a question, as of the time when it was asked. */
+export function useExplanation(question: Question): ExplanationState & { readonly again: () => void } {
+  const [asking, setAsking] = useState(0)
+  const [answer, setAnswer] = useState<ExplanationState>(() => ({
+    state: "asked",
+    explanation: undefined,
+    askedAt: world.getState().now,
+  }))
+  useEffect(() => {
+    let open = true
+    const askedAt = world.getState().now
+    const update = (state: ExplanationState["state"], explanation?: Explanation): void => {
+      if (open) setAnswer({ state, explanation, askedAt })
+    }
+    const timers = [setTimeout(() => update("slow"), slowMillis), setTimeout(() => update("very slow"), verySlowMillis)]
+    const done = (): void => timers.forEach(clearTimeout)
+    void why(question).then((explained) => {
+      done()
+      if (explained?.isInterrupted) update("interrupted")
+      else update(explained ? "answered" : "lost", explained?.explanation)
+    })
+    return () => {
+      open = false
+      done()
+    }
+    // oxlint-disable-next-line react/exhaustive-deps -- a new question remounts this component through its key
+  }, [asking])
+  return { ...answer, again: () => setAsking((count) => count + 1) }
+}

@@ -1,0 +1,61 @@
+import { useEffect, useEffectEvent, useState } from "react"
+import type { GoalQuestion, GoalReport } from "../../../worker/protocol/scenario.ts"
+import { diagnoseGoal, onInput } from "../../cluster/engine/connection.ts"
+import { useWorld, world } from "../../cluster/engine/world.ts"
+
+/** How soon a report is asked for again, if the cluster's clock has moved. Before an attempt, it is not. */
+const refreshMillis = { checking: 700, settling: 700, settled: 5_000 } as const
+
+/** Why a goal is not met. Nothing is asked while `isNeeded` is false. */
+export function useGoalReport(question: GoalQuestion, isNeeded: boolean): GoalReport | undefined {
+  const [answer, setAnswer] = useState<{ readonly subject: string; readonly report: GoalReport }>()
+  const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find(({ name }) => name === question.goal))
+  const run = useWorld(({ branch, scenarioRun }) => `${branch} ${scenarioRun?.number} ${scenarioRun?.status}`)
+  // A report is void once any of these changes.
+  const subject = [run, question.goal, goal?.state, goal?.decidedAt, goal?.holdsSince].join(" ")
+  const isOpen = goal?.state === "open"
+  const ask = useEffectEvent(() => diagnoseGoal(question))
+  useEffect(() => {
+    if (!isNeeded) return undefined
+    return followReports(
+      () => ask(),
+      isOpen,
+      (report) => setAnswer({ subject, report }),
+    )
+  }, [isNeeded, isOpen, subject])
+  return isNeeded && answer?.subject === subject ? answer.report : undefined
+}
+
+/** Asks now and, about an open goal, whenever the answer may have changed. Returns a function that stops it. */
+function followReports(
+  ask: () => Promise<GoalReport | undefined>,
+  isOpen: boolean,
+  receive: (report: GoalReport) => void,
+): () => void {
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let latest = 0
+  const cancel = (): void => {
+    latest++
+    clearTimeout(timer)
+  }
+  const refreshLater = (askedAt: number, millis: number): void => {
+    timer = setTimeout(
+      () => (world.getState().now === askedAt ? refreshLater(askedAt, millis) : void refresh()),
+      millis,
+    )
+  }
+  const refresh = async (): Promise<void> => {
+    cancel()
+    const [number, askedAt] = [latest, world.getState().now]
+    const report = await ask()
+    if (!report || number !== latest) return
+    receive(report)
+    if (isOpen && report.stage !== "unattempted") refreshLater(askedAt, refreshMillis[report.stage])
+  }
+  void refresh()
+  const unsubscribe = onInput(() => isOpen && void refresh())
+  return () => {
+    cancel()
+    unsubscribe()
+  }
+}

@@ -1,0 +1,33 @@
+import { CircleHelp } from "lucide-react"
+import { useText } from "../../widgets/text.ts"
+import { useKnowledge } from "../knowledge/level.ts"
+
+/** A "Why?" button. `of` is the full question, for screen readers and the tooltip. */
+export function WhyButton({
+  of,
+  onAsk,
+  className = "",
+  quiet = false,
+}: {
+  readonly of: string
+  readonly onAsk: () => void
+  readonly className?: string
+  readonly quiet?: boolean
+}) {
+  const t = useText()
+  if (useKnowledge() === "Commands") return null
+  return (
+    <button
+      type="button"
+      aria-label={of}
+      title={of}
+      {...(quiet ? { tabIndex: -1 } : {})}
+      className={`inline-flex shrink-0 items-center gap-1 rounded px-1 text-small leading-[18px] text-accent hover:bg-hover ${className}`}
+      onClick={onAsk}
+      data-testid="ask-why"
+    >
+      <CircleHelp size={13} strokeWidth={1.75} aria-hidden="true" />
+      {t("why>button")}
+    </button>
+  )
+}

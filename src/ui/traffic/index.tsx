@@ -1,6 +1,0 @@
-import { lazyComponent } from "../lazy.tsx"
-
-/** The Traffic tab and its chart library, loaded on demand. */
-export const TrafficTab = lazyComponent(async () => (await import("./traffic.tsx")).Traffic, {
-  placeholder: "traffic>loading",
-})

@@ -1,0 +1,68 @@
+import { useStore } from "zustand"
+import { createStore } from "zustand/vanilla"
+import { diagramViews, type DiagramView } from "../../teaching/lessons/contract.ts"
+import { isLive } from "../platform/is-live.ts"
+import type { TypedQuery } from "../../worker/protocol/metrics.ts"
+
+interface ViewState {
+  readonly view: DiagramView
+  /** The views that were shown during this activity. */
+  readonly visited: readonly DiagramView[]
+  readonly minimap: boolean
+  readonly presenting: boolean
+  /** Whether a second branch is shown beside the current one. */
+  readonly sideBySide: boolean
+  /** The input that the Sequence view shows; undefined follows the latest change. */
+  readonly action: number | undefined
+  /** When it changes, the diagram is laid out afresh, and cards do not keep their places. */
+  readonly layoutGeneration: number
+  /** How far back the graphs of the Metrics view go. */
+  readonly rangeMinutes: number
+  /** Whether it splits a workload's requests by Pod. */
+  readonly byPod: boolean
+  /** What the Metrics view wants completions for. */
+  readonly typedQuery: TypedQuery | undefined
+}
+
+export const diagramView = createStore<ViewState>()(() => ({
+  view: "cluster",
+  visited: [],
+  minimap: false,
+  presenting: false,
+  sideBySide: false,
+  action: undefined,
+  layoutGeneration: 0,
+  rangeMinutes: 15,
+  byPod: false,
+  typedQuery: undefined,
+}))
+
+export const useDiagramView = <T>(select: (state: ViewState) => T): T => useStore(diagramView, select)
+
+/** The Sequence and Requests views replay the past, which a served cluster cannot do. */
+export const offeredViews = diagramViews.filter((view) => !isLive || (view !== "sequence" && view !== "path"))
+
+/** Selects a view by its id. Returns false, and changes nothing, for any other value. */
+export function showView(id: unknown): boolean {
+  const view = offeredViews.find((each) => each === id)
+  if (view) diagramView.setState(({ visited }) => ({ view, visited: [...new Set([...visited, view])] }))
+  return view !== undefined
+}
+
+export const forgetVisitedViews = (): void => diagramView.setState({ visited: [] })
+
+export const forgetLayout = (): void =>
+  diagramView.setState(({ layoutGeneration }) => ({ layoutGeneration: layoutGeneration + 1 }))
+
+export const toggleMinimap = (): void => diagramView.setState(({ minimap }) => ({ minimap: !minimap }))
+
+export const setPresenting = (presenting: boolean): void => diagramView.setState({ presenting })
+
+export const setSideBySide = (sideBySide: boolean): void => diagramView.setState({ sideBySide })
+
+export const showSequenceOf = (action: number | undefined): void => diagramView.setState({ action })
+
+export const setGraphOptions = (options: Partial<Pick<ViewState, "rangeMinutes" | "byPod">>): void =>
+  diagramView.setState(options)
+
+export const setTypedQuery = (typedQuery: TypedQuery | undefined): void => diagramView.setState({ typedQuery })
