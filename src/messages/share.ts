@@ -4,7 +4,7 @@ export const share = {
   kept: "Saved in this browser",
   here: "current",
   deleted: "this cluster has been deleted.",
-  setupHung: "The simulation stopped responding during the setup.",
+  setupStopped: "The simulation stopped during the setup. Try again.",
   otherTab: {
     title: "Open in another tab",
     locked: "A cluster runs in one tab at a time. If you continue here, the other tab saves your work and stops.",

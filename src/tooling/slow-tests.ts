@@ -84,6 +84,7 @@ export const slowBrowserTests: readonly string[] = [
   "e2e/knowledge.spec.ts",
   "e2e/lecture.spec.ts",
   "e2e/licenses.spec.ts",
+  "e2e/navigation.spec.ts",
   "e2e/practice.spec.ts",
   "e2e/request-path.spec.ts",
   "e2e/runnable-pages.spec.ts",

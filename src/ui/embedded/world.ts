@@ -20,9 +20,10 @@ import { dropQueued, enqueue } from "./queue.ts"
 import { readerFiles } from "./reader-files.ts"
 import { whileAwake } from "./visibility.ts"
 import { restoreInterface, type Session } from "./snapshot.ts"
-import { isNavigating, navigate, setRouter } from "../navigation/navigate.ts"
+import { isNavigating, navigate, setRouter, navigation } from "../navigation/navigate.ts"
 import { currentCluster } from "../cluster/saving/current-cluster.ts"
 import { embedRoutes, openContent, openEmpty } from "./routes.ts"
+import { waitUntil } from "../platform/wait-until.ts"
 
 /**
  * Opens the simulated cluster (the world) that the options specify, or restores `session`, which an earlier, unloaded
@@ -50,6 +51,15 @@ export function openFromOptions(engine: EngineHandle, options: EmbedOptions, ses
     setDirection("embed", options.diagram)
     void navigate({ type: "default" })
   }
+  const recoverFromHang = async (): Promise<void> => {
+    // A navigation in progress may open a cluster of its own.
+    if (isNavigating()) await waitUntil([navigation], () => !isNavigating())
+    if (world.getState().booted) return
+    hasHung = currentCluster.getState().until !== undefined
+    if (hasHung) await navigate({ type: "default" })
+    else if (lastSave) restartFromSave(lastSave)
+    else begin()
+  }
   engine.listen((response: WorkerResponse) => {
     if (response.type === "booted") {
       isStarting = true
@@ -60,12 +70,7 @@ export function openFromOptions(engine: EngineHandle, options: EmbedOptions, ses
       // Pause, so that the manifest is applied at the same instant on every load and its Pods get the same names.
       if (manifest !== undefined && isNew) pace(false, 1)
     }
-    // A navigation in progress handles a hung engine itself.
-    if (response.type === "replaced" && !isNavigating()) {
-      hasHung = currentCluster.getState().until !== undefined
-      if (hasHung) return void navigate({ type: "default" })
-      return lastSave ? restartFromSave(lastSave) : begin()
-    }
+    if (response.type === "replaced") void recoverFromHang()
     if (response.type === "failed") emitHostEvent({ type: "failed", message: response.message })
     if (response.type === "opened") {
       if (restoring) pace(restoring.playing, restoring.speed)

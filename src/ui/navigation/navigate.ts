@@ -8,8 +8,11 @@ import type { Screen, SettledScreen } from "./screen.ts"
 /** A window that covers the screen, and has an address of its own. */
 export type Overlay = "quiz" | "grade"
 
-/** A promise takes its turn when it is requested, not when it resolves. Undefined cancels it. */
-type NavigationRequest = Destination | Promise<Destination | undefined>
+/** A destination that is not known yet. It takes its turn when it is requested. Undefined withdraws the request. */
+type LaterDestination = Promise<Destination | undefined>
+
+/** `openPrevious` can repeat a request. It then calls a function again, but reuses a promise. */
+type NavigationRequest = Destination | LaterDestination | (() => LaterDestination)
 
 export interface NavigationState {
   readonly screen: Screen
@@ -32,7 +35,7 @@ export interface RouteContext {
   readonly show: (screen: Screen) => void
   readonly redirect: (destination: Destination) => Promise<SettledScreen>
   /** Opens what the user asked for before, as if this request had not been made. */
-  readonly cancel: () => Promise<SettledScreen>
+  readonly openPrevious: () => Promise<SettledScreen>
 }
 
 export interface Router {
@@ -84,10 +87,11 @@ export async function navigate(
       navigation.setState({ screen })
     },
     redirect: (destination) => follow(destination, previous),
-    cancel: () => returnTo(previous),
+    openPrevious: () => returnTo(previous),
   })
   async function follow(to: NavigationRequest, previous: PendingNavigation["previous"]): Promise<SettledScreen> {
-    const destination = to instanceof Promise ? await to : to
+    const requested = typeof to === "function" ? to() : to
+    const destination = requested instanceof Promise ? await requested : requested
     signal.throwIfAborted()
     return destination ? open(destination, contextAfter(previous)) : returnTo(previous)
   }
@@ -110,6 +114,7 @@ export async function navigate(
     return true
   } catch (error) {
     if (signal.aborted) return false
+    navigation.setState({ pending: undefined })
     throw error
   }
 }

@@ -16,7 +16,7 @@ export type LectureTask =
   | { readonly type: "images" }
   | { readonly type: "animation"; readonly clip: Clip }
 
-/** What the rest of the page knows of lectures. `lecture/` is loaded when one of these is set. */
+/** What the rest of the page knows of lectures. `instructor/lecture/` is loaded when one of these is set. */
 interface LectureState {
   readonly task: LectureTask | undefined
   /** "add" is the list of moments, opened on a new one. */

@@ -19,7 +19,7 @@ import { hostStorage } from "../platform/storage.ts"
 export type Theme = "system" | "light" | "dark"
 export const themes: readonly Theme[] = ["system", "light", "dark"]
 
-/** The sizes that the user can set. `layout/split.tsx` describes them. */
+/** The sizes that the user can set. `app/layout/split.tsx` describes them. */
 const sizedPanes = ["reader", "sandbox", "brief", "files", "browser", "panel", "dock", "editor"] as const
 export type SizedPane = (typeof sizedPanes)[number]
 

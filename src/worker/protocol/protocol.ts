@@ -606,7 +606,7 @@ export interface Failed {
   readonly recording: JsonObject
   /** The simulated time of the failure. */
   readonly now: Micros
-  /** Set if the cluster did not open because a download failed: the request to send again. */
+  /** Set if the cluster did not open, for example because a download failed: the request to send again. */
   readonly retry?: OpeningRequest
 }
 

@@ -91,6 +91,7 @@ export class Dispatcher {
         eventsHandled: 0,
         recording: { version: 1, engine: engineId, seed, epochMicros, topology, inputs: [] },
         now: 0 as Micros,
+        retry: request,
       })
       return before
     }

@@ -3,6 +3,7 @@ import { engineId } from "../../world/cluster/engine-id.ts"
 import { defaultTopology } from "../../world/cluster/topology.ts"
 import { kindFacts } from "../views/kind-facts.ts"
 import type { WorkerEnvironment } from "./environment.ts"
+import { because } from "../protocol/refusal.ts"
 import { Frames } from "./frames.ts"
 import { hangUp } from "./hang-up.ts"
 import { act, enter, sendToScenario } from "./inputs.ts"
@@ -138,7 +139,11 @@ export class Session {
       case "record":
         return this.#saving.record()
       case "save":
-        return this.#saving.save(request)
+        return this.#saving.save(request).catch((error: unknown) => {
+          // The page waits for its saves before it reads a cluster from storage.
+          state.refuse({ why: because("world/over") }, request)
+          throw error
+        })
       case "result":
         return this.#saving.result(request.id)
       case "share":

@@ -4,18 +4,17 @@ import { translateMessage } from "../../../messages/format.ts"
 import { library } from "../../learning/course/library.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { recordingFrom, type Destination } from "../../navigation/destination.ts"
-import { navigate, navigation, type Overlay } from "../../navigation/navigate.ts"
+import { navigate, navigation, type Overlay, type NavigationState } from "../../navigation/navigate.ts"
 import { isNewcomer } from "../../platform/first-visit.ts"
 import { setWelcome } from "../../learning/lesson/lesson-store.ts"
 import { keepScenarioLink, linkedScenario, scenarioFragment } from "../../navigation/scenario-link.ts"
 import { tabStorage } from "../../platform/storage.ts"
-import { destinationOf, overlayOf, withDestination, type EntryState } from "./address.ts"
+import { destinationOf, overlayOf, type EntryState } from "./address.ts"
 import { entryOf } from "./entry.ts"
 import type { Screen } from "../../navigation/screen.ts"
+import { historyChange } from "./history-change.ts"
 
 const storedState = (): EntryState => (history.state as EntryState | null) ?? {}
-
-const clusterIn = ({ cluster, sandbox, taken }: EntryState): string | undefined => cluster ?? sandbox ?? taken
 
 /** The navigation that the current entry belongs to. It replaces that entry as it goes, and any other adds one. */
 let entryOwner: object | undefined
@@ -41,6 +40,9 @@ export function startHistory(): Promise<unknown> {
   addEventListener("popstate", () => void openAddress(addressedDestination()))
 
   const destination = addressedDestination()
+  const inQuery = destinationOf(location.search)
+  // If the fragment is no link, this request opens in its place.
+  if (destination.type === "recording" && inQuery.type !== "default") void navigate(inQuery)
   const isWelcome = isNewcomer() && (destination.type === "default" || destination.type === "lesson")
   setWelcome(isWelcome)
   if (destination.type !== "default") return openAddress(destination)
@@ -80,27 +82,25 @@ function openAddress(destination: Destination, overlay = overlayOf(location.sear
 /** One action can change the state several times, and only the result is an entry. */
 const scheduleWrite = (): void => queueMicrotask(write)
 
+/** Whether the navigation in progress has shown what it opens. */
+function hasOwnScreen({ screen, pending }: NavigationState): boolean {
+  if (!pending) return true
+  // An address stays as it is until it has opened, so that a reload asks for the same.
+  const isAddress = latest === entryOwner && written === undefined
+  const mayBeRefused = "type" in pending.request && pending.request.type === "recording"
+  return screen !== leftScreen && !(screen.status === "opening" && (isAddress || mayBeRefused))
+}
+
 function write(): void {
   const current = navigation.getState()
-  const { screen, pending, overlay } = current
-  // An address stays as it is until it has opened, so that a reload asks for the same. Another navigation gets its
-  // entry with its first screen.
-  const isAddress = latest === entryOwner && written === undefined
-  if (pending && !overlay && (screen === leftScreen || (isAddress && screen.status === "opening"))) return
-  const entry = entryOf(current)
+  const { screen, overlay } = current
+  const entry = overlay || hasOwnScreen(current) ? entryOf(current) : undefined
   if (!entry) return
-  const state = entry.state ?? {}
-  const isSameCluster = clusterIn(state) !== undefined && clusterIn(state) === clusterIn(storedState())
-  // After a reload, a drill's name is known only once its replay has begun and the catalog has loaded.
-  const isNameUnknown = isSameCluster && screen.type === "scenario" && entry.query === ""
-  const query = isNameUnknown ? location.search : withDestination(location.search, entry.query)
-  const isOtherCluster = !isSameCluster && clusterIn(storedState()) !== undefined
-  const isSamePlace = query === location.search && location.hash.length <= 1 && !(entry.query === "" && isOtherCluster)
+  // Back must not return to an exam's start page.
   const startsExam = written?.type === "start-page" && screen.type === "exam"
-  if (!isSamePlace || JSON.stringify(state) !== JSON.stringify(history.state)) {
-    const replaces = latest === entryOwner || isSamePlace || isSameCluster || startsExam
-    history[replaces ? "replaceState" : "pushState"](state, "", location.pathname + query)
-  }
+  const { search, hash } = location
+  const change = historyChange({ search, hash, state: storedState() }, entry, latest === entryOwner || startsExam)
+  if (change) history[change.method](entry.state ?? {}, "", location.pathname + change.search)
   document.title = translateMessage("course>documentTitle", { title: entry.title })
   entryOwner = latest
   written = screen

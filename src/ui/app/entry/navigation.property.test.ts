@@ -1,6 +1,7 @@
 // Plays random clicks, links, reloads, Back and Forward against an engine that answers late.
 import fc from "fast-check"
 import { afterEach, expect, test, vi } from "vitest"
+import { bundlePath } from "../../../teaching/lessons/content.ts"
 import { handleLessonRequest } from "../../../worker/session/lesson-reader.ts"
 import { FakeBrowser, savedCluster } from "../../cluster/fixtures/fake-browser.ts"
 import { fakeDatabases } from "../../cluster/fixtures/fake-databases.ts"
@@ -14,7 +15,7 @@ const lessonText = (id: string) =>
   `---\nid: ${id}\ntitle: ${id}\nsummary: A lesson.\nminutes: 1\n---\n\n:::run{until="true"}\nWatch.\n:::\n`
 
 async function loadSiteData(path: string) {
-  const lesson = lessons.find((id) => path.includes(id))
+  const lesson = lessons.find((id) => path === bundlePath(id))
   if (lesson === undefined) return catalog
   // A slow download.
   await new Promise((resolve) => setTimeout(resolve, 300))
@@ -126,7 +127,7 @@ test("no cluster is saved under another's ID, no command is lost, and the last r
     return url.search === "" ? {} : { search: url.search }
   }
 
-  const property = fc.asyncProperty(fc.array(action, { maxLength: 14, size: "max" }), async (actions) => {
+  const property = fc.asyncProperty(fc.array(action, { minLength: 2, maxLength: 20, size: "max" }), async (actions) => {
     const browser = new FakeBrowser()
     writes.length = 0
     localStorage.setItem("orrery.been-here", "yes")
@@ -200,5 +201,5 @@ test("no cluster is saved under another's ID, no command is lost, and the last r
     }
     await settleAndCheck()
   })
-  await fc.assert(property, { numRuns: process.env["ORRERY_TEST_LONG"] ? 500 : 25 })
+  await fc.assert(property, { numRuns: process.env["ORRERY_TEST_LONG"] ? 500 : 25, unbiased: true })
 })

@@ -327,6 +327,13 @@ describe("opening", () => {
     expect([await page.clusterStore.backups(), browser.location.hash]).toEqual([[], ""])
   })
 
+  test("an address whose fragment is no link falls back to its query", async () => {
+    browser.history.replaceState(null, "", "?page=builder#top")
+    const page = await loadPage(savedCluster("a"))
+    await page.respond(refused, booted, opened)
+    expect(browser.location.href).toBe("http://localhost/?page=builder")
+  })
+
   test("an untouched cluster boots it again, in its own profile", async () => {
     const page = await loadPage(savedCluster("a", 1, withInputs()))
     expect(page.sent("boot")).toMatchObject([{ topology: { profile: 1 }, start: { until: 100, resume: true } }])
@@ -452,6 +459,16 @@ describe("after a failure of the engine", () => {
     for (const recording of [{}, { version: 1, inputs }]) page.restartBeforeFailure({ recording, now } as never)
     const text = JSON.stringify({ recording: { version: 1, inputs: inputs.slice(0, kept) }, now: safeTime })
     expect(page.sent("open")).toMatchObject([{ from: { text } }])
+  })
+
+  test("a cluster that failed to boot restarts under its own ID", async () => {
+    const page = await loadPage()
+    const { id } = page.state()
+    await page.go({ type: "new-cluster", seed: 2, topology: {} })
+    await page.respond({ type: "failed", recording: { version: 1, inputs: [] }, now: 0, retry: page.sent("boot")[1] })
+    page.restartBeforeFailure(page.world.getState().failed!)
+    await page.respond(booted)
+    expect([page.state().id === id, page.state().pending]).toEqual([false, undefined])
   })
 
   test("trying a download again continues the navigation", async () => {

@@ -1,4 +1,4 @@
-// The manual shares its theme with the rest of the site, through the stored settings (`state/settings.ts`).
+// The manual shares its theme with the rest of the site, through the stored settings (`view-state/settings.ts`).
 import { manualText } from "../../../messages/manual.ts"
 import { element } from "./dom.ts"
 

@@ -39,13 +39,13 @@ export async function routeSandbox({ signal, show }: RouteContext): Promise<Sett
 
 export async function routeNewCluster(
   { seed, topology }: DestinationOf<"new-cluster">,
-  { signal, cancel }: RouteContext,
+  { signal, openPrevious }: RouteContext,
 ): Promise<SettledScreen> {
   try {
     await createCluster({ seed, topology }, signal)
     return clusterScreen()
   } catch (error) {
-    const screen = await cancel()
+    const screen = await openPrevious()
     refuse({ message: errorText(error) })
     return screen
   }
@@ -61,7 +61,7 @@ export async function routeCurrentRun({ signal }: RouteContext): Promise<Settled
 
 export async function routeSavedCluster(
   { id, plays, screen, ifMissing }: DestinationOf<"cluster">,
-  { signal, show, redirect, cancel }: RouteContext,
+  { signal, show, redirect, openPrevious }: RouteContext,
 ): Promise<SettledScreen> {
   const lesson = screen ? undefined : lessonWithCluster(id)
   if (lesson !== undefined && (await folderOf(lesson)) !== undefined) return redirect({ type: "lesson", id: lesson })
@@ -77,7 +77,7 @@ export async function routeSavedCluster(
   if (outcome === "open") return clusterScreen(preferred)
   if (outcome === "in-other-tab") return inOtherTab(id)
   if (ifMissing) return redirect(ifMissing)
-  const previous = await cancel()
+  const previous = await openPrevious()
   // A damaged cluster has its own notice.
   if (!stored) refuse({ message: translateMessage("share>deleted") })
   return previous
@@ -86,7 +86,7 @@ export async function routeSavedCluster(
 /** The previous screen stays until the engine has accepted the recording, so that a bad one disturbs nothing. */
 export async function routeRecording(
   { id, source, screen }: DestinationOf<"recording">,
-  { signal, show, cancel }: RouteContext,
+  { signal, show, openPrevious }: RouteContext,
 ): Promise<SettledScreen> {
   if (hidesCluster(currentScreen())) show(openingSandbox())
   const own = currentCluster.getState().id || (await clustersToContinue())[0]?.id
@@ -100,7 +100,7 @@ export async function routeRecording(
     },
   })
   if (outcome.type === "refused") {
-    const previous = await cancel()
+    const previous = await openPrevious()
     showNotice({ say: "unreadable", values: { message: outcome.message } })
     return previous
   }

@@ -15,8 +15,9 @@ import type { SettledScreen } from "../../navigation/screen.ts"
 /** A single lesson or drill opens at once. Several, a syllabus or an error appear on the course home. */
 export async function routeImport(
   { from, lesson }: DestinationOf<"import">,
-  { redirect }: RouteContext,
+  { signal, redirect }: RouteContext,
 ): Promise<SettledScreen> {
+  signal.throwIfAborted()
   clearError()
   if (lesson !== undefined && (await folderOf(lesson)) !== undefined) return redirect({ type: "lesson", id: lesson })
   const [first, ...others] = await importFrom(from)

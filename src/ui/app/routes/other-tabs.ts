@@ -36,14 +36,14 @@ export async function routeTakeOver(
   }
 }
 
-export async function routeHandOver({ signal, show, cancel }: RouteContext): Promise<SettledScreen> {
+export async function routeHandOver({ signal, show, openPrevious }: RouteContext): Promise<SettledScreen> {
   const { id } = currentCluster.getState()
   const shown = currentScreen()
   const screen = shown.status !== "opening" && hidesCluster(shown) ? shown : inOtherTab(id, "handedOver")
   saveEditorText()
   await saveUnlessFailed()
   await savesEnd()
-  if (clusterStore.failed().some((cluster) => cluster.id === id)) return cancel()
+  if (clusterStore.failed().some((cluster) => cluster.id === id)) return openPrevious()
   show(screen)
   // A paused cluster that is not saved takes its place, which releases the lock.
   await createCluster({ id: "", seed: 1, topology: {}, start: { until: headStart, resume: false } }, signal)

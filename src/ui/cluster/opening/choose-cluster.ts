@@ -45,6 +45,7 @@ export async function openSandboxCluster(signal: AbortSignal): Promise<void> {
 
 /** A screen that shows no cluster still keeps one running, so that the user can return to it at once. */
 export async function ensureCluster(signal: AbortSignal): Promise<void> {
-  const hasCluster = world.getState().booted !== undefined || currentCluster.getState().isBeingReplaced
+  const { id, isBeingReplaced } = currentCluster.getState()
+  const hasCluster = isBeingReplaced || (id !== "" && world.getState().booted !== undefined)
   if (!hasCluster && !isEmbedded) await openFirstFree(await clustersToContinue(), signal)
 }

@@ -31,7 +31,7 @@ import { saveUnlessFailed, savesEnd } from "../saving/save.ts"
 import { acquireLock } from "../saving/tab-lock.ts"
 import type { OpeningRequest } from "../../../worker/protocol/protocol.ts"
 
-type BootOptions = Omit<Extract<OpeningRequest, { type: "boot" }>, "type" | "id">
+export type BootOptions = Omit<Extract<OpeningRequest, { type: "boot" }>, "type" | "id">
 
 /** Saves the engine's cluster, and replaces it. */
 async function replaceCluster(

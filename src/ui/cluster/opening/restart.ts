@@ -10,6 +10,8 @@ import { showNotice } from "../saving/notices.ts"
 
 /** Restarts the cluster from before its failure, and shows a notice. */
 export function restartBeforeFailure(failed: Failed): void {
+  // This cluster never booted, so its recording must not get the ID of the current one.
+  if (failed.retry) return retryOpening(failed.retry)
   const before = beforeFailure(failed)
   if (!before) return
   const { epochMicros = 0 } = world.getState().booted ?? {}

@@ -4,7 +4,7 @@ import { waitUntil } from "../../platform/wait-until.ts"
 import { pace, sendToScenario } from "../engine/connection.ts"
 import { world, type World } from "../engine/world.ts"
 import { isRunningCluster } from "../saving/current-cluster.ts"
-import { createCluster } from "./open-cluster.ts"
+import { createCluster, type BootOptions } from "./open-cluster.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import type { PreparedCluster } from "../../../worker/protocol/protocol.ts"
 import type { ExamAttempt, ScenarioStart } from "../../../worker/protocol/scenario.ts"
@@ -27,14 +27,10 @@ export interface StartOptions {
 
 /** Runs a scenario's setup in a new cluster. Resolves once its clock has started, and throws if it is refused. */
 export async function startScenario(options: StartOptions, signal: AbortSignal): Promise<void> {
-  const { seed, topology, start, activity, attempt, prepared, onCreated } = options
-  const hasPast = "past" in start.script
-  // An exam's clock starts with a request of its own.
-  const started = prepared
-    ? { start: { until: prepared.frame.now, resume: true }, prepared }
-    : hasPast && !attempt && { scenario: start }
+  const { seed, topology, start, activity, attempt, onCreated } = options
+  const started = startWithBoot(options)
   // Pausing after the first minute starts the scenario at the same simulated time on every computer.
-  const contents = started || { start: { until: headStart, resume: false } }
+  const contents = started ?? { start: { until: headStart, resume: false } }
   const id = await createCluster({ seed, topology, activity, ...contents }, signal)
   onCreated?.(id)
   if (started) return worldReaches(isSetUp, signal)
@@ -45,7 +41,7 @@ export async function startScenario(options: StartOptions, signal: AbortSignal):
     scenarioRun || refused === earlier ? undefined : refused
   sendToScenario(start, attempt)
   // The engine runs a past at full speed by itself.
-  pace(true, hasPast ? 1 : setupSpeed)
+  pace(true, "past" in start.script ? 1 : setupSpeed)
   try {
     await worldReaches((state) => isSetUp(state) || refusalIn(state) !== undefined, signal)
   } finally {
@@ -55,11 +51,19 @@ export async function startScenario(options: StartOptions, signal: AbortSignal):
   if (refusal) throw new Error(refusal.message)
 }
 
+/** The fields of a `boot` that starts the scenario too. Undefined if that takes a request of its own, as an exam does. */
+function startWithBoot({ start, attempt, prepared }: StartOptions): Partial<BootOptions> | undefined {
+  if (prepared) return { start: { until: prepared.frame.now, resume: true }, prepared }
+  return "past" in start.script && !attempt ? { scenario: start } : undefined
+}
+
 const isSetUp = ({ scenarioRun }: World): boolean => scenarioRun !== undefined && scenarioRun.status !== "setting"
 
-/** Throws if the engine hangs first. */
+/** Whether the engine has hung, or the cluster has failed and was restarted from before its scenario. */
+const hasLostSetup = ({ booted }: World): boolean => !booted || (booted.until !== undefined && !booted.runs)
+
 async function worldReaches(holds: (state: World) => boolean, signal: AbortSignal): Promise<void> {
-  await waitUntil([world], () => !world.getState().booted || holds(world.getState()), signal)
+  await waitUntil([world], () => hasLostSetup(world.getState()) || holds(world.getState()), signal)
   signal.throwIfAborted()
-  if (!world.getState().booted) throw new Error(translateMessage("share>setupHung"))
+  if (hasLostSetup(world.getState())) throw new Error(translateMessage("share>setupStopped"))
 }

@@ -24,13 +24,14 @@ export function withPreviews(engine: EngineHandle): EngineHandle {
   let heldFrame: Parameters<EngineHandle["requestFrame"]> | undefined
   /** A preview would hide this failure, and an engine that did not load would never follow it up. */
   let failure: WorkerResponse | undefined
+  const isReplaced = (id?: OpeningId): boolean => id !== undefined && awaited !== undefined && id < awaited
   const stopWaiting = (): void => {
     awaited = undefined
     isAwaitingEngine.setState(false)
   }
   engine.listen((response) => {
     // The preview has replaced the cluster that failed to open.
-    if (response.type === "failed" && (response.id ?? Infinity) < (awaited ?? 0)) return
+    if (response.type === "failed" && isReplaced(response.id)) return
     if (response.type === "failed" || response.type === "replaced") stopWaiting()
     if (response.type === "failed") failure = response
     if (response.type === "booted") failure = undefined

@@ -89,7 +89,7 @@ export function requestCluster(
   })
 }
 
-/** Repeats a request that failed because of a download. */
+/** Repeats a request that has failed. */
 export function retryOpening(request: OpeningRequest): void {
   const opening = openings.get(request.id)
   if (!opening || opening.status === "requested") return

@@ -41,7 +41,7 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
     if (earlier) form.current?.scrollIntoView({ block: "end" })
   }, [earlier])
   const name = student.trim() || t("exam>anonymous")
-  const start = (): void => void navigate(newAttempt(scenario, name))
+  const start = (): void => void navigate(() => newAttempt(scenario, name))
   const submit = async (): Promise<void> => {
     if (earlier) return openCluster(earlier.id)
     const [found] = await savedAttempts(scenario, name)

@@ -1,4 +1,4 @@
-// Encodes and decodes the scenario in a link (see `state/scenario-link.ts`).
+// Encodes and decodes the scenario in a link (see `navigation/scenario-link.ts`).
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate"
 import { base64Url, fromBase64Url } from "../../../core/base/base64.ts"
 import { fingerprint } from "../../../core/base/hash.ts"

@@ -16,6 +16,7 @@ import { closeShell, restoreShells, terminalTabs, type TerminalTab } from "../..
 import { isNavigating, navigation } from "../../navigation/navigate.ts"
 import { currentCluster } from "../../cluster/saving/current-cluster.ts"
 import { setTabActivity, startLatestCommand, updateLatestCommand } from "../../view-state/terminal-activity.ts"
+import { hidesCluster } from "../../navigation/screen.ts"
 
 const sessions = new Map<string, Session>()
 
@@ -172,12 +173,12 @@ export function syncSessions(): void {
     for (const session of sessions.values()) session.moved()
     releaseHeld()
   })
-  navigation.subscribe(({ pending }, before) => {
-    if (pending && pending !== before.pending) {
-      // A line that was waiting was meant for the cluster that the user has now left.
+  navigation.subscribe(({ pending, screen }, before) => {
+    const hasBegun = pending !== undefined && pending !== before.pending
+    // A line that was waiting was meant for a cluster that the user has left, or that did not open.
+    if (hasBegun || screen.status === "failed" || hidesCluster(screen))
       for (const session of sessions.values()) session.cancelHeld()
-      noteLeftLine()
-    }
+    if (hasBegun) noteLeftLine()
     releaseHeld()
   })
   currentCluster.subscribe(releaseHeld)

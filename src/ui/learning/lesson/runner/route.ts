@@ -37,15 +37,18 @@ export async function routeLesson(
   context: RouteContext,
 ): Promise<SettledScreen> {
   const { signal, show, redirect } = context
+  signal.throwIfAborted()
   clearError()
   setWatched(undefined)
-  const { lesson: latest, problems, start } = { lesson: undefined, problems: [], start: undefined, ...(await load(id)) }
-  if (!latest && problems.length === 0) return redirect(courseHome)
+  const loaded = await load(id)
+  if (!loaded) return redirect(courseHome)
+  const latest = loaded.lesson
   if (!latest) {
     await ensureCluster(signal)
-    return { type: "lesson", status: "failed", problems }
+    return { type: "lesson", status: "failed", problems: "problems" in loaded ? loaded.problems : [] }
   }
-  if (!progressStore.getState().journeys[latest.id]) return startAttempt(latest, context, start)
+  const prepared = "start" in loaded ? loaded.start : undefined
+  if (!progressStore.getState().journeys[latest.id]) return startAttempt(latest, context, prepared)
 
   // Only the catalog says whether the progress may belong to an earlier version of the lesson.
   await loadLibrary()
