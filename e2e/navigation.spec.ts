@@ -5,7 +5,7 @@ import { skipStep } from "./support/course.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { dismiss } from "./support/keyboard.ts"
 import { clickControl, expectAccessible, holdRequests } from "./support/page.ts"
-import type { Terminal } from "./support/terminal.ts"
+import { Terminal } from "./support/terminal.ts"
 import type { EngineDriver } from "./support/engine-driver.ts"
 
 const input = (name: string): string => `e2e/inputs/links/${name}`
@@ -47,8 +47,10 @@ for (const [kind, tier] of [
     const release = await blockEngine(page, cluster, terminal)
     for (const name of ["cut", "whole"]) await openers[kind](page, name)
     release()
+    await expect(page.getByTestId("keep-notice")).toContainText("version of Orrery")
+    await terminal.focus()
     await expectSaved(page, "echo mine", "echo MARK")
-    await expect(page.getByText("Your cluster is unchanged")).toBeHidden()
+    await expect(page.getByTestId("refused")).toBeHidden()
   })
 
 test("a saved cluster that is chosen together with a cut-off link opens, and only the link is refused @long", async ({
@@ -94,14 +96,20 @@ test("a second tab takes a lesson over at its step, and the first can take it ba
   await expectSaved(page, "RBAC")
 })
 
-test("a second tab on a running drill's address offers to take it over @long", async ({ page, context }) => {
+test("a second tab on a running drill's address takes it over with its shell @long", async ({ page, context }) => {
   await page.goto("/?scenario=no-scheduler")
   await page.getByTestId("play-scenario").click()
   await expect(page.getByRole("button", { name: "Run to the end" })).toBeVisible()
+  const first = await new Terminal(page).open()
+  await first.submit("cd /tmp; A=1; echo started; sleep 1000")
+  await first.expectText(/^started/m)
   const second = await context.newPage()
   await second.goto(page.url())
   await second.getByRole("button", { name: "Continue here" }).click()
   await expect(second.getByRole("button", { name: "Run to the end" })).toBeVisible()
   await expect(second).toHaveURL(/scenario=drill-/)
   await expect(page.getByTestId("other-tab")).toBeVisible()
+  const terminal = await new Terminal(second).open()
+  await terminal.submit("echo $A $(pwd)")
+  await terminal.expectText("1 /tmp")
 })

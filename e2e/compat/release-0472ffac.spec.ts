@@ -33,7 +33,12 @@ async function enterName(page: Page): Promise<void> {
 
 async function expectProgress(page: Page): Promise<void> {
   await expect(page.getByTestId("syllabus-progress")).toHaveText("3 of 5 assignments completed")
-  for (const [id, points] of Object.entries({ "no-endpoints": "10/10", "on-call": "10/10", midterm: "10/15" }))
+  for (const [id, points] of Object.entries({
+    launch: "1/3",
+    "no-endpoints": "10/10",
+    "on-call": "10/10",
+    midterm: "10/15",
+  }))
     await expect(page.getByTestId(`assignment-${id}`)).toContainText(points)
   await page.getByTestId("assignment-launch").click()
   await expect(page.getByTestId("requirements-met")).toContainText("1 of 2")
@@ -69,6 +74,23 @@ test("browser storage: the lecture, the assignments, the draft and the KCNA atte
   await page.clock.setFixedTime("2030-01-01")
   await page.goto(`${site}?quiz=kcna`)
   await expect(page.getByTestId("quiz-result")).toContainText("Not passed: 0 of 60")
+})
+
+test("browser storage: the home never shows other points than grading gives @content", async ({ page }) => {
+  const shown = new Set<string>()
+  await page.exposeFunction("notePoints", (text: string) => shown.add(text))
+  await page.addInitScript(() => {
+    const { notePoints } = window as unknown as { notePoints: (text: string) => void }
+    new MutationObserver(() => {
+      for (const each of document.querySelectorAll("[data-testid^=syllabus-], [data-testid=assignment-launch]"))
+        for (const [points] of each.textContent.matchAll(/\d\/\d|\d of \d|[\d.]+%/g)) notePoints(points)
+    }).observe(document, { subtree: true, childList: true, characterData: true })
+  })
+  const site = await serveCourse()
+  await openWithStorage(page, browserStorage, site)
+  await page.goto(`${site}?page=course`)
+  await expect(page.getByTestId("assignment-on-call")).toContainText("10/10")
+  await expect.poll(() => [...shown].toSorted()).toEqual(["1/3", "3 of 5", "65%"])
 })
 
 test("a backup restores the clusters, the progress and the draft @long", async ({ page }) => {

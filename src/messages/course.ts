@@ -5,8 +5,6 @@ export const course = {
   site: "Site",
   sandbox: "Sandbox",
   back: "Back to the course",
-  browse: "Browse the course",
-  nothingOpen: "No lesson is open.",
   progress: "{{done}} of {{all}} lessons completed",
   count: "{{done}} of {{all}}",
   start: "Start",

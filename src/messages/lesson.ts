@@ -10,8 +10,6 @@ export const lesson = {
   needs: "Recommended first: {{titles}}",
   next: "Next: {{title}}",
   setting: "Starting the cluster for this lesson…",
-  elsewhere: "This lesson uses a different cluster from the one that is open.",
-  back: "Back to the lesson's cluster",
   rewind: "Rewind to this checkpoint",
   mark: "After step {{number}}",
   markAtStart: "The start of the lesson",

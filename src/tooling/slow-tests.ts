@@ -86,6 +86,7 @@ export const slowBrowserTests: readonly string[] = [
   "e2e/licenses.spec.ts",
   "e2e/navigation.spec.ts",
   "e2e/practice.spec.ts",
+  "e2e/reload-shell.spec.ts",
   "e2e/request-path.spec.ts",
   "e2e/runnable-pages.spec.ts",
   "e2e/saved-clusters.spec.ts",

@@ -5,6 +5,7 @@ import { isMap, isScalar, LineCounter, Pair, parseDocument, Scalar, YAMLMap, typ
 import { decodeText } from "../../core/base/decode-text.ts"
 import { canonicalTag, languageTag } from "../../core/base/language.ts"
 import { nearest } from "../../core/base/spelling.ts"
+import { retiredKeys } from "../../messages/retired.ts"
 import { placeholderProblem, translatableMessages, withVariants } from "../../messages/translatable.ts"
 import { messagesFile } from "../../teaching/lessons/content.ts"
 import type { Catalog, MessagesRead } from "../../teaching/lessons/contract.ts"
@@ -63,7 +64,7 @@ function readMessages(course: Catalog, path: string, language: string): Messages
     else if (isMap(entries))
       for (const { key, value } of entries.items) {
         const text = textIn(value)
-        if (text?.trim() === "") continue
+        if (text?.trim() === "" || retiredKeys.has(String(key))) continue
         const problem = problemOf(originals[section], String(key), text)
         if (problem === undefined) texts[section][String(key)] = text ?? ""
         else report(key, problem)

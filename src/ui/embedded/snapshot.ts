@@ -55,16 +55,21 @@ export async function takeSnapshot({ lesson, scenario, loop }: EmbedOptions): Pr
 
 /** The state for the site's next page. Running commands, other shells and older output stay behind. */
 export async function snapshotToCarry(): Promise<Snapshot | undefined> {
-  const scrollback = (await shellInUse())?.scrollback()
-  if (!scrollback) return undefined
+  const inUse = await shellInUse()
+  if (!inUse) return undefined
+  const scrollback = inUse.scrollback()
+  // The next page may need a server that runs here, so it gets a new shell instead of interrupting this one.
+  const shell = inUse.status.getState().mode.type === "ready" ? scrollback.shell : undefined
   let characters = 0
   const from = scrollback.entries.findLastIndex(({ text }) => (characters += text.length) > carriedOutputMax) + 1
-  const entries = scrollback.entries.filter(({ directory }, i) => i >= from || directory !== undefined)
+  const entries = scrollback.entries
+    .filter(({ directory }, i) => i >= from || directory !== undefined)
+    .map((entry) => (shell === undefined ? { ...entry, directory: undefined } : entry))
   const last = entries.pop()
   // The next page starts with a prompt.
   if (last) entries.push({ ...last, text: last.text.replace(/[^\n]$/, "$&\n") })
   const { lines: history } = (await import("../tools/terminal/history.ts")).historyOf("laptop")
-  const session = (await snapshotWith({ shell: scrollback.shell ?? newName(), entries, history, line: "" }))?.session
+  const session = (await snapshotWith({ shell: shell ?? newName(), entries, history, line: "" }))?.session
   return (
     session && { session: { ...session, speed: 1, sheet: session.sheet === "editor" ? "terminal" : session.sheet } }
   )

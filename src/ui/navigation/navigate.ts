@@ -4,6 +4,7 @@ import { createStore } from "zustand/vanilla"
 import { assert } from "../../core/base/assert.ts"
 import type { Destination } from "./destination.ts"
 import type { Screen, SettledScreen } from "./screen.ts"
+import { dismissUnlessWarning } from "../cluster/saving/notices.ts"
 
 /** A window that covers the screen, and has an address of its own. */
 export type Overlay = "quiz" | "grade"
@@ -103,6 +104,7 @@ export async function navigate(
   }
 
   before.pending?.controller.abort()
+  dismissUnlessWarning()
   navigation.setState({ pending, overlay: undefined })
   try {
     const screen = await follow(request, pending.previous).catch((error: unknown) => {

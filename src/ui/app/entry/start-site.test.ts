@@ -206,7 +206,7 @@ describe("a save", () => {
     fakeDatabases.isBlocked = say === "memory"
     vi.spyOn(navigator.storage, "persist").mockRejectedValue(new Error("missing"))
     const notices = []
-    for (const notice of [{ say: "linked", values: {} } as const, undefined, undefined]) {
+    for (const notice of [{ say: "damaged", values: {} } as const, undefined, undefined]) {
       browser.unloadPage()
       browser.history.replaceState(null, "", "?sandbox")
       const page = await loadPage()
@@ -218,7 +218,7 @@ describe("a save", () => {
       notices.push(page.state().notice?.say)
       expect(page.state().isEvictable).toBe(say === "evictable")
     }
-    expect(notices).toEqual(["linked", say, undefined])
+    expect(notices).toEqual(["damaged", say, undefined])
   })
 
   test("asks for persistent storage once, when there is work to lose", async () => {
@@ -367,7 +367,10 @@ describe("with two tabs", () => {
     expect(page.state().screen).toMatchObject({ type: "other-tab", reason: "locked" })
     await page.go({ type: "take-over", id: "a" })
     await pass(11_000)
-    expect([page.state().screen, browser.broadcasts]).toMatchObject([{ reason: "noResponse" }, ["a"]])
+    expect([page.state().screen, browser.broadcasts]).toMatchObject([
+      { reason: "noResponse" },
+      [{ type: "take-over", id: "a" }],
+    ])
     await page.go({ type: "take-over", id: "a" })
     await page.clusterStore.put(savedCluster("a", 2, { now: 90 }))
     browser.locks.delete("orrery/a")
@@ -381,7 +384,7 @@ describe("with two tabs", () => {
   ])("the first gives up its cluster only if it can save it (room: %d)", async (room, type, locks) => {
     const page = await loadPage()
     fakeDatabases.entriesMax = room
-    browser.broadcastFromOtherTab(page.state().id)
+    browser.broadcastFromOtherTab({ type: "take-over", id: page.state().id })
     await pass()
     await page.answerSave()
     await page.answerSave()

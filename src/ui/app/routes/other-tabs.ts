@@ -11,17 +11,24 @@ import { currentCluster } from "../../cluster/saving/current-cluster.ts"
 import { createCluster } from "../../cluster/opening/open-cluster.ts"
 import { finishEarlierSaves, saveUnlessFailed, savesEnd } from "../../cluster/saving/save.ts"
 import { acquireLock } from "../../cluster/saving/tab-lock.ts"
+import { type StoredShell, readTerminal, storeTerminal } from "../../tools/terminal/stored-terminal.ts"
 
-const channelName = "orrery/take-over"
+type TabMessage =
+  | { readonly type: "take-over"; readonly id: string }
+  /** Shells are stored per tab, so they travel with their cluster. */
+  | { readonly type: "shells"; readonly id: string; readonly shells: readonly StoredShell[] }
+
+let channel: BroadcastChannel | undefined
+
+const tellOtherTabs = (message: TabMessage): void => channel?.postMessage(message)
+
 const timeoutMillis = 10_000
 
 export async function routeTakeOver(
   { id }: DestinationOf<"take-over">,
   { signal, redirect }: RouteContext,
 ): Promise<SettledScreen> {
-  const channel = new BroadcastChannel(channelName)
-  channel.postMessage(id)
-  channel.close()
+  tellOtherTabs({ type: "take-over", id })
   const lock = await acquireLock(id, timeoutMillis)
   if (!lock) return inOtherTab(id, "noResponse")
   try {
@@ -45,6 +52,7 @@ export async function routeHandOver({ signal, show, openPrevious }: RouteContext
   await savesEnd()
   if (clusterStore.failed().some((cluster) => cluster.id === id)) return openPrevious()
   show(screen)
+  tellOtherTabs({ type: "shells", id, shells: readTerminal(id) })
   // A paused cluster that is not saved takes its place, which releases the lock.
   await createCluster({ id: "", seed: 1, topology: {}, start: { until: headStart, resume: false } }, signal)
   return screen
@@ -52,11 +60,15 @@ export async function routeHandOver({ signal, show, openPrevious }: RouteContext
 
 /** Gives up the current cluster when another tab asks for it. */
 export function answerOtherTabs(): void {
-  const handOver = async (id: unknown): Promise<void> => {
+  const handOver = async (id: string): Promise<void> => {
     await waitUntil([navigation], () => !isNavigating())
     if (id !== currentCluster.getState().id) return
     const { overlay } = navigation.getState()
     await Promise.all([navigate({ type: "hand-over" }), navigate({ overlay })])
   }
-  new BroadcastChannel(channelName).addEventListener("message", ({ data }) => void handOver(data))
+  channel = new BroadcastChannel("orrery/tabs")
+  channel.addEventListener("message", ({ data }: MessageEvent<TabMessage>) => {
+    if (data.type === "take-over") void handOver(data.id)
+    else storeTerminal(data.id, data.shells)
+  })
 }

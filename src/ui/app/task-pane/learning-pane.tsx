@@ -4,11 +4,8 @@ import { useWorld } from "../../cluster/engine/world.ts"
 import { useShownExam } from "../../navigation/shown-exam.ts"
 import { lazyComponent } from "../../widgets/lazy.tsx"
 import { isEmbedded } from "../../platform/is-embedded.ts"
-import { useText } from "../../widgets/text.ts"
 import { LessonPane } from "../../learning/lesson/lesson-pane.tsx"
-import { Button } from "../../widgets/button.tsx"
 import { isPractice } from "../../learning/scenario/is-practice.ts"
-import { openCourseHome } from "../../navigation/links.ts"
 import { useScreen } from "../../navigation/navigate.ts"
 
 // A first visit opens a lesson, which needs none of these.
@@ -40,19 +37,6 @@ export function LearningPane(): ReactNode {
   if (screen.type === "lesson") return <LessonPane />
   if (isPractising) return <PracticePane />
   if (screen.type === "scenario" || screen.type === "exam" || screen.type === "start-page") return <ScenarioPane />
-  if (!isEmbedded) return <NothingOpen />
   // Until an embed has a cluster, its own lesson or scenario is still on the way.
-  return (hasCluster || error !== undefined) && <CoursePage />
-}
-
-function NothingOpen(): ReactNode {
-  const t = useText()
-  return (
-    <div className="grid justify-items-start gap-2 p-4">
-      <p>{t("course>nothingOpen")}</p>
-      <Button variant="primary" onClick={openCourseHome}>
-        {t("course>browse")}
-      </Button>
-    </div>
-  )
+  return isEmbedded && (hasCluster || error !== undefined) && <CoursePage />
 }

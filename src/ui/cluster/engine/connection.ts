@@ -84,6 +84,7 @@ const inputRequests: ReadonlySet<WorkerRequest["type"]> = new Set([
   "run",
   "type",
   "interrupt",
+  "hangup",
   "eof",
   "edited",
   "downloaded",
@@ -243,6 +244,11 @@ export const run = async (
 /** Starts a shell command and streams its output to the listener. Returns the command's ID. */
 export const startLine = (line: string, options: RunOptions, onMessage: OutputListener): string =>
   handle ? pendingRequests.start(handle, line, options, onMessage) : ""
+
+/** Interrupts a command that was running when its cluster was last closed. */
+export function hangUp(command: string, onEnd: OutputListener): void {
+  if (handle && !world.getState().failed) pendingRequests.hangUp(handle, command, onEnd)
+}
 
 /** Returns a unique name for a shell session. */
 export const newName = (): string => pendingRequests.name()

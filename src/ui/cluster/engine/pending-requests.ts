@@ -96,6 +96,12 @@ export class PendingRequests {
     return run
   }
 
+  /** Interrupts a command that this page no longer follows. The listener receives only its end. */
+  hangUp(engine: EngineHandle, run: string, listener: OutputListener): void {
+    this.#running.set(run, listener)
+    engine.send({ type: "hangup", run })
+  }
+
   /** Runs a command and collects its output. Undefined if the world closes first. */
   run(engine: EngineHandle, line: string, options: RunOptions): Promise<CommandResult | undefined> {
     return new Promise((end) => {

@@ -6,7 +6,6 @@ import { nextRequestId, onResponse, sendOpening } from "../engine/connection.ts"
 import { whyRefused } from "../engine/refusal.ts"
 import { world } from "../engine/world.ts"
 import { sandboxActivity } from "./cluster-store.ts"
-import { dismissClusterNotice } from "./notices.ts"
 import { lockCluster, rememberCluster, type ClusterLock } from "./tab-lock.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { Booted, Failed, OpeningRequest } from "../../../worker/protocol/protocol.ts"
@@ -117,7 +116,6 @@ function onBooted({ id, until }: Booted): void {
   // The engine handles requests in order, so this cluster has replaced all earlier ones.
   for (const earlier of openings.keys()) if (earlier < id) close(earlier)
   opening.status = "booted"
-  if (opening.cluster.id !== currentCluster.getState().id) dismissClusterNotice()
   rememberCluster(opening.cluster.id)
   currentCluster.setState({ ...opening.cluster, until, delays: undefined, isBeingReplaced: isAnyRequested() })
   opening.resolve({ type: "booted" })

@@ -51,21 +51,18 @@ export function showNoticeOnce(say: Notice["say"], key: string): void {
   showNotice({ say, values: {} })
 }
 
-const aboutOneCluster: ReadonlySet<Notice["say"] | undefined> = new Set([
-  "linked",
-  "unreadable",
-  "another_same",
-  "another_differs",
-  "another_unknown",
-  "sameOutcomes",
-  "sameOutcomesLater",
-  "lessonClusterMissing",
-  "sandboxBusy",
-  "restarted",
-  "stoodStill",
+const lossWarnings: ReadonlySet<Notice["say"] | undefined> = new Set([
+  "damaged",
+  "evictable",
+  "full",
+  "memory",
+  "editorUnsaved",
+  "importUnsaved",
+  "progressUnsaved",
+  "restoredUnsaved",
 ] as const)
 
-/** Dismisses a notice that would be wrong for the next cluster. */
-export function dismissClusterNotice(): void {
-  if (aboutOneCluster.has(shownNotice.getState()?.say)) dismissNotice()
+/** When the user moves on, only a warning that work may be lost stays. */
+export function dismissUnlessWarning(): void {
+  if (!lossWarnings.has(shownNotice.getState()?.say)) dismissNotice()
 }

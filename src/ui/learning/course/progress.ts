@@ -11,11 +11,13 @@ import {
   withLostWork,
   earnedTasks,
 } from "../../../teaching/lessons/progress.ts"
+import { withRecordedRequirements } from "../../../teaching/lessons/standing.ts"
 import { storage } from "../../platform/storage.ts"
 import { micros } from "../../../core/base/time.ts"
 import { delayedTime } from "../../../worker/protocol/time.ts"
 import { currentCluster } from "../../cluster/saving/current-cluster.ts"
 import { reportSave } from "../../cluster/saving/failed-saves.ts"
+import { savedClusters } from "../../cluster/saving/cluster-list.ts"
 
 export type { LessonRecord } from "../../../teaching/lessons/progress.ts"
 
@@ -101,6 +103,22 @@ currentCluster.subscribe(({ id, delays }, before) => {
     setLessonRecord(lesson, { checkpoint: { ...checkpoint, at } })
   }
 })
+
+/** This is not new work, so it leaves `earnedAt` alone, which decides whether an assignment is late. */
+function creditRecordedRequirements(): void {
+  const { clusters } = savedClusters.getState()
+  const { journeys } = progressStore.getState()
+  const changed = Object.entries(journeys).flatMap(([lesson, record]) => {
+    const credited = withRecordedRequirements(record, clusters.find(({ id }) => id === record.cluster)?.saved.outcomes)
+    return credited === record ? [] : [[lesson, credited] as const]
+  })
+  if (changed.length > 0) progressStore.setState({ journeys: { ...journeys, ...Object.fromEntries(changed) } })
+}
+
+// A restored backup brings its clusters and its progress one after the other.
+savedClusters.subscribe(({ clusters }, before) => clusters !== before.clusters && creditRecordedRequirements())
+progressStore.subscribe(creditRecordedRequirements)
+creditRecordedRequirements()
 
 export const notStarted: LessonRecord = {
   cluster: "",

@@ -19,6 +19,8 @@ export interface AssignmentStatus {
   readonly status: LessonStatus
   /** The tasks passed in a lesson, or the best result of a drill, incident or exam. */
   readonly result?: Score | undefined
+  /** Whether its result is unknown, because something that it depends on has not loaded. */
+  readonly isPending?: boolean
   /** Whether it is running in the open cluster. */
   readonly isRunning?: boolean
   /** The id of its latest saved cluster, if it has no result yet and is not open. */
@@ -33,6 +35,7 @@ export function useAssignmentStatus(syllabus: Syllabus): (assignment: Assignment
   // While a saved cluster is replayed, a run that has ended looks as if it were running.
   const isReplaying = useCurrentCluster(({ until }) => until !== undefined)
   const clusters = useSavedClusters((state) => state.clusters)
+  const isListed = useSavedClusters((state) => state.isListed)
   const openName = useCurrentCluster(({ activity }) => scenarioOfActivity(activity))
   const running = useWorld(({ scenarioRun: run }) => {
     if (!run || run.isOfLesson || run.endedAt !== undefined) return undefined
@@ -42,11 +45,14 @@ export function useAssignmentStatus(syllabus: Syllabus): (assignment: Assignment
   return (assignment) => {
     if (assignment.kind === "lesson") {
       const record = journeys[assignment.name]
+      // Part of the points of 0.2.0 is only in the lesson's cluster.
+      if (record && record.earned === undefined && !isListed) return { status: lessonStatus(record), isPending: true }
       const score = record && lessonScore(record)
       return { status: score?.passed ? "completed" : lessonStatus(record), result: score }
     }
     const isIncident = assignment.kind === "incident"
-    const name = isIncident ? incidents.get(assignment.id) : resultNameOf(assignment, student)
+    if (isIncident && student !== "" && !incidents) return { status: "new", isPending: true }
+    const name = isIncident ? incidents?.get(assignment.id) : resultNameOf(assignment, student)
     const result = name !== undefined && Object.hasOwn(scenarios, name) ? scenarios[name] : undefined
     const names = isIncident ? [name] : [savedNameOf(assignment), assignment.title]
     const isRunning = !isReplaying && running !== undefined && names.includes(running)
@@ -67,14 +73,20 @@ const countsFor = (run: SavedCluster, assignment: Assignment, student: string): 
   normalizeStudent(scenarioIn(run).student || student) === normalizeStudent(student) &&
   gradingCaveat(inputBodies(run), [assignment], student, scenarioNameIn(run)) === undefined
 
-/** The scenario name of each of the student's incidents, by the id of its assignment. */
-function useIncidentNames(syllabus: Syllabus, student: string): ReadonlyMap<string, string> {
-  const [names, setNames] = useState<ReadonlyMap<string, string>>(new Map())
+interface DrawnIncidents {
+  readonly student: string
+  readonly names: ReadonlyMap<string, string>
+}
+
+/** The scenario name of each of the student's incidents, by the id of its assignment. Undefined until they are drawn. */
+function useIncidentNames(syllabus: Syllabus, student: string): ReadonlyMap<string, string> | undefined {
+  const [drawn, setDrawn] = useState<DrawnIncidents>()
   useEffect(() => {
     const incidents = syllabus.weeks
       .flatMap(({ assignments }) => assignments)
       .filter((each) => each.kind === "incident")
-    if (incidents.length === 0 || student === "") return
+    if (incidents.length === 0 || student === "") return undefined
+    let isCurrent = true
     const find = async (): Promise<void> => {
       const { assignedIncident, catalogueOf } = await import("../practice/incident-catalogue.ts")
       const found = new Map<string, string>()
@@ -82,10 +94,13 @@ function useIncidentNames(syllabus: Syllabus, student: string): ReadonlyMap<stri
         const { code } = assignedIncident(await catalogueOf(each.pool.edition), each, student)
         found.set(each.id, scenarioNameOf(code))
       }
-      setNames(found)
+      if (isCurrent) setDrawn({ student, names: found })
     }
     // Opening the incident reports why it cannot be drawn.
     find().catch(() => {})
+    return () => {
+      isCurrent = false
+    }
   }, [syllabus, student])
-  return names
+  return drawn?.student === student ? drawn.names : undefined
 }

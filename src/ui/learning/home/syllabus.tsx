@@ -40,6 +40,7 @@ export function SyllabusSection({
   const open = all.filter((each) => statusOf(each).status !== "completed")
   const next = open.find((each) => statusOf(each).isRunning) ?? open[0]
   const hasUnfinished = open.map(statusOf).some(({ isRunning, unfinished }) => isRunning || unfinished)
+  const isKnown = !all.some((each) => statusOf(each).isPending)
   const progress = { done: all.length - open.length, all: all.length }
   return (
     <section aria-labelledby={heading} className="grid grid-cols-1 gap-6" data-testid="syllabus">
@@ -64,12 +65,12 @@ export function SyllabusSection({
             <p className="text-[15px]">{t("course>syllabus>allDone")}</p>
           )}
           <p className="grid w-full max-w-80 gap-1.5 text-small text-muted" data-testid="syllabus-progress">
-            {t("course>syllabus>progress", progress)}
-            <Bar {...progress} />
+            <span className="min-h-lh">{isKnown && t("course>syllabus>progress", progress)}</span>
+            <Bar done={isKnown ? progress.done : 0} all={progress.all} />
           </p>
-          <p className="text-small text-muted" data-testid="syllabus-total">
-            {t("course>syllabus>total", { percent: totalPercent(all, (each) => statusOf(each).result) })}
-            {hasUnfinished && ` ${t("course>syllabus>notInTotal")}`}
+          <p className="min-h-lh text-small text-muted" data-testid="syllabus-total">
+            {isKnown && t("course>syllabus>total", { percent: totalPercent(all, (each) => statusOf(each).result) })}
+            {isKnown && hasUnfinished && ` ${t("course>syllabus>notInTotal")}`}
           </p>
         </div>
         <div className="grid grid-cols-1 content-center gap-2">
@@ -90,6 +91,7 @@ export function SyllabusSection({
 function WeekList({ week, statusOf }: { readonly week: Week; readonly statusOf: StatusOf }): ReactNode {
   const t = useText()
   const { title, summary, assignments } = week
+  const isKnown = !assignments.some((each) => statusOf(each).isPending)
   const done = assignments.filter((each) => statusOf(each).status === "completed").length
   return (
     <div className="grid grid-cols-1 gap-x-6 gap-y-2 @4xl:grid-cols-[1fr_3fr]">
@@ -97,7 +99,9 @@ function WeekList({ week, statusOf }: { readonly week: Week; readonly statusOf: 
         <h3 className="text-[15px] font-semibold">{title}</h3>
         {summary !== undefined && <p className="whitespace-pre-line text-muted">{summary}</p>}
         {assignments.length > 0 && (
-          <p className="text-small text-muted">{t("course>count", { done, all: assignments.length })}</p>
+          <p className="min-h-lh text-small text-muted">
+            {isKnown && t("course>count", { done, all: assignments.length })}
+          </p>
         )}
       </div>
       <ol className={`${card} divide-y divide-line self-start overflow-hidden empty:hidden`}>

@@ -19,6 +19,8 @@ export interface SessionEnvironment {
    */
   run(line: string, shell: string, listener: (output: TerminalOutput | undefined) => void): string
   interrupt(run: string): void
+  /** Interrupts a command from before a reload. The listener receives only its end. */
+  hangUp(run: string, listener: (output: TerminalOutput | undefined) => void): void
   type(run: string, text: string): void
   eof(run: string): void
   edited(run: string, text: string | null): void

@@ -47,6 +47,10 @@ class TestTerminal implements SessionEnvironment {
 
   acceptsCommands = () => this.isReady
   interrupt = (run: string) => void this.calls.push(`interrupt ${run}`)
+  hangUp = (run: string, listener: TestTerminal["emit"]) => {
+    this.emit = listener
+    this.calls.push(`hang up ${run}`)
+  }
   type = (run: string, text: string) => void this.calls.push(`type ${run} ${JSON.stringify(text)}`)
   eof = (run: string) => void this.calls.push(`eof ${run}`)
   written = (run: string, text: string) => void this.calls.push(`written ${run} ${text}`)
@@ -379,3 +383,22 @@ test("a held line that is cancelled stays at the prompt and does not run", () =>
   terminal.session.releaseHeld()
   expect([terminal.calls, terminal.session.status.getState().text]).toEqual([[], "kubectl delete pod web"])
 })
+
+test.each(["reload", "visit to another cluster"])(
+  "after a %s, the command is interrupted before a held line runs",
+  (cause) => {
+    const [before, after] = [new TestTerminal(), new TestTerminal()]
+    before.session.press("sleep 100\r")
+    if (cause !== "reload") before.emit(undefined)
+    after.isReady = false
+    after.session.restoreScrollback({ ...before.session.scrollback(), shell: "kept" })
+    after.session.press("pwd\r")
+    after.session.releaseHeld()
+    expect(after.calls).toEqual([])
+    // A second reload during the replay must not forget the command.
+    expect(after.session.scrollback().unfinished?.run).toBe("run-1")
+    after.isReady = true
+    after.session.releaseHeld()
+    expect([after.calls[0], after.calls.at(-1)]).toEqual(["hang up run-1", "run pwd in kept"])
+  },
+)

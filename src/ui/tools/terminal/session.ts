@@ -36,10 +36,18 @@ export interface SessionSnapshot {
   readonly line: string
 }
 
+/** A command that may have been running when its cluster closed. */
+interface UnfinishedCommand {
+  readonly run: string
+  /** What to print when it is interrupted. */
+  readonly note: string
+}
+
 /** What a reloaded page needs to show a session again. */
 export interface Scrollback {
-  /** Undefined if a command occupied the shell. */
+  /** Releases up to 0.3.0 stored none if a command occupied the shell. */
   readonly shell?: string | undefined
+  readonly unfinished?: UnfinishedCommand | undefined
   readonly entries: readonly Entry[]
   readonly line: string
 }
@@ -88,6 +96,8 @@ export class Session {
    * running at the new time, and occupy the shell.
    */
   #abandonedRun: string | undefined
+  /** It is interrupted as soon as its cluster accepts commands again. */
+  #unfinished: UnfinishedCommand | undefined
 
   constructor(env: SessionEnvironment, history: History, host?: string) {
     this.#env = env
@@ -143,27 +153,47 @@ export class Session {
 
   scrollback(): Scrollback {
     // Another cluster may have opened already.
-    const { branch, now } = this.#lastPosition
+    const { now } = this.#lastPosition
     const entries = this.#transcript.entries.map((entry) => ({ ...entry, at: entry.at ?? now }))
-    if (this.#mode.type === "ready") return { shell: this.#shell, entries, line: this.#line.text }
-    // The next page cannot reach the running command, so it starts a new shell in the home directory.
-    const id = (entries.at(-1)?.id ?? 0) + 1
-    const text = this.#mode.type === "editing" ? `${this.#env.messages.editInterrupted(this.#mode.name)}\n` : ""
-    const home: Entry = { id, text, directory: homeOf(this.host), branch, at: now, after: now }
-    return { entries: [...entries, home], line: this.#line.text }
+    return { shell: this.#shell, entries, line: this.#line.text, unfinished: this.#unfinishedCommand() }
+  }
+
+  #unfinishedCommand(): UnfinishedCommand | undefined {
+    const mode = this.#mode
+    if (mode.type === "running") return { run: mode.run, note: "^C\n" }
+    if (mode.type === "editing") return { run: mode.run, note: `${this.#env.messages.editInterrupted(mode.name)}\n` }
+    return this.#unfinished ?? (this.#abandonedRun === undefined ? undefined : { run: this.#abandonedRun, note: "" })
+  }
+
+  /** Interrupts the command from before a reload, which lets its shell keep what the line had changed. */
+  #endUnfinished(): void {
+    if (!this.#unfinished) return
+    const { run, note } = this.#unfinished
+    this.#unfinished = undefined
+    // In the past, it runs on until the next command starts a branch.
+    this.#abandonedRun = run
+    if (note !== "") this.#append(note)
+    this.#env.hangUp(run, (output) => {
+      if (output?.type !== "terminal/end") return
+      this.#changeDirectory(output.directory)
+      this.#draw()
+    })
   }
 
   /** Continues from before a reload. Whatever has been typed since then stays on the line. */
-  restoreScrollback({ shell, entries, line }: Scrollback): void {
+  restoreScrollback({ shell, entries, line, unfinished }: Scrollback): void {
+    this.#unfinished = unfinished
     this.#shell = shell ?? this.#shell
     this.#transcript.restore(entries)
     this.#drawAll(this.#visibleEntries())
     if (this.#line.text === "") this.write(line, line.length)
   }
 
-  /** Runs the line that was entered before the cluster accepted commands, if it does now. */
+  /** Once the cluster accepts commands, frees the shell and runs the line that was entered meanwhile. */
   releaseHeld(): void {
-    if (this.#heldKeys.length === 0 || !this.#env.acceptsCommands()) return
+    if (!this.#env.acceptsCommands()) return
+    this.#endUnfinished()
+    if (this.#heldKeys.length === 0) return
     const keys = this.#heldKeys
     this.#setHeld([])
     for (const key of keys) this.#pressKey(key)
@@ -439,6 +469,7 @@ export class Session {
   }
 
   #run(line: string): void {
+    this.#endUnfinished()
     if (this.#abandonedRun !== undefined) this.#hangUp(this.#abandonedRun)
     this.#abandonedRun = undefined
     this.#stopping = false
@@ -448,7 +479,11 @@ export class Session {
   }
 
   #onOutput(run: string, line: string, output: TerminalOutput | undefined): void {
-    if (output === undefined) return this.#finish(undefined)
+    if (output === undefined) {
+      this.#unfinished = this.#unfinishedCommand()
+      this.#waiting = []
+      return this.#finish(undefined)
+    }
     switch (output.type) {
       case "terminal/out":
         return this.#append(output.text)
@@ -481,15 +516,18 @@ export class Session {
     this.#line = newLine(this.#history.lines)
   }
 
+  #changeDirectory(directory: string | undefined): void {
+    if (directory === undefined || directory === this.#directory) return
+    this.#directory = directory
+    this.#append("", directory)
+  }
+
   #finish(directory: string | undefined): void {
     const mode = this.#mode
     if (mode.type === "editing") mode.close()
     if (this.#abandonedRun !== undefined) this.#waiting = []
     this.#screen?.write(softReset)
-    if (directory !== undefined && directory !== this.#directory) {
-      this.#directory = directory
-      this.#append("", directory)
-    }
+    this.#changeDirectory(directory)
     this.status.setState({ mode: { type: "ready" } })
     this.#draw()
     this.#next()

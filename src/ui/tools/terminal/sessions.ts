@@ -2,7 +2,7 @@ import type { OutputListener } from "../../cluster/engine/pending-requests.ts"
 import { translateMessage } from "../../../messages/format.ts"
 import { commandEnded, commandStarted, lineTyped } from "../coach/ask.ts"
 import { editText } from "../editor/task.ts"
-import { complete, newName, onFrame, startLine, sendToCommand } from "../../cluster/engine/connection.ts"
+import { complete, newName, onFrame, startLine, sendToCommand, hangUp } from "../../cluster/engine/connection.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { settings } from "../../view-state/settings.ts"
@@ -88,6 +88,7 @@ const environmentOf = (id: string, host: string | undefined, tracker: CommandTra
     tracker.interrupt()
     sendToCommand({ type: "interrupt", run })
   },
+  hangUp,
   type(run, text) {
     tracker.type(text)
     sendToCommand({ type: "type", run, text })
@@ -178,7 +179,11 @@ export function syncSessions(): void {
     // A line that was waiting was meant for a cluster that the user has left, or that did not open.
     if (hasBegun || screen.status === "failed" || hidesCluster(screen))
       for (const session of sessions.values()) session.cancelHeld()
-    if (hasBegun) noteLeftLine()
+    if (hasBegun) {
+      noteLeftLine()
+      // A hand-over to another tab sends the stored shells along.
+      storeShells()
+    }
     releaseHeld()
   })
   currentCluster.subscribe(releaseHeld)
@@ -192,6 +197,8 @@ export function syncSessions(): void {
       storeShells(before)
       cluster = undefined
       handOverLine(sessions.get(before.shown), first)
+      // Interrupting their commands now would reach the new cluster.
+      for (const { id } of before.tabs) sessions.delete(id)
     }
     for (const [id, session] of sessions) {
       if (tabs.some((each) => each.id === id)) continue

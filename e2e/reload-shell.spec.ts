@@ -1,0 +1,35 @@
+import { monaco } from "./support/editor.ts"
+import { test } from "./support/fixtures.ts"
+import { Terminal } from "./support/terminal.ts"
+
+test("a reload during an edit keeps the shell's directory, variables and aliases", async ({
+  page,
+  cluster,
+  terminal,
+}) => {
+  await terminal.submit("mkdir w; cd w; export A=1; alias kg='kubectl get'; vi answer.yaml")
+  await cluster.advance(1)
+  await monaco(page).locator(".view-lines").click()
+  await page.keyboard.type("ihalf")
+  await cluster.reload()
+  await terminal.open()
+  await terminal.expectText(/answer.yaml was interrupted[^]*:~\/w\$$/)
+  await terminal.run("echo $A $(pwd); kg nodes")
+  await terminal.expectText(/1 \/home\/learner\/w\nNAME/)
+})
+
+test("a reload of a playing cluster interrupts the command of every terminal @long", async ({ page }) => {
+  await page.goto("/?sandbox")
+  const terminal = await new Terminal(page).open()
+  await terminal.submit("while true; do echo tick | tee ~/ticks; sleep 1; done")
+  await terminal.expectText(/^tick/m)
+  await page.getByTestId("more-shells").click()
+  await terminal.focus()
+  await terminal.submit("cd /tmp; A=2; ssh node-1")
+  await terminal.expectText("root@node-1")
+  await page.reload()
+  await terminal.open()
+  await terminal.expectText(/\^C\nlearner@laptop:\/tmp\$$/)
+  await terminal.run("rm ~/ticks; sleep 2; test -e ~/ticks || echo stopped $A")
+  await terminal.expectText("stopped 2")
+})
