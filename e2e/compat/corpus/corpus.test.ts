@@ -5,6 +5,7 @@ import { corrections, ofKind, recordingNamed, recordings } from "./files.ts"
 test.each([
   ["0.1.0", 40],
   ["0.2.0", 68],
+  ["0.3.0", 75],
 ])("the corpus has every lesson, drill and exam of %s", (release, lessons) => {
   const count = (kind: string): number =>
     ofKind(kind).filter((name) => name.startsWith(`${release}/`) && !name.endsWith("-before-rewind")).length

@@ -37,7 +37,7 @@ async function save(page: FakePage): Promise<Saved> {
 
 async function open(from: Source, snapshot?: SnapshotBytes): Promise<FakePage> {
   const page = new FakePage(1)
-  page.send({ type: "open", from, snapshot })
+  page.send({ type: "open", id: 0, from, snapshot })
   while (!(page.last("opened") ?? page.last("refused"))) await page.advance()
   expect(page.last("refused")).toBeUndefined()
   return page

@@ -29,7 +29,7 @@ async function reload(before: FakePage, workers: 1 | 2 = 1): Promise<FakePage> {
   before.send({ type: "save", id: 1 })
   await before.advance()
   const page = new FakePage(workers)
-  page.send({ type: "open", from: { type: "saved", saved: before.last("saved")?.saved } })
+  page.send({ type: "open", id: 0, from: { type: "saved", saved: before.last("saved")?.saved } })
   while (!page.last("opened")) await page.advance()
   expect(page.last("opened")?.differences ?? []).toEqual([])
   return page

@@ -40,7 +40,7 @@ const initial: View = {
   notice: undefined,
 }
 
-export const viewStore = createStore<View>()(() => initial)
+const viewStore = createStore<View>()(() => initial)
 
 export const useView = <T>(select: (view: View) => T): T => useStore(viewStore, select)
 

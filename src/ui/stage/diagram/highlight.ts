@@ -11,7 +11,7 @@ export interface Highlight {
   readonly ranAt?: number | undefined
 }
 
-export const noHighlight: Highlight = { on: [], action: undefined }
+const noHighlight: Highlight = { on: [], action: undefined }
 
 export const highlight = createStore<Highlight>()(() => noHighlight)
 

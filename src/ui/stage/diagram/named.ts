@@ -7,7 +7,7 @@ import { useDisplay } from "./direction.ts"
 import { useHighlight } from "./highlight.ts"
 
 /** The keys of further cards to keep in view, without marking or enlarging them. */
-export const keptInView = createStore<{ readonly keys: readonly string[] }>()(() => ({ keys: [] }))
+const keptInView = createStore<{ readonly keys: readonly string[] }>()(() => ({ keys: [] }))
 
 /** The keys that the current step names, most important first. */
 export function useNamedKeys(): readonly string[] {

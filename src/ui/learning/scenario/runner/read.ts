@@ -56,7 +56,10 @@ async function readNamed(name: string, needsStudent: boolean): Promise<ChosenSce
     const { file, files } = await incidentFiles(name)
     return asIncident(await readFile(file, files))
   }
-  if (!isTaskSetName(name)) return void reportIfUnknown(name)
+  if (!isTaskSetName(name)) {
+    reportIfUnknown(name)
+    return undefined
+  }
   const text = await taskSetFile(name)
   const read = typeof text === "string" ? await readFile("exam.yaml", { "exam.yaml": text }) : undefined
   return read && "source" in read ? { ...read, startsAtOnce: read.source.scenario.script["practice"] === true } : read
