@@ -4,6 +4,7 @@ import type { History } from "../history/history.ts"
 import { isAllowedRequest, type Exam } from "./exam-mode.ts"
 import { mutatingRequests, terminalRequests, type WorldRequest } from "./request-categories.ts"
 import { sizeOfInput } from "./terminal-input.ts"
+import { interrupted } from "./terminal-output.ts"
 import type { WorkerResponse, WorkerRequest } from "../protocol/protocol.ts"
 import type { Moment } from "../protocol/lecture.ts"
 import type { Refused } from "../protocol/refusal.ts"
@@ -77,7 +78,7 @@ function isBeforeOpening({ local, branch, now }: Circumstances["history"]): bool
   return branch.inputs.some(({ at, body }) => at > now && body.type === "play/start" && "past" in body.script)
 }
 
-/** The responses to a refused request. A refused command also ends, so that its terminal does not wait for it. */
+/** The responses to a refused request. A refused command or hangup also ends, so that its terminal does not wait. */
 export function refusalResponses(refusal: Refusal, request: WorkerRequest): readonly WorkerResponse[] {
   const refused: Refused = {
     type: "refused",
@@ -87,8 +88,9 @@ export function refusalResponses(refusal: Refusal, request: WorkerRequest): read
     ...(request.type === "share" ? { shared: true } : {}),
     ...(request.type === "run" ? { run: request.run } : {}),
   }
-  if (request.type !== "run") return [refused]
-  return [refused, { type: "output", outputs: [{ type: "terminal/end", run: request.run, exit: 1 }] }]
+  if (request.type !== "run" && request.type !== "hangup") return [refused]
+  const exit = request.type === "run" ? 1 : interrupted
+  return [refused, { type: "output", outputs: [{ type: "terminal/end", run: request.run, exit }] }]
 }
 
 /**
