@@ -86,10 +86,15 @@ export class Branches {
       : branch
   }
 
-  /** Records the Git commits that a branch has made so far. A replay of its past has made fewer. */
+  /**
+   * Records the Git commits that a branch has made so far. A replay of its past has made fewer. A retimed branch can also
+   * list commits after its end, which a new input may move or prevent.
+   */
   noteCommits(id: number, commits: readonly CommitTime[]): void {
     const branch = this.get(id)
-    if (commits.length > (branch.commits?.length ?? 0)) this.#put({ ...branch, commits })
+    const last = commits.at(-1)
+    const listed = branch.commits?.[commits.length - 1]
+    if (last?.key !== listed?.key || last?.at !== listed?.at) this.#put({ ...branch, commits })
   }
 
   rename(id: number, name: string): void {

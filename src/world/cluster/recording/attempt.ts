@@ -16,6 +16,8 @@ const pollInterval = millis(100)
 const waitMax = minutes(2)
 /** Bounds the work that one recording can cause. */
 const totalWaitMax = minutes(30)
+/** How long after a branch's last input its commits are awaited. No input can quote a later one. */
+const commitWaitMax = minutes(10)
 
 /** How far the replay of a branch has come. */
 interface Position {
@@ -99,10 +101,16 @@ export class Attempt {
     this.#beforeSaving = { replay: replay.fork(), branch, delays }
   }
 
-  /** Runs on until the commits are made that the branch has recorded, or that its last command can quote. */
-  *#awaitCommits({ commits = [], end }: SavedBranch, { replay, delays }: Position): Sliced<void> {
+  /**
+   * Runs on until the commits are made that the branch has recorded, or that its last command can quote. A slower
+   * command can make them after the branch's end.
+   */
+  *#awaitCommits({ id, commits = [] }: SavedBranch, { replay, delays }: Position): Sliced<void> {
+    const lastInput = inputsOf(this.#saved, id).at(-1)
+    const lastInputAt = lastInput ? delayedInputTime(lastInput, delays) : 0
     const lastRecorded = delayedTime(commits.at(-1)?.at ?? micros(0), delays)
-    const limit = Math.min(Math.max(lastRecorded, replay.now) + waitMax, delayedTime(end, delays))
+    const limit = Math.min(Math.max(lastRecorded, replay.now) + waitMax, lastInputAt + commitWaitMax)
+    if (limit <= replay.now) return
     yield* replay.runTo(micros(limit), () => replay.kernel.commits.length < commits.length || replay.running.length > 0)
   }
 

@@ -1,8 +1,9 @@
-import { assert, expect, test } from "vitest"
+import { assert, expect, test, vi } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import type { Saved } from "../../../core/sim/recording.ts"
 import { engineId } from "../engine-id.ts"
 import { epochMicros } from "../epoch.ts"
+import { CommandReplay } from "./command-replay.ts"
 import { readSaved } from "./read.ts"
 import { retime } from "./retime.ts"
 import { writeSaved } from "./write.ts"
@@ -153,4 +154,29 @@ test("a branch inherits the delays before its fork, and a lecture's moments move
   ])
   expect(retimed.moments?.map(({ at }) => rounded(at))).toEqual([14, 16, 10])
   expect(retime(retimed)).toBe(retimed)
+})
+
+const withGit = { topology: { profile: 4, nodes: 1 } }
+const slowCommit = line("git init -q; sleep 5; git commit -q --allow-empty -m a")
+const neverMade = { key: "a", at: seconds(3), seconds: 1 }
+
+test("a commit that slips past the end of its branch keeps its second", () => {
+  const commitsAfter = (end: number, commits: object[]) => {
+    const saved = recording([], 1, { ...withGit, branches: [{ ...branch([[2, slowCommit]], 10), commits }] })
+    return retime({ ...saved, branches: saved.branches.map((each) => ({ ...each, end: seconds(end) })) }).branches[0]
+      ?.commits
+  }
+  const made = commitsAfter(10, [neverMade])?.[0]
+  assert(made)
+  // Grading ends a rewound branch at the saved moment, before its last input.
+  for (const end of [4, 1])
+    expect(commitsAfter(end, [{ ...neverMade, key: made.key }])).toEqual([{ ...made, seconds: 1 }])
+})
+
+test("a recorded commit is awaited only for minutes after the last input", () => {
+  const runTo = vi.spyOn(CommandReplay.prototype, "runTo")
+  const commits = [{ ...neverMade, at: seconds(10_800) }]
+  retime(recording([], 10_800, { branches: [{ ...branch([[1, line("true")]], 10_800), commits }] }))
+  expect(runTo.mock.lastCall?.[0]).toBe(seconds(601))
+  runTo.mockRestore()
 })

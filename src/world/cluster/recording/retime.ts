@@ -85,7 +85,10 @@ class Retiming {
 }
 
 function withCommits(saved: Saved, { commits }: Attempt): Saved {
-  if (!saved.branches.some((branch) => branch.commits || commits.get(branch.id)?.length)) return saved
+  const isUnchanged = saved.branches.every(
+    (branch) => JSON.stringify(branch.commits ?? []) === JSON.stringify(commits.get(branch.id) ?? []),
+  )
+  if (isUnchanged) return saved
   const branches = saved.branches.map(({ commits: _recorded, ...branch }) => ({
     ...branch,
     ...commitsField(commits.get(branch.id)),

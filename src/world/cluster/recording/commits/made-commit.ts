@@ -1,8 +1,8 @@
 // A commit or tag of a replay, with enough of its repository to tell which id it would have had at other times.
 import type { CommitDraft } from "../../../../core/git/drafts.ts"
-import { hashObject, MemoryStore, readBlob } from "../../../../core/git/objects.ts"
+import { hashObject, MemoryStore, readBlob, shortId } from "../../../../core/git/objects.ts"
 import { snapshotOf, writeTree } from "../../../../core/git/snapshots.ts"
-import type { Commit, ObjectId, Snapshot, Tag } from "../../../../core/git/types.ts"
+import type { Commit, ObjectId, ObjectReader, Snapshot, Tag } from "../../../../core/git/types.ts"
 
 /** What is known about the time that a commit had in the recorded run. */
 export interface Estimate {
@@ -41,19 +41,50 @@ const idPattern = /[\da-f]{7,40}/g
 const named = (commits: readonly MadeCommit[], prefix: string): MadeCommit | undefined =>
   commits.findLast(({ id }) => id.startsWith(prefix))
 
-export function madeCommit(draft: CommitDraft, estimate: Estimate, earlier: readonly MadeCommit[]): MadeCommit {
-  const { madeAt, objects } = draft
-  const object = madeAt(estimate.seconds)
-  const namedIn = (text: string): readonly MadeCommit[] =>
-    (text.match(idPattern) ?? []).flatMap((prefix) => named(earlier, prefix) ?? [])
-  const files = snapshotOf(objects, object.type === "commit" ? object.tree : undefined)
-  const texts = [...files].map(([path, { id }]) => [path, readBlob(objects, id)] as const)
-  const quotingFiles = new Map(texts.filter(([, text]) => namedIn(text).length > 0))
-  const links = object.type === "commit" ? object.parents : [object.target]
-  const amended = earlier.findLast((other) => keepsDateOf(madeAt(0), other.object))
-  const needs = new Set([...links, object.message, ...quotingFiles.values()].flatMap(namedIn))
-  if (amended) needs.add(amended)
-  return { ...estimate, id: hashObject(object), object, madeAt, needs: [...needs], amended, files, quotingFiles }
+/** Describes the commits of one replay. It reads each version of a file once, however many commits have it. */
+export class CommitIndex {
+  readonly #byShortId = new Map<string, readonly MadeCommit[]>()
+  readonly #idsByBlob = new Map<ObjectId, readonly string[]>()
+
+  /** `earlier` lists the commits before it on its branch. */
+  add({ madeAt, objects }: CommitDraft, estimate: Estimate, earlier: readonly MadeCommit[]): MadeCommit {
+    const object = madeAt(estimate.seconds)
+    const onBranch = new Set(earlier)
+    const namedBy = (prefixes: readonly string[]): readonly MadeCommit[] =>
+      prefixes.flatMap((prefix) => this.#withPrefix(prefix).findLast((other) => onBranch.has(other)) ?? [])
+    const links = object.type === "commit" ? object.parents : [object.target]
+    const needs = new Set(namedBy([...links, ...this.#idsIn(object.message)]))
+    const files = snapshotOf(objects, object.type === "commit" ? object.tree : undefined)
+    const quotingFiles = new Map<string, string>()
+    for (const [path, file] of files) {
+      const quoted = namedBy(this.#idsInBlob(objects, file.id))
+      if (quoted.length > 0) quotingFiles.set(path, readBlob(objects, file.id))
+      for (const other of quoted) needs.add(other)
+    }
+    const undated = madeAt(0)
+    const amended = earlier.findLast((other) => keepsDateOf(undated, other.object))
+    if (amended) needs.add(amended)
+    const id = hashObject(object)
+    const commit: MadeCommit = { ...estimate, id, object, madeAt, needs: [...needs], amended, files, quotingFiles }
+    this.#byShortId.set(shortId(id), [...this.#withPrefix(shortId(id)), commit])
+    return commit
+  }
+
+  #withPrefix(prefix: string): readonly MadeCommit[] {
+    return this.#byShortId.get(shortId(prefix))?.filter(({ id }) => id.startsWith(prefix)) ?? []
+  }
+
+  /** The words that name a commit on any branch. */
+  #idsIn(text: string): readonly string[] {
+    return [...new Set<string>(text.match(idPattern))].filter((prefix) => this.#withPrefix(prefix).length > 0)
+  }
+
+  /** A file can only quote commits that are older than it, so the first answer stays true. */
+  #idsInBlob(objects: ObjectReader, blob: ObjectId): readonly string[] {
+    const ids = this.#idsByBlob.get(blob) ?? this.#idsIn(readBlob(objects, blob))
+    this.#idsByBlob.set(blob, ids)
+    return ids
+  }
 }
 
 const keepsDateOf = (undated: Commit | Tag, other: Commit | Tag): boolean =>

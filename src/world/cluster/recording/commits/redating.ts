@@ -7,9 +7,9 @@ import { clockSeconds, type CommitDating, type CommitTime } from "../../../../co
 import type { Saved, SavedBranch } from "../../../../core/sim/recording.ts"
 import { inputsOf } from "../branch-inputs.ts"
 import { delayedInputTime, type Delay } from "../delays.ts"
-import type { Estimate, MadeCommit } from "./made-commit.ts"
+import type { CommitIndex, Estimate, MadeCommit } from "./made-commit.ts"
 import { quotesOn, type Quote } from "./quotes.ts"
-import { describeCommit, searchTimes } from "./search.on-demand.ts"
+import { newCommitIndex, searchTimes } from "./search.on-demand.ts"
 import type { Guess, ScopedQuote } from "./search.ts"
 
 /** What the searches so far have found for each branch. */
@@ -39,9 +39,12 @@ export class Redating {
   readonly #applied: readonly Delay[]
   readonly #quotes: ReadonlyMap<number, readonly Quote[]>
   /** Also has the commits of copies that ran ahead. */
+  readonly #seconds = new Map<string, number>()
+  /** The same commits, described for the search. Empty if nothing is quoted. */
   readonly #made = new Map<string, MadeCommit>()
   /** The objects in the replay's repositories that a quote matches. */
   readonly #quotedObjects = new Set<ObjectId>()
+  #index: CommitIndex | undefined
   #current: Progress | undefined
 
   /** `applied` lists the delays that the inputs of `saved` already have. */
@@ -54,7 +57,11 @@ export class Redating {
 
   /** Whether the recording says anything about the ids of its commits. */
   get isNeeded(): boolean {
-    return this.#saved.branches.some(({ id, commits }) => commits || this.#quotes.get(id)?.length)
+    return this.#hasQuotes || this.#saved.branches.some(({ commits }) => commits)
+  }
+
+  get #hasQuotes(): boolean {
+    return [...this.#quotes.values()].some((quotes) => quotes.length > 0)
   }
 
   follow(progress: Progress): void {
@@ -63,10 +70,13 @@ export class Redating {
 
   readonly date: CommitDating = (draft, at, earlier) => {
     const name = nameOf({ key: draft.key, at })
-    if (this.#made.has(name) || !this.#current) return this.#made.get(name)?.seconds
+    if (this.#seconds.has(name) || !this.#current) return this.#seconds.get(name)
     const { branch } = this.#current
     const estimate = this.#estimate(this.#current, draft, at, earlier)
-    this.#made.set(name, describeCommit(draft, estimate, this.#commitsOf(earlier)))
+    this.#seconds.set(name, estimate.seconds)
+    if (!this.#hasQuotes) return estimate.seconds
+    this.#index ??= newCommitIndex()
+    this.#made.set(name, this.#index.add(draft, estimate, this.#commitsOf(earlier)))
     for (const { prefix } of this.#quotes.get(branch.id) ?? [])
       for (const id of draft.objects.idsWithPrefix(prefix)) this.#quotedObjects.add(id)
     return estimate.seconds
