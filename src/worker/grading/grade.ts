@@ -101,7 +101,6 @@ export function gradeRun(
     warnings,
     ...(differences.length > 0 && { differences }),
     ...(recordedPoints !== scored.points && { recordedPoints }),
-    ...(seen?.recordedPoints !== undefined && { recordedPoints: seen.recordedPoints }),
     ...(release === undefined ? {} : { scenarioRelease: release }),
     ...(seen?.warnings.length === 0 && {
       earlier: {

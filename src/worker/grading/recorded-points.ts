@@ -3,7 +3,10 @@ import type { GradedRun } from "../protocol/grading.ts"
 import type { Replayed } from "./replay.ts"
 import type { Submitted } from "./result.ts"
 
-/** The points of a run according to its file. A goal that was undecided when it was saved counts as in the replay. */
+/**
+ * The points of a run according to its file. A goal that was undecided when it was saved counts as in the replay. So
+ * does the cost of outages in a recording of 0.3.0, which did not store it.
+ */
 export function recordedPointsOf(
   { saved, claims }: Submitted,
   { final }: Replayed,

@@ -167,3 +167,11 @@ test("a task that another engine had passed shows both scores, and the action th
     ],
   })
 })
+
+test("a lesson whose claims are confirmed is not replayed for its differences", () => {
+  const outcomes = JSON.stringify({ actions: {}, state: { "Node gone": "Ready=True" } })
+  const clusters = clustersOf(half, (json) =>
+    json.replace(/"engine":"\w+"/, `"engine":"another","outcomes":${outcomes}`),
+  )
+  expect(verified(half, { clusters })).toMatchObject({ points: 1, flags: [], notes: [] })
+})

@@ -38,7 +38,7 @@ export function verifyLesson(work: LessonWork): VerifiedWork {
   const pointsMax = tasks.length - namesOf(tasks, "excused").length
   const refuted = namesOf(tasks, "refuted")
   const isConfirmed = refuted.length + namesOf(tasks, "unrecorded").length === 0
-  const differences = recordings.flatMap(lessonDifferences)
+  const differences = refuted.length > 0 ? recordings.flatMap((each) => lessonDifferences(lesson, each)) : []
   const score = {
     points,
     pointsMax,

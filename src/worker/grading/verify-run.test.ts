@@ -105,6 +105,18 @@ describe("a drill", () => {
     expect(verified(rewound(recorded(start(drill))))).toMatchObject({ flags: [], notes: [] })
   })
 
+  test("reports what the shown branch has lost when another branch counts", () => {
+    const lost = { engine: "another", outcomes: { actions: {}, state: { "Goal one": "passed", "Goal two": "passed" } } }
+    const differences = [{ subject: "Goal one" }, { subject: "Goal two" }]
+    expect(verified({ ...rewound(recorded(start(drill), create("one"))), ...lost })).toMatchObject({
+      points: 2,
+      recordedPoints: 5,
+      flags: [expect.stringContaining("fewer points")],
+      differences,
+    })
+    expect(verified({ ...rewound(solved), ...lost })).toMatchObject({ points: 5, flags: [], differences })
+  })
+
   test("is flagged for revealing the cause only if it earns points", () => {
     const revealed = [expect.stringContaining("revealed the hidden faults")]
     const actions = [start(drill), send({ type: "play/reveal" })]

@@ -132,7 +132,8 @@ function scenarioOf({ assignment, file, files }: Candidate): ScenarioFile {
 
 /** A student who has solved a drill may go back and try other things, so any of its branches can count. */
 function gradeBestBranch({ scenario, archive }: Match, submitted: Submitted): Graded {
-  let best = gradeRun(scenario, archive, submitted)
+  const shown = gradeRun(scenario, archive, submitted)
+  let best = shown
   const { hash: _hash, outcomes: _outcomes, ...saved } = submitted.saved
   for (const { id, end } of saved.branches) {
     if (best.verdict === "passed" || id === saved.branch || !inputsOf(saved, id).some(isStart)) continue
@@ -142,7 +143,20 @@ function gradeBestBranch({ scenario, archive }: Match, submitted: Submitted): Gr
     })
     if (other.verdict === "passed" || other.points > best.points) best = other
   }
-  return best
+  return best === shown ? shown : withFindingsOf(shown, best)
+}
+
+/** Only the shown branch has outcomes and a hash to compare with, so what its replay found stays in the report. */
+function withFindingsOf({ warnings, differences, recordedPoints }: Graded, best: Graded): Graded {
+  const reported: Graded = { ...best, ...(differences && { differences }) }
+  const isLossMadeUp = recordedPoints !== undefined && recordedPoints <= best.points
+  if (isLossMadeUp || warnings.length === 0) return reported
+  return {
+    ...reported,
+    status: "flagged",
+    warnings: [...new Set([...best.warnings, ...warnings])],
+    ...(recordedPoints !== undefined && { recordedPoints }),
+  }
 }
 
 /** The tasks of a timed exam, or else the goals. */

@@ -91,7 +91,7 @@ export interface GradedRun extends IncidentReport {
   readonly warnings: readonly string[]
   /** What turned out differently than in the recording, commands first. Absent if nothing did. */
   readonly differences?: readonly OutcomeDifference[]
-  /** The points that the file of another engine shows, if its replay gives others. They never count. */
+  /** The points that the file of another engine shows, if a replay by the same rules gives others. They never count. */
   readonly recordedPoints?: number
   /** The release whose version of a built-in scenario was used, if that is not the instructor's version. */
   readonly scenarioRelease?: string
