@@ -19,7 +19,7 @@ export const nodeWithStatus = (page: Page, name: string, status: "Ready" | "Unkn
  * The "time" variant can seek and branch, and "traffic" has simulated users.
  */
 export async function openMockEngine(page: Page, variant: "static" | "time" | "traffic" = "static"): Promise<void> {
-  await page.goto(`/e2e/pages/mock-engine.html#${variant}`)
+  await page.goto(`/e2e/pages/mock-engine.html?${variant}`)
   await diagramItem(page, "node-6").waitFor()
 }
 

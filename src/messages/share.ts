@@ -10,7 +10,7 @@ export const share = {
     locked: "A cluster runs in one tab at a time. If you continue here, the other tab saves your work and stops.",
     handedOver: "You continued this work in another tab. You can close this one, or bring the work back.",
     noResponse:
-      "The other tab did not respond, or could not save your work. Switch to that tab and check it for a warning. Then close it, and try again.",
+      "The other tab has not handed over the work. Try again, or switch to that tab: it may be busy, or unable to save.",
     takeOver: "Continue here",
     newRun: "Start a separate run",
     waiting: "Waiting for the other tab…",

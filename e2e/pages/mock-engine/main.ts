@@ -185,10 +185,10 @@ const listeners = new Set<(answer: WorkerResponse) => void>()
 const emit = (answer: WorkerResponse): void => {
   for (const listener of listeners) listener(answer)
 }
-/** With "#time" the page can seek and branch. */
-const time = location.hash === "#time" ? new MockTime(frame) : undefined
-/** With "#traffic" the page can start and stop simulated users. */
-const traffic = location.hash === "#traffic" ? new MockTraffic() : undefined
+/** With "?time" the page can seek and branch. */
+const time = location.search === "?time" ? new MockTime(frame) : undefined
+/** With "?traffic" the page can start and stop simulated users. */
+const traffic = location.search === "?traffic" ? new MockTraffic() : undefined
 let sentForHidden: readonly string[] | undefined
 
 startPage({

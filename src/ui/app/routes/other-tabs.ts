@@ -7,11 +7,12 @@ import { currentScreen, isNavigating, navigate, navigation, type RouteContext } 
 import { hidesCluster, inOtherTab, type SettledScreen } from "../../navigation/screen.ts"
 import { clusterStore } from "../../cluster/saving/cluster-list.ts"
 import { activityIn } from "../../cluster/saving/cluster-store.ts"
-import { currentCluster } from "../../cluster/saving/current-cluster.ts"
+import { currentCluster, reachableClusters } from "../../cluster/saving/current-cluster.ts"
 import { createCluster } from "../../cluster/opening/open-cluster.ts"
 import { finishEarlierSaves, saveUnlessFailed, savesEnd } from "../../cluster/saving/save.ts"
 import { acquireLock } from "../../cluster/saving/tab-lock.ts"
 import { type StoredShell, readTerminal, storeTerminal } from "../../tools/terminal/stored-terminal.ts"
+import { readLastPosition } from "../../cluster/saving/last-position.ts"
 
 type TabMessage =
   | { readonly type: "take-over"; readonly id: string }
@@ -37,7 +38,8 @@ export async function routeTakeOver(
     const stored = await clusterStore.find(id)
     signal.throwIfAborted()
     reloadEditorText(activityIn(stored))
-    return await redirect({ type: "cluster", id, ifMissing: courseHome })
+    const plays = readLastPosition(id)?.playing ?? true
+    return await redirect({ type: "cluster", id, plays, ifMissing: courseHome })
   } finally {
     lock.release()
   }
@@ -61,6 +63,8 @@ export async function routeHandOver({ signal, show, openPrevious }: RouteContext
 /** Gives up the current cluster when another tab asks for it. */
 export function answerOtherTabs(): void {
   const handOver = async (id: string): Promise<void> => {
+    // A tab that is waiting for the same cluster must not give it up as soon as it arrives.
+    if (![...reachableClusters().values()].some(({ cluster }) => cluster.id === id)) return
     await waitUntil([navigation], () => !isNavigating())
     if (id !== currentCluster.getState().id) return
     const { overlay } = navigation.getState()

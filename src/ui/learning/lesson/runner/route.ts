@@ -31,6 +31,7 @@ import type { Lesson } from "../../../../teaching/lessons/contract.ts"
 import type { LessonOpening, PreparedStart } from "../../../../worker/protocol/lesson-opening.ts"
 import type { LessonRead } from "../../../../worker/protocol/lesson.ts"
 import type { RouteContext } from "../../../navigation/navigate.ts"
+import { waitUntil } from "../../../platform/wait-until.ts"
 
 export async function routeLesson(
   { id, restart }: DestinationOf<"lesson">,
@@ -64,6 +65,8 @@ export async function routeLesson(
   creditUnaidedTasks(lesson)
   if (outcome === "open" && hasSetup()) {
     adoptReleasedText(lessonActivity(lesson.id))
+    // A lab's commands run on one of its machines, which come with the first frame.
+    if (lesson.lab) await waitUntil([world], () => world.getState().hosts.size > 0, signal)
     return opened(lesson, true)
   }
   const keepsPlace = isBegun && (!isEmbedded || packageHost) && isHalfDone(lesson)

@@ -1,9 +1,7 @@
 import { noteStarted } from "../scenario-store.ts"
-import { isExam } from "../../../navigation/shown-exam.ts"
 import { pace } from "../../../cluster/engine/connection.ts"
 import { courseHome, runOf, type DestinationOf, type Scenario } from "../../../navigation/destination.ts"
 import { inOtherTab, type SettledScreen } from "../../../navigation/screen.ts"
-import { scenarioActivity } from "../../../cluster/saving/activity.ts"
 import { ensureCluster } from "../../../cluster/opening/choose-cluster.ts"
 import { refreshClusters } from "../../../cluster/saving/cluster-list.ts"
 import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
@@ -14,6 +12,8 @@ import { clusterSeedOf, startInputOf } from "./actions.ts"
 import { readChoice } from "./read.ts"
 import { watchRun } from "./watch-run.ts"
 import type { RouteContext } from "../../../navigation/navigate.ts"
+import { scenarioOfActivity } from "../../../../worker/grading/sheets/runs.ts"
+import { activityIn } from "../../../cluster/saving/cluster-store.ts"
 
 /** Shows a scenario's start page, or runs it. */
 export async function routeScenario(
@@ -38,10 +38,10 @@ export async function routeScenario(
   return screen
 }
 
-/** The cluster of the scenario's latest run, if another tab has it. An exam finds its attempts by the student's name. */
+/** The cluster of the scenario's latest run, if another tab has it. */
 async function runInOtherTab(scenario: Scenario): Promise<string | undefined> {
-  if (isEmbedded || isExam(scenario)) return undefined
-  const latest = (await refreshClusters()).find(({ activity }) => activity === scenarioActivity(scenario.name))
+  if (isEmbedded) return undefined
+  const latest = (await refreshClusters()).find((cluster) => scenarioOfActivity(activityIn(cluster)) === scenario.name)
   return latest && (await isInOtherTab(latest.id)) ? latest.id : undefined
 }
 
