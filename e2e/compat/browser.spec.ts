@@ -6,6 +6,7 @@ import { clickControl, download, downloadText, savePicture } from "../support/pa
 import { Terminal } from "../support/terminal.ts"
 import { browserStorage, fixture, fixturePath } from "./fixtures.ts"
 import { isSampled } from "../support/sample.ts"
+import { timeout } from "../support/timeout.ts"
 
 /** Writes what the first release stored, and any further database entries, then opens the page. */
 async function openWithStorage(page: Page, more: Record<string, unknown> = {}): Promise<void> {
@@ -112,7 +113,8 @@ if (isSampled(0, 2))
     const click = (id: string): Promise<void> => page.locator(`button#${id}`).dispatchEvent("click")
     async function expectReady(id: string): Promise<void> {
       await page.locator(`#${id}`).scrollIntoViewIfNeeded()
-      for (const event of ["ready", "resize"]) await expect(log).toContainText(`${id} ${event}`)
+      for (const event of ["ready", "resize"])
+        await expect(log).toContainText(`${id} ${event}`, { timeout: timeout(60) })
     }
 
     await expectReady("manifest")

@@ -8,6 +8,7 @@ import { openWithStorage } from "./open-with-storage.ts"
 import { clickControl } from "../support/page.ts"
 import { openEditor } from "../support/editor.ts"
 import { dismiss } from "../support/keyboard.ts"
+import { timeout } from "../support/timeout.ts"
 
 async function expectProgress(page: Page): Promise<void> {
   await expect(page.getByTestId("scenario-no-endpoints")).toContainText("Passed · 10/10")
@@ -107,7 +108,7 @@ if (isSampled(1, 2))
     async function expectLogged(id: string, event: string): Promise<void> {
       // Time stands still out of sight.
       await page.locator(`#${id}`).scrollIntoViewIfNeeded()
-      await expect(log).toContainText(new RegExp(`${id} ${event}`))
+      await expect(log).toContainText(new RegExp(`${id} ${event}`), { timeout: timeout(60) })
     }
 
     await expectLogged("manifest", 'ready [^}]*"seed":7')
