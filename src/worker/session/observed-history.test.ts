@@ -219,7 +219,7 @@ describe("a saved world", () => {
       await again.advance(20)
       await again.frame()
     }
-    expect(again.last("opened")).toEqual({ type: "opened", engine: saved.engine, same: true, view: {} })
+    expect(again.last("opened")).toEqual({ type: "opened", id: 0, engine: saved.engine, same: true, view: {} })
     const frame = await read(again)
     expect(frame).toMatchObject({ branch: 2, now: saved.now, end: saved.now, playing: false })
     expect(framesOf(again.responses)[0]).toMatchObject({ skipping: true, now: 0, end: saved.now })
