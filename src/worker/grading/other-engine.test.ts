@@ -63,7 +63,7 @@ test.each([
 
 test("the recorded points of another version are not set against this version's maximum", async () => {
   const earlier = scenarioOf(examText.replace("points: 5", "points: 10").replace("'shop'", "'store'"))
-  const { recording } = takeExam(earlier, "Student 1", (cluster) => void cluster.run(seconds(25)))
+  const { recording } = takeExam(earlier, "Student 1", (cluster) => cluster.run(seconds(25)))
   const outcomes = { actions: {}, state: { "Goal created": "passed" } }
   const text = JSON.stringify({ ...recording, engine: "another", outcomes })
   const graded = await grade(scenario, { file: "run.json", text, scenarioName: "quiz" })
