@@ -52,6 +52,7 @@ export const exempt: Readonly<Record<string, readonly Selector[]>> = {
   "It is output for a class whose files the manual does not have": [
     starting("class-sheet", /^STUDENT /),
     starting("correcting", /^Earlier versions /),
+    starting("grading-reference", /^the student's file shows /),
   ],
 }
 
