@@ -1,18 +1,37 @@
-import { execFileSync } from "node:child_process"
+// Compares this checkout with another. Every measurement has a process of its own, because earlier work leaves a larger
+// heap and differently optimised code behind.
 import type { Bench, Measurement } from "./bench.ts"
+import { buildsFolder, thisCheckout } from "./built-site.ts"
+import { inFreshProcess } from "./fresh-process.ts"
+import { takeTurns } from "./take-turns.ts"
 
-/** Measures another checkout. Undefined if the benchmark takes no baseline, or that checkout does not have it. */
-export async function baselineOf(checkout: string, bench: Bench): Promise<Measurement | undefined> {
-  if (bench.runIn) return bench.runIn(checkout)
-  if (bench.speedup === undefined) return undefined
-  const output = execFileSync(process.execPath, ["src/dev/bench/main.ts", "--json", bench.id], {
+export const takesBaseline = (bench: Bench): boolean => bench.runIn !== undefined || bench.speedup !== undefined
+
+/** This checkout's measurement, with the baseline's figures beside it and the target that they imply. */
+export function compareWith(checkout: string, bench: Bench, rounds: number): Measurement {
+  const { id, speedup, unit } = bench
+  const [measured, baseline] = takeTurns(
+    rounds,
+    () => measure(thisCheckout, id),
+    () => (bench.runIn ? measure(thisCheckout, id, `--in=${checkout}`) : measure(checkout, id)),
+  )
+  const details = Object.entries(baseline.beside ?? {}).map(([name, figure]) => [`baseline ${name}`, figure] as const)
+  return {
+    ...measured,
+    ...(speedup !== undefined && { aim: aimAgainst(baseline.value, speedup, unit) }),
+    beside: { ...measured.beside, baseline: baseline.value, ...Object.fromEntries(details) },
+  }
+}
+
+function measure(checkout: string, id: string, ...flags: readonly string[]): Measurement {
+  const [row] = inFreshProcess(["src/dev/bench/main.ts", "--json", ...flags, id], {
     cwd: checkout,
-    encoding: "utf8",
-  })
-  const [row] = JSON.parse(output) as readonly Measurement[]
-  return row && { value: row.value }
+    env: { ...process.env, ORRERY_BENCH_BUILDS: buildsFolder() },
+  }) as readonly Pick<Measurement, "value" | "beside">[]
+  if (!row) throw new Error(`${checkout} has no benchmark ${id}. Run it without --baseline.`)
+  return row
 }
 
 /** The target that a benchmark's speedup implies. Units such as "s/s" are rates, where more is better. */
-export const aimAgainst = (baseline: number, speedup: number, unit: string): NonNullable<Bench["aim"]> =>
+const aimAgainst = (baseline: number, speedup: number, unit: string): NonNullable<Bench["aim"]> =>
   unit.includes("/") ? { atLeast: baseline * speedup } : { atMost: baseline / speedup }

@@ -9,7 +9,16 @@ import { findBrowser } from "../../../e2e/support/chromium.ts"
 
 export const thisCheckout = join(import.meta.dirname, "../../..")
 
-const builds = new Map<string, string>()
+let builds = process.env["ORRERY_BENCH_BUILDS"]
+
+/** The temporary folder of built sites, which the processes of one run share. */
+export function buildsFolder(): string {
+  if (builds !== undefined) return builds
+  const folder = mkdtempSync(join(tmpdir(), "orrery-bench-"))
+  process.once("exit", () => rmSync(folder, { recursive: true, force: true }))
+  builds = folder
+  return folder
+}
 
 /**
  * Builds a checkout's production site in a temporary folder, once for all benchmarks, and returns the folder. A folder
@@ -17,13 +26,10 @@ const builds = new Map<string, string>()
  */
 export function buildOf(checkout: string): string {
   if (existsSync(join(checkout, "sw.js"))) return resolve(checkout)
-  const known = builds.get(checkout)
-  if (known !== undefined) return known
-  const folder = mkdtempSync(join(tmpdir(), "orrery-bench-"))
-  process.once("exit", () => rmSync(folder, { recursive: true, force: true }))
+  const folder = join(buildsFolder(), resolve(checkout).replaceAll(/\W/g, "-"))
+  if (existsSync(folder)) return folder
   const vite = resolve(checkout, "node_modules/vite/bin/vite.js")
   execFileSync(process.execPath, [vite, "build", "--logLevel", "error", "--outDir", folder], { cwd: checkout })
-  builds.set(checkout, folder)
   return folder
 }
 

@@ -1,7 +1,10 @@
 // `npm run bench` prints a table; with `-- --json`, one array of { id, value, unit, aim, met, beside? }.
 // Positional arguments name the benchmarks to run: `npm run bench -- idle-cluster`.
 // `--baseline=DIR` also measures another checkout, for those that have `runIn` or a `speedup`, which sets their target.
-import { aimAgainst, baselineOf } from "./baseline.ts"
+// Each side is measured `--rounds` times (2), in turns. `--in=DIR` measures only the other checkout, with `runIn`.
+import { resolve } from "node:path"
+import { parseArgs } from "node:util"
+import { compareWith, takesBaseline } from "./baseline.ts"
 import { meets, type Bench, type Measurement } from "./bench.ts"
 import { firstVisit } from "./benches/first-visit.ts"
 import { classSheet } from "./benches/class-sheet.ts"
@@ -43,31 +46,36 @@ const benches: readonly Bench[] = [
   ...programs,
 ]
 
-const args = process.argv.slice(2)
-const json = args.includes("--json")
-const checkout = args.find((arg) => arg.startsWith("--baseline="))?.slice("--baseline=".length)
-const requested = args.filter((arg) => !arg.startsWith("--"))
+const { values: flags, positionals: requested } = parseArgs({
+  allowPositionals: true,
+  options: {
+    json: { type: "boolean" },
+    baseline: { type: "string" },
+    rounds: { type: "string", default: "2" },
+    in: { type: "string" },
+  },
+})
+const { json } = flags
+const rounds = Number(flags.rounds)
+if (!Number.isInteger(rounds) || rounds < 1) throw new Error("--rounds must be a positive whole number")
 const chosen = benches.filter(({ id, long }) => (requested.length === 0 ? !long : requested.includes(id)))
 
 const rows: ReturnType<typeof row>[] = []
 for (const bench of chosen) {
-  const measured = await compared(bench, await bench.run())
+  const measured = await measure(bench)
   rows.push(row(bench, measured))
   if (!json) console.log(line(bench, measured))
 }
 if (json) console.log(JSON.stringify(rows, null, 2))
 else if (rows.length === 0) console.log("No bench to run.")
 
-async function compared(bench: Bench, measured: Measurement): Promise<Measurement> {
-  const { speedup, unit } = bench
-  const baseline = checkout === undefined ? undefined : await baselineOf(checkout, bench)
-  if (baseline === undefined) return measured
-  const details = Object.entries(baseline.beside ?? {}).map(([name, figure]) => [`baseline ${name}`, figure] as const)
-  return {
-    ...measured,
-    ...(speedup !== undefined && { aim: aimAgainst(baseline.value, speedup, unit) }),
-    beside: { ...measured.beside, baseline: baseline.value, ...Object.fromEntries(details) },
+function measure(bench: Bench): Measurement | Promise<Measurement> {
+  if (flags.in !== undefined) {
+    if (!bench.runIn) throw new Error(`${bench.id} cannot measure another checkout. Run it in that checkout.`)
+    return bench.runIn(resolve(flags.in))
   }
+  if (flags.baseline !== undefined && takesBaseline(bench)) return compareWith(resolve(flags.baseline), bench, rounds)
+  return bench.run()
 }
 
 function row({ id, unit, ...bench }: Bench, { value, beside, aim = bench.aim }: Measurement) {

@@ -1,15 +1,10 @@
+import { join } from "node:path"
 import { readerOfKernel } from "../../../world/cluster/cluster-reader.ts"
 import { BenchCluster } from "../bench-cluster.ts"
-import type { Bench } from "../bench.ts"
-import { bytesInUse } from "../clusters.ts"
-
-/** The shop with 30 Pods, of which 28 are scraped. */
-function shopCluster(isMonitored: boolean): BenchCluster {
-  const cluster = new BenchCluster(isMonitored ? { addons: ["monitoring"] } : {})
-  cluster.line("kubectl apply -f shop.yaml && kubectl scale deployment shop-web shop-api --replicas=14")
-  cluster.run(600)
-  return cluster
-}
+import type { Bench, Measurement } from "../bench.ts"
+import { inFreshProcess } from "../fresh-process.ts"
+import type { Workload } from "../heap-growth.ts"
+import { shopCluster } from "../shop-cluster.ts"
 
 /** 30 Pods without probes or metrics of their own, which cost next to nothing while they are not monitored. */
 function nginxCluster(isMonitored: boolean): BenchCluster {
@@ -46,23 +41,12 @@ const cpu = (pods: string, clusterOf: (isMonitored: boolean) => BenchCluster): B
   },
 })
 
-/** A request to the shop every second, so that the counters of its Pods change between scrapes. */
-const startUsers =
-  "kubectl run users --image=busybox:1.37 -- sh -c 'while true; do wget -qO /dev/null shop-web; sleep 1; done'"
-
-/** How much the heap grows in an hour, in MB, if a checkpoint of every minute is kept. */
-function hourOfHistory(isMonitored: boolean): number {
-  const cluster = shopCluster(isMonitored)
-  cluster.line(startUsers)
-  const before = bytesInUse()
-  const checkpoints = Array.from({ length: 60 }, () => {
-    cluster.run(60)
-    return cluster.world.checkpoint()
-  })
-  const grown = bytesInUse() - before
-  // This use keeps them from being collected before the measurement.
-  checkpoints.length = 0
-  return grown / 1e6
+/** Each cluster has its own process, because clusters share caches, such as that of kube-proxy's rules. */
+function addedByMonitoring(workload: Workload): Measurement {
+  const script = join(import.meta.dirname, "../heap-growth.ts")
+  const without = inFreshProcess([script, workload]) as number
+  const withMonitoring = inFreshProcess([script, workload, "monitored"]) as number
+  return { value: withMonitoring - without, beside: { "MB without": without, "MB with": withMonitoring } }
 }
 
 const history: Bench = {
@@ -70,26 +54,7 @@ const history: Bench = {
   title: "What monitoring adds to an hour of history with 60 checkpoints",
   unit: "MB",
   aim: { atMost: 50 },
-  run() {
-    const [without, withMonitoring] = [hourOfHistory(false), hourOfHistory(true)]
-    return { value: withMonitoring - without, beside: { "MB without": without, "MB with": withMonitoring } }
-  },
-}
-
-/** How much the heap grows from hour 8 to hour 12, in MB. By then, retention deletes as much as the rollouts add. */
-function lateGrowth(isMonitored: boolean): number {
-  const cluster = shopCluster(isMonitored)
-  // kube-proxy's cache of rules would grow with each rollout, up to its limit, and both clusters would share it.
-  cluster.line("kubectl delete service shop-web")
-  const bytesAfter = (hours: number): number => {
-    for (let hour = 0; hour < hours; hour++) {
-      cluster.line("kubectl rollout restart deployment shop-web")
-      cluster.run(3_600)
-    }
-    return bytesInUse()
-  }
-  const before = bytesAfter(8)
-  return (bytesAfter(4) - before) / 1e6
+  run: () => addedByMonitoring("hourOfHistory"),
 }
 
 const plateau: Bench = {
@@ -98,10 +63,7 @@ const plateau: Bench = {
   unit: "MB",
   aim: { atMost: 2 },
   long: true,
-  run() {
-    const [withMonitoring, without] = [lateGrowth(true), lateGrowth(false)]
-    return { value: withMonitoring - without, beside: { "MB without": without, "MB with": withMonitoring } }
-  },
+  run: () => addedByMonitoring("lateGrowth"),
 }
 
 export const monitoring: readonly Bench[] = [cpu("shop", shopCluster), cpu("nginx", nginxCluster), history, plateau]
