@@ -1,9 +1,18 @@
 // Compares this checkout with another. Every measurement has a process of its own, because earlier work leaves a larger
 // heap and differently optimised code behind.
+import { execFileSync } from "node:child_process"
+import { existsSync } from "node:fs"
+import { join } from "node:path"
 import type { Bench, Measurement } from "./bench.ts"
 import { buildsFolder, thisCheckout } from "./built-site.ts"
 import { inFreshProcess } from "./fresh-process.ts"
 import { takeTurns } from "./take-turns.ts"
+
+/** Writes a checkout's generated files, as `npm run bench` does for this one. A built site needs none. */
+export function generateIn(checkout: string): void {
+  const script = join(checkout, "src/tooling/generate/generate.ts")
+  if (existsSync(script)) execFileSync(process.execPath, [script], { cwd: checkout })
+}
 
 export const takesBaseline = (bench: Bench): boolean => bench.runIn !== undefined || bench.speedup !== undefined
 

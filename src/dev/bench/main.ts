@@ -4,7 +4,7 @@
 // Each side is measured `--rounds` times (2), in turns. `--in=DIR` measures only the other checkout, with `runIn`.
 import { resolve } from "node:path"
 import { parseArgs } from "node:util"
-import { compareWith, takesBaseline } from "./baseline.ts"
+import { compareWith, generateIn, takesBaseline } from "./baseline.ts"
 import { meets, type Bench, type Measurement } from "./bench.ts"
 import { firstVisit } from "./benches/first-visit.ts"
 import { classSheet } from "./benches/class-sheet.ts"
@@ -60,6 +60,7 @@ const rounds = Number(flags.rounds)
 if (!Number.isInteger(rounds) || rounds < 1) throw new Error("--rounds must be a positive whole number")
 const chosen = benches.filter(({ id, long }) => (requested.length === 0 ? !long : requested.includes(id)))
 
+if (flags.baseline !== undefined) generateIn(resolve(flags.baseline))
 const rows: ReturnType<typeof row>[] = []
 for (const bench of chosen) {
   const measured = await measure(bench)
