@@ -2,18 +2,16 @@ import { defineConfig } from "@playwright/test"
 import { returningVisitor } from "./e2e/support/chromium.ts"
 import { freePort } from "./e2e/support/free-port.ts"
 import { timeout } from "./e2e/support/timeout.ts"
+import { currentTier, filesIn, titlesIn } from "./src/tooling/test-tiers.ts"
 
 // Workers also load this file. They inherit these variables from the main process and the global setup.
 const executablePath = process.env["CHROME_PATH"]
 const port = (process.env["ORRERY_TEST_PORT"] ??= String(await freePort()))
-// An npm script has no portable way to set a variable.
-if (process.env["npm_lifecycle_event"] === "test:long:browser") process.env["ORRERY_TEST_LONG"] = "1"
 
 export default defineConfig({
   testDir: "e2e",
-  testMatch: "**/*.spec.ts",
-  // Slow tests of secondary paths run only in `npm run test:long`.
-  grepInvert: process.env["ORRERY_TEST_LONG"] ? [] : /@long/,
+  testMatch: filesIn(currentTier, "e2e/**/*.spec.ts"),
+  grep: titlesIn(currentTier),
   globalSetup: "./e2e/support/chromium.ts",
   // Node runs the sources as they are, which is much faster than transpiling the engine.
   build: { external: ["**/src/**/*.ts"] },

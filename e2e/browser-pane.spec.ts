@@ -4,7 +4,6 @@ import type { Frame, FrameLocator, Page } from "@playwright/test"
 import { seconds } from "../src/core/base/time.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { frameOf, openDocumentation } from "./support/host-page.ts"
-import { isLongRun } from "./support/sample.ts"
 import { showTool } from "./support/page.ts"
 import { dismiss } from "./support/keyboard.ts"
 
@@ -17,7 +16,7 @@ async function goTo(page: Page, address: string): Promise<void> {
   await expect(page.getByText("The request waits while the simulation is paused.")).toBeVisible()
 }
 
-test("shows the shop, takes an order, follows a rollout, and rewinds @content", async ({ page, cluster }) => {
+test("shows the shop, takes an order, follows a rollout, and rewinds @slow", async ({ page, cluster }) => {
   const shop = shownPage(page)
   await cluster.run("kubectl apply -f shop.yaml", 40)
   await goTo(page, "node-1:30080")
@@ -132,8 +131,8 @@ test.describe("a page with someone else's HTML", () => {
   })
 
   // An embed runs in real time, so these wait for the image to be pulled.
-  for (const sandbox of isLongRun ? ["", "sandbox"] : [])
-    test(`stays inside the pane of an embed${sandbox && " that is sandboxed"}`, async ({ page, baseURL }) => {
+  for (const sandbox of ["", "sandbox"])
+    test(`stays inside the pane of an embed${sandbox && " that is sandboxed"} @long`, async ({ page, baseURL }) => {
       const embed = `<orrery-cluster id="one" seed="7" manifest="web.yaml" browser="node-1" auto-refresh ${sandbox} load="eager" style="height: 850px"></orrery-cluster>`
       const script = 'one.addEventListener("ready", () => (one.dataset.ready = "seed 7"))'
       const body = `${embed}<script src="${baseURL}/embed.js"></script><script src="/page.js"></script>`

@@ -1,3 +1,4 @@
+// @slow
 import { execFileSync } from "node:child_process"
 import { chromium, expect, test } from "@playwright/test"
 import { returningVisitor } from "./support/chromium.ts"
@@ -18,14 +19,14 @@ async function smokeTest(driver: Driver, url: string): Promise<void> {
 }
 
 if (isSampled(1, 2))
-  test("Firefox runs a Deployment, with the same history as Node (needs Firefox) @content", async ({ baseURL }) => {
+  test("Firefox runs a Deployment, with the same history as Node (needs Firefox)", async ({ baseURL }) => {
     const path = process.env["FIREFOX_PATH"] ?? findProgram("firefox-esr", "firefox") ?? ""
     test.skip(path === "", "Install Firefox, or set FIREFOX_PATH")
     await smokeTest(await startFirefox(path), String(baseURL).replace("localhost", "127.0.0.1"))
   })
 
 if (isSampled(0, 2))
-  test("WebKit runs a Deployment, with the same history as Node (needs WebKitWebDriver and Xvfb) @content", async ({
+  test("WebKit runs a Deployment, with the same history as Node (needs WebKitWebDriver and Xvfb)", async ({
     baseURL,
   }) => {
     test.skip(!findProgram("WebKitWebDriver") || !findProgram("xvfb-run"), "Install webkit2gtk-driver, xvfb and xauth")

@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from "node:fs"
 import type { Locator, Page } from "@playwright/test"
 import { skipSlowMotion } from "./support/engine-driver.ts"

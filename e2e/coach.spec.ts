@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "./support/fixtures.ts"
 
 test("the coach corrects a command, and leads from an ssh session back to the laptop", async ({ page, terminal }) => {
@@ -20,7 +21,7 @@ test("the coach corrects a command, and leads from an ssh session back to the la
   await terminal.waitForOutput(/learner@laptop:~\$ helm list/)
 })
 
-test("the coach explains a rejected file, and can be turned off", { tag: "@long" }, async ({ page, terminal }) => {
+test("the coach explains a rejected file, and can be turned off @long", async ({ page, terminal }) => {
   await terminal.run(String.raw`printf 'apiVersion: v1\nkind: ConfigMap\nmetadata:\nname: a\n' > a.yaml`)
   await terminal.run("sed -i s/ConfigMap/Configmap/ a.yaml; kubectl apply -f a.yaml")
   await expect(page.getByTestId("coach-text")).toContainText("Did you mean ConfigMap?")

@@ -1,3 +1,4 @@
+// @slow
 import type { Page } from "@playwright/test"
 import { pasteText } from "./support/editor.ts"
 import { expect, test } from "./support/fixtures.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { existsSync, globSync, readFileSync } from "node:fs"
 import { expect, test, type Locator, type Page } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"

@@ -1,3 +1,4 @@
+// @slow
 // What the page downloads, and when.
 import { globSync, readFileSync } from "node:fs"
 import type { Page } from "@playwright/test"

@@ -1,3 +1,4 @@
+// @slow
 import { expectDraft, loadExample, monaco, openEditor, pasteText, savedDraft } from "./support/editor.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, shareCluster, test } from "./support/fixtures.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from "node:fs"
 import { expect, test } from "@playwright/test"
 import { examplesIn } from "../src/dev/testing/guide.ts"
@@ -9,7 +10,7 @@ import { timeout } from "./support/timeout.ts"
 
 test.beforeEach(({ page }) => skipSlowMotion(page))
 
-test("a page on another origin with a strict CSP embeds and controls two clusters, one of them sandboxed @content", async ({
+test("a page on another origin with a strict CSP embeds and controls two clusters, one of them sandboxed", async ({
   page,
   baseURL,
 }) => {
@@ -128,7 +129,7 @@ test("a sandboxed embed, which cannot open links, shows their URL @long", async 
   server.close()
 })
 
-test("the embedding guide's example page reveals its next section when the exercise is passed @content", async ({
+test("the embedding guide's example page reveals its next section when the exercise is passed", async ({
   page,
   baseURL,
 }) => {

@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from "node:fs"
 import { monaco, openEditor, pasteText } from "./support/editor.ts"
 import { expect, test } from "./support/fixtures.ts"

@@ -9,7 +9,7 @@ test.use({ storageState: { cookies: [], origins: [] } })
 
 const shop = (page: Page) => page.frameLocator("iframe:visible").last().locator("body")
 
-test("a first-time visitor sees the shop, leaves the lesson, returns, deletes a Pod, and resumes after a reload @content", async ({
+test("a first-time visitor sees the shop, leaves the lesson, returns, deletes a Pod, and resumes after a reload", async ({
   page,
 }) => {
   await skipSlowMotion(page)
@@ -33,7 +33,7 @@ test("a first-time visitor sees the shop, leaves the lesson, returns, deletes a 
   await expect(page.getByTestId("keep-notice")).toHaveCount(0)
 })
 
-test("the first step appears without the engine, which then takes an early click", async ({ page }) => {
+test("the first step appears without the engine, which then takes an early click @slow", async ({ page }) => {
   const engine = new Promise<Route>((resolve) => void page.context().route("**/engine.worker-*", resolve))
   await skipSlowMotion(page)
   await page.goto("/")

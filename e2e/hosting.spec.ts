@@ -1,3 +1,4 @@
+// @slow
 // What docs/hosting.md promises, against servers that behave like common static hosts.
 import { readFileSync } from "node:fs"
 import { expect, test, type Page } from "@playwright/test"

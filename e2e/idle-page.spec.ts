@@ -1,3 +1,4 @@
+// @slow
 // What the page does while nobody uses it. The tests count work per simulated second, so a slow machine does less.
 import type { Page } from "@playwright/test"
 import { expect, test } from "./support/fixtures.ts"

@@ -1,3 +1,4 @@
+// @slow
 import type { Locator, Page } from "@playwright/test"
 import type { WorkerRequest } from "../src/worker/protocol/protocol.ts"
 import { expect, test } from "./support/fixtures.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { loadCatalogue } from "../src/cli/incident/catalogue.ts"
 import { scenarioNameOf, type Level } from "../src/teaching/practice/incidents/code.ts"
 import type { Incident } from "../src/teaching/practice/incidents/incident.ts"
@@ -19,7 +20,7 @@ function findIncident(edition: number, level: Level, cause: string): Incident & 
   throw new Error(`no incident has the cause ${cause}`)
 }
 
-test("the learner reads the alert and the graphs, rolls back, reverts the commit and gets a post-mortem @content", async ({
+test("the learner reads the alert and the graphs, rolls back, reverts the commit and gets a post-mortem", async ({
   page,
 }) => {
   test.slow()
@@ -62,9 +63,7 @@ test("the learner reads the alert and the graphs, rolls back, reverts the commit
   await expectAccessible(page)
 })
 
-test("an incident of edition 1 hides its cause, passes when repaired, and is debriefed @content @long", async ({
-  page,
-}) => {
+test("an incident of edition 1 hides its cause, passes when repaired, and is debriefed @long", async ({ page }) => {
   test.slow()
   const incident = findIncident(1, 1, "target-port")
   const [cause] = incident.causes

@@ -1,10 +1,11 @@
+// @slow
 import { join } from "node:path"
 import { expect, test } from "@playwright/test"
 
 const folder = join(import.meta.dirname, "inputs/authoring")
 
 // A lesson controls the clock itself, so this test plays on the wall clock.
-test("a Killercoda lab opens from its URL, says why a check fails, and is completed after a reload @content", async ({
+test("a Killercoda lab opens from its URL, says why a check fails, and is completed after a reload", async ({
   page,
 }) => {
   test.slow()

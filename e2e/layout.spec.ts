@@ -1,3 +1,4 @@
+// @slow
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { focusAndPress } from "./support/keyboard.ts"

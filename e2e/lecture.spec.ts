@@ -1,3 +1,4 @@
+// @slow
 import { readFile } from "node:fs/promises"
 import type { Page } from "@playwright/test"
 import { strFromU8, unzipSync } from "fflate"

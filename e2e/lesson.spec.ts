@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "@playwright/test"
 import { reachInStep, skipStep } from "./support/course.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
@@ -12,7 +13,7 @@ import {
 import { viewports } from "./support/sample.ts"
 import { Terminal } from "./support/terminal.ts"
 
-test("a lesson by keyboard: open it, predict, run, read the measured explanation, and resume it by URL @content", async ({
+test("a lesson by keyboard: open it, predict, run, read the measured explanation, and resume it by URL", async ({
   page,
 }) => {
   await EngineDriver.open(page)
@@ -51,7 +52,7 @@ test("a lesson by keyboard: open it, predict, run, read the measured explanation
   await expect(await reachInStep(page.getByTestId("guess"))).toBeEnabled()
 })
 
-test("a missed goal is explained, and a timed goal pauses while the learner edits @content", async ({ page }) => {
+test("a missed goal is explained, and a timed goal pauses while the learner edits", async ({ page }) => {
   await page.goto("/?lesson=silent-node")
   for (let step = 0; step < 4; step++) await skipStep(page)
   await expect(await reachInStep(page.getByTestId("why-not"))).toContainText("A Pod is still bound")
@@ -73,7 +74,7 @@ test("a missed goal is explained, and a timed goal pauses while the learner edit
   await terminal.expectText("op=Exists")
 })
 
-test("a run whose event does not happen says so, and a rewind undoes the change that prevented it @content", async ({
+test("a run whose event does not happen says so, and a rewind undoes the change that prevented it", async ({
   page,
 }) => {
   await page.goto("/?lesson=ingress")
@@ -95,7 +96,7 @@ test("a run whose event does not happen says so, and a rewind undoes the change 
   await expect(page.getByTestId("verdict-alone")).toHaveAttribute("data-verdict", "right")
 })
 
-test("a command that is typed on the lesson's text reaches the terminal whole @content", async ({ page }) => {
+test("a command that is typed on the lesson's text reaches the terminal whole", async ({ page }) => {
   await page.goto("/?lesson=orchestration")
   const terminal = await new Terminal(page).open()
   await terminal.expectPrompt()

@@ -1,3 +1,4 @@
+// @slow
 // Checks the licences page against the sources and the built files. It shares no code with the page's generator.
 import { once } from "node:events"
 import { existsSync, globSync, readdirSync, readFileSync } from "node:fs"

@@ -1,3 +1,4 @@
+// @slow
 import { once } from "node:events"
 import type { AddressInfo } from "node:net"
 import type { Page } from "@playwright/test"

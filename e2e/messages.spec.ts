@@ -1,3 +1,4 @@
+// @slow
 import { globSync, readFileSync } from "node:fs"
 import { expect, test, type Page } from "@playwright/test"
 import { dismiss } from "./support/keyboard.ts"
@@ -62,7 +63,7 @@ async function untranslatedText(page: Page): Promise<readonly string[]> {
   )
 }
 
-test("no text on any screen lies outside the message catalogue @content", async ({ page }) => {
+test("no text on any screen lies outside the message catalogue", async ({ page }) => {
   await page.goto("/e2e/pages/pseudo-locale.html")
   await diagramItem(page, "node-3").waitFor()
   const found = new Map<string, string>()

@@ -1,3 +1,4 @@
+// @slow
 import { test } from "./support/fixtures.ts"
 import { focusAndPress } from "./support/keyboard.ts"
 import { nodeWithStatus, openMenuByKeyboard } from "./support/page.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { Terminal } from "./support/terminal.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join, resolve } from "node:path"
@@ -33,7 +34,7 @@ test.beforeAll(() => {
 
 test.afterAll(() => rmSync(directory, { recursive: true }))
 
-test("the installed tarball is under 40 MB, runs with npx and builds a site @content", () => {
+test("the installed tarball is under 40 MB, runs with npx and builds a site", () => {
   expect(installedBytes).toBeLessThan(40e6)
   expect(shell(project, "npx --offline orrery --help")).toContain("Usage: orrery")
   orrery(project, "build")
@@ -51,7 +52,7 @@ test("the installed tarball is under 40 MB, runs with npx and builds a site @con
     expect(readFileSync(join(project, "dist", path)).equals(readFileSync(join("e2e/output/site", path)))).toBe(true)
 })
 
-test("a program and a result of 0.2.0 work with the installed package @content", () => {
+test("a program and a result of 0.2.0 work with the installed package", () => {
   for (const file of ["library/program.mjs", "results/practice.json"])
     cpSync(join("e2e/compat/0472ffac", file), join(project, file))
   expect(shell(project, "node library/program.mjs")).toBe("ok\n")
@@ -66,18 +67,18 @@ test("a program and a result of 0.2.0 work with the installed package @content",
   expect(JSON.parse(sheet).results).toMatchObject([{ status: "ok", points: 5 }])
 })
 
-test("a program of 0.3.0 works with the installed package @content", () => {
+test("a program of 0.3.0 works with the installed package", () => {
   cpSync("e2e/compat/709eb452/library/program.mjs", join(project, "gitops.mjs"))
   expect(shell(project, "node gitops.mjs")).toBe("ok\n")
 })
 
-test("the installed library runs in Node.js, which then exits @content", () => {
+test("the installed library runs in Node.js, which then exits", () => {
   writeFileSync(join(project, "example.mjs"), libraryExample())
   expect(shell(project, "node example.mjs")).toMatch(libraryOutput)
 })
 
 if (isSampled(0, 4))
-  test("the installed package serves the sandbox, and replays and explains a link from it @content", async ({
+  test("the installed package serves the sandbox, and replays and explains a link from it", async ({
     launchOptions,
   }) => {
     const driver = await playwrightDriver(await chromium.launch(launchOptions))
@@ -87,7 +88,7 @@ if (isSampled(0, 4))
   })
 
 if (isSampled(1, 4))
-  test("the installed package grades a result in a worker thread @content", () => {
+  test("the installed package grades a result in a worker thread", () => {
     const result = takeExam(scenarioOf(examText), "a", (cluster) =>
       cluster.enter("sleep 1; kubectl create namespace shop"),
     )
@@ -97,7 +98,7 @@ if (isSampled(1, 4))
   })
 
 if (isSampled(2, 4))
-  test("the installed package serves a cluster for kubectl @content", async () => {
+  test("the installed package serves a cluster for kubectl", async () => {
     const output = await withServer(project, ["serve", "--port", "0"], () =>
       orrery(project, "kubectl", "--kubeconfig", "orrery.kubeconfig", "get", "namespaces"),
     )
@@ -122,7 +123,7 @@ test("the installed package shows a served cluster, also after a reload, and say
 })
 
 if (isSampled(3, 4))
-  test("the installed package runs lessons, scenarios and the swarm @content", () => {
+  test("the installed package runs lessons, scenarios and the swarm", () => {
     orrery(project, "lesson", "new", "intro")
     expect(orrery(project, "lesson", "check", "intro", "--seeds", "1")).toContain("✓ solve.txt")
     const scenario = "node_modules/orrery/lessons/scenarios/bad-release"

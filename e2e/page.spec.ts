@@ -1,3 +1,4 @@
+// @slow
 import { expect, test, type Page } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { dismiss, focusAndPress, pressShortcut } from "./support/keyboard.ts"

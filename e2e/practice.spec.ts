@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "@playwright/test"
 import { loadBank } from "../src/cli/tasks/bank.ts"
 import { generateTaskSet } from "../src/teaching/practice/tasks/generate.ts"
@@ -12,7 +13,7 @@ const { tasks } = generateTaskSet(loadBank(1), {
 })
 const { namespace, fields } = tasks[0]!
 
-test("tasks open from their link, and each one's result is recorded for daily practice @content", async ({ page }) => {
+test("tasks open from their link, and each one's result is recorded for daily practice", async ({ page }) => {
   test.slow()
   // An exam cannot be advanced, so this test plays on the wall clock.
   await page.goto("/?scenario=practice-a7_quota-create_canary")

@@ -1,3 +1,4 @@
+// @slow
 // Git, Argo CD and monitoring together, in the page.
 import { readFileSync } from "node:fs"
 import { application } from "../src/dev/testing/argocd.ts"
@@ -9,7 +10,7 @@ import { Terminal } from "./support/terminal.ts"
 
 const shop = readFileSync("lessons/examples/shop.yaml", "utf8")
 
-test("a bad commit is deployed, raises an alert, is found in a graph and is reverted @content", async ({ page }) => {
+test("a bad commit is deployed, raises an alert, is found in a graph and is reverted", async ({ page }) => {
   test.slow()
   const cluster = await EngineDriver.open(page)
   await cluster.boot({

@@ -1,3 +1,4 @@
+// @slow
 import { join } from "node:path"
 import { expect, test } from "@playwright/test"
 import { clickInStep, reachInStep } from "./support/course.ts"

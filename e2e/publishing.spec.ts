@@ -1,3 +1,4 @@
+// @slow
 import { mkdirSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { expect, test, type FrameLocator, type Page } from "@playwright/test"
@@ -95,9 +96,7 @@ async function expectSecondTask(page: Page | FrameLocator): Promise<void> {
   await expect(task).toBeVisible()
 }
 
-test("a lesson from a folder survives a reload, and restarting a step resets text and cluster @content", async ({
-  page,
-}) => {
+test("a lesson from a folder survives a reload, and restarting a step resets text and cluster", async ({ page }) => {
   await page.goto("/?scenario=typo")
   await expect(page.getByTestId("course-error")).toContainText("no lesson or drill named typo")
   await page.getByTestId("course-folder").setInputFiles(directory)
@@ -122,7 +121,7 @@ test("a lesson from a folder survives a reload, and restarting a step resets tex
   await expect(page.getByTestId("course-continue")).toHaveText("Continue: Notes")
 })
 
-test("a drill from another origin uses its own files, has a link and ends with a debrief @content", async ({
+test("a drill from another origin uses its own files, has a link and ends with a debrief", async ({
   page,
   context,
 }) => {
@@ -194,7 +193,7 @@ async function expectSuspended(page: Page, text: string): Promise<void> {
   await expect.poll(state).toContain(text)
 }
 
-test("a SCORM package reports partial and final scores, and resumes with its cluster @content", async ({ page }) => {
+test("a SCORM package reports partial and final scores, and resumes with its cluster", async ({ page }) => {
   const frame = await openPackage(page, readCourse(directory), "all")
   await expectSecondTask(frame)
   await expect(frame.getByText("Create a second ConfigMap.")).toBeInViewport()
@@ -261,7 +260,7 @@ async function enterName(page: Page): Promise<void> {
   await expect(page.getByTestId("student")).toContainText("Student 1")
 }
 
-test("an imported syllabus asks for a name once, and draws from it @content", async ({ page }) => {
+test("an imported syllabus asks for a name once, and draws from it", async ({ page }) => {
   await page.goto("/?page=course")
   await page.getByTestId("course-folder").setInputFiles(term)
   await expect(page.getByTestId("syllabus-continue")).toHaveText("Start: Pods and sidecars")

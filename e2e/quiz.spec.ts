@@ -1,6 +1,7 @@
+// @slow
 import { expect, test } from "./support/fixtures.ts"
 
-test("the multiple-choice exam survives a reload, ends on time, and opens a cluster from its review @content", async ({
+test("the multiple-choice exam survives a reload, ends on time, and opens a cluster from its review", async ({
   page,
 }) => {
   await page.goto("./?quiz=kcna")

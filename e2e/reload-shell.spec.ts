@@ -1,3 +1,4 @@
+// @slow
 import { monaco } from "./support/editor.ts"
 import { test } from "./support/fixtures.ts"
 import { Terminal } from "./support/terminal.ts"

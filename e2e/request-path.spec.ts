@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "./support/fixtures.ts"
 import { expectAccessible } from "./support/page.ts"
 

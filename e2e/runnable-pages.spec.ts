@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from "node:fs"
 import { expect, test, type FrameLocator, type Locator, type Page } from "@playwright/test"
 import type { OrreryCluster } from "../src/worker/protocol/embed.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { deflateRawSync } from "node:zlib"
 import type { Page, Worker } from "@playwright/test"
 import type { Saved } from "../src/core/sim/recording.ts"
@@ -71,11 +72,7 @@ test("a reload restores the cluster at the same time, and a new cluster keeps th
   await expect(page.getByTestId("elapsed")).toHaveText(elapsed)
 })
 
-test("a link and a file open in another browser at the same microsecond @content", async ({
-  page,
-  browser,
-  cluster,
-}) => {
+test("a link and a file open in another browser at the same microsecond", async ({ page, browser, cluster }) => {
   await applyFirstExample(cluster)
   await cluster.advance(0.123457)
   const elapsed = await elapsedText(page)

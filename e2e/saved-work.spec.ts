@@ -144,7 +144,7 @@ test("a browser that may evict data offers a backup, which another browser adds 
   await other.close()
 })
 
-test("the sandbox and a lesson each keep their own cluster and terminal", async ({ page, terminal }) => {
+test("the sandbox and a lesson each keep their own cluster and terminal @slow", async ({ page, terminal }) => {
   await terminal.run("kubectl run mine --image=nginx")
   await terminal.type("echo unfinished")
   const pod = page.locator("[data-card='pods/default/mine']")

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "@playwright/test"
 import { monaco, openEditor, pasteText } from "./support/editor.ts"
 import { EngineDriver } from "./support/engine-driver.ts"

@@ -1,3 +1,4 @@
+// @slow
 import type { Page } from "@playwright/test"
 import { minutes, seconds } from "../src/core/base/time.ts"
 import type { WorkerResponse } from "../src/worker/protocol/protocol.ts"

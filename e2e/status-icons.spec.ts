@@ -1,3 +1,4 @@
+// @slow
 import { readFile } from "node:fs/promises"
 import { expect, test } from "@playwright/test"
 import { dismiss, focusAndPress, press, pressShortcut } from "./support/keyboard.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, shareCluster, test } from "./support/fixtures.ts"
 import { dismiss, expectFocusIn, focusAndPress, press, pressShortcut } from "./support/keyboard.ts"
@@ -15,7 +16,7 @@ import { Terminal } from "./support/terminal.ts"
 
 const deployment = "kubernetes-bootcamp"
 
-test("the Kubernetes Basics tutorial: deploy, explore, expose, scale, update and roll back @content", async ({
+test("the Kubernetes Basics tutorial: deploy, explore, expose, scale, update and roll back", async ({
   cluster,
   terminal,
 }) => {

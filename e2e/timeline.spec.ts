@@ -1,3 +1,4 @@
+// @slow
 import { expect, test, type Page } from "@playwright/test"
 import { dismiss, focusAndPress, press, pressShortcut, typeText } from "./support/keyboard.ts"
 import {

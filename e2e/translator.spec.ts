@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "@playwright/test"
 import { imitateTranslator } from "./support/translator.ts"
 

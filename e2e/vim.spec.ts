@@ -1,3 +1,4 @@
+// @slow
 import type { Page } from "@playwright/test"
 import { expect, test } from "./support/fixtures.ts"
 import { expectFocusIn } from "./support/keyboard.ts"
@@ -53,7 +54,7 @@ test("nano saves with Ctrl-O and asks before it leaves with Ctrl-X @long", async
   await terminal.expectText("[kept]")
 })
 
-test("the editor neither completes nor validates during an exam @content", async ({ page }) => {
+test("the editor neither completes nor validates during an exam", async ({ page }) => {
   await page.goto("/?scenario=no-endpoints&exam")
   await page.getByLabel("Your name or code").fill("Student A")
   await page.keyboard.press("Enter")

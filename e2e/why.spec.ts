@@ -1,3 +1,4 @@
+// @slow
 import { expect, test, type Page } from "@playwright/test"
 import { Lanes, pointOn } from "../src/ui/stage/diagram/packets/lanes.ts"
 import { focusAndPress, press, pressShortcut } from "./support/keyboard.ts"

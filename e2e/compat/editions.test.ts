@@ -1,3 +1,4 @@
+// @slow
 // A stored result is graded against the scenario that its code generates, so a released code must keep generating it.
 import { expect, test } from "vitest"
 import { latestEdition } from "../../src/teaching/practice/editions.ts"

@@ -1,3 +1,4 @@
+// @slow
 // Makes the kinds of change that later releases will make, and opens saved work on the changed engine.
 import { afterEach, assert, beforeAll, expect, test, vi } from "vitest"
 import * as defaults from "../../src/core/api/kinds/core/pod/defaults.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { lessonCommand } from "../../src/cli/commands/lesson.ts"
 import { scenarioCommand } from "../../src/cli/commands/scenario.ts"

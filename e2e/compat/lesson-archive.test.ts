@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from "node:fs"
 import { assert, expect, test } from "vitest"
 import { listAt, textAt, valueAt } from "../../src/core/base/json-path.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../src/core/base/time.ts"
 import type { FakePage } from "../../src/worker/fixtures/page.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import type { Source } from "../../src/worker/protocol/time.ts"
 import { expectValues, openUnchanged } from "./headless.ts"

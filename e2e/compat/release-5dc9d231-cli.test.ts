@@ -1,3 +1,4 @@
+// @slow
 import { basename, dirname } from "node:path"
 import { expect, test } from "vitest"
 import { buildCommand } from "../../src/cli/commands/build.ts"

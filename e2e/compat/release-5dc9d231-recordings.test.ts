@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import type { FakePage } from "../../src/worker/fixtures/page.ts"
 import type { TerminalOutput } from "../../src/machine/shell/terminal.ts"

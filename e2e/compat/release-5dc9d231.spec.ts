@@ -1,3 +1,4 @@
+// @slow
 // The facts of 5dc9d231/README.md that need a browser.
 import { expect, test, type Page } from "@playwright/test"
 import { skipSlowMotion } from "../support/engine-driver.ts"
@@ -20,9 +21,7 @@ async function expectProgress(page: Page): Promise<void> {
   await expect(page.getByTestId("keep-notice")).toHaveCount(0)
 }
 
-test("browser storage: the exam, lessons, a drill's result, editor tabs and clusters continue @content", async ({
-  page,
-}) => {
+test("browser storage: the exam, lessons, a drill's result, editor tabs and clusters continue", async ({ page }) => {
   await openWithStorage(page, browserStorage)
   const exam = page.getByTestId("exam")
   await expect(exam).toContainText("CKAD")
@@ -56,16 +55,14 @@ test("browser storage: the exam, lessons, a drill's result, editor tabs and clus
   await expect(page.getByTestId("standing")).toHaveAttribute("data-state", "open")
 })
 
-test("a progress file resumes its lesson in its own cluster @content", async ({ page }) => {
+test("a progress file resumes its lesson in its own cluster", async ({ page }) => {
   await page.goto("/?lesson=none")
   await page.getByTestId("progress-file").setInputFiles(fixturePath("orrery-progress.json"))
   await expect(page.getByTestId("keep-notice")).toContainText("Backup restored")
   await expectProgress(page)
 })
 
-test("the grading window grades a result of a built-in drill, and only then loads the archive @content", async ({
-  page,
-}) => {
+test("the grading window grades a result of a built-in drill, and only then loads the archive", async ({ page }) => {
   const requests: string[] = []
   page.on("request", (request) => requests.push(request.url()))
   await page.goto("/?grade")
@@ -85,7 +82,7 @@ test("the grading window grades a result of a built-in drill, and only then load
 })
 
 if (isSampled(1, 2))
-  test("a page written for the embed API gets its events, buttons and views @content", async ({ page, context }) => {
+  test("a page written for the embed API gets its events, buttons and views", async ({ page, context }) => {
     await context.route("**/released/**", (route) => {
       const name = route
         .request()

@@ -1,3 +1,4 @@
+// @long
 import { test } from "vitest"
 import { answerCases } from "./check-answers.ts"
 

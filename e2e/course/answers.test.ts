@@ -1,3 +1,4 @@
+// @slow
 import fc from "fast-check"
 import { test } from "vitest"
 import { answerCases } from "./check-answers.ts"

@@ -1,3 +1,4 @@
+// @slow
 // The other content tests play only model solutions. For the items that were edited last, these also try the mistakes
 // and the other solutions. `npm run test:long` does that for the whole course.
 import { describe, expect, test } from "vitest"

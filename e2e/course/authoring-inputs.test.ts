@@ -1,3 +1,4 @@
+// @slow
 // Files that authors wrote, and that Orrery once refused or showed wrongly.
 import { readFileSync } from "node:fs"
 import { join } from "node:path"

@@ -1,3 +1,4 @@
+// @long
 // Each kind of goal that the scenario builder's forms write, against a failure and its fix.
 import { describe, expect, it } from "vitest"
 import type { JsonObject } from "../../src/core/base/json.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { assignmentsOf, drawScenario } from "../../src/teaching/lessons/assignments.ts"
 import { readLibrary } from "../../src/teaching/lessons/read/library.ts"

@@ -1,3 +1,4 @@
+// @slow
 // The course home claims an exam competency wherever a lesson or a task of the bank names it. These tests hold each
 // claim against what is checked and what solves it, never against the text that is only read.
 import { expect, test } from "vitest"

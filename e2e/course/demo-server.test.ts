@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, expect, test } from "vitest"
 import { seconds } from "../../src/core/base/time.ts"
 import { diagnosisText } from "../../src/cli/diagnosis-text.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { test } from "vitest"
 import { shardOf } from "../support/shard.ts"
 import { drills, expectDrillSolved } from "./check-drills.ts"

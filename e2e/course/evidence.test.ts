@@ -1,3 +1,4 @@
+// @slow
 import { basename } from "node:path"
 import { assert, expect, test } from "vitest"
 import { builtinLessons, filesIn, lessonFoldersIn } from "../../src/cli/lesson-folders.ts"

@@ -1,3 +1,4 @@
+// @slow
 // Model-written ordinary answers that must get full points in edition 1, which does not charge for an outage.
 import { readFileSync } from "node:fs"
 import { assert, expect, test } from "vitest"

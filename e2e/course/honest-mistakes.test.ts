@@ -1,3 +1,4 @@
+// @slow
 // Model-written ordinary mistakes for which 0.2.0 gave no reason, or a misleading one.
 import { readFileSync } from "node:fs"
 import { assert, expect, test } from "vitest"

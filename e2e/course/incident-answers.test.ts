@@ -1,3 +1,4 @@
+// @long
 // Further answers to the incidents of edition 1: mistakes, and unusual valid ones.
 import { readFileSync } from "node:fs"
 import { load } from "js-yaml"

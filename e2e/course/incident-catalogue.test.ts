@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from "vitest"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
 import { builtinLessons, filesIn, lessonIdsIn } from "../../src/cli/lesson-folders.ts"

@@ -1,3 +1,4 @@
+// @long
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { checkDraft } from "../../src/worker/session/check-draft.ts"

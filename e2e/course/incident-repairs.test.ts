@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { openIncident, repairProblems } from "../../src/cli/incident/audit.ts"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"

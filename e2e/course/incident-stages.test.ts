@@ -1,3 +1,4 @@
+// @slow
 // What the ways of handling one stuck release earn.
 import { assert, beforeAll, expect, test } from "vitest"
 import { openIncident } from "../../src/cli/incident/audit.ts"

@@ -1,3 +1,4 @@
+// @long
 import { test } from "vitest"
 import { expectLessonPasses, lessons } from "./check-lessons.ts"
 

@@ -1,3 +1,4 @@
+// @slow
 import { test } from "vitest"
 import { shardOf } from "../support/shard.ts"
 import { expectLessonPasses, lessons } from "./check-lessons.ts"

@@ -1,3 +1,4 @@
+// @long
 // Each folder of inputs/test holds an `orrery test` command, its files, and patterns for its output and exit code.
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"

@@ -1,3 +1,4 @@
+// @slow
 // No model solution runs the commands that hints and explanations quote within a sentence.
 import { expect, test } from "vitest"
 import { builtinLessons, filesIn } from "../../src/cli/lesson-folders.ts"

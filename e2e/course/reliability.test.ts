@@ -1,3 +1,4 @@
+// @slow
 // The zips in fixtures/ are made up, with file names as Moodle and Canvas write them. The hand-in files are from 0.2.0.
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { auditSolutions } from "../../src/cli/tasks/audit.ts"
 import { loadBank } from "../../src/cli/tasks/bank.ts"

@@ -1,3 +1,4 @@
+// @long
 import { describe, expect, test } from "vitest"
 import { minutes } from "../../src/core/base/time.ts"
 import { auditSlowLearner, auditTaskSet } from "../../src/cli/tasks/audit.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { misleads, stateDifference, verdictOf } from "./compare.ts"

@@ -26,9 +26,9 @@ const all = (page: string, language: string): Selector => first(page, language, 
 
 /** The other tests that read blocks from the manual. Select only what the test reads. */
 export const testedElsewhere: Readonly<Record<string, readonly Selector[]>> = {
-  "src/tooling/manual/examples.content.test.ts": [({ language }) => isLiveExample(language)],
+  "src/tooling/manual/examples.test.ts": [({ language }) => isLiveExample(language)],
   "src/cli/reference.test.ts": [starting("cli", /^Usage: orrery /)],
-  "src/cli/guide.content.test.ts": [
+  "src/cli/guide.test.ts": [
     all("teaching", "yaml"),
     first("assembling", "yaml"),
     first("authoring", "yaml"),
@@ -40,7 +40,7 @@ export const testedElsewhere: Readonly<Record<string, readonly Selector[]>> = {
     first("writing-exams", "yaml"),
   ],
   "src/library/contract.test.ts": [all("library", "js"), all("library", "html"), all("library", "tsx")],
-  "src/world/cluster/argocd.long.test.ts": [all("argocd", "sh"), all("argocd", "text")],
+  "src/world/cluster/argocd-in-depth.test.ts": [all("argocd", "sh"), all("argocd", "text")],
   "e2e/embed.spec.ts": [first("embedding", "html"), starting("embedding", /^\/\/ page\.js\n/)],
   "e2e/hosting.spec.ts": [first("hosting", "csp", 2)],
   "e2e/sites/build.ts": [starting("site-generators", /^(?:\/\/|#|\{#|<!--) \S+\.\w+/), first("site-generators", "xml")],
@@ -66,9 +66,9 @@ export const checkerOf = (block: Block): Checker | undefined =>
 export const isUnclaimed: Selector = (block) => !isListed(block) && !checkerOf(block)
 
 /** The title and the body of each test in a tier. */
-export const testsOf = (tier: "content" | "long"): readonly (readonly [string, () => void | Promise<void>])[] =>
+export const testsOf = (tier: "slow" | "long"): readonly (readonly [string, () => void | Promise<void>])[] =>
   allBlocks.flatMap((block) => {
     const checker = checkerOf(block)
-    if (!checker || tier !== (checker.isSlow?.(block) ? "long" : "content")) return []
+    if (!checker || tier !== (checker.isSlow?.(block) ? "long" : "slow")) return []
     return [[`${titleOf(block)} ${checker.name}`, () => checker.check(block)] as const]
   })

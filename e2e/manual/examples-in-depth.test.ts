@@ -1,3 +1,4 @@
+// @long
 import { expect, test } from "vitest"
 import { blocksIn } from "./blocks.ts"
 import { checkerOf, testsOf } from "./coverage.ts"

@@ -1,9 +1,10 @@
+// @slow
 import { existsSync } from "node:fs"
 import { expect, test } from "vitest"
 import { allBlocks, blocksIn, titleOf } from "./blocks.ts"
 import { exempt, isUnclaimed, testedElsewhere, testsOf } from "./coverage.ts"
 
-for (const [title, check] of testsOf("content")) test(title, check)
+for (const [title, check] of testsOf("slow")) test(title, check)
 
 test("every code block of the manual is tested or exempt", () => {
   const advice = "Add a checker for these blocks, or list them with a reason, in e2e/manual/coverage.ts"

@@ -1,6 +1,7 @@
 // Repeated cases run as a seeded sample in `npm test`, and in full in `npm run test:long`.
+import { currentTier } from "../../src/tooling/test-tiers.ts"
 
-export const isLongRun = Boolean(process.env["ORRERY_TEST_LONG"])
+export const isLongRun: boolean = currentTier === "long"
 
 export const seed: number = Math.abs(Number(process.env["ORRERY_TEST_SEED"] ?? 1))
 

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "@playwright/test"
 import { timeout } from "../support/timeout.ts"
 import { course } from "./lessons.ts"

@@ -1,3 +1,4 @@
+// @slow
 // Each cause is created in a namespace of its own, in one real cluster.
 import { beforeAll, describe, expect, test } from "vitest"
 import type { JsonObject } from "../core/base/json.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { filesIn, libraryIn } from "../tooling/site-course.ts"

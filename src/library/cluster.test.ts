@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from "vitest"
 import type { Micros } from "../core/base/time.ts"
 import { decodeLink } from "../worker/history/link.ts"

@@ -1,3 +1,4 @@
+// @slow
 // The published types are written out, so that they import nothing. This file ties them to the schemas that check
 // arguments at run time, and to the manual.
 import { spawnSync } from "node:child_process"

@@ -1,3 +1,4 @@
+// @slow
 import { readdirSync, readFileSync } from "node:fs"
 import { describe, expect, it } from "vitest"
 import { minutes, seconds } from "../core/base/time.ts"

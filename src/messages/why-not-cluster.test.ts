@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { viewHosts } from "../worker/observers/host-view.ts"
 import { minutes, seconds } from "../core/base/time.ts"

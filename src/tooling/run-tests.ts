@@ -1,4 +1,4 @@
-// `npm test`: runs the checks, the unit tests and the browser tests. `--all` adds the slow tests and the content tests.
+// `npm test`: runs the checks, the unit tests and the browser tests. `--all` adds the slow tests.
 // It ends with what was skipped or failed, and the line `N passed, M failed, K skipped`.
 import { spawn } from "node:child_process"
 import { once } from "node:events"
@@ -12,6 +12,7 @@ import { explainSkipped } from "./skipped-tests.ts"
 import { runPlaywright, runVitest, type Results } from "./test-suites.ts"
 
 const { values: options } = parseArgs({ options: { all: { type: "boolean" } } })
+const tier = options.all ? "slow" : "quick"
 
 process.chdir(fileURLToPath(new URL("../..", import.meta.url)))
 // Many tests start Node. With this cache, only the first has to strip the engine's types.
@@ -22,11 +23,10 @@ generate()
 // The build mostly uses one core, so it runs beside the checks. If it fails, so do the browser tests, which retry it.
 const build = spawn(process.execPath, ["e2e/support/test-site.ts"], { stdio: "inherit" })
 const built = once(build, "exit")
-const results: Results[] = [{ ...check(), skipped: [] }, runVitest("quick")]
+const results: Results[] = [{ ...check(), skipped: [] }, runVitest(tier)]
 await built
-results.push(runPlaywright("quick"))
+results.push(runPlaywright(tier))
 console.log(`\nThe checks, unit tests and browser tests took ${(process.uptime() / 60).toFixed(1)} minutes.`)
-if (options.all) for (const mode of ["slow", "content"] as const) results.push(runVitest(mode), runPlaywright(mode))
 
 const passed = results.reduce((sum, each) => sum + each.passed, 0)
 const failed = results.flatMap((each) => each.failed)

@@ -1,9 +1,9 @@
 // Runs Vitest or Playwright, and reads the results from its JSON report.
 import { spawnSync } from "node:child_process"
-import { globSync, readFileSync, rmSync } from "node:fs"
+import { readFileSync, rmSync } from "node:fs"
 import type { JSONReport, JSONReportSpec, JSONReportSuite } from "@playwright/test/reporter"
 import type { JsonTestResults } from "vitest/node"
-import { slowBrowserTests } from "./slow-tests.ts"
+import { titlesIn, type Tier } from "./test-tiers.ts"
 
 export interface Results {
   readonly passed: number
@@ -13,13 +13,10 @@ export interface Results {
   readonly skipped: readonly string[]
 }
 
-/** The tests of `npm test`, those in slow-tests.ts, or the content tests. */
-type Mode = "quick" | "slow" | "content"
-
-export function runVitest(mode: Mode): Results {
-  const path = `e2e/output/vitest-${mode}.json`
-  const options = ["run", `--mode=${mode}`, "--reporter=default", "--reporter=json", `--outputFile.json=${path}`]
-  return runSuite("vitest", options, path, (report: JsonTestResults) => ({
+export function runVitest(tier: Tier): Results {
+  const path = "e2e/output/vitest.json"
+  const options = ["run", "--reporter=default", "--reporter=json", `--outputFile.json=${path}`]
+  return runSuite(tier, "vitest", options, path, (report: JsonTestResults) => ({
     passed: report.numPassedTests,
     failed: report.testResults
       .flatMap(({ assertionResults }) => assertionResults)
@@ -28,17 +25,18 @@ export function runVitest(mode: Mode): Results {
     skipped: report.testResults
       .flatMap(({ assertionResults }) => assertionResults)
       .filter(({ status }) => status !== "passed" && status !== "failed")
-      .map(({ fullName }) => fullName),
+      .map(({ fullName }) => fullName)
+      // Vitest also reports the tests of later tiers as skipped.
+      .filter((title) => titlesIn(tier).test(title)),
   }))
 }
 
-export function runPlaywright(mode: Mode): Results {
-  const selection = mode === "content" ? ["--grep=@content"] : ["--grep-invert=@content", ...browserTestFiles(mode)]
+export function runPlaywright(tier: Tier): Results {
   return runSuite(
+    tier,
     "playwright",
-    // Playwright empties its output folder, so each run needs its own.
-    ["test", "--reporter=list,json", `--output=e2e/output/browser-${mode}`, ...selection],
-    `e2e/output/playwright-${mode}.json`,
+    ["test", "--reporter=list,json"],
+    "e2e/output/playwright.json",
     ({ stats, suites }: JSONReport) => ({
       passed: stats.expected,
       failed: specsIn(suites)
@@ -51,13 +49,6 @@ export function runPlaywright(mode: Mode): Results {
   )
 }
 
-const browserTestFiles = (mode: "quick" | "slow"): readonly string[] =>
-  mode === "slow"
-    ? slowBrowserTests
-    : globSync("e2e/**/*.spec.ts", { exclude: ["e2e/output", ...slowBrowserTests] }).map((path) =>
-        path.replaceAll("\\", "/"),
-      )
-
 const specsIn = (suites: readonly JSONReportSuite[] = []): readonly JSONReportSpec[] =>
   suites.flatMap((suite) => [...suite.specs, ...specsIn(suite.suites)])
 
@@ -68,6 +59,7 @@ const failureText = (title: string, error = ""): string => [title, ...error.slic
  * as one failure.
  */
 function runSuite<Report>(
+  tier: Tier,
   command: string,
   options: string[],
   reportPath: string,
@@ -78,7 +70,7 @@ function runSuite<Report>(
     stdio: "inherit",
     // Use a shell on Windows, where the commands that npm installs are batch files.
     shell: process.platform === "win32",
-    env: { ...process.env, PLAYWRIGHT_JSON_OUTPUT_FILE: reportPath },
+    env: { ...process.env, ORRERY_TEST_TIER: tier, PLAYWRIGHT_JSON_OUTPUT_FILE: reportPath },
   })
   const results = readReport(reportPath, read)
   return status === 0 || results.failed.length > 0 ? results : { ...results, failed: [`${command}, outside any test`] }

@@ -1,3 +1,4 @@
+// @long
 import { testRecordings } from "./check-corpus.ts"
 import { testGrading } from "./check-grading.ts"
 import { recordings } from "./files.ts"

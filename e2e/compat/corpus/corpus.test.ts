@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { differencesOf } from "./check-corpus.ts"
 import { corrections, ofKind, recordingNamed, recordings } from "./files.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { testRecordings } from "./check-corpus.ts"
 import { testGrading } from "./check-grading.ts"
 import { testSnapshots } from "./check-snapshots.ts"

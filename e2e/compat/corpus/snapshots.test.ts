@@ -1,3 +1,4 @@
+// @long
 import { testSnapshots } from "./check-snapshots.ts"
 import { recordings } from "./files.ts"
 

@@ -1,3 +1,4 @@
+// @long
 import { expect, test } from "vitest"
 import { open } from "../headless.ts"
 import { fixture, fixturePath } from "../release-709eb452.ts"

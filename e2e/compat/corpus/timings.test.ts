@@ -1,3 +1,4 @@
+// @slow
 import { test } from "vitest"
 import { expectSameOutcomes } from "./check-timings.ts"
 import { ofKind, quotingResult, quotingResults, recordingNamed } from "./files.ts"

@@ -1,4 +1,4 @@
-# Model-written answers to the incidents of edition 1, by cause. See incident-answers.long.test.ts.
+# Model-written answers to the incidents of edition 1, by cause. See incident-answers.test.ts.
 node-selector:
 - application: queue
   workload: 0

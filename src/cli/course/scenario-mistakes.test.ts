@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from "node:fs"
 import { expect, it } from "vitest"
 import { readLibrary } from "../../teaching/lessons/read/library.ts"

@@ -1,3 +1,4 @@
+// @slow
 import {
   AppsV1Api,
   type Cluster,

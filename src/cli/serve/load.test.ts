@@ -1,3 +1,4 @@
+// @slow
 import type { IncomingMessage } from "node:http"
 import { setFlagsFromString } from "node:v8"
 import { runInNewContext } from "node:vm"

@@ -1,3 +1,4 @@
+// @slow
 import {
   ApiextensionsV1Api,
   AppsV1Api,

@@ -1,3 +1,4 @@
+// @slow
 import { existsSync, readFileSync } from "node:fs"
 import { connect } from "node:net"
 import { afterEach, expect, it } from "vitest"

@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from "node:fs"
 import { describe, expect, it, onTestFinished } from "vitest"
 import { compareWithRealGit, simulatedGitVersion } from "../../dev/testing/git/compare.ts"

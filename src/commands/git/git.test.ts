@@ -1,3 +1,4 @@
+// @slow
 // Git on the laptop of a whole cluster, with its server.
 import { describe, expect, it } from "vitest"
 import type { DeclaredRepository } from "../../core/git/declared.ts"

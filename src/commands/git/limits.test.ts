@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from "vitest"
 import { remoteUrl, simulatedMachine } from "../../dev/testing/git/machines.ts"
 

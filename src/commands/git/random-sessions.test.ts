@@ -1,3 +1,4 @@
+// @long
 import { describe, expect, it } from "vitest"
 import { compareWithRealGit, simulatedGitVersion } from "../../dev/testing/git/compare.ts"
 import { realGitVersion } from "../../dev/testing/git/machines.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import { openCluster } from "../../world/cluster/cluster.ts"
 import { laptopOf } from "../../world/cluster/hosts.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { testTranscripts } from "../../dev/testing/terminal-transcripts.ts"
 
 testTranscripts(import.meta.dirname)

@@ -1,3 +1,4 @@
+// @slow
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { readJson } from "./json-text.ts"

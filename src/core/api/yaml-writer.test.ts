@@ -1,3 +1,4 @@
+// @slow
 import fc from "fast-check"
 import { describe, expect, it, test } from "vitest"
 import { readDocuments } from "./yaml.ts"

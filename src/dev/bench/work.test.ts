@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from "vitest"
 import { BenchCluster } from "./bench-cluster.ts"
 import { countWork } from "./work.ts"

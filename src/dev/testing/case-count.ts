@@ -1,3 +1,5 @@
+import { currentTier } from "../../tooling/test-tiers.ts"
+
 /** The number of cases for a slow property test: `full` in `npm run test:long`, and `quick` otherwise. */
 export const caseCount = (full: number, quick: number = Math.ceil(full / 4)): number =>
-  process.env["ORRERY_TEST_LONG"] ? full : quick
+  currentTier === "long" ? full : quick

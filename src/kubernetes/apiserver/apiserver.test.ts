@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import type { ApiObject, Status } from "../../core/api/meta.ts"
 import type { HttpResponse } from "../../machine/net/http.ts"

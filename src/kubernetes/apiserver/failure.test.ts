@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import fc from "fast-check"
 import type { ApiObject, Status } from "../../core/api/meta.ts"

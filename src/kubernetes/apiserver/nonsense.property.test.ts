@@ -1,3 +1,4 @@
+// @slow
 import fc from "fast-check"
 import { describe, expect, it } from "vitest"
 import type { Kind } from "../../core/api/kind.ts"

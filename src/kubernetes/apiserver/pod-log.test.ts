@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from "vitest"
 import { ClusterScript } from "../../dev/testing/transcript.ts"
 

@@ -1,3 +1,4 @@
+// @slow
 // Each test plants a bug in a controller's decision, and expects a strict cluster to stop at the invariant that it breaks.
 import { afterEach, expect, test, vi } from "vitest"
 import type { ApiObject } from "../../core/api/meta.ts"

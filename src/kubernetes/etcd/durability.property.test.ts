@@ -1,3 +1,4 @@
+// @slow
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { type Micros, millis, seconds } from "../../core/base/time.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import { micros, millis, minutes, seconds } from "../../core/base/time.ts"
 import type { Host } from "../../core/sim/host.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import type { Micros } from "../../core/base/time.ts"
 import { ClusterScript } from "../../dev/testing/transcript.ts"

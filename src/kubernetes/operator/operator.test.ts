@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from "node:fs"
 import { describe, expect, it } from "vitest"
 import { seconds, type Micros } from "../../core/base/time.ts"

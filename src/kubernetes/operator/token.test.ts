@@ -1,3 +1,4 @@
+// @long
 import { readFileSync } from "node:fs"
 import { expect, it } from "vitest"
 import { runCase } from "../../dev/testing/case-runner.ts"

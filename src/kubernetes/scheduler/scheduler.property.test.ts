@@ -1,3 +1,4 @@
+// @slow
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it, test } from "vitest"
 import { advance, compile, newShell, finishCommand, type Script, type ShellFiles } from "./index.ts"
 

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it, test } from "vitest"
 import { LaptopScript } from "../../dev/testing/laptop-script.ts"
 

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { boot, type HeadlessCluster } from "../../world/cluster/headless-cluster.ts"

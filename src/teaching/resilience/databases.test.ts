@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from "node:fs"
 import { expect, it } from "vitest"
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"

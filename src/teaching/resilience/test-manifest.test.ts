@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from "vitest"
 import { replay } from "../../world/cluster/cluster.ts"
 import type { TrafficState } from "../../world/traffic/types.ts"

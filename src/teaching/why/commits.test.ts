@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { applyMerge } from "../../core/api/patch/json-merge.ts"
 import { application, web } from "../../dev/testing/argocd.ts"

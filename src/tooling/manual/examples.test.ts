@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { boot } from "../../world/cluster/headless-cluster.ts"
 import { defaultTopology } from "../../world/cluster/topology.ts"

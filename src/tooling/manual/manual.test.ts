@@ -1,3 +1,4 @@
+// @slow
 import { existsSync, globSync, statSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"

@@ -1,3 +1,4 @@
+// @slow
 import { assert, expect, test } from "vitest"
 import type { Files } from "../../teaching/lessons/contract.ts"
 import { LessonAttempt, savedOf } from "../fixtures/lesson-attempt.ts"

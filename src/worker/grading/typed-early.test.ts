@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { inputsOf } from "../../world/cluster/recording/branch-inputs.ts"

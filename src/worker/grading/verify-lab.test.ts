@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { assert } from "../../core/base/assert.ts"
 import { seconds } from "../../core/base/time.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import type { Body } from "../../core/sim/types.ts"
 import type { Lesson } from "../../teaching/lessons/contract.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { micros, seconds } from "../../core/base/time.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { orreryVersion } from "../../core/base/orrery-version.ts"
 import type { ScenarioFile } from "../../world/cluster/scenario-file.ts"

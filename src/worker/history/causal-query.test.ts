@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, describe, expect, it } from "vitest"
 import { micros, type Micros } from "../../core/base/time.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"

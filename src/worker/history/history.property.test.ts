@@ -1,3 +1,4 @@
+// @slow
 import fc from "fast-check"
 import { describe, expect, it } from "vitest"
 import { seconds, type Micros } from "../../core/base/time.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import { minutes, seconds, type Micros } from "../../core/base/time.ts"
 import { openCluster } from "../../world/cluster/cluster.ts"

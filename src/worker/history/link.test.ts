@@ -1,3 +1,4 @@
+// @slow
 import { deflateRawSync } from "node:zlib"
 import fc from "fast-check"
 import { expect, it } from "vitest"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from "vitest"
 import { seconds, type Micros } from "../../core/base/time.ts"
 import type { RequestsListed, RequestsQuery } from "../protocol/request-path.ts"

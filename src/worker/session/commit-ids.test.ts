@@ -1,3 +1,4 @@
+// @long
 // In these recordings, `sleep` stands for a command that another engine has made slower.
 import { assert, beforeAll, expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"

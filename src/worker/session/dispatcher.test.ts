@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import { replay } from "../../world/cluster/cluster.ts"
 import { beforeFailure } from "../../ui/cluster/opening/before-failure.ts"

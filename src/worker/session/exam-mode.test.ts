@@ -1,3 +1,4 @@
+// @slow
 import { expect, onTestFinished, test, vi } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { examText, scenarioOf } from "../fixtures/exam.ts"

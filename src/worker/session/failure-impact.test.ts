@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from "vitest"
 import { seconds, type Micros } from "../../core/base/time.ts"
 import { capabilities, type Findings, type MachineAction } from "../../teaching/resilience/failure-impact/contract.ts"

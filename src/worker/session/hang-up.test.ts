@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, describe, expect, test } from "vitest"
 import { micros } from "../../core/base/time.ts"
 import { FakePage } from "../fixtures/page.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, expect, it } from "vitest"
 import { micros, seconds } from "../../core/base/time.ts"
 import { readSaved } from "../../world/cluster/recording/read.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import { micros } from "../../core/base/time.ts"
 import { replay } from "../../world/cluster/cluster.ts"

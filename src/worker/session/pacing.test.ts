@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { headStart } from "../../world/cluster/epoch.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { micros, seconds } from "../../core/base/time.ts"
 import { stagedIncident } from "../../dev/testing/scenario-fixtures.ts"

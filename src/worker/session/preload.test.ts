@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, expect, test } from "vitest"
 import { micros, seconds, type Micros } from "../../core/base/time.ts"
 import { stagedIncident } from "../../dev/testing/scenario-fixtures.ts"

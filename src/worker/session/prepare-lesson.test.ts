@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { assert } from "../../core/base/assert.ts"
 import { readLesson } from "../../teaching/lessons/read/lesson.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from "vitest"
 import { textAt } from "../../core/base/json-path.ts"
 import { headStart } from "../../world/cluster/epoch.ts"

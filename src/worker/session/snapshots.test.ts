@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, describe, expect, test } from "vitest"
 import { minutes, seconds, type Micros } from "../../core/base/time.ts"
 import { headStart } from "../../world/cluster/epoch.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import { listAt, nameOf, textAt } from "../../core/base/json-path.ts"
 import { minutes, seconds, type Micros } from "../../core/base/time.ts"

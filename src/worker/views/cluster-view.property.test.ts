@@ -1,3 +1,4 @@
+// @slow
 import fc from "fast-check"
 import { expect, it } from "vitest"
 import { micros } from "../../core/base/time.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from "vitest"
 import { viewHosts } from "../observers/host-view.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"

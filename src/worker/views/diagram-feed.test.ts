@@ -1,3 +1,4 @@
+// @slow
 import { expect, test, vi } from "vitest"
 import { ObjectIndex } from "./graph/object-index.ts"
 import { everything, openCluster } from "../fixtures/diagram.ts"

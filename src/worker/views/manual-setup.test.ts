@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { seconds, type Micros } from "../../core/base/time.ts"
 import { FakePage } from "../fixtures/page.ts"

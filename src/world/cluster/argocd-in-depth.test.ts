@@ -1,3 +1,4 @@
+// @long
 import { readFileSync } from "node:fs"
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, expect, test } from "vitest"
 import { deployedRevision, trackingAnnotation } from "../../core/api/argocd.ts"
 import { assert } from "../../core/base/assert.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, describe, expect, it } from "vitest"
 import { millis, seconds } from "../../core/base/time.ts"
 import type { Page } from "../../commands/browser/contract.ts"

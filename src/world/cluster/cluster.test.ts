@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import { millis, minutes, seconds, type Micros } from "../../core/base/time.ts"
 import type { HttpRequest } from "../../machine/net/http.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import type { ApiObject } from "../../core/api/meta.ts"
 import { minutes, seconds } from "../../core/base/time.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import { minutes, seconds } from "../../core/base/time.ts"
 import { deployments, Lab, nginx } from "../../dev/testing/lab.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { readdirSync, readFileSync } from "node:fs"
 import { describe, expect, it, test } from "vitest"
 import { builtinRegistry, pod } from "../../core/api/kinds/index.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, describe, expect, it } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { boot, type HeadlessCluster } from "./headless-cluster.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { assert } from "../../core/base/assert.ts"
 import { expect, it } from "vitest"
 import { boot } from "./headless-cluster.ts"

@@ -1,3 +1,4 @@
+// @slow
 import fc from "fast-check"
 import { describe, expect, it, onTestFinished } from "vitest"
 import { hashValue } from "../../core/base/hash.ts"

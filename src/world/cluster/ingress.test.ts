@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from "vitest"
 import { Laptop } from "../../dev/testing/laptop.ts"
 import type { Ingress } from "../../kubernetes/addons/ingress-nginx/ingress.ts"

@@ -1,3 +1,4 @@
+// @long
 import { beforeAll, describe, expect, test } from "vitest"
 import { minutes, seconds } from "../../core/base/time.ts"
 import { act, monitoredShop, prometheusIn, valuesOf } from "../../dev/testing/monitoring.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { readSnapshot } from "../../core/sim/snapshot/read.ts"

@@ -1,3 +1,4 @@
+// @long
 import { expect, test } from "vitest"
 import { act, monitoredShop, valuesOf } from "../../dev/testing/monitoring.ts"
 

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from "vitest"
 import { compareWithRecording, nodeBack, nodeKilled, pods, workloads, type Report } from "../../dev/testing/traces.ts"
 

@@ -1,3 +1,4 @@
+// @slow
 // A timer that is set for a time in the past fires again at once, and simulated time all but stops.
 import { expect, test } from "vitest"
 import { minutes, plus, seconds } from "../../core/base/time.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from "vitest"
 import { millis } from "../../core/base/time.ts"
 import { boot } from "../cluster/headless-cluster.ts"

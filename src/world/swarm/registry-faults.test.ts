@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { defaultTopology } from "../cluster/topology.ts"
 import { faultKinds } from "../scenarios/faults/index.ts"

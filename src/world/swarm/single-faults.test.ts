@@ -1,3 +1,4 @@
+// @long
 import { expect, test } from "vitest"
 import { defaultTopology } from "../cluster/topology.ts"
 import { planOf } from "./plan.ts"

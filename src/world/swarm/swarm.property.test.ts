@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { caseCount } from "../../dev/testing/case-count.ts"
 import { swarm } from "./swarm.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { defaultTopology } from "../cluster/topology.ts"

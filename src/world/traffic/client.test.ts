@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import { seconds, type Micros } from "../../core/base/time.ts"
 import { actorId, type Body, type Context, type HostId } from "../../core/sim/types.ts"

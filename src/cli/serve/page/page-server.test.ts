@@ -1,3 +1,4 @@
+// @slow
 import { get } from "node:http"
 import { afterAll, beforeAll, expect, it } from "vitest"
 import { WebSocket } from "ws"

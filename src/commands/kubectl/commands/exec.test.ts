@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from "vitest"
 import { Laptop } from "../../../dev/testing/laptop.ts"
 

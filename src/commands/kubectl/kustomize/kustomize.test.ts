@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from "vitest"
 import { runCase } from "../../../dev/testing/case-runner.ts"
 import { sharedFolder } from "../../../dev/testing/tables.ts"

@@ -1,3 +1,4 @@
+// @slow
 import fc, { type GeneratorValue } from "fast-check"
 import { test } from "vitest"
 import type { Json, JsonObject } from "../../base/json.ts"

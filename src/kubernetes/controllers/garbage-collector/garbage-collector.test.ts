@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import { textAt } from "../../../core/base/json-path.ts"
 import { ControllerHarness } from "../../../dev/testing/controllers.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import { bodyOf, ControllerHarness } from "../../../dev/testing/controllers.ts"
 import { ClusterScript } from "../../../dev/testing/transcript.ts"

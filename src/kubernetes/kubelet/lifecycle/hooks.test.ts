@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { PodTranscript } from "../../../dev/testing/pod-transcript.ts"

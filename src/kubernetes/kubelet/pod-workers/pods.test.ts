@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import type { Audit } from "../../apiserver/audit.ts"
 import type { PodStatus } from "../../../core/api/kinds/core/pod/types.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it } from "vitest"
 import type { Pod, PodStatus } from "../../../core/api/kinds/core/pod/types.ts"
 import type { Host } from "../../../core/sim/host.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from "vitest"
 import { runScript, type RunInput } from "./run.ts"
 

@@ -1,3 +1,4 @@
+// @slow
 import { expect, it, test } from "vitest"
 import { defaultTopology, readTopology, type Topology } from "../../../world/cluster/topology.ts"
 import { runCase } from "../../../dev/testing/case-runner.ts"

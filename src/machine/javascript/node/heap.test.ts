@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { emptyHeap, runTurn, type Heap } from "./heap.ts"
 

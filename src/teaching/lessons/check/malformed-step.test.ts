@@ -1,3 +1,4 @@
+// @slow
 import { assert, expect, test } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import { readLesson } from "../read/lesson.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { assert } from "../../../core/base/assert.ts"
 import type { JsonObject } from "../../../core/base/json.ts"

@@ -1,3 +1,4 @@
+// @long
 import { test } from "vitest"
 import { expectDemoToShowAnswer, questionsWithDemos } from "../../../dev/testing/questions.ts"
 

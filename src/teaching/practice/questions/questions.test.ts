@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from "vitest"
 import { expectDemoToShowAnswer, questions, questionsWithDemos } from "../../../dev/testing/questions.ts"
 import { Picker } from "../picker.ts"

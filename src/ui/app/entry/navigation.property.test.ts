@@ -1,6 +1,8 @@
+// @slow
 // Plays random clicks, links, reloads, Back and Forward against an engine that answers late.
 import fc from "fast-check"
 import { afterEach, expect, test, vi } from "vitest"
+import { caseCount } from "../../../dev/testing/case-count.ts"
 import { bundlePath } from "../../../teaching/lessons/content.ts"
 import { handleLessonRequest } from "../../../worker/session/lesson-reader.ts"
 import { FakeBrowser, savedCluster } from "../../cluster/fixtures/fake-browser.ts"
@@ -201,5 +203,5 @@ test("no cluster is saved under another's ID, no command is lost, and the last r
     }
     await settleAndCheck()
   })
-  await fc.assert(property, { numRuns: process.env["ORRERY_TEST_LONG"] ? 500 : 25, unbiased: true })
+  await fc.assert(property, { numRuns: caseCount(500, 25), unbiased: true })
 })

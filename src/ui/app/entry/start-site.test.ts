@@ -1,3 +1,4 @@
+// @slow
 // Saving and opening as a whole: each test loads the page's modules afresh, with a fake browser, engine and clock.
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest"
 import { micros } from "../../../core/base/time.ts"

@@ -1,3 +1,4 @@
+// @slow
 import { assert, expect, it } from "vitest"
 import { edited, specOf, start, withGoal } from "../../../../e2e/support/builder-drafts.ts"
 import { checkDraft } from "../../../worker/session/check-draft.ts"

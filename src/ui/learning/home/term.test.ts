@@ -1,3 +1,4 @@
+// @slow
 // A term in random order: a student works, reloads and moves between two browsers while the instructor edits the course.
 import fc from "fast-check"
 import { expect, test } from "vitest"

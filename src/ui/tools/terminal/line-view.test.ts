@@ -1,3 +1,4 @@
+// @slow
 import fc from "fast-check"
 import headless from "@xterm/headless"
 import { expect, test } from "vitest"

@@ -1,3 +1,4 @@
+// @slow
 import { assert, beforeAll, expect, test } from "vitest"
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import { openCluster, type DrawnCluster } from "../../fixtures/diagram.ts"

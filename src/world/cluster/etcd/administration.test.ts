@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { runCase } from "../../../dev/testing/case-runner.ts"
 import { defaultTopology } from "../topology.ts"

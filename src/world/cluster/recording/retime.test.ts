@@ -1,3 +1,4 @@
+// @slow
 import { assert, expect, test, vi } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import type { Saved } from "../../../core/sim/recording.ts"

@@ -1,3 +1,4 @@
+// @long
 // Runs every fault against every kind of target. It must show its symptom and recover, or report why it cannot act.
 import { describe, expect, test } from "vitest"
 import type { JsonObject } from "../../../core/base/json.ts"

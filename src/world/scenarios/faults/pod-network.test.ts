@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import { faultLab, runScript } from "../../../dev/testing/fault-lab.ts"

@@ -1,3 +1,4 @@
+// @long
 import { assert, expect, test } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import type { JsonObject } from "../../../core/base/json.ts"

@@ -1,3 +1,4 @@
+// @long
 import { expect, test } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import { monitoredShop } from "../../../dev/testing/monitoring.ts"

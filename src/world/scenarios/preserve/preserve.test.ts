@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, describe, expect, test } from "vitest"
 import { digestOf } from "../../../core/api/images/reference.ts"
 import type { JsonObject } from "../../../core/base/json.ts"

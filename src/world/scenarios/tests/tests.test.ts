@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, describe, expect, test } from "vitest"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { minutes, seconds } from "../../../core/base/time.ts"

@@ -1,3 +1,4 @@
+// @slow
 // Runs the programs of differential.txt in a Pod and under the Node.js that runs this test.
 import { spawnSync } from "node:child_process"
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"

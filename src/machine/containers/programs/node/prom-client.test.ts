@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, expect, test } from "vitest"
 import { Laptop } from "../../../../dev/testing/laptop.ts"
 

@@ -1,3 +1,4 @@
+// @slow
 // The layout of every view, without a browser: over the states of the lessons, and over random clusters.
 import fc from "fast-check"
 import { describe, expect, test } from "vitest"

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from "vitest"
 import { FakePage } from "../../../../worker/fixtures/page.ts"
 import { draft, replaceDraft, showBuffer, setDraftText } from "../draft.ts"

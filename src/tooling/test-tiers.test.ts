@@ -1,0 +1,33 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { basename, join } from "node:path"
+import { expect, onTestFinished, test } from "vitest"
+import { filesIn, titlesIn } from "./test-tiers.ts"
+
+/** Writes the files to a temporary folder, and returns a glob for them. */
+function globOf(files: Record<string, string>): string {
+  const folder = mkdtempSync(join(tmpdir(), "orrery-tiers-"))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
+  return join(folder, "*")
+}
+
+test.each([
+  ["quick", ["a"]],
+  ["slow", ["a", "b"]],
+  ["long", ["a", "b", "c"]],
+] as const)("a %s run includes the files and titles %j", (tier, expected) => {
+  const glob = globOf({ a: 'test("one @slow")\n', b: "// @slow\r\n", c: "// @long\n" })
+  const names = filesIn(tier, glob).map((path) => basename(path))
+  expect(names.toSorted()).toEqual(expected)
+  const titles = ["a mail to me@slow.example", "b has\ntwo lines @slow", "c is a group @long with a test"]
+  expect(titles.filter((title) => titlesIn(tier).test(title)).map((title) => title[0])).toEqual(expected)
+})
+
+test("a misspelled tag of a file is an error", () => {
+  expect(() => filesIn("quick", globOf({ a: "// @slwo\n" }))).toThrow('names the tier "slwo"')
+})
+
+test("no file has a tier in its name, where it would have no effect", () => {
+  expect(filesIn("long", "{src,e2e}/**/*.{slow,content,long}.{test,spec}.ts")).toEqual([])
+})
