@@ -5,7 +5,7 @@ import { defineConfig, type Plugin } from "vite"
 import { engineAssetUrl, engineParts } from "./src/tooling/engine-parts.ts"
 import { generate } from "./src/tooling/generate/generate.ts"
 import { recordPackages } from "./src/tooling/licenses/bundled-packages.ts"
-import { site } from "./src/tooling/site.ts"
+import { site } from "./src/tooling/site/plugin.ts"
 import { preloadFirstScreen, startupChunks } from "./src/tooling/startup-chunks.ts"
 
 generate()

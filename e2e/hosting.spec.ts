@@ -39,7 +39,8 @@ function problemsOf(page: Page): readonly string[] {
   return problems
 }
 
-async function waitForOfflineCopy(page: Page): Promise<void> {
+async function saveOfflineCopy(page: Page, site: string): Promise<void> {
+  await page.goto(`${site}?sandbox`)
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null, null, { timeout: timeout(90) })
 }
 
@@ -128,7 +129,7 @@ test.describe("the offline copy", () => {
     const site = await serveSite({ policy: sitePolicy, cleanUrls: true })
     await page.goto(`${site}manual/library.html`)
     await expect(page).toHaveURL(`${site}manual/library`)
-    await waitForOfflineCopy(page)
+    await saveOfflineCopy(page, site)
     closeServers()
     await page.goto(`${site}?sandbox`)
     await expect(diagramItem(page, "node-1")).toBeVisible()
@@ -138,11 +139,20 @@ test.describe("the offline copy", () => {
     }
   })
 
+  test("is not downloaded for a reader of the manual @slow", async ({ page }) => {
+    await page.clock.install()
+    await page.addInitScript(() => {
+      navigator.serviceWorker.register = () => new Promise(() => (document.title = "registered"))
+    })
+    await page.goto("/manual/library.html")
+    await page.clock.runFor("10:00")
+    await expect(page).toHaveTitle(/library/)
+  })
+
   test("opens while the host answers 503 @long", async ({ page }) => {
     let isUnavailable = false
     const site = await serveSite({ isUnavailable: () => isUnavailable })
-    await page.goto(`${site}manual/`)
-    await waitForOfflineCopy(page)
+    await saveOfflineCopy(page, site)
     isUnavailable = true
     expect((await page.goto(`${site}?sandbox`))?.status()).toBe(200)
     await expect(diagramItem(page, "node-1")).toBeVisible()

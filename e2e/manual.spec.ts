@@ -98,11 +98,12 @@ test.describe("under a base path", () => {
     await once(server, "listening")
     const base = `http://localhost:${(server.address() as AddressInfo).port}/a/b/`
     try {
-      await page.goto(`${base}manual/index.html`)
+      await page.goto(`${base}?sandbox`)
       await page.waitForFunction(() => navigator.serviceWorker.controller !== null, null, { timeout: timeout(90) })
     } finally {
       server.close().closeAllConnections()
     }
+    await page.goto(`${base}manual/index.html`)
     await openFirstResult(page, "schedulingGroup one by one")
     await expect(page).toHaveURL(`${base}manual/simulation.html#fields-and-kinds`)
     await page.getByRole("button", { name: "Run" }).click()

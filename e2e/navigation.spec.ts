@@ -113,3 +113,40 @@ test("a second tab on a running drill's address takes it over with its shell @lo
   await terminal.submit("echo $A $(pwd)")
   await terminal.expectText("1 /tmp")
 })
+
+test("a second tab offers to take an exam over, not to start it again @long", async ({ page, context }) => {
+  const address = "/?scenario=no-scheduler&exam"
+  await page.goto(address)
+  await page.getByLabel("Your name or code").fill("Student A")
+  await page.getByRole("button", { name: "Start exam" }).click()
+  const first = await new Terminal(page).open()
+  await first.submit("kubectl create namespace mine")
+  await first.expectText("namespace/mine created")
+  const second = await context.newPage()
+  await second.goto(address)
+  await second.getByRole("button", { name: "Continue here" }).click()
+  await expect(page.getByTestId("other-tab")).toBeVisible()
+  const terminal = await new Terminal(second).open()
+  await terminal.submit("kubectl get namespace mine")
+  await terminal.expectText(/mine +Active/)
+})
+
+test("when two tabs ask for a drill at once, one of them gets it and keeps it playing @long", async ({
+  page,
+  context,
+}) => {
+  await page.goto("/?scenario=no-scheduler")
+  await page.getByTestId("play-scenario").click()
+  await expect(page.getByRole("button", { name: "Run to the end" })).toBeVisible()
+  const others = [await context.newPage(), await context.newPage()]
+  const offers = others.map((tab) => tab.getByRole("button", { name: "Continue here" }))
+  for (const tab of others) await tab.goto(page.url())
+  for (const offer of offers) await expect(offer).toBeVisible()
+  await Promise.all(offers.map((offer) => offer.dispatchEvent("click")))
+  await expect(page.getByTestId("other-tab")).toBeVisible()
+  const stateOf = async (tab: Page): Promise<string> => {
+    if (await tab.getByRole("button", { name: "Continue here" }).isVisible()) return "offered"
+    return (await tab.getByRole("button", { name: "Pause", exact: true }).isVisible()) ? "playing" : "waiting"
+  }
+  await expect.poll(async () => (await Promise.all(others.map(stateOf))).toSorted()).toEqual(["offered", "playing"])
+})

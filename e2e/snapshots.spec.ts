@@ -77,7 +77,7 @@ test("a new cluster and a reload start from snapshots, and a damaged snapshot is
 
 test("a cluster boots if its snapshot cannot be downloaded", async ({ page }) => {
   await page.addInitScript(noteRestores)
-  await page.route("**/assets/boot-*", (route) => route.abort())
+  await page.route(/\/boot\/(?!index)/, (route) => route.abort())
   await EngineDriver.open(page)
   expect(await startedFrom(page)).toBe(0)
   await expect.poll(() => elapsedSeconds(page)).toBe(60)

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
-// An installed package runs the bundle in lib/. A clone runs the TypeScript sources, on a newer Node if necessary.
+// An installed package runs the bundle in lib/. A clone runs start.ts, on a newer Node if necessary.
 import { spawn } from "node:child_process"
 import { existsSync } from "node:fs"
-import { createRequire } from "node:module"
+import module, { createRequire } from "node:module"
 import { constants } from "node:os"
 import { dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
@@ -23,11 +23,12 @@ if (major < 20 || (major === 20 && minor < 19)) {
     process.exitCode = 1
   }
 } else if (runsTypeScript) {
+  module.enableCompileCache(fileURLToPath(new URL("../../lib/cache/node", import.meta.url)))
   await import("./start.ts")
 } else {
   const node = installedNode()
   if (node) {
-    const child = spawn(node, [start, ...process.argv.slice(2)], { stdio: "inherit" })
+    const child = spawn(node, [import.meta.filename, ...process.argv.slice(2)], { stdio: "inherit" })
     for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => child.kill(signal))
     child.on("error", ({ message }) => {
       console.error(`orrery: cannot start ${node}: ${message}`)

@@ -1,5 +1,10 @@
-// Generates the code that the command's imports need, then runs the command.
-import { generate } from "../tooling/generate/generate.ts"
+// Runs a command in a clone. Loading the simulator's thousands of files takes seconds, so it runs from a cached bundle.
+import { bundledCli } from "../tooling/cli-cache.ts"
 
-generate()
-await import("./main.ts")
+const [command = "start"] = process.argv.slice(2)
+/** The server and `--version` do not load the simulator, and must not wait for a bundle. */
+const isLight = command === "start" || (command.startsWith("-") && !["-h", "--help"].includes(command))
+const bundle = isLight ? undefined : bundledCli()
+
+if (!isLight && !bundle) (await import("../tooling/generate/generate.ts")).generate()
+await (bundle ? import(bundle.href) : import("./main.ts"))

@@ -1,6 +1,6 @@
 import { gzipSync } from "node:zlib"
 import { expect, test } from "vitest"
-import { embedScript } from "../tooling/site.ts"
+import { embedScript } from "../tooling/site/scripts.ts"
 
 test("the embed script is at most 5 kB gzipped, and pure ASCII so that the page's encoding does not matter", async () => {
   const script = await embedScript()

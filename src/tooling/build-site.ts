@@ -1,12 +1,13 @@
 // Builds the site when its sources have changed. Run directly, it updates lib/site, which the CLI serves and copies.
 import { createHash } from "node:crypto"
-import { existsSync, readFileSync, writeFileSync } from "node:fs"
+import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import { fileURLToPath } from "node:url"
+import { isBuilt, replaceBuild } from "./cached-build.ts"
 import { generate } from "./generate/generate.ts"
+import { root } from "./repository.ts"
+import type { SiteOptions } from "./site/plugin.ts"
 import { listFiles } from "./site-files.ts"
 
-const root = fileURLToPath(new URL("../..", import.meta.url))
 const sourceFiles = [
   "package-lock.json",
   "LICENSE",
@@ -21,17 +22,20 @@ const sourceDirectories = ["src", "docs", "lessons", "archive", "public", "e2e/p
 const notInSite = /^src\/(cli|dev)\/|\.test\.tsx?$/
 
 /** Brings the build in `directory` up to date. Both paths are relative to the repository. */
-export async function buildSite(directory = "lib/site", config = "vite.config.ts"): Promise<void> {
+export async function buildSite(
+  directory = "lib/site",
+  config = "vite.config.ts",
+  site: SiteOptions = {},
+): Promise<void> {
   generate()
-  const stamp = join(root, directory, ".source-hash")
   const hash = sourceHash()
-  if (existsSync(stamp) && readFileSync(stamp, "utf8") === hash) return
-  console.error("Building the site…")
+  if (isBuilt(join(root, directory), hash)) return
   // With any other inherited value, Vite would bundle React's development build.
   process.env["NODE_ENV"] = "production"
   const { build } = await import("vite")
-  await build({ root, configFile: join(root, config), logLevel: "warn", build: { outDir: directory } })
-  writeFileSync(stamp, hash)
+  await replaceBuild(join(root, directory), hash, (outDir) =>
+    build({ root, configFile: join(root, config), configLoader: "native", logLevel: "warn", build: { outDir }, site }),
+  )
 }
 
 function sourceHash(): string {

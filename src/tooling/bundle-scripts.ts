@@ -1,13 +1,12 @@
 // Bundles the CLI and the library with their dependencies. Built together, they share one copy of the engine.
-import { readFileSync, realpathSync } from "node:fs"
+import { readFileSync } from "node:fs"
 import { builtinModules } from "node:module"
 import { join, relative } from "node:path"
-import { fileURLToPath } from "node:url"
 import { build, esmExternalRequirePlugin, minifySync, normalizePath, type Plugin, type Rolldown } from "vite"
 import { recordPackages } from "./licenses/bundled-packages.ts"
+import { root } from "./repository.ts"
 
-const root = realpathSync(fileURLToPath(new URL("../..", import.meta.url)))
-
+export const cliEntries: readonly string[] = ["src/cli/main.ts", "src/cli/grade/grade-worker.ts"]
 export const libraryEntry = "src/library/orrery.ts"
 export const libraryChunk = "orrery.js"
 
@@ -18,22 +17,23 @@ const portableBuilds = [
 ]
 
 /** Keeps `import.meta.url` pointing at each module's source path, so data files are found as they are in a clone. */
-const sourceUrls: Plugin = {
+const sourceUrls = (directory: string): Plugin => ({
   name: "source-urls",
   transform: {
     filter: { code: "import.meta.url" },
     handler(code, id) {
-      const path = normalizePath(relative(root, id))
-      if (!path.startsWith("src/")) return undefined
-      return code.replaceAll("import.meta.url", `new URL(${JSON.stringify(`../../${path}`)}, import.meta.url).href`)
+      if (!normalizePath(relative(root, id)).startsWith("src/")) return undefined
+      const path = normalizePath(relative(directory, id))
+      return code.replaceAll("import.meta.url", `new URL(${JSON.stringify(path)}, import.meta.url).href`)
     },
   },
-}
+})
 
-/** Returns unminified chunks, and adds the directories of the npm packages in them to `packages`. */
+/** Returns unminified chunks for `directory`, and adds the directories of the npm packages in them to `packages`. */
 export async function bundleScripts(
   entries: readonly string[],
   packages: Set<string>,
+  directory: string = join(root, "lib/cli"),
 ): Promise<readonly Rolldown.OutputChunk[]> {
   // Otherwise the bundler puts `createRequire` among the helpers that all chunks share, the library's too.
   const builtinsAsImports = esmExternalRequirePlugin({ external: [...builtinModules, /^node:/] })
@@ -42,7 +42,7 @@ export async function bundleScripts(
     configFile: false,
     publicDir: false,
     logLevel: "warn",
-    plugins: [builtinsAsImports, sourceUrls, recordPackages(packages)],
+    plugins: [builtinsAsImports, sourceUrls(directory), recordPackages(packages)],
     resolve: { alias: portableBuilds },
     ssr: { noExternal: true, external: ["react"] },
     build: {

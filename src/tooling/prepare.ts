@@ -2,20 +2,27 @@
 // This is npm's `prepare` script, the only one that runs both for `npm pack` and for an install from a Git URL.
 import { mkdirSync, realpathSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { fileURLToPath } from "node:url"
 import { buildSite } from "./build-site.ts"
-import { bundleScripts, declarationsIn, libraryChunk, libraryChunks, libraryEntry, shrunk } from "./bundle-scripts.ts"
+import {
+  bundleScripts,
+  cliEntries,
+  declarationsIn,
+  libraryChunk,
+  libraryChunks,
+  libraryEntry,
+  shrunk,
+} from "./bundle-scripts.ts"
 import { noticesFor } from "./licenses/notices.ts"
 import { noticesText } from "./licenses/render.ts"
 import { unlistedPackages } from "./licenses/unlisted-packages.ts"
 import { packCourse, packedCourseName } from "./packed-course.ts"
+import { root } from "./repository.ts"
 import { readSite } from "./site-files.ts"
 
-const root = realpathSync(fileURLToPath(new URL("../..", import.meta.url)))
 const directory = join(root, "lib/cli")
-const entries = ["src/cli/main.ts", "src/cli/grade/grade-worker.ts", libraryEntry, "src/library/react.ts"]
+const entries = [...cliEntries, libraryEntry, "src/library/react.ts"]
 
-/** npm also runs `prepare` after installing a clone's own dependencies. A clone runs from source and needs no build yet. */
+/** npm also runs `prepare` after installing a clone's own dependencies. A clone builds what it needs later. */
 function isInstallInClone(): boolean {
   const { npm_command: command = "", npm_config_local_prefix: project = "." } = process.env
   return ["ci", "install"].includes(command) && realpathSync(project) === root

@@ -2,12 +2,12 @@
 import { createHash } from "node:crypto"
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { fileURLToPath } from "node:url"
 import { bootSnapshot } from "../worker/session/boot-snapshot.ts"
 import { engineId } from "../world/cluster/engine-id.ts"
 import { bootFiles } from "./site-boot.ts"
 import { libraryIn } from "./site-course.ts"
-import { readSite } from "./site-files.ts"
+import { root } from "./repository.ts"
+import { readSite, type SiteFiles } from "./site-files.ts"
 import { openingFiles, type Openings, type Prepared } from "./site-openings.ts"
 import { firstLesson } from "../teaching/lessons/content.ts"
 import type { Lesson } from "../teaching/lessons/contract.ts"
@@ -16,8 +16,7 @@ import { prepareLesson } from "../worker/session/prepare-lesson.ts"
 import { readTopology, type Topology } from "../world/cluster/topology.ts"
 import { provideQuickJs } from "../machine/javascript/binary.ts"
 
-const root = fileURLToPath(new URL("../..", import.meta.url))
-const cache = join(root, "lib/boot-cache")
+const cache = join(root, "lib/cache/boot")
 
 const digestOf = (parts: Iterable<string | Buffer>): string =>
   [...parts]
@@ -28,41 +27,44 @@ const digestOf = (parts: Iterable<string | Buffer>): string =>
 const sourcesIn = (...folders: readonly string[]): Buffer[] =>
   folders.flatMap((folder) => [...readSite(join(root, "src", folder)).values()])
 
-/** The snapshots and the lessons' openings. */
-export async function builtinBootFiles(): Promise<Openings> {
-  // A snapshot includes the event log, whose lines come from a module that the engine id leaves out.
-  const version = digestOf([engineId, ...sourcesIn("teaching/why")])
-  const viewsVersion = digestOf(sourcesIn("worker", "teaching/lessons"))
-  mkdirSync(cache, { recursive: true })
-  for (const name of readdirSync(cache)) if (!name.startsWith(version)) rmSync(join(cache, name), { force: true })
+// A snapshot includes the event log, whose lines come from a module that the engine id leaves out.
+const version = digestOf([engineId, ...sourcesIn("teaching/why")])
+const viewsVersion = digestOf(sourcesIn("worker", "teaching/lessons"))
+mkdirSync(cache, { recursive: true })
+for (const name of readdirSync(cache)) if (!name.startsWith(version)) rmSync(join(cache, name), { force: true })
 
-  async function cached(key: unknown, compute: () => Promise<Uint8Array | string>): Promise<Buffer<ArrayBuffer>> {
-    const path = join(cache, `${version}-${digestOf([JSON.stringify(key)])}`)
-    if (!existsSync(path)) {
-      // Two builds may run at once, and neither must read half a file.
-      writeFileSync(`${path}.${process.pid}`, await compute())
-      renameSync(`${path}.${process.pid}`, path)
-    }
-    return readFileSync(path)
+async function cached(key: unknown, compute: () => Promise<Uint8Array | string>): Promise<Buffer<ArrayBuffer>> {
+  const path = join(cache, `${version}-${digestOf([JSON.stringify(key)])}`)
+  if (!existsSync(path)) {
+    // Two builds may run at once, and neither must read half a file.
+    writeFileSync(`${path}.${process.pid}`, await compute())
+    renameSync(`${path}.${process.pid}`, path)
   }
-  const snapshotOf = (topology: Topology): Promise<SnapshotBytes> => cached(topology, () => bootSnapshot(topology))
+  return readFileSync(path)
+}
+const snapshotOf = (topology: Topology): Promise<SnapshotBytes> => cached(topology, () => bootSnapshot(topology))
 
-  async function prepare(lesson: Lesson): Promise<Prepared> {
-    const topology = readTopology({ ...lesson.cluster, seed: 1 })
-    const { start, takeSnapshot } = await prepareLesson(
-      lesson,
-      "error" in topology ? undefined : await snapshotOf(topology),
-    )
-    return lesson.id === firstLesson
-      ? { start, base64: Buffer.from(await takeSnapshot()).toString("base64") }
-      : { start }
-  }
+async function prepare(lesson: Lesson): Promise<Prepared> {
+  const topology = readTopology({ ...lesson.cluster, seed: 1 })
+  const { start, takeSnapshot } = await prepareLesson(
+    lesson,
+    "error" in topology ? undefined : await snapshotOf(topology),
+  )
+  return lesson.id === firstLesson ? { start, base64: Buffer.from(await takeSnapshot()).toString("base64") } : { start }
+}
 
-  provideQuickJs(() => readFileSync(new URL(import.meta.resolve("quickjs-wasi/quickjs.wasm"))))
-  const library = libraryIn(join(root, "lessons"))
-  const { index, files } = await openingFiles(library, async (lesson) => {
+provideQuickJs(() => readFileSync(new URL(import.meta.resolve("quickjs-wasi/quickjs.wasm"))))
+const library = libraryIn(join(root, "lessons"))
+
+export const builtinBootFiles = (): Promise<SiteFiles> => bootFiles(library, snapshotOf)
+
+/** `advance` is told the fraction of the lessons that are done. */
+export function builtinOpenings(advance: (fraction: number) => void): Promise<Openings> {
+  const total = library.courses.flatMap(({ lessons }) => lessons).length
+  let done = 0
+  return openingFiles(library, async (lesson) => {
+    advance(done++ / total)
     const json = await cached([viewsVersion, lesson], async () => JSON.stringify(await prepare(lesson)))
     return JSON.parse(String(json)) as Prepared
   })
-  return { index, files: new Map([...files, ...(await bootFiles(library, snapshotOf))]) }
 }

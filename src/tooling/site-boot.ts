@@ -15,8 +15,8 @@ const nodesMax = 50
 const charactersMax = 500_000
 /** Each snapshot adds about 300 kB to a site, so only the most used clusters get one. */
 const clustersMax = 5
-/** The snapshot of a cluster that this many lessons and drills use is an asset, so it is cached for offline use. */
-const usesForOffline = 5
+/** The sandbox's cluster counts as much as one that this many lessons and drills use. */
+const usesOfSandbox = 5
 
 /** A cluster that the page may ask for. */
 interface BootedCluster {
@@ -34,10 +34,10 @@ export async function bootFiles(
   const files = new Map<string, Buffer>()
   const index: Record<string, string> = {}
   const mostUsed = [...clustersOf(library)].toSorted((a, b) => b.uses - a.uses)
-  for (const { topology, keys, uses } of mostUsed.slice(0, clustersMax)) {
+  for (const { topology, keys } of mostUsed.slice(0, clustersMax)) {
     const base64 = Buffer.from(await snapshotOf(topology)).toString("base64")
     if (base64.length > charactersMax) continue
-    const path = `${uses >= usesForOffline ? "assets/boot-" : "boot/"}${fingerprint(base64, 1)}.js`
+    const path = `boot/${fingerprint(base64, 1)}.js`
     files.set(path, dataScript({ base64 }))
     for (const key of keys) index[key] = path
   }
@@ -46,10 +46,7 @@ export async function bootFiles(
 
 /** Replaces a site's snapshots with those for another course. */
 export const withBootFiles = async (site: SiteFiles, library: Library): Promise<SiteFiles> =>
-  withFiles(
-    new Map([...site].filter(([path]) => !/^boot\/|^assets\/boot-\w{16}\.js$/.test(path))),
-    await bootFiles(library),
-  )
+  withFiles(new Map([...site].filter(([path]) => !path.startsWith("boot/"))), await bootFiles(library))
 
 function clustersOf(library: Library): Iterable<BootedCluster> {
   const clusters = new Map<string, BootedCluster>()
@@ -63,7 +60,7 @@ function clustersOf(library: Library): Iterable<BootedCluster> {
     cluster.uses += uses
     clusters.set(key, cluster)
   }
-  add(1, {}, usesForOffline)
+  add(1, {}, usesOfSandbox)
   for (const { folder } of library.courses.flatMap(({ lessons }) => lessons)) {
     const lesson = readLesson(library.bundles[folder] ?? {}, "en")
     if (!("problems" in lesson)) add(1, lesson.cluster, 1)

@@ -1,18 +1,23 @@
 // A built site held in memory. The installed CLI uses this module too, so it must not import Vite.
 import { createHash } from "node:crypto"
 import { readdirSync, readFileSync } from "node:fs"
-import { join, relative } from "node:path"
+import { join } from "node:path"
 import { openingIndexId, type OpeningIndex } from "../worker/protocol/lesson-opening.ts"
 
 /** File contents by relative path, with forward slashes. */
 export type SiteFiles = ReadonlyMap<string, Buffer>
 
+/** Paths and contents to add to a site. */
+export type NewFiles = Iterable<readonly [path: string, content: string | Buffer]>
+
 /** The sorted relative paths of all files below a directory, with forward slashes. */
 export function listFiles(directory: string): string[] {
-  return readdirSync(directory, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => relative(directory, join(entry.parentPath, entry.name)).replaceAll("\\", "/"))
-    .toSorted()
+  const below = (prefix: string): string[] =>
+    readdirSync(join(directory, prefix), { withFileTypes: true }).flatMap((entry) => {
+      if (entry.isDirectory()) return below(`${prefix}${entry.name}/`)
+      return entry.isFile() ? [prefix + entry.name] : []
+    })
+  return below("").toSorted()
 }
 
 /** Reads a built site, without its top-level dotfiles. */
@@ -25,7 +30,7 @@ export function readSite(directory: string): SiteFiles {
 export const integrityOf = (content: Buffer): string =>
   `sha256-${createHash("sha256").update(content).digest("base64")}`
 
-/** Whether the service worker caches this file for offline use, which it does on the first visit. */
+/** Whether the service worker caches this file for offline use. */
 export const isCachedOffline = (path: string): boolean =>
   !/sandboxed|^library\/|^sw\.js|^scenario-archive\/|^course\/archive\/|^openings\/|^boot\/(?!index)|\.d\.ts$|\.png$/.test(
     path,
@@ -42,6 +47,7 @@ export function offlineManifestOf(site: SiteFiles): OfflineManifest {
   const files = [...site]
     .filter(([path]) => isCachedOffline(path))
     .map(([path, content]) => [path, integrityOf(content)] as const)
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
   return { version: createHash("sha256").update(JSON.stringify(files)).digest("hex").slice(0, 16), files }
 }
 

@@ -1,9 +1,11 @@
+import { createServer } from "node:http"
 import type { Command } from "../command.ts"
 import { reportingErrors } from "../errors.ts"
 import { integerFlag, parseFlags } from "../flags.ts"
-import { builtSite } from "../site/built-site.ts"
+import { buildInBackground } from "../site/background-build.ts"
+import { builtSite, isClone } from "../site/built-site.ts"
+import { GrowingSite } from "../site/growing-site.ts"
 import { closeOnSignal, listen, type ListenOptions } from "../site/listen.ts"
-import { createSiteServer } from "../site/server.ts"
 
 /** Browsers store clusters and progress per origin, so changing this would hide users' saved work. */
 const defaultPort = "4173"
@@ -24,14 +26,27 @@ Every browser runs its own cluster. The server only serves static files.`,
 }
 
 async function start(options: ListenOptions): Promise<number> {
-  const site = builtSite()
-  const server = createSiteServer(() => site)
-  const [local, ...network] = await listen(server, options)
+  const site = new GrowingSite()
+  if (!isClone) {
+    site.add(builtSite())
+    site.end("built")
+  }
+  const server = createServer(site.handle)
+  const [local = "", ...network] = await listen(server, options)
   const closed = closeOnSignal(server)
   console.log(`Orrery is running at ${local}`)
   for (const url of network) console.log(`On your network:     ${url}`)
   console.log("Press Ctrl-C to stop.")
-  return closed
+  const stop = new AbortController()
+  try {
+    if (isClone) await Promise.race([buildInBackground(site, local, stop.signal), closed])
+    return await closed
+  } finally {
+    stop.abort()
+    server.close()
+    // A waiting browser first gets the news of a failure.
+    setImmediate(() => server.closeAllConnections())
+  }
 }
 
 function readOptions(args: readonly string[]): ListenOptions {

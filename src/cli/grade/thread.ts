@@ -1,15 +1,14 @@
 import { once } from "node:events"
-import { existsSync } from "node:fs"
+import { extname, join } from "node:path"
 import { Worker } from "node:worker_threads"
 import type { Grader } from "../../worker/grading/sheets/pool.ts"
 
-const source = new URL("grade-worker.ts", import.meta.url)
-/** An installed package has no sources; see tooling/prepare.ts. */
-const bundled = new URL("../../../lib/cli/grade-worker.js", import.meta.url)
+/** The worker is beside this file, in the sources and in a bundle. */
+const script = join(import.meta.dirname, `grade-worker${extname(import.meta.filename)}`)
 
 /** Starts a grading thread. */
 export function startThread<Request, Response>(): Grader<Request, Response> {
-  const worker = new Worker(existsSync(source) ? source : bundled)
+  const worker = new Worker(script)
   return {
     async grade(request) {
       worker.postMessage(request)

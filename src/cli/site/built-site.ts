@@ -15,10 +15,11 @@ const buildScript = join(packageRoot, "src/tooling/build-site.ts")
 /** False in an installed package, which has no sources or build tools. */
 export const isClone = existsSync(buildScript)
 
+export const buildFailure = (): CliError => new CliError("the site failed to build; see the errors above", 1)
+
 /** The site that the package ships. A clone rebuilds it first if its sources have changed. */
 export function builtSite(): SiteFiles {
-  if (isClone && spawnSync(process.execPath, [buildScript], { stdio: "inherit" }).status !== 0)
-    throw new CliError("the site failed to build; see the errors above", 1)
+  if (isClone && spawnSync(process.execPath, [buildScript], { stdio: "inherit" }).status !== 0) throw buildFailure()
   const site = readSite(join(packageRoot, "lib/site"))
   if (isClone) return site
   const course = unpackCourse(readFileSync(join(packageRoot, "lib/cli", packedCourseName)))

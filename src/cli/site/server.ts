@@ -32,12 +32,17 @@ export function siteHandler(currentSite: () => SiteFiles): RequestListener {
   return (request, response) => {
     if (request.method !== "GET" && request.method !== "HEAD")
       return void response.writeHead(405, { allow: "GET, HEAD" }).end()
-    const [pathname = "/"] = (request.url ?? "/").split("?")
-    const path = unescape(pathname).replace(/\/$/, "/index.html").slice(1)
+    const path = pathOf(request)
     const content = currentSite().get(path)
     if (content) sendFile(request, response, path, content)
     else response.writeHead(404, { "content-type": plainText }).end("404 Not Found\n")
   }
+}
+
+/** The path in a site of the file that a request asks for. */
+export function pathOf({ url = "/" }: IncomingMessage): string {
+  const [pathname = "/"] = url.split("?")
+  return unescape(pathname).replace(/\/$/, "/index.html").slice(1)
 }
 
 const encoded = new WeakMap<Buffer, { readonly etag: string; readonly gzipped: Buffer }>()

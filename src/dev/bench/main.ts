@@ -8,6 +8,7 @@ import { compareWith, generateIn, takesBaseline } from "./baseline.ts"
 import { meets, type Bench, type Measurement } from "./bench.ts"
 import { firstVisit } from "./benches/first-visit.ts"
 import { classSheet } from "./benches/class-sheet.ts"
+import { freshClone } from "./benches/clone.ts"
 import { grading } from "./benches/grading.ts"
 import { idle } from "./benches/idle.ts"
 import { incidents } from "./benches/incidents.ts"
@@ -31,6 +32,7 @@ const benches: readonly Bench[] = [
   kernelEvents,
   ...time,
   ...pods,
+  ...freshClone,
   ...firstVisit,
   ...pageCpu,
   ...page,

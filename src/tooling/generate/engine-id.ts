@@ -2,8 +2,9 @@
 // history). Recordings store it, so that another build of the engine can warn that its replay may differ. Called by
 // generate.ts.
 import { createHash } from "node:crypto"
-import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs"
+import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
+import { listFiles } from "../site-files.ts"
 
 const root = fileURLToPath(new URL("../../..", import.meta.url))
 const output = "src/world/cluster/engine-id.ts"
@@ -12,9 +13,9 @@ const outsideEngine =
   /^src\/(?:cli|dev|embed|library|messages|teaching\/lessons|teaching\/why|tooling|ui)\/|\/fixtures\/|\.test\.ts$/
 
 export function generateEngineId(): void {
-  const files = globSync("src/**/*.ts", { cwd: root })
-    .map((file) => file.replaceAll("\\", "/"))
-    .filter((file) => file !== output && !outsideEngine.test(file))
+  const files = listFiles(`${root}src`)
+    .map((file) => `src/${file}`)
+    .filter((file) => file.endsWith(".ts") && file !== output && !outsideEngine.test(file))
   const hash = createHash("sha256")
   for (const file of ["package-lock.json", ...files.toSorted()])
     hash

@@ -1,8 +1,7 @@
 // `npm run generate`, which every build, test and check runs first. It writes src/core/api/schema/definitions.ts (the
 // engine's schema, without descriptions), the editor's schema (editor-schema.ts), the OpenAPI schemas
 // (openapi-schemas.ts), src/world/cluster/examples.ts (examples.ts), src/machine/javascript/node/library.ts (node-library.ts)
-// and src/world/cluster/engine-id.ts (engine-id.ts). It takes a
-// fifth of a second if something changed, and leaves files that are up to date untouched.
+// and src/world/cluster/engine-id.ts (engine-id.ts). It leaves files that are up to date untouched.
 import { createHash } from "node:crypto"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
@@ -19,7 +18,12 @@ type Models = ReturnType<typeof readModels>
 
 const output = fileURLToPath(new URL("../../core/api/schema/definitions.ts", import.meta.url))
 
+let hasRun = false
+
+/** Runs once in a process. */
 export function generate(): void {
+  if (hasRun) return
+  hasRun = true
   generateDefinitions()
   generateEditorSchema(stampOf("generate.ts", "models.ts", "editor-schema.ts"))
   generateOpenApiSchemas(

@@ -2,7 +2,6 @@
 import { programsIn } from "../../../machine/shell/lines.ts"
 import { programNames } from "../../../machine/terminal/commands/index.ts"
 import { downloadNameOf, standInFor } from "../../../core/base/published-addons.ts"
-import { isPublicName } from "../../../machine/net/resolver.ts"
 import { workstation } from "../../../world/cluster/node-machine.ts"
 import type { Block, CodeAction, Files, Problem, Template } from "../contract.ts"
 import { filledIn, inlinesIn } from "../expressions.ts"
@@ -11,6 +10,7 @@ import { imageGap, workersOf } from "./environment.ts"
 import { problemInIndex, type LabIndex } from "./index-file.ts"
 import { filesOfAsset } from "./scripts.ts"
 import { standInRepository } from "../../../commands/helm/repository.ts"
+import { urlsIn } from "./references.ts"
 
 export interface ShownCode {
   readonly text: string
@@ -32,15 +32,6 @@ export const codeOnPage = (blocks: readonly Block[]): readonly ShownCode[] =>
     if ("blocks" in block) return codeOnPage(block.blocks)
     return inlinesIn([block]).flatMap((word) => (typeof word === "object" && "action" in word ? [shown(word, "")] : []))
   })
-
-/** The public URLs that a script's commands read. */
-export const urlsIn = (script: string): readonly string[] =>
-  script
-    .replaceAll("\\\n", " ")
-    .split("\n")
-    .filter((line) => /\b(curl|wget|kubectl|k) /.test(line) && !/^\s*(#|echo )| (exec|run|annotate|config) /.test(line))
-    .flatMap((line) => line.match(/https:\/\/[\w.-]+\/[^\s"'|;)>]+/g) ?? [])
-    .filter((url) => isPublicName(url.split("/")[2] ?? ""))
 
 const known = new Set([...programNames(workstation), "k", "ll", "exec", "builtin", "logout"])
 

@@ -1,17 +1,13 @@
 // Reads the folder of a Killercoda or Katacoda lab as a lesson.
 import type { JsonObject } from "../../../core/base/json.ts"
-import { downloadNameOf } from "../../../core/base/published-addons.ts"
 import { readScenario } from "../../../world/scenarios/script/scenario.ts"
-import type { Block, Files, Lesson, Problem, Step } from "../contract.ts"
-import { directoryOf, fileAt, resolve } from "../paths.ts"
+import type { Block, Files, Lesson, Step } from "../contract.ts"
+import { fileAt } from "../paths.ts"
 import { clusterOf, controlPlane } from "./environment.ts"
-import { folderNameKey, labIndexFile } from "./folder.ts"
-import { gapsOf, urlsIn } from "./gaps.ts"
+import { gapsOf } from "./gaps.ts"
 import { problemInIndex, readLabIndex, type LabIndex, type Page, type Problems } from "./index-file.ts"
-import { filesOfAsset, setupOf, verifyOf } from "./scripts.ts"
-import { readPage } from "./text.ts"
-
-const charactersMax = 100_000
+import { setupOf, verifyOf } from "./scripts.ts"
+import { textOfPage } from "./page-text.ts"
 
 /** Without the laptop, which a lab does not use, and without the control plane's routine messages. */
 const diagram: Lesson["diagram"] = {
@@ -21,40 +17,6 @@ const diagram: Lesson["diagram"] = {
 
 /** The subjects whose objects only the Application view draws. */
 const objectTopics = /rbac|role|service ?account|config ?map|secret|volume|\bpvc?\b|storage|network ?polic|quota/i
-
-interface PageText {
-  readonly blocks: readonly Block[]
-  /** The paths of its local images. */
-  readonly images: readonly string[]
-  readonly problems: readonly Problem[]
-}
-
-function textOfPage(files: Files, { text: file, title }: Page): PageText {
-  const source = fileAt(files, file) ?? ""
-  const refused = (message: string): PageText => ({
-    blocks: [],
-    images: [],
-    problems: [{ file, line: 1, field: "", message }],
-  })
-  if (source.length > charactersMax) return refused(`a page can have at most ${charactersMax} characters`)
-  const images: string[] = []
-  const imageAt = (address: string): string | undefined => {
-    // Katacoda serves a lab's assets under /USER/scenarios/LAB/assets/.
-    const name = address.replace(/^\/.*\/(?=assets\/)|[?#].*/g, "").replaceAll("%20", " ")
-    const [beside, inRoot] = [resolve(directoryOf(file), name), resolve(".", name)]
-    const path = !Object.hasOwn(files, beside) && Object.hasOwn(files, inRoot) ? inRoot : beside
-    images.push(path)
-    return fileAt(files, path)?.startsWith("data:image/") ? files[path] : undefined
-  }
-  try {
-    const blocks = readPage(source, imageAt)
-    const heading: Block[] = title === "" || blocks[0]?.type === "heading" ? [] : [{ type: "heading", words: [title] }]
-    return { blocks: [...heading, ...blocks], images, problems: [] }
-  } catch (error) {
-    if (error instanceof RangeError) return refused("lists and quotes are nested too deeply")
-    throw error
-  }
-}
 
 function stepsOf({ id, kind, title, verify }: Page, blocks: readonly Block[]): readonly Step[] {
   const mark: Step = { type: "mark", id, blocks: [] }
@@ -131,22 +93,4 @@ export function readLab(files: Files): Lesson | Problems {
       gaps: [...gapsOf(files, index, blocks), ...missingImages],
     },
   }
-}
-
-/** The files that a lab needs in a browser, whether or not its folder has them. Its solutions are not among them. */
-export function labReferences(files: Files): readonly string[] {
-  const index = readLabIndex(files)
-  const own = Object.keys(files).filter(
-    (path) => [labIndexFile, folderNameKey].includes(path) || path.startsWith("downloads/"),
-  )
-  if ("problems" in index) return own
-  const scripts = index.pages.flatMap(({ background, foreground, verify }) => [background, foreground, verify])
-  const assets = index.assets.flatMap((asset) => (/[*?[]/.test(asset.file) ? filesOfAsset(files, asset) : [asset.file]))
-  return [
-    ...own,
-    ...scripts,
-    ...scripts.flatMap((file) => urlsIn(fileAt(files, file) ?? "")).map((url) => `downloads/${downloadNameOf(url)}`),
-    ...index.pages.flatMap((page) => [page.text, ...textOfPage(files, page).images]),
-    ...assets.map((name) => resolve("assets", name)),
-  ].filter((path) => path !== "")
 }

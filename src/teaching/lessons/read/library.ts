@@ -7,7 +7,7 @@ import { lessonReferences, mappingIn, scenarioReferences } from "./references.ts
 import { resolveSyllabus, type Sources } from "./syllabus.ts"
 import { idOf, isLab, isLabIndex, labIndexFile, structureFile, withFolderName } from "../labs/folder.ts"
 import { readLabIndex } from "../labs/index-file.ts"
-import { labReferences } from "../labs/read-lab.ts"
+import { labReferences } from "../labs/references.ts"
 import { readStructure } from "../labs/structure.ts"
 import { directoryOf, filesBelow, resolve } from "../paths.ts"
 import { canonicalTag } from "../../../core/base/language.ts"

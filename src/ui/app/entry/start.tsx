@@ -37,9 +37,13 @@ export function startPage(handle: EngineHandle): void {
   listenForShortcuts()
   keepDraft()
   connect(engine)
-  // Until the engine has answered, the components would compete with it for the network and the CPU.
-  void startSite().then(nextFrame).then(prefetchComponents)
-  enableOffline()
+  // Until the engine has answered, other downloads would compete with it for the network and the CPU.
+  void startSite()
+    .then(nextFrame)
+    .then(() => {
+      prefetchComponents()
+      enableOffline()
+    })
   createRoot(root).render(
     <StrictMode>
       <PageGate>

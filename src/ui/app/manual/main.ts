@@ -1,6 +1,5 @@
 // The script of the manual's pages, which can also be read without it. It runs before the first paint, for the theme.
 import { manualText } from "../../../messages/manual.ts"
-import { enableOffline } from "../../platform/offline/register.ts"
 import { copyText } from "../../platform/clipboard.ts"
 import { element } from "./dom.ts"
 import { addRunButtons } from "./live-examples.ts"
@@ -14,7 +13,6 @@ addEventListener("DOMContentLoaded", () => {
     block.prepend(element("div", { className: "buttons" }, copyButton(block.textContent)))
   addRunButtons([...document.querySelectorAll(".code.live")])
   document.querySelector(".pages [aria-current]")?.parentElement?.scrollIntoView({ block: "nearest" })
-  enableOffline("../")
 })
 
 function copyButton(text: string): HTMLButtonElement {

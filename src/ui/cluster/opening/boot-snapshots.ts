@@ -2,11 +2,12 @@ import type { JsonObject } from "../../../core/base/json.ts"
 import { bootIndexPath, bootKey, type BootIndex, type SnapshotBytes } from "../../../worker/protocol/snapshot.ts"
 import { loadSiteData } from "../../platform/site-data.ts"
 
-let index: BootIndex | undefined
+let index: BootIndex = {}
 
 /** The site's snapshot of this new cluster after its first minute, if it has one. Rejects if a file cannot be loaded. */
 export async function loadBootSnapshot(seed: number, topology: JsonObject): Promise<SnapshotBytes | undefined> {
-  index ??= await loadSiteData<BootIndex>(bootIndexPath)
+  // A site that is still being built has an empty index.
+  if (Object.keys(index).length === 0) index = await loadSiteData<BootIndex>(bootIndexPath)
   const path = index[bootKey(seed, topology)]
   return path === undefined ? undefined : loadSnapshot(path)
 }

@@ -1,6 +1,6 @@
 import { runInNewContext } from "node:vm"
 import { expect, test } from "vitest"
-import { serviceWorkerFor } from "../../../tooling/site.ts"
+import { serviceWorkerScript } from "../../../tooling/site/scripts.ts"
 
 const scope = "https://example.com/orrery/"
 type Files = Readonly<Record<string, string>>
@@ -32,7 +32,7 @@ class Browser {
         this.url = url.href
       }
     }
-    runInNewContext(await serviceWorkerFor(version, Object.entries(build)), {
+    runInNewContext((await serviceWorkerScript())({ version, files: Object.entries(build) }), {
       self,
       caches: this.#caches(),
       fetch: this.#fetch,

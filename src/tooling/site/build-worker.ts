@@ -1,0 +1,25 @@
+// The process in which `orrery start` builds the site of a clone, while it serves what is finished.
+import { constants, setPriority } from "node:os"
+import { buildSite } from "../build-site.ts"
+import type { BuildEvent } from "./steps.ts"
+
+process.on("disconnect", () => process.exit())
+
+/** Resolves once the event is sent. The next step may block this thread, and would hold back a long message. */
+const send = (event: BuildEvent): Promise<void> => new Promise((resolve) => process.send?.(event, () => resolve()))
+
+function giveWayToBrowser(): void {
+  try {
+    setPriority(constants.priority.PRIORITY_LOW)
+  } catch {
+    // Some sandboxes forbid it.
+  }
+}
+
+await buildSite(undefined, undefined, {
+  async report(event) {
+    await send(event)
+    if (event.type === "files") giveWayToBrowser()
+  },
+})
+process.disconnect()

@@ -1,0 +1,96 @@
+// A Vite plugin that adds the parts of parts.ts to the page, in a build and in the development server.
+import { mkdirSync, writeFileSync } from "node:fs"
+import { dirname, extname, join } from "node:path"
+import type { Connect, Plugin } from "vite"
+import { readSite } from "../site-files.ts"
+import type * as Parts from "./parts.ts"
+import { logProgress, partNames, type BuildEvent, type PartName } from "./steps.ts"
+
+type Reporter = (event: BuildEvent) => void | Promise<void>
+
+export interface SiteOptions {
+  /** By default, the progress is printed. */
+  readonly report?: Reporter
+}
+
+declare module "vite" {
+  interface UserConfig {
+    site?: SiteOptions
+  }
+}
+
+/** The parts need generated sources, which may not exist yet when Vite bundles its configuration. */
+const loadParts = (): Promise<typeof Parts> => import(new URL("parts.ts", import.meta.url).href)
+
+/** `packages` holds the npm packages bundled into the page and its workers. */
+export function site(packages: Set<string>): Plugin {
+  let report: Reporter = logProgress
+  return {
+    name: "site",
+    async configResolved(config) {
+      report = config.site?.report ?? report
+      if (config.command === "build") await report({ type: "progress", step: "page" })
+    },
+    // This thread is idle while the bundler renders and minifies the page. An error is reported by the next import.
+    renderStart: () => void loadParts().catch(() => undefined),
+    writeBundle: ({ dir = "" }) => writeParts(dir, packages, report),
+    configureServer: ({ middlewares }) => void middlewares.use(serveParts),
+  }
+}
+
+async function writeParts(folder: string, packages: Set<string>, report: Reporter): Promise<void> {
+  const { parts } = await loadParts()
+  const built = new Map(readSite(folder))
+  let unreported = new Map(built)
+  for (const step of partNames) {
+    await report({ type: "progress", step })
+    const advance = everyFifth((percent) => void report({ type: "progress", step, percent }))
+    for (const [path, text] of await parts[step]({ site: built, packages, advance })) {
+      const content = Buffer.from(text)
+      mkdirSync(dirname(join(folder, path)), { recursive: true })
+      writeFileSync(join(folder, path), content)
+      built.set(path, content)
+      unreported.set(path, content)
+    }
+    await report({ type: "files", files: unreported })
+    unreported = new Map()
+  }
+}
+
+function everyFifth(report: (percent: number) => void): (fraction: number) => void {
+  let last = 0
+  return (fraction) => {
+    const percent = Math.floor(fraction * 5) * 20
+    if (percent > last) report(percent)
+    last = percent
+  }
+}
+
+/** The development server builds these parts for each request. It has no snapshots, because the engine changes. */
+const servedParts: readonly (readonly [PartName, RegExp])[] = [
+  ["course", /^(course|boot)\//],
+  ["manual", /^manual\//],
+  ["embed", /^embed(-page)?\.js$/],
+  ["archive", /^(scenario-archive|editions)\b.*\.js$/],
+]
+
+const textTypes: Readonly<Record<string, string>> = {
+  ".html": "text/html",
+  ".css": "text/css",
+  ".js": "text/javascript",
+}
+
+const serveParts: Connect.NextHandleFunction = ({ url = "" }, response, next) => {
+  const path = url.replace(/\?.*/, "").slice(1)
+  if (path === "licenses.html")
+    return void response.end("The licences page lists what a build contains. Run `npm run build` to generate it.")
+  const [name] = servedParts.find(([, paths]) => paths.test(path)) ?? []
+  if (!name) return next()
+  void loadParts()
+    .then(({ parts }) => parts[name]({ site: new Map(), packages: new Set(), advance: () => undefined }))
+    .then((files) => {
+      const content = new Map(files).get(path)
+      if (content === undefined) return next()
+      response.setHeader("content-type", textTypes[extname(path)] ?? "application/octet-stream").end(content)
+    }, next)
+}

@@ -1,0 +1,55 @@
+// The embedded page for a frame without an origin. It shares the build's styles and engine.
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
+import type { Plugin } from "vite"
+import { root } from "../repository.ts"
+import { sandboxedDownloads } from "../sandboxed-downloads.ts"
+import type { NewFiles, SiteFiles } from "../site-files.ts"
+import { classic } from "./scripts.ts"
+
+export async function sandboxedFiles(site: SiteFiles, plugins: readonly Plugin[]): Promise<NewFiles> {
+  const engine = [...site.keys()].find((path) => path.startsWith("assets/engine.worker"))
+  if (engine === undefined) throw new Error("the engine's worker was not built")
+  return [
+    ["assets/sandboxed.css", styles(site)],
+    ["sandboxed-engine.js", `importScripts(new URL("${engine}", self.siteUrl).href)\n`],
+    ...sandboxedDownloads(site),
+    ["sandboxed.js", await classic(join(root, "src/ui/embedded/sandboxed.tsx"), [lean, ...plugins])],
+    ["sandboxed.html", html()],
+  ]
+}
+
+/** Font files would need an origin, so the Latin fonts are inlined. */
+function styles(site: SiteFiles): string {
+  return [...site]
+    .filter(([path]) => /^assets\/(?!monaco).*\.css$/.test(path))
+    .map(([, content]) => String(content))
+    .join("\n")
+    .replaceAll(
+      /url\([^()]*\/([\w-]*-latin-wght[\w-]*\.woff2)\)/g,
+      (_, font: string) => `url(data:font/woff2;base64,${site.get(`assets/${font}`)?.toString("base64")})`,
+    )
+}
+
+function html(): string {
+  const classicTags = '<link rel="stylesheet" href="assets/sandboxed.css" /><script defer src="sandboxed.js"></script>'
+  return (
+    readFileSync(join(root, "frame.html"), "utf8")
+      // Allow WebAssembly, because the frame's worker is a blob, which inherits the frame's content security policy.
+      .replace("script-src 'self'", "script-src 'self' 'wasm-unsafe-eval'")
+      .replace('src="/browser-check.js"', 'src="browser-check.js"')
+      .replace('<script type="module" src="/src/ui/embedded/frame.tsx"></script>', classicTags)
+  )
+}
+
+/** Leaves out the styles, which the sandboxed frame loads separately, and the Monaco editor, which it never uses. */
+const lean: Plugin = {
+  name: "lean",
+  enforce: "pre",
+  load(id) {
+    if (id.endsWith(".css")) return { code: "", moduleType: "js" }
+    if (id.endsWith("/vim/availability.ts")) return "export const isVimAvailable = () => false"
+    if (id.endsWith("/vim/vim-editor.tsx")) return "export const VimEditor = undefined"
+    return id.endsWith("/monaco/monaco-editor.tsx") ? "export const MonacoEditor = undefined" : undefined
+  },
+}

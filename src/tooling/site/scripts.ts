@@ -1,0 +1,52 @@
+// Bundles the site's scripts that are not part of the page.
+import { join } from "node:path"
+import { build, type Plugin } from "vite"
+import { root } from "../repository.ts"
+import { offlineManifestLine, type OfflineManifest } from "../site-files.ts"
+
+/** The script that other pages load to embed clusters. */
+export const embedScript = (plugins: readonly Plugin[] = []): Promise<string> =>
+  classic(join(root, "src/embed/loader.ts"), plugins)
+
+/** The part of the embed script that is loaded on demand. Its headers may not say UTF-8, so it is escaped to ASCII. */
+export const embedPageScript = async (plugins: readonly Plugin[] = []): Promise<string> =>
+  (await classic(join(root, "src/embed/page/main.ts"), plugins)).replaceAll(
+    /[\u0080-\uffff]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  )
+
+/**
+ * Bundles a module and its imports into one classic script. Modules load only from the same origin or with CORS, which
+ * many servers do not allow.
+ */
+export async function classic(entry: string, plugins: readonly Plugin[] = []): Promise<string> {
+  const built = await build({
+    root,
+    configFile: false,
+    publicDir: false,
+    logLevel: "error",
+    plugins: [...plugins],
+    build: {
+      write: false,
+      target: "es2023",
+      modulePreload: false,
+      rolldownOptions: {
+        input: entry,
+        transform: { define: { "import.meta": "{}" } },
+        output: { format: "iife", name: "orrery" },
+      },
+    },
+  })
+  const [result] = [built].flat()
+  const script = result && "output" in result ? result.output[0] : undefined
+  if (script?.type !== "chunk") throw new Error(`${entry} was not built`)
+  return script.code
+}
+
+/** Returns a function that gives the service worker for one build. */
+export async function serviceWorkerScript(
+  plugins: readonly Plugin[] = [],
+): Promise<(manifest: OfflineManifest) => string> {
+  const script = await classic(join(root, "src/ui/platform/offline/worker.ts"), plugins)
+  return (manifest) => `${offlineManifestLine(manifest)}\n${script}`
+}
