@@ -34,4 +34,4 @@ jobs:
       uses: actions/upload-artifact@v6
       with:
         name: browser-failures
-        path: e2e/output/browser*/
+        path: e2e/output/browser/
