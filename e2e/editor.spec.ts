@@ -14,7 +14,7 @@ test("a text area works before Monaco has loaded, and Monaco keeps its text and 
   await field.clear()
   await typeText(field, "kind: Pod\nmetadata:\n  name: web")
   await expect(field).toHaveValue("kind: Pod\nmetadata:\n  name: web")
-  await press(field, "Home")
+  await press(field, process.platform === "darwin" ? "Meta+ArrowLeft" : "Home")
   releaseMonaco()
   await expect(monaco(page).locator(".view-line").first()).toBeVisible()
   await typeText(monaco(page), "  ")
@@ -47,7 +47,7 @@ test.describe("Monaco", () => {
   test("indents with Tab, and lets Tab move the focus after Escape, as its hint says", async () => {
     const { page } = cluster()
     await pasteText(page, "kind: Mine")
-    await press(monaco(page), "Control+a", "Delete", "Tab")
+    await press(monaco(page), "ControlOrMeta+a", "Delete", "Tab")
     await expectDraft(page, "  ")
     await expect(page.getByTestId("editor").getByTestId("way-out")).toContainText("to exit")
     await press(monaco(page), "Escape", "Tab")

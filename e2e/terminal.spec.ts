@@ -160,7 +160,7 @@ test("pasted lines run in order, output can be searched, and command history sur
 }) => {
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"])
   await page.evaluate(() => navigator.clipboard.writeText("kubectl get nodes\nkubectl get ns\n"))
-  await terminal.press("Control+v")
+  await terminal.press("ControlOrMeta+v")
   await terminal.waitForOutput(/node-3[^]*kubectl get ns[^]*kube-system/)
   await terminal.press("Control+f")
   const findBar = page.getByTestId("terminal-find")

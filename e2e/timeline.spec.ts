@@ -78,7 +78,7 @@ test("by keyboard: seek, jump between markers, and create, rename, switch and de
   await pressShortcut(page, "b")
   await focusAndPress(page.getByTestId("rename-branch-3"), "Enter")
   const nameField = page.getByTestId("branches-dialog").getByRole("textbox")
-  await press(nameField, "Control+a")
+  await press(nameField, "ControlOrMeta+a")
   await typeText(nameField, "careful\n")
   await expect(page.getByTestId("branch-3")).toContainText("careful")
   await focusAndPress(page.getByTestId("show-branch-1"), "Enter")

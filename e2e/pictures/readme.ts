@@ -107,7 +107,7 @@ export async function recordReadme(setup: Setup): Promise<void> {
   await shrinkTerminal(page)
   await openEditor(page)
   await pasteText(page, manifest)
-  await press(page.getByTestId("editor"), "Control+Home")
+  await press(page.getByTestId("editor"), process.platform === "darwin" ? "Meta+ArrowUp" : "Control+Home")
   await new Terminal(page).focus()
   const recorder = await Recorder.attach(cluster)
   for (const scene of [deploy, rollOut, crashAndRecover]) await scene(page, recorder)

@@ -19,7 +19,12 @@ function failureOf([program = "", ...args]: readonly string[], cwd = "."): strin
     PATH: [join(cwd, "node_modules/.bin"), process.env["PATH"]].join(delimiter),
     NO_UPDATE_NOTIFIER: "1",
   }
-  const { status, stdout, stderr } = spawnSync(program, args, { cwd, env, encoding: "utf8" })
+  // On Windows, npm and the tools that it installs are .cmd files, which only a shell can start.
+  const options = { cwd, env, encoding: "utf8" } as const
+  const { status, stdout, stderr } =
+    process.platform === "win32"
+      ? spawnSync([program, ...args.map((arg) => `"${arg}"`)].join(" "), { ...options, shell: true })
+      : spawnSync(program, args, options)
   return status === 0 ? undefined : `${program} failed:\n${stdout}${stderr}`
 }
 

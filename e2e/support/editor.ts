@@ -24,7 +24,7 @@ export async function pasteText(page: Page, text: string): Promise<void> {
   await expect(textArea.or(lines)).toBeVisible()
   if (await textArea.isVisible()) await textArea.focus()
   else await lines.click({ position: { x: 4, y: 4 } })
-  await press(page.getByTestId("editor"), "Control+a", "Control+v")
+  await press(page.getByTestId("editor"), "ControlOrMeta+a", "ControlOrMeta+v")
 }
 
 export async function loadExample(page: Page, name: string): Promise<void> {

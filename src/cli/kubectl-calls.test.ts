@@ -1,3 +1,4 @@
+// @slow
 import { execFileSync, spawn } from "node:child_process"
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
@@ -61,6 +62,7 @@ class Side {
     const editor = join(home, "editor")
     writeFileSync(editor, '#!/bin/sh\nsed -i s/blue/edited/ "$1"\n', { mode: 0o755 })
     this.#variables = {
+      OS: process.env["OS"] ?? "",
       HOME: home,
       KUBECONFIG: join(home, "config"),
       KUBE_EDITOR: editor,

@@ -36,6 +36,8 @@ const prerequisites: readonly Prerequisite[] = [
   { name: "bash 5 and the GNU tools", tests: "1 test", subject: "agreement of the shell and its commands with them" },
   { name: "jq 1.7", tests: "1 test", subject: "agreement of the simulated jq with jq" },
   { name: "Linux", tests: "about 20 tests", subject: "agreement of the simulated Node.js with Node.js" },
+  { name: "POSIX signals", tests: "3 tests", subject: "stopping `orrery serve`" },
+  { name: "symbolic links", tests: "1 test", subject: "a kubeconfig that is a link" },
   { name: "Firefox", tests: "1 test", subject: "the page in Firefox" },
   { name: "WebKitWebDriver and Xvfb", tests: "1 test", subject: "the page in WebKit" },
 ]

@@ -66,10 +66,10 @@ function runSuite<Report>(
   read: (report: Report) => Results,
 ): Results {
   rmSync(reportPath, { force: true })
-  const { status } = spawnSync(command, options, {
+  const { status } = spawnSync([command, ...options].join(" "), {
     stdio: "inherit",
-    // Use a shell on Windows, where the commands that npm installs are batch files.
-    shell: process.platform === "win32",
+    // On Windows, npm installs tools as .cmd files, which only a shell can start.
+    shell: true,
     env: { ...process.env, ORRERY_TEST_TIER: tier, PLAYWRIGHT_JSON_OUTPUT_FILE: reportPath },
   })
   const results = readReport(reportPath, read)

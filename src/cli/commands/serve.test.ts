@@ -49,27 +49,33 @@ function start(
 
 const bare = ["--port", "0", "--nodes", "0", "--without", "scheduler,controllers"]
 
-it.each([
+// On Windows, `kill` ends a process without running its handlers.
+const itWithSignals = it.skipIf(process.platform === "win32")
+
+itWithSignals.each([
   ["SIGTERM", 0, [process.execPath, orrery]],
   ["SIGINT", 130, [process.execPath, orrery]],
-] as const)("prints one line when it is ready and ends quietly on %s with %i", async (signal, code, program) => {
-  const { child, said: output, ready, ended } = start(bare, program)
-  await ready
-  expect(readFileSync(kubeconfig, "utf8")).toContain("token: admin-token")
-  child.kill(signal)
-  expect(await ended).toBe(code)
-  expect(output()).toMatch(
-    new RegExp(`^orrery: serving at https://127\\.0\\.0\\.1:\\d+ with KUBECONFIG=${kubeconfig}\n$`),
-  )
-  expect(existsSync(kubeconfig)).toBe(false)
-})
+] as const)(
+  "prints one line when it is ready and ends quietly on %s with %i (needs POSIX signals)",
+  async (signal, code, program) => {
+    const { child, said: output, ready, ended } = start(bare, program)
+    await ready
+    expect(readFileSync(kubeconfig, "utf8")).toContain("token: admin-token")
+    child.kill(signal)
+    expect(await ended).toBe(code)
+    expect(output()).toMatch(
+      new RegExp(`^orrery: serving at https://127\\.0\\.0\\.1:\\d+ with KUBECONFIG=${kubeconfig}\n$`),
+    )
+    expect(existsSync(kubeconfig)).toBe(false)
+  },
+)
 
 it("accepts only the token in its kubeconfig with --token random", async () => {
   const { child, ready, ended } = start([...bare, "--token", "random"])
   const kubectl = async (line: string): Promise<string> => {
     let output = ""
     const out = (text: string): void => void (output += text)
-    const variables = { HOME: folder, KUBECONFIG: kubeconfig }
+    const variables = { OS: process.env["OS"] ?? "", HOME: folder, KUBECONFIG: kubeconfig }
     await runKubectl(line.split(" "), { out, err: out, stdin: () => Promise.resolve(""), variables, folder })
     return output
   }
@@ -152,7 +158,7 @@ it("overwrites only a kubeconfig that it wrote itself", async () => {
   )
 })
 
-it("stops and cleans up when the npm process that started it is terminated", async () => {
+itWithSignals("stops and cleans up when its npm process is terminated (needs POSIX signals)", async () => {
   const { child, ready, ended } = start(bare, ["npm", "run", "--silent", "orrery", "--"])
   await ready
   child.kill("SIGTERM")

@@ -65,7 +65,7 @@ async function run(command: string, stdin = "", variables: Readonly<Record<strin
     out: put,
     err: put,
     stdin: () => Promise.resolve(stdin),
-    variables: { HOME: folder, ...variables },
+    variables: { OS: process.env["OS"] ?? "", HOME: folder, ...variables },
     folder,
   })
   return `${output}exit ${exit}`

@@ -37,7 +37,8 @@ it("removes a file that the user has not edited", () => {
   expect(existsSync(path)).toBe(false)
 })
 
-it("keeps a symbolic link", () => {
+// By default, only administrators can create them on Windows.
+it.skipIf(process.platform === "win32")("keeps a link (needs symbolic links)", () => {
   const target = join(folder, "target")
   renameSync(path, target)
   symlinkSync(target, path)

@@ -32,6 +32,7 @@ function* objectsIn(
   folder: string,
 ): Generator<{ readonly file: string; readonly document: string; readonly kind: Kind; readonly object: JsonObject }> {
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .map((name) => name.replaceAll("\\", "/"))
     .filter((name) => /\.(ya?ml|json)$/.test(name))
     .sort()
   for (const file of names) {

@@ -8,9 +8,10 @@ import { quoted } from "../shell/index.ts"
 import { runCase } from "../../dev/testing/case-runner.ts"
 
 const succeeds = (script: string): boolean => spawnSync("bash", ["-c", script]).status === 0
-const hasBash = succeeds(
-  "((BASH_VERSINFO[0] >= 5)) && ls --version && find --version && diff --version && tar --version | grep GNU",
-)
+// The bash of Git for Windows has the GNU tools, but not the file modes and links of Linux.
+const hasBash =
+  process.platform !== "win32" &&
+  succeeds("((BASH_VERSINFO[0] >= 5)) && ls --version && find --version && diff --version && tar --version | grep GNU")
 const hasJq = hasBash && succeeds("jq --version | grep -E '^jq-1\\.[7-9]'")
 
 const setUp = String.raw`mkdir -p d/e; printf 'apple 3\npear 10\nplum 2\n' > a.txt; printf 'apple 3\nfig 1\n' > b.txt; echo 'kind: Pod' > d/e/c.yaml`
