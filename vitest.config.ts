@@ -8,9 +8,6 @@ generate()
 const files = filesIn(currentTier, "{src,e2e}/**/*.test.ts")
 const matching = (...globs: string[]): string[] => files.filter((path) => globs.some((glob) => matchesGlob(path, glob)))
 
-/** These files have long lists, which e2e/support/shard.ts divides so that no worker is left with one at the end. */
-const sharded = matching("e2e/course/{lessons,drills,task-solutions,incident-repairs}.test.ts")
-const shardCount = 4
 /** These tests of the page run whole clusters and change no module's state, so they can share the faster modules. */
 const statelessPageTests = ["src/ui/instructor/builder/release.test.ts", "src/ui/learning/home/term.test.ts"]
 /** These tests mock modules or change their state, so each file needs its own copies. */
@@ -24,15 +21,14 @@ const isolated = matching("src/ui/**", "e2e/compat/engine-changes.test.ts", "e2e
  */
 const shared = { isolate: false, experimental: { viteModuleRunner: false, nodeLoader: false } }
 
+const sharedIn = (folder: string): string[] => matching(`${folder}/**`).filter((path) => !isolated.includes(path))
+
+// Vitest starts projects in the order of their names. The longest files are in e2e/, and starting them first leaves no
+// core idle at the end.
 const projects: TestUserConfig[] = [
-  { name: "shared", include: files.filter((path) => !isolated.includes(path) && !sharded.includes(path)), ...shared },
-  { name: "alone", include: isolated },
-  ...Array.from({ length: sharded.length > 0 ? shardCount : 0 }, (_, index) => ({
-    name: `shard ${index + 1}`,
-    include: sharded,
-    provide: { shard: { index, count: shardCount } },
-    ...shared,
-  })),
+  { name: "e2e", include: sharedIn("e2e"), ...shared },
+  { name: "src", include: sharedIn("src"), ...shared },
+  { name: "unshared", include: isolated },
 ]
 
 export default defineConfig({

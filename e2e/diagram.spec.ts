@@ -50,7 +50,7 @@ function renderingFaults(root: Element): readonly string[] {
 const expectRenderedAsLaidOut = (page: Page): Promise<void> =>
   expect.poll(() => view(page).evaluate(renderingFaults)).toEqual([])
 
-test("the Cluster view names each fault without scrolling on a small laptop", async ({ page }) => {
+test("the Cluster view names each fault without scrolling on a small laptop @long", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 700 })
   const cluster = await EngineDriver.open(page)
   const facts = {

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../src/core/base/time.ts"
 import type { FakePage } from "../../src/worker/fixtures/page.ts"

@@ -1,4 +1,4 @@
-// @slow
+// @long
 import { basename, dirname } from "node:path"
 import { expect, test } from "vitest"
 import { buildCommand } from "../../src/cli/commands/build.ts"

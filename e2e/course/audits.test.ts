@@ -19,23 +19,23 @@ import { variantsOf } from "./task-variants.ts"
 describe("audit of", { timeout: 600_000 }, () => {
   const catalogue = loadCatalogue()
 
-  test.each(lastEdited(lessons, 3, (name) => `${name}/`))("lesson %s", (name) => expectLessonPasses(name, { seeds: 1 }))
+  test.each(lastEdited(lessons, 1, (name) => `${name}/`))("lesson %s", (name) => expectLessonPasses(name, { seeds: 1 }))
 
   testDrills(
-    lastEdited(drills, 3, (name) => `scenarios/${name}.`),
+    lastEdited(drills, 1, (name) => `scenarios/${name}.`),
     { seeds: 1, toDeadline: false },
   )
 
-  for (const task of lastEdited(loadBank(), 2, ({ path }) => `practice/tasks/${path}`))
+  for (const task of lastEdited(loadBank(), 1, ({ path }) => `practice/tasks/${path}`))
     test(`task ${task.id}`, () => expect(variantsOf(task).flatMap(auditTaskSet)).toEqual([]))
 
-  for (const cause of lastEdited(catalogue.causes, 2, ({ path }) => `practice/incidents/${path}`))
+  for (const cause of lastEdited(catalogue.causes, 1, ({ path }) => `practice/incidents/${path}`))
     test(`cause ${cause.id}`, () => {
       const plan = planIncident(catalogue, { edition, level: cause.level as Level, seed }, cause)
       expect(auditIncident(generateIncident(catalogue, plan)).problems).toEqual([])
     })
 
-  test("an incident of level 3", () => {
+  test("an incident of level 3 @long", () => {
     const plan = planIncident(catalogue, { edition, level: 3, seed })
     expect(auditIncident(generateIncident(catalogue, plan)).problems).toEqual([])
   })

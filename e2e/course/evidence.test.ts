@@ -1,4 +1,4 @@
-// @slow
+// @long
 import { basename } from "node:path"
 import { assert, expect, test } from "vitest"
 import { builtinLessons, filesIn, lessonFoldersIn } from "../../src/cli/lesson-folders.ts"

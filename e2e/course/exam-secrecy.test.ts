@@ -1,4 +1,3 @@
-// @slow
 // Searches everything that a student can receive for the answers of an author's exam.
 import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"

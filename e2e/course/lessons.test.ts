@@ -1,7 +1,6 @@
 // @slow
 import { test } from "vitest"
-import { shardOf } from "../support/shard.ts"
 import { expectLessonPasses, lessons } from "./check-lessons.ts"
 
 // solve.txt follows the lesson's text, which also fails if a goal is met before its task is done.
-test.each(shardOf(lessons))("lesson %s", (name) => expectLessonPasses(name, { seeds: 1, only: ["solve.txt"] }))
+test.each(lessons)("lesson %s", (name) => expectLessonPasses(name, { seeds: 1, only: ["solve.txt"] }))

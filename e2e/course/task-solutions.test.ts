@@ -5,10 +5,10 @@ import { loadBank } from "../../src/cli/tasks/bank.ts"
 import { latestEdition as edition } from "../../src/teaching/practice/editions.ts"
 import { generateTaskSet } from "../../src/teaching/practice/tasks/generate.ts"
 import { seed } from "../support/sample.ts"
-import { shardOf } from "../support/shard.ts"
+import { samplePractice } from "./sample-practice.ts"
 
 const bank = loadBank()
 
-test.each(shardOf(bank).map(({ id }) => id))("task %s", (id) => {
+test.each(samplePractice(bank, "tasks").map(({ id }) => id))("task %s", (id) => {
   expect(auditSolutions(generateTaskSet(bank, { kind: "practice", ids: [id], edition, seed }))).toEqual([])
 })

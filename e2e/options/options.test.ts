@@ -1,4 +1,3 @@
-// @slow
 // No program ignores an option in silence. This walks the programs of the laptop, the nodes and the images.
 import { readFileSync } from "node:fs"
 import { beforeAll, describe, expect, it, vi } from "vitest"

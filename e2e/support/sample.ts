@@ -1,4 +1,4 @@
-// Repeated cases run as a seeded sample in `npm test`, and in full in `npm run test:long`.
+// Repeated cases run as a seeded sample in the quick and slow tiers, and in full in `npm run test:long`.
 import { currentTier } from "../../src/tooling/test-tiers.ts"
 
 export const isLongRun: boolean = currentTier === "long"

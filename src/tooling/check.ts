@@ -8,7 +8,7 @@ const checks = [
   { title: "formatting", command: "oxfmt", options: ["--check"] },
   { title: "import directions", command: "depcruise", options: ["src", "e2e", "--config", "config/import-rules.js"] },
   { title: "dead code", command: "knip", options: ["--config", "config/knip.jsonc", "--treat-config-hints-as-errors"] },
-  // These use every core, so they come last, when `npm test` has built the site.
+  // These use every core, so they come last, when `npm test -- --all` has built the site.
   { title: "types", command: "tsc", options: ["-b", "--pretty"] },
   { title: "lint", command: "oxlint", options: [] },
 ]

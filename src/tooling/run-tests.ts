@@ -1,4 +1,4 @@
-// `npm test`: runs the checks, the unit tests and the browser tests. `--all` adds the slow tests.
+// `npm test`: runs the quick unit and browser tests. `--all` adds the checks and the slow tests.
 // It ends with what was skipped or failed, and the line `N passed, M failed, K skipped`.
 import { spawn } from "node:child_process"
 import { once } from "node:events"
@@ -20,13 +20,17 @@ process.env["NODE_COMPILE_CACHE"] ??= resolve("node_modules/.cache/node")
 mkdirSync("e2e/output", { recursive: true })
 generate()
 
-// The build mostly uses one core, so it runs beside the checks. If it fails, so do the browser tests, which retry it.
-const build = spawn(process.execPath, ["e2e/support/test-site.ts"], { stdio: "inherit" })
+// The build mostly uses one core, so it runs in the background. If it fails, so do the browser tests, which retry it.
+const build = spawn(process.execPath, ["e2e/support/test-site.ts"], {
+  stdio: "inherit",
+  env: { ...process.env, ORRERY_TEST_TIER: tier },
+})
 const built = once(build, "exit")
-const results: Results[] = [{ ...check(), skipped: [] }, runVitest(tier)]
+const results: Results[] = options.all ? [{ ...check(), skipped: [] }] : []
+results.push(runVitest(tier))
 await built
 results.push(runPlaywright(tier))
-console.log(`\nThe checks, unit tests and browser tests took ${(process.uptime() / 60).toFixed(1)} minutes.`)
+console.log(`\nThe tests took ${(process.uptime() / 60).toFixed(1)} minutes.`)
 
 const passed = results.reduce((sum, each) => sum + each.passed, 0)
 const failed = results.flatMap((each) => each.failed)

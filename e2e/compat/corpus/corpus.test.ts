@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { differencesOf } from "./check-corpus.ts"
 import { corrections, ofKind, recordingNamed, recordings } from "./files.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { connect as connectPlainly, type Socket } from "node:net"
 import { once } from "node:events"
 import { connect, type TLSSocket } from "node:tls"

@@ -1,4 +1,3 @@
-// @slow
 import type { IncomingMessage } from "node:http"
 import { setFlagsFromString } from "node:v8"
 import { runInNewContext } from "node:vm"

@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { BenchCluster } from "./bench-cluster.ts"
 import { countWork } from "./work.ts"

@@ -1,4 +1,3 @@
-// @slow
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { ControllerHarness } from "../../dev/testing/controllers.ts"

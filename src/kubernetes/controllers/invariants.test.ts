@@ -1,4 +1,3 @@
-// @slow
 // Each test plants a bug in a controller's decision, and expects a strict cluster to stop at the invariant that it breaks.
 import { afterEach, expect, test, vi } from "vitest"
 import type { ApiObject } from "../../core/api/meta.ts"

@@ -1,4 +1,3 @@
-// @slow
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { type Micros, millis, seconds } from "../../core/base/time.ts"

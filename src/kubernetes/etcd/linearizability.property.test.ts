@@ -1,4 +1,3 @@
-// @slow
 import fc from "fast-check"
 import { describe, expect, test } from "vitest"
 import type { Json } from "../../core/base/json.ts"

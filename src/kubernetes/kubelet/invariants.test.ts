@@ -1,4 +1,3 @@
-// @slow
 // Plants bugs in the kubelet, and expects a strict run to stop at the invariant that each one breaks.
 import { afterEach, expect, test, vi } from "vitest"
 import type { Pod, PodStatus } from "../../core/api/kinds/core/pod/types.ts"

@@ -1,4 +1,3 @@
-// @slow
 // Each test corrupts a running scheduler as a bug would, and expects a strict cluster to stop at the broken invariant.
 import { expect, test } from "vitest"
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { minutes, seconds } from "../../core/base/time.ts"
@@ -31,7 +30,7 @@ async function graded(file: object | string, scenario = quiz): Promise<GradedRun
   return row
 }
 
-test("grades a test that pulls a declared image, from a scenario that was posted to a worker", async () => {
+test("grades a test that pulls a declared image, from a scenario that was posted to a worker @slow", async () => {
   const scenario = scenarioOf(`apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: pull}
@@ -164,7 +163,7 @@ test("names stay text in a spreadsheet", async () => {
   expect(cells).toEqual(["'=1+1", "' @x", '"a,""b"" "', `"x;'-1"`, "'007", "'1-2", "12345", "李"])
 })
 
-test("a thread that dies costs one row, and a student's second file is flagged", async () => {
+test("a thread that dies costs one row, and a student's second file is flagged @slow", async () => {
   const row = await graded(honest)
   const files = ["fatal", "one", "two"].map((file) => ({ file, text: "" }))
   const rows = await gradeAll({ scenario: quiz }, files, {
@@ -183,20 +182,20 @@ test("a thread that dies costs one row, and a student's second file is flagged",
   ])
 })
 
-test("a corrected check decides the points, and is noted with what the student saw", async () => {
+test("a corrected check decides the points, and is noted with what the student saw @slow", async () => {
   const row = await graded(honest, scenarioOf(examText.replace("'shop'", "'store'")))
   expect(row).toMatchObject({ status: "ok", points: 0 })
   expect(notesOf(row)).toEqual(["it was taken with other checks or another set-up, which gave 3 of 5"])
 })
 
-test("a run of another scenario is flagged, and so is a script that was edited in the recording", async () => {
+test("a run of another scenario is flagged, and so is a script that was edited in the recording @slow", async () => {
   const other = scenarioOf(examText.replace("quiz", "final").replace("'shop'", "'store'"))
   expect((await graded(honest, other)).warnings).toEqual(['the recorded scenario ("quiz") differs from yours'])
   const edited = await graded(JSON.stringify(honest.recording).replace('"points":5', '"points":9'))
   expect([edited.status, edited.points, edited.earlier]).toEqual(["flagged", 3, undefined])
 })
 
-test("a run of a version that fails to run gets a note, and is still checked for edits", async () => {
+test("a run of a version that fails to run gets a note, and is still checked for edits @slow", async () => {
   const broken = scenarioOf(examText.replace(/fault: .*/, "do: {kubectl: get pods --bogus}}]"))
   const { recording } = takeExam(broken, "b", solve)
   const row = await graded(recording)

@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
@@ -23,7 +22,7 @@ test.each([
   ["midterm", 7],
   ["quiz", 0],
   ["missing-key", 10],
-])("the stored result of %s, with a line typed during set-up, keeps its %d points", async (name, points) => {
+])("the stored result of %s, with a line typed during set-up, keeps its %d points @slow", async (name, points) => {
   const text = fixture(`${name}.result.json`)
   const scenario =
     name === "missing-key" ? recordedScenario(JSON.parse(text) as ExamResult) : scenarioOf(fixture(`${name}.yaml`))
@@ -73,7 +72,7 @@ test.each<[string, number, readonly Step[]]>([
 test.each<[string, readonly Step[]]>([
   ["terminal/line", [solve, 3, start]],
   ["host/crash", [crash, start]],
-])("preparing the cluster with %s is flagged and earns nothing", async (type, steps) => {
+])("preparing the cluster with %s is flagged and earns nothing @slow", async (type, steps) => {
   const { row } = await takeAndGrade(steps)
   expect(row).toMatchObject({ status: "flagged", points: 0, forbidden: [{ type }] })
 })

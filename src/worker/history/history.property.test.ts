@@ -1,4 +1,3 @@
-// @slow
 import fc from "fast-check"
 import { describe, expect, it } from "vitest"
 import { seconds, type Micros } from "../../core/base/time.ts"

@@ -1,4 +1,3 @@
-// @long
 // In these recordings, `sleep` stands for a command that another engine has made slower.
 import { assert, beforeAll, expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
@@ -86,7 +85,7 @@ test.each([
   await expectIds(await open(slower(await save(page), 5)))
 })
 
-test("redated work has the same history as a file, as a link and from a snapshot", async () => {
+test("redated work has the same history as a file, as a link and from a snapshot @long", async () => {
   const page = await open(slower(recorded, 4))
   await seek(page, 780)
   const saved = await save(page)

@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, expect, test } from "vitest"
 import { micros, seconds, type Micros } from "../../core/base/time.ts"
 import { stagedIncident } from "../../dev/testing/scenario-fixtures.ts"
@@ -79,13 +78,13 @@ test("a scenario that is opened during its preload has the same history", async 
 test.each([
   ["another seed", { scenario: { ...incident.scenario, seed: 8 } }],
   ["an invalid cluster", { topology: { nodes: -1 } }],
-])("a preload with %s is ignored", async (_, change) => {
+])("a preload with %s is ignored @slow", async (_, change) => {
   const page = await pageAfter({ ...preload, ...change })
   expect((await boot(page)).now).toBe(justStarted)
   expect(page.last("refused")).toBeUndefined()
 })
 
-test("opening another cluster discards the preload", async () => {
+test("opening another cluster discards the preload @slow", async () => {
   const page = await pageAfter(preload)
   await page.boot(1, { nodes: 1 })
   expect((await boot(page)).now).toBe(justStarted)

@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, describe, expect, test } from "vitest"
 import { minutes, seconds, type Micros } from "../../core/base/time.ts"
 import { headStart } from "../../world/cluster/epoch.ts"
@@ -98,14 +97,14 @@ describe("a saved cluster", () => {
     ["another command", () => ({ from: edited("run web", "run api") })],
     ["one more command before the snapshot", () => ({ from: edited(`"at":${snapshotAt + 1}`, `"at":${snapshotAt}`) })],
     ["a file", () => ({ from: { type: "file", text: JSON.stringify(saved) } })],
-  ])("is replayed given %s", async (_, given) => {
+  ])("is replayed given %s @slow", async (_, given) => {
     const { from = asSaved({}), bytes = snapshot } = given()
     const responses = await firstResponses({ type: "open", id: 0, from, snapshot: bytes })
     expect(responses).toMatchObject([{ type: "booted" }])
     expect(responses[0]).not.toHaveProperty("restoredAt")
   })
 
-  test("is replayed if another engine saved it", async () => {
+  test("is replayed if another engine saved it @slow", async () => {
     const from = asSaved({ engine: "0123456789abcdef" })
     expect(await ask(new FakePage(1), { type: "open", id: 0, from, snapshot }, "booted")).not.toHaveProperty(
       "restoredAt",

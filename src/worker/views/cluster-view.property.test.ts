@@ -1,4 +1,3 @@
-// @slow
 import fc from "fast-check"
 import { expect, it } from "vitest"
 import { micros } from "../../core/base/time.ts"

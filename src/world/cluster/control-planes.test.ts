@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { ApiObject } from "../../core/api/meta.ts"
 import { minutes, seconds } from "../../core/base/time.ts"
@@ -43,7 +42,7 @@ function deployAndWait(lab: Lab, span = seconds(40)): readonly boolean[] {
   return lab.pods().map(({ ready }) => ready)
 }
 
-describe("two control planes behind a load balancer", () => {
+describe("two control planes behind a load balancer @slow", () => {
   it("have a Node each, one leader per component, and both addresses in the kubernetes Service", () => {
     const lab = planes()
     expect(readyOf(lab)).toEqual(["control-plane-1 True", "control-plane-2 True", "node-1 True", "node-2 True"])

@@ -1,4 +1,4 @@
-// @slow
+// @long
 import { readdirSync, readFileSync } from "node:fs"
 import { describe, expect, it, test } from "vitest"
 import { builtinRegistry, pod } from "../../core/api/kinds/index.ts"
@@ -120,6 +120,7 @@ describe("the examples of Kubernetes' documentation", () => {
     return
   }
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .map((name) => name.replaceAll("\\", "/"))
     .filter((name) => /\.ya?ml$/.test(name))
     .sort()
 

@@ -1,4 +1,3 @@
-// @slow
 import fc from "fast-check"
 import { describe, expect, it, onTestFinished } from "vitest"
 import { hashValue } from "../../core/base/hash.ts"
@@ -137,7 +136,7 @@ describe("the history of a cluster", () => {
   )
 
   it(
-    "is identical in shards when the first nodes join at run time, so that a shard can run ahead only by the latency within a rack",
+    "is identical in shards when the first nodes join at run time, so that a shard can run ahead only by the latency within a rack @slow",
     () => {
       const list: PlanStep[] = [
         { at: 20_000_000, host: 1, type: "topology/add-node" },
@@ -154,7 +153,7 @@ describe("the history of a cluster", () => {
   )
 
   it(
-    "is identical in shards with two control planes behind a load balancer, whichever of them stops, hangs, crashes or is cut off",
+    "is identical in shards with two control planes behind a load balancer, whichever of them stops, hangs, crashes or is cut off @slow",
     () => {
       const fault = fc.record({
         at: fc.integer({ min: 1_000_000, max: 120_000_000 }),
@@ -214,7 +213,7 @@ describe("the history of a cluster", () => {
   )
 
   it(
-    "is identical while a scenario runs: in 2 and 5 shards, replayed from its recording, and resumed from a checkpoint",
+    "is identical while a scenario runs: in 2 and 5 shards, replayed from its recording, and resumed from a checkpoint @slow",
     () => {
       const runner = scenarioRunnerOf(topology)
       const begin = (world: World): World => {
@@ -250,7 +249,7 @@ describe("the history of a cluster", () => {
   )
 
   it(
-    "is identical when stepped event by event",
+    "is identical when stepped event by event @slow",
     () => {
       const step = (world: World, until: Micros): void => {
         while (world.step((until + 1) as Micros));

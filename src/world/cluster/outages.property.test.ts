@@ -1,4 +1,3 @@
-// @slow
 import fc from "fast-check"
 import { describe, expect, it } from "vitest"
 import type { ApiObject } from "../../core/api/meta.ts"
@@ -25,7 +24,7 @@ const outage = fc.record({
   deed: fc.constantFrom("host/crash", "host/restart", "process/kill"),
 })
 
-describe("an etcd failure under load", () => {
+describe("an etcd failure under load @slow", () => {
   it("loses no acknowledged write, whichever API server acknowledged it", () => {
     fc.assert(
       fc.property(outage, ({ seed, controlPlanes, after, deed: fault }) => {

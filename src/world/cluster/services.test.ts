@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { HostNetwork } from "../../machine/net/host-network.ts"
 import { Laptop } from "../../dev/testing/laptop.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"
@@ -192,7 +191,7 @@ function failedInRollout(container: JsonObject, server?: Program): number {
 
 const readinessProbe = { httpGet: { path: "/", port: 80 }, periodSeconds: 1 }
 
-it("loses no request in a rolling update with a preStop delay, some without it, and more without a readiness probe", () => {
+it("loses no request in a rolling update with a preStop delay, some without it, and more without a readiness probe @slow", () => {
   expect(failedInRollout({ readinessProbe, lifecycle: { preStop: { sleep: { seconds: 5 } } } })).toBe(0)
   const withoutPreStop = failedInRollout({ readinessProbe })
   expect(withoutPreStop).toBeGreaterThan(0)
@@ -200,7 +199,7 @@ it("loses no request in a rolling update with a preStop delay, some without it, 
   expect(failedInRollout({ readinessProbe }, slowServer)).toBeLessThan(failedInRollout({}, slowServer) / 2)
 })
 
-it("keeps serving traffic for five minutes without an API server", () => {
+it("keeps serving traffic for five minutes without an API server @slow", () => {
   const lab = servingLab()
   lab.fault("control-plane", { type: "process/stop", process: "kube-apiserver" })
   lab.run(300)
@@ -210,7 +209,7 @@ it("keeps serving traffic for five minutes without an API server", () => {
   expect(lab.flow.answered).toBeGreaterThan(50 * 360)
 })
 
-it("with externalTrafficPolicy Local, sends external traffic only to a node's own Pods and drops it on other nodes", () => {
+it("with externalTrafficPolicy Local, sends external traffic only to a node's own Pods and drops it on other nodes @slow", () => {
   const lab = servingLab()
   lab.stop()
   lab.request("PATCH", `${deployments}/web`, { spec: { replicas: 1 } })

@@ -1,4 +1,3 @@
-// @slow
 // Plays random clicks, links, reloads, Back and Forward against an engine that answers late.
 import fc from "fast-check"
 import { afterEach, expect, test, vi } from "vitest"

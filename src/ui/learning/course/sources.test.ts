@@ -1,3 +1,4 @@
+// @slow
 import { zipSync } from "fflate"
 import { expect, test, vi } from "vitest"
 import { downloadBeside } from "../../../worker/protocol/embed-files.ts"

@@ -1,4 +1,3 @@
-// @slow
 // A term in random order: a student works, reloads and moves between two browsers while the instructor edits the course.
 import fc from "fast-check"
 import { expect, test } from "vitest"
@@ -216,7 +215,7 @@ test("while the checks stay the same, the sheet shows exactly what the student s
   await fc.assert(property, { ...runs, examples: [[["solve", "skip", "solve", "restart"]]] })
 })
 
-test("no edit flags a student, and with its versions accepted none lowers a result", async () => {
+test("no edit flags a student, and with its versions accepted none lowers a result @slow", async () => {
   const property = fc.asyncProperty(terms(...(Object.keys(edits) as Edit[])), async (events) => {
     const { row, seen } = await live(events, ["lab", "drill"])
     expect([...remarksOf(row, "flags"), ...row.notes]).toEqual([])

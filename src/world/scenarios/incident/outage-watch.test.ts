@@ -1,4 +1,3 @@
-// @long
 import { assert, expect, test } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
@@ -29,23 +28,7 @@ const causes = {
   "broken again after each repair": [{ when: "endpoints('web').ready == 3", every: "40s", do: { run: off } }],
 } satisfies Record<string, readonly JsonObject[]>
 
-test.each<[keyof typeof causes, string, number]>([
-  ["healthy", twoMinutesOff, 3],
-  ["healthy", off, 4],
-  ["healthy", repeated(restart), 0],
-  ["healthy", repeated("kubectl rollout restart deployment/web"), 0],
-  ["down", `${on}; sleep 25; ${twoMinutesOff}`, 3],
-  ["down", repeated(restart), 0],
-  ["failing in part", twoMinutesOff, 3],
-  ["failing in part", repeated("kubectl get pods"), 0],
-  ["about to fail", repeated("kubectl get pods"), 0],
-  ["about to fail", restart, 0],
-  ["failing periodically", repeated(restart), 0],
-  ["failing periodically", repeated("kubectl set env deployment/web TRY=$i"), 0],
-  ["losing a Pod", repeated(restart), 0],
-  ["broken by its author in response", "sleep 15; kubectl create configmap note", 0],
-  ["broken again after each repair", `kubectl scale deployment/web --replicas=1; sleep 50; ${on}`, 0],
-])("on a site that is %s, `%s` costs %i points", (cause, line, cost) => {
+function expectCost(cause: keyof typeof causes, line: string, cost: number): void {
   const steps = causes[cause].map((step) => ({ name: "cause", ...step }))
   const script = { ...stagedIncident, goals: [{ name: "endless", expect: "false" }] }
   const typed = openScenario({ ...script, timeline: steps })
@@ -56,9 +39,30 @@ test.each<[keyof typeof causes, string, number]>([
     cluster.run(seconds(220))
     expect(cluster.scenarioRun?.ownOutages).toMatchObject(cost === 0 ? { cost, lostRequests: 0 } : { cost })
   }
-})
+}
 
-test("a snapshot keeps the savepoints, so that reloading just after a command changes nothing", () => {
+test.each<Parameters<typeof expectCost>>([
+  ["healthy", off, 4],
+  ["about to fail", restart, 0],
+  ["failing periodically", repeated(restart), 0],
+])("on a site that is %s, `%s` costs %i points", expectCost)
+
+test.each<Parameters<typeof expectCost>>([
+  ["healthy", twoMinutesOff, 3],
+  ["healthy", repeated(restart), 0],
+  ["healthy", repeated("kubectl rollout restart deployment/web"), 0],
+  ["down", `${on}; sleep 25; ${twoMinutesOff}`, 3],
+  ["down", repeated(restart), 0],
+  ["failing in part", twoMinutesOff, 3],
+  ["failing in part", repeated("kubectl get pods"), 0],
+  ["about to fail", repeated("kubectl get pods"), 0],
+  ["failing periodically", repeated("kubectl set env deployment/web TRY=$i"), 0],
+  ["losing a Pod", repeated(restart), 0],
+  ["broken by its author in response", "sleep 15; kubectl create configmap note", 0],
+  ["broken again after each repair", `kubectl scale deployment/web --replicas=1; sleep 50; ${on}`, 0],
+])("on a site that is %s, `%s` costs %i points @long", expectCost)
+
+test("a snapshot keeps the savepoints, so that reloading just after a command changes nothing @long", () => {
   const cluster = openScenario({ ...stagedIncident, timeline: [], goals: [{ name: "endless", expect: "false" }] })
   cluster.run(seconds(30))
   cluster.enter(off)

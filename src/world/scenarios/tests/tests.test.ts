@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, describe, expect, test } from "vitest"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { minutes, seconds } from "../../../core/base/time.ts"
@@ -38,7 +37,7 @@ const valueIn = (cluster: HeadlessCluster, expression: string): unknown => {
 const withLiveness = (probe: string): string =>
   `kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: web, livenessProbe: ${probe}}]}}}' && kubectl rollout status deployment web`
 
-describe("survives", () => {
+describe("survives @slow", () => {
   const after = (survives: string, condition: string, ...commands: readonly string[]) =>
     goalOf(started({ goals: [{ name: "goal", expect: condition, test: [{ survives }] }] }, ...commands))
   const rolledOut = "workload('Deployment', 'web').rolledOut"
@@ -115,7 +114,7 @@ describe("steps", () => {
     ["{exec: {command: [curl, -f, localhost]}}", "passed"],
     ["{tcpSocket: {port: 80}}", "open"],
     ['{exec: {command: ["true"]}}', "open"],
-  ])("a hung server with the liveness probe %s leaves the goal %s", (probe, state) => {
+  ])("a hung server with the liveness probe %s leaves the goal %s @slow", (probe, state) => {
     expect(tested(hang, withLiveness(probe))).toMatchObject({ state, why: state === "open" ? "Not restarted." : "" })
   })
 
@@ -230,7 +229,7 @@ describe("goals", () => {
   })
 })
 
-describe("functions", () => {
+describe("functions @slow", () => {
   test("traffic over a window recovers after an outage", () => {
     const cluster = started({ traffic: [{ name: "users", to: "web", rps: 5 }] })
     cluster.enter("kubectl set selector service web app=none; sleep 5; kubectl set selector service web app=web")
@@ -275,7 +274,7 @@ describe("functions", () => {
 test.each([
   ["clusterDomain", "open"],
   ["noSuchField", "passed"],
-])("has() waits for a file: a step that expects no %s leaves the goal %s", (field, state) => {
+])("has() waits for a file: a step that expects no %s leaves the goal %s @slow", (field, state) => {
   const lacksField = `!has(yaml(file('node/node-1', '/var/lib/kubelet/config.yaml').text)[0].${field})`
   const cluster = started({ goals: [{ name: "goal", test: [{ expect: lacksField }] }] })
   cluster.run(seconds(2))
