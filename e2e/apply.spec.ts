@@ -1,3 +1,4 @@
+// @slow
 import type { Page } from "@playwright/test"
 import { loadExample, monaco, openEditor, pasteText } from "./support/editor.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
@@ -84,10 +85,7 @@ const aliasBomb = [
   ..."bcdefghi".split("").map((letter, i) => `${letter}: &${letter} [${`*${"abcdefghi"[i]},`.repeat(9)}]`),
 ].join("\n")
 
-test("errors are reported at their line before and after applying, and the text is kept @slow", async ({
-  page,
-  cluster,
-}) => {
+test("errors are reported at their line before and after applying, and the text is kept", async ({ page, cluster }) => {
   await openEditor(page)
   const problem = page.getByTestId("problems").getByRole("listitem")
   for (const [text, line, message] of [
@@ -115,7 +113,7 @@ test("errors are reported at their line before and after applying, and the text 
   await expect(page.locator(".view-line", { hasText: "xy" })).toBeVisible()
 })
 
-test("on a phone, the plain text area marks errors and applies a manifest @slow", async ({ page }) => {
+test("on a phone, the plain text area marks errors and applies a manifest", async ({ page }) => {
   await page.setViewportSize(viewports.phone)
   const cluster = await EngineDriver.open(page)
   await openEditor(page)

@@ -122,7 +122,7 @@ describe.each([...sections, ...toolboxSections])("in $place", ({ place, preparat
 
   if (calls.length === 0) return
 
-  it("every program reads the options that it declares as implemented", async () => {
+  it("every program reads the options that it declares as implemented @slow", async () => {
     const faults: string[] = []
     for (const program of new Set(calls.map(programOf)))
       faults.push(...(await unreadOptions(calls.filter((call) => programOf(call) === program))))
@@ -136,7 +136,7 @@ function runsProgram({ entrypoint, cmd, files }: Image): boolean {
   return file !== undefined && first !== "-c" && !files?.[file]?.startsWith("#!")
 }
 
-it("the main process of every image reports an option that it does not declare", async () => {
+it("the main process of every image reports an option that it does not declare @slow", async () => {
   const cluster = await createCluster({ nodes: 3 })
   const runnable = images.filter(
     (image) => runsProgram(image) && images.find(({ repository }) => repository === image.repository) === image,

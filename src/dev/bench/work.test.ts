@@ -34,7 +34,7 @@ it("does no more work per idle node for ten times as many nodes", () => {
   expect(many.deliveries).toBeLessThan(140)
 })
 
-it("keeps no cancelled timers of requests that were answered long ago", () => {
+it("keeps no cancelled timers of requests that were answered long ago @slow", () => {
   const site = new BenchCluster({ nodes: 3, clientLimits: false })
   site.create(200, "nginx:1.27")
   site.untilReady(200, "nginx:1.27")

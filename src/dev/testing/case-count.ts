@@ -1,5 +1,5 @@
 import { currentTier } from "../../tooling/test-tiers.ts"
 
-/** The number of cases for a slow property test: `full` in `npm run test:long`, and `quick` otherwise. */
-export const caseCount = (full: number, quick: number = Math.ceil(full / 4)): number =>
-  currentTier === "long" ? full : quick
+/** The number of cases for a property test, given the number for a run of each tier. */
+export const caseCount = (long: number, slow: number = Math.ceil(long / 4), quick: number = slow): number =>
+  ({ long, slow, quick })[currentTier]

@@ -133,6 +133,6 @@ it("arbitrary terminal input never stops the simulation, and replays identically
       expect(again.world.hash()).toBe(one.world.hash())
       expect(forked.world.hash()).toBe(one.world.hash())
     }),
-    { numRuns: caseCount(20) },
+    { numRuns: caseCount(20, 5, 2) },
   )
 })

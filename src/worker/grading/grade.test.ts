@@ -78,13 +78,13 @@ test("the grader repeats a goal's test, and accepts no recorded result for it", 
   expect(await grade(tested, { file: "e.json", text: JSON.stringify(forged) })).toMatchObject({ status: "error" })
 })
 
-test("a result that is handed in early is run to the end", async () => {
+test("a result that is handed in early is run to the end @slow", async () => {
   const early = takeExam(quiz, "b", solve)
   expect(early.points).toBe(0)
   expect(await graded(early)).toMatchObject({ status: "ok", points: 5, isUnfinished: true })
 })
 
-test("ending faults with the instructor tools earns nothing and is attributed to the student", async () => {
+test("ending faults with the instructor tools earns nothing and is attributed to the student @slow", async () => {
   initMessages(en)
   const drill = scenarioOf(
     readFileSync(new URL("../../world/scenarios/fixtures/self-heal.yaml", import.meta.url), "utf8"),
@@ -107,7 +107,7 @@ test("ending faults with the instructor tools earns nothing and is attributed to
   ])
 })
 
-test("an easier script earns nothing, whether it was started or swapped in", async () => {
+test("an easier script earns nothing, whether it was started or swapped in @slow", async () => {
   const easy = scenarioOf(examText.replace("'shop'", "'default'"))
   const started = takeExam(easy, "d", (cluster) => cluster.run(seconds(25)))
   const swapped = takeExam(quiz, "d", (cluster) => {

@@ -188,7 +188,7 @@ describe("a simulation's history", () => {
           }
           history.close()
         }),
-        { numRuns: caseCount(8) },
+        { numRuns: caseCount(8, 2, 1) },
       )
     },
     timeoutMillis,

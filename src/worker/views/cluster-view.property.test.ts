@@ -97,7 +97,7 @@ it(
         expect(pageStateOf(responses)).toEqual(pageStateOf(fresh.responses))
         expect((await page.record()).hash).toBe((await fresh.record()).hash)
       }),
-      { numRuns: caseCount(8) },
+      { numRuns: caseCount(8, 2, 1) },
     )
   },
 )

@@ -54,7 +54,7 @@ describe("a Service", () => {
     )
   })
 
-  it("is reachable through an ExternalName alias, and its address has a reverse DNS record", () => {
+  it("is reachable through an ExternalName alias, and its address has a reverse DNS record @slow", () => {
     const laptop = webCluster()
     laptop.exec("kubectl create service externalname shop --external-name web.default.svc.cluster.local")
     laptop.exec("kubectl create service externalname away --external-name db.example.org")
@@ -67,7 +67,7 @@ describe("a Service", () => {
     expect(laptop.exec(`nslookup ${address}`)).toContain(".in-addr.arpa\tname = web.default.svc.cluster.local.\n")
   })
 
-  it("accepts port checks and requests from nc", () => {
+  it("accepts port checks and requests from nc @slow", () => {
     const laptop = webCluster()
     const address = laptop.exec("kubectl get service web -o jsonpath={.spec.clusterIP}").replace("[0]", "")
     expect(inBox(laptop, "nc -zv web 80")).toBe(`web (${address}:80) open\n[0]`)
@@ -84,7 +84,7 @@ describe("a Service", () => {
     )
   })
 
-  it("does not answer ping although its Pods do, and can be backed by an nc loop", () => {
+  it("does not answer ping although its Pods do, and can be backed by an nc loop @slow", () => {
     const laptop = webCluster()
     const pod = laptop.exec("kubectl get pods -l app=web -o jsonpath={.items[0].status.podIP}").replace("[0]", "")
     expect(inBox(laptop, `ping -c 3 ${pod}`)).toMatch(
@@ -103,7 +103,7 @@ describe("a Service", () => {
     expect(inBox(laptop, "wget -qO- kubernetes:443")).toContain("HTTP/1.1 400")
   })
 
-  it("stays reachable by address while DNS is down, and by name once DNS is back", () => {
+  it("stays reachable by address while DNS is down, and by name once DNS is back @slow", () => {
     const laptop = webCluster()
     const address = laptop.exec("kubectl get service web -o jsonpath={.spec.clusterIP}").replace("[0]", "")
     laptop.exec("kubectl -n kube-system scale deployment coredns --replicas=0")
@@ -127,7 +127,7 @@ describe("a Service", () => {
     expect(inBox(laptop, "wget -qO- web/hostname")).toMatch(/^web-/)
   })
 
-  it("with session affinity keeps a client on one Pod as long as that Pod exists", () => {
+  it("with session affinity keeps a client on one Pod as long as that Pod exists @slow", () => {
     const laptop = webCluster()
     laptop.exec('kubectl patch service web -p \'{"spec":{"sessionAffinity":"ClientIP"}}\'')
     laptop.run(5)
@@ -141,7 +141,7 @@ describe("a Service", () => {
     expect(new Set(Array.from({ length: 10 }, fetchHostname))).toEqual(new Set([next]))
   })
 
-  it("is reachable again from a rebooted node once kube-proxy has rewritten the lost rules", () => {
+  it("is reachable again from a rebooted node once kube-proxy has rewritten the lost rules @slow", () => {
     const laptop = webCluster()
     const nodeName = laptop.exec("kubectl get pod box -o jsonpath={.spec.nodeName}").replace("[0]", "")
     const rules = (): number => {
@@ -161,7 +161,7 @@ describe("a Service", () => {
     expect(inBox(laptop, "wget -qO- web/hostname")).toMatch(/^web-/)
   })
 
-  it("makes curl print the same status output and exit codes as in a real cluster", () => {
+  it("makes curl print the same status output and exit codes as in a real cluster @slow", () => {
     const laptop = webCluster()
     laptop.exec("kubectl run tools --image=nginx:1.27 --port 80")
     laptop.run(20)
@@ -174,7 +174,7 @@ describe("a Service", () => {
     expect(curl("-I web")).toMatch(/^HTTP\/1\.1 200 OK\r\n/)
   })
 
-  it("answers on every machine's node port", () => {
+  it("answers on every machine's node port @slow", () => {
     const laptop = webCluster()
     const port = laptop.exec("kubectl get service web -o jsonpath={.spec.ports[0].nodePort}").replace("[0]", "")
     for (const node of ["10.0.16.11", "10.0.16.12", "10.0.16.13", "10.0.0.10"])
@@ -182,7 +182,7 @@ describe("a Service", () => {
   })
 })
 
-it("CoreDNS exits if its -conf flag names a file that does not exist", () => {
+it("CoreDNS exits if its -conf flag names a file that does not exist @slow", () => {
   const laptop = webCluster()
   laptop.exec(
     "kubectl -n kube-system get deployment coredns -o yaml | sed s#coredns/Corefile#coredns/Corfile# | kubectl replace -f -",
@@ -193,7 +193,7 @@ it("CoreDNS exits if its -conf flag names a file that does not exist", () => {
   )
 })
 
-it("a name does not resolve if no plugin in the Corefile serves it", () => {
+it("a name does not resolve if no plugin in the Corefile serves it @slow", () => {
   const laptop = webCluster()
   laptop.exec(
     `kubectl -n kube-system patch configmap coredns --type merge -p '{"data":{"Corefile":".:53 {\\n errors\\n health\\n ready\\n}"}}'`,
