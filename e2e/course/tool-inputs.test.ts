@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { helm } from "../../src/commands/helm/helm.ts"
-import { kustomize } from "../../src/commands/kubectl/kustomize/command.ts"
+import { kustomize } from "../../src/commands/kubectl/kustomize/tool.ts"
 import { readTree, runOffline } from "../../src/dev/testing/tools.ts"
 
 const inputs = join(import.meta.dirname, "../inputs")

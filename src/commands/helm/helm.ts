@@ -72,6 +72,3 @@ const tool: Tool = {
 
 export const helm = ({ argv, stdin }: { readonly argv: readonly string[]; readonly stdin?: string }): Run<number> =>
   runTool(tool, argv, stdin)
-
-/** Whether a command line reads values from standard input. */
-export const readsValues = (argv: readonly string[]): boolean => argv.some((word) => /^(-f=?|--values=)?-$/.test(word))

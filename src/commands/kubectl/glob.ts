@@ -1,4 +1,5 @@
-import { RE2JS } from "re2js"
+import type { RE2JS } from "re2js"
+import { loadRe2 } from "../../core/base/re2.on-demand.ts"
 import { goQuote } from "../../core/api/go-text.ts"
 import { memoised } from "../../core/base/memo.ts"
 import { readFolder, type Run } from "../../machine/command-kit/effects.ts"
@@ -14,7 +15,7 @@ function regexpOf(pattern: string): string {
   return pattern.replaceAll(/\*\*|\[[^\]]+\]|\{[^{}]*\}|[^]/g, (token) => {
     if (token === "**") return ".*"
     if (token === "*" || token === "?") return token === "*" ? "[^/]*" : "[^/]"
-    if (token.length === 1) return RE2JS.quote(token)
+    if (token.length === 1) return loadRe2().quote(token)
     return token.startsWith("[")
       ? token.replace("[!", "[^")
       : `(${token.slice(1, -1).split(",").map(regexpOf).join("|")})`

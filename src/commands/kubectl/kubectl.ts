@@ -12,9 +12,9 @@ import { parseFlags } from "../../machine/command-kit/flags.ts"
 import { kustomizationAsFilename } from "./kustomize/command.ts"
 import { withOnePrinter, warnOfDeprecatedDryRun } from "./output.ts"
 import { connect, unconnected } from "./kubeconfig.ts"
-import { commandHelp, groupHelp, optionsHelp } from "./help/usage.ts"
 import { printsObjects, type Signature, acceptedFlagsOf, commonFlagsNotSimulated } from "./accepted-flags.ts"
 import type { Flags } from "../../machine/options/flags.ts"
+import { commandHelp, groupHelp, optionsHelp } from "./help/usage.on-demand.ts"
 
 /** The input of a kubectl invocation: its arguments and standard input. */
 export interface KubectlArgs {

@@ -11,10 +11,10 @@ import { withChangeCause } from "./change-cause.ts"
 import type { Call } from "./command.ts"
 import { compiledTypes } from "./discovery.ts"
 import { CommandError, messageForError, commandError, type Failure } from "../../machine/command-kit/errors.ts"
-import { buildKustomization } from "./kustomize/build.ts"
 import { pathsMatching } from "./glob.ts"
 import { decodeObject } from "../../core/api/schema/decode.ts"
 import { goJson } from "../../core/api/go-json.ts"
+import { buildKustomization } from "./kustomize/build.on-demand.ts"
 
 /** An object read from a manifest, with its type and namespace resolved. */
 export interface Manifest {

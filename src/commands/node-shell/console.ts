@@ -1,5 +1,3 @@
-import { etcdctl } from "../etcdctl/etcdctl.ts"
-import { etcdutl } from "../etcdctl/etcdutl.ts"
 import { identityCommands } from "../../machine/terminal/commands/identity.ts"
 import type { Machine, TerminalCommand } from "../../machine/terminal/machine.ts"
 import type { Shell } from "../../machine/terminal/types.ts"
@@ -25,6 +23,8 @@ import { containerdCommand, docker, isUninstalled } from "./runtime-commands.ts"
 import { jobCommand, reportJobs, serviceCommand, systemctl } from "./systemd/systemctl.ts"
 import { systemTools } from "../../machine/containers/system-tools/index.ts"
 import { nodeSystem } from "../../machine/containers/system-tools/system.ts"
+import { loadEtcdctl, loadEtcdutl } from "../etcdctl/etcdctl.on-demand.ts"
+import { programOnDemand } from "../../machine/terminal/on-demand.ts"
 
 const home = "/root"
 const path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -83,8 +83,8 @@ export const node: Machine = {
     [pullProgram]: crictlPull,
     ...netnsPrograms,
     ...packagePrograms,
-    etcdctl,
-    etcdutl,
+    etcdctl: programOnDemand(loadEtcdctl),
+    etcdutl: programOnDemand(loadEtcdutl),
     kubectl: nodeKubectl,
     kubelet: kubeletCommand,
   },

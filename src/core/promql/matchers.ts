@@ -1,4 +1,5 @@
-import { RE2JS, RE2JSSyntaxException } from "re2js"
+import type { RE2JS } from "re2js"
+import { isRe2SyntaxError, loadRe2 } from "../base/re2.on-demand.ts"
 import { memoised } from "../base/memo.ts"
 import { refusal, success, type Result } from "../base/result.ts"
 import { labelOf, type Labels } from "./labels.ts"
@@ -19,9 +20,9 @@ function compile(pattern: string): Result<RE2JS> {
     return refusal(`the regular expression is longer than Orrery's limit of ${patternLengthMax} characters`)
   }
   try {
-    return success(RE2JS.compile(pattern, RE2JS.DOTALL))
+    return success(loadRe2().compile(pattern, loadRe2().DOTALL))
   } catch (error) {
-    if (!(error instanceof RE2JSSyntaxException)) throw error
+    if (!isRe2SyntaxError(error)) throw error
     return refusal(error.message.replace("`(?s)", "`"))
   }
 }

@@ -1,5 +1,4 @@
 import type { Status } from "../../core/api/meta.ts"
-import { openApiIndex, openApiV2, openApiV3 } from "../../core/api/openapi/document.ts"
 import { isFailure, methodNotAllowed, noSuchResource } from "../../core/api/status.ts"
 import type { Json, JsonObject } from "../../core/base/json.ts"
 import { formatRelease, olderReleaseNote, simulatedRelease, type Release } from "../../core/base/release.ts"
@@ -10,6 +9,7 @@ import { json, pageNotFound, text, type HandlerResult, type ServedArgs, type Ser
 import { serveHealth, healthPaths } from "./health.ts"
 import { negotiate } from "./negotiate.ts"
 import { issuerPaths, serveIssuerDiscovery } from "./access/issuer-discovery.ts"
+import { openApiIndex, openApiV2, openApiV3 } from "../../core/api/openapi/document.on-demand.ts"
 
 const versionOf = (release: Release): JsonObject => ({
   major: "1",

@@ -1,5 +1,5 @@
 import { elementOf } from "./arithmetic.ts"
-import { RE2JS } from "re2js"
+import { loadRe2 } from "../../core/base/re2.on-demand.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
 import { builtin, isBuiltin } from "./builtins.ts"
 import { compilePosixRegex } from "./commands/patterns.ts"
@@ -264,7 +264,7 @@ function evaluateTest(
     return proceed(place.state(), { code })
   }
   const parts = step.expression.map((part) =>
-    part.quoted ? RE2JS.quote(expandText([part], ctx)) : expandText([part], ctx),
+    part.quoted ? loadRe2().quote(expandText([part], ctx)) : expandText([part], ctx),
   )
   const expression = compilePosixRegex(parts.join(""), true, false)
   if (typeof expression === "string") throw new Fatal(expression)

@@ -5,7 +5,6 @@ import { collectionKey } from "../../kubernetes/apiserver/resources.ts"
 import { isObject } from "../../core/base/json.ts"
 import { listAt, textAt } from "../../core/base/json-path.ts"
 import { hasConsole } from "../../world/cluster/hosts.ts"
-import { nodeMachine, workstation } from "../../world/cluster/node-machine.ts"
 import { servedUnder } from "../../world/cluster/observe.ts"
 import { resourcesIn } from "../../world/cluster/served.ts"
 import { laptop } from "../../commands/laptop/laptop.ts"
@@ -18,6 +17,7 @@ import type { TerminalState } from "../../machine/terminal/types.ts"
 import { callsIn, commandsIn } from "./command-line.ts"
 import type { CoachQuestion, CommandReport } from "./contract.ts"
 import type { ClusterFacts, CommandSituation, Entered, MachineFacts } from "./situation.ts"
+import { loadNodeMachine, loadWorkstation } from "../../world/cluster/node-machine.on-demand.ts"
 
 const noCommand: CommandReport = { line: "", output: "", phase: "ended", directory: "/" }
 
@@ -54,7 +54,7 @@ export function commandSituation(
     machine: machineFacts(kernel, command),
     nodes: kernel.hosts.filter(({ spec, removed }) => !removed && hasConsole(spec)).map(({ spec }) => spec.name),
     laptopPrograms: programNames(laptop),
-    nodePrograms: programNames(nodeMachine),
+    nodePrograms: () => programNames(loadNodeMachine()),
     unsavedFiles,
     editor,
     lesson,
@@ -63,8 +63,8 @@ export function commandSituation(
 
 function machineFacts(kernel: Kernel, { host: name, directory, shell, line }: CommandReport): MachineFacts {
   const host = kernel.hosts.find(({ spec, removed }) => !removed && spec.name === (name ?? "laptop"))
-  const node = host?.spec.facts["workstation"] ? workstation : nodeMachine
-  const machine = name === undefined ? laptop : node
+  const loadNode = host?.spec.facts["workstation"] ? loadWorkstation : loadNodeMachine
+  const machine = name === undefined ? laptop : loadNode()
   const home = machine.shell(name ?? "").directory
   const resolve = (path: string): string =>
     normalizePath(absolute(directory.replace(/^~/, home), path.replace(/^~/, home)))

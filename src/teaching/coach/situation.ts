@@ -31,7 +31,8 @@ export interface CommandSituation extends CommandReport {
   /** The cluster's machines that have a shell. */
   readonly nodes: readonly string[]
   readonly laptopPrograms: readonly string[]
-  readonly nodePrograms: readonly string[]
+  /** A function, because it loads the code of a node's shell. */
+  readonly nodePrograms: () => readonly string[]
   readonly unsavedFiles: readonly string[]
   readonly editor: CoachQuestion["editor"]
   readonly lesson: LessonReport | undefined

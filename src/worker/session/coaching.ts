@@ -1,12 +1,11 @@
 // How much the coach may say is decided only here.
-import { advise } from "../../teaching/coach/coach.ts"
 import type { Advice, CoachQuestion } from "../../teaching/coach/contract.ts"
-import { commandSituation, enteredIn, objectFacts } from "../../teaching/coach/facts.ts"
 import type { Future } from "../../teaching/coach/situation.ts"
 import { etcdRevision } from "../../world/cluster/observe.ts"
 import type { Knowledge } from "../protocol/knowledge.ts"
 import type { ScenarioRunView } from "../protocol/scenario.ts"
 import type { ObservedHistory } from "./observed-history.ts"
+import { advise, commandSituation, enteredIn, objectFacts } from "../../teaching/coach/coach.on-demand.ts"
 
 interface SessionState {
   readonly observed: ObservedHistory

@@ -8,7 +8,6 @@ import { completions, type CompletionContext } from "../../commands/kubectl/comp
 import { runAgainst } from "../../commands/kubectl/drive.ts"
 import { completeGit } from "../../commands/git/git.on-demand.ts"
 import { laptop } from "../../commands/laptop/laptop.ts"
-import { nodeMachine as node, workstation } from "../../world/cluster/node-machine.ts"
 import { programNames } from "../../machine/terminal/commands/index.ts"
 import { foldersOn } from "../../machine/terminal/files.ts"
 import type { Shell } from "../../machine/terminal/types.ts"
@@ -17,6 +16,7 @@ import type { Kernel } from "../../core/sim/kernel.ts"
 import { hostOf, slotOf, type ActorId } from "../../core/sim/types.ts"
 import type { Completed, WorkerRequest } from "../protocol/protocol.ts"
 import { terminalStateOf } from "./terminal-state.ts"
+import { loadNodeMachine, loadWorkstation } from "../../world/cluster/node-machine.on-demand.ts"
 
 /** The most completions returned. */
 const candidatesMax = 1_000
@@ -45,7 +45,7 @@ export function completeAt(
   if (words.length < 2)
     return {
       from,
-      candidates: programNames(isWorkstation ? workstation : isConsole ? node : laptop)
+      candidates: programNames(isWorkstation ? loadWorkstation() : isConsole ? loadNodeMachine() : laptop)
         .filter((name) => name.startsWith(current))
         .map((text) => ({ text })),
     }
@@ -83,7 +83,7 @@ export function completeAt(
 /** A shell's state after its last command, or its initial state. */
 function shellOn(kernel: Kernel, terminal: ActorId | undefined, shell: string): Shell {
   const host = terminal === undefined ? undefined : kernel.hosts[hostOf(terminal) - 1]
-  const machine = terminal === undefined || slotOf(terminal) === 0 ? node : laptop
+  const machine = terminal === undefined || slotOf(terminal) === 0 ? loadNodeMachine() : laptop
   const state = terminal === undefined ? undefined : terminalStateOf(kernel, terminal)
   return state?.shells.get(shell) ?? machine.shell(host?.spec.name ?? "")
 }

@@ -1,12 +1,8 @@
 import { provideQuickJs } from "../../machine/javascript/binary.ts"
-import { testManifest } from "../../teaching/resilience/test-manifest.ts"
-import { grade } from "../grading/grade.ts"
-import { verify } from "../grading/verify.ts"
 import type { VerifyRequest } from "../protocol/class-sheet.ts"
 import type { GradeRequest } from "../protocol/grading.ts"
 import type { ManifestTestResponse, ManifestTestRequest } from "../protocol/resilience.ts"
 import type { DraftCheckRequest, DraftCheckResponse } from "../protocol/builder.ts"
-import { checkDraft } from "./check-draft.ts"
 import { Dispatcher } from "./dispatcher.ts"
 import { onBlocked } from "./download.ts"
 import { downloadQuickJs } from "./download-quickjs.ts"
@@ -19,6 +15,7 @@ import { RemoteShard } from "../shards/remote-shard.ts"
 import type { WorkerEnvironment } from "./environment.ts"
 import type { Shard, ShardSetup } from "../shards/shard.ts"
 import type { Visibility } from "./visibility.ts"
+import { grade, verify, testManifest, checkDraft } from "./batch-jobs.on-demand.ts"
 
 /**
  * The most nodes that are simulated in a single worker. One worker is two to four times faster than two, because

@@ -1,15 +1,12 @@
 import { readSaved } from "../../world/cluster/recording/read.ts"
 import { readScenarioFile } from "../../world/cluster/scenario-file.ts"
-import { startedScenarioIn, writeScenario, writeSolution } from "../../world/cluster/scenario-export.ts"
-import { readDebrief } from "../../teaching/lessons/read/debrief.ts"
-import { readLibrary } from "../../teaching/lessons/read/library.ts"
-import { readLesson } from "../../teaching/lessons/read/lesson.ts"
 import { faultFacts } from "../views/fault-facts.ts"
 import type { LessonResponse, LessonRequest } from "../protocol/lesson.ts"
-import { inspectDraft } from "./inspect-draft.ts"
 import { typedCommands } from "../views/typed-commands.ts"
 import { callsIn } from "../../teaching/coach/command-line.ts"
 import { changes } from "./goal-feedback/attempts.ts"
+import { readDebrief, readLibrary, readLesson } from "../../teaching/lessons/read/read.on-demand.ts"
+import { inspectDraft, startedScenarioIn, writeScenario, writeSolution } from "./authoring.on-demand.ts"
 
 /** Handles the page's requests about lessons and scenarios. */
 export function handleLessonRequest(request: LessonRequest): LessonResponse {

@@ -1,6 +1,5 @@
 import { node } from "../../commands/node-shell/console.ts"
 import { startOneshots } from "../../commands/node-shell/systemd/oneshots.ts"
-import { kubeadmWith } from "../../commands/kubeadm/kubeadm.ts"
 import { startKernel } from "../../machine/containers/host-kernel/running.ts"
 import type { Program } from "../../core/sim/types.ts"
 import type { Machine } from "../../machine/terminal/machine.ts"
@@ -17,11 +16,13 @@ import { hostnamectl } from "../../commands/node-shell/hostnamectl.ts"
 import { ctr, importImages, importOperation } from "../../commands/laptop/local-clusters/ctr.ts"
 import { localClusterTools } from "../../commands/laptop/local-clusters/index.ts"
 import { forwardOperation, setForwardedPorts } from "../../commands/laptop/local-clusters/ports.ts"
+import { kubeadmWith } from "../../commands/kubeadm/kubeadm.on-demand.ts"
+import { programOnDemand } from "../../machine/terminal/on-demand.ts"
 
 /** A node's shell, with a kubeadm that installs this cluster's add-ons. */
 export const nodeMachine: Machine = {
   ...node,
-  programs: { ...node.programs, kubeadm: kubeadmWith(essentialAddons), ctr },
+  programs: { ...node.programs, kubeadm: programOnDemand(() => kubeadmWith(essentialAddons)), ctr },
   perform: (context, operation, args) =>
     operation === importOperation ? importImages(context, String(args[0])) : node.perform?.(context, operation, args),
   noticesAfterLine: manifestNotices,

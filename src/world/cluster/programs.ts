@@ -1,6 +1,4 @@
 import { argocdPrograms } from "../../commands/argocd/programs.ts"
-import { dashboard, dashboardPort } from "../../kubernetes/addons/dashboard/dashboard.ts"
-import { flanneld, isFlannelReady } from "../../kubernetes/addons/flannel/flanneld.ts"
 import { apiServer } from "../../kubernetes/apiserver/apiserver.ts"
 import { isReady as isApiServerReady, isServing } from "../../kubernetes/apiserver/health.ts"
 import { csiNodePlugin } from "../../kubernetes/addons/csi/node-plugin.ts"
@@ -8,7 +6,6 @@ import { storageServer } from "../../kubernetes/cloud/storage-server.ts"
 import { volumeIo } from "../../machine/containers/files/volume-io.ts"
 import { csiController } from "../../kubernetes/controllers/csi/csi-controller.ts"
 import { cloudApi } from "../../kubernetes/cloud/api-server.ts"
-import { clusterAutoscaler } from "../../kubernetes/autoscaler/autoscaler.ts"
 import { healthChecker } from "../../kubernetes/cloud/health-checker.ts"
 import { cloudControllerManager } from "../../kubernetes/controllers/cloud/manager.ts"
 import { serveStatus } from "../../kubernetes/addons/kube-proxy/health-checks.ts"
@@ -16,13 +13,8 @@ import { controllerManager } from "../../kubernetes/controllers/controller-manag
 import { laptop } from "../../commands/laptop/laptop.ts"
 import { terminalOn } from "../../machine/terminal/terminal.ts"
 import { withOptionalAddons } from "./addons/optional.ts"
-import { ciRunner } from "../../commands/laptop/ci-runner.ts"
 import { loadGitServer } from "../../commands/git/git.on-demand.ts"
-import { haproxy } from "./haproxy.ts"
-import { nodeConsole } from "./node-machine.ts"
 import { coreDns, isHealthy, knowsNames, serveMetrics } from "../../kubernetes/addons/coredns/coredns.ts"
-import { gatewayController, isGatewayControllerReady } from "../../kubernetes/addons/gateway/controller.ts"
-import { ingressNginx } from "../../kubernetes/addons/ingress-nginx/ingress-nginx.ts"
 import {
   loadConfigReloader,
   loadKubeStateMetrics,
@@ -32,22 +24,19 @@ import {
 import { loadAlertmanager } from "../../kubernetes/monitoring/alertmanager/alertmanager.on-demand.ts"
 import { kubelet } from "../../kubernetes/kubelet/kubelet.ts"
 import { kindnetd } from "../../kubernetes/addons/kindnet/kindnetd.ts"
-import { configApi } from "../../machine/containers/programs/gateway/config.ts"
 import { containerPrograms } from "../../machine/containers/programs/index.ts"
 import { isSynced, kubeProxy } from "../../kubernetes/addons/kube-proxy/kube-proxy.ts"
 import { registry } from "../../machine/containers/registry/registry.ts"
-import { dockerDaemon } from "../../machine/containers/daemon/daemon.ts"
 import { containerd } from "../../machine/containers/runtime/containerd.ts"
 import { crio } from "../../machine/containers/runtime/crio.ts"
 import { criDockerd, dockerd } from "../../machine/containers/runtime/docker.ts"
 import { asService } from "../../commands/node-shell/systemd/service.ts"
-import { operator } from "../../kubernetes/operator/operator.ts"
 import { scenarioRunner } from "../scenarios/runner.ts"
 import { isReady, scheduler } from "../../kubernetes/scheduler/scheduler.ts"
 import type { Program } from "../../core/sim/types.ts"
 import { browser } from "../../commands/browser/browser.ts"
 import { trafficClient } from "../traffic/client.ts"
-import { autoscalerFlags, managerFlags, withFlags } from "./cloud-flags.ts"
+import { managerFlags, withFlags } from "./cloud-flags.ts"
 import { component } from "./component.ts"
 import { etcdTool } from "./etcd/exec.ts"
 import { etcdServer } from "./etcd/server.ts"
@@ -62,9 +51,12 @@ import { readManagerConfig } from "../../kubernetes/controllers/configuration.ts
 import { readSchedulerConfig } from "../../kubernetes/scheduler/configuration.ts"
 import { configured } from "./configured.ts"
 import { localPathProvisioner } from "../../kubernetes/controllers/local-path.ts"
-import { addressPoolController } from "../../kubernetes/controllers/address-pools.ts"
-import { certManagerProgram } from "../../kubernetes/controllers/cert-manager/cert-manager.ts"
 import { onDemand } from "../../core/sim/on-demand.ts"
+import { loadNodeConsole } from "./node-machine.on-demand.ts"
+import { loadCiRunner } from "../../commands/laptop/ci-runner.on-demand.ts"
+import { loadOptionalProgram, type OptionalProgram } from "./optional-programs.on-demand.ts"
+
+const optional = (name: OptionalProgram): Program => onDemand(name, () => loadOptionalProgram(name))
 
 /** The programs that a cluster's binaries and container processes run, by name. */
 export const programs: Readonly<Record<string, Program>> = {
@@ -107,11 +99,11 @@ export const programs: Readonly<Record<string, Program>> = {
   crio: asService(crio),
   docker: asService(dockerd),
   "cri-docker": asService(criDockerd),
-  "docker-daemon": dockerDaemon,
+  "docker-daemon": optional("docker-daemon"),
   "resource-monitor": resourceMonitor,
   registry,
   "git-server": onDemand("git-server", loadGitServer),
-  "ci-runner": ciRunner,
+  "ci-runner": onDemand("terminal", loadCiRunner),
   coredns: component(coreDns, {
     ports: [8080, 8181],
     paths: { "/health": isHealthy, "/ready": knowsNames },
@@ -120,20 +112,20 @@ export const programs: Readonly<Record<string, Program>> = {
     serve: serveMetrics,
   }),
   "cloud-api": cloudApi,
-  "cluster-autoscaler": withFlags(component(clusterAutoscaler), autoscalerFlags),
+  "cluster-autoscaler": optional("cluster-autoscaler"),
   "health-checker": healthChecker,
   "cloud-controller-manager": withFlags(component(cloudControllerManager), managerFlags),
   "cloud-storage": storageServer,
   "csi-controller": component(csiController),
   "local-path-provisioner": component(localPathProvisioner),
-  "metallb-controller": component(addressPoolController),
-  "cert-manager": component(certManagerProgram),
+  "metallb-controller": optional("metallb-controller"),
+  "cert-manager": optional("cert-manager"),
   "csi-node": component(csiNodePlugin),
   "volume-io": volumeIo,
   internet,
-  haproxy: asService(haproxy),
-  dashboard: component(dashboard, { ports: [dashboardPort], paths: {}, servedPorts: [dashboardPort] }),
-  flanneld: component(flanneld, { ports: [], paths: { "/healthz": () => true, "/readyz": isFlannelReady } }),
+  haproxy: optional("haproxy"),
+  dashboard: optional("dashboard"),
+  flanneld: optional("flanneld"),
   alertmanager: onDemand("alertmanager", loadAlertmanager),
   prometheus: onDemand("prometheus", loadPrometheus),
   "prometheus-operator": onDemand("prometheus-operator", () => component(loadPrometheusOperator())),
@@ -150,19 +142,15 @@ export const programs: Readonly<Record<string, Program>> = {
     "Version info",
     readProxyConfig,
   ),
-  operator: component(operator),
+  operator: optional("operator"),
   terminal: terminalOn(withOptionalAddons(laptop)),
-  "node-shell": nodeConsole,
+  "node-shell": onDemand("terminal", loadNodeConsole),
   browser,
   traffic: trafficClient,
   director: scenarioRunner(readerFrom),
   "scenario-agent": scenarioAgent,
-  "gateway-controller": component(gatewayController, {
-    ports: [8081],
-    paths: { "/healthz": () => true, "/readyz": isGatewayControllerReady },
-    servedPorts: [configApi.port],
-  }),
-  "ingress-nginx": ingressNginx,
+  "gateway-controller": optional("gateway-controller"),
+  "ingress-nginx": optional("ingress-nginx"),
   ...argocdPrograms,
   ...containerPrograms,
 }

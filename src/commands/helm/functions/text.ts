@@ -2,7 +2,8 @@
 import { sha1 } from "@noble/hashes/legacy.js"
 import { sha256, sha512 } from "@noble/hashes/sha2.js"
 import { bytesToHex } from "@noble/hashes/utils.js"
-import { RE2JS } from "re2js"
+import type { RE2JS } from "re2js"
+import { loadRe2 } from "../../../core/base/re2.on-demand.ts"
 import { byText } from "../../../core/api/go-json.ts"
 import { goQuote } from "../../../core/api/go-text.ts"
 import { base64OfBytes, bytesIn } from "../../../core/base/base64.ts"
@@ -236,5 +237,5 @@ export const textFunctions: Functions = {
   regexSplit: fixed([string, string, int], (pattern, text, count) =>
     count === 0 ? [] : gaps(text, atMost(matchesOf(pattern, text), count - 1)),
   ),
-  regexQuoteMeta: fixed([string], (text) => RE2JS.quote(text)),
+  regexQuoteMeta: fixed([string], (text) => loadRe2().quote(text)),
 }

@@ -6,13 +6,13 @@ import { printError, instantNow, print, type Run } from "../../../machine/comman
 import { isNotFound } from "../client.ts"
 import { filenameFlags, selectorFlag, type Call, type Command } from "../command.ts"
 import { eventLines, type DescribeContext } from "../describe/describer.ts"
-import { describerOf } from "../describe/index.ts"
 import { builtIn } from "../discovery.ts"
 import { CommandError, commandError, type Failure } from "../../../machine/command-kit/errors.ts"
 import { readManifests } from "../manifests.ts"
 import { describeStyle, tabulate } from "../../../machine/command-kit/tabwriter.ts"
 import { kindsNamed, parseResourceArgs, selectorQuery, type Target } from "../targets.ts"
 import { reportObject } from "../get/listed.ts"
+import { describerOf } from "../describe/describers.on-demand.ts"
 
 /**
  * `kubectl describe`: prints an object's details, related objects and Events, and lists its fields that are not

@@ -4,8 +4,8 @@ import { formatRelease, simulatedRelease, type Release } from "../../../core/bas
 import { print } from "../../../machine/command-kit/effects.ts"
 import { outputFlag, type Command } from "../command.ts"
 import { CommandError, commandError } from "../../../machine/command-kit/errors.ts"
-import { kustomizeVersion } from "../kustomize/kustomization.ts"
 import { toYaml } from "../../../core/api/yaml-writer.ts"
+import { kustomizeVersion } from "../kustomize/version.ts"
 
 /** The version information of a binary of the given release. */
 export const versionInfo = (release: Release): JsonObject => ({

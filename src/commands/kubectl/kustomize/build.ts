@@ -18,7 +18,6 @@ import {
   decodeConfiguration,
   deprecationWarnings,
   kustomizationFileNames,
-  kustomizeVersion,
   parseKustomization,
   type Kustomization,
 } from "./kustomization.ts"
@@ -33,6 +32,7 @@ import { append, idOf, newResource, parseObjects, type Resource } from "./resour
 import { addAffix, addPairs, setImage, setNamespace, setReplicas } from "./transformers.ts"
 import { addVars, bindVar, resolveVars, type BoundVar } from "./vars.ts"
 import { publishedFolder, standInFor } from "../../../core/base/published-addons.ts"
+import { kustomizeVersion } from "./version.ts"
 
 /** What a kustomization and those below it have contributed. */
 interface Accumulator {

@@ -2,21 +2,18 @@ import { print, type Run } from "../../../machine/command-kit/effects.ts"
 import type { Command } from "../command.ts"
 import { commandError } from "../../../machine/command-kit/errors.ts"
 import type { Flag, Flags } from "../../../machine/command-kit/flags.ts"
-import { runTool, type Tool } from "../../../machine/command-kit/subcommands.ts"
 import { writeFile } from "../../../machine/command-kit/write-file.ts"
-import { buildKustomization } from "./build.ts"
-import { createCommand, editCommands } from "./edit.ts"
-import { kustomizeVersion } from "./kustomization.ts"
 import type { HelmProgram } from "./loader.ts"
+import { buildKustomization } from "./build.on-demand.ts"
 
-const buildFlags: readonly Flag[] = [
+export const buildFlags: readonly Flag[] = [
   { name: "output", short: "o", type: "text" },
   { name: "load-restrictor", type: "text" },
   { name: "enable-helm", type: "bool" },
   { name: "enable-alpha-plugins", type: "bool" },
 ]
 
-function* build(
+export function* build(
   { args, flags }: { readonly args: readonly string[]; readonly flags: Flags },
   helm?: HelmProgram,
 ): Run<void> {
@@ -45,64 +42,3 @@ export function kustomizationAsFilename(flags: Flags): Flags {
 
 /** `kubectl kustomize`. */
 export const kubectlKustomize: Command = { name: "kustomize", flags: buildFlags, local: true, run: build }
-
-const editByHand = "edit kustomization.yaml"
-
-const toolWith = (helm: HelmProgram | undefined): Tool => ({
-  name: "kustomize",
-  summary: "Customize Kubernetes manifests without templates.",
-  globalFlags: [],
-  commands: [
-    {
-      name: "build",
-      usage: "[DIR]",
-      summary: "Print the objects of a kustomization",
-      args: [0, 1],
-      flags: buildFlags,
-      run: (invocation) => build(invocation, helm),
-    },
-    createCommand,
-    ...editCommands,
-    {
-      name: "version",
-      usage: "",
-      summary: "Print the version",
-      args: [0, 0],
-      flags: [],
-      run: () => print(`${kustomizeVersion}\n`),
-    },
-  ],
-  commandsNotSimulated: {
-    cfg: "use kustomize build",
-    fn: "functions need a container runtime on the laptop",
-    localize: "this machine has no internet access",
-    completion: "type the commands in full",
-    ...Object.fromEntries(
-      [
-        "fix",
-        ...["base", "buildmetadata", "generator", "transformer"].map((what) => `add ${what}`),
-        ...["annotation", "buildmetadata", "configmap", "label", "secret"].map((what) => `set ${what}`),
-        ...["annotation", "buildmetadata", "component", "configmap", "label", "patch", "secret", "transformer"].map(
-          (what) => `remove ${what}`,
-        ),
-      ].map((name) => [`edit ${name}`, editByHand]),
-    ),
-  },
-  flagsNotSimulated: [
-    "reorder",
-    "recursive",
-    "helm-command",
-    "enable-exec",
-    "without-selector",
-    "include-templates",
-    "behavior",
-    "disableNameSuffixHash",
-    "label-selector",
-    "annotation-selector",
-    "type",
-  ],
-})
-
-/** The standalone `kustomize` program. `helm` is the program that `--enable-helm` runs. */
-export const kustomize = ({ argv }: { readonly argv: readonly string[] }, helm?: HelmProgram): Run<number> =>
-  runTool(toolWith(helm), argv, undefined)

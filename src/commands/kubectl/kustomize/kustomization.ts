@@ -5,8 +5,6 @@ import { readToolDocuments } from "../../../core/api/yaml.ts"
 import { commandError } from "../../../machine/command-kit/errors.ts"
 import { isFields, own, type Fields } from "../../../machine/command-kit/mutable.ts"
 
-export const kustomizeVersion = "v5.8.1"
-
 export type Pairs = Readonly<Record<string, string>>
 
 export interface TypeSelector {

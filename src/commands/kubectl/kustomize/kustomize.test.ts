@@ -11,7 +11,7 @@ import {
   type ToolResult,
 } from "../../../dev/testing/tools.ts"
 import { directoryName } from "../../../machine/command-kit/paths.ts"
-import { kustomize } from "./command.ts"
+import { kustomize } from "./tool.ts"
 
 const base: Files = {
   "base/kustomization.yaml":

@@ -9,15 +9,10 @@ import { ssh } from "../../../machine/terminal/network/ssh.ts"
 import { containerTools } from "../../docker/docker.ts"
 import { onLaptop } from "../../docker/operations.ts"
 import { clusterNodes, instead, note, outputOf, type ClusterNode } from "./cluster.ts"
+import { loadedKey } from "./loaded-images.ts"
 
 /** Each node takes a connection and a copy. */
 const nodesMax = 50
-
-const loadedKey = (fullName: string): string => `loaded images/${fullName}`
-
-export function* wasLoaded(fullName: string): NetworkRun<boolean> {
-  return (yield { type: "recall", key: loadedKey(fullName) }) === true
-}
 
 export const runDocker = (...argv: readonly string[]): NetworkRun<string> =>
   outputOf(containerTools.docker.run({ argv }))

@@ -9,7 +9,7 @@ import { findImage } from "../../docker/names.ts"
 import { askRegistry } from "../../docker/registry-client.ts"
 import type { NetworkRun } from "../../../machine/terminal/network/effects.ts"
 import { podSpecOf, type Written } from "./written.ts"
-import { wasLoaded } from "../local-clusters/images.ts"
+import { wasLoaded } from "../local-clusters/loaded-images.ts"
 
 /** How to get an image from the laptop to the nodes. */
 function pushAdvice(image: string): string {

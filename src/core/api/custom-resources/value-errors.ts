@@ -1,4 +1,4 @@
-import { RE2JS, RE2JSSyntaxException } from "re2js"
+import { isRe2SyntaxError, loadRe2 } from "../../base/re2.on-demand.ts"
 import { equalJson, isObject, type Json, type JsonObject } from "../../base/json.ts"
 import { derived } from "../../base/memo.ts"
 import { invalid, notSupported, required, tooLong, tooMany, type FieldError } from "../field-error.ts"
@@ -258,10 +258,10 @@ function mismatch(text: string, schema: Schema & { readonly pattern: string }): 
   try {
     return expressionOf(schema).test(text) ? undefined : schema.pattern
   } catch (error) {
-    if (!(error instanceof RE2JSSyntaxException)) throw error
+    if (!isRe2SyntaxError(error)) throw error
     return `${schema.pattern}, but pattern is invalid: ${error.message}`
   }
 }
 
 /** The schema's `pattern` as a regular expression, compiled once per schema. */
-const expressionOf = derived((schema: Schema & { readonly pattern: string }) => RE2JS.compile(schema.pattern))
+const expressionOf = derived((schema: Schema & { readonly pattern: string }) => loadRe2().compile(schema.pattern))

@@ -1,4 +1,5 @@
-import { RE2JS, RE2JSSyntaxException } from "re2js"
+import type { RE2JS } from "re2js"
+import { isRe2SyntaxError, loadRe2 } from "../../base/re2.on-demand.ts"
 import { memoised } from "../../base/memo.ts"
 import { listOf, noOverload, NoValue, type Spend, type Value } from "../values.ts"
 
@@ -26,13 +27,13 @@ const within = (index: number, length: number): number => {
  * Compiles a regular expression. Results are cached, because scenario goals and admission policies evaluate the same
  * few patterns repeatedly.
  */
-const compiled = memoised((pattern) => RE2JS.compile(pattern), 100)
+const compiled = memoised((pattern) => loadRe2().compile(pattern), 100)
 
 function regexOf(pattern: string): RE2JS {
   try {
     return compiled(pattern)
   } catch (error) {
-    if (error instanceof RE2JSSyntaxException) throw new NoValue(error.message)
+    if (isRe2SyntaxError(error)) throw new NoValue(error.message)
     throw error
   }
 }

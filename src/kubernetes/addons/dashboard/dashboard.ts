@@ -21,6 +21,7 @@ import type { ApiResult } from "./pages.ts"
 import { route, userIn } from "./routes.ts"
 import { flagsOfType } from "../../../machine/options/flags.ts"
 import { serverFlags } from "../../../machine/options/server.ts"
+import { dashboardPort } from "./port.ts"
 
 /** A request that waits for the API server. Its route is computed again when all results are in. */
 interface PendingPage {
@@ -42,7 +43,6 @@ interface CallTag {
   readonly index: number
 }
 
-export const dashboardPort = 9_090
 const knownFlags = flagsOfType("bool", "enable-skip-login")
 const apiTimeout = seconds(10)
 

@@ -1,4 +1,5 @@
-import { RE2JS } from "re2js"
+import type { RE2JS } from "re2js"
+import { loadRe2 } from "../../../core/base/re2.on-demand.ts"
 import { compiled } from "../../../machine/shell/commands/patterns.ts"
 import { goesToCanary, isCanary, type Visit } from "./canary.ts"
 import { annotationOf, isSameLocation, rulesOf, type Backend, type Ingress, type Rule } from "./ingress.ts"
@@ -87,7 +88,7 @@ function routeTo(ingress: Ingress, { service }: Backend, path: string, rule: str
  */
 const patternOf = ({ ingress, path }: Rule): RE2JS | undefined =>
   annotationOf(ingress, "rewrite-target") || annotationOf(ingress, "use-regex") === "true"
-    ? compiled(`^${path.path ?? "/"}`, RE2JS.CASE_INSENSITIVE)
+    ? compiled(`^${path.path ?? "/"}`, loadRe2().CASE_INSENSITIVE)
     : undefined
 
 function fitsPath(found: Rule, path: string): boolean {

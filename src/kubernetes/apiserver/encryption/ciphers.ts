@@ -1,6 +1,4 @@
 // Encrypted values in etcd. The ciphers and the stored format are upstream's, but the plaintext is JSON, not protobuf.
-import { cbc, gcm } from "@noble/ciphers/aes.js"
-import { xsalsa20poly1305 } from "@noble/ciphers/salsa.js"
 import { bytesToUtf8, concatBytes, utf8ToBytes } from "@noble/ciphers/utils.js"
 import { sha256 } from "@noble/hashes/sha2.js"
 import { codesOf } from "../../../core/api/x509/der.ts"
@@ -10,6 +8,7 @@ import { deepFreeze } from "../../../core/base/freeze.ts"
 import type { Json } from "../../../core/base/json.ts"
 import { derived } from "../../../core/base/memo.ts"
 import { isEncrypted, type EncryptedValue } from "../../etcd/encrypted-value.ts"
+import { cbc, gcm, xsalsa20poly1305 } from "./algorithms.on-demand.ts"
 
 interface Cipher {
   readonly nonceBytes: number

@@ -1,4 +1,4 @@
-import { RE2JS } from "re2js"
+import { loadRe2 } from "../../../core/base/re2.on-demand.ts"
 import { baseName } from "../../../core/base/base-name.ts"
 import { etcdFileNotSearched, isEtcdFile } from "../etcd-files.ts"
 import { matches } from "../patterns.ts"
@@ -232,10 +232,10 @@ function expressionFor(pattern: string, flags: string): ReturnType<typeof compil
         ctx(
           pattern
             .split("\n")
-            .map((each) => RE2JS.quote(each))
+            .map((each) => loadRe2().quote(each))
             .join("|"),
         ),
-        RE2JS.LOOKBEHINDS | (ignoresCase ? RE2JS.CASE_INSENSITIVE : 0),
+        loadRe2().LOOKBEHINDS | (ignoresCase ? loadRe2().CASE_INSENSITIVE : 0),
       )
     : compilePosixRegex(pattern, flags.includes("E"), ignoresCase, ctx)
 }

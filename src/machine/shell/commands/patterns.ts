@@ -1,4 +1,5 @@
-import { RE2JS, RE2JSSyntaxException } from "re2js"
+import type { RE2JS } from "re2js"
+import { isRe2SyntaxError, loadRe2 } from "../../../core/base/re2.on-demand.ts"
 
 const classes: Readonly<Record<string, string>> = {
   space: String.raw`\s`,
@@ -33,7 +34,7 @@ export function compilePosixRegex(
         .map((each) => sourceOf(each, extended))
         .join("|"),
     ),
-    RE2JS.LONGEST_MATCH | RE2JS.DOTALL | RE2JS.LOOKBEHINDS | (ignoresCase ? RE2JS.CASE_INSENSITIVE : 0),
+    loadRe2().LONGEST_MATCH | loadRe2().DOTALL | loadRe2().LOOKBEHINDS | (ignoresCase ? loadRe2().CASE_INSENSITIVE : 0),
   )
 }
 
@@ -47,7 +48,7 @@ export function compilePerlRegex(
   wrap: (source: string) => string,
 ): RE2JS | undefined {
   const [, before = "", match = "", after = ""] = /^(?:(.*)\\K)?(.*?)(?:\(\?=(.*)\))?$/.exec(pattern) ?? []
-  const flags = RE2JS.LOOKBEHINDS | (ignoresCase ? RE2JS.CASE_INSENSITIVE : 0)
+  const flags = loadRe2().LOOKBEHINDS | (ignoresCase ? loadRe2().CASE_INSENSITIVE : 0)
   const hasAlternatives = (before + match).replaceAll(/\\.|\[[^\]]*\]|\((?:\\.|[^()\\])*\)/g, "").includes("|")
   if (pattern.includes("\n") || (match !== pattern && hasAlternatives)) return undefined
   if (![before, match, after].every((part) => compiled(part, flags))) return undefined
@@ -66,9 +67,9 @@ export function perlMatches(expression: RE2JS, line: string): readonly string[] 
 /** Compiles an RE2 expression. Returns undefined if it is invalid. */
 export function compiled(source: string, flags: number): RE2JS | undefined {
   try {
-    return RE2JS.compile(source, flags)
+    return loadRe2().compile(source, flags)
   } catch (error) {
-    if (error instanceof RE2JSSyntaxException) return undefined
+    if (isRe2SyntaxError(error)) return undefined
     throw error
   }
 }

@@ -10,12 +10,12 @@ import { sudo } from "./sudo.ts"
 import { builtinNames } from "../../shell/index.ts"
 import type { TerminalCommandContext, Machine, TerminalCommand, TerminalCommandResult } from "../machine.ts"
 import { helpWith, history } from "./help.ts"
-import { openssl } from "./openssl.ts"
 import { watch } from "./watch.ts"
 import { shuf } from "../../shell/commands/text.ts"
 import { truncate } from "../../shell/commands/fallocate.ts"
 import { envCannotRun, interpreterOf } from "../../shell/commands/shebang.ts"
 import { withoutOptions } from "../../shell/commands/options.ts"
+import { openssl } from "./openssl.on-demand.ts"
 
 /** Vim's options that take the next argument as their value. */
 const editorOptionsWithValue = new Set(["-c", "--cmd", "-S", "-u"])

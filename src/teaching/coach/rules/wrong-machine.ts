@@ -44,7 +44,7 @@ export const wrongMachine: CommandRule = (situation) => {
       : undefined
   }
   const nodePath = /(\/(?:etc\/kubernetes|var\/lib\/(?:kubelet|etcd))\b)\S*: No such file/.exec(output)?.[1]
-  const subject = situation.nodePrograms.includes(missing) ? missing : nodePath
+  const subject = missing !== "" && situation.nodePrograms().includes(missing) ? missing : nodePath
   if (subject === undefined || /\b(ssh|scp|exec)\b/.test(line)) return undefined
   const reason = `, but \`${subject}\` is on the cluster's machines.`
   const lessonHost = commandsOf(lesson).findLast((each) => each.isShown && each.place === "current" && each.host)?.host

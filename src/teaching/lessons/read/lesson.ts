@@ -1,9 +1,9 @@
 import type { Files, Lesson, Problem } from "../contract.ts"
 import { isLab } from "../labs/folder.ts"
-import { readLab } from "../labs/read-lab.ts"
 import { translationFor, translationsIn } from "../translation/files.ts"
 import { readTranslation, type Translated } from "../translation/read.ts"
 import { problemLog, readLessonFile } from "./lesson-file.ts"
+import { readLab } from "../labs/read-lab.on-demand.ts"
 
 /** The maximum number of problems reported for one lesson. */
 const problemsMax = 50

@@ -7,7 +7,8 @@ import type { SessionState } from "../session-state.ts"
 import { hasAnswered, latestAttempt } from "./attempts.ts"
 import { diagnoseGoal, findingIn } from "./diagnose-goal.ts"
 import { forecast, latestTest, type Forecast } from "./forecast.ts"
-import { taskStart, withReview } from "./review-attempt.ts"
+import { taskStart } from "./task-start.ts"
+import { withReview } from "./review-attempt.on-demand.ts"
 
 /** A learner who enters several commands in a row is not interrupted, and costs no forecast. */
 const settlingMin = seconds(3)

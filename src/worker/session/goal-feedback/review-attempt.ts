@@ -1,6 +1,5 @@
 // Adds a review of the learner's own changes to the diagnosis of a goal.
 import { textAt } from "../../../core/base/json-path.ts"
-import type { Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import type { Reason } from "../../../teaching/why/contract.ts"
@@ -8,9 +7,10 @@ import { apiSnapshot } from "../../../teaching/why/not/snapshot.ts"
 import { reviewMachine } from "../../../teaching/why/review/machine-files.ts"
 import { reviewObjects } from "../../../teaching/why/review/review.ts"
 import { changedObjects } from "../../../teaching/why/review/work.ts"
-import type { GoalView, ScenarioRunView } from "../../../world/scenarios/view.ts"
+import type { ScenarioRunView } from "../../../world/scenarios/view.ts"
 import type { GoalDiagnosis, GoalQuestion } from "../../protocol/scenario.ts"
 import { failedChange, unusedFiles } from "./review-commands.ts"
+import { taskStart } from "./task-start.ts"
 
 export interface Attempt {
   readonly kernel: Kernel
@@ -21,13 +21,6 @@ export interface Attempt {
 
 const remarksMax = 2
 const causesMax = 3
-
-/** A lesson's goal can be open long before its task is shown. */
-export function taskStart(run: ScenarioRunView, { goal, after = [] }: GoalQuestion): Micros {
-  const timeOf = ({ name, openedAt = run.begunAt, decidedAt = run.begunAt }: GoalView): number =>
-    name === goal ? openedAt : after.includes(name) ? decidedAt : 0
-  return Math.max(run.openedAt ?? run.begunAt, ...run.goals.map(timeOf), ...run.marks.map(({ at }) => at)) as Micros
-}
 
 export function withReview(diagnosis: GoalDiagnosis, { kernel, inputs, run, question }: Attempt): GoalDiagnosis {
   const tasks = run.taskList?.tasks ?? []

@@ -1,5 +1,5 @@
-import { dashboardPort } from "../../../kubernetes/addons/dashboard/dashboard.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
+import { dashboardPort } from "../../../kubernetes/addons/dashboard/port.ts"
 
 const metadata = { name: "dashboard", namespace: "dashboard" }
 const labels = { app: "dashboard" }

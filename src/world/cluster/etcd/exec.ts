@@ -12,8 +12,6 @@ import {
   type ProcessRequest,
   type ProcessConfig,
 } from "../../../machine/containers/programs/contract.ts"
-import { etcdctl } from "../../../commands/etcdctl/etcdctl.ts"
-import { etcdutl } from "../../../commands/etcdctl/etcdutl.ts"
 import { type Delivery, hangUp, receive } from "../../../machine/net/rpc.ts"
 import { noSockets, type Sockets } from "../../../machine/net/sockets.ts"
 import { type FlowDriver, type Flows, noFlows, resume, start } from "../../../core/sim/flows.ts"
@@ -22,6 +20,8 @@ import type { Effect } from "../../../machine/terminal/effects.ts"
 import { performFileEffect } from "../../../machine/terminal/files.ts"
 import type { NetworkEffect } from "../../../machine/terminal/network/effects.ts"
 import { sendRpc } from "../../../machine/terminal/rpc.ts"
+import { loadEtcdctl, loadEtcdutl } from "../../../commands/etcdctl/etcdctl.on-demand.ts"
+import { programOnDemand } from "../../../machine/terminal/on-demand.ts"
 
 declare module "../../../core/sim/types.ts" {
   interface Messages {
@@ -29,7 +29,7 @@ declare module "../../../core/sim/types.ts" {
   }
 }
 
-const tools = { etcdctl: etcdctl.run, etcdutl: etcdutl.run }
+const tools = { etcdctl: programOnDemand(loadEtcdctl).run, etcdutl: programOnDemand(loadEtcdutl).run }
 const stepsMax = 10_000
 const interruptedCode = 130
 

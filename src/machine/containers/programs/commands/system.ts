@@ -1,8 +1,6 @@
 import { readsManifest } from "../api-clients/kubectl.ts"
-import { openssl } from "../../../terminal/commands/openssl.ts"
 import { busyBoxRelease } from "../userland.ts"
 import { nodeCommand } from "../node/command.ts"
-import { npm } from "../node/npm.ts"
 import { done, failed } from "../../../shell/commands/contract.ts"
 import { commonCommands, installedCommands } from "../../../shell/commands/index.ts"
 import { unameOf } from "../../../shell/commands/system.ts"
@@ -18,6 +16,8 @@ import { capabilityCommands, iptables, mayPing } from "./capabilities.ts"
 import { namesStdinPath } from "../../../shell/index.ts"
 import { parseOptions, withoutOptions } from "../../../shell/commands/options.ts"
 import { ncSpec } from "../../../terminal/network/nc.ts"
+import { openssl } from "../../../terminal/commands/openssl.on-demand.ts"
+import { npm } from "../node/node.on-demand.ts"
 
 /**
  * Makes a command that runs the named network client, such as curl. Containers share these clients with the learner's

@@ -4,7 +4,7 @@ import { isReplaced } from "../../../processes/table.ts"
 import { done } from "../../../shell/commands/contract.ts"
 import type { Body } from "../../../../core/sim/types.ts"
 import { initPid, type ContainerHost } from "../process-table.ts"
-import { node } from "./process.ts"
+import { node } from "./resident.ts"
 import type { Host } from "./state.ts"
 import { takeInput } from "../../../processes/input.ts"
 

@@ -17,10 +17,10 @@ import { beginRequest } from "../requests.ts"
 import { hasTty, isLast, type ContainerHost } from "../process-table.ts"
 import { isUnattended, note, recordGap, standInHeader } from "../stand-in/gaps.ts"
 import { skipBuildTool } from "../stand-in/interpreters.ts"
-import { tools } from "./index.ts"
 import { notSimulated } from "./listed.ts"
 import type { Effect, Tool } from "./tool.ts"
 import { systemViewOf } from "../system-view.ts"
+import { loadTool } from "./tools.on-demand.ts"
 
 /** Each resumption replays the effects before it, so their number is limited. */
 const effectsMax = 3_000
@@ -42,7 +42,7 @@ export function runTool(host: ContainerHost, id: number): CommandExit | undefine
   const command = commandOf(host.table, id)
   if (!command) return undefined
   const [file = ""] = command.argv
-  const tool = Object.hasOwn(tools, baseName(file)) ? tools[baseName(file)] : undefined
+  const tool = loadTool(baseName(file))
   const outcome = tool ? advance(host, id, command, tool) : "serve"
   if (outcome !== "serve") return outcome
   if (host.config.isBuildStep)

@@ -1,5 +1,5 @@
 // jq's built-in functions: those on plain values, and those that are written in jq.
-import { RE2JS } from "re2js"
+import { loadRe2 } from "../../../../core/base/re2.on-demand.ts"
 import { base64, fromBase64 } from "../../../../core/base/base64.ts"
 import { isObject, type Json } from "../../../../core/base/json.ts"
 import { singleQuoted } from "../../quote.ts"
@@ -72,7 +72,7 @@ function matches(input: Json, source: Json, flags: Json): readonly Json[] {
   if (typeof input !== "string") throw new JqError(`${described(input)} cannot be matched, as it is not a string`)
   const letters = text(flags ?? "")
   if (/[^gi]/.test(letters)) throw new JqError(`the regular expression flags "${letters}" are not simulated`)
-  const expression = compiled(text(source), letters.includes("i") ? RE2JS.CASE_INSENSITIVE : 0)
+  const expression = compiled(text(source), letters.includes("i") ? loadRe2().CASE_INSENSITIVE : 0)
   if (!expression) throw new JqError(`${text(source)} is not a valid regex, or uses syntax that is not simulated`)
   const names = Object.entries(expression.namedGroups())
   const matcher = expression.matcher(input)

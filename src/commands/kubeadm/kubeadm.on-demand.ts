@@ -1,0 +1,1 @@
+export { kubeadmWith } from "./kubeadm.ts"

@@ -1,0 +1,1 @@
+export { describerOf } from "./index.ts"

@@ -1,0 +1,1 @@
+export { commandHelp, groupHelp, optionsHelp } from "./usage.ts"

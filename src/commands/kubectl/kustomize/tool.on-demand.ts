@@ -1,0 +1,1 @@
+export { kustomize } from "./tool.ts"

@@ -1,0 +1,1 @@
+export const kustomizeVersion = "v5.8.1"

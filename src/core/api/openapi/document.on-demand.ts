@@ -1,0 +1,1 @@
+export { openApiIndex, openApiV2, openApiV3 } from "./document.ts"

@@ -1,0 +1,1 @@
+export const dashboardPort = 9_090

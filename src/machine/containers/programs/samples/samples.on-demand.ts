@@ -1,5 +1,0 @@
-import { samples } from "./index.ts"
-
-export function loadSamples(): typeof samples {
-  return samples
-}

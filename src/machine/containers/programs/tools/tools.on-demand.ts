@@ -1,0 +1,4 @@
+import { tools } from "./index.ts"
+import type { Tool } from "./tool.ts"
+
+export const loadTool = (name: string): Tool | undefined => (Object.hasOwn(tools, name) ? tools[name] : undefined)

@@ -1,0 +1,1 @@
+export { yq } from "./yq.ts"

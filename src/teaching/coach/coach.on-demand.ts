@@ -1,0 +1,2 @@
+export { advise } from "./coach.ts"
+export { commandSituation, enteredIn, objectFacts } from "./facts.ts"

@@ -1,0 +1,1 @@
+export { readLab } from "./read-lab.ts"

@@ -1,0 +1,3 @@
+export { readDebrief } from "./debrief.ts"
+export { readLibrary } from "./library.ts"
+export { readLesson } from "./lesson.ts"

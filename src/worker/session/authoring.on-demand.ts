@@ -1,0 +1,2 @@
+export { startedScenarioIn, writeScenario, writeSolution } from "../../world/cluster/scenario-export.ts"
+export { inspectDraft } from "./inspect-draft.ts"

@@ -1,0 +1,1 @@
+export { withReview } from "./review-attempt.ts"

@@ -1,0 +1,11 @@
+import type { Micros } from "../../../core/base/time.ts"
+import type { GoalView } from "../../../world/scenarios/view.ts"
+import type { GoalQuestion, ScenarioRunView } from "../../protocol/scenario.ts"
+
+/** A lesson's goal can be open long before its task is shown. */
+export function taskStart(run: ScenarioRunView, { goal, after = [] }: GoalQuestion): Micros {
+  const timeOf = ({ name, openedAt = run.begunAt, decidedAt = run.begunAt }: GoalView): number =>
+    name === goal ? openedAt : after.includes(name) ? decidedAt : 0
+  return Math.max(run.openedAt ?? run.begunAt, ...run.goals.map(timeOf), ...run.marks.map(({ at }) => at)) as Micros
+}
+
