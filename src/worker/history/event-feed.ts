@@ -39,6 +39,10 @@ export class EventFeed {
     return this.#eventLog
   }
 
+  get hasUnsent(): boolean {
+    return this.#waiting.length > 0
+  }
+
   /** Switches to another branch's log, and queues all of its lines to be sent again. */
   switchTo(eventLog: EventLog): void {
     this.#eventLog = eventLog

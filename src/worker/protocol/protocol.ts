@@ -259,6 +259,8 @@ export interface Frame {
   readonly playing: boolean
   /** Whether the engine is fast-forwarding. */
   readonly skipping: boolean
+  /** Set if only time and heartbeats will differ in later frames, until the engine sends `changed`. */
+  readonly isIdle?: true
   /** The speed recently achieved, in simulated seconds per wall second. */
   readonly actualSpeed: number
   readonly eventsHandled: number
@@ -630,6 +632,11 @@ export interface Arrived {
   readonly type: "arrived"
 }
 
+/** A cluster whose last frame was idle has changed, so a frame is worth asking for at once. */
+interface Changed {
+  readonly type: "changed"
+}
+
 export type WorkerResponse =
   | Booted
   | Opened
@@ -647,6 +654,7 @@ export type WorkerResponse =
   | Failed
   | Replaced
   | Arrived
+  | Changed
   | Refused
   | Recorded
   | SaveResponse

@@ -7,15 +7,18 @@ import { FileFeed } from "../views/file-feed.ts"
 import { redactFrame } from "./exam-mode.ts"
 import type { RequestOf } from "./request-categories.ts"
 import type { SessionState } from "./session-state.ts"
+import { ChangeAnnouncer } from "./change-announcer.ts"
 
 /** Produces frames, the updates that the page draws. Each holds what has changed since the one before. */
 export class Frames {
+  readonly announcer: ChangeAnnouncer
   readonly #state: SessionState
   readonly #diagram: DiagramFeed
   readonly #browser = new BrowserFeed()
   readonly #files = new FileFeed()
 
   constructor(state: SessionState) {
+    this.announcer = new ChangeAnnouncer(state)
     this.#state = state
     this.#diagram = new DiagramFeed(state.history, state.observed.view.objects, state.observed.eventFeed, state.soon)
   }
@@ -79,7 +82,12 @@ export class Frames {
     const known = knowledge.filter(frame, history.local.kernel, diagram)
     const showsPods = knowledge.level === "Everything" && this.#state.exam?.allowed.includes("diagram") !== false
     const browser = this.#browser.take(history.local.kernel, showsPods)
-    env.respond({ ...(this.#state.exam ? redactFrame(this.#state.exam, known) : known), ...browser })
+    const isIdle = this.announcer.watchAfter(frame, watch)
+    env.respond({
+      ...(this.#state.exam ? redactFrame(this.#state.exam, known) : known),
+      ...browser,
+      ...(isIdle && { isIdle }),
+    })
     // Send the result of an `until` request after the frame, because the code that receives it reads the page's clock.
     if (reached) env.respond(reached)
   }

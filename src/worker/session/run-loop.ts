@@ -11,12 +11,14 @@ const sliceMillis = 8
 /** Runs a session's world in slices, at the pace of the wall clock, and lets requests take turns with it. */
 export class RunLoop {
   readonly #state: SessionState
+  readonly #onCaughtUp: () => void
   #running = false
   /** Set while the world sleeps between slices: runs the next one now. */
   #wake: (() => void) | undefined
   #lock: Promise<unknown> = Promise.resolve()
 
-  constructor(state: SessionState) {
+  constructor(state: SessionState, onCaughtUp: () => void) {
+    this.#onCaughtUp = onCaughtUp
     this.#state = state
   }
 
@@ -132,7 +134,10 @@ export class RunLoop {
       if (isSkipping && !timing.isSkipping) env.respond({ type: "arrived" })
       // At the target time, wait for the wall clock. Continue at once only during a fast-forward, or if the target was
       // the next event of an action that is followed in slow motion.
-      if (atTarget && !isSkipping && target !== chain?.at) return "rest"
+      if (atTarget && !isSkipping && target !== chain?.at) {
+        this.#onCaughtUp()
+        return "rest"
+      }
     }
     return "more"
   }

@@ -30,10 +30,10 @@ export class Session {
 
   private constructor(state: SessionState) {
     this.#state = state
-    this.#loop = new RunLoop(state)
+    this.#frames = new Frames(state)
+    this.#loop = new RunLoop(state, () => this.#frames.announcer.check())
     this.#seeks = new Seeks(state, this.#loop)
     this.#saving = new Saving(state, this.#loop)
-    this.#frames = new Frames(state)
     this.#queries = new Queries(state)
     this.#queue = new RequestQueue({
       isFastForwarding: () => state.timing.isFastForwarding && !state.isOpening,

@@ -47,6 +47,10 @@ export class Outbox {
     return this.#open
   }
 
+  get hasUnsent(): boolean {
+    return this.#waiting.length > 0
+  }
+
   /** Registers a command whose output the page waits for. */
   expect(run: string, terminal: ActorId, after: Micros): void {
     this.#open.set(run, { terminal, after })

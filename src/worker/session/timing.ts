@@ -70,6 +70,11 @@ export class Timing {
     return this.#follow !== undefined
   }
 
+  /** Whether it plays at the speed of the wall clock. */
+  get isInRealTime(): boolean {
+    return this.#pacer.playing && this.#speed === 1 && !this.#skip && !this.#follow
+  }
+
   /** How long to sleep after catching up with the wall clock. Undefined if only a request can end the sleep. */
   get sleepMillis(): number | undefined {
     if (this.#clock.isSuspended) return undefined

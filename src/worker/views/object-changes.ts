@@ -78,6 +78,10 @@ export class ObjectTracker {
       if (!present.has(key)) this.apply({ key, object: undefined, before, revision: 0 })
   }
 
+  get hasUnsent(): boolean {
+    return this.#changed.size + this.#gone.size > 0
+  }
+
   /** Marks every object as not yet sent. */
   resendAll(): void {
     this.#changed = new Set(this.#all.keys())

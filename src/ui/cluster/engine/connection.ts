@@ -102,7 +102,7 @@ const frameScheduler = new FrameScheduler(() => {
 settings.subscribe(() => frameScheduler.soon())
 
 /**
- * Listens to the engine and starts requesting frames. Every request that the page sends to the engine also schedules a
+ * Listens to the engine and starts requesting frames. Every request to the engine, except a save, also schedules a
  * frame, so that its effect shows at once.
  */
 export function connect(engine: EngineHandle): void {
@@ -115,7 +115,7 @@ export function connect(engine: EngineHandle): void {
     send(request) {
       engine.send(request)
       if (inputRequests.has(request.type)) for (const listener of inputListeners) listener()
-      frameScheduler.soon()
+      if (request.type !== "save") frameScheduler.soon()
     },
   }
   frameScheduler.soon()
@@ -386,6 +386,7 @@ function onMessage(response: WorkerResponse): void {
       frameScheduler.soon()
       return pendingRequests.abandon()
     case "arrived":
+    case "changed":
       return frameScheduler.soon()
     case "frame":
       return applyFrame(response)
@@ -465,7 +466,12 @@ function applyFrame(frame: Frame): void {
   hideAddonNamespaces()
   for (const listener of frameListeners) listener()
   if (needsNextFrame(frame, before)) frameScheduler.soon()
+  else if (frame.isIdle && !showsRequests(world.getState())) frameScheduler.atNextSecond()
 }
+
+/** Whether simulated users or the Browser pane are sending requests, whose progress the engine does not announce. */
+const showsRequests = ({ traffic: flows, browser }: World): boolean =>
+  flows.size > 0 || browser.autoRefresh || browser.loading !== undefined
 
 /**
  * Whether to request the next frame at once, because it will differ by more than the time. A skip is too fast to watch,

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest"
-import { seconds } from "../../../core/base/time.ts"
+import { millis, seconds } from "../../../core/base/time.ts"
 import { FrameScheduler, type Playback } from "./frame-scheduler.ts"
 
 const realTime: Playback = { now: seconds(70), playing: true, skipping: false, speed: 1 }
@@ -53,8 +53,8 @@ test.each([
   ["while paused", { ...realTime, playing: false }, 10],
 ])("polls at a steady rate %s once nothing changes", (_, playback, pollsInTenSeconds) => {
   const poll = vi.fn()
-  const run = (millis: number): void => {
-    for (let elapsed = 0; elapsed < millis; elapsed += 10) {
+  const run = (spanMillis: number): void => {
+    for (let elapsed = 0; elapsed < spanMillis; elapsed += 10) {
       runAnimationFrame()
       vi.advanceTimersByTime(10)
     }
@@ -64,4 +64,24 @@ test.each([
   poll.mockClear()
   run(10_000)
   expect(poll).toHaveBeenCalledTimes(pollsInTenSeconds)
+})
+
+test("polls an idle cluster once in each simulated second, and at once after a change", () => {
+  let elapsedMillis = 70_430
+  const polledAt: number[] = []
+  const scheduler: FrameScheduler = new FrameScheduler(
+    () => {
+      polledAt.push(elapsedMillis)
+      scheduler.atNextSecond()
+    },
+    () => ({ ...realTime, now: millis(elapsedMillis) }),
+  )
+  scheduler.soon()
+  for (; elapsedMillis < 75_500; elapsedMillis += 10) {
+    runAnimationFrame()
+    vi.advanceTimersByTime(10)
+  }
+  scheduler.soon()
+  runAnimationFrame()
+  expect(polledAt.slice(-5)).toEqual([72_000, 73_000, 74_000, 75_000, 75_500])
 })

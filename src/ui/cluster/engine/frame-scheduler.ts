@@ -5,7 +5,7 @@ import { isBeforeOpening, type World } from "./world.ts"
 const activeMillis = 100
 /** How many polls at that interval follow a change, so that its effects, such as a command's output, show promptly. */
 const activePolls = 10
-/** The interval while only routine things happen in real time, such as heartbeats and user traffic. */
+/** The interval while only routine things happen in real time, such as user traffic. */
 const routineMillis = 250
 /** A paused world changes only on request. */
 const pausedMillis = 1_000
@@ -43,6 +43,17 @@ export class FrameScheduler {
   soon(): void {
     this.#pollsSinceChange = 0
     this.#schedule()
+  }
+
+  /**
+   * Postpones the next poll until the simulated clock shows another second, unless something has just changed. An idle
+   * cluster needs no more, because its clocks and heartbeat rings move once a second.
+   */
+  atNextSecond(): void {
+    if (this.#isScheduled || this.#pollsSinceChange < activePolls) return
+    const elapsedMillis = Math.floor(this.#playback().now / 1_000)
+    clearTimeout(this.#idleTimer)
+    this.#idleTimer = setTimeout(() => this.#schedule(), 1_000 - (elapsedMillis % 1_000))
   }
 
   /** Browsers give no animation frames to an iframe that is out of sight. With this on, a timer stands in for them. */

@@ -34,6 +34,7 @@ import { HeartbeatAge, HeartbeatRing } from "../cards/heartbeat.tsx"
 import type { BadgeSpan, IconName, Span, Tone } from "../layout/content.ts"
 import { spanWidth, statusSize } from "../layout/typeset.ts"
 import { OtherBranchContext } from "../scene.ts"
+import { EtcdRevision } from "../cards/etcd-revision.tsx"
 
 const icons: Readonly<Record<IconName, LucideIcon>> = {
   pod: Box,
@@ -98,7 +99,7 @@ export function SpanView({ span }: { readonly span: Span }): ReactNode {
           style={{ fontSize: span.size }}
           translate={untranslated.has(span.tone) ? "no" : undefined}
         >
-          {span.text}
+          {span.showsRevision ? <EtcdRevision /> : span.text}
           {span.rest && <span className="font-normal text-muted">{span.rest}</span>}{" "}
         </span>
       )

@@ -100,6 +100,8 @@ export const componentName = (process: string): MessageKey | undefined => compon
 interface ComponentOptions {
   /** What it is doing, shown while it runs. */
   readonly note: string
+  /** Whether the note only reserves the room for etcd's current revision. */
+  readonly showsRevision?: boolean
   /** Whether its machine is a Node yet. */
   readonly isRegistered: boolean
   /** Whether the note may be dropped for space. */
@@ -111,7 +113,7 @@ interface ComponentOptions {
 /** A process of the control plane. */
 export function componentCard(sheet: Sheet, host: HostView, process: ProcessView, options: ComponentOptions): Card {
   const { t, density } = sheet
-  const { note, isRegistered, isNoteOptional = false, isStalled = false } = options
+  const { note, isRegistered, isNoteOptional = false, isStalled = false, showsRevision = false } = options
   const { icon: iconName = "process", name } = components[process.name] ?? {}
   const condition = processCondition(host, process)
   const isRunning = condition === "running"
@@ -124,9 +126,10 @@ export function componentCard(sheet: Sheet, host: HostView, process: ProcessView
   const isTight = density.level >= level.tight
   const hidesNote = isTight && (host.condition === "down" || (isNoteOptional && !isAlarming && !isAbsent))
   const title = phrase(!isTight && icon(iconName, 14), text(name ? t(name) : process.name, "label", density.body))
+  const stateText = text(isRunning ? note : conditionText, isAlarming ? "problem" : "muted", density.small)
   const state = phrase(
     status(isRunning && isStalled ? "notReady" : processLook(host, process)),
-    !hidesNote && text(isRunning ? note : conditionText, isAlarming ? "problem" : "muted", density.small),
+    !hidesNote && (isRunning && showsRevision ? { ...stateText, showsRevision } : stateText),
   )
   const rows: readonly Row[] = isTight ? [row(title, atEnd(state))] : [row(title), row(state)]
   return {
@@ -136,7 +139,7 @@ export function componentCard(sheet: Sheet, host: HostView, process: ProcessView
     marks: host.condition === "down" ? ["stale"] : isDown ? ["problem", "dashed"] : isAbsent ? ["dashed"] : [],
     description: sentences(
       t("spoken>component", { name: process.name, host: host.name, condition: conditionText }),
-      isRunning && note,
+      isRunning && !showsRevision && note,
     ),
     rows,
   }

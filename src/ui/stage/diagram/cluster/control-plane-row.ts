@@ -228,18 +228,22 @@ function machineHeading(sheet: Sheet, { nodes }: ClusterFacts, host: HostView, i
 function component(sheet: Sheet, facts: ClusterFacts, host: HostView, process: ProcessView, isAlone: boolean): Card {
   const { t } = sheet
   const { etcd, graph, nodes } = facts
-  const note = (): string => {
+  const role = (): string | undefined => {
     if (process.leaderless) return t("diagram>leaderless")
     if (process.leads === false) return t(process.lease ? "views>activity>standby" : "views>raft>follower")
     if (process.leads && !isAlone) return t("views>raft>leader")
-    // A card that has no room for the revision need not change with every write.
-    if (process.name === "etcd" && etcd && sheet.density.level < level.tight)
-      return t("views>activity>revision", { revision: etcd.revision })
+    return undefined
+  }
+  const showsRevision =
+    process.name === "etcd" && etcd !== undefined && role() === undefined && sheet.density.level < level.tight
+  const activity = (): string => {
+    if (showsRevision) return t("views>activity>revision", { revision: etcd.revision })
     if (process.name !== "kube-scheduler") return t("process>running")
     return t("views>activity>pending", { count: graph.unscheduled })
   }
   return componentCard(sheet, host, process, {
-    note: note(),
+    note: role() ?? activity(),
+    showsRevision,
     isRegistered: nodes.has(host.name),
     // A cluster that is still booting has no etcd leader either.
     isStalled: etcd !== undefined && etcd.state !== "healthy" && nodes.size > 0,

@@ -9,6 +9,7 @@ export interface ClusterFacts {
   readonly nodes: ReadonlyMap<string, NodeView>
   readonly graph: ObjectGraph
   readonly appearances: ReadonlyMap<string, Appearance>
+  /** Its revision has as many digits as the real one, which the card draws by itself. */
   readonly etcd: EtcdView | undefined
   readonly requests: Requests
   /** The keys that a lesson names. Their cards are never dropped for space. */

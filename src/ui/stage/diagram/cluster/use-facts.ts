@@ -1,16 +1,23 @@
 import { useMemo } from "react"
+import { useShallow } from "zustand/react/shallow"
 import { useAppearances } from "../cards/appearance.ts"
 import { useNamedKeys } from "../named.ts"
 import { useRequests } from "../requests.ts"
 import { useGraph, useScene } from "../scene.ts"
 import type { ClusterFacts } from "./facts.ts"
 
+/** The widest number with as many digits. */
+const widestLike = (number: number): number => Number("4".repeat(String(number).length))
+
 /** The facts of the Cluster view. A heartbeat alone does not change them. */
 export function useClusterFacts(): ClusterFacts {
   const graph = useGraph()
   const hosts = useScene((scene) => scene.hosts)
   const nodes = useScene((scene) => scene.nodes)
-  const etcd = useScene(({ diagram }) => diagram.etcd)
+  // The layout only needs to know how long the revision is.
+  const etcd = useScene(
+    useShallow(({ diagram }) => diagram.etcd && { ...diagram.etcd, revision: widestLike(diagram.etcd.revision) }),
+  )
   const appearances = useAppearances(graph)
   const requests = useRequests(graph)
   const named = useNamedKeys()

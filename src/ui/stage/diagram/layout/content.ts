@@ -37,6 +37,8 @@ export interface TextSpan {
   readonly rest?: string | undefined
   readonly tone: Tone
   readonly size: number
+  /** Draws etcd's current revision, so that a write needs no new layout. `text` only reserves the room. */
+  readonly showsRevision?: boolean
 }
 
 export interface BadgeSpan {

@@ -1,6 +1,6 @@
 import type { Hop } from "../../../../worker/protocol/protocol.ts"
 import { endOf } from "../../../cluster/engine/traffic.ts"
-import { centre, inside, type Point, type Rect } from "../rect.ts"
+import { boundsOf, centre, inside, type Point, type Rect } from "../rect.ts"
 
 /** The path of messages between two cards: a cubic curve. */
 export interface Lane {
@@ -83,6 +83,17 @@ export function pointOn({ start, startControl, endControl, end }: Lane, progress
     y: a * start.y + b * startControl.y + c * endControl.y + d * end.y,
   }
 }
+
+/** How far a trace's line, tip or cross can reach beyond its lane. */
+const reach = 8
+
+/** An area that holds the traces on these lanes. A curve stays within its control points. */
+export const areaOf = (lanes: readonly Lane[]): Rect | undefined =>
+  boundsOf(
+    lanes
+      .flatMap(({ start, startControl, endControl, end }) => [start, startControl, endControl, end])
+      .map(({ x, y }) => ({ x: x - reach, y: y - reach, width: 2 * reach, height: 2 * reach })),
+  )
 
 /** How far a message has come at a simulated time; undefined unless it is in flight. A lost one stops half-way. */
 export function progressOf(

@@ -10,11 +10,11 @@ import { useText } from "../../../widgets/text.ts"
 import { traceSpeedMin } from "../../../view-state/speed.ts"
 import { askHop } from "../../../tools/actions/ask-why.ts"
 import type { Geometry } from "../canvas/geometry.ts"
-import { hasViewChanged, resetCanvas } from "../canvas/screen-canvas.ts"
+import { hasViewChanged, resetCanvasOver } from "../canvas/screen-canvas.ts"
 import { useDisplay, type Display } from "../direction.ts"
 import { OtherBranchContext } from "../scene.ts"
 import { LabelPainter } from "./labels.ts"
-import { Lanes } from "./lanes.ts"
+import { areaOf, Lanes } from "./lanes.ts"
 import { isDrawn, labelText } from "./message-text.ts"
 import { drawPackets, drawTraces, packetAt } from "./packets.ts"
 import { readPalette, type Palette } from "./palette.ts"
@@ -40,7 +40,7 @@ export function MessageLayer({ geometry }: { readonly geometry: Geometry }): Rea
       ref={canvas}
       aria-hidden="true"
       hidden
-      className="pointer-events-none absolute inset-0 z-6 size-full"
+      className="pointer-events-none absolute z-6"
       data-testid="overlay"
       data-no-export
     />
@@ -87,12 +87,14 @@ function animate(canvas: HTMLCanvasElement, { t, flow, geometry, messages, wordi
     const context = canvas.getContext("2d")
     if (canvas.hidden || !context) return
     palette ??= readPalette(canvas)
-    const visible = resetCanvas(context, flow.getState())
+    const flying = hops()
+    const area =
+      flying.length > 0 ? undefined : areaOf(traces().flatMap(({ from, to }) => lanes.between(from, to) ?? []))
+    const visible = resetCanvasOver(context, flow.getState(), area)
     drawTraces(context, traces(), wallMillis, lanes, palette)
     // Traces pass behind cards.
     for (const { x, y, width, height } of geometry.obstacles) context.clearRect(x, y, width, height)
     const { playing } = world.getState()
-    const flying = hops()
     drawPackets(context, flying, now, lanes, palette, reducedMotion.matches)
     const labelled = flying.filter(({ followed }) => followed || !playing)
     labels.paint(context, { hops: labelled, now, lanes, palette, visible, textOf: (hop) => labelText(t, hop, wording) })
