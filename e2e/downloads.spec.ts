@@ -28,6 +28,13 @@ test.describe("a first visit", () => {
     await expect(page.getByTestId("suggested-action")).toBeVisible()
     expect(urls.filter((url) => onDemand.test(url))).toEqual([])
   })
+
+  test("needs no part of the engine to delete a Pod and replace it", async ({ page }) => {
+    await page.context().route("**/engine-part-*", (route) => route.abort())
+    await page.goto("/")
+    await page.getByTestId("lesson-action").click()
+    await expect(page.getByText("The shop is still up.").first()).toBeVisible({ timeout: 60_000 })
+  })
 })
 
 test("the OpenAPI schemas are downloaded when a command first needs them", async ({ page }) => {
@@ -39,12 +46,29 @@ test("the OpenAPI schemas are downloaded when a command first needs them", async
   await terminal.run("kubectl explain pod.spec.nodeName")
   await expect(page.getByTestId("terminal")).toContainText("assign-pod-node")
   expect(downloads()).toBe(1)
-  expect(urls.filter((url) => url.includes("engine-part"))).toEqual([])
 })
 
-test("the code of Git, Argo CD and Prometheus is not in the engine's own file", () => {
+test("everyday commands run although no part of the engine can be downloaded", async ({ page }) => {
+  await page.context().route("**/engine-part-*", (route) => route.abort())
+  const terminal = await new Terminal(page, await EngineDriver.open(page)).open()
+  await terminal.run("kubectl create deployment web --image=nginx -o yaml --dry-run=client | kubectl apply -f -")
+  await terminal.run("kubectl get pdos")
+  await terminal.run("kubectl rollout status deployment web")
+  await terminal.expectText("successfully rolled out")
+  await expect(page.getByTestId("failure")).toBeHidden()
+})
+
+test("the code of optional tools and add-ons is not in the engine's own file", () => {
   const engine = readFileSync(globSync("e2e/output/site/assets/engine.worker-*.js").join())
-  for (const text of ["Automatic merge failed", "successfully synced", "many-to-many matching", "__meta_kubernetes"]) {
+  for (const text of [
+    "Automatic merge failed",
+    "successfully synced",
+    "many-to-many matching",
+    "__meta_kubernetes",
+    "regexQuoteMeta",
+    "has initialized successfully",
+    "invalid nested repetition operator",
+  ]) {
     expect(chunkContaining(text)).toContain("engine-part")
     expect(engine.includes(text), text).toBe(false)
   }

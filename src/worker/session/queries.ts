@@ -12,6 +12,7 @@ import { peekAt } from "./read-only-command.ts"
 import type { RequestOf } from "./request-categories.ts"
 import type { SessionState } from "./session-state.ts"
 import { panelContent } from "../../teaching/lessons/panels/content.ts"
+import { downloadErrors, failedDownloadIn } from "../protocol/downloads.ts"
 
 type Query = RequestOf<
   | "evaluate"
@@ -40,6 +41,17 @@ export class Queries {
   }
 
   answer(request: Query): void | Promise<void> {
+    try {
+      return this.#answer(request)
+    } catch (error) {
+      if (failedDownloadIn(String(error)) !== "part") throw error
+      // A query changes nothing, so the world can go on. The user did not ask for the coach's advice.
+      if (request.type === "coach") this.#state.env.respond({ type: "coached", id: request.id, advice: undefined })
+      else this.#state.refuse({ why: because("problem", { problem: downloadErrors.part }) }, request)
+    }
+  }
+
+  #answer(request: Query): void | Promise<void> {
     const { env, topology, history, observed, timing, knowledge, exam, soon } = this.#state
     const { kernel } = history.local
     const { id } = request

@@ -1,6 +1,5 @@
-// How long a new visitor on a 10 Mbit/s link waits for the first lesson's text, its picture and its simulation.
+// How long a new visitor on a 10 Mbit/s link waits for the first lesson's text, its picture and the effect of a click.
 import type { Browser } from "playwright"
-import type { WorkerResponse } from "../../../worker/protocol/protocol.ts"
 import type { Bench, Measurement } from "../bench.ts"
 import { buildOf, cpuSecondsOf, lessonAction, thisCheckout, withBrowser } from "../built-site.ts"
 import { median } from "../clusters.ts"
@@ -18,17 +17,8 @@ declare const milestones: Promise<Milestones>
 
 const visitCount = 5
 
-/** Runs in the page before its own scripts. The button appears early, so it counts only once the engine runs the lesson. */
+/** Runs in the page before its own scripts. It clicks the button as soon as that appears, before the engine runs. */
 function watchMilestones(button: string): void {
-  let isEngineReady = false
-  globalThis.Worker = class extends Worker {
-    constructor(...args: ConstructorParameters<typeof Worker>) {
-      super(...args)
-      this.addEventListener("message", ({ data }: MessageEvent<WorkerResponse>) => {
-        if (data.type === "frame" && data.scenarioRun && data.scenarioRun.status !== "setting") isEngineReady = true
-      })
-    }
-  }
   const when = (holds: () => boolean): Promise<number> =>
     new Promise((resolve) => {
       const check = (): void =>
@@ -40,7 +30,10 @@ function watchMilestones(button: string): void {
   const times = Promise.all([
     when(() => shows("[data-lesson]", "Kubernetes")),
     when(() => shows(".react-flow", "Running")),
-    when(() => isEngineReady && shows(button, "Delete Pod")),
+    when(() => shows(`:is(${button}):enabled`, "Delete Pod")).then(() => {
+      document.querySelector<HTMLElement>(button)?.click()
+      return when(() => ["Terminating", "Pending", "ContainerCreating"].some((status) => shows(".react-flow", status)))
+    }),
   ])
   Object.assign(globalThis, { milestones: times.then(([text, picture, usable]) => ({ text, picture, usable })) })
 }
@@ -67,10 +60,10 @@ const visitsTo = (checkout: string): Promise<readonly Visit[]> =>
     }),
   )
 
-/** The three benchmarks share their visits. */
+/** The benchmarks of one process share their visits. */
 const visitsByCheckout = new Map<string, readonly Visit[]>()
 
-async function measure(milestone: keyof Milestones, checkout: string): Promise<Measurement> {
+async function measure(milestone: keyof Visit, checkout: string): Promise<Measurement> {
   const visits = visitsByCheckout.get(checkout) ?? (await visitsTo(checkout))
   visitsByCheckout.set(checkout, visits)
   const typical = (figure: keyof Visit): number => median(visits.map((each) => each[figure]))
@@ -88,7 +81,14 @@ const benchOf = (id: string, title: string, milestone: keyof Milestones, speedup
 })
 
 export const firstVisit: readonly Bench[] = [
-  benchOf("first-text", "First visit until the lesson's text", "text", 3),
-  benchOf("first-picture", "First visit until the diagram shows Pods", "picture", 3),
-  benchOf("first-lesson", "First visit until the lesson's simulation runs", "usable", 1 / 0.7),
+  benchOf("first-text", "First visit until the lesson's text", "text", 1),
+  benchOf("first-picture", "First visit until the diagram shows Pods", "picture", 1),
+  benchOf("first-lesson", "First visit until Delete Pod takes effect", "usable", 1 / 0.85),
+  {
+    id: "first-download",
+    title: "Downloaded until Delete Pod takes effect",
+    unit: "kB gzip",
+    aim: { atMost: 2_200 },
+    run: () => measure("kilobytes", thisCheckout),
+  },
 ]

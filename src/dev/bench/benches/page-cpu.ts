@@ -7,8 +7,8 @@ import { cpuSecondsOf, thisCheckout, withSite, lessonAction } from "../built-sit
 
 /** Long enough for the page to load what it prefetches, and for the browser to finish compiling it. */
 const settleMillis = 7_000
-/** One period of the nodes' heartbeats. */
-const sampleMillis = 10_000
+/** Three periods of the nodes' heartbeats, and two of the automatic saves. */
+const sampleMillis = 30_000
 
 interface Situation extends Pick<Bench, "id" | "title" | "aim" | "speedup"> {
   /** A first visit opens the first lesson, and a later one the sandbox. */
@@ -40,7 +40,7 @@ const measure = ({ isFirstVisit, enter }: Situation, checkout: string): Promise<
 
 const situations: readonly Situation[] = [
   { id: "cpu-lesson", title: "The first lesson waits, with traffic", speedup: 1, isFirstVisit: true },
-  { id: "cpu-idle", title: "An idle sandbox", speedup: 1 },
+  { id: "cpu-idle", title: "An idle sandbox", speedup: 2 },
   {
     id: "cpu-paused",
     title: "A paused sandbox",

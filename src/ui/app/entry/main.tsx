@@ -9,6 +9,7 @@ import { destinationOf } from "../address/address.ts"
 import { isFirstVisit } from "../../platform/first-visit.ts"
 import "../layout/style.css"
 import type { Destination } from "../../navigation/destination.ts"
+import { engineDownloadEnds } from "./engine-download.ts"
 
 if (isLive) void import("../live/start.tsx").then(({ startLivePage }) => startLivePage())
 else void start()
@@ -22,10 +23,15 @@ async function start(): Promise<void> {
   if (opening) await Promise.race([page, preloadsEnd()])
   // The font then arrives while the page's code runs, and not after the first text is drawn.
   document.fonts.load('1em "Inter Variable"').catch(() => undefined)
-  const engine = openEngine(() => reportVisibility(startWorker()))
+  let engineDownload = Promise.resolve()
+  const engine = openEngine(() => {
+    const worker = startWorker()
+    engineDownload = engineDownloadEnds(worker)
+    return reportVisibility(worker)
+  })
   const { loadLanguage, startPage } = await page
   await loadLanguage()
-  startPage(engine)
+  startPage(engine, engineDownload)
 }
 
 function lessonAt(destination: Destination): string | undefined {

@@ -23,11 +23,14 @@ import { startSite } from "./start-site.ts"
 
 export { loadLanguage } from "../../learning/course/language.ts"
 
+/** The time that the engine gets for what the user did while it was loading. */
+const firstActionMillis = 2_000
+
 /** Renders the page at once, while the engine boots the simulated cluster. */
-export function startPage(handle: EngineHandle): void {
+export function startPage(handle: EngineHandle, engineDownload?: Promise<void>): void {
   const root = document.getElementById("root")
   if (!root) throw new Error("index.html has no element with the id root")
-  const engine = withPreviews(withSnapshots(handle))
+  const engine = withPreviews(withSnapshots(handle, engineDownload))
   startMessages()
   applyLanguage()
   syncTheme()
@@ -40,6 +43,7 @@ export function startPage(handle: EngineHandle): void {
   // Until the engine has answered, other downloads would compete with it for the network and the CPU.
   void startSite()
     .then(nextFrame)
+    .then(() => new Promise((resolve) => setTimeout(resolve, firstActionMillis)))
     .then(() => {
       prefetchComponents()
       enableOffline()

@@ -29,3 +29,13 @@ test("requests that need the cluster wait for its snapshot in order, for up to 3
   handle.send({ type: "fork" })
   expect(engine.requests.map(({ type }) => type)).toEqual(["lesson/read", "scenario/read", "boot", "step", "fork"])
 })
+
+test("the time for a snapshot starts when the engine has been downloaded", async () => {
+  const engine = new FakeEngine()
+  const handle = withSnapshots(engine.handle, new Promise((resolve) => setTimeout(resolve, 10_000)))
+  handle.send({ type: "boot", id: 0, seed: 1, topology: {} })
+  await vi.advanceTimersByTimeAsync(12_999)
+  expect(engine.requests).toEqual([])
+  await vi.advanceTimersByTimeAsync(1)
+  expect(engine.requests).toHaveLength(1)
+})

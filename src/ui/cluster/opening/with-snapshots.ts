@@ -10,9 +10,10 @@ const timeoutMillis = 3_000
 
 /**
  * Adds a snapshot to each request that opens a world, if there is one, and stores those that the engine writes. Later
- * requests wait for it, so that the engine gets them in order.
+ * requests wait for it, so that the engine gets them in order. The site's snapshots are downloaded after
+ * `engineDownload`: the engine then has the connection to itself, and compiles while they arrive.
  */
-export function withSnapshots(engine: EngineHandle): EngineHandle {
+export function withSnapshots(engine: EngineHandle, engineDownload: Promise<void> = Promise.resolve()): EngineHandle {
   let waiting = 0
   let queue: Promise<void> = Promise.resolve()
   engine.listen((response) => {
@@ -21,7 +22,7 @@ export function withSnapshots(engine: EngineHandle): EngineHandle {
   return {
     ...engine,
     send(request) {
-      const loading = addSnapshot(request)
+      const loading = addSnapshot(request, engineDownload)
       if (!loading && (waiting === 0 || needsNoWorld(request))) return engine.send(request)
       waiting++
       queue = queue.then(async () => {
@@ -36,12 +37,13 @@ export function withSnapshots(engine: EngineHandle): EngineHandle {
 const needsNoWorld = ({ type }: SentRequest): boolean => /^(lesson|scenario)\//.test(type)
 
 /** Returns undefined for a request that takes no snapshot. */
-function addSnapshot(request: SentRequest): Promise<SentRequest> | undefined {
+function addSnapshot(request: SentRequest, engineDownload: Promise<void>): Promise<SentRequest> | undefined {
   if (request.type === "boot") {
     const path = request.prepared?.snapshotPath
     const loadBooted = (): Promise<SnapshotBytes | undefined> => loadBootSnapshot(request.seed, request.topology)
-    const loading = path === undefined ? loadBooted() : loadSnapshot(path).catch(loadBooted)
-    return inTime(loading).then((snapshot) => ({ ...request, snapshot }))
+    const load = (): Promise<SnapshotBytes | undefined> =>
+      path === undefined ? loadBooted() : loadSnapshot(path).catch(loadBooted)
+    return engineDownload.then(() => inTime(load())).then((snapshot) => ({ ...request, snapshot }))
   }
   if (request.type === "open" && request.from.type === "saved" && request.from.snapshotKey !== undefined)
     return inTime(findSnapshot(request.from.snapshotKey)).then((snapshot) => ({ ...request, snapshot }))

@@ -8,4 +8,3 @@ export function taskStart(run: ScenarioRunView, { goal, after = [] }: GoalQuesti
     name === goal ? openedAt : after.includes(name) ? decidedAt : 0
   return Math.max(run.openedAt ?? run.begunAt, ...run.goals.map(timeOf), ...run.marks.map(({ at }) => at)) as Micros
 }
-

@@ -99,7 +99,7 @@ export function SpanView({ span }: { readonly span: Span }): ReactNode {
           style={{ fontSize: span.size }}
           translate={untranslated.has(span.tone) ? "no" : undefined}
         >
-          {span.showsRevision ? <EtcdRevision /> : span.text}
+          {span.showsRevision ? <EtcdRevision text={span.text} /> : span.text}
           {span.rest && <span className="font-normal text-muted">{span.rest}</span>}{" "}
         </span>
       )

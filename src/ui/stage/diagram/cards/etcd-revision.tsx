@@ -1,9 +1,8 @@
 import type { ReactNode } from "react"
-import { useText } from "../../../widgets/text.ts"
 import { useScene } from "../scene.ts"
 
-export function EtcdRevision(): ReactNode {
-  const t = useText()
+/** A text with etcd's current revision in place of its number. */
+export function EtcdRevision({ text }: { readonly text: string }): ReactNode {
   const revision = useScene(({ diagram }) => diagram.etcd?.revision ?? 0)
-  return t("views>activity>revision", { revision })
+  return text.replace(/\d+/, String(revision))
 }

@@ -129,7 +129,7 @@ export function componentCard(sheet: Sheet, host: HostView, process: ProcessView
   const stateText = text(isRunning ? note : conditionText, isAlarming ? "problem" : "muted", density.small)
   const state = phrase(
     status(isRunning && isStalled ? "notReady" : processLook(host, process)),
-    !hidesNote && (isRunning && showsRevision ? { ...stateText, showsRevision } : stateText),
+    !hidesNote && (stateText && showsRevision ? { ...stateText, showsRevision } : stateText),
   )
   const rows: readonly Row[] = isTight ? [row(title, atEnd(state))] : [row(title), row(state)]
   return {

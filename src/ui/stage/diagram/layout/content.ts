@@ -37,7 +37,7 @@ export interface TextSpan {
   readonly rest?: string | undefined
   readonly tone: Tone
   readonly size: number
-  /** Draws etcd's current revision, so that a write needs no new layout. `text` only reserves the room. */
+  /** Draws etcd's current revision in place of the text's number, so that a write needs no new layout. */
   readonly showsRevision?: boolean
 }
 
