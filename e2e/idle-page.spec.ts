@@ -3,6 +3,7 @@
 import type { Page } from "@playwright/test"
 import { expect, test } from "./support/fixtures.ts"
 import { setTabHidden } from "./support/hidden-tab.ts"
+import { returningVisitor } from "./support/chromium.ts"
 
 test.use({ storageState: { cookies: [], origins: [] }, reducedMotion: "no-preference" })
 
@@ -73,4 +74,21 @@ test("a waiting lesson draws a few frames a second, and stops its clock in a hid
   const hiddenAt = (await workAt(page, 0)).now
   await setTabHidden(page, false)
   await expect.poll(() => page.evaluate(() => work.now)).toBeGreaterThan(hiddenAt + 1)
+})
+
+test("an idle sandbox draws about one frame a second, with heartbeats and etcd's revision", async ({
+  page,
+  baseURL,
+}) => {
+  await page.context().setStorageState(returningVisitor(baseURL ?? ""))
+  await page.setViewportSize({ width: 1920, height: 1080 })
+  await page.addInitScript(countWork)
+  await page.goto("/")
+  const before = await workAt(page, 66)
+  const revision = page.locator(".react-flow").getByText(/revision \d+/)
+  const earlier = await revision.innerText()
+  const after = await workAt(page, before.now + 6)
+  expect((after.frames - before.frames) / (after.now - before.now)).toBeLessThan(2.5)
+  await expect(revision).not.toHaveText(earlier)
+  await page.waitForFunction(() => document.querySelector("[data-testid=overlay]")?.checkVisibility())
 })
