@@ -8,18 +8,10 @@ import { isEmbedded } from "../../platform/is-embedded.ts"
 import { useText } from "../../widgets/text.ts"
 import { useCompact } from "../../platform/use-compact.ts"
 import { FocusEscapeHint } from "../../widgets/focus-escape-hint.tsx"
-import {
-  applyDraft,
-  restorePreviousText,
-  draft,
-  hasNoObjects,
-  isOnlySaved,
-  isScenario,
-  isUnaided,
-  restorableText,
-  useDraft,
-  setLimitExceeded,
-} from "../../tools/editor/draft.ts"
+import { applyDraft } from "../../tools/editor/apply-draft.ts"
+import { restorePreviousText, draft, restorableText, useDraft, setLimitExceeded } from "../../tools/editor/draft.ts"
+import { hasNoObjects, isOnlySaved, isScenario } from "../../tools/editor/draft-kind.ts"
+import { isUnaided } from "../../tools/editor/validate-draft.ts"
 import { checkLimits, type LimitExceeded } from "../../tools/editor/limits.ts"
 import { useVimKeys } from "../../tools/editor/vim/preference.ts"
 import { PlainEditor } from "../../tools/editor/plain-editor.tsx"

@@ -1,7 +1,7 @@
 import { Check, X } from "lucide-react"
 import { useEffect, useState } from "react"
 import { useCommands, type LoggedCommand } from "../../cluster/engine/command-log.ts"
-import { applyCommand } from "../../tools/editor/draft.ts"
+import { applyCommand } from "../../tools/editor/apply-draft.ts"
 import { useCompact } from "../../platform/use-compact.ts"
 import { useText } from "../../widgets/text.ts"
 import { UndoCommand } from "../../stage/timeline/undo-toast.tsx"

@@ -1,5 +1,6 @@
 import { translateMessage } from "../../../messages/format.ts"
-import { applyDraft, replaceDraft } from "../../tools/editor/draft.ts"
+import { applyDraft } from "../../tools/editor/apply-draft.ts"
+import { replaceDraft } from "../../tools/editor/draft.ts"
 import { exampleNames } from "../../tools/editor/example-names.ts"
 import { examples } from "../../tools/editor/examples.ts"
 import { refuse } from "../../cluster/engine/world.ts"

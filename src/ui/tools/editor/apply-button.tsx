@@ -2,7 +2,8 @@ import { ArrowUpFromLine, Play, Save } from "lucide-react"
 import type { ReactNode } from "react"
 import { useText } from "../../widgets/text.ts"
 import { Button } from "../../widgets/button.tsx"
-import { hasNoObjects, isOnlySaved, isOperator, isScenario, useDraft, type Draft } from "./draft.ts"
+import { hasNoObjects, isOnlySaved, isOperator, isScenario } from "./draft-kind.ts"
+import { useDraft, type Draft } from "./draft.ts"
 
 const icons = { play: Play, deploy: ArrowUpFromLine, save: Save, apply: ArrowUpFromLine } as const
 

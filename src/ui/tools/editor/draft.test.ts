@@ -3,17 +3,10 @@ import type { WorkerResponse, WorkerRequest } from "../../../worker/protocol/pro
 import { connect } from "../../cluster/engine/connection.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { FakeEngine } from "../../cluster/fixtures/fake-engine.ts"
-import {
-  applyDraft,
-  restorePreviousText,
-  draft,
-  hasNoObjects,
-  isScenario,
-  replaceDraft,
-  showBuffer,
-  watchDraft,
-  setDraftText,
-} from "./draft.ts"
+import { applyDraft } from "./apply-draft.ts"
+import { restorePreviousText, draft, replaceDraft, showBuffer, setDraftText } from "./draft.ts"
+import { hasNoObjects, isScenario } from "./draft-kind.ts"
+import { watchDraft } from "./validate-draft.ts"
 
 const engine = new FakeEngine()
 const { requests } = engine

@@ -1,20 +1,13 @@
 import { createContext, use } from "react"
 import { useStore } from "zustand"
 import { createStore, type StoreApi } from "zustand/vanilla"
-import { deployOperatorCommand, isJavaScriptFile, isOperatorFile } from "../../../core/base/operator-file.ts"
 import type { Checked, EditorChoice } from "../../../worker/protocol/protocol.ts"
-import { runLine } from "../../cluster/engine/command-log.ts"
-import { check } from "../../cluster/engine/connection.ts"
 import type { CommandResult } from "../../cluster/engine/pending-requests.ts"
-import { world, type World } from "../../cluster/engine/world.ts"
 import type { LimitExceeded } from "./limits.ts"
-import { marksOf, type Mark, type Outcomes } from "./marks.ts"
+import type { Mark } from "./marks.ts"
 import sample from "../../../../lessons/examples/web.yaml?raw"
 import { isCopy, scratchPath, withCopy } from "./files/copies.ts"
-import { shellPath } from "./files/paths.ts"
 import { isEdited, type FileTab } from "./files/tab.ts"
-import { writeFile } from "./files/write-file.ts"
-import { roleOfText, type TextRole } from "./text-role.ts"
 
 /** The editor's text and its validation state. */
 export interface Draft {
@@ -71,9 +64,6 @@ export interface Task {
   readonly interrupt: () => void
 }
 
-/** The prefix of the Apply button's commands. */
-export const applyCommand = "kubectl apply -f"
-
 export type DraftStore = StoreApi<Draft>
 
 export const createDraft = (text = "", path?: string): DraftStore =>
@@ -102,16 +92,6 @@ export const DraftContext = createContext(draft)
 export const activeDraft = createStore<{ readonly store: DraftStore }>()(() => ({ store: draft }))
 
 export const useDraft = <T>(select: (state: Draft) => T): T => useStore(use(DraftContext), select)
-
-/** Whether the text holds no object: it is empty, or nothing but comments and separators. */
-export const hasNoObjects = ({ text, checked }: Pick<Draft, "text" | "checked">): boolean =>
-  text.trim() === "" || (checked !== undefined && !checked.syntax && checked.documents.length === 0)
-
-const scenarioLine = /^kind: *["']?Scenario/m
-
-/** Whether the text is a scenario, which is run instead of applied. This holds even while it has a syntax error. */
-export const isScenario = ({ text, checked }: Pick<Draft, "text" | "checked">): boolean =>
-  scenarioLine.test(text) || checked?.documents[0]?.kind === "Scenario"
 
 /** Sets the text. Every edit goes through here. */
 export function setDraftText(text: string, store = draft): void {
@@ -178,133 +158,8 @@ export function restorePreviousText(): void {
   draft.setState(({ tabs }) => ({ tabs: tabs.filter((tab) => !(isCopy(tab) && tab.text === before)) }))
 }
 
-/**
- * Applies the text with kubectl on the simulated laptop. A file's tab is saved first, and an operator's JavaScript is
- * deployed. Any other file that is no manifest is only saved. Does nothing during another Apply, while a terminal command waits for an edit, or if the text has no
- * objects.
- */
-export async function applyDraft(store = draft): Promise<void> {
-  const { text, applying, task, path } = store.getState()
-  if (applying || task || hasNoObjects(store.getState())) return
-  if (path !== undefined && isOnlySaved(store.getState())) {
-    await writeFile(path, text)
-    return
-  }
-  activeDraft.setState({ store })
-  store.setState({ applying: true, applied: undefined })
-  const finished = await (path === undefined ? runLine(`${applyCommand} -`, text) : applyFile(path, text))
-  store.setState({ applied: finished && { text, finished, isListed: listsErrorOf(finished, store.getState()) } })
-  world.subscribe(forgetApplied)
-  // The Apply ends once its errors are marked, so that what is shown next is not pushed out of view by them.
-  await validate(store).finally(() => store.setState({ applying: false }))
-}
-
-/** The list of problems has every refusal by the API server, and what validation has found before. */
-const listsErrorOf = ({ documents, stderr }: CommandResult, state: Draft): boolean =>
-  (isManifest(state) && documents.some(({ status }) => status !== null)) ||
-  state.marks.some(({ severity, message }) => severity === "error" && stderr.includes(message))
-
-async function applyFile(path: string, text: string): Promise<CommandResult | undefined> {
-  const line = isOperatorFile(path, text)
-    ? deployOperatorCommand(shellPath(path))
-    : `${applyCommand} ${shellPath(path)}`
-  return (await writeFile(path, text)) ? runLine(line) : undefined
-}
-
-/**
- * Clears the Apply result when simulated time moves backwards, possibly to before the Apply. Subscribing this after
- * every Apply is safe, because the store keeps a listener only once.
- */
-function forgetApplied({ now }: World, before: World): void {
-  if (now >= before.now) return
-  for (const store of [draft, activeDraft.getState().store]) store.setState({ applied: undefined })
-}
-
-/** The server's result for each document, as long as the text is the one that was applied. */
-function outcomes({ text, applied }: Draft): Outcomes {
-  return applied?.text === text
-    ? new Map(applied.finished.documents.map(({ index, status }) => [index, status]))
-    : new Map()
-}
-
-/** Whether the editor gives no completion, documentation or validation, as in a real exam. */
-export const isUnaided = ({ exam }: World): boolean => exam !== undefined
-
-/** Has the engine validate the text, and marks the problems. A result for outdated text is ignored. */
-async function validate(store: DraftStore): Promise<void> {
-  const { text } = store.getState()
-  if (isUnaided(world.getState())) return store.setState({ checked: undefined, marks: [] })
-  if (isJavaScript(store.getState())) {
-    const { syntaxMarks } = await import("./javascript-syntax.ts")
-    if (store.getState().text === text) store.setState({ checked: undefined, marks: syntaxMarks(text) })
-    return
-  }
-  const role = roleOf(store.getState())
-  if (text.trim() === "" || (role !== "manifest" && role !== "data"))
-    return store.setState({ checked: undefined, marks: [] })
-  const checked = await check(
-    text,
-    scenarioLine.test(text) ? (await import("./scenario-files.ts")).scenarioFiles() : undefined,
-  )
-  if (checked === undefined) return
-  const { createFieldLocator } = await import("./field-locator.ts")
-  const state = store.getState()
-  if (state.text !== text) return
-  if (role === "data")
-    store.setState({
-      checked: undefined,
-      marks: marksOf({ ...checked, documents: [] }, new Map(), createFieldLocator(text)),
-    })
-  else store.setState({ checked, marks: marksOf(checked, outcomes(state), createFieldLocator(text)) })
-}
-
-/** Whether the editor holds a manifest, as opposed to a script or other text that it cannot validate. */
-export const isManifest = (state: Draft): boolean => roleOf(state) === "manifest"
-
-const roleOf = ({ task, path, text }: Draft): TextRole => roleOfText(task?.name ?? path, text)
-
-/** Whether the editor holds an operator's JavaScript, which is deployed instead of applied. */
-export const isOperator = ({ task, path, text }: Draft): boolean => isOperatorFile(task?.name ?? path ?? "", text)
-
-export const isJavaScript = ({ task, path }: Draft): boolean => isJavaScriptFile(task?.name ?? path ?? "")
-
-/** Whether the editor holds a file that kubectl cannot apply, such as a program or a Dockerfile. */
-export function isOnlySaved(state: Draft): boolean {
-  if (isJavaScript(state)) return !isOperator(state)
-  if (state.path === undefined) return roleOf(state) === "other"
-  return (
-    ["template", "data"].includes(roleOf(state)) ||
-    /(^|\/)(Dockerfile[^/]*|\.dockerignore|package\.json)$|\.(sh|html|css)$/.test(state.path)
-  )
-}
-
 /** Whether a scratch text holds nothing that the user wrote. */
 export const isPlaceholder = (scratch: string): boolean => scratch.trim() === "" || scratch === sample
-
-const validateAfterMillis = 250
-
-/** Validates the text while it is edited, and returns the cleanup. */
-export function watchDraft(store = draft): () => void {
-  let timer: ReturnType<typeof setTimeout> | undefined
-  const schedule = (): void => {
-    clearTimeout(timer)
-    timer = setTimeout(() => void validate(store), validateAfterMillis)
-  }
-  const stops = [
-    store.subscribe((state, before) => {
-      if ((["text", "path", "task"] as const).some((field) => state[field] !== before[field])) schedule()
-    }),
-    // Validate again when a cluster is opened, because opening one cancels a validation in progress.
-    world.subscribe((state, before) => {
-      if ((state.booted && state.booted !== before.booted) || isUnaided(state) !== isUnaided(before)) schedule()
-    }),
-  ]
-  void validate(store)
-  return () => {
-    clearTimeout(timer)
-    for (const stop of stops) stop()
-  }
-}
 
 /** Points a tab, with its unsaved changes, at another file, unless that file has a tab of its own. */
 export function moveTab(from: string, to: string): void {
@@ -322,6 +177,15 @@ export const deactivateDraft = (store: DraftStore): void =>
   activeDraft.setState((active) => (active.store === store ? { store: draft } : active))
 
 export const setLimitExceeded = (refused: Draft["refused"], store = draft): void => store.setState({ refused })
+
+export const setValidation = (store: DraftStore, marks: Draft["marks"], checked?: Checked): void =>
+  store.setState({ marks, checked })
+
+export const startApply = (store: DraftStore): void => store.setState({ applying: true, applied: undefined })
+
+export const endApply = (store: DraftStore): void => store.setState({ applying: false })
+
+export const showApplied = (applied: Draft["applied"], store: DraftStore): void => store.setState({ applied })
 
 export const dismissApplied = (store = draft): void => store.setState({ applied: undefined })
 

@@ -9,7 +9,8 @@ import {
   type SyntheticEvent,
 } from "react"
 import { returnToLesson } from "../../navigation/return-to-lesson.ts"
-import { draft, DraftContext, watchDraft, activateDraft, setLimitExceeded } from "./draft.ts"
+import { draft, DraftContext, activateDraft, setLimitExceeded } from "./draft.ts"
+import { watchDraft } from "./validate-draft.ts"
 import { checkLimits } from "./limits.ts"
 import { handleNanoKey } from "./nano.ts"
 

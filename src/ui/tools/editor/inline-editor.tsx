@@ -6,18 +6,18 @@ import { useText } from "../../widgets/text.ts"
 import { Button } from "../../widgets/button.tsx"
 import { FocusEscapeHint } from "../../widgets/focus-escape-hint.tsx"
 import { ApplyButton } from "./apply-button.tsx"
+import { applyDraft } from "./apply-draft.ts"
 import {
-  applyDraft,
   createDraft,
   draft,
   DraftContext,
-  isScenario,
   replaceDraft,
   setDraftText,
   type DraftStore,
   deactivateDraft,
   keepInCopy,
 } from "./draft.ts"
+import { isScenario } from "./draft-kind.ts"
 import { EditorFrame } from "./editor-frame.tsx"
 import { openFile } from "./files/actions.ts"
 import { scratchPath } from "./files/copies.ts"

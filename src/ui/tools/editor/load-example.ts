@@ -1,4 +1,5 @@
-import { applyDraft, replaceDraft } from "./draft.ts"
+import { applyDraft } from "./apply-draft.ts"
+import { replaceDraft } from "./draft.ts"
 import type { ExampleName } from "./example-names.ts"
 
 /** Loads an example into the editor. The previous text can be restored. */

@@ -1,7 +1,7 @@
 import * as monaco from "monaco-editor/editor"
 import { configureMonacoYaml, type MonacoYamlOptions } from "monaco-yaml"
 import { world } from "../../../cluster/engine/world.ts"
-import { isUnaided } from "../draft.ts"
+import { isUnaided } from "../validate-draft.ts"
 import schemaUrl from "../kubernetes-schema.json?url"
 // oxlint-disable-next-line import/default -- Vite generates the default export
 import YamlWorker from "./yaml.worker.ts?worker"

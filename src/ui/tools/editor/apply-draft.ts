@@ -1,0 +1,63 @@
+import { deployOperatorCommand, isOperatorFile } from "../../../core/base/operator-file.ts"
+import { runLine } from "../../cluster/engine/command-log.ts"
+import type { CommandResult } from "../../cluster/engine/pending-requests.ts"
+import { world, type World } from "../../cluster/engine/world.ts"
+import { shellPath } from "./files/paths.ts"
+import { writeFile } from "./files/write-file.ts"
+import {
+  activateDraft,
+  activeDraft,
+  dismissApplied,
+  draft,
+  endApply,
+  showApplied,
+  startApply,
+  type Draft,
+} from "./draft.ts"
+import { hasNoObjects, isManifest, isOnlySaved } from "./draft-kind.ts"
+import { validate } from "./validate-draft.ts"
+
+/** The prefix of the Apply button's commands. */
+export const applyCommand = "kubectl apply -f"
+
+/**
+ * Applies the text with kubectl on the simulated laptop. A file's tab is saved first, and an operator's JavaScript is
+ * deployed. Any other file that is no manifest is only saved. Does nothing during another Apply, while a terminal command waits for an edit, or if the text has no
+ * objects.
+ */
+export async function applyDraft(store = draft): Promise<void> {
+  const { text, applying, task, path } = store.getState()
+  if (applying || task || hasNoObjects(store.getState())) return
+  if (path !== undefined && isOnlySaved(store.getState())) {
+    await writeFile(path, text)
+    return
+  }
+  activateDraft(store)
+  startApply(store)
+  const finished = await (path === undefined ? runLine(`${applyCommand} -`, text) : applyFile(path, text))
+  showApplied(finished && { text, finished, isListed: listsErrorOf(finished, store.getState()) }, store)
+  world.subscribe(forgetApplied)
+  // The Apply ends once its errors are marked, so that what is shown next is not pushed out of view by them.
+  await validate(store).finally(() => endApply(store))
+}
+
+/** The list of problems has every refusal by the API server, and what validation has found before. */
+const listsErrorOf = ({ documents, stderr }: CommandResult, state: Draft): boolean =>
+  (isManifest(state) && documents.some(({ status }) => status !== null)) ||
+  state.marks.some(({ severity, message }) => severity === "error" && stderr.includes(message))
+
+async function applyFile(path: string, text: string): Promise<CommandResult | undefined> {
+  const line = isOperatorFile(path, text)
+    ? deployOperatorCommand(shellPath(path))
+    : `${applyCommand} ${shellPath(path)}`
+  return (await writeFile(path, text)) ? runLine(line) : undefined
+}
+
+/**
+ * Clears the Apply result when simulated time moves backwards, possibly to before the Apply. Subscribing this after
+ * every Apply is safe, because the store keeps a listener only once.
+ */
+function forgetApplied({ now }: World, before: World): void {
+  if (now >= before.now) return
+  for (const store of [draft, activeDraft.getState().store]) dismissApplied(store)
+}
