@@ -26,8 +26,8 @@ it("finds an event and its evidence by sender and sequence number", () => {
   const causes = new Causes()
   send(causes, 1, 5, eventId(1 as HostId, 4))
   send(causes, 1, 4, nothing)
-  causes.explained(eventId(1 as HostId, 4), { say: "why", read: [] }, 4)
-  causes.explained(eventId(1 as HostId, 4), { say: "later", read: [] }, 5)
+  causes.explained(eventId(1 as HostId, 4), { say: "why", read: [] }, 4, 45 as Micros)
+  causes.explained(eventId(1 as HostId, 4), { say: "later", read: [] }, 5, 55 as Micros)
   const common = { host: 1, process: "p", toHost: 2, toSlot: 3, what: "signal/term" }
   expect(causes.trace(eventId(1 as HostId, 5), 60 as Micros)).toEqual({
     steps: [
@@ -64,6 +64,16 @@ it("evicts the oldest events but never a host's newest, and reports where a trac
   expect(steps.length).toBeLessThanOrEqual(1024)
   const oldest = 5_001 - steps.length
   expect(rest).toMatchObject({ event: eventId(1 as HostId, oldest - 1), at: oldest * 10 })
+})
+
+it("leaves out the events and the evidence of other periods", () => {
+  const causes = new Causes()
+  for (let seq = 1; seq <= 4; seq++) send(causes, 1, seq, eventId(1 as HostId, seq - 1))
+  const [third, fourth] = [eventId(1 as HostId, 3), eventId(1 as HostId, 4)]
+  for (const at of [35, 36]) causes.explained(third, { say: `at ${at}`, read: [] }, 3, at as Micros)
+  const period = { after: 20 as Micros, until: 35 as Micros }
+  expect(causes.trace(third, 40 as Micros, period).steps).toMatchObject([{ evidence: [{ say: "at 35" }] }])
+  expect(causes.trace(fourth, 50 as Micros, period).steps).toEqual([])
 })
 
 it("traces a message across the network back to its input", () => {

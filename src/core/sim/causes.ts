@@ -1,8 +1,10 @@
 import type { Micros } from "../base/time.ts"
+import { allTime, isDuring, type Period } from "./period.ts"
 import {
   eventId,
   hostOf,
   nothing,
+  outside,
   slotOf,
   type ActorId,
   type Event,
@@ -36,7 +38,8 @@ export interface Trace {
   readonly steps: readonly Step[]
   /**
    * The next event of the chain, if the trace is incomplete, and when it was handled. The trace stops there because the
-   * event belongs to another shard (a worker that runs other hosts), was evicted, or is beyond `stepsMax`.
+   * event belongs to another shard (a worker that runs other hosts), was evicted, is outside the requested period, or
+   * is beyond `stepsMax`.
    */
   readonly rest: Rest | undefined
 }
@@ -71,11 +74,12 @@ const chunksMax = 4_096
 const evidenceMax = 20_000
 const namesMax = 2 ** 15
 /** The maximum length of one trace. */
-const stepsMax = 2_000
+export const stepsMax = 2_000
 
-/** Evidence, and how many events its host had sent by then. */
+/** Evidence, its time, and how many events its host had sent by then. */
 interface RecordedEvidence {
   readonly evidence: Evidence
+  readonly at: Micros
   readonly sent: number
 }
 
@@ -100,10 +104,21 @@ export class Causes {
   readonly #numbers = new Map<string, number>([["", 0]])
   readonly #evidence = new Map<EventId, RecordedEvidence[]>()
   readonly #chunksMax: number
+  #evictedUntil = 0
 
   /** `eventsMax` is rounded up to whole chunks of 256. Each host always keeps its newest chunk. */
   constructor(eventsMax = chunksMax * chunkSize) {
     this.#chunksMax = Math.ceil(eventsMax / chunkSize)
+  }
+
+  /** Nothing that was recorded after this time has been evicted. */
+  get evictedUntil(): Micros {
+    return this.#evictedUntil as Micros
+  }
+
+  /** How much of the log's capacity is used, from 0 to about 1. */
+  get fullness(): number {
+    return Math.max(this.#order.length / this.#chunksMax, this.#evidence.size / evidenceMax)
   }
 
   /** Records an event that `process` sent at `now`. Inputs have an empty process name. */
@@ -128,33 +143,36 @@ export class Causes {
    * initial events, which are sent before this log starts observing the simulation.
    */
   began(event: Event): void {
-    if (!this.#stepOf(eventId(event.from, event.seq))) this.sent(event, 0 as Micros, 0, "")
+    if (!this.#stepOf(eventId(event.from, event.seq), allTime)) this.sent(event, 0 as Micros, 0, "")
   }
 
   /** Records the evidence for a decision that `event` caused. */
-  explained(event: EventId, evidence: Evidence, sent: number): void {
+  explained(event: EventId, evidence: Evidence, sent: number, at: Micros): void {
     const extra = this.#evidence.get(event)
-    if (extra) return void extra.push({ evidence, sent })
-    this.#evidence.set(event, [{ evidence, sent }])
-    if (this.#evidence.size > evidenceMax)
-      for (const oldest of this.#evidence.keys()) return void this.#evidence.delete(oldest)
+    if (extra) return void extra.push({ evidence, at, sent })
+    this.#evidence.set(event, [{ evidence, at, sent }])
+    if (this.#evidence.size <= evidenceMax) return
+    for (const [oldest, recorded] of this.#evidence) {
+      this.#evictedUntil = Math.max(this.#evictedUntil, recorded.at(-1)?.at ?? 0)
+      return void this.#evidence.delete(oldest)
+    }
   }
 
-  /** The causal chain of `event`, which was handled at `at`, as far as this shard has it. */
-  trace(event: EventId, at: Micros): Trace {
+  /** The causal chain of `event`, which was handled at `at`, as far as this shard recorded it during `period`. */
+  trace(event: EventId, at: Micros, period: Period = allTime): Trace {
     const steps: Step[] = []
     let next = event === nothing ? undefined : { event, at }
     while (next && steps.length < stepsMax) {
-      const step = this.#stepOf(next.event, steps.at(-1))
+      const step = this.#stepOf(next.event, period, steps.at(-1))
       if (!step) break
       steps.push(step)
       next = step.cause === nothing ? undefined : { event: step.cause, at: step.sentAt }
     }
-    return { steps, rest: next && { ...next, evidence: this.#evidenceBefore(next.event, steps.at(-1)) } }
+    return { steps, rest: next && { ...next, evidence: this.#evidenceBefore(next.event, period, steps.at(-1)) } }
   }
 
-  /** Looks up an event. Returns undefined if it belongs to another shard or was evicted. */
-  #stepOf(event: EventId, next?: Step): Step | undefined {
+  /** Looks up an event. Returns undefined if it belongs to another shard or period, or was evicted. */
+  #stepOf(event: EventId, period: Period, next?: Step): Step | undefined {
     const host = Math.floor(event / 2 ** 32) as HostId
     const seq = event % 2 ** 32
     const hostLog = this.#hostLogs[host]
@@ -162,6 +180,8 @@ export class Causes {
     const offset = (seq % chunkSize) * numbersPerEvent
     if (!numbers || numbers[offset] === 0) return undefined
     const [at = 0, sentAt = 0, to = 0, cause = 0, names = 0] = numbers.subarray(offset, offset + numbersPerEvent)
+    // Inputs and initial events have no sender, so they belong to the period in which they are handled.
+    if (!isDuring(host === outside || sentAt === 0 ? at : sentAt, period)) return undefined
     const sort = names % (2 * namesMax)
     const process = Math.floor(names / (2 * namesMax)) % namesMax
     return {
@@ -175,7 +195,7 @@ export class Causes {
       toSlot: slotOf(to as ActorId),
       what: this.#names[Math.floor(sort / 2)] ?? "",
       timer: sort % 2 === 1,
-      evidence: this.#evidenceBefore(event, next),
+      evidence: this.#evidenceBefore(event, period, next),
     }
   }
 
@@ -183,10 +203,10 @@ export class Causes {
    * The evidence recorded for `event` before its effect `next` was sent, newest first. One event can cause decisions at
    * many different times, and the later ones cannot have led to `next`.
    */
-  #evidenceBefore(event: EventId, next: Step | undefined): readonly Evidence[] {
+  #evidenceBefore(event: EventId, period: Period, next: Step | undefined): readonly Evidence[] {
     const before = next ? next.event % 2 ** 32 : Infinity
     return (this.#evidence.get(event) ?? [])
-      .filter(({ sent }) => sent < before)
+      .filter(({ at, sent }) => sent < before && isDuring(at, period))
       .map(({ evidence }) => evidence)
       .reverse()
   }
@@ -207,7 +227,10 @@ export class Causes {
       const oldest = this.#order[i] as readonly [HostId, number]
       const hostLog = this.#hostLogs[oldest[0]]
       if (!hostLog || hostLog.chunks.length > 1) {
-        this.#spare = hostLog?.chunks.shift()?.fill(0)
+        const evicted = hostLog?.chunks.shift()
+        const lastSentAt = evicted?.[(chunkSize - 1) * numbersPerEvent + 1] ?? 0
+        this.#evictedUntil = Math.max(this.#evictedUntil, lastSentAt)
+        this.#spare = evicted?.fill(0)
         if (hostLog) hostLog.first++
         this.#order = [...this.#order.slice(i + 1), ...kept]
         return

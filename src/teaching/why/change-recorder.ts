@@ -1,5 +1,5 @@
 import type { Micros } from "../../core/base/time.ts"
-import type { Audit } from "../../kubernetes/apiserver/audit.ts"
+import type { Audit, AuditEntry } from "../../kubernetes/apiserver/audit.ts"
 import { changesAfter, isReplacedSince, etcdRevision } from "../../world/cluster/observe.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import { Ledger } from "./ledger.ts"
@@ -11,7 +11,11 @@ import { Ledger } from "./ledger.ts"
 export class ChangeRecorder {
   readonly ledger: Ledger
   readonly #kernel: Kernel
+  readonly #startedAt: Micros
+  #completeAfter: Micros
   #revision: number
+  /** The revisions up to this one were written before recording started. */
+  #startRevision: number
   /** The time of each etcd revision since the last poll. */
   #reached: (readonly [revision: number, at: Micros])[] = []
   /** How much of each API server's audit log has been read, by host. */
@@ -22,6 +26,17 @@ export class ChangeRecorder {
     this.#kernel = kernel
     this.ledger = ledger
     this.#revision = etcdRevision(kernel)
+    this.#startRevision = this.#revision
+    this.#startedAt = kernel.now
+    this.#completeAfter = kernel.now
+  }
+
+  /**
+   * The time after which the ledger is right. If recording starts while etcd is down, then everything in etcd looks new
+   * when it returns, so this moves to that time.
+   */
+  get completeAfter(): Micros {
+    return this.#completeAfter
   }
 
   /**
@@ -32,7 +47,8 @@ export class ChangeRecorder {
     if (actor !== "etcd") return
     const revision = etcdRevision(this.#kernel)
     if (revision !== this.#revision && isReplacedSince(this.#kernel, this.#revision)) {
-      this.ledger.forgetAfter(revision)
+      this.ledger.forgetAfter(revision, at)
+      this.#startRevision = Math.min(this.#startRevision, revision)
       this.#revision = revision
       this.#reached = []
     }
@@ -45,6 +61,7 @@ export class ChangeRecorder {
    */
   poll(): void {
     const { revision, changes } = changesAfter(this.#kernel, this.#revision)
+    if (this.#startedAt > 0 && this.#revision === 0 && revision > 0) this.#completeAfter = this.#kernel.now
     this.#revision = revision
     let index = 0
     for (const change of changes) {
@@ -59,9 +76,16 @@ export class ChangeRecorder {
       if (!audit) continue
       const read = this.#read.get(spec.name) ?? 0
       // A restarted API server numbers its entries from 1 again.
-      for (const { revisions, event, user } of audit.entries.values(read > audit.total ? 1 : read + 1))
-        for (const written of revisions) this.ledger.wrote(written, { event, user })
+      for (const entry of audit.entries.values(read > audit.total ? 1 : read + 1)) this.#noteRequest(entry)
       this.#read.set(spec.name, audit.total)
+    }
+  }
+
+  #noteRequest({ revisions, event, user, answeredAt }: AuditEntry): void {
+    if (answeredAt <= this.#startedAt) return
+    for (const revision of revisions) {
+      if (revision > this.#startRevision) this.ledger.wrote(revision, { event, user, answeredAt })
+      else this.ledger.wroteEarlier(revision, { event, user, answeredAt })
     }
   }
 }

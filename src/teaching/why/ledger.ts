@@ -30,6 +30,7 @@ export interface Change {
   readonly event: EventId
   /** The requesting user, such as "system:node:node-2", or "" if unknown. */
   readonly user: string
+  readonly answeredAt?: Micros | undefined
   readonly lines: readonly Message[]
   /** The conditions that it changed. */
   readonly conditions: readonly Condition[]
@@ -50,6 +51,13 @@ export interface Condition {
 export interface Written {
   readonly event: EventId
   readonly user: string
+  readonly answeredAt: Micros
+}
+
+/** A time at which etcd was restored, and its revision after that. */
+interface Restore {
+  readonly at: Micros
+  readonly revision: number
 }
 
 const changesMax = 50_000
@@ -64,6 +72,24 @@ export class Ledger {
   readonly #ofEvent = new Map<EventId, number[]>()
   /** Audit entries that arrived before etcd reported their revision. */
   readonly #written = new Map<number, Written>()
+  /** Audit entries for revisions that etcd made before this ledger began. */
+  readonly #writtenEarlier = new Map<number, Written>()
+  readonly #restores: Restore[] = []
+  #evictedUntil = 0 as Micros
+
+  get restores(): readonly Restore[] {
+    return this.#restores
+  }
+
+  /** No change after this time has been evicted. */
+  get evictedUntil(): Micros {
+    return this.#evictedUntil
+  }
+
+  /** How much of the ledger's capacity is used, from 0 to 1. */
+  get fullness(): number {
+    return Math.max(this.#changes.size, this.#written.size) / changesMax
+  }
 
   /** Records a change that etcd made at `at`. */
   note(change: ObjectChange, at: Micros): void {
@@ -72,7 +98,7 @@ export class Ledger {
     const object = (change.object ?? change.before) as JsonObject
     const lines = linesOfChange(change)
     if (textAt(object, "kind") === "Lease" && lines.length === 0 && change.before && change.object) return
-    const { event = nothing, user = "" } = this.#written.get(change.revision) ?? {}
+    const { event = nothing, user = "", answeredAt } = this.#written.get(change.revision) ?? {}
     this.#written.delete(change.revision)
     this.#store({
       revision: change.revision,
@@ -84,6 +110,7 @@ export class Ledger {
       at,
       event,
       user,
+      answeredAt,
       lines,
       conditions: conditionsOf(change),
       ...newTemplateOf(change),
@@ -100,11 +127,18 @@ export class Ledger {
       for (const oldest of this.#written.keys()) return void this.#written.delete(oldest)
   }
 
+  /** Like {@link wrote}, for a revision whose change is in the ledger of an earlier period. */
+  wroteEarlier(revision: number, written: Written): void {
+    this.#writtenEarlier.set(revision, written)
+    push(this.#ofEvent, written.event, revision)
+  }
+
   /**
    * Drops the changes after `revision`. Call it when etcd was restored to that revision, because etcd will then reuse
    * the later revision numbers.
    */
-  forgetAfter(revision: number): void {
+  forgetAfter(revision: number, at: Micros): void {
+    this.#restores.push({ at, revision })
     for (const change of [...this.#changes.values()].reverse()) if (change.revision > revision) this.#remove(change)
     this.#written.clear()
   }
@@ -113,9 +147,21 @@ export class Ledger {
     return this.#changes.get(revision)
   }
 
+  /** The request that wrote a revision, if this ledger has seen its answer. */
+  requestOf(revision: number): Written | undefined {
+    const change = this.#changes.get(revision)
+    if (!change) return this.#writtenEarlier.get(revision)
+    const { event, user, answeredAt } = change
+    return answeredAt === undefined ? undefined : { event, user, answeredAt }
+  }
+
+  revisionsOf(event: EventId): readonly number[] {
+    return this.#ofEvent.get(event) ?? []
+  }
+
   /** The changes written by the request that this event delivered, oldest first. */
   byEvent(event: EventId): readonly Change[] {
-    return (this.#ofEvent.get(event) ?? []).flatMap((revision) => this.#changes.get(revision) ?? [])
+    return this.revisionsOf(event).flatMap((revision) => this.#changes.get(revision) ?? [])
   }
 
   /**
@@ -131,7 +177,11 @@ export class Ledger {
     this.#changes.set(change.revision, change)
     if (!known && change.kind !== "Event") push(this.#ofKey, change.key, change.revision)
     if (change.event !== nothing) push(this.#ofEvent, change.event, change.revision)
-    if (this.#changes.size > changesMax) for (const oldest of this.#changes.values()) return this.#remove(oldest)
+    if (this.#changes.size <= changesMax) return
+    for (const oldest of this.#changes.values()) {
+      this.#evictedUntil = oldest.at
+      return this.#remove(oldest)
+    }
   }
 
   #remove({ revision, key, event }: Change): void {

@@ -43,7 +43,7 @@ export class TracedWorld {
         if (event.cause === nothing) this.#causes.began(event)
         this.#changeRecorder.handled(actor, event.at)
       },
-      explained: (event, evidence, sent) => this.#causes.explained(event, evidence, sent),
+      explained: (event, evidence, sent) => this.#causes.explained(event, evidence, sent, kernel.now),
     }
   }
 

@@ -1,6 +1,6 @@
-import { never, type Micros } from "../../core/base/time.ts"
+import type { Micros } from "../../core/base/time.ts"
 import { EventLog } from "./event-log.ts"
-import type { Branch } from "./branches.ts"
+import { sharedBy, type Branch } from "./branches.ts"
 import type { BranchView, TimelineView } from "../protocol/time.ts"
 
 /**
@@ -18,7 +18,7 @@ export class BranchLogs {
     for (const other of branches) {
       const otherLog = this.#eventLogs.get(other.id)
       if (!otherLog) continue
-      const { until, inputs } = sharedBy(branch, other)
+      const { until, inputs } = sharedBy(branch.inputs, other.inputs)
       const copy = otherLog.upTo(Math.min(until, branch.end) as Micros, inputs)
       if (copy.coveredUntil >= eventLog.coveredUntil) eventLog = copy
     }
@@ -33,17 +33,6 @@ export class BranchLogs {
   remove(branch: number): void {
     this.#eventLogs.delete(branch)
   }
-}
-
-/**
- * The common prefix of two branches: its last time, and its number of inputs. It ends just before the first input that
- * only one of the branches received.
- */
-function sharedBy(a: Branch, b: Branch): { readonly until: Micros; readonly inputs: number } {
-  let inputs = 0
-  while (inputs < a.inputs.length && a.inputs[inputs] === b.inputs[inputs]) inputs++
-  const differs = Math.min(a.inputs[inputs]?.at ?? never, b.inputs[inputs]?.at ?? never)
-  return { until: (differs - 1) as Micros, inputs }
 }
 
 /** The branches and activity that the timeline draws. */

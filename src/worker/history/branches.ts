@@ -122,7 +122,7 @@ export class Branches {
 
   saved(): readonly SavedBranch[] {
     return this.all.map(({ id, name, parent, forkedAt, inputs, end, commits }) => {
-      const shared = parent === undefined ? 0 : sharedOf(inputs, this.get(parent).inputs)
+      const shared = parent === undefined ? 0 : sharedBy(inputs, this.get(parent).inputs).inputs
       return {
         id,
         name,
@@ -151,7 +151,16 @@ export function isCheckpointOf({ inputs }: Branch, { now, inputCount, lastInput 
   return (inputCount === 0 || inputs[inputCount - 1] === lastInput) && (inputs[inputCount]?.at ?? never) > now
 }
 
-function sharedOf(inputs: readonly Input[], others: readonly Input[]): number {
-  const differs = inputs.findIndex((input, i) => input !== others[i])
-  return differs === -1 ? inputs.length : differs
+/**
+ * The common prefix of two branches, given their inputs: its last time, and its number of inputs. It ends just before
+ * the first input that only one of the branches received.
+ */
+export function sharedBy(
+  a: readonly Input[],
+  b: readonly Input[],
+): { readonly until: Micros; readonly inputs: number } {
+  let inputs = 0
+  while (inputs < a.length && a[inputs] === b[inputs]) inputs++
+  const differs = Math.min(a[inputs]?.at ?? never, b[inputs]?.at ?? never)
+  return { until: (differs - 1) as Micros, inputs }
 }

@@ -1,6 +1,7 @@
 import { assert } from "../../core/base/assert.ts"
 import { minutes, type Micros } from "../../core/base/time.ts"
 import type { Checkpoint as KernelCheckpoint } from "../../core/sim/kernel.ts"
+import type { Period } from "../../core/sim/period.ts"
 import type { Input } from "../../core/sim/recording.ts"
 import type { Trace } from "../../core/sim/causes.ts"
 import type { ActorId, Body, EventId } from "../../core/sim/types.ts"
@@ -48,6 +49,8 @@ export class History {
    * observers can attach to the new one.
    */
   onWorld: (local: LocalShard) => void = () => {}
+  /** Called with the world that a seek is about to close. */
+  onLeave: (world: ShardedWorld) => void = () => {}
   readonly #branches: Branches
   readonly #checkpoints = new Checkpoints()
   #world: ShardedWorld
@@ -181,6 +184,7 @@ export class History {
     })
     await this.#prune()
     if (!reached) return false
+    this.onLeave(this.#world)
     this.#world.close()
     this.#world = world
     this.#branch = branch
@@ -219,9 +223,14 @@ export class History {
     this.onWorld(this.local)
   }
 
+  /** The time at which a replay to `at` starts. */
+  lastCheckpointAt(branch: Branch, at: Micros): Micros {
+    return this.#checkpoints.nearest(branch, at)?.now ?? (0 as Micros)
+  }
+
   /** If a seek would replay a long part of the past that a snapshot skipped, the time at which that replay starts. */
   startOfLongReplay(branch: Branch, at: Micros): Micros | undefined {
-    const from = this.#checkpoints.nearest(branch, at)?.now ?? (0 as Micros)
+    const from = this.lastCheckpointAt(branch, at)
     return from < (this.#restored?.now ?? 0) && at - from > longReplay ? from : undefined
   }
 
@@ -256,6 +265,17 @@ export class History {
   async scratch(branch: number, at: Micros, yieldToTasks: () => Promise<void>): Promise<ShardedWorld> {
     const target = this.#branches.get(branch)
     const world = await this.#fork(target, at)
+    await this.advanceScratch(world, target, at, yieldToTasks)
+    return world
+  }
+
+  /** Runs a scratch world of the branch `target` until `at`. */
+  async advanceScratch(
+    world: ShardedWorld,
+    target: Branch,
+    at: Micros,
+    yieldToTasks: () => Promise<void>,
+  ): Promise<void> {
     await this.#reach(world, at, async () => {
       // Keep checkpoints of the past that a snapshot skipped, so that it is replayed only once.
       const isSkipped = world.now < Math.min(this.#restored?.now ?? 0, target.end)
@@ -263,7 +283,6 @@ export class History {
       await yieldToTasks()
       return true
     })
-    return world
   }
 
   /**
@@ -286,8 +305,8 @@ export class History {
     return this.#world.trafficSeries()
   }
 
-  trace(event: EventId, at: Micros): Promise<Trace> {
-    return this.#world.trace(event, at)
+  trace(event: EventId, at: Micros, period: Period): Promise<Trace> {
+    return this.#world.trace(event, at, period)
   }
 
   machines(): Promise<readonly HostView[]> {

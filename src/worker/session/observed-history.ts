@@ -9,7 +9,6 @@ import type { Branch } from "../history/branches.ts"
 import { BranchLogs, viewTimeline } from "../history/branch-logs.ts"
 import type { History } from "../history/history.ts"
 import { compareAt } from "../views/compare.ts"
-import { recordWrites, type RecordedWrites } from "../history/write-listener.ts"
 import { CausalQuery } from "../history/causal-query.ts"
 import { RequestLog } from "../history/request-log.ts"
 import { EventFeed } from "../history/event-feed.ts"
@@ -38,7 +37,6 @@ export class ObservedHistory {
   readonly #branchLogs = new BranchLogs()
   /** Yields to other pending tasks. */
   readonly #yieldToTasks: () => Promise<void>
-  #recordedWrites: RecordedWrites
   #timeline = { told: "", wallMillis: -Infinity }
 
   constructor(history: History, yieldToTasks: () => Promise<void>) {
@@ -46,14 +44,14 @@ export class ObservedHistory {
     this.eventFeed = new EventFeed(this.#branchLogs.of(history.branch, history.branches))
     this.view = new ClusterObserver(history.local, this.eventFeed)
     this.#yieldToTasks = yieldToTasks
-    this.#recordedWrites = recordWrites(history.local)
+    history.local.recordWrites()
     this.scenarioRuns = new ScenarioRuns(() => history.local.kernel)
-    this.causalQuery = new CausalQuery(history, this.scenarioRuns, () => this.#recordedWrites, yieldToTasks)
+    this.causalQuery = new CausalQuery(history, this.scenarioRuns, yieldToTasks)
     this.impactAnalyzer = new FailureImpactAnalyzer(history, yieldToTasks)
     this.requestLog = new RequestLog(history, yieldToTasks)
     history.onWorld = (local) => {
       this.requestLog.reset()
-      this.#recordedWrites = recordWrites(local)
+      local.recordWrites()
       this.#switchEventLog()
       this.view.switchTo(local)
     }

@@ -2,6 +2,7 @@ import { unreachable } from "../../core/base/assert.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
 import type { Micros } from "../../core/base/time.ts"
 import type { Trace } from "../../core/sim/causes.ts"
+import type { Period } from "../../core/sim/period.ts"
 import type { EventId, HostId } from "../../core/sim/types.ts"
 import type { CausalChain } from "../observers/causal-chain.ts"
 import type { LogRequest } from "../observers/log-watch.ts"
@@ -19,7 +20,7 @@ type ShardRequest =
   | { readonly type: "look"; readonly logs: readonly LogRequest[] }
   | { readonly type: "chains" }
   | { readonly type: "chain" }
-  | { readonly type: "trace"; readonly event: EventId; readonly at: Micros }
+  | { readonly type: "trace"; readonly event: EventId; readonly at: Micros; readonly period: Period }
   | { readonly type: "machines" }
   | { readonly type: "courses" }
   | { readonly type: "close" }
@@ -61,8 +62,8 @@ export class RemoteShard implements Shard {
     return this.#call({ type: "chain" }) as Promise<CausalChain>
   }
 
-  trace(event: EventId, at: Micros): Promise<Trace> {
-    return this.#call({ type: "trace", event, at }) as Promise<Trace>
+  trace(event: EventId, at: Micros, period: Period): Promise<Trace> {
+    return this.#call({ type: "trace", event, at, period }) as Promise<Trace>
   }
 
   machines(): Promise<readonly HostView[]> {
@@ -125,7 +126,7 @@ function handleRequest(shard: LocalShard, request: Exclude<ShardRequest, { reado
     case "chain":
       return shard.chain()
     case "trace":
-      return shard.trace(request.event, request.at)
+      return shard.trace(request.event, request.at, request.period)
     case "machines":
       return shard.machines()
     case "courses":

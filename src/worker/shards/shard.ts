@@ -3,10 +3,11 @@ import { assert } from "../../core/base/assert.ts"
 import type { Json } from "../../core/base/json.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { Kernel, type Checkpoint } from "../../core/sim/kernel.ts"
+import type { Period } from "../../core/sim/period.ts"
 import type { Input } from "../../core/sim/recording.ts"
 import { Causes, type Trace } from "../../core/sim/causes.ts"
-import { hostOf, nothing, type Event, type EventId, type Evidence, type HostId } from "../../core/sim/types.ts"
-import type { ChangeRecorder } from "../../teaching/why/change-recorder.ts"
+import { hostOf, nothing, outside, type Event, type EventId, type Evidence, type HostId } from "../../core/sim/types.ts"
+import { ChangeRecorder } from "../../teaching/why/change-recorder.ts"
 import { earliestPerLane, type CausalChain, type Flight } from "../observers/causal-chain.ts"
 import { viewHosts } from "../observers/host-view.ts"
 import { LogWatch, type LogLines, type LogRequest } from "../observers/log-watch.ts"
@@ -84,8 +85,8 @@ export interface Shard {
   discardCheckpoints(ids: readonly number[]): void | Promise<void>
   /** Creates a shard in the same worker from checkpoint `id`. Forked shards share their checkpoints. */
   fork(id: number): Shard | Promise<Shard>
-  /** Traces the causes of an event handled at `at`, as far as this shard recorded them. */
-  trace(event: EventId, at: Micros): Trace | Promise<Trace>
+  /** Traces the causes of an event handled at `at`, as far as this shard recorded them during `period`. */
+  trace(event: EventId, at: Micros, period: Period): Trace | Promise<Trace>
   /** The real state of all machines in this shard. */
   machines(): readonly HostView[] | Promise<readonly HostView[]>
   /** The time series of the user traffic that this shard sends. */
@@ -98,13 +99,12 @@ export interface Shard {
 export class LocalShard implements Shard {
   readonly kernel: Kernel
   readonly causes = new Causes()
-  /** Records writes to etcd. Created on demand. */
-  changeRecorder: ChangeRecorder | undefined
   /** Called after each event is handled, with the name of the process that handled it. */
   onHandled: ((event: Event, actor: string) => void) | undefined
   /** Called when a component records the evidence for a decision. */
   onEvidence: ((event: EventId, evidence: Evidence) => void) | undefined
   readonly #tap: MessageTap
+  #changeRecorder: ChangeRecorder | undefined
   #logs: LogWatch
   #traffic: TrafficWatch
   /** In-flight messages that the learner's action caused. */
@@ -134,12 +134,13 @@ export class LocalShard implements Shard {
       },
       lost: (from, to, body, now) => this.#tap.lost(from, to, body, now),
       handled: (event, actor) => {
-        if (event.cause === nothing) this.causes.began(event)
-        this.changeRecorder?.handled(actor, event.at)
+        // A host's first boot, and an input that a checkpoint holds, are sent before anything observes them.
+        if (event.cause === nothing && (actor === "host" || event.from === outside)) this.causes.began(event)
+        this.#changeRecorder?.handled(actor, event.at)
         this.onHandled?.(event, actor)
       },
       explained: (event, evidence, sent) => {
-        this.causes.explained(event, evidence, sent)
+        this.causes.explained(event, evidence, sent, kernel.now)
         this.onEvidence?.(event, evidence)
       },
     }
@@ -158,10 +159,15 @@ export class LocalShard implements Shard {
     return { now: kernel.now, nextAt: kernel.nextAt, head: head && [head.at, head.from, head.seq], count, sent }
   }
 
+  /** The recorder of the writes to etcd. The first call starts it. */
+  recordWrites(): ChangeRecorder {
+    return (this.#changeRecorder ??= new ChangeRecorder(this.kernel))
+  }
+
   /** Processes what the kernel has done. A caller that runs the kernel itself calls this every few hundred events. */
   afterRun(): void {
     const { now } = this.kernel
-    this.changeRecorder?.poll()
+    this.#changeRecorder?.poll()
     if (this.#flights.length > 0) this.#flights = this.#flights.filter(({ arrivesAt }) => arrivesAt > now)
   }
 
@@ -193,8 +199,8 @@ export class LocalShard implements Shard {
     )
   }
 
-  trace(event: EventId, at: Micros): Trace {
-    return this.causes.trace(event, at)
+  trace(event: EventId, at: Micros, period: Period): Trace {
+    return this.causes.trace(event, at, period)
   }
 
   machines(): readonly HostView[] {

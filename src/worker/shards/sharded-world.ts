@@ -1,7 +1,8 @@
 import { assert } from "../../core/base/assert.ts"
 import { never, type Micros } from "../../core/base/time.ts"
 import { historyHash } from "../../core/sim/hash-chains.ts"
-import { withEvidence, type Step, type Trace } from "../../core/sim/causes.ts"
+import { stepsMax, withEvidence, type Step, type Trace } from "../../core/sim/causes.ts"
+import type { Period } from "../../core/sim/period.ts"
 import type { Input } from "../../core/sim/recording.ts"
 import { hostOf, type ActorId, type Body, type Event, type EventId, type HostId } from "../../core/sim/types.ts"
 import { windowEnds } from "../../core/sim/windows.ts"
@@ -19,12 +20,6 @@ export interface ShardLayout {
   readonly shardOf: (host: HostId) => number
   readonly floor: Micros
 }
-
-/**
- * The most steps in a causal trace. The limit is checked only between the parts that the shards return, so a trace may
- * exceed it.
- */
-const stepsMax = 2_000
 
 /** A wall clock, in milliseconds, that measures the cost of running. The simulation's results do not depend on it. */
 export type Meter = () => number
@@ -251,14 +246,16 @@ export class ShardedWorld {
   /**
    * Traces the causes of an event handled at `at` across all shards. Each shard continues where another's record ends.
    */
-  async trace(event: EventId, at: Micros): Promise<Trace> {
+  async trace(event: EventId, at: Micros, period: Period): Promise<Trace> {
     const steps: Step[] = []
     let rest: Trace["rest"] = { event, at, evidence: [] }
     while (rest && steps.length < stepsMax) {
       const { event: next, at: handledAt, evidence } = rest
       // Ask every shard. The shard of the event's sender has the rest of the chain, and the shard that handled the
       // event has the evidence that its handler recorded.
-      const parts: readonly Trace[] = await Promise.all(this.shards.map(async (shard) => shard.trace(next, handledAt)))
+      const parts: readonly Trace[] = await Promise.all(
+        this.shards.map(async (shard) => shard.trace(next, handledAt, period)),
+      )
       const knownEvidence =
         evidence.length > 0
           ? evidence

@@ -2,7 +2,7 @@ import { unreachable } from "../../../core/base/assert.ts"
 import type { Json } from "../../../core/base/json.ts"
 import { EventFeed } from "../../../worker/history/event-feed.ts"
 import { EventLog } from "../../../worker/history/event-log.ts"
-import { recordWrites } from "../../../worker/history/write-listener.ts"
+import { allTime } from "../../../core/sim/period.ts"
 import { LocalShard } from "../../../worker/shards/shard.ts"
 import { ClusterObserver } from "../../../worker/views/cluster-view.ts"
 import type { Topology } from "../../../world/cluster/topology.ts"
@@ -49,7 +49,7 @@ export class ObservedCluster implements Observer {
     this.cluster = cluster
     this.topology = topology
     this.shard = new LocalShard(cluster.kernel)
-    this.#ledger = recordWrites(this.shard).ledger
+    this.#ledger = this.shard.recordWrites().ledger
     this.view = new ClusterObserver(this.shard, this.feed)
     cluster.observer = this
   }
@@ -101,7 +101,7 @@ export class ObservedCluster implements Observer {
   #answer(ask: HistoryRequest): unknown {
     switch (ask.type) {
       case "trace":
-        return this.shard.trace(ask.event, ask.at)
+        return this.shard.trace(ask.event, ask.at, allTime)
       case "wrote":
         return ask.events.flatMap((event) => this.#ledger.byEvent(event)).sort((a, b) => a.revision - b.revision)
       case "revision":
