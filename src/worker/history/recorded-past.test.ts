@@ -69,7 +69,7 @@ async function reload(world: ObservedHistory): Promise<ObservedHistory> {
 const withReplacedPods = async (): Promise<ObservedHistory> =>
   run(await open(), create("web"), "kubectl delete pods --all", "kubectl set image deployment/web nginx=nginx:1.28")
 
-it("answers without a replay after a rewind, even to between a write and its response", async () => {
+it("answers without a replay after a rewind, even to between a write and its response @slow", async () => {
   const world = await withReplacedPods()
   const fresh = await open(world.history)
   const writes = world.eventFeed.eventLog.lines.filter(({ at, revision }) => at > start && revision)
@@ -96,14 +96,14 @@ it("keeps branches apart, although they use the same revisions and event IDs", a
   expect(await checkAnswers(world)).toBe(0)
 })
 
-it("replays the past once after a reload", async () => {
+it("replays the past once after a reload @slow", async () => {
   const world = await run(await reload(await withReplacedPods()), "kubectl scale deployment web --replicas=1")
   expect(await checkAnswers(world)).toBe(1)
   await world.history.seek(seconds(55))
   expect(await checkAnswers(world)).toBe(0)
 })
 
-describe.each(["", "--bump-revision 1000000 --mark-compacted"])("around a restore of etcd %s", (flags) => {
+describe.each(["", "--bump-revision 1000000 --mark-compacted"])("around a restore of etcd %s @slow", (flags) => {
   const pki = "/etc/kubernetes/pki/etcd"
   const lines = [
     create("web"),

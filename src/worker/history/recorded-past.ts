@@ -85,9 +85,9 @@ export class RecordedPast {
   async extend(at: Micros): Promise<void> {
     const until = this.start
     if (until === 0) return
-    const wanted = Math.min(until - firstReplayMicros * 2 ** this.#worlds.length, at - firstReplayMicros)
+    const desired = Math.min(until - firstReplayMicros * 2 ** this.#worlds.length, at - firstReplayMicros)
     const keptUntil = this.#kept.lastEndBefore(this.#branch.inputs, until)
-    const world = await this.#scratchBefore(Math.max(wanted, keptUntil) as Micros)
+    const world = await this.#scratchBefore(Math.max(desired, keptUntil) as Micros)
     this.#worlds.push(world)
     const { ledger, completeAfter } = localOf(world).recordWrites()
     await this.#history.advanceScratch(world, this.#branch, until, this.#yieldToTasks)
