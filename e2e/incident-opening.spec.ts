@@ -18,7 +18,7 @@ async function expectOpensPreloaded(page: Page, button: Locator): Promise<void> 
   await button.click()
   await expectLiveAlert(page)
   const [preload, boot] = (await openingsOf(page)).slice(-2)
-  expect(boot).toEqual({ ...preload, type: "boot", id: expect.any(Number) })
+  expect(boot).toEqual({ ...preload, type: "boot", id: expect.any(Number), openingSnapshotKey: expect.any(String) })
 }
 
 test.beforeEach(async ({ page }) => {

@@ -30,6 +30,7 @@ interface BootedCluster {
 export async function bootFiles(
   library: Library,
   snapshotOf: (topology: Topology) => Promise<SnapshotBytes> = bootSnapshot,
+  incidents: ReadonlyMap<string, SnapshotBytes> = new Map(),
 ): Promise<SiteFiles> {
   const files = new Map<string, Buffer>()
   const index: Record<string, string> = {}
@@ -41,12 +42,24 @@ export async function bootFiles(
     files.set(path, dataScript({ base64 }))
     for (const key of keys) index[key] = path
   }
+  for (const [key, snapshot] of incidents) {
+    const base64 = Buffer.from(snapshot).toString("base64")
+    index[key] = `boot/${fingerprint(base64, 1)}.js`
+    files.set(index[key], dataScript({ base64 }))
+  }
   return files.set(bootIndexPath, dataScript(index))
 }
 
 /** Replaces a site's snapshots with those for another course. */
-export const withBootFiles = async (site: SiteFiles, library: Library): Promise<SiteFiles> =>
-  withFiles(new Map([...site].filter(([path]) => !path.startsWith("boot/"))), await bootFiles(library))
+export const withBootFiles = async (
+  site: SiteFiles,
+  library: Library,
+  incidents?: ReadonlyMap<string, SnapshotBytes>,
+): Promise<SiteFiles> =>
+  withFiles(
+    new Map([...site].filter(([path]) => !path.startsWith("boot/"))),
+    await bootFiles(library, bootSnapshot, incidents),
+  )
 
 function clustersOf(library: Library): Iterable<BootedCluster> {
   const clusters = new Map<string, BootedCluster>()

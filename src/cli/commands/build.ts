@@ -5,6 +5,7 @@ import type { Command } from "../command.ts"
 import { CliError, reportingErrors } from "../errors.ts"
 import { parseFlags } from "../flags.ts"
 import { builtSite, isClone, packageRoot } from "../site/built-site.ts"
+import { incidentSnapshots } from "../site/incident-snapshots.ts"
 import { writeSite } from "../site/write-site.ts"
 import { courseProblems, courseWarnings, readCourse } from "../site/course.ts"
 import { scormPackage, writePackage } from "../site/scorm.ts"
@@ -58,7 +59,13 @@ async function build(args: readonly string[]): Promise<number> {
   if (statSync(out, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new CliError(`--out: ${out} is not a directory`)
   const site = builtSite()
-  writeSite(withBase(course ? await withBootFiles(withCourse(site, course), course) : site, base), out)
+  writeSite(
+    withBase(
+      course ? await withBootFiles(withCourse(site, course), course, await incidentSnapshots(course)) : site,
+      base,
+    ),
+    out,
+  )
   if (course?.syllabus && course.syllabus.id === undefined)
     console.log(
       "The course has no id, so browsers recognize it by its title or its address. Add one to index.yaml, such as id: k8s-spring.",

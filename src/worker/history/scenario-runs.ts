@@ -41,6 +41,7 @@ export class ScenarioRuns {
   #awaited: Awaited | undefined
   /** The run number and time of the scenario's last request to pause, so that each is honored only once. */
   #paused = ""
+  #isRevealedWithoutInput = false
 
   constructor(kernel: () => Kernel) {
     this.#kernel = kernel
@@ -91,6 +92,11 @@ export class ScenarioRuns {
    */
   reveal(): void {
     this.#revealed.set(runKeyOf(runnerStateIn(this.#kernel())), "lifted")
+    this.#isRevealedWithoutInput = true
+  }
+
+  get isRevealedWithoutInput(): boolean {
+    return this.#isRevealedWithoutInput
   }
 
   /** Returns the scenario run if it changed since it was last sent, or null if there no longer is one. */

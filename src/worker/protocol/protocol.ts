@@ -59,8 +59,10 @@ export type WorkerRequest =
       readonly workers?: number
       /** The world replays this cluster's inputs before it answers. */
       readonly prepared?: PreparedCluster | undefined
-      /** The world runs its first minute and starts this scenario before it answers. */
+      /** The world runs its first minute and starts this scenario, or restores its opening, before it answers. */
       readonly scenario?: ScenarioStart | undefined
+      /** If the world has to simulate the scenario's past, it then sends a snapshot under this key. */
+      readonly openingSnapshotKey?: string | undefined
       readonly snapshot?: SnapshotBytes | undefined
     }
   | PreloadRequest

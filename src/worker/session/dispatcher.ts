@@ -68,7 +68,7 @@ export class Dispatcher {
     request: Extract<WorkerRequest, { type: "boot" }>,
     before: Session | undefined,
   ): Promise<Session | undefined> {
-    const { id, seed, topology, start, workers, snapshot, prepared, scenario } = request
+    const { id, seed, topology, start, workers, snapshot, prepared, scenario, openingSnapshotKey } = request
     const preloaded = this.#preload?.isFor(request) ? await this.#preload.stop() : undefined
     this.#setPreload(undefined)
     try {
@@ -78,6 +78,7 @@ export class Dispatcher {
         openingId: id,
         scenario,
         snapshot,
+        openingSnapshotKey,
       }
       const session = preloaded ? Session.start(this.#env, options, preloaded) : await Session.open(this.#env, options)
       return this.#replace(session, before)

@@ -18,12 +18,13 @@ export interface ObservedWorld {
 /** Opens a world, and runs the part of it that the page does not watch. */
 export async function openObservedWorld(
   options: WorldOptions,
-  env: WorkerEnvironment,
+  env: Pick<WorkerEnvironment, "workers" | "openRemoteShards" | "soon">,
 ): Promise<ObservedWorld | { readonly refused: Reason<"problem"> }> {
   const world = await openWorld(options, env)
   if ("error" in world) return { refused: because("problem", { problem: world.error }) }
   const { topology, history, snapshot } = world
-  const start = options.scenario && inputForScenario(options.scenario, topology)
+  const isStarted = history.branch.inputs.length > 0
+  const start = options.scenario && !isStarted ? inputForScenario(options.scenario, topology) : undefined
   if (start && "refused" in start) {
     history.close()
     return start

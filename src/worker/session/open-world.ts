@@ -12,6 +12,7 @@ import type { FastForward, SavedBranch } from "../protocol/time.ts"
 import type { ScenarioStart } from "../protocol/scenario.ts"
 import type { SnapshotBytes } from "../protocol/snapshot.ts"
 import { decodeSnapshot, hasCommitTimes, isOnTheWay, type WorldSnapshot } from "../history/world-snapshot.ts"
+import { branchToOpening } from "./scenario-opening.ts"
 import { firstMinute } from "./timing.ts"
 
 /** The parameters for opening a simulated cluster (a world). */
@@ -32,8 +33,9 @@ export interface WorldOptions {
   readonly scenario?: ScenarioStart | undefined
   /** Overrides the number of workers, to test that it does not affect the history. */
   readonly workers?: number | undefined
-  /** Skips a part of the initial fast-forward, if it fits. */
+  /** Skips a part of the initial fast-forward, or the scenario's past, if it fits. */
   readonly snapshot?: SnapshotBytes | undefined
+  readonly openingSnapshotKey?: string | undefined
 }
 
 /** The options for a new world. */
@@ -87,9 +89,12 @@ export async function openWorld(
       ? env.openRemoteShards({ seed, topology: requested, epochMicros: options.epochMicros, shards: workers })
       : []
   const layout = split ?? { shardOf: () => 0, floor: 1 as Micros }
-  const history = await History.open([local, ...rest], layout, options.branches, options.branch)
   const snapshot = options.snapshot && workers === 1 ? await decodeSnapshot(options.snapshot) : undefined
-  const origin = { topology, epochMicros: options.epochMicros, inputs: history.branch.inputs }
+  const cluster = { topology, epochMicros: options.epochMicros }
+  const started = snapshot && options.scenario && branchToOpening(snapshot, cluster, options.scenario)
+  if (started) return { topology, history: await History.open([local], layout, [started]), snapshot }
+  const history = await History.open([local, ...rest], layout, options.branches, options.branch)
+  const origin = { ...cluster, inputs: history.branch.inputs }
   const fits =
     snapshot !== undefined && isOnTheWay(snapshot, origin, options.start.until) && hasCommitTimes(snapshot, commits)
   return { topology, history, snapshot: fits ? snapshot : undefined }

@@ -1,9 +1,11 @@
-import { beforeAll, expect, test } from "vitest"
+import { beforeAll, describe, expect, test } from "vitest"
 import { micros, seconds, type Micros } from "../../core/base/time.ts"
 import { stagedIncident } from "../../dev/testing/scenario-fixtures.ts"
 import { FakePage } from "../fixtures/page.ts"
 import type { Frame, WorkerRequest } from "../protocol/protocol.ts"
+import type { SnapshotBytes } from "../protocol/snapshot.ts"
 import { headStart } from "../protocol/time.ts"
+import { openingSnapshot } from "./opening-snapshot.ts"
 
 const incident = {
   seed: 1,
@@ -14,8 +16,9 @@ const preload = { type: "preload", ...incident } as const
 const justStarted = micros(headStart + 1)
 
 /** Opens the incident paused, and returns its first frame. */
-async function boot(page: FakePage): Promise<Frame> {
-  page.send({ type: "boot", id: 0, ...incident }, { type: "pace", playing: false, speed: 1 })
+async function boot(page: FakePage, change: object = {}): Promise<Frame> {
+  page.send({ type: "boot", id: 0, ...incident, ...change }, { type: "pace", playing: false, speed: 1 })
+  while (!page.last("booted")) await page.advance()
   return page.frame()
 }
 
@@ -40,9 +43,13 @@ async function outcomeOf(page: FakePage): Promise<object> {
   while ((await page.frame()).lines.length > 0);
   const lines = page.responses.flatMap((response) => (response.type === "frame" ? response.lines : []))
   const eventLog = lines.map(({ at, say, subject }) => `${at} ${say} ${subject}`).toSorted()
+  page.send({ type: "why", id: 2, question: { type: "object", key: "deployments/default/web" } })
+  while (!page.last("explained")) await page.advance()
+  const why = page.last("explained")?.explanation
+  expect(why?.chains[0]?.titleKey).toBe("why>here")
   page.send({ type: "save", id: 1 })
   await seek(seconds(75))
-  return { scenarioRun, eventLog, saved: page.last("saved")?.saved, past: await page.record() }
+  return { scenarioRun, eventLog, why, saved: page.last("saved")?.saved, past: await page.record() }
 }
 
 let expected: object
@@ -88,4 +95,44 @@ test("opening another cluster discards the preload @slow", async () => {
   const page = await pageAfter(preload)
   await page.boot(1, { nodes: 1 })
   expect((await boot(page)).now).toBe(justStarted)
+})
+
+describe("a snapshot at the opening", () => {
+  let snapshot: SnapshotBytes | undefined
+
+  beforeAll(async () => {
+    snapshot = await openingSnapshot(incident)
+  })
+
+  async function expectRestored(bytes: SnapshotBytes | undefined): Promise<void> {
+    const page = new FakePage(1)
+    const { now, scenarioRun } = await boot(page, { snapshot: bytes, openingSnapshotKey: "a" })
+    expect([page.last("booted")?.restoredAt, scenarioRun?.openedAt]).toEqual([now, now])
+    expect(await outcomeOf(page)).toEqual(expected)
+    expect(page.last("snapshot")).toBeUndefined()
+  }
+
+  test.each([
+    ["a first attempt", []],
+    ["a preloaded attempt", [preload]],
+  ])("from %s has the same history @slow", async (_, requests) => {
+    const page = await pageAfter(...requests)
+    page.send({ type: "boot", id: 0, ...incident, openingSnapshotKey: "a" })
+    while (!page.last("snapshot")) await page.advance()
+    await expectRestored(page.last("snapshot")?.snapshot)
+  })
+
+  test("from a site has the same history", () => expectRestored(snapshot))
+
+  test.each([
+    ["another script", { scenario: { ...incident.scenario, script: { ...stagedIncident, past: "21s" } } }],
+    ["another seed", { scenario: { ...incident.scenario, seed: 8 } }],
+    ["an exam", { scenario: { ...incident.scenario, student: "Ada" } }],
+    ["another cluster", { seed: 2 }],
+    ["damaged bytes", { snapshot: new Uint8Array([1, 2]) }],
+  ])("is ignored for %s @slow", async (_, change) => {
+    const page = new FakePage(1)
+    await boot(page, { snapshot, ...change })
+    expect(page.last("booted")).not.toHaveProperty("restoredAt")
+  })
 })

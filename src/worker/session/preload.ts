@@ -1,10 +1,8 @@
-import { micros, nextOnGrid } from "../../core/base/time.ts"
-import { isInScenarioPast } from "../history/scenario-runs.ts"
 import type { PreloadRequest } from "../protocol/protocol.ts"
 import type { WorkerEnvironment } from "./environment.ts"
 import { openObservedWorld, type ObservedWorld } from "./observed-world.ts"
 import { newWorldOptions } from "./open-world.ts"
-import { periodWithPast } from "../../world/scenarios/incident/contract.ts"
+import { runToOpening } from "./scenario-opening.ts"
 
 type Identity = Pick<PreloadRequest, "seed" | "topology"> & { readonly scenario?: object | undefined }
 
@@ -35,11 +33,10 @@ export class Preload {
   async #run({ seed, topology, scenario }: PreloadRequest, env: WorkerEnvironment): Promise<ObservedWorld | undefined> {
     const world = await openObservedWorld({ ...newWorldOptions(seed, topology, { workers: 1 }), scenario }, env)
     if ("refused" in world) return undefined
-    const { history } = world.observed
-    while (!this.#isStopped && isInScenarioPast(history.local.kernel)) {
-      await world.observed.runTo(nextOnGrid(micros(0), periodWithPast, history.now))
+    await runToOpening(world.observed, async () => {
       await new Promise<void>(env.soon)
-    }
+      return !this.#isStopped
+    })
     return world
   }
 }

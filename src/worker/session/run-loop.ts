@@ -1,6 +1,7 @@
 import { compareOutcomes } from "../../world/cluster/outcomes.ts"
 import { skipFoundNothing } from "../history/event-feed.ts"
 import type { RequestOf } from "./request-categories.ts"
+import { sendOpeningIfDue } from "./send-opening.ts"
 import { eventsPerPoll, type SessionState } from "./session-state.ts"
 import type { Opening } from "./opening.ts"
 import { isInScenarioPast } from "../history/scenario-runs.ts"
@@ -126,6 +127,7 @@ export class RunLoop {
       const atTarget = atStop && stop === target
       this.#state.drain()
       const seen = observed.poll(atStop)
+      if (atStop) sendOpeningIfDue(this.#state)
       if (observed.scenarioRuns.pauses()) timing.halt(history.now)
       const { isSkipping } = timing
       const missed = timing.arrived(history.now, atTarget, seen)

@@ -35,6 +35,8 @@ export class SessionState {
   readonly outbox = new Outbox()
   /** Set while a saved world is being replayed to the time it was saved. */
   opening: Opening | undefined
+  /** Set until the page has a snapshot of the scenario's opening, if it wants one. */
+  openingSnapshotKey: string | undefined
   /** The total characters of the commands and texts recorded so far. */
   textSize: number
   exam: Exam | undefined

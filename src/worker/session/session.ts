@@ -54,6 +54,8 @@ export class Session {
   static start(env: WorkerEnvironment, options: WorldOptions, world: ObservedWorld, from?: Opening): Session {
     const { observed, restoredAt } = world
     const state = new SessionState(env, world.topology, options, observed, from)
+    const isAtSnapshot = restoredAt === observed.history.now
+    if (!isAtSnapshot) state.openingSnapshotKey = options.openingSnapshotKey
     env.respond({
       type: "booted",
       id: state.openingId,

@@ -19,6 +19,22 @@ test("a saved cluster opens with the snapshot that the engine wrote for it", asy
   expect(engine.requests).toMatchObject([{ snapshot }, { snapshot: undefined }])
 })
 
+test("an incident starts from the opening that the engine wrote for it on an earlier visit", async () => {
+  const boot = (seed: number) =>
+    ({ type: "boot", id: 0, seed: 1, topology: {}, scenario: { type: "play/start", script: {}, seed } }) as const
+  const [earlier, later] = [new FakeEngine(), new FakeEngine()]
+  const snapshot = new Uint8Array([2])
+  withSnapshots(earlier.handle).send(boot(1))
+  await vi.runAllTimersAsync()
+  const key = earlier.requests.find((request) => request.type === "boot")?.openingSnapshotKey ?? ""
+  earlier.respond({ type: "snapshot", key, snapshot })
+  await vi.runAllTimersAsync()
+  const handle = withSnapshots(later.handle)
+  for (const seed of [1, 2]) handle.send(boot(seed))
+  await vi.runAllTimersAsync()
+  expect(later.requests).toMatchObject([{ snapshot }, { snapshot: undefined }])
+})
+
 test("requests that need the cluster wait for its snapshot in order, for up to 3 seconds", async () => {
   const engine = new FakeEngine()
   const handle = withSnapshots(engine.handle)

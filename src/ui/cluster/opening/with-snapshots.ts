@@ -1,6 +1,7 @@
 import type { EngineHandle } from "../../../worker/protocol/protocol.ts"
-import type { SnapshotBytes } from "../../../worker/protocol/snapshot.ts"
+import { bootKey, type SnapshotBytes } from "../../../worker/protocol/snapshot.ts"
 import { loadBootSnapshot, loadSnapshot } from "./boot-snapshots.ts"
+import { isEmbedded } from "../../platform/is-embedded.ts"
 import { findSnapshot, storeSnapshot } from "../saving/snapshot-store.ts"
 
 type SentRequest = Parameters<EngineHandle["send"]>[0]
@@ -40,10 +41,14 @@ const needsNoWorld = ({ type }: SentRequest): boolean => /^(lesson|scenario)\//.
 function addSnapshot(request: SentRequest, engineDownload: Promise<void>): Promise<SentRequest> | undefined {
   if (request.type === "boot") {
     const path = request.prepared?.snapshotPath
-    const loadBooted = (): Promise<SnapshotBytes | undefined> => loadBootSnapshot(request.seed, request.topology)
-    const load = (): Promise<SnapshotBytes | undefined> =>
-      path === undefined ? loadBooted() : loadSnapshot(path).catch(loadBooted)
-    return engineDownload.then(() => inTime(load())).then((snapshot) => ({ ...request, snapshot }))
+    const { seed, topology, scenario } = request
+    const openingSnapshotKey = scenario && !isEmbedded ? `opening/${bootKey(seed, topology, scenario)}` : undefined
+    const loadBooted = (): Promise<SnapshotBytes | undefined> => loadBootSnapshot(seed, topology, scenario)
+    const load = async (): Promise<SnapshotBytes | undefined> => {
+      if (openingSnapshotKey !== undefined) return (await findSnapshot(openingSnapshotKey)) ?? loadBooted()
+      return path === undefined ? loadBooted() : loadSnapshot(path).catch(loadBooted)
+    }
+    return engineDownload.then(() => inTime(load())).then((snapshot) => ({ ...request, snapshot, openingSnapshotKey }))
   }
   if (request.type === "open" && request.from.type === "saved" && request.from.snapshotKey !== undefined)
     return inTime(findSnapshot(request.from.snapshotKey)).then((snapshot) => ({ ...request, snapshot }))

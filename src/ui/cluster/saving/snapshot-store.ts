@@ -7,7 +7,7 @@ import { databaseIn } from "../../platform/database.ts"
 
 /** A snapshot takes about a megabyte. Clusters that were used less recently are replayed. */
 const snapshotsMax = 10
-/** The entry that lists the clusters with a snapshot, the most recent first. */
+/** The entry that lists the keys, the most recent first. A key is a cluster's ID, or names an incident's opening. */
 const recentKey = "recent/"
 
 let store: UseStore | undefined
@@ -20,21 +20,21 @@ async function attempt<T>(action: (store: UseStore) => Promise<T>): Promise<T | 
   }
 }
 
-export async function findSnapshot(clusterId: string): Promise<SnapshotBytes | undefined> {
-  const found = await attempt((snapshots) => get<unknown>(clusterId, snapshots))
+export async function findSnapshot(key: string): Promise<SnapshotBytes | undefined> {
+  const found = await attempt((snapshots) => get<unknown>(key, snapshots))
   return found instanceof Uint8Array ? (found as SnapshotBytes) : undefined
 }
 
-export const storeSnapshot = (clusterId: string, snapshot: SnapshotBytes): Promise<void> =>
+export const storeSnapshot = (key: string, snapshot: SnapshotBytes): Promise<void> =>
   attempt(async (snapshots) => {
     const before = await get<unknown>(recentKey, snapshots)
-    const recent = [...new Set([clusterId, ...(Array.isArray(before) ? before.map(String) : [])])]
+    const recent = [...new Set([key, ...(Array.isArray(before) ? before.map(String) : [])])]
     await delMany(recent.splice(snapshotsMax), snapshots)
     await set(recentKey, recent, snapshots)
-    await set(clusterId, snapshot, snapshots)
+    await set(key, snapshot, snapshots)
   })
 
-export const removeSnapshot = (clusterId: string): Promise<void> => attempt((snapshots) => del(clusterId, snapshots))
+export const removeSnapshot = (key: string): Promise<void> => attempt((snapshots) => del(key, snapshots))
 
 /** Runs a write of the user's work. If the disk is full, deletes all snapshots and tries once more. */
 export async function withRoomFromSnapshots<T>(write: () => Promise<T>): Promise<T> {
