@@ -11,6 +11,7 @@ import { classSheet } from "./benches/class-sheet.ts"
 import { freshClone } from "./benches/clone.ts"
 import { grading } from "./benches/grading.ts"
 import { idle } from "./benches/idle.ts"
+import { incidentEngine } from "./benches/incident-engine.ts"
 import { incidents } from "./benches/incidents.ts"
 import { monitoring } from "./benches/monitoring.ts"
 import { kernelEvents } from "./benches/kernel-events.ts"
@@ -39,6 +40,7 @@ const benches: readonly Bench[] = [
   ...embeds,
   ...opening,
   ...incidents,
+  ...incidentEngine,
   scenarios,
   grading,
   classSheet,
