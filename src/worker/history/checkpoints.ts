@@ -76,21 +76,29 @@ export class Checkpoints {
 
   /** The least useful checkpoint, if one should be removed. */
   #victim(branches: readonly Branch[]): Checkpoint | undefined {
+    const closest = this.#leastUseful(branches, gapFactor)
+    if (closest && closest.worth < workBetweenMillis) return closest.checkpoint
+    return this.#all.length > checkpointsMax ? this.#leastUseful(branches, gapFactorAtLimit)?.checkpoint : undefined
+  }
+
+  /** A checkpoint's worth is the gap that it would leave, divided by the factor for its age. */
+  #leastUseful(
+    branches: readonly Branch[],
+    factorOf: (age: number) => number,
+  ): { readonly checkpoint: Checkpoint; readonly worth: number } | undefined {
     const worth = new Map<Checkpoint, number>(this.#all.map((checkpoint) => [checkpoint, 0]))
     for (const branch of branches) {
       const line = this.#of(branch)
       line.forEach((checkpoint, i) => {
         const [before, after] = [line[i - 1], line[i + 1]]
         const here =
-          before && after ? (after.workMillis - before.workMillis) / gapFactor(branch.end - checkpoint.now) : Infinity
+          before && after ? (after.workMillis - before.workMillis) / factorOf(branch.end - checkpoint.now) : Infinity
         worth.set(checkpoint, Math.max(worth.get(checkpoint) ?? 0, here))
       })
     }
     let victim: Checkpoint | undefined
     for (const [checkpoint, each] of worth) if (!victim || each < (worth.get(victim) ?? 0)) victim = checkpoint
-    return victim && (this.#all.length > checkpointsMax || (worth.get(victim) ?? 0) < workBetweenMillis)
-      ? victim
-      : undefined
+    return victim && { checkpoint: victim, worth: worth.get(victim) ?? 0 }
   }
 }
 
@@ -98,4 +106,13 @@ export class Checkpoints {
 function gapFactor(age: number): number {
   const times = Math.max(1, age / ageNear)
   return Math.min(Math.min(times, timesFar) ** 1.5 * Math.max(1, times / timesFar) ** 4, gapFactorMax)
+}
+
+/**
+ * Like {@link gapFactor}, for a busy cluster that has reached `checkpointsMax`. All its gaps are long enough to notice,
+ * so those of the last hour are nearly even, which shortens the slowest seek.
+ */
+function gapFactorAtLimit(age: number): number {
+  const times = Math.max(1, age / ageNear)
+  return Math.min(Math.min(times, timesFar) ** 0.25 * Math.max(1, times / timesFar) ** 6, gapFactorMax)
 }

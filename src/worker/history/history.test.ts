@@ -100,6 +100,20 @@ describe("checkpoints", () => {
     expect(gapAt(59_900)).toBeLessThan(60)
     expect(gapAt(50_000)).toBeGreaterThan(gapAt(59_900))
   })
+
+  it("leave no gap of more than a hundredth of a busy hour", () => {
+    const branches = new Branches()
+    const checkpoints = new Checkpoints()
+    const times = Array.from({ length: 720 }, (_, i) => 5 * i)
+    for (const at of times) {
+      branches.extend(1, [], seconds(at))
+      checkpoints.add({ ...checkpoint(at, at), workMillis: 25 * at })
+      checkpoints.prune(branches.all)
+    }
+    const gaps = times.map((at) => seconds(at) - (checkpoints.nearest(branches.get(1), seconds(at))?.now ?? 0))
+    expect(checkpoints.size).toBe(192)
+    expect(Math.max(...gaps)).toBeLessThan(seconds(36))
+  })
 })
 
 describe("branches", () => {

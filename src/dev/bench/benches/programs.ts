@@ -85,6 +85,7 @@ export const programs: readonly Bench[] = [
     title: "Seek anywhere in that hour, CPU time",
     unit: "ms",
     aim: { atMost: 1_000 },
+    speedup: 1.5,
     run: part("seek"),
   },
   {
