@@ -40,6 +40,7 @@ function watchMilestones(button: string): void {
 
 async function visit(browser: Browser, url: string, bytesSent: () => number): Promise<Visit> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 700 }, serviceWorkers: "block" })
+  page.setDefaultTimeout(120_000)
   await page.addInitScript(watchMilestones, lessonAction)
   const [cpuBefore, bytesBefore] = [await cpuSecondsOf(browser), bytesSent()]
   await page.goto(url, { waitUntil: "commit" })
