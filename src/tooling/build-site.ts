@@ -28,7 +28,7 @@ export async function buildSite(
   site: SiteOptions = {},
 ): Promise<void> {
   generate()
-  const hash = sourceHash()
+  const hash = [sourceHash(), ...(site.omit ?? [])].join(" without ")
   if (isBuilt(join(root, directory), hash)) return
   // With any other inherited value, Vite would bundle React's development build.
   process.env["NODE_ENV"] = "production"

@@ -11,6 +11,8 @@ type Reporter = (event: BuildEvent) => void | Promise<void>
 export interface SiteOptions {
   /** By default, the progress is printed. */
   readonly report?: Reporter
+  /** Parts to leave out, for tests that do not use them. */
+  readonly omit?: readonly PartName[]
 }
 
 declare module "vite" {
@@ -24,25 +26,29 @@ const loadParts = (): Promise<typeof Parts> => import(new URL("parts.ts", import
 
 /** `packages` holds the npm packages bundled into the page and its workers. */
 export function site(packages: Set<string>): Plugin {
-  let report: Reporter = logProgress
+  let options: Required<SiteOptions> = { report: logProgress, omit: [] }
   return {
     name: "site",
     async configResolved(config) {
-      report = config.site?.report ?? report
-      if (config.command === "build") await report({ type: "progress", step: "page" })
+      options = { ...options, ...config.site }
+      if (config.command === "build") await options.report({ type: "progress", step: "page" })
     },
     // This thread is idle while the bundler renders and minifies the page. An error is reported by the next import.
     renderStart: () => void loadParts().catch(() => undefined),
-    writeBundle: ({ dir = "" }) => writeParts(dir, packages, report),
+    writeBundle: ({ dir = "" }) => writeParts(dir, packages, options),
     configureServer: ({ middlewares }) => void middlewares.use(serveParts),
   }
 }
 
-async function writeParts(folder: string, packages: Set<string>, report: Reporter): Promise<void> {
+async function writeParts(
+  folder: string,
+  packages: Set<string>,
+  { report, omit }: Required<SiteOptions>,
+): Promise<void> {
   const { parts } = await loadParts()
   const built = new Map(readSite(folder))
   let unreported = new Map(built)
-  for (const step of partNames) {
+  for (const step of partNames.filter((name) => !omit.includes(name))) {
     await report({ type: "progress", step })
     const advance = everyFifth((percent) => void report({ type: "progress", step, percent }))
     for (const [path, text] of await parts[step]({ site: built, packages, advance })) {
