@@ -28,11 +28,13 @@ export async function replaceBuild(
   mkdirSync(output)
   try {
     await build(output)
+    writeFileSync(join(output, stampName), hash)
     if (isBuilt(directory, hash)) return
+    // The stamp goes first, so that an interruption cannot leave it on half a build.
+    rmSync(join(directory, stampName), { force: true })
     removeDirectory(directory)
     mkdirSync(dirname(directory), { recursive: true })
     move(output, directory)
-    writeFileSync(join(directory, stampName), hash)
   } finally {
     removeDirectory(output)
   }
@@ -43,7 +45,8 @@ function move(from: string, to: string): void {
     renameSync(from, to)
   } catch {
     // Windows refuses while a virus scanner reads a file. Or another command has just put the same files there.
-    cpSync(from, to, { recursive: true, force: false })
+    cpSync(from, to, { recursive: true, force: false, filter: (path) => !path.endsWith(stampName) })
+    cpSync(join(from, stampName), join(to, stampName), { force: false })
   }
 }
 

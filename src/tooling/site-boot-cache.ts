@@ -35,12 +35,16 @@ for (const name of readdirSync(cache)) if (!name.startsWith(version)) rmSync(joi
 
 async function cached(key: unknown, compute: () => Promise<Uint8Array | string>): Promise<Buffer<ArrayBuffer>> {
   const path = join(cache, `${version}-${digestOf([JSON.stringify(key)])}`)
-  if (!existsSync(path)) {
+  if (existsSync(path)) return readFileSync(path)
+  const content = Buffer.from(await compute())
+  try {
     // Two builds may run at once, and neither must read half a file.
-    writeFileSync(`${path}.${process.pid}`, await compute())
+    writeFileSync(`${path}.${process.pid}`, content)
     renameSync(`${path}.${process.pid}`, path)
+  } catch {
+    // A build of other sources has emptied the cache.
   }
-  return readFileSync(path)
+  return content
 }
 const snapshotOf = (topology: Topology): Promise<SnapshotBytes> => cached(topology, () => bootSnapshot(topology))
 

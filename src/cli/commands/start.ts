@@ -44,7 +44,7 @@ async function start(options: ListenOptions): Promise<number> {
   } finally {
     stop.abort()
     server.close()
-    // A waiting browser first gets the news of a failure.
+    // Let waiting responses send the failure page before closing.
     setImmediate(() => server.closeAllConnections())
   }
 }

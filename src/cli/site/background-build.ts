@@ -6,6 +6,8 @@ import { progressText, type BuildEvent } from "../../tooling/site/steps.ts"
 import { buildFailure, packageRoot } from "./built-site.ts"
 import type { GrowingSite } from "./growing-site.ts"
 
+const quietMillis = 2_000
+
 /**
  * Brings a clone's site up to date in another process, and adds each finished part to `site`. Rejects if the build fails
  * before the lessons work.
@@ -14,7 +16,10 @@ export async function buildInBackground(site: GrowingSite, url: string, signal: 
   const worker = fork(join(packageRoot, "src/tooling/site/build-worker.ts"), { serialization: "advanced" })
   signal.addEventListener("abort", () => worker.kill("SIGKILL"))
   let hasLessons = false
+  // Without an answer, the service worker would soon open the previous build.
+  const slowCheck = setTimeout(() => site.showProgress("Looking for changes in the source code"), quietMillis).unref()
   worker.on("message", (event: BuildEvent) => {
+    clearTimeout(slowCheck)
     if (event.type === "progress") {
       console.error(progressText(event))
       return site.showProgress(progressText(event))

@@ -63,3 +63,9 @@ test("after a failed build, finished files are served and the others say why the
   expect(await (await request("manual/")).answer).toMatch(/^500 .*The build failed/s)
   expect(await (await request("")).answer).toBe("200 page")
 })
+
+test("a tab of an earlier build does not wait for its files", async () => {
+  const { site, request } = await serve()
+  site.add(filesOf({ "index.html": "page" }))
+  expect(await (await request("assets/engine-old.js")).answer).toMatch(/^404/)
+})

@@ -30,13 +30,19 @@ export class GrowingSite {
 
   readonly handle: RequestListener = (request, response) => {
     const retry = (): void => {
-      if (this.#state === "building" && !this.#files.has(pathOf(request))) return this.#wait(request, response)
+      if (this.#mayArrive(pathOf(request))) return this.#wait(request, response)
       this.#waiting.delete(retry)
       this.#answer(request, response)
     }
     this.#waiting.add(retry)
     response.on("close", () => this.#waiting.delete(retry))
     retry()
+  }
+
+  #mayArrive(path: string): boolean {
+    // A page asks for these only once they exist, so a missing one belongs to an earlier build.
+    const isOutdated = this.#files.size > 0 && /^(assets|course|boot|openings)\//.test(path)
+    return this.#state === "building" && !this.#files.has(path) && !isOutdated
   }
 
   #wake(): void {
