@@ -1,6 +1,6 @@
 // @slow
 // What the page downloads, and when.
-import { globSync, readFileSync } from "node:fs"
+import { globSync, readdirSync, readFileSync } from "node:fs"
 import type { Page } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
@@ -74,7 +74,7 @@ test("the code of optional tools and add-ons is not in the engine's own file", (
   }
 })
 
-test("a part of the engine that cannot be downloaded is reported, and the command runs after a retry @long", async ({
+test("a part of the engine that cannot be downloaded is reported, and the command runs after a retry", async ({
   page,
 }) => {
   const cluster = await EngineDriver.open(page)
@@ -103,4 +103,18 @@ test("a saved cluster is kept if a part of the engine cannot be downloaded when 
   await page.context().unrouteAll()
   await page.getByRole("button", { name: "Try again" }).click()
   await expect(page.getByTestId("card-pods/default/kept")).toBeVisible()
+})
+
+test("without a service worker, commands still run after the connection is lost", async ({ page, context }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, "serviceWorker"))
+  const missing = new Set(readdirSync("e2e/output/site/assets").filter((name) => name.startsWith("engine-part")))
+  context.on("requestfinished", (request) => {
+    if (request.resourceType() !== "fetch") missing.delete(request.url().replace(/.*\//, ""))
+  })
+  await page.goto("/?sandbox")
+  const terminal = await new Terminal(page).open()
+  await expect.poll(() => [...missing]).toEqual([])
+  await context.route("**/engine-part-*", (route) => route.abort())
+  await terminal.submit("kubectl describe node node-1 | grep -E '^Name:'")
+  await terminal.expectText(/Name: +node-1/)
 })

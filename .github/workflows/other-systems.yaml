@@ -1,4 +1,4 @@
-# This is apart from test.yaml, so that a failure on these systems does not stop the site from being published.
+# This is separate from test.yaml, so that a failure on these systems does not stop the site from being published.
 name: Other systems
 
 on:

@@ -26,14 +26,17 @@ export function engineParts(): Plugin {
     options: ({ input }) => void (hasParts = typeof input === "string" && input.endsWith("/engine.worker.ts")),
     outputOptions: (options) => (hasParts ? { ...options, ...output } : options),
     load: { filter: { id: /\.on-demand\.ts$/ }, handler: (id) => stubOf(id, readFileSync(id, "utf8")) },
-    renderChunk(code, { isEntry, imports, dynamicImports, fileName }) {
+    renderChunk(code, { isEntry, imports, dynamicImports, fileName }, _options, { chunks }) {
       if (!hasParts) return undefined
       const linked = code.replaceAll(compiledImport, "$1")
       if (isEntry && imports.length > 0) this.error(`the engine must start from one file, but needs ${imports.join()}`)
       if (/requirePart\(Promise/.test(linked))
         this.error(`${fileName} does not load each of its parts from a file of its own: ${dynamicImports.join()}`)
+      const parts = Object.keys(chunks)
+        .filter((name) => name !== fileName)
+        .map((name) => `./${basename(name)}`)
       return isEntry
-        ? `(function (exports) {${linked}\n})(self.engineExports = {})`
+        ? `self.engineParts = ${JSON.stringify(parts)};(function (exports) {${linked}\n})(self.engineExports = {})`
         : `self.downloadedPart = function (require, exports) {${linked}\n}`
     },
   }

@@ -1,6 +1,6 @@
 import { statSync } from "node:fs"
 import { join, resolve } from "node:path"
-import { withBase } from "../../tooling/site-files.ts"
+import { withBase, type SiteFiles } from "../../tooling/site-files.ts"
 import type { Command } from "../command.ts"
 import { CliError, reportingErrors } from "../errors.ts"
 import { parseFlags } from "../flags.ts"
@@ -58,20 +58,21 @@ async function build(args: readonly string[]): Promise<number> {
     throw new CliError(`--out: ${out} contains Orrery's source code; choose another directory`)
   if (statSync(out, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new CliError(`--out: ${out} is not a directory`)
-  const site = builtSite()
-  writeSite(
-    withBase(
-      course ? await withBootFiles(withCourse(site, course), course, await incidentSnapshots(course)) : site,
-      base,
-    ),
-    out,
-  )
+  const site = course ? await siteOf(course) : builtSite()
+  writeSite(withBase(site, base), out)
   if (course?.syllabus && course.syllabus.id === undefined)
     console.log(
       "The course has no id, so browsers recognize it by its title or its address. Add one to index.yaml, such as id: k8s-spring.",
     )
   console.log(`Wrote the site to ${out}. Serve it under ${base === "./" ? "any path" : base}`)
   return 0
+}
+
+async function siteOf(course: Library): Promise<SiteFiles> {
+  const site = withCourse(builtSite(), course)
+  const incidents = await incidentSnapshots(course)
+  console.error("Booting the course's most used clusters")
+  return withBootFiles(site, course, incidents)
 }
 
 function validCourse(directory: string): Library {

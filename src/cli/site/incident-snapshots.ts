@@ -17,7 +17,9 @@ const incidentsMax = 20
 /** The opening of each incident in a course that is the same for every student, by {@link bootKey}. */
 export async function incidentSnapshots(library: Library): Promise<ReadonlyMap<string, SnapshotBytes>> {
   const snapshots = new Map<string, SnapshotBytes>()
-  for (const start of fixedIncidents(library).slice(0, incidentsMax)) {
+  const starts = fixedIncidents(library).slice(0, incidentsMax)
+  for (const [index, start] of starts.entries()) {
+    console.error(`Simulating the past of incident ${index + 1} of ${starts.length}`)
     const snapshot = await openingSnapshot(start)
     if (snapshot) snapshots.set(bootKey(start.seed, start.topology, start.scenario), snapshot)
   }

@@ -18,6 +18,7 @@ import type { JsonObject } from "../../core/base/json.ts"
 import { readTopology } from "../../world/cluster/topology.ts"
 import { incidentReport } from "../../world/scenarios/incident/report.ts"
 import { recordedPointsOf } from "./recorded-points.ts"
+import { DownloadError } from "../../core/base/download-error.ts"
 
 /** A command in the instructor's scenario is malformed, which is never the student's fault. */
 export class ScenarioMistake extends Error {}
@@ -128,7 +129,8 @@ function gradeAsSeen(
   try {
     const saved = { ...submitted.saved, topology: JSON.parse(JSON.stringify(topology)) as JsonObject }
     return gradeRun({ ...scenario, topology, script }, undefined, { ...submitted, saved })
-  } catch {
+  } catch (error) {
+    if (error instanceof DownloadError) throw error
     return undefined
   }
 }

@@ -14,3 +14,8 @@ export type DataDownload = Exclude<Download, "part">
 /** The download whose failure an error message reports, if any. */
 export const failedDownloadIn = (message: string): Download | undefined =>
   (Object.keys(downloadErrors) as Download[]).find((name) => message.includes(downloadErrors[name]))
+
+/** Asks an engine worker to download all its parts now. */
+export interface DownloadParts {
+  readonly type: "download-parts"
+}

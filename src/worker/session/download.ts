@@ -1,5 +1,6 @@
 // Downloads rarely used parts of the engine. A download blocks the worker, so no simulated time passes meanwhile.
 import { downloadErrors, type DataDownload, type Download } from "../protocol/downloads.ts"
+import { DownloadError } from "../../core/base/download-error.ts"
 
 /** Set by `sandboxed-worker.ts` and by the scripts that it names. */
 const sandbox = self as unknown as {
@@ -33,7 +34,7 @@ export function blockingDownload<T>(name: Download, load: () => T): T {
   try {
     return load()
   } catch (cause) {
-    throw new Error(downloadErrors[name], { cause })
+    throw new DownloadError(downloadErrors[name], { cause })
   } finally {
     reportBlocked(false)
   }

@@ -16,6 +16,8 @@ import type { WorkerEnvironment } from "./environment.ts"
 import type { Shard, ShardSetup } from "../shards/shard.ts"
 import type { Visibility } from "./visibility.ts"
 import { grade, verify, testManifest, checkDraft } from "./batch-jobs.on-demand.ts"
+import type { DownloadParts } from "../protocol/downloads.ts"
+import { downloadAllParts } from "./download-parts.ts"
 
 /**
  * The most nodes that are simulated in a single worker. One worker is two to four times faster than two, because
@@ -108,6 +110,7 @@ self.onmessage = ({
   | OpenShardRequest
   | Ping
   | Visibility
+  | DownloadParts
   | GradeRequest
   | VerifyRequest
   | ManifestTestRequest
@@ -118,6 +121,8 @@ self.onmessage = ({
   else if ("guest" in data) guests.handle(data, ports[0])
   else if (data.type === "ping") answerPing(data)
   else if (data.type === "visibility") isHidden = data.hidden
+  // A part that fails now is tried again when it is needed.
+  else if (data.type === "download-parts") downloadAllParts().catch(() => undefined)
   else if (data.type === "grade")
     void grade(data.scenario, data.submission, data.archive).then((row) => self.postMessage(row))
   else if (data.type === "verify") self.postMessage(verify(data))

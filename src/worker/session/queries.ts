@@ -42,13 +42,17 @@ export class Queries {
 
   answer(request: Query): void | Promise<void> {
     try {
-      return this.#answer(request)
+      return this.#answer(request)?.catch((error: unknown) => this.#refuseIfPartIsMissing(request, error))
     } catch (error) {
-      if (failedDownloadIn(String(error)) !== "part") throw error
-      // A query changes nothing, so the world can go on. The user did not ask for the coach's advice.
-      if (request.type === "coach") this.#state.env.respond({ type: "coached", id: request.id, advice: undefined })
-      else this.#state.refuse({ why: because("problem", { problem: downloadErrors.part }) }, request)
+      this.#refuseIfPartIsMissing(request, error)
     }
+  }
+
+  #refuseIfPartIsMissing(request: Query, error: unknown): void {
+    if (failedDownloadIn(String(error)) !== "part") throw error
+    // A query changes nothing, so the world can go on. The user did not ask for the coach's advice.
+    if (request.type === "coach") this.#state.env.respond({ type: "coached", id: request.id, advice: undefined })
+    else this.#state.refuse({ why: because("problem", { problem: downloadErrors.part }) }, request)
   }
 
   #answer(request: Query): void | Promise<void> {
@@ -83,25 +87,28 @@ export class Queries {
       case "requests":
         return this.#listRequests(request)
       case "replay":
-        return this.#inBackground(async () =>
+        return this.#inBackground(request, async () =>
           env.respond({ type: "replayed", id, ...(await replayBranch(history, request.branch, request.until, soon)) }),
         )
       case "diagnose":
-        return this.#inBackground(async () =>
+        return this.#inBackground(request, async () =>
           env.respond({ type: "diagnosed", id, ...(await this.#goalFeedback.report(request)) }),
         )
       case "why":
-        return this.#inBackground(() => this.#explain(request))
+        return this.#inBackground(request, () => this.#explain(request))
       case "survey":
-        return this.#inBackground(async () => env.respond(await observed.impactAnalyzer.handle(request)))
+        return this.#inBackground(request, async () => env.respond(await observed.impactAnalyzer.handle(request)))
       default:
         return request satisfies never
     }
   }
 
   /** Runs slow queries one at a time. They work on temporary copies of the world, so the world itself keeps running. */
-  #inBackground(query: () => Promise<void>): void {
-    this.#queue = this.#queue.then(() => (this.#state.isStopped ? undefined : query())).catch(this.#state.fail)
+  #inBackground(request: Query, query: () => Promise<void>): void {
+    this.#queue = this.#queue
+      .then(() => (this.#state.isStopped ? undefined : query()))
+      .catch((error: unknown) => this.#refuseIfPartIsMissing(request, error))
+      .catch(this.#state.fail)
   }
 
   async #explain({ id, question }: RequestOf<"why">): Promise<void> {
@@ -120,7 +127,7 @@ export class Queries {
     const answer = (): void =>
       isAvailable() ? state.env.respond(requestLog.list(query)) : state.refuse({ why: because("paths/off") }, query)
     if (!query.search || !isAvailable()) return answer()
-    this.#inBackground(async () => {
+    this.#inBackground(query, async () => {
       await requestLog.search(query)
       if (!state.isStopped) answer()
     })

@@ -10,6 +10,7 @@ import { isFirstVisit } from "../../platform/first-visit.ts"
 import "../layout/style.css"
 import type { Destination } from "../../navigation/destination.ts"
 import { engineDownloadEnds } from "./engine-download.ts"
+import { prepareForOffline } from "../../platform/offline/register.ts"
 
 if (isLive) void import("../live/start.tsx").then(({ startLivePage }) => startLivePage())
 else void start()
@@ -27,7 +28,7 @@ async function start(): Promise<void> {
   const engine = openEngine(() => {
     const worker = startWorker()
     engineDownload = engineDownloadEnds(worker)
-    return reportVisibility(worker)
+    return prepareForOffline(reportVisibility(worker))
   })
   const { loadLanguage, startPage } = await page
   await loadLanguage()

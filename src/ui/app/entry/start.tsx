@@ -23,7 +23,7 @@ import { startSite } from "./start-site.ts"
 
 export { loadLanguage } from "../../learning/course/language.ts"
 
-/** The time that the engine gets for what the user did while it was loading. */
+/** Delays prefetching, so that the engine can handle an early click. */
 const firstActionMillis = 2_000
 
 /** Renders the page at once, while the engine boots the simulated cluster. */

@@ -25,6 +25,7 @@ import { predicateStatement } from "./predicates.ts"
 import { syncStatement } from "./sync.ts"
 import { code, listed } from "./wording.ts"
 import { metricStatement } from "./metrics.ts"
+import { DownloadError } from "../../../core/base/download-error.ts"
 
 /** Each part is evaluated again for every part around it. */
 const explanationFuel = 20 * fuelMax
@@ -43,7 +44,8 @@ export function statementsOn(ctx: EvalContext, condition: Condition, desired = t
     // To name only some alternatives would steer the learner to those, and the usual one may be missing.
     const isPartial = described.some(({ hasAlternative, statements }) => hasAlternative && statements.length === 0)
     return described.flatMap(({ hasAlternative, statements }) => (hasAlternative && isPartial ? [] : statements))
-  } catch {
+  } catch (error) {
+    if (error instanceof DownloadError) throw error
     // A finding is only advice. Whatever an author's expression does to it, the run and its grade must stand.
     return []
   }

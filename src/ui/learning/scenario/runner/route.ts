@@ -38,11 +38,12 @@ export async function routeScenario(
   return screen
 }
 
-/** The cluster of the scenario's latest run, if another tab has it. */
+/** The cluster of the scenario's latest run among those that other tabs have. */
 async function runInOtherTab(scenario: Scenario): Promise<string | undefined> {
   if (isEmbedded) return undefined
-  const latest = (await refreshClusters()).find((cluster) => scenarioOfActivity(activityIn(cluster)) === scenario.name)
-  return latest && (await isInOtherTab(latest.id)) ? latest.id : undefined
+  const runs = (await refreshClusters()).filter((cluster) => scenarioOfActivity(activityIn(cluster)) === scenario.name)
+  for (const { id } of runs) if (await isInOtherTab(id)) return id
+  return undefined
 }
 
 export async function routeRun(
