@@ -120,7 +120,7 @@ const directions = [
     name: "tests-stay-below",
     comment: "A test of the engine may build whole clusters, but must not import the worker or the page",
     from: { path: `${engine}.*${test}|^src/dev/testing/` },
-    to: { path: "^src/", pathNot: folders([engineGroups, "dev/testing"]) },
+    to: { path: "^src/", pathNot: [folders([engineGroups, "dev/testing"]), "^src/tooling/test-tiers"] },
   },
   {
     name: "testing-is-for-tests",

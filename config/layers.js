@@ -10,7 +10,8 @@ export const layers = {
     ["worker"],
     ["messages"],
     ["tooling"],
-    ["ui", "embed", "cli", "library", "dev"],
+    ["ui", "embed", "cli", "library"],
+    ["dev"],
   ],
   "src/core": [["base"], ["cel", "git"], ["sim", "api"], ["promql"]],
   "src/machine": [

@@ -28,7 +28,7 @@ export async function incidentSnapshots(library: Library): Promise<ReadonlyMap<s
 
 /** The requests with which the page starts those incidents. */
 export const fixedIncidents = (library: Library): readonly Start[] =>
-  [...unassignedDrills(library), ...linkedIncidents(library)].flatMap((draw) => startOf(draw) ?? [])
+  [...linkedIncidents(library), ...unassignedDrills(library)].flatMap((draw) => startOf(draw) ?? [])
 
 /** An exam, and a drill that a syllabus lists, run with each student's own seed. */
 function unassignedDrills({ drills, bundles, syllabus }: Library): readonly Draw[] {
@@ -41,7 +41,14 @@ function unassignedDrills({ drills, bundles, syllabus }: Library): readonly Draw
 /** The incidents that a lesson or the syllabus links to by their code, except in exam mode. */
 function linkedIncidents({ courses, bundles, syllabus }: Library): readonly Draw[] {
   const lessons = courses.flatMap((course) => course.lessons).map(({ folder }) => bundles[folder])
-  const names = JSON.stringify([syllabus, lessons]).match(/(?<=scenario=)incident-\w\d-\d+\b(?!&exam)/g)
+  const queries =
+    JSON.stringify([syllabus, lessons])
+      .replaceAll("&amp;", "&")
+      .match(/\?[\w=&%-]+/g) ?? []
+  const names = queries
+    .map((query) => new URLSearchParams(query))
+    .filter((query) => !query.has("exam"))
+    .flatMap((query) => query.getAll("scenario"))
   return [...new Set(names)].flatMap((name) => {
     const code = codeInName(name)
     if (!code) return []

@@ -41,7 +41,10 @@ export class CausalQuery {
     const { kernel } = this.#history.local
     const isInterrupted = (): boolean => this.#history.local.kernel !== kernel
     const scenarioRun = this.#scenarioRuns.view
-    const past = new RecordedPast(this.#history, this.#kept, this.#yieldToTasks)
+    const past = new RecordedPast(this.#history, this.#kept, async () => {
+      await this.#yieldToTasks()
+      if (isInterrupted()) throw new Error("a seek interrupted the replay")
+    })
     try {
       const explaining = explain(question, {
         nameOf: (host) => kernel.hosts[host - 1]?.spec.name ?? "",

@@ -279,7 +279,10 @@ export class History {
     await this.#reach(world, at, async () => {
       // Keep checkpoints of the past that a snapshot skipped, so that it is replayed only once.
       const isSkipped = world.now < Math.min(this.#restored?.now ?? 0, target.end)
-      if (isSkipped && this.#checkpoints.shouldAdd(target, world)) await this.#checkpoint(world)
+      if (isSkipped && this.#checkpoints.shouldAdd(target, world)) {
+        await this.#checkpoint(world)
+        await this.#prune()
+      }
       await yieldToTasks()
       return true
     })

@@ -51,7 +51,7 @@ export class KeptSpans {
 const endOf = (span: KeptSpan, inputs: readonly Input[]): Micros =>
   Math.min(span.until, sharedBy(span.inputs, inputs).until) as Micros
 
-/** Where a span starts if it is cut off at `until`. The result is not before `until` if nothing of it can be used. */
+/** Where a span starts if it is cut off at `until`. Returns `until` or later if the span cannot be used. */
 function startOf(span: KeptSpan, inputs: readonly Input[], until: Micros): Micros {
   const { after, causes, ledger } = span
   // A later restore of etcd has removed changes that still existed at `until`.

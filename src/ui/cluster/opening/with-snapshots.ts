@@ -2,7 +2,7 @@ import type { EngineHandle } from "../../../worker/protocol/protocol.ts"
 import { bootKey, type SnapshotBytes } from "../../../worker/protocol/snapshot.ts"
 import { loadBootSnapshot, loadSnapshot } from "./boot-snapshots.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
-import { findSnapshot, storeSnapshot } from "../saving/snapshot-store.ts"
+import { findSnapshot, openingPrefix, storeSnapshot } from "../saving/snapshot-store.ts"
 
 type SentRequest = Parameters<EngineHandle["send"]>[0]
 
@@ -42,7 +42,7 @@ function addSnapshot(request: SentRequest, engineDownload: Promise<void>): Promi
   if (request.type === "boot") {
     const path = request.prepared?.snapshotPath
     const { seed, topology, scenario } = request
-    const openingSnapshotKey = scenario && !isEmbedded ? `opening/${bootKey(seed, topology, scenario)}` : undefined
+    const openingSnapshotKey = scenario && !isEmbedded ? openingPrefix + bootKey(seed, topology, scenario) : undefined
     const loadBooted = (): Promise<SnapshotBytes | undefined> => loadBootSnapshot(seed, topology, scenario)
     const load = async (): Promise<SnapshotBytes | undefined> => {
       if (openingSnapshotKey !== undefined) return (await findSnapshot(openingSnapshotKey)) ?? loadBooted()

@@ -7,8 +7,11 @@ import { databaseIn } from "../../platform/database.ts"
 
 /** A snapshot takes about a megabyte. Clusters that were used less recently are replayed. */
 const snapshotsMax = 10
-/** The entry that lists the keys, the most recent first. A key is a cluster's ID, or names an incident's opening. */
-const recentKey = "recent/"
+/** A key is a cluster's ID, or this prefix and the name of an incident's opening. */
+export const openingPrefix = "opening/"
+
+/** The entry that lists the keys of one kind, the most recent first. Openings must not displace the user's clusters. */
+const recentKeyOf = (key: string): string => (key.startsWith(openingPrefix) ? "recent/openings" : "recent/")
 
 let store: UseStore | undefined
 
@@ -27,10 +30,10 @@ export async function findSnapshot(key: string): Promise<SnapshotBytes | undefin
 
 export const storeSnapshot = (key: string, snapshot: SnapshotBytes): Promise<void> =>
   attempt(async (snapshots) => {
-    const before = await get<unknown>(recentKey, snapshots)
+    const before = await get<unknown>(recentKeyOf(key), snapshots)
     const recent = [...new Set([key, ...(Array.isArray(before) ? before.map(String) : [])])]
     await delMany(recent.splice(snapshotsMax), snapshots)
-    await set(recentKey, recent, snapshots)
+    await set(recentKeyOf(key), recent, snapshots)
     await set(key, snapshot, snapshots)
   })
 
