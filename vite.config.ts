@@ -34,6 +34,8 @@ export default defineConfig({
     chunkSizeWarningLimit: 4_000,
     rolldownOptions: {
       checks: { pluginTimings: false },
+      // Otherwise the bundler reads each of lucide-react's 2,000 icons.
+      experimental: { lazyBarrel: true },
       input: ["index.html", "frame.html"],
       output: { codeSplitting: startupChunks() },
     },

@@ -11,7 +11,7 @@ import { afterAll, afterEach, beforeAll, expect, expectTypeOf, test, vi } from "
 import type { Shaped } from "../core/base/shape/shape.ts"
 import { examplesIn, type Example } from "../dev/testing/guide.ts"
 import { declarationsIn } from "../tooling/bundle-scripts.ts"
-import type { topologyShape } from "../world/cluster/topology.ts"
+import type { topologyShape } from "../world/cluster/topology-shape.ts"
 import type { FaultSpec } from "../world/scenarios/script/fields.ts"
 import type * as Api from "./contract.ts"
 

@@ -6,13 +6,8 @@ import type { PageServer } from "../serve/page/page-server.ts"
 import { PreloadError, type Manifest } from "../serve/preload.ts"
 import { serve, type Served } from "../serve/serve.ts"
 import { defaultToken, randomToken } from "../serve/token.ts"
-import {
-  controlPlanesMax,
-  nodesMax,
-  optionalComponents,
-  readTopology,
-  type Topology,
-} from "../../world/cluster/topology.ts"
+import { controlPlanesMax, nodesMax, optionalComponents } from "../../world/cluster/topology-shape.ts"
+import { readTopology, type Topology } from "../../world/cluster/topology.ts"
 import { readApplication } from "../application-files.ts"
 import type { Command } from "../command.ts"
 

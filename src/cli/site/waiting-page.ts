@@ -4,7 +4,7 @@ const style = `
   :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif; background: light-dark(#fff, #0e1116) }
   body { max-width: 30rem; margin: 28vh auto 0; padding: 0 1.5rem }
   h1 { font-size: 1.5rem; margin: 0 }
-  progress { width: 100% }
+  [role="status"] { font-weight: 600 }
   [role="status"] p:not(:last-of-type) { display: none }`
 
 const start = (hasLessons: boolean): string => `<!doctype html>
@@ -19,7 +19,6 @@ const start = (hasLessons: boolean): string => `<!doctype html>
 <p>Orrery builds itself the first time it starts, and after its source code changes.
 This page will open as soon as it is ready.</p>
 ${hasLessons ? '<p>The <a href="/">lessons and the sandbox</a> already work.</p>' : ""}
-<progress aria-label="Building"></progress>
 </div>
 <div role="status">`
 

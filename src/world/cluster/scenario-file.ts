@@ -13,7 +13,8 @@ import { unquotedTemplate } from "../scenarios/script/unquoted-template.ts"
 import { copyingMistake } from "../scenarios/script/yaml-mistakes.ts"
 import { booleanParams, emptyHints, publishedComments } from "./scenario-mistakes.ts"
 import { textWarnings } from "./scenario-text-warnings.ts"
-import { readTopology, topologyShape, type Topology } from "./topology.ts"
+import { readTopology, type Topology } from "./topology.ts"
+import { topologyShape } from "./topology-shape.ts"
 
 /** A parsed scenario file. */
 export interface ScenarioFile {

@@ -5,7 +5,8 @@ import { because, type Reason } from "../../core/base/reason.ts"
 import type { HostChange, HostEntry } from "../../core/sim/kernel-api.ts"
 import type { Body, HostId } from "../../core/sim/types.ts"
 import { addedWorker, registry, zoneName } from "./hosts.ts"
-import { nodesMax, zonesMax, type Topology } from "./topology.ts"
+import { nodesMax, zonesMax } from "./topology-shape.ts"
+import type { Topology } from "./topology.ts"
 
 /**
  * An input that adds machines to a running cluster or removes them. It is addressed to the simulated network (actor 0).

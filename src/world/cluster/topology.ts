@@ -1,19 +1,15 @@
-import { parseDuration } from "../../core/base/duration.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
 import type { Json } from "../../core/base/json.ts"
-import { parseQuantity } from "../../core/base/quantity.ts"
-import { availableMinors, latestOf, simulatedRelease, type Release } from "../../core/base/release.ts"
-import { optional, record } from "../../core/base/shape/record.ts"
-import { oneOf, booleanShape, integerShape } from "../../core/base/shape/scalars.ts"
-import { described, list, scalar, type Shape } from "../../core/base/shape/shape.ts"
-import { runtimeNames, type RuntimeName } from "../../machine/config/runtimes.ts"
-import { declaredImageShape, type DeclaredImage } from "../../machine/containers/images/declared.ts"
+import { latestOf, simulatedRelease, type Release } from "../../core/base/release.ts"
+import type { RuntimeName } from "../../machine/config/runtimes.ts"
+import type { DeclaredImage } from "../../machine/containers/images/declared.ts"
 import { problemOfDeclarations } from "../../machine/containers/images/index.ts"
-import { declaredRepositoryShape, type DeclaredRepository } from "../../core/git/declared.ts"
+import type { DeclaredRepository } from "../../core/git/declared.ts"
 import { declaredDisks } from "../../commands/git/declared.on-demand.ts"
 import { hasCloud } from "./cloud.ts"
 import { firstProfile, latestProfile } from "./profile-ids.ts"
-import { optionalAddonNames, type OptionalAddonName } from "../../core/base/addons.ts"
+import type { OptionalAddonName } from "../../core/base/addons.ts"
+import { type OptionalComponent, nodesMax, topologyShape } from "./topology-shape.ts"
 
 /** The description of a cluster. The page, recordings, lessons and scenarios share this schema. */
 export type Topology = {
@@ -108,9 +104,6 @@ export type NodeSize = {
   readonly ephemeralStorage: string
 }
 
-/** A component that can be left out. "addons" stands for the Pod network, kube-proxy and CoreDNS. */
-export type OptionalComponent = "scheduler" | "controllers" | "kubelets" | "addons"
-
 export const defaultTopology: Topology = deepFreeze({
   profile: latestProfile,
   zones: 3,
@@ -125,148 +118,9 @@ export const defaultTopology: Topology = deepFreeze({
   clientLimits: true,
 })
 
-const versions: readonly string[] = availableMinors.map((minor) => `1.${minor}`)
-
 /** The release that a cluster starts with: the latest patch release of its version. */
 export const releaseOf = ({ version }: Topology): Release =>
   latestOf(Number(version?.split(".")[1])) ?? simulatedRelease
-
-/** The largest cluster that Kubernetes itself supports. */
-export const nodesMax = 5_000
-const autoscaledNodesMax = 50
-export const zonesMax = 26
-export const controlPlanesMax = 5
-/** The maximum number of Pods per node, which is limited by the size of a node's Pod CIDR (/24). */
-const podsMax = 250
-const runtimesMax = 50
-
-const quantity = (like: string): Shape<string> =>
-  scalar(
-    { type: ["string", "number"] },
-    (value) => {
-      const written = typeof value === "string" || typeof value === "number" ? String(value) : ""
-      return written.length <= 20 && (parseQuantity(written)?.nanos ?? 0n) > 0n ? written : undefined
-    },
-    `a quantity such as ${like}`,
-  )
-const delay = scalar(
-  { type: "string" },
-  (value) => (typeof value === "string" && (parseDuration(value) ?? 0) >= 1 ? value : undefined),
-  'a duration such as "500ms"',
-)
-
-const componentNames: readonly OptionalComponent[] = ["scheduler", "controllers", "kubelets", "addons"]
-/** The components that may be left out. */
-export const optionalComponents: readonly string[] = componentNames
-
-/** The schema of a topology in a file. All fields are optional. */
-export const topologyShape = record(
-  {
-    zones: optional(described("Number of zones. Default: 3", integerShape(1, zonesMax))),
-    nodes: optional(described("Number of worker nodes, spread over the zones. Default: 3", integerShape(0, nodesMax))),
-    nodesPerZone: optional(described("Worker nodes in each zone, instead of `nodes`", integerShape(0, nodesMax))),
-    controlPlanes: optional(described("Number of control plane nodes. Default: 1", integerShape(1, controlPlanesMax))),
-    etcd: optional(
-      described("Number of etcd members. Defaults to one per control plane node", integerShape(1, controlPlanesMax)),
-    ),
-    etcdTopology: optional(
-      described(
-        "Where etcd runs: stacked on the first control plane nodes (the default), or external, on machines of its own",
-        oneOf("stacked", "external"),
-      ),
-    ),
-    controlPlane: optional(
-      described(
-        "With `processes`, the control plane has no kubelet, Node object or Pods. Default: `pods`",
-        oneOf("pods", "processes"),
-      ),
-    ),
-    seed: optional(described("The random seed. Default: 1", integerShape(0, 2 ** 31 - 1))),
-    nodeSize: optional(
-      described(
-        'A node\'s capacity. Default: `{cpu: "4", memory: 8Gi, pods: 110, ephemeralStorage: 40Gi}`',
-        record({
-          cpu: optional(quantity("4")),
-          memory: optional(quantity("8Gi")),
-          pods: optional(integerShape(1, podsMax)),
-          ephemeralStorage: optional(quantity("40Gi")),
-        }),
-      ),
-    ),
-    without: optional(
-      described("Components to leave out", list(oneOf(...componentNames), { max: componentNames.length })),
-    ),
-    delays: optional(
-      described(
-        "How long the runtime takes for `sandbox`, `pull`, `start` and `stop`, such as `{pull: 5s}`",
-        record({ sandbox: optional(delay), pull: optional(delay), start: optional(delay), stop: optional(delay) }),
-      ),
-    ),
-    version: optional(
-      described(
-        'The Kubernetes version that is installed, in quotes. Every version behaves like "1.36"',
-        oneOf(...versions),
-      ),
-    ),
-    setup: optional(
-      described("With manual, there is no cluster until kubeadm is run on the machines", oneOf("automatic", "manual")),
-    ),
-    prepared: optional(
-      described(
-        "With false, the machines of a manual setup have swap on, no IP forwarding and no runtime",
-        booleanShape,
-      ),
-    ),
-    runtimes: optional(
-      described(
-        "Container runtimes. Workers take them in turn, and control plane nodes the first",
-        list(oneOf(...runtimeNames), { max: runtimesMax }),
-      ),
-    ),
-    podNetwork: optional(
-      described(
-        "kindnet (the default) enforces NetworkPolicies. Flannel is a VXLAN overlay, and does not",
-        oneOf("kindnet", "flannel"),
-      ),
-    ),
-    addons: optional(
-      described(
-        "Add-ons that the cluster starts with. They need `profile: 4`",
-        list(oneOf(...optionalAddonNames), { max: optionalAddonNames.length }),
-      ),
-    ),
-    environment: optional(
-      described("The machines and tools of a Killercoda lab. It needs `provider: bare-metal`", oneOf("killercoda")),
-    ),
-    clientLimits: optional(
-      described(
-        "With false, the controllers, the scheduler and the kubelets ignore their client rate limits",
-        booleanShape,
-      ),
-    ),
-    autoscaledNodes: optional(
-      described(
-        "Installs the cluster autoscaler, which may add this many worker nodes",
-        integerShape(0, autoscaledNodesMax),
-      ),
-    ),
-    provider: optional(
-      described(
-        "Where the machines run. Bare metal has no load balancers or disks. Default: `cloud`",
-        oneOf("cloud", "bare-metal"),
-      ),
-    ),
-    images: optional(described("Images of your own", list(declaredImageShape, { max: 20 }))),
-    repositories: optional(described("Repositories on the Git server", list(declaredRepositoryShape, { max: 10 }))),
-    profile: optional(
-      described(
-        "The generation of cluster components. Use the latest in new files; a file without it gets 1",
-        integerShape(firstProfile, latestProfile),
-      ),
-    ),
-  },
-  { one: ["nodes", "nodesPerZone"], none: true },
-)
 
 /** Validates a user-written topology and fills in the defaults. An error names the invalid field. */
 export function readTopology(value: Json): Topology | { readonly error: string } {
