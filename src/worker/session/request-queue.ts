@@ -2,7 +2,7 @@ import { readOnlyRequests, type WorldRequest } from "./request-categories.ts"
 
 /** The session that receives the requests. */
 interface RequestTarget {
-  /** Whether the session is fast-forwarding to a target time, as it does for a new cluster's first minute. */
+  /** Whether the session is fast-forwarding to a target time, as in a new cluster's first minute or a replay. */
   isFastForwarding(): boolean
   /** Yields, so that the simulation can run briefly. */
   soon(): Promise<void>

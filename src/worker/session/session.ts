@@ -36,7 +36,7 @@ export class Session {
     this.#saving = new Saving(state, this.#loop)
     this.#queries = new Queries(state)
     this.#queue = new RequestQueue({
-      isFastForwarding: () => state.timing.isFastForwarding && !state.isOpening,
+      isFastForwarding: () => !state.isStopped && (state.timing.isFastForwarding || state.isOpening),
       soon: state.soon,
       take: (request) => this.#schedule(request),
     })

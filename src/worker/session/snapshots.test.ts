@@ -131,3 +131,16 @@ test("a new cluster is the same whether it boots or starts from the site's snaps
   expect((await restored.record()).hash).toBe((await booted.record()).hash)
   expect(linesOf(restored)).toEqual(linesOf(booted))
 })
+
+test("a command that is sent while a saved cluster is replayed runs when the replay ends", async () => {
+  const original = await new FakePage(1).boot(1, topology)
+  await seek(original, minutes(2))
+  const { saved } = await ask(original, { type: "save", id: 1 }, "saved")
+  const page = new FakePage(1)
+  page.send({ type: "open", id: 1, from: { type: "saved", saved } })
+  await ask(page, { type: "run", run: "1", line: "echo early", follow: false }, "opened")
+  await page.advance()
+  const { saved: after } = await ask(page, { type: "save", id: 2 }, "saved")
+  expect(after.branches).toHaveLength(1)
+  expect(JSON.stringify(after.branches)).toContain("echo early")
+})
