@@ -5,7 +5,7 @@ const style = `
   body { max-width: 30rem; margin: 28vh auto 0; padding: 0 1.5rem }
   h1 { font-size: 1.5rem; margin: 0 }
   [role="status"] { font-weight: 600 }
-  [role="status"] p:not(:last-of-type) { display: none }`
+  [role="status"] p:has(+ p) { display: none }`
 
 const start = (hasLessons: boolean): string => `<!doctype html>
 <html lang="en">

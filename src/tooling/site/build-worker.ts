@@ -10,7 +10,7 @@ process.on("disconnect", () => process.exit())
 const send = (event: BuildEvent): Promise<void> => new Promise((resolve) => process.send?.(event, () => resolve()))
 
 /** About how long a slow computer takes to open the first lesson. A low priority alone would not free its cores. */
-const pauseMillis = 6_000
+const pauseMillis = 10_000
 
 async function giveWayToBrowser(): Promise<void> {
   try {
@@ -24,7 +24,8 @@ async function giveWayToBrowser(): Promise<void> {
 await buildSite(undefined, undefined, {
   async report(event) {
     await send(event)
-    if (event.type === "progress" && event.step === "manual") await giveWayToBrowser()
+    // This is the first of the long steps after the page.
+    if (event.type === "progress" && event.step === "archive") await giveWayToBrowser()
   },
 })
 process.disconnect()
