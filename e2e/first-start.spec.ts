@@ -4,7 +4,7 @@ import { createServer } from "node:http"
 import { expect, test } from "@playwright/test"
 import { GrowingSite } from "../src/cli/site/growing-site.ts"
 import { listen } from "../src/cli/site/listen.ts"
-import { readSite, withOpeningIndex } from "../src/tooling/site-files.ts"
+import { readSite, withOpeningIndex } from "../src/tooling/site/files.ts"
 
 test("the first lesson works before the rest is built, and the manual opens when it is ready", async ({ page }) => {
   const whole = readSite("e2e/output/site")

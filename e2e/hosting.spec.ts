@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs"
 import { expect, test, type Page } from "@playwright/test"
 import { examplesIn } from "../src/dev/testing/guide.ts"
-import { readSite } from "../src/tooling/site-files.ts"
+import { readSite } from "../src/tooling/site/files.ts"
 import type { OrreryCluster } from "../src/worker/protocol/embed.ts"
 import { monaco, openEditor } from "./support/editor.ts"
 import { EngineDriver, skipSlowMotion } from "./support/engine-driver.ts"

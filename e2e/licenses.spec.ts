@@ -9,7 +9,7 @@ import { builtinLessons } from "../src/cli/lesson-folders.ts"
 import { readCourse } from "../src/cli/site/course.ts"
 import { scormPackage } from "../src/cli/site/scorm.ts"
 import { createSiteServer } from "../src/cli/site/server.ts"
-import { readSite, withBase, type SiteFiles } from "../src/tooling/site-files.ts"
+import { readSite, withBase, type SiteFiles } from "../src/tooling/site/files.ts"
 import { clickControl } from "./support/page.ts"
 
 interface Manifest {

@@ -15,7 +15,7 @@ import {
   type ArchiveParts,
   type Part,
 } from "../../src/tooling/archive/store.ts"
-import { libraryIn } from "../../src/tooling/site-course.ts"
+import { libraryIn } from "../../src/tooling/site/course.ts"
 import { recordCorpus } from "./corpus/record.ts"
 import { coveringCodes, drawOf } from "./draws.ts"
 import { initialData } from "./profile-data.ts"

@@ -12,7 +12,7 @@ import { realign } from "../../src/teaching/lessons/realign.ts"
 import { stepIds } from "../../src/teaching/lessons/step-ids.ts"
 import { scriptId, setupId, versionFor } from "../../src/teaching/lessons/versions.ts"
 import { lessonsDirectory, readErrata, readLessonArchive } from "../../src/tooling/archive/lessons.ts"
-import { libraryIn } from "../../src/tooling/site-course.ts"
+import { libraryIn } from "../../src/tooling/site/course.ts"
 import { recordingNamed, recordings } from "./corpus/files.ts"
 
 const archive = readLessonArchive()

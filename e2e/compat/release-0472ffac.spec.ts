@@ -2,8 +2,8 @@
 // The facts of 0472ffac/README.md that need a browser.
 import { expect, test, type Page } from "@playwright/test"
 import { readCourse } from "../../src/cli/site/course.ts"
-import { withCourse } from "../../src/tooling/site-course.ts"
-import { readSite } from "../../src/tooling/site-files.ts"
+import { withCourse } from "../../src/tooling/site/course.ts"
+import { readSite } from "../../src/tooling/site/files.ts"
 import { skipSlowMotion } from "../support/engine-driver.ts"
 import { closeServers, openPackage, serve } from "../support/hosting.ts"
 import { chooseFromLectureMenu } from "../support/lecture.ts"

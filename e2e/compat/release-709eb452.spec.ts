@@ -2,8 +2,8 @@
 // The facts of 709eb452/README.md that need a browser.
 import { expect, test, type Locator, type Page } from "@playwright/test"
 import { readCourse } from "../../src/cli/site/course.ts"
-import { withCourse } from "../../src/tooling/site-course.ts"
-import { readSite, type SiteFiles } from "../../src/tooling/site-files.ts"
+import { withCourse } from "../../src/tooling/site/course.ts"
+import { readSite, type SiteFiles } from "../../src/tooling/site/files.ts"
 import { openEditor } from "../support/editor.ts"
 import { skipSlowMotion } from "../support/engine-driver.ts"
 import { closeServers, serve } from "../support/hosting.ts"

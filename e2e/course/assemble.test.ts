@@ -7,7 +7,7 @@ import { courseCommand } from "../../src/cli/commands/course.ts"
 import { courseProblems, readCourse } from "../../src/cli/site/course.ts"
 import { scormDocuments } from "../../src/cli/site/scorm-documents.ts"
 import { assignmentsOf } from "../../src/teaching/lessons/assignments.ts"
-import { courseFiles } from "../../src/tooling/site-course.ts"
+import { courseFiles } from "../../src/tooling/site/course.ts"
 import { run } from "../compat/cli-output.ts"
 
 const sample = join(import.meta.dirname, "../inputs/authoring")

@@ -8,7 +8,7 @@ import { goalsOf } from "../../src/teaching/lessons/read/front-matter.ts"
 import { frontMatterOf } from "../../src/teaching/lessons/read/split.ts"
 import { domainTitles, exams } from "../../src/messages/exams.ts"
 import { readLibrary } from "../../src/teaching/lessons/read/library.ts"
-import { filesIn } from "../../src/tooling/site-course.ts"
+import { filesIn } from "../../src/tooling/site/course.ts"
 
 const workloads = /deployment|statefulset|daemonset|\bjobs?\b|replicaset|\bpods?\b/i
 const rollouts = /rollout|revision|strategy|set image|maxUnavailable|template\.spec/i

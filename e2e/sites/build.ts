@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os"
 import { delimiter, dirname, join } from "node:path"
 import { examplesIn, type Example } from "../../src/dev/testing/guide.ts"
-import { readSite, type SiteFiles } from "../../src/tooling/site-files.ts"
+import { readSite, type SiteFiles } from "../../src/tooling/site/files.ts"
 import type { Files, Generator } from "./generators.ts"
 import { tutorial } from "./tutorial.ts"
 

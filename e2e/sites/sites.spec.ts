@@ -2,7 +2,7 @@
 // Leaves screenshots in e2e/output/sites/.
 import { readFileSync } from "node:fs"
 import { expect, test, type Page } from "@playwright/test"
-import { listFiles } from "../../src/tooling/site-files.ts"
+import { listFiles } from "../../src/tooling/site/files.ts"
 import { closeServers, serve } from "../support/hosting.ts"
 import { dockOf, layoutOf, press, reachableIn, runControl } from "../support/run-buttons.ts"
 import { timeout } from "../support/timeout.ts"

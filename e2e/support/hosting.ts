@@ -6,7 +6,7 @@ import { listen } from "../../src/cli/site/listen.ts"
 import { scormPackage } from "../../src/cli/site/scorm.ts"
 import { siteHandler } from "../../src/cli/site/server.ts"
 import type { Library } from "../../src/teaching/lessons/contract.ts"
-import { readSite, type SiteFiles } from "../../src/tooling/site-files.ts"
+import { readSite, type SiteFiles } from "../../src/tooling/site/files.ts"
 
 const servers: Server[] = []
 

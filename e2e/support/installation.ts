@@ -4,7 +4,7 @@ import { once } from "node:events"
 import { cpSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs"
 import { delimiter, join, resolve } from "node:path"
 import { createInterface } from "node:readline"
-import { listFiles } from "../../src/tooling/site-files.ts"
+import { listFiles } from "../../src/tooling/site/files.ts"
 
 /** The environment without this repository's tools, so that `node` is the system's and not the dev dependency. */
 const env = {

@@ -1,7 +1,7 @@
 // Serves the browser tests' build with the product's own server.
 import type { Server } from "node:http"
 import { createSiteServer } from "../../src/cli/site/server.ts"
-import { readSite } from "../../src/tooling/site-files.ts"
+import { readSite } from "../../src/tooling/site/files.ts"
 import { buildTestSite } from "./test-site.ts"
 
 export async function serveTestSite(port: number): Promise<Server> {

@@ -2,7 +2,7 @@
 import { readActions, type Action } from "../../src/teaching/lessons/check/actions.ts"
 import type { Lesson } from "../../src/teaching/lessons/contract.ts"
 import { readLesson } from "../../src/teaching/lessons/read/lesson.ts"
-import { filesIn, libraryIn } from "../../src/tooling/site-course.ts"
+import { filesIn, libraryIn } from "../../src/tooling/site/course.ts"
 
 export interface CourseEntry {
   readonly id: string

@@ -4,9 +4,9 @@ import { fileURLToPath } from "node:url"
 import { decodeText } from "../core/base/decode-text.ts"
 import { frontMatterOf } from "../teaching/lessons/read/split.ts"
 import { isLabIndex, labIndexFile } from "../teaching/lessons/labs/folder.ts"
-import { contentPathsIn } from "../tooling/site-course.ts"
+import { contentPathsIn } from "../tooling/site/course.ts"
 
-export { filesIn } from "../tooling/site-course.ts"
+export { filesIn } from "../tooling/site/course.ts"
 
 /** The directory of the course that ships with Orrery. */
 export const builtinLessons: string = fileURLToPath(new URL("../../lessons", import.meta.url))

@@ -1,7 +1,7 @@
 // @slow
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
-import { filesIn, libraryIn } from "../tooling/site-course.ts"
+import { filesIn, libraryIn } from "../tooling/site/course.ts"
 import { shownChoices } from "../teaching/lessons/choices.ts"
 import type { Files, Lesson } from "../teaching/lessons/contract.ts"
 import { readLesson, readTranslations } from "../teaching/lessons/read/lesson.ts"

@@ -6,7 +6,7 @@ import { isBuilt, replaceBuild } from "./cached-build.ts"
 import { generate } from "./generate/generate.ts"
 import { root } from "./repository.ts"
 import type { SiteOptions } from "./site/plugin.ts"
-import { listFiles } from "./site-files.ts"
+import { listFiles } from "./site/files.ts"
 
 const sourceFiles = [
   "package-lock.json",

@@ -6,7 +6,7 @@ import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { isBuilt } from "./cached-build.ts"
 import { root } from "./repository.ts"
-import { listFiles } from "./site-files.ts"
+import { listFiles } from "./site/files.ts"
 
 /** Has a directory for each version of the sources. */
 export const cliCache: string = join(root, "lib/cache/cli")

@@ -15,9 +15,9 @@ import {
 import { noticesFor } from "./licenses/notices.ts"
 import { noticesText } from "./licenses/render.ts"
 import { unlistedPackages } from "./licenses/unlisted-packages.ts"
-import { packCourse, packedCourseName } from "./packed-course.ts"
+import { packCourse, packedCourseName } from "./site/packed-course.ts"
 import { root } from "./repository.ts"
-import { readSite } from "./site-files.ts"
+import { readSite } from "./site/files.ts"
 
 const directory = join(root, "lib/cli")
 const entries = [...cliEntries, libraryEntry, "src/library/react.ts"]

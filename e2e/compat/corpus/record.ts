@@ -11,7 +11,7 @@ import { writeSaved } from "../../../src/world/cluster/recording/write.ts"
 import type { HeadlessCluster } from "../../../src/world/cluster/headless-cluster.ts"
 import { provideQuickJs } from "../../../src/machine/javascript/binary.ts"
 import type { ArchiveParts } from "../../../src/tooling/archive/store.ts"
-import { contentPathsIn } from "../../../src/tooling/site-course.ts"
+import { contentPathsIn } from "../../../src/tooling/site/course.ts"
 import { replayFile } from "./replay.ts"
 import { solveDrill, solveExam, solveLesson } from "./solve.ts"
 

@@ -1,6 +1,6 @@
 import { asBuiltin, builtinPrefix } from "../../teaching/lessons/assignments.ts"
 import type { Library } from "../../teaching/lessons/contract.ts"
-import { libraryIn } from "../../tooling/site-course.ts"
+import { libraryIn } from "../../tooling/site/course.ts"
 import { builtinLessons } from "../lesson-folders.ts"
 
 let cached: Library | undefined

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, afterEach, expect, test, vi } from "vitest"
-import { courseFiles } from "../../tooling/site-course.ts"
+import { courseFiles } from "../../tooling/site/course.ts"
 import { courseCommand } from "../commands/course.ts"
 import { courseProblems, courseWarnings, readCourse } from "../site/course.ts"
 import { createCourse } from "./new-course.ts"

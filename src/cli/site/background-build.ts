@@ -1,7 +1,7 @@
 import { fork } from "node:child_process"
 import { once } from "node:events"
 import { join } from "node:path"
-import { readSite } from "../../tooling/site-files.ts"
+import { readSite } from "../../tooling/site/files.ts"
 import { progressText, type BuildEvent } from "../../tooling/site/steps.ts"
 import { buildFailure, packageRoot } from "./built-site.ts"
 import type { GrowingSite } from "./growing-site.ts"

@@ -2,10 +2,10 @@ import { spawnSync } from "node:child_process"
 import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { sandboxedDownloads } from "../../tooling/sandboxed-downloads.ts"
-import { readSite, type SiteFiles } from "../../tooling/site-files.ts"
+import { sandboxedDownloads } from "../../tooling/site/sandboxed-downloads.ts"
+import { readSite, type SiteFiles } from "../../tooling/site/files.ts"
 import { CliError } from "../errors.ts"
-import { packedCourseName, unpackCourse } from "../../tooling/packed-course.ts"
+import { packedCourseName, unpackCourse } from "../../tooling/site/packed-course.ts"
 
 /** The root of the clone or of the installed package. */
 export const packageRoot = fileURLToPath(new URL("../../..", import.meta.url))

@@ -7,7 +7,7 @@ import { indexFile, locateInIndex } from "../../teaching/lessons/read/course-ind
 import { readLesson, readTranslations } from "../../teaching/lessons/read/lesson.ts"
 import { readLibrary } from "../../teaching/lessons/read/library.ts"
 import { lessonFileWarnings } from "../../teaching/lessons/read/warnings.ts"
-import { filesIn } from "../../tooling/site-course.ts"
+import { filesIn } from "../../tooling/site/course.ts"
 import { builtinLibrary } from "../course/builtin.ts"
 import { drawAssignment } from "../course/draw.ts"
 import { CliError, reasonOf } from "../errors.ts"

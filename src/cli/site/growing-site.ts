@@ -1,6 +1,6 @@
 // Serves a site while it is being built. A request for a missing file waits for it, and a browser shows the progress.
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http"
-import type { SiteFiles } from "../../tooling/site-files.ts"
+import type { SiteFiles } from "../../tooling/site/files.ts"
 import { pathOf, siteHandler } from "./server.ts"
 import { waitingPage } from "./waiting-page.ts"
 

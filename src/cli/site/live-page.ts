@@ -1,5 +1,5 @@
 import { PageServer } from "../serve/page/page-server.ts"
-import type { SiteFiles } from "../../tooling/site-files.ts"
+import type { SiteFiles } from "../../tooling/site/files.ts"
 import { CliError, reasonOf } from "../errors.ts"
 import { siteHandler } from "./server.ts"
 

@@ -2,7 +2,7 @@ import { createServer, type IncomingMessage, type RequestListener, type Server, 
 import { extname } from "node:path"
 import { unescape } from "node:querystring"
 import { gzipSync } from "node:zlib"
-import { integrityOf, type SiteFiles } from "../../tooling/site-files.ts"
+import { integrityOf, type SiteFiles } from "../../tooling/site/files.ts"
 
 const plainText = "text/plain; charset=utf-8"
 const contentTypes: Readonly<Record<string, string>> = {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { expect, onTestFinished, test } from "vitest"
-import { integrityOf, readSite, withBase, withFiles, type SiteFiles } from "../../tooling/site-files.ts"
+import { integrityOf, readSite, withBase, withFiles, type SiteFiles } from "../../tooling/site/files.ts"
 import { listen } from "./listen.ts"
 import { createSiteServer } from "./server.ts"
 import { writeSite } from "./write-site.ts"

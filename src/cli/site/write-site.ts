@@ -1,6 +1,6 @@
 import { lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
-import { integrityOf, isCachedOffline, type OfflineManifest, type SiteFiles } from "../../tooling/site-files.ts"
+import { integrityOf, isCachedOffline, type OfflineManifest, type SiteFiles } from "../../tooling/site/files.ts"
 import { CliError } from "../errors.ts"
 
 /** Lists the files that a build wrote, with their hashes. */

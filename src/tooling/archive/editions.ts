@@ -2,7 +2,7 @@
 import { join } from "node:path"
 import { assert } from "../../core/base/assert.ts"
 import { latestEdition, type TemplateKind, type Templates } from "../../teaching/practice/editions.ts"
-import { filesIn } from "../site-course.ts"
+import { filesIn } from "../site/course.ts"
 import { lessonsDirectory } from "./lessons.ts"
 import { readArchive } from "./store.ts"
 

@@ -5,8 +5,8 @@ import { fileURLToPath } from "node:url"
 import { load } from "js-yaml"
 import type { Files } from "../../teaching/lessons/contract.ts"
 import type { ReleasedFiles } from "../../teaching/lessons/versions.ts"
-import { courseFilesWithArchive, dataScript, libraryIn } from "../site-course.ts"
-import type { SiteFiles } from "../site-files.ts"
+import { courseFilesWithArchive, dataScript, libraryIn } from "../site/course.ts"
+import type { SiteFiles } from "../site/files.ts"
 import { archiveDirectory, readArchive } from "./store.ts"
 
 export const lessonsDirectory: string = fileURLToPath(new URL("../../../lessons", import.meta.url))

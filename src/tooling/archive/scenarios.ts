@@ -6,7 +6,7 @@ import { scenarioHash } from "../../worker/grading/result.ts"
 import type { ReleasedScenario, ScenarioArchive } from "../../worker/protocol/grading.ts"
 import { readScenarioFile, type ScenarioFile } from "../../world/cluster/scenario-file.ts"
 import { readTopology } from "../../world/cluster/topology.ts"
-import { filesIn } from "../site-course.ts"
+import { filesIn } from "../site/course.ts"
 import { lessonsDirectory } from "./lessons.ts"
 import { readArchive } from "./store.ts"
 

@@ -4,7 +4,7 @@
 import { createHash } from "node:crypto"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
-import { listFiles } from "../site-files.ts"
+import { listFiles } from "../site/files.ts"
 
 const root = fileURLToPath(new URL("../../..", import.meta.url))
 const output = "src/world/cluster/engine-id.ts"

@@ -1,7 +1,7 @@
 // Checks the CLI's notices against the built code, without using what the build recorded.
 import { readFileSync } from "node:fs"
 import { join, resolve } from "node:path"
-import { listFiles } from "../site-files.ts"
+import { listFiles } from "../site/files.ts"
 
 /**
  * The packages that have code in `directory` but no heading in its `licenses.txt`. An unminified bundle names the

@@ -9,8 +9,8 @@ import { noticesFor } from "../licenses/notices.ts"
 import { noticesPage } from "../licenses/render.ts"
 import { manualFiles } from "../manual/files.ts"
 import { root } from "../repository.ts"
-import { dataScript } from "../site-course.ts"
-import { offlineManifestOf, withOpeningIndex, type NewFiles, type SiteFiles } from "../site-files.ts"
+import { dataScript } from "./course.ts"
+import { offlineManifestOf, withOpeningIndex, type NewFiles, type SiteFiles } from "./files.ts"
 import { sandboxedFiles } from "./sandboxed.ts"
 import { classic, embedPageScript, embedScript, serviceWorkerScript } from "./scripts.ts"
 import type { PartName } from "./steps.ts"
@@ -40,9 +40,9 @@ export const parts: Readonly<Record<PartName, (context: PartContext) => NewFiles
     })
   },
 
-  archive: async () => (await import("../site-archive.ts")).archiveFiles(),
+  archive: async () => (await import("./archive.ts")).archiveFiles(),
 
-  snapshots: async () => (await import("../site-boot-cache.ts")).builtinBootFiles(),
+  snapshots: async () => (await import("./boot-cache.ts")).builtinBootFiles(),
 
   sandboxed: ({ site, packages }) => sandboxedFiles(site, [recordPackages(packages)]),
 
@@ -55,7 +55,7 @@ export const parts: Readonly<Record<PartName, (context: PartContext) => NewFiles
   },
 
   async openings({ site, advance }) {
-    const { index, files } = await (await import("../site-boot-cache.ts")).builtinOpenings(advance)
+    const { index, files } = await (await import("./boot-cache.ts")).builtinOpenings(advance)
     return [...files, ["index.html", withOpeningIndex(String(site.get("index.html")), index)]]
   },
 

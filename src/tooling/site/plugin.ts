@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs"
 import { dirname, extname, join } from "node:path"
 import type { Connect, Plugin } from "vite"
-import { readSite } from "../site-files.ts"
+import { readSite } from "./files.ts"
 import type * as Parts from "./parts.ts"
 import { logProgress, partNames, type BuildEvent, type PartName } from "./steps.ts"
 

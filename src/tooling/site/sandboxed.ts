@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Plugin } from "vite"
 import { root } from "../repository.ts"
-import { sandboxedDownloads } from "../sandboxed-downloads.ts"
-import type { NewFiles, SiteFiles } from "../site-files.ts"
+import { sandboxedDownloads } from "./sandboxed-downloads.ts"
+import type { NewFiles, SiteFiles } from "./files.ts"
 import { classic } from "./scripts.ts"
 
 export async function sandboxedFiles(site: SiteFiles, plugins: readonly Plugin[]): Promise<NewFiles> {

@@ -2,7 +2,7 @@
 import { join } from "node:path"
 import { build, type Plugin } from "vite"
 import { root } from "../repository.ts"
-import { offlineManifestLine, type OfflineManifest } from "../site-files.ts"
+import { offlineManifestLine, type OfflineManifest } from "./files.ts"
 
 /** The script that other pages load to embed clusters. */
 export const embedScript = (plugins: readonly Plugin[] = []): Promise<string> =>

@@ -1,5 +1,5 @@
 // The steps of the site's build, and how it reports them. The installed CLI uses this module too.
-import type { SiteFiles } from "../site-files.ts"
+import type { SiteFiles } from "./files.ts"
 
 /** In the order in which they are built, which is the order in which a newcomer needs them. */
 const titles = {

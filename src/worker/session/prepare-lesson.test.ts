@@ -2,7 +2,7 @@
 import { expect, test } from "vitest"
 import { assert } from "../../core/base/assert.ts"
 import { readLesson } from "../../teaching/lessons/read/lesson.ts"
-import { filesIn } from "../../tooling/site-course.ts"
+import { filesIn } from "../../tooling/site/course.ts"
 import { FakePage } from "../fixtures/page.ts"
 import type { PreparedStart } from "../protocol/lesson-opening.ts"
 import { prepareLesson } from "./prepare-lesson.ts"

@@ -1,10 +1,10 @@
 // Adds each lesson's opening to a site: what the page shows until the engine has loaded.
-import { fingerprint } from "../core/base/hash.ts"
-import type { Lesson, Library } from "../teaching/lessons/contract.ts"
-import { readLesson } from "../teaching/lessons/read/lesson.ts"
-import type { LessonOpening, OpeningIndex, PreparedStart } from "../worker/protocol/lesson-opening.ts"
-import { dataScript } from "./site-course.ts"
-import type { SiteFiles } from "./site-files.ts"
+import { fingerprint } from "../../core/base/hash.ts"
+import type { Lesson, Library } from "../../teaching/lessons/contract.ts"
+import { readLesson } from "../../teaching/lessons/read/lesson.ts"
+import type { LessonOpening, OpeningIndex, PreparedStart } from "../../worker/protocol/lesson-opening.ts"
+import { dataScript } from "./course.ts"
+import type { SiteFiles } from "./files.ts"
 
 /** A prepared start, and for the lesson of a first visit also its snapshot in Base64. */
 export interface Prepared {

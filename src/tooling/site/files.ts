@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto"
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
-import { openingIndexId, type OpeningIndex } from "../worker/protocol/lesson-opening.ts"
+import { openingIndexId, type OpeningIndex } from "../../worker/protocol/lesson-opening.ts"
 
 /** File contents by relative path, with forward slashes. */
 export type SiteFiles = ReadonlyMap<string, Buffer>

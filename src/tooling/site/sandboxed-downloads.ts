@@ -1,5 +1,5 @@
 // The installed CLI uses this module too, so it must not import Vite.
-import type { SiteFiles } from "./site-files.ts"
+import type { SiteFiles } from "./files.ts"
 
 const assetsByScript = {
   "sandboxed-quickjs.js": /^assets\/quickjs.*\.wasm$/,

@@ -1,7 +1,7 @@
 // The course's files repeat each other, so the package ships them as one compressed file, with the manual's pages and
 // the sandboxed copy of the page's code. The installed CLI unpacks it.
 import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib"
-import type { SiteFiles } from "./site-files.ts"
+import type { SiteFiles } from "./files.ts"
 
 export const packedCourseName = "course.json.br"
 

@@ -9,16 +9,16 @@ import {
   contentOf,
   contentAmong,
   isIgnored,
-} from "../teaching/lessons/content.ts"
-import type { Files, LessonTitle, Library } from "../teaching/lessons/contract.ts"
-import { readLibrary } from "../teaching/lessons/read/library.ts"
-import { studentCopy } from "../world/scenarios/student-copy.ts"
-import { withFiles, withOpeningIndex, type SiteFiles } from "./site-files.ts"
-import { isBuiltinKey, defaultCourseSeed } from "../teaching/lessons/assignments.ts"
+} from "../../teaching/lessons/content.ts"
+import type { Files, LessonTitle, Library } from "../../teaching/lessons/contract.ts"
+import { readLibrary } from "../../teaching/lessons/read/library.ts"
+import { studentCopy } from "../../world/scenarios/student-copy.ts"
+import { withFiles, withOpeningIndex, type SiteFiles } from "./files.ts"
+import { isBuiltinKey, defaultCourseSeed } from "../../teaching/lessons/assignments.ts"
 import { isCourseFile } from "./packed-course.ts"
-import { withFolderName } from "../teaching/lessons/labs/folder.ts"
-import { fingerprint } from "../core/base/hash.ts"
-import { languagesOf } from "../teaching/lessons/translation/catalog.ts"
+import { withFolderName } from "../../teaching/lessons/labs/folder.ts"
+import { fingerprint } from "../../core/base/hash.ts"
+import { languagesOf } from "../../teaching/lessons/translation/catalog.ts"
 
 /** The relative paths of the texts, images and labs' files below a directory. */
 export const contentPathsIn = (directory: string): readonly string[] => [...contentAmong(pathsIn(directory))]

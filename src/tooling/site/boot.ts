@@ -1,14 +1,14 @@
 // Adds snapshots of a course's clusters after their first minute to a site. The installed CLI uses this module too.
-import { fingerprint } from "../core/base/hash.ts"
-import type { JsonObject } from "../core/base/json.ts"
-import { bootSnapshot } from "../worker/session/boot-snapshot.ts"
-import { readScenarioFile } from "../world/cluster/scenario-file.ts"
-import { readTopology, type Topology } from "../world/cluster/topology.ts"
-import type { Library } from "../teaching/lessons/contract.ts"
-import { readLesson } from "../teaching/lessons/read/lesson.ts"
-import { bootIndexPath, bootKey, type SnapshotBytes } from "../worker/protocol/snapshot.ts"
-import { dataScript } from "./site-course.ts"
-import { withFiles, type SiteFiles } from "./site-files.ts"
+import { fingerprint } from "../../core/base/hash.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import { bootSnapshot } from "../../worker/session/boot-snapshot.ts"
+import { readScenarioFile } from "../../world/cluster/scenario-file.ts"
+import { readTopology, type Topology } from "../../world/cluster/topology.ts"
+import type { Library } from "../../teaching/lessons/contract.ts"
+import { readLesson } from "../../teaching/lessons/read/lesson.ts"
+import { bootIndexPath, bootKey, type SnapshotBytes } from "../../worker/protocol/snapshot.ts"
+import { dataScript } from "./course.ts"
+import { withFiles, type SiteFiles } from "./files.ts"
 
 /** The snapshot of a larger cluster takes longer to download than the cluster takes to boot. */
 const nodesMax = 50

@@ -1,9 +1,9 @@
-import { editionPath, latestEdition } from "../teaching/practice/editions.ts"
-import { archiveIndexPath, archivePath } from "../worker/protocol/grading.ts"
-import { archiveOf, builtinScenarios } from "./archive/scenarios.ts"
-import { readArchive } from "./archive/store.ts"
-import { dataScript } from "./site-course.ts"
-import type { SiteFiles } from "./site-files.ts"
+import { editionPath, latestEdition } from "../../teaching/practice/editions.ts"
+import { archiveIndexPath, archivePath } from "../../worker/protocol/grading.ts"
+import { archiveOf, builtinScenarios } from "../archive/scenarios.ts"
+import { readArchive } from "../archive/store.ts"
+import { dataScript } from "./course.ts"
+import type { SiteFiles } from "./files.ts"
 
 /** The archive as files of a site: one per built-in scenario, the list of their names, and the earlier editions. */
 export function archiveFiles(): SiteFiles {
