@@ -156,7 +156,8 @@ function begin(terminal: Terminal, run: string, line: string, stdin?: string): v
   const hints = pasteHints(line)
   if (record && hints !== "") terminal.state.runs.set(run, Object.freeze({ ...record, hints }))
   const name = record?.shell
-  if (name !== undefined)
+  // A scenario's commands would give its fault away.
+  if (name !== undefined && record?.by === undefined)
     terminal.state.entered = Object.freeze([...terminal.state.entered.slice(1 - enteredMax), line.trimEnd()])
   const own =
     (name === undefined ? undefined : terminal.state.shells.get(name)) ??

@@ -1,0 +1,13 @@
+import { expect, test } from "vitest"
+import { seconds } from "../../core/base/time.ts"
+import { openScenario } from "../../dev/testing/open-scenario.ts"
+
+test("history lists the learner's commands, and not the scenario's", () => {
+  const cluster = openScenario({
+    timeline: [{ name: "cause", at: "0s", do: { run: "echo broken > /tmp/cause" } }],
+    goals: [{ name: "endless", expect: "false" }],
+  })
+  cluster.run(seconds(2))
+  expect(cluster.command("cat /tmp/cause", { shell: "mine" }).output).toBe("broken\n")
+  expect(cluster.command("history", { shell: "mine" }).output).toMatch(/^ +1 +cat \/tmp\/cause\n +2 +history\n$/)
+})
