@@ -2,7 +2,7 @@ import { useEffect, useState } from "react"
 import type { Micros } from "../../../core/base/time.ts"
 import type { Question, Explanation } from "../../../teaching/why/contract.ts"
 import { why } from "../../cluster/engine/connection.ts"
-import { world } from "../../cluster/engine/world.ts"
+import { useWorld, world } from "../../cluster/engine/world.ts"
 
 /**
  * After `slowMillis` without an answer, a loading message appears. After `verySlowMillis`, the engine is presumably
@@ -22,8 +22,9 @@ export interface ExplanationState {
   readonly askedAt: Micros
 }
 
-/** The explanation for a question, as of the time when it was asked. */
+/** The explanation for a question, as of the time when it was asked. On another branch, it is asked again. */
 export function useExplanation(question: Question): ExplanationState & { readonly again: () => void } {
+  const branch = useWorld((state) => state.branch)
   const [asking, setAsking] = useState(0)
   const [answer, setAnswer] = useState<ExplanationState>(() => ({
     state: "asked",
@@ -48,6 +49,6 @@ export function useExplanation(question: Question): ExplanationState & { readonl
       done()
     }
     // oxlint-disable-next-line react/exhaustive-deps -- a new question remounts this component through its key
-  }, [asking])
+  }, [asking, branch])
   return { ...answer, again: () => setAsking((count) => count + 1) }
 }
