@@ -33,7 +33,7 @@ export const layers = {
     ["argocd"],
     ["kubeadm", "laptop"],
   ],
-  "src/world": [["traffic"], ["scenarios"], ["cluster"], ["swarm"]],
+  "src/world": [["traffic"], ["scenarios"], ["cluster"], ["history"], ["experiments", "swarm"]],
   "src/teaching": [
     ["why", "resilience", "practice"],
     ["lessons", "coach"],
@@ -69,7 +69,7 @@ export const layers = {
     ["browser", "failure-impact", "objects", "terminal", "traffic"],
     ["advice"],
   ],
-  "src/ui/stage": [["compare", "machines", "request-path", "timeline"], ["diagram"], ["inspector"]],
+  "src/ui/stage": [["compare", "experiment", "machines", "request-path", "timeline"], ["diagram"], ["inspector"]],
   "src/ui/learning": [["course"], ["practice", "quiz"], ["lesson"], ["scenario"], ["exam"], ["home"]],
   "src/ui/instructor": [["builder", "grading", "lecture"]],
   "src/ui/app": [

@@ -1,10 +1,10 @@
 import { readText } from "../core/base/decode-text.ts"
 
 /** Attributes that hold a text or the URL of one. */
-const textAttributes = ["manifest", "scenario", "recording"]
+const textAttributes = ["manifest", "scenario", "recording", "experiment"]
 /** Attributes that are passed to the frame unchanged, and only if present, because an empty value can have a meaning. */
 const plainAttributes =
-  "seed profile nodes lang panes link lesson view browser show facts messages wording causes include exclude camera metrics workload query callouts auto-refresh loop bare dock shell persist files"
+  "seed profile nodes lang panes link lesson view browser show facts messages wording causes history preview include exclude camera metrics workload query callouts auto-refresh loop bare dock shell persist files"
 /** Browsers refuse a longer address without an error. */
 const lengthMax = 2e6
 
@@ -22,7 +22,8 @@ export async function frameParameters(element: HTMLElement): Promise<URLSearchPa
 
 /** The URL of the lesson or scenario, from whose directory the frame may request files, or "". */
 export function sourceOf(element: HTMLElement): string {
-  const content = element.getAttribute("scenario") || element.getAttribute("lesson") || ""
+  const content =
+    element.getAttribute("experiment") || element.getAttribute("scenario") || element.getAttribute("lesson") || ""
   const url = isInline(content) ? "" : new URL(content, document.baseURI).href
   return url.startsWith("http") ? url : ""
 }

@@ -20,7 +20,11 @@ const home = new URL(script?.getAttribute("src") ?? "", document.baseURI)
  * later.
  */
 const heightOf = (cluster: HTMLElement): number =>
-  cluster.hasAttribute("bare") ? 360 : cluster.offsetWidth < 560 || cluster.matches("[lesson],[scenario]") ? 680 : 480
+  cluster.matches("[bare],[experiment]")
+    ? 360
+    : cluster.offsetWidth < 560 || cluster.matches("[lesson],[scenario]")
+      ? 680
+      : 480
 
 /**
  * A frame's script sends a message as soon as it starts. The element fails if there is none this long after it created
@@ -74,9 +78,10 @@ class Cluster extends HTMLElement {
       if (isNear && this.#snapshot) this.start()
       this.#scheduleRelease()
     })
-    const load = this.getAttribute("load") ?? (this.hasAttribute("loop") ? "visible" : "click")
+    const load = this.getAttribute("load") ?? (this.matches("[loop],[experiment]") ? "visible" : "click")
     if (load === "eager") this.start()
-    if (load === "visible") this.#observe("0px", (isVisible) => isVisible && this.start())
+    if (load === "visible")
+      this.#observe(this.hasAttribute("experiment") ? "50%" : "0px", (isVisible) => isVisible && this.start())
     if (this.matches("[run],[shell],[dock],[persist],[bare],[label],[poster],[files],[url-map]"))
       this.#extend((extension) => extension.connect(signal))
   }

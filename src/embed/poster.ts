@@ -5,7 +5,7 @@
 export const style = (height: number, theme: string): string => `
 :host{--canvas:light-dark(#fff,#0e1116);--surface:light-dark(#f6f8fa,#161b22);--line:light-dark(#d8dee6,#2a323d);--text:light-dark(#1b222c,#e6eaf0);--accent:light-dark(#2f5bd7,#7aa2ff);--ready:light-dark(#1d735a,#4fd29a);
 color-scheme:${theme === "light" || theme === "dark" ? theme : "light dark"};display:block;position:relative;box-sizing:border-box;height:${height}px;overflow:hidden;border:1px solid var(--line);border-radius:6px;background:linear-gradient(var(--surface) 32px,var(--line) 0 33px,#0000 0),linear-gradient(0deg,var(--surface) 164px,var(--line) 0 165px,var(--canvas) 0);color:var(--text);font:13px/18px system-ui,sans-serif}
-:host([hidden]),:host([dock]){display:none}:host([bare]){margin:1em 0;background:var(--canvas)}:host([bare])>svg{display:none}
+:host([hidden]),:host([dock]){display:none}:host([bare]),:host([experiment]){margin:1em 0;background:var(--canvas)}:host([bare])>svg,:host([experiment])>svg{display:none}
 *{position:absolute;inset:0;width:100%;height:100%;border:0}
 iframe{opacity:0;transition:opacity .3s}iframe.on{opacity:1}
 svg{top:33px;height:calc(100% - 198px);fill:var(--surface);stroke:var(--line)}.inner{fill:var(--canvas)}.ring{fill:none;stroke:var(--ready);stroke-width:3}.sign{fill:var(--ready);stroke:none}

@@ -5,7 +5,7 @@ import type { Micros } from "../core/base/time.ts"
 import { durationMax } from "../world/cluster/recording/limits.ts"
 import { invalid } from "./errors.ts"
 
-type Type = "string" | "boolean" | "object" | "function"
+type Type = "string" | "number" | "boolean" | "object" | "function"
 
 /** A value in an error message. */
 export function describe(value: unknown): string {

@@ -13,6 +13,7 @@ import { manifestText } from "./manifests.ts"
 import { getObject, listObjects, watchObjects } from "./objects.ts"
 import { curlCommand, responseOf } from "./requests.ts"
 import { Simulation } from "./simulation.ts"
+import { simulationHistory } from "./history.ts"
 
 /** Longer than a Deployment's progress deadline, so that `kubectl rollout status` gives its own verdict. */
 const commandTimeout = minutes(15)
@@ -114,6 +115,10 @@ class Cluster implements Api.Cluster {
 
   endFault(fault: Api.InjectedFault): Promise<void> {
     return this.#enqueue((simulation) => endFault(simulation, fault))
+  }
+
+  history(options: Api.HistoryOptions = {}): Api.ClusterHistory {
+    return simulationHistory(this.#simulation, options)
   }
 
   fork(): Promise<Api.Cluster> {

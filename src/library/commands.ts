@@ -91,7 +91,7 @@ class CommandRun {
   #exitCode: number | undefined
 
   constructor(simulation: Simulation, terminal: ActorId) {
-    this.id = `library-${simulation.inputCount + 1}`
+    this.id = `library-${simulation.inputs.length + 1}`
     this.#simulation = simulation
     this.#terminal = terminal
   }

@@ -147,6 +147,8 @@ export interface Cluster {
   injectFault(fault: Fault): Promise<InjectedFault>
   /** Ends a fault of this cluster, or one that it was forked with. Does nothing if it has already ended. */
   endFault(fault: InjectedFault): Promise<void>
+  /** What happened to each Pod and node, as the History view draws it. By default, since the cluster was ready. */
+  history(options?: HistoryOptions): ClusterHistory
   /** An independent copy of the cluster in its current state, without its watches. */
   fork(): Promise<Cluster>
   /** A link that opens this moment in the Orrery site at `site`. Without `site`, only the link's `#fragment`. */
@@ -320,4 +322,45 @@ export declare class OrreryError extends Error {
   /** What the command had printed, if one failed or timed out. */
   readonly result: CommandResult | undefined
   constructor(code: ErrorCode, message: string, details?: { readonly result?: CommandResult; readonly cause?: unknown })
+}
+
+export interface HistoryOptions {
+  /** In simulated seconds, like `Cluster.now`. */
+  readonly from?: number
+  readonly until?: number
+}
+
+/** In simulated seconds, like `Cluster.now`. */
+export interface Interval {
+  readonly from: number
+  readonly until: number
+}
+
+export interface ClusterHistory extends Interval {
+  /** Pods and workloads in `kube-system` have none. */
+  readonly lanes: readonly HistoryLane[]
+  /** The commands that may have changed the cluster (with `text`), and the faults (with `kind`). */
+  readonly actions: readonly {
+    readonly at: number
+    readonly type: string
+    readonly text?: string
+    readonly kind?: string
+  }[]
+  /** Set if the changes before this time are no longer kept. */
+  readonly keptSince?: number
+}
+
+export interface HistoryLane {
+  /** Such as `pods/default/web-0` or `nodes/node-1`. */
+  readonly key: string
+  readonly type: "pod" | "node" | "workload" | "leader" | "value"
+  readonly name: string
+  /** What Kubernetes reported, such as `Ready` or `CrashLoopBackOff`. */
+  readonly spans: readonly (Interval & { readonly state: string; readonly node?: string })[]
+  /** What was really wrong with its machine. */
+  readonly failures: readonly (Interval & { readonly failure: string })[]
+  /** Failed probes, restarts, signals and evictions. */
+  readonly marks: readonly { readonly at: number; readonly type: string; readonly detail: string }[]
+  /** Intervals whose length a setting decided, such as `tolerationSeconds: 300`. */
+  readonly delays: readonly (Interval & { readonly type: string; readonly setting: string })[]
 }

@@ -9,7 +9,7 @@ import { savedAt } from "../world/cluster/recording/saved-at.ts"
 import type { Topology } from "../world/cluster/topology.ts"
 import type { RunnerState } from "../world/scenarios/run-state.ts"
 import type { Kernel } from "../core/sim/kernel.ts"
-import type { Saved } from "../core/sim/recording.ts"
+import type { Saved, Input } from "../core/sim/recording.ts"
 import type { ActorId, Body } from "../core/sim/types.ts"
 import { World } from "../core/sim/world.ts"
 import { OrreryError } from "./errors.ts"
@@ -62,8 +62,8 @@ export class Simulation {
     return this.kernel.inspect("director")[0] as RunnerState | undefined
   }
 
-  get inputCount(): number {
-    return this.#world.inputs.length
+  get inputs(): readonly Input[] {
+    return this.#world.inputs
   }
 
   /** The recording up to now. */

@@ -36,6 +36,7 @@ import { topology } from "./topology.ts"
 import { traffic } from "./traffic.ts"
 import { whyMessages } from "./why.ts"
 import { knowledge } from "./knowledge.ts"
+import { experimentMessages, historyMessages } from "./history.ts"
 
 /**
  * The English message catalogue of the page. `line` holds the lines of the event log, under the keys that the
@@ -78,6 +79,8 @@ export const en = {
   line,
   surveyed,
   comparison,
+  history: historyMessages,
+  experiment: experimentMessages,
   incident,
   practice,
   kinds,

@@ -14,6 +14,7 @@ export const views = {
     application: "Application",
     pod: "Pod",
     "control-plane": "Control plane",
+    history: "History",
     sequence: "Sequence",
     network: "Network",
     path: "Requests",
@@ -24,6 +25,7 @@ export const views = {
     application: "How Services, workloads and configuration refer to each other",
     pod: "The containers and volumes of the selected Pod",
     "control-plane": "etcd, leader election, scheduling and API requests",
+    history: "What happened to each Pod and node, and when",
     sequence: "The messages caused by one action",
     network: "Which Pods may connect to which, and the connections that NetworkPolicies dropped",
     path: "The path of one request, hop by hop",
@@ -34,6 +36,7 @@ export const views = {
       "One colour per workload. Arrows or letters link a Service to its Pods; dots are requests. Dotted cube: image not simulated.",
     application:
       "Requests reach the Pods from the left. Their owners are on the right. A dashed red arrow is a broken reference.",
+    history: "Click to rewind, or drag to zoom. Click a mark to ask why it happened.",
     pod: "The containers of a Pod run on one node, share an IP address and can share volumes.",
     "control-plane": "Every component works through the API server, and only the API server talks to etcd.",
     sequence: "Time runs downwards. Click a message to go to the time when it was sent.",

@@ -11,6 +11,7 @@ export const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
   ["lesson", async () => (await import("./lesson.ts")).lessonCommand],
   ["replay", async () => (await import("./replay.ts")).replayCommand],
   ["scenario", async () => (await import("./scenario.ts")).scenarioCommand],
+  ["experiment", async () => (await import("./experiment.ts")).experimentCommand],
   ["serve", async () => (await import("./serve.ts")).serveCommand],
   ["swarm", async () => (await import("./swarm.ts")).swarmCommand],
   ["tasks", async () => (await import("./tasks.ts")).tasksCommand],

@@ -36,6 +36,9 @@ import { writeStudentCopy } from "../grade/student-copy.ts"
 import { checkRecordTarget } from "../record-target.ts"
 import { incidentNotes, incidentReport, type IncidentReport } from "../../world/scenarios/incident/report.ts"
 import { clockStartOf } from "../../world/scenarios/view.ts"
+import type { ClusterHistory } from "../../world/history/contract.ts"
+import { historyOfRun } from "../../world/history/read-history.ts"
+import { siblingFiles } from "./sibling-files.ts"
 
 const usage = `Usage: orrery scenario run FILE [--seeds N] [--from SEED] [--with SOLUTION] [--json] [--record FILE]
        orrery scenario grade SCENARIO RESULT... [--out FILE.csv] [--csv | --json]
@@ -177,14 +180,6 @@ function textOf(file: string): string {
   return read
 }
 
-/** Reads files from the same directory as `file`. */
-const siblingFiles =
-  (file: string) =>
-  (name: string): string | undefined => {
-    const read = readFileAt(".", join(dirname(file), name))
-    return typeof read === "string" ? read : undefined
-  }
-
 interface Verdict extends IncidentReport {
   readonly seed: number
   readonly verdict: string
@@ -206,6 +201,8 @@ interface Verdict extends IncidentReport {
   readonly problems?: readonly string[]
   /** A URL fragment that opens the page at the time of the failure. */
   readonly link?: string
+  /** Only for the first seed and the first failure, because it is large. */
+  readonly history?: ClusterHistory | undefined
 }
 
 async function runScenario(
@@ -234,6 +231,7 @@ async function runScenario(
       ...verdict,
       ...(problems.length > 0 ? { problems } : {}),
       ...(link?.ok ? { link: `#${link.value}` } : {}),
+      ...(json && (seed === first || isFirstFailure) && { history: historyOfRun(result.kernel, result.scenarioRun) }),
     })
     if (!json) console.log(lineOf(verdict))
     if (!json) for (const note of incidentNotes(verdict)) console.log(`  ${note}`)

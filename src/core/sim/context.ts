@@ -306,7 +306,9 @@ export class ActorContext implements Context {
   }
 
   because(evidence: Evidence): void {
-    if (this.event) this.#kernel.observer?.explained?.(this.cause, evidence, this.owner.seq)
+    if (!this.event) return
+    this.#kernel.setup.journal?.explained(this.#kernel, this.cause, evidence)
+    this.#kernel.observer?.explained?.(this.cause, evidence, this.owner.seq)
   }
 
   lost(to: ActorId, body: Body): void {

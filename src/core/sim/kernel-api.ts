@@ -42,6 +42,7 @@ export interface Setup {
    * keep the table, and no program can read it.
    */
   readonly noteOutcome?: (outcomes: Table<string, string>, output: Json) => void
+  readonly journal?: JournalWriter | undefined
   /** Gives the commits of a replay their recorded times. */
   readonly dateCommit?: CommitDating
   /** Which hosts run in this kernel. Defaults to all. */
@@ -55,6 +56,16 @@ export interface Setup {
    * `swarm/` turn it on.
    */
   readonly strict?: boolean
+}
+
+/**
+ * An observer whose notes are in `KernelApi.journal`. Checkpoints keep them, so they follow every rewind and copy. No
+ * program can read them.
+ */
+export interface JournalWriter {
+  initial(): State
+  handled(kernel: KernelApi, event: Event, actor: string): void
+  explained(kernel: KernelApi, cause: EventId, evidence: Evidence): void
 }
 
 /** Watches the kernel from outside the simulation. It cannot affect what happens. */
@@ -100,6 +111,7 @@ export interface KernelApi {
   readonly randomSeed: RandomSeed
   readonly observer: Observer | undefined
   readonly tap: Tap | undefined
+  readonly journal: State | undefined
   /** The event that caused the current work, or `nothing` while the simulation is being created. */
   readonly cause: EventId
   dateCommit(draft: CommitDraft, at: Micros): number

@@ -53,6 +53,7 @@ export interface Checkpoint {
   readonly events: readonly Event[]
   readonly randomSeed: RandomSeed
   readonly outcomes: Table<string, string>
+  readonly journal?: State
   readonly commits?: readonly CommitTime[]
   readonly savepoints?: readonly Checkpoint[]
 }
@@ -75,6 +76,8 @@ export class Kernel implements KernelApi {
   outbox: Event[] = []
   /** How each input ended, as recorded by `setup.noteOutcome`. */
   readonly outcomes: Table<string, string>
+  /** The notes of `setup.journal`. */
+  readonly journal: State | undefined
   #queue: EventQueue
   #hosts: Host[]
   #age = 1
@@ -101,6 +104,7 @@ export class Kernel implements KernelApi {
   constructor(setup: Setup, from?: Checkpoint) {
     this.setup = setup
     this.outcomes = from?.outcomes.clone() ?? new Table()
+    this.journal = setup.journal && (from?.journal ? copyState(from.journal) : setup.journal.initial())
     this.#context = new ActorContext(this)
     this.#hosts = from ? [...from.hosts] : setup.hosts.map((spec, i) => newHost((i + 1) as HostId, spec, 1))
     this.#age = (from?.age ?? 0) + 1
@@ -259,6 +263,7 @@ export class Kernel implements KernelApi {
       events: this.#queue.snapshot(),
       randomSeed: this.#randomSeed,
       outcomes: this.outcomes.clone(),
+      ...(this.journal && { journal: copyState(this.journal) }),
       ...commitsField(this.#commits),
       ...(this.#savepoints.length > 0 && { savepoints: this.#savepoints }),
     }
@@ -497,7 +502,7 @@ export class Kernel implements KernelApi {
     if (isReseedInput(event.body))
       this.#randomSeed = Object.freeze({ seed: event.body.seed, generation: this.#randomSeed.generation + 1 })
     else if (!this.setup.fabric.input(this.#fabric, event.body)) this.#changeHosts(event.body)
-    this.observer?.handled?.(event, "fabric")
+    this.#reportHandled(event, "fabric")
   }
 
   /**
@@ -528,7 +533,7 @@ export class Kernel implements KernelApi {
 
   #deliver(host: Host, event: Event): void {
     const slot = slotOf(event.to)
-    if (slot === 0 && hostEvent(this, host, event)) return this.observer?.handled?.(event, "host")
+    if (slot === 0 && hostEvent(this, host, event)) return this.#reportHandled(event, "host")
     if (host.condition !== "up") this.tap?.arrived(event, host, undefined)
     if (host.condition === "down") {
       if (event.from === outside) this.addOutput(hostLostOutput(host, this.#now))
@@ -569,6 +574,11 @@ export class Kernel implements KernelApi {
     this.within(host, stack, (context) => this.setup.fabric.refuse(context, event))
   }
 
+  #reportHandled(event: Event, actor: string): void {
+    this.setup.journal?.handled(this, event, actor)
+    this.observer?.handled?.(event, actor)
+  }
+
   /** Delivers an event to a running actor. */
   handle(host: Host, actor: Actor, event: Event): void {
     if (event.timer !== "") actor.timers.delete(event.timer)
@@ -579,6 +589,6 @@ export class Kernel implements KernelApi {
     this.#context.now = this.#now
     program.handle(actor.state, body, this.#context)
     this.#context.restore(before)
-    this.observer?.handled?.(event, actor.name)
+    this.#reportHandled(event, actor.name)
   }
 }

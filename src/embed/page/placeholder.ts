@@ -46,7 +46,7 @@ async function pictureOf(element: HTMLElement): Promise<Node | string> {
   const src = element.getAttribute("poster")
   if (src) return Object.assign(new Image(), { loading: "lazy", alt: "", src })
   // Only the engine can tell what these contain.
-  if (element.matches("[link], [recording], [lesson], [scenario]")) return ""
+  if (element.matches("[link], [recording], [lesson], [scenario], [experiment]")) return ""
   const manifest = await textOf(element.getAttribute("manifest") ?? "").catch(() => "")
   const nodes = Number(element.getAttribute("nodes")) || defaultNodes
   const rows = sketchOf(manifest, nodes, element.getAttribute("show") ?? "")

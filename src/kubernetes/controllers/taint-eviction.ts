@@ -71,11 +71,11 @@ export const taintEviction: Controller = {
   },
 }
 
-const noExecuteTaints = (node: Node | undefined): readonly Taint[] =>
+export const noExecuteTaints = (node: Node | undefined): readonly Taint[] =>
   (node?.spec?.taints ?? []).filter(({ effect }) => effect === "NoExecute")
 
 /** How long all the taints are tolerated: 0 if one is not tolerated, undefined if indefinitely. */
-function tolerationSeconds(taints: readonly Taint[], tolerations: readonly Toleration[]): number | undefined {
+export function tolerationSeconds(taints: readonly Taint[], tolerations: readonly Toleration[]): number | undefined {
   const used = taints.map((taint) => tolerations.filter((toleration) => tolerates(toleration, taint as ITaint)))
   return used.some((matching) => matching.length === 0)
     ? 0

@@ -60,6 +60,7 @@ export const diagramViews = [
   "application",
   "pod",
   "control-plane",
+  "history",
   "sequence",
   "network",
   "path",

@@ -15,7 +15,7 @@ const wording: Fields = {
   debrief: true,
   diagnosis: true,
   diagram: true,
-  timeline: { do: { say: true, focus: true, diagram: true } },
+  timeline: { title: true, do: { say: true, focus: true, diagram: true } },
   goals: { title: true, unless: true, test },
   alerts: { summary: true },
   hints: { text: true },

@@ -49,6 +49,9 @@ export interface EmbedOptions {
   readonly lesson: string | undefined
   /** The name of a built-in scenario, or a scenario's text. */
   readonly scenario: string | undefined
+  /** The text of an experiment, and the name of the file with its first run. */
+  readonly experiment?: string | undefined
+  readonly preview?: string | undefined
   /** The URL of the lesson or scenario. The embed's custom element on the host page fetches its files for the frame. */
   readonly source?: string | undefined
   /** The ID of the diagram view to open with. */
@@ -104,6 +107,8 @@ export function readAddress(fragment: string): EmbedOptions {
     view: diagramViews.find((view) => view === params.get("view")),
     diagram: directionIn(params),
     browser: url === undefined ? undefined : { url, autoRefresh: params.has("auto-refresh") },
+    experiment: text("experiment"),
+    preview: text("preview"),
     source: text("source"),
     panes:
       known.length > 0 || panes.includes("none")

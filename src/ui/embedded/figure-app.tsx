@@ -9,7 +9,7 @@ import { HistoryBanner } from "../stage/timeline/history.tsx"
 /** A bare figure: only the diagram. The host page supplies its buttons. */
 export function FigureApp() {
   // A click on a graph rewinds, which the host page does not expect.
-  const hasGraphs = useDiagramView(({ view }) => view === "metrics")
+  const hasGraphs = useDiagramView(({ view }) => view === "metrics" || view === "history")
   return (
     <main data-layout="compact" className="flex h-full flex-col">
       {hasGraphs && <HistoryBanner />}

@@ -14,6 +14,8 @@ async function start(): Promise<void> {
     host !== undefined && parameters.has("share-engine")
       ? joinSharedEngine(host).then(openEngine)
       : openEngine(startWorker)
+  if (parameters.get("experiment"))
+    return (await import("./start-experiment.tsx")).startExperimentEmbed(Promise.resolve(engine))
   const { startEmbed } = await import("./start.tsx")
   await startEmbed(await engine)
 }

@@ -2,9 +2,12 @@ import { openEngine } from "../../worker/session/handle.ts"
 import { startSandboxedWorker } from "../../worker/session/sandboxed-worker.ts"
 import { hostOrigin, postToElement } from "./element.ts"
 import { startEmbed } from "./start.tsx"
+import { readAddress } from "./address.ts"
+import { startExperimentEmbed } from "./start-experiment.tsx"
 
 // The entry point for an embed in a sandboxed iframe. Unlike the ordinary embed (frame.tsx), it is built as a single
 // script, to which the build adds the styles.
 const host = hostOrigin()
 if (host !== undefined) postToElement(host, { type: "loaded" })
-void startEmbed(openEngine(startSandboxedWorker))
+const engine = openEngine(startSandboxedWorker)
+void (readAddress(location.hash).experiment ? startExperimentEmbed(Promise.resolve(engine)) : startEmbed(engine))

@@ -3,6 +3,7 @@ import { createStore } from "zustand/vanilla"
 import { diagramViews, type DiagramView } from "../../teaching/lessons/contract.ts"
 import { isLive } from "../platform/is-live.ts"
 import type { TypedQuery } from "../../worker/protocol/metrics.ts"
+import type { HistoryRange } from "../../worker/protocol/history.ts"
 
 interface ViewState {
   readonly view: DiagramView
@@ -16,6 +17,7 @@ interface ViewState {
   readonly action: number | undefined
   /** When it changes, the diagram is laid out afresh, and cards do not keep their places. */
   readonly layoutGeneration: number
+  readonly historyRange: HistoryRange
   /** How far back the graphs of the Metrics view go. */
   readonly rangeMinutes: number
   /** Whether it splits a workload's requests by Pod. */
@@ -32,6 +34,7 @@ export const diagramView = createStore<ViewState>()(() => ({
   sideBySide: false,
   action: undefined,
   layoutGeneration: 0,
+  historyRange: { type: "story" },
   rangeMinutes: 15,
   byPod: false,
   typedQuery: undefined,
@@ -64,5 +67,7 @@ export const showSequenceOf = (action: number | undefined): void => diagramView.
 
 export const setGraphOptions = (options: Partial<Pick<ViewState, "rangeMinutes" | "byPod">>): void =>
   diagramView.setState(options)
+
+export const setHistoryRange = (historyRange: HistoryRange): void => diagramView.setState({ historyRange })
 
 export const setTypedQuery = (typedQuery: TypedQuery | undefined): void => diagramView.setState({ typedQuery })

@@ -78,7 +78,11 @@ export class ScenarioRuns {
    * rewind.
    */
   get view(): ScenarioRunView | undefined {
-    const kernel = this.#kernel()
+    return this.viewIn(this.#kernel())
+  }
+
+  /** Like `view`, at another time of the same history. */
+  viewIn(kernel: Kernel): ScenarioRunView | undefined {
     const state = runnerStateIn(kernel)
     const name = runKeyOf(state)
     const view = state && viewScenarioRun(state, kernel.now, this.#revealed.get(name))

@@ -23,7 +23,7 @@ const requiredLevel: Partial<Record<WorkerRequest["type"], Knowledge>> = {
 }
 
 /** The parts of the diagram that are computed from API objects alone, and those that Prometheus would show. */
-const apiParts: DiagramRequest["parts"] = ["desiredPods", "graph", "pod", "metrics"]
+const apiParts: DiagramRequest["parts"] = ["desiredPods", "graph", "pod", "history", "metrics"]
 
 /** Decides the level of knowledge, and removes from each frame what that level does not show. */
 export class KnowledgeFilter {

@@ -5,17 +5,15 @@ import { isJoining } from "../../world/cluster/kubeadm-setup.ts"
 import { containerProcesses, stoppableProcesses } from "../../world/cluster/processes.ts"
 import { runtimes, runtimeUnits } from "../../machine/config/runtimes.ts"
 import { kubeletRuntime } from "../../machine/containers/runtime/records.ts"
-import { isPartitioned } from "../../machine/net/rules.ts"
-import type { FabricState } from "../../machine/net/places.ts"
 import type { Host } from "../../core/sim/host.ts"
 import { isInstalled } from "../../core/sim/init.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
-import type { HostId } from "../../core/sim/types.ts"
 import type { HostView, ProcessView } from "../protocol/protocol.ts"
 import { viewCloudVolumes } from "./cloud-volume-view.ts"
 import { viewHaproxy } from "../../kubernetes/haproxy/observe.ts"
 import { viewLoadBalancers } from "./load-balancer-view.ts"
 import { errorOf } from "../../world/cluster/process-errors.ts"
+import { isCutOff } from "../../world/cluster/cut-off.ts"
 
 /** The real state of the machines that this simulation kernel runs, regardless of what their Node objects report. */
 export function viewHosts(kernel: Kernel): HostView[] {
@@ -127,19 +125,4 @@ const isNotYetStarted = ({ spec, actors }: Host, name: string): boolean =>
 function isStopped({ spec, stopped, disk }: Host, name: string): boolean {
   const staticPod = spec.fileManaged?.find((each) => each.name === name)
   return staticPod ? disk.view.get(staticPod.file) === undefined : stopped.includes(name)
-}
-
-/** Whether a partition separates a host from all others, or from most of the control plane machines that are still connected. */
-function isCutOff(kernel: Kernel, host: HostId): boolean {
-  const fabric = kernel.fabric as FabricState
-  if (fabric.rules.length === 0) return false
-  const areApart = (a: HostId, b: HostId): boolean => isPartitioned(fabric, a, b) || isPartitioned(fabric, b, a)
-  const isIsolated = (one: HostId): boolean =>
-    kernel.hosts.every(({ id, removed }) => id === one || removed || areApart(one, id))
-  if (isIsolated(host)) return true
-  // The control plane's machines come first in `kernel.hosts`, so the index of the first other machine equals the
-  // number of control plane machines.
-  const planeCount = kernel.hosts.findIndex(({ spec }) => spec.facts["role"] !== "control-plane")
-  const planes = kernel.hosts.slice(0, planeCount).filter(({ id }) => id !== host && !isIsolated(id))
-  return planes.filter(({ id }) => areApart(host, id)).length > planes.length / 2
 }

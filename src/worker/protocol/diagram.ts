@@ -5,9 +5,10 @@ import type { Message } from "../../teaching/why/message.ts"
 import type { Seen } from "./knowledge.ts"
 import type { DiagramView } from "../../teaching/lessons/contract.ts"
 import type { IncidentAlert, IncidentRecord, MetricsFacts, MetricsRequest } from "./metrics.ts"
+import type { Look } from "../../world/cluster/pod-look.ts"
+import type { HistoryFacts, HistoryRange } from "./history.ts"
 
-/** An object's status at a glance. */
-export type Look = "ready" | "starting" | "notReady" | "failed" | "unknown" | "terminating" | "completed"
+export type { Look }
 
 /** What the visible view needs. The engine computes nothing else. */
 export interface DiagramRequest {
@@ -27,6 +28,7 @@ export interface DiagramRequest {
   /** A second branch to run in lockstep with the current one. */
   readonly otherBranch?: number | undefined
   readonly metrics?: MetricsRequest | undefined
+  readonly historyRange?: HistoryRange | undefined
 }
 
 /** The parts that each view draws. */
@@ -35,6 +37,7 @@ export const partsOf: Readonly<Record<DiagramView, DiagramRequest["parts"]>> = {
   application: ["graph"],
   pod: ["graph", "pod"],
   "control-plane": ["etcd", "controlPlane"],
+  history: ["history"],
   sequence: ["sequence"],
   network: ["network"],
   path: [],
@@ -49,6 +52,7 @@ export interface DiagramData {
   readonly etcd?: EtcdView
   readonly controlPlane?: ControlPlaneView
   readonly pod?: PodDetail | null
+  readonly history?: HistoryFacts
   readonly sequence?: SequenceView
   readonly network?: NetworkFacts
   readonly metrics?: MetricsFacts

@@ -142,6 +142,7 @@ export type ClusterView =
   | "application"
   | "pod"
   | "control-plane"
+  | "history"
   | "sequence"
   | "network"
   | "path"

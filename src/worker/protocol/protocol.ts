@@ -37,6 +37,7 @@ import type {
 } from "./time.ts"
 import type { DiagramData, DiagramRequest, Look } from "./diagram.ts"
 import type { Knowledge, KnowledgeRequest, Seen } from "./knowledge.ts"
+import type { ExperimentRequest, ExperimentResponse } from "./experiment.ts"
 
 export type { Look } from "./diagram.ts"
 export type { EditorChoice, TerminalOutput } from "../../machine/shell/terminal.ts"
@@ -119,6 +120,7 @@ export type WorkerRequest =
   | { readonly type: "hangup"; readonly run: string }
   | ScenarioRequest
   | LessonRequest
+  | ExperimentRequest
   /** Completes the word before the cursor in a shell. It reads the current state and is not recorded. */
   | {
       readonly type: "complete"
@@ -668,6 +670,7 @@ export type WorkerResponse =
   | Diagnosed
   | PanelsRead
   | LessonResponse
+  | ExperimentResponse
 
 /** The page's interface to the engine. */
 export interface EngineHandle {

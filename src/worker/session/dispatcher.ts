@@ -12,8 +12,12 @@ import type { WorkerEnvironment } from "./environment.ts"
 import { prepareOpening } from "./opening.ts"
 import { Preload } from "./preload.ts"
 import { failedDownloadIn } from "../protocol/downloads.ts"
+import type { ExperimentRequest } from "../protocol/experiment.ts"
+import { Experiments } from "./experiments.ts"
 
 const isLessonRequest = (request: WorkerRequest): request is LessonRequest => /^(lesson|scenario)\//.test(request.type)
+const isExperimentRequest = (request: WorkerRequest): request is ExperimentRequest =>
+  request.type.startsWith("experiment/")
 
 /**
  * The entry point for the page's requests. It opens simulated clusters (worlds) one at a time and forwards other
@@ -21,17 +25,20 @@ const isLessonRequest = (request: WorkerRequest): request is LessonRequest => /^
  */
 export class Dispatcher {
   readonly #env: WorkerEnvironment
+  readonly #experiments: Experiments
   #session: Promise<Session | undefined> = Promise.resolve(undefined)
   /** At most one world is preloaded, and only until the next one opens. */
   #preload: Preload | undefined
 
   constructor(env: WorkerEnvironment) {
     this.#env = env
+    this.#experiments = new Experiments(env)
   }
 
   dispatch(request: WorkerRequest): void {
     // Requests that list or parse lessons and scenarios need no world, so they are answered at once.
     if (isLessonRequest(request)) return this.#read(request)
+    if (isExperimentRequest(request)) return void this.#experiments.handle(request)
     this.#session = this.#session.then((session) => {
       if (request.type === "boot") return this.#boot(request, session)
       if (request.type === "open") return this.#open(request, session)
@@ -45,6 +52,7 @@ export class Dispatcher {
 
   /** Closes the open world, in a worker that stays in use. */
   close(): void {
+    this.#experiments.cancelAll()
     this.#session = this.#session.then((session) => {
       session?.close()
       return undefined

@@ -7,6 +7,7 @@ import type { ExamView } from "../protocol/grading.ts"
 import type { Frame } from "../protocol/protocol.ts"
 import type { ScenarioRunView } from "../protocol/scenario.ts"
 import type { WorldRequest } from "./request-categories.ts"
+import type { DiagramRequest } from "../protocol/diagram.ts"
 
 /** The exam that is taken in a cluster. It applies to all branches, and also after the scenario has ended. */
 export interface Exam extends ExamView {
@@ -79,6 +80,12 @@ export function isAllowedRequest({ allowed, startedAt }: Exam, request: WorldReq
   const feature = requiredFeature[request.type]
   return feature === "none" || allowed.includes(feature)
 }
+
+/** The History view tells what happened, so it counts as narration. */
+export const allowedInExam = (exam: Exam | undefined, request: DiagramRequest): DiagramRequest =>
+  !exam || exam.allowed.includes("narration")
+    ? request
+    : { ...request, parts: request.parts.filter((part) => part !== "history") }
 
 /** A frame without what the student may not see. */
 export function redactFrame({ student, allowed, canPause }: Exam, frame: Frame): Frame {

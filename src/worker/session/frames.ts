@@ -4,7 +4,7 @@ import type { Frame } from "../protocol/protocol.ts"
 import { BrowserFeed } from "../views/browser-feed.ts"
 import { DiagramFeed } from "../views/diagram-feed.ts"
 import { FileFeed } from "../views/file-feed.ts"
-import { redactFrame } from "./exam-mode.ts"
+import { redactFrame, allowedInExam } from "./exam-mode.ts"
 import type { RequestOf } from "./request-categories.ts"
 import type { SessionState } from "./session-state.ts"
 import { ChangeAnnouncer } from "./change-announcer.ts"
@@ -20,7 +20,13 @@ export class Frames {
   constructor(state: SessionState) {
     this.announcer = new ChangeAnnouncer(state)
     this.#state = state
-    this.#diagram = new DiagramFeed(state.history, state.observed.view.objects, state.observed.eventFeed, state.soon)
+    this.#diagram = new DiagramFeed(
+      state.history,
+      state.observed.view.objects,
+      state.observed.eventFeed,
+      state.soon,
+      (kernel) => (state.exam ? undefined : state.observed.scenarioRuns.viewIn(kernel)),
+    )
   }
 
   close(): void {
@@ -37,7 +43,9 @@ export class Frames {
     const skipsPast = timing.isAwaitingCondition && timing.isSkipping && isInScenarioPast(history.local.kernel)
     // An exam can have alerts without a diagram.
     const request = diagram ?? (observed.scenarioRuns.view?.alerts && { parts: [], hiddenNamespaces: [] })
-    const allowed = skipsPast ? undefined : knowledge.diagramRequest(request)
+    const allowed = skipsPast
+      ? undefined
+      : knowledge.diagramRequest(request && allowedInExam(this.#state.exam, request))
     const views =
       allowed && !this.#state.isStopped && (await this.#diagram.take(allowed, env.wallMillis(), timing.isRunning))
     const {

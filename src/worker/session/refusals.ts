@@ -83,7 +83,7 @@ export function refusalResponses(refusal: Refusal, request: WorkerRequest): read
   const refused: Refused = {
     type: "refused",
     ...refusal,
-    ...("id" in request ? { id: request.id } : {}),
+    ...("id" in request && typeof request.id === "number" ? { id: request.id } : {}),
     ...(request.type === "compare" ? { compared: true } : {}),
     ...(request.type === "share" ? { shared: true } : {}),
     ...(request.type === "run" ? { run: request.run } : {}),

@@ -1,8 +1,12 @@
 import type { LessonRequest } from "../protocol/lesson.ts"
 import type { WorkerRequest } from "../protocol/protocol.ts"
+import type { ExperimentRequest } from "../protocol/experiment.ts"
 
 /** A request that needs an open simulated cluster (a world). */
-export type WorldRequest = Exclude<WorkerRequest, { readonly type: "boot" | "open" | "preload" } | LessonRequest>
+export type WorldRequest = Exclude<
+  WorkerRequest,
+  { readonly type: "boot" | "open" | "preload" } | LessonRequest | ExperimentRequest
+>
 
 export type RequestOf<Type extends WorldRequest["type"]> = Extract<WorldRequest, { readonly type: Type }>
 

@@ -18,6 +18,10 @@ import { seconds } from "../../core/base/time.ts"
 import type { EventFeed } from "../history/event-feed.ts"
 import { MetricsFeed } from "./metrics/metrics-feed.ts"
 import { failedDownloadIn } from "../protocol/downloads.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
+import type { HistoryFacts } from "../protocol/history.ts"
+import type { ScenarioRunView } from "../protocol/scenario.ts"
+import { HistoryFeed } from "./history/history-feed.ts"
 
 /** While time runs, the views are recomputed at most this often, and less often in a large cluster. */
 const intervalMillis = 90
@@ -34,6 +38,8 @@ export class DiagramFeed {
   readonly #objects: ObjectTracker
   readonly #events: EventFeed
   readonly #turn: () => Promise<void>
+  readonly #viewRun: (kernel: Kernel) => ScenarioRunView | undefined
+  readonly #historyFeed = new HistoryFeed()
   readonly #sequence = new SequenceTracer()
   readonly #other = new OtherBranch()
   /** The JSON of each part as it was last sent. */
@@ -45,7 +51,14 @@ export class DiagramFeed {
   #showsMachines = true
   #last = { request: "", version: -1, wallMillis: -Infinity }
 
-  constructor(history: Source, objects: ObjectTracker, events: EventFeed, turn: () => Promise<void>) {
+  constructor(
+    history: Source,
+    objects: ObjectTracker,
+    events: EventFeed,
+    turn: () => Promise<void>,
+    viewRun: (kernel: Kernel) => ScenarioRunView | undefined = () => undefined,
+  ) {
+    this.#viewRun = viewRun
     this.#history = history
     this.#objects = objects
     this.#events = events
@@ -71,6 +84,7 @@ export class DiagramFeed {
     try {
       data = {
         ...(await this.#compute(request, objectsChanged)),
+        ...(request.parts.includes("history") && { history: await this.#viewHistory(request) }),
         ...this.#takeMetrics(request, wallMillis, isRunning),
         error: null,
       }
@@ -134,6 +148,11 @@ export class DiagramFeed {
       ...(parts.includes("sequence") &&
         "branch" in history && { sequence: await this.#sequence.view(history, action, this.#turn) }),
     }
+  }
+
+  #viewHistory(request: DiagramRequest): Promise<HistoryFacts> {
+    const withoutCauses = request.withoutCauses === true || !this.#showsMachines
+    return this.#historyFeed.view(this.#history, { ...request, withoutCauses }, this.#viewRun, this.#turn)
   }
 
   #takeMetrics(

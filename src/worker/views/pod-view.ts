@@ -1,11 +1,12 @@
 import { parseInstant } from "../../core/base/instant.ts"
 import { pod as podKind } from "../../core/api/kinds/index.ts"
-import { isReady, type ContainerStatus, type Pod } from "../../core/api/kinds/core/pod/types.ts"
+import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
 import { controllerOf } from "../../core/api/meta.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { standInsOf } from "../../core/api/images/assumptions.ts"
-import { cellOf } from "./table-cells.ts"
-import type { Look, PodView } from "../protocol/protocol.ts"
+import { cellOf } from "../../core/api/table-cells.ts"
+import type { PodView } from "../protocol/protocol.ts"
+import { podLook } from "../../world/cluster/pod-look.ts"
 
 /** A Pod as the API reports it. `nodeUnknown` means that its node sent no heartbeat for the grace period. */
 export function viewPod(key: string, pod: Pod, epochMicros: number, nodeUnknown: boolean): PodView {
@@ -19,7 +20,7 @@ export function viewPod(key: string, pod: Pod, epochMicros: number, nodeUnknown:
     namespace: metadata.namespace ?? "",
     name: metadata.name,
     node: spec.nodeName ?? "",
-    look: lookOf(pod, nodeUnknown),
+    look: podLook(pod, nodeUnknown),
     status: cellOf(podKind, "Status", pod),
     ready: cellOf(podKind, "Ready", pod),
     restarts: Number.parseInt(cellOf(podKind, "Restarts", pod), 10),
@@ -40,27 +41,3 @@ export function viewPod(key: string, pod: Pod, epochMicros: number, nodeUnknown:
  */
 export const modelTime = (time: string | undefined, epochMicros: number): Micros =>
   Math.max(0, (parseInstant(time ?? "") ?? epochMicros) - epochMicros) as Micros
-
-function lookOf(pod: Pod, nodeUnknown: boolean): Look {
-  const { metadata, status } = pod
-  if (metadata.deletionTimestamp) return "terminating"
-  if (status.phase === "Succeeded") return "completed"
-  if (status.phase === "Failed") return "failed"
-  if (status.phase === "Unknown" || nodeUnknown) return "unknown"
-  if ([...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].some(isFailing)) return "failed"
-  if (isReady(pod)) return "ready"
-  return status.phase === "Running" ? "notReady" : "starting"
-}
-
-/** The waiting reasons of a normal startup. */
-const normalWaitingReasons: readonly string[] = ["ContainerCreating", "PodInitializing"]
-
-/**
- * Whether a container exited with an error, or is waiting because of one, such as CrashLoopBackOff, ErrImagePull or
- * CreateContainerConfigError.
- */
-function isFailing({ state }: ContainerStatus): boolean {
-  const { waiting, terminated } = state ?? {}
-  if (terminated) return terminated.exitCode !== 0
-  return waiting?.reason !== undefined && !normalWaitingReasons.includes(waiting.reason)
-}

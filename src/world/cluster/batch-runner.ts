@@ -7,6 +7,7 @@ import type { ScenarioRunView } from "../scenarios/view.ts"
 import type { Recording } from "../../core/sim/recording.ts"
 import { boot, type HeadlessCluster } from "./headless-cluster.ts"
 import type { Topology } from "./topology.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
 
 /** The result of a scenario run. */
 export interface RunResult {
@@ -16,6 +17,8 @@ export interface RunResult {
   readonly until: Micros
   /** A recording that can replay the run to any time, also in the page. */
   readonly recording: Recording
+  /** The cluster at the end, only to be read. */
+  readonly kernel: Kernel
   /**
    * The timeline steps that failed and the likely mistakes of the scenario's author, each with the path of its field in
    * the script.
@@ -82,9 +85,9 @@ export class BatchRunner {
       return cluster.hasEnded
     }
     cluster.runUntil(hasEnded, runTimeoutOf(script), pollInterval)
-    const { recording } = cluster
+    const { recording, kernel } = cluster
     const scenarioRun = auditedRun(cluster)
     if (!scenarioRun) throw new Error("the scenario runner did not start the scenario")
-    return { scenarioRun, until: scenarioRun.endedAt ?? cluster.now, recording, warnings: cluster.warnings }
+    return { scenarioRun, until: scenarioRun.endedAt ?? cluster.now, recording, kernel, warnings: cluster.warnings }
   }
 }

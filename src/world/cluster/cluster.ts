@@ -19,6 +19,8 @@ import { runtimeSetup } from "./node-runtime.ts"
 import { withNodeFiles } from "./node-files.ts"
 import { labSetup } from "./lab-environment.ts"
 import { recordedSeconds, type CommitTime } from "../../core/sim/commit-times.ts"
+import { journalLimits } from "./journal/journal.ts"
+import { journalWriter } from "./journal/writer.ts"
 
 export interface Cluster {
   readonly setup: Setup
@@ -58,6 +60,7 @@ export function openCluster(topology: Topology, options: ClusterOptions): Cluste
     fabric: fabric(),
     firstRelease: profileOf(topology).firstRelease ?? false,
     noteOutcome,
+    journal: options.shards === 1 && topology.nodes <= journalLimits.nodes ? journalWriter : undefined,
     dateCommit: ({ key }, at) => recordedSeconds(options.commits ?? [], key, at),
     change,
     strict: options.strict ?? false,

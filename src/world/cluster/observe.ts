@@ -24,6 +24,8 @@ export interface ObjectChange {
   readonly revision: number
 }
 
+type Machines = Pick<Kernel, "hosts">
+
 const registry = "/registry/"
 const everything = { key: registry, rangeEnd: prefixEnd(registry) }
 
@@ -37,7 +39,7 @@ const controlPlaneRoles: readonly unknown[] = ["control-plane", "load-balancer",
  * The etcd member with the highest revision; undefined while none runs. It reads the process's state directly, so
  * simulated components must not call it.
  */
-function latestMember(kernel: Kernel): MemberState | undefined {
+function latestMember(kernel: Machines): MemberState | undefined {
   let latest: MemberState | undefined
   for (const { actors, spec } of kernel.hosts) {
     if (latest && !controlPlaneRoles.includes(spec.facts["role"])) break
@@ -49,14 +51,14 @@ function latestMember(kernel: Kernel): MemberState | undefined {
   return latest
 }
 
-const storeOf = (kernel: Kernel): MvccState | undefined => latestMember(kernel)?.store
+const storeOf = (kernel: Machines): MvccState | undefined => latestMember(kernel)?.store
 
 /**
  * Describes the etcd cluster of the member with the highest revision: its ID, its number of voting members and whether
  * it is out of space. Undefined while no member runs.
  */
 export function etcdCluster(
-  kernel: Kernel,
+  kernel: Machines,
 ): { readonly id: string; readonly voters: number; readonly isFull: boolean } | undefined {
   const member = latestMember(kernel)
   return member && member.group.size > 0
@@ -70,7 +72,7 @@ export function etcdCluster(
  * be catching up after a restart. Always false if `revision` is 0 or the member is not `administered` (as in clusters
  * of Orrery's first release).
  */
-export function isReplacedSince(kernel: Kernel, revision: number): boolean {
+export function isReplacedSince(kernel: Machines, revision: number): boolean {
   const member = latestMember(kernel)
   if (!member?.config.administered || revision === 0) return false
   const { store, leader, id } = member
@@ -94,14 +96,14 @@ export function etcdAddressOf(state: State): string | undefined {
 }
 
 /** etcd's current revision; 0 while no member runs. */
-export const etcdRevision = (kernel: Kernel): number => storeOf(kernel)?.revision ?? 0
+export const etcdRevision = (kernel: Machines): number => storeOf(kernel)?.revision ?? 0
 
 /**
  * The changes after `revision`, oldest first, and etcd's current revision. If some of those changes have been compacted
  * away, returns every current object instead.
  */
 export function changesAfter(
-  kernel: Kernel,
+  kernel: Machines,
   revision: number,
 ): { readonly revision: number; readonly changes: readonly ObjectChange[] } {
   const store = storeOf(kernel)
@@ -121,7 +123,7 @@ export function changesAfter(
 
 /** Every current object, and etcd's revision; undefined while no member runs. */
 export function etcdSnapshot(
-  kernel: Kernel,
+  kernel: Machines,
 ): { readonly revision: number; readonly changes: readonly ObjectChange[] } | undefined {
   const store = storeOf(kernel)
   return store && { revision: store.revision, changes: everyObject(store) }
@@ -137,11 +139,11 @@ function everyObject(store: MvccState): ObjectChange[] {
 }
 
 /** How many of the values under a full key prefix are encrypted. */
-export const encryptedUnder = (kernel: Kernel, prefix: string): number =>
+export const encryptedUnder = (kernel: Machines, prefix: string): number =>
   (storeOf(kernel)?.live.values(prefix, prefixEnd(prefix)) ?? []).filter(({ value }) => isEncrypted(value)).length
 
 /** The object currently stored under the key. */
-export function objectAt(kernel: Kernel, key: string): JsonObject | undefined {
+export function objectAt(kernel: Machines, key: string): JsonObject | undefined {
   const kv = storeOf(kernel)?.live.get(registry + key)
   return kv && (plaintextOf(kv.value) as JsonObject)
 }
@@ -150,21 +152,21 @@ export function objectAt(kernel: Kernel, key: string): JsonObject | undefined {
  * The object as the API server serves it, with its resourceVersion. The reference stays the same until the object is
  * written again.
  */
-export const servedAt = (kernel: Kernel, key: string): JsonObject | undefined => servedAtKey(kernel, registry + key)
+export const servedAt = (kernel: Machines, key: string): JsonObject | undefined => servedAtKey(kernel, registry + key)
 
 /** The object under a full etcd key, as the API server serves it. */
-export function servedAtKey(kernel: Kernel, key: string): ApiObject | undefined {
+export function servedAtKey(kernel: Machines, key: string): ApiObject | undefined {
   const kv = storeOf(kernel)?.live.get(key)
   return kv && objectOf(kv)
 }
 
 /** The objects under an etcd key prefix, in key order. */
-export function servedUnder(kernel: Kernel, prefix: string): readonly ApiObject[] {
+export function servedUnder(kernel: Machines, prefix: string): readonly ApiObject[] {
   return (storeOf(kernel)?.live.values(prefix, prefixEnd(prefix)) ?? []).map(objectOf)
 }
 
 /** Every object of a kind, in key order. */
-export function objectsOf(kernel: Kernel, kind: string): readonly JsonObject[] {
+export function objectsOf(kernel: Machines, kind: string): readonly JsonObject[] {
   const store = storeOf(kernel)
   return store ? everyObject(store).flatMap(({ object }) => (object?.["kind"] === kind ? [object] : [])) : []
 }

@@ -1,7 +1,7 @@
 import { positionsIn, type YamlPosition } from "../../core/api/yaml-positions.ts"
 import { readDocuments } from "../../core/api/yaml.ts"
 import { listAt } from "../../core/base/json-path.ts"
-import type { Json, JsonObject } from "../../core/base/json.ts"
+import { type Json, type JsonObject, isObject } from "../../core/base/json.ts"
 import { optional, record } from "../../core/base/shape/record.ts"
 import { oneOf, text, integerShape } from "../../core/base/shape/scalars.ts"
 import { described, type Problem, type Shape } from "../../core/base/shape/shape.ts"
@@ -15,6 +15,8 @@ import { booleanParams, emptyHints, publishedComments } from "./scenario-mistake
 import { textWarnings } from "./scenario-text-warnings.ts"
 import { readTopology, type Topology } from "./topology.ts"
 import { topologyShape } from "./topology-shape.ts"
+import { experimentLimits, type SettingValues } from "../scenarios/script/experiment.ts"
+import { withSettings, type ChosenSettings } from "../scenarios/script/with-settings.ts"
 
 /** A parsed scenario file. */
 export interface ScenarioFile {
@@ -27,6 +29,8 @@ export interface ScenarioFile {
   readonly debrief?: string | undefined
   /** The script, with its referenced files inlined. */
   readonly script: JsonObject
+  /** For an experiment, the settings that were filled in. */
+  readonly chosen?: ChosenSettings
 }
 
 /** A problem in a file, with its line and column. */
@@ -65,8 +69,8 @@ function withPositions(source: string, problems: readonly Problem[]): InvalidFil
   return { problems: problems.map((each) => ({ ...each, ...placeOf(each.path) })) }
 }
 
-/** Parses a file's single YAML document and validates it against `shape`. */
-function documentOf(source: string, shape: Shape<unknown>): { readonly value: JsonObject } | InvalidFile {
+/** Parses a file's single YAML document. */
+function documentOf(source: string): { readonly value: Json } | InvalidFile {
   const { documents, problem } = readDocuments(source)
   const [document, ...more] = documents
   const bad =
@@ -76,10 +80,31 @@ function documentOf(source: string, shape: Shape<unknown>): { readonly value: Js
     document?.duplicate
   if (bad) return { problems: [{ path: "", ...bad }] }
   if (source.trim() === "") return { problems: [{ path: "", line: 1, column: 1, message: "the file is empty" }] }
-  const value = document?.value ?? null
+  return { value: document?.value ?? null }
+}
+
+function validated(source: string, value: Json, shape: Shape<unknown>): { readonly value: JsonObject } | InvalidFile {
   const schemaProblems = shape.problems(value, "")
   return schemaProblems.length > 0 ? withPositions(source, schemaProblems) : { value: value as JsonObject }
 }
+
+/** The valid document of a scenario file, with the settings of an experiment filled in. */
+function scenarioDocument(
+  source: string,
+  files: Files,
+  values: SettingValues,
+): { readonly value: JsonObject; readonly chosen?: ChosenSettings | undefined } | InvalidFile {
+  const document = documentOf(source)
+  if ("problems" in document) return document
+  const { value } = document
+  if (!isObject(value) || !isObject(value["spec"])) return validated(source, value, scenarioShape)
+  const filled = withSettings(value["spec"], files, values)
+  if ("problems" in filled) return withPositions(source, filled.problems.map(inSpec))
+  const valid = validated(source, { ...value, spec: filled.spec }, scenarioShape)
+  return "problems" in valid ? valid : { ...valid, chosen: filled.chosen }
+}
+
+const inSpec = ({ path, message }: Problem): Problem => ({ path: `spec.${path}`, message })
 
 /** Reads a solution file and returns the scenario's script with the solution's steps appended. Never throws. */
 export function readSolution(
@@ -87,7 +112,8 @@ export function readSolution(
   files: Files,
   { script }: ScenarioFile,
 ): { readonly script: JsonObject } | InvalidFile {
-  const read = documentOf(source, solutionShape)
+  const document = documentOf(source)
+  const read = "problems" in document ? document : validated(source, document.value, solutionShape)
   if ("problems" in read) return read
   const own = (script["timeline"] ?? []) as readonly Json[]
   // A solution stands for a learner, whose mistyped commands do not end the run.
@@ -111,8 +137,9 @@ export function readSolution(
 export function readScenarioFile(
   source: string,
   files: Files,
+  settings: SettingValues = {},
 ): { readonly scenario: ScenarioFile; readonly warnings: readonly FileProblem[] } | InvalidFile {
-  const document = documentOf(source, scenarioShape)
+  const document = scenarioDocument(source, files, settings)
   if ("problems" in document) return document
   const { metadata, spec } = document.value as {
     readonly metadata: { readonly name: string }
@@ -121,12 +148,9 @@ export function readScenarioFile(
   const { seed = 1, cluster = {}, ...rest } = spec
   const script = withFiles({ title: metadata.name, ...rest }, files)
   const read = readScenario(script)
-  if ("problems" in read)
-    return withPositions(source, [
-      ...booleanParams(spec),
-      ...read.problems.map(({ path, message }) => ({ path: `spec.${path}`, message })),
-    ])
+  if ("problems" in read) return withPositions(source, [...booleanParams(spec), ...read.problems.map(inSpec)])
   if (
+    !read.play.experiment &&
     !read.play.taskList &&
     read.play.stops.length === 0 &&
     !read.play.goals.some(({ mode, within }) => mode === "Eventually" || within !== undefined)
@@ -145,6 +169,10 @@ export function readScenarioFile(
     return withPositions(source, [
       { path: "spec.alerts", message: "alerts need Prometheus: add `addons: [monitoring]` to spec.cluster" },
     ])
+  if (read.play.experiment && !("error" in topology) && topology.nodes > experimentLimits.nodes)
+    return withPositions(source, [
+      { path: "spec.cluster", message: `an experiment has at most ${experimentLimits.nodes} nodes` },
+    ])
   const hasProfile = (cluster as JsonObject)["profile"] !== undefined
   return "error" in topology
     ? withPositions(source, [{ path: "spec.cluster", message: topology.error }])
@@ -156,6 +184,7 @@ export function readScenarioFile(
           minutes: spec.minutes,
           debrief: spec.debrief,
           script,
+          ...(document.chosen && { chosen: document.chosen }),
         },
         warnings: [
           ...(hasProfile

@@ -49,6 +49,10 @@ export type Wording = (typeof wordings)[number]
 export const causeLevels = ["shown", "hidden"] as const
 export type CauseLevel = (typeof causeLevels)[number]
 
+/** Whether a strip of the History view is drawn under the diagram. With "auto", it appears when requests fail. */
+export const historyModes = ["auto", "shown", "hidden"] as const
+export type HistoryMode = (typeof historyModes)[number]
+
 export const metricsTabs = ["workloads", "query", "targets", "alerts"] as const
 export type MetricsTab = (typeof metricsTabs)[number]
 
@@ -65,6 +69,7 @@ export type Direction<Text = string> = {
   readonly messages?: MessageLevel | undefined
   readonly wording?: Wording | undefined
   readonly causes?: CauseLevel | undefined
+  readonly history?: HistoryMode | undefined
   /** Prefixes of the keys of objects that are drawn although their namespace is hidden. */
   readonly include?: readonly string[] | undefined
   /** Namespaces that are not drawn. */
@@ -85,6 +90,7 @@ export const directionAttributes = [
   "messages",
   "wording",
   "causes",
+  "history",
   "include",
   "exclude",
   "camera",
@@ -119,6 +125,7 @@ export function readDirection(
     messages: choices("messages", messageLevels)?.[0],
     wording: choices("wording", wordings)?.[0],
     causes: choices("causes", causeLevels)?.[0],
+    history: choices("history", historyModes)?.[0],
     include: words("include"),
     exclude: words("exclude"),
     camera: words("camera"),

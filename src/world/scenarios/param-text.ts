@@ -11,14 +11,20 @@ type Texts = Pick<Scenario, "description" | "debrief" | "goals" | "hints" | "tas
 
 export const placeholders = /\{\{(.{1,500}?)\}\}/g
 
-/** The value of an expression over parameters. Undefined for anything else, such as a Helm template in an example. */
-function textOf(source: string, params: Params): string | undefined {
+/** The result of an expression over parameters. Undefined for anything else, such as a Helm template in an example. */
+export function evaluatePlaceholder(
+  source: string,
+  params: Params,
+): { readonly text: string; readonly value?: Json; readonly uses: ReadonlySet<string> } | undefined {
   const variables = Object.fromEntries(Object.keys(params).map((name) => [name, "dyn"] as const))
   const expression = compile<undefined>(source, { variables, functions: {} })
   if (expression instanceof ExpressionError || expression.uses.size === 0) return undefined
+  const { uses } = expression
   const result = expression.run(undefined, (name) => params[name])
-  return "value" in result ? expression.text(result.value) : "…"
+  return "value" in result ? { text: expression.text(result.value), value: result.value, uses } : { text: "…", uses }
 }
+
+const textOf = (source: string, params: Params): string | undefined => evaluatePlaceholder(source, params)?.text
 
 /** Whether a placeholder's expression would be replaced, given the names of the parameters. */
 export const isFilled = (source: string, names: readonly string[]): boolean =>

@@ -93,6 +93,8 @@ export interface RunState {
   readonly tests: Table<string, TestRecord>
   /** What the goals' `preserve` compares the cluster with, by "@" and the step or mark. Frozen. */
   baselines?: Readonly<Record<string, Baseline>>
+  /** The samples of an experiment's readouts and plots, in order. */
+  measurements?: Table<number, Measurement>
   /** The scripts of a lab that have been started. Frozen. */
   labRuns?: Readonly<Record<string, LabRun>>
   /** Set only in the copy of the cluster in which a test runs. */
@@ -147,6 +149,12 @@ export interface OutsideStream {
   readonly step: string
   /** Why it has not started yet. */
   readonly problem: string | undefined
+}
+
+export interface Measurement {
+  readonly at: Micros
+  /** One for each measure. Null if its expression has no value. */
+  readonly values: readonly (string | number | boolean | null)[]
 }
 
 interface Sample {

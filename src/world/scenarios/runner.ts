@@ -60,6 +60,7 @@ import { interruptLearner, tickWithoutLearner } from "./incident/outage-copy.ts"
 import type { OutageQuestion } from "./incident/outage-state.ts"
 import { excuseLearner, receiveAnswer, watchOutages } from "./incident/outage-watch.ts"
 import { periodWithPast } from "./incident/contract.ts"
+import { takeMeasurements, withPodsByNode } from "./experiment-run.ts"
 
 declare module "../../core/sim/types.ts" {
   interface Messages {
@@ -98,7 +99,7 @@ export function scenarioRunner(readerFrom: (context: Context) => ClusterReader):
   const runContextFor = (context: Context, runState: RunState): RunContext | undefined => {
     const read = readScenario(runState.script)
     if (!("play" in read)) return undefined
-    const reader = readerFrom(context)
+    const reader = read.play.experiment ? withPodsByNode(readerFrom(context)) : readerFrom(context)
     runState.traffic = countsNow(runState.traffic, reader.traffic)
     const scenario = runState.testRun ? scenarioUnderTest(read.play, runState, runState.testRun) : read.play
     return runContextOf(context, runState, scenario, reader)
@@ -345,6 +346,7 @@ function tick(ctx: RunContext): void {
   if (isSimulatingPast(runState)) return scheduleTick(context, interval)
   if (scenario.taskList) return tickWithTasks(ctx, scenario.taskList, watchesFaults || hasEntrances || awaitsBaseline)
   advanceLab(ctx)
+  if (scenario.experiment) takeMeasurements(ctx, scenario.experiment)
   evaluateGoals(ctx)
   passMitigationIfFixed(runState, scenario.goals, context.now)
   const stop = scenario.stops.find(({ when }) => holds(ctx, when) === true)
@@ -436,13 +438,15 @@ function evaluateGoals(ctx: RunContext): void {
 }
 
 /**
- * Whether the run can end. It needs at least one goal that is `Eventually` or has a deadline, and all such goals must
+ * Whether the run can end. An experiment ends after its duration.
+ * Any other run needs at least one goal that is `Eventually` or has a deadline, and all such goals must
  * be decided. The timeline must be finished, except for steps with a `when` trigger, and no undecided goal may be
  * waiting for its first file, log or probe result. If some goal is undecided and none has failed, the run also waits
  * for the `observationPeriod` of each step that affects the cluster.
  */
 function isComplete(ctx: RunContext): boolean {
   const { runState, scenario, context } = ctx
+  if (scenario.experiment) return context.now >= plus(runState.startedAt ?? context.now, scenario.experiment.duration)
   const stateOf = ({ name }: Goal): GoalState => runState.goals.get(name) ?? initialGoalState
   const boundedGoals = scenario.goals.filter(({ mode, within }) => mode === "Eventually" || within !== undefined)
   if (boundedGoals.length === 0 || !boundedGoals.map(stateOf).every(isDecided)) return false

@@ -100,6 +100,7 @@ export type GoalView = Pick<Goal, "name" | "title" | "stage" | "mode" | "text" |
 
 export type StepView = {
   readonly name: string
+  readonly title?: string
   /** The fault's kind, or the type of any other action. */
   readonly act: Exclude<Action["type"], "fault"> | Extract<Action, { readonly type: "fault" }>["kind"]
   readonly at: Micros
@@ -289,7 +290,7 @@ function viewGoal(
 }
 
 /** The view of a step; empty if it has not run yet. */
-function viewStep({ steps }: RunState, { name, action }: TimelineStep): readonly StepView[] {
+function viewStep({ steps }: RunState, { name, title, action }: TimelineStep): readonly StepView[] {
   const state = steps.get(name)
   if (!state) return []
   const { at, recoversAt, recoveredAt, machines, line, problem, endedByUser = false, awaitsCommand } = state
@@ -297,6 +298,7 @@ function viewStep({ steps }: RunState, { name, action }: TimelineStep): readonly
   return [
     {
       name,
+      ...(title && { title }),
       act: action.type === "fault" ? action.kind : action.type,
       at,
       recoversAt,

@@ -442,6 +442,9 @@ function onMessage(response: WorkerResponse): void {
     case "shared":
     case "opened":
     case "snapshot":
+    case "experiment/read":
+    case "experiment/run":
+    case "experiment/refused":
       return
   }
 }

@@ -20,10 +20,12 @@ import { allowSlowMotion } from "../../cluster/engine/command-log.ts"
 import { useDirection } from "./direction.ts"
 import { useScreen } from "../../navigation/navigate.ts"
 import { awaitedIncident } from "../../navigation/screen.ts"
+import { useShowsStrip } from "./history/use-strip.ts"
 
 const loading = { placeholder: "views>loading" } as const
 const Menu = lazyComponent(async () => (await import("./menu.tsx")).Menu)
 const Panels = lazyComponent(async () => (await import("./panels/panels.tsx")).Panels)
+const HistoryStrip = lazyComponent(async () => (await import("./history/history-strip.tsx")).HistoryStrip)
 const SideBySide = lazyComponent(async () => (await import("./side-by-side.tsx")).SideBySide, loading)
 
 const views: Readonly<Record<DiagramView, ComponentType>> = {
@@ -34,6 +36,7 @@ const views: Readonly<Record<DiagramView, ComponentType>> = {
     async () => (await import("./control-plane/control-plane-view.tsx")).ControlPlaneView,
     loading,
   ),
+  history: lazyComponent(async () => (await import("./history/history-view.tsx")).HistoryView, loading),
   sequence: lazyComponent(async () => (await import("./sequence/sequence-view.tsx")).SequenceView, loading),
   network: lazyComponent(async () => (await import("./network/network-view.tsx")).NetworkView, loading),
   path: lazyComponent(async () => (await import("../request-path/requests-view.tsx")).RequestsView, {
@@ -48,7 +51,7 @@ const views: Readonly<Record<DiagramView, ComponentType>> = {
 
 const messageViews: readonly DiagramView[] = ["cluster", "control-plane", "sequence"]
 /** These leave no room for a lesson's panels. */
-const wideViews: readonly DiagramView[] = ["sequence", "network", "path"]
+const wideViews: readonly DiagramView[] = ["history", "sequence", "network", "path"]
 
 /** The toolbar, the selected view, a lesson's panels and the caption. */
 export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }) {
@@ -64,7 +67,8 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
   const { second } = usePair()
   const canPair = second !== undefined && !isLarge && (view === "cluster" || view === "application")
   const isPair = canPair && wantsPair
-  useDiagramRequest(view, isPair ? second.id : undefined)
+  const showsStrip = useShowsStrip() && !isPair
+  useDiagramRequest(view, isPair ? second.id : undefined, showsStrip)
   // A lesson arrives with its cluster. This lets it paint its text and set up the stage before the first layout.
   const hasCluster = useDeferredValue(useWorld(({ booted }) => booted !== undefined))
   // Without messages to watch, slow motion looks like a stall.
@@ -106,6 +110,7 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
           </section>
         )}
       </div>
+      {showsStrip && <HistoryStrip isInteractive={hasToolbar} />}
       <Caption />
       {hasMenu && <Menu />}
     </section>

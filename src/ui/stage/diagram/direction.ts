@@ -10,6 +10,7 @@ import {
   type MessageLevel,
   type MetricsTab,
   type Wording,
+  type HistoryMode,
 } from "../../../world/scenarios/direction.ts"
 
 /** Later sources override earlier ones, field by field. The user's choices come from the diagram's menu, which a lecture hides. */
@@ -23,6 +24,7 @@ export interface Display {
   readonly messages: MessageLevel
   readonly wording: Wording
   readonly showsCauses: boolean
+  readonly history: HistoryMode | undefined
   readonly include: readonly string[]
   readonly exclude: readonly string[]
   readonly camera: readonly string[]
@@ -43,6 +45,7 @@ export function displayOf(...directions: readonly (Direction | undefined)[]): Di
     messages: field("messages") ?? "all",
     wording: field("wording") ?? "api",
     showsCauses: field("causes") !== "hidden",
+    history: field("history"),
     include: field("include") ?? [],
     exclude: field("exclude") ?? [],
     camera: field("camera") ?? [],

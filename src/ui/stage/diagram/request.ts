@@ -42,7 +42,7 @@ function useMetricsRequest(): MetricsRequest {
 }
 
 /** Tells the engine which facts to compute for the visible view. */
-export function useDiagramRequest(view: DiagramView, otherBranch: number | undefined): void {
+export function useDiagramRequest(view: DiagramView, otherBranch: number | undefined, showsStrip: boolean): void {
   const excluded = useDirection(({ display }) => display.exclude)
   const hiddenNamespaces = useSettings(useShallow((state) => [...state.hiddenNamespaces, ...excluded]))
   const selection = useSettings((state) => state.selection)
@@ -51,11 +51,13 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
   const include = useDirection(useShallow(({ display }) => display.include))
   const withImages = useDirection(({ display }) => display.facts.includes("images"))
   const withoutCauses = useDirection(({ display }) => !display.showsCauses)
+  const historyRange = useDiagramView((state) => state.historyRange)
   const metrics = useMetricsRequest()
   useEffect(
     () =>
       requestDiagram({
-        parts: partsOf[view],
+        parts: showsStrip ? [...partsOf[view], "history"] : partsOf[view],
+        historyRange,
         hiddenNamespaces,
         include,
         withoutPods,
@@ -66,7 +68,20 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
         otherBranch,
         metrics,
       }),
-    [view, hiddenNamespaces, include, withoutPods, withImages, withoutCauses, selection, action, otherBranch, metrics],
+    [
+      view,
+      showsStrip,
+      historyRange,
+      hiddenNamespaces,
+      include,
+      withoutPods,
+      withImages,
+      withoutCauses,
+      selection,
+      action,
+      otherBranch,
+      metrics,
+    ],
   )
 }
 

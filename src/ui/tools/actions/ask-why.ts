@@ -5,6 +5,8 @@ import { subjectOf } from "../../view-state/selection.ts"
 import { settings, showWhy } from "../../view-state/settings.ts"
 import type { Question } from "../../../teaching/why/contract.ts"
 import type { WhyQuestion } from "../../view-state/why-question.ts"
+import { seconds } from "../../../core/base/time.ts"
+import type { HistoryCause } from "../../../world/history/contract.ts"
 
 /** Opens the explanation for a "Why?" question in place of the inspector. */
 function ask(whyQuestion: WhyQuestion): void {
@@ -49,6 +51,13 @@ const questionOf = ({ event, at, revision }: EventLogLine): Question => ({
 
 export const askLine = (line: EventLogLine): void =>
   ask({ question: questionOf(line), say: "why>ask>event", about: { line: lineText(line) } })
+
+export const askCause = ({ at, event, revision }: HistoryCause, line: string): void =>
+  ask({
+    question: { type: "event", event, at: seconds(at), ...(revision !== undefined && { revision }) },
+    say: "why>ask>event",
+    about: { line },
+  })
 
 export function askHop({ id, sentAt, label, kind, from, fromProcess, to, toProcess }: Hop): void {
   const about = { label: label || kind, from: fromProcess || from, to: toProcess || to }

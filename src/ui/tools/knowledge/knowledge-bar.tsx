@@ -47,7 +47,7 @@ export function KnowledgeGate({ children }: { readonly children: ReactNode }): R
   const isShown =
     level === "Everything" ||
     ["cluster", "application", "metrics"].includes(view) ||
-    (view === "pod" && level === "API")
+    ((view === "pod" || view === "history") && level === "API")
   if (isShown) return children
   return (
     <p className="flex size-full items-center justify-center px-8 text-center text-muted" data-testid="hidden-view">

@@ -6,7 +6,7 @@ import { modifiedKey } from "../../../machine/terminal/permissions.ts"
 import type { Reason } from "../../../teaching/why/contract.ts"
 import { reason } from "../../../teaching/why/not/diagnosis.ts"
 import { errorOf } from "../../../world/cluster/outcomes.ts"
-import { changes, isChange, isGiven } from "./attempts.ts"
+import { changes, isChange, isGiven } from "../../../teaching/coach/attempts.ts"
 import { commandsIn } from "../../../teaching/coach/command-line.ts"
 
 const errorMax = 260

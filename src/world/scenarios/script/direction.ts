@@ -10,6 +10,7 @@ import {
   metricsTabs,
   queryLengthMax,
   wordings,
+  historyModes,
 } from "../direction.ts"
 
 const key = text({ max: 300 })
@@ -28,6 +29,9 @@ export const directionShape = record({
   ),
   wording: optional(described('Whether a message reads "create Pod" or, by default, "POST pods"', oneOf(...wordings))),
   causes: optional(described("Whether cards and captions say why something is broken", oneOf(...causeLevels))),
+  history: optional(
+    described("Whether a strip of the History view is drawn under the diagram", oneOf(...historyModes)),
+  ),
   include: optional(
     described("Objects of hidden namespaces to draw, by the start of their key", list(key, { max: 10 })),
   ),

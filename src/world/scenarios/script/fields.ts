@@ -24,6 +24,7 @@ import { knowledgeLevels } from "../knowledge.ts"
 import { preserveShape } from "../preserve/rules.ts"
 import { labCommandShape, labSetupShape } from "../lab/contract.ts"
 import { stages } from "../incident/contract.ts"
+import { experimentShape } from "./experiment.ts"
 
 const name = text({
   max: 60,
@@ -183,6 +184,7 @@ const fault = record({
 const step = record(
   {
     name: described("The name that `after` and `since` refer to", name),
+    title: optional(described("Its label in the History view. Default: its command or fault", text({ max: 100 }))),
     at: optional(described("Runs this long after the clock started", duration)),
     after: optional(described("Runs 100 ms after that step started, without waiting for its command", name)),
     when: optional(described("Runs as soon as this expression is true", expression)),
@@ -353,6 +355,9 @@ export const scriptFields = {
   diagram: optional(described("What the diagram draws at the start", directionShape)),
   browser: optional(described("The page that the Browser pane opens when the clock starts", browserShape)),
   exam: optional(examShape),
+  experiment: optional(
+    described("Makes the scenario an experiment, with settings that a reader can change", experimentShape),
+  ),
   knowledge: optional(
     described(
       "What the page shows until the run ends: everything (the default), only what the API reports, or only what the learner's commands have shown",

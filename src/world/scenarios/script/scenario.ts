@@ -17,6 +17,7 @@ import { readExpectation } from "./test.ts"
 import { withErrata } from "./errata.ts"
 import { readTraffic, type TrafficAction } from "./traffic.ts"
 import { alertManifests, checkIncident } from "./incident.ts"
+import { readExperimentPlan, type ExperimentPlan } from "./experiment.ts"
 
 /** A parsed scenario script, ready to run. All its expressions are compiled and valid. */
 export interface Scenario {
@@ -36,6 +37,7 @@ export interface Scenario {
   readonly taskList: TaskList | undefined
   /** Set in a lab, even if it has nothing to set up. */
   readonly labSetup: Script["labSetup"]
+  readonly experiment?: ExperimentPlan | undefined
   readonly hints: readonly Hint[]
   /**
    * Until this condition holds, the learner sees the scenario as being prepared, although its timeline is already
@@ -65,6 +67,7 @@ export type Param = { readonly name: string; readonly type: Type } & (
 
 export interface TimelineStep {
   readonly name: string
+  readonly title?: string | undefined
   readonly trigger: { readonly at: Micros } | { readonly after: string } | { readonly when: Condition }
   readonly repeat: { readonly every: Micros; readonly times: number | undefined } | undefined
   readonly action: Action
@@ -142,6 +145,9 @@ function scenarioOf(reader: ScriptReader, text: Script): Scenario {
       if (since !== undefined && !markAndStepNames.includes(since))
         reader.problem(`${field}[${i}].preserve.since`, `there is no step or mark named ${since}`)
   checkIncident(reader, text)
+  for (const field of ["tasks", "past", "openWhen", "exam"] as const)
+    if (text.experiment && text[field] !== undefined) reader.problem(field, "cannot be used in an experiment")
+  const defaultMode = text.experiment ? "AtEnd" : "Eventually"
   const scenario = {
     title,
     description,
@@ -159,9 +165,12 @@ function scenarioOf(reader: ScriptReader, text: Script): Scenario {
     steps: timeline.map((step, i) => readStep(reader, step, timeline.slice(0, i), `timeline[${i}]`)),
     goals:
       taskList?.tasks.flatMap(({ checks }) => checks.map(({ goal }) => goal)) ??
-      goals.map((goal, i) => readGoal(reader, goal, markAndStepNames, `goals[${i}]`)),
+      goals.map((goal, i) =>
+        readGoal(reader, { ...goal, mode: goal.mode ?? defaultMode }, markAndStepNames, `goals[${i}]`),
+      ),
     taskList,
     labSetup: text.labSetup,
+    experiment: text.experiment && readExperimentPlan(reader, text.experiment),
     hints: hints.map(({ goal, after = 0 as Micros, cost = 0, reveals, text: words }, i) => {
       if (goal !== undefined && !goals.some(({ name }) => name === goal))
         reader.problem(`hints[${i}].goal`, `there is no goal ${goal}`)
@@ -216,7 +225,7 @@ export const exportedCommand = /^line-\d+$/
 
 function readStep(
   reader: ScriptReader,
-  { name, at, after, when, every, times, reveal = "Always", fault, do: action, mayFail, byLearner }: StepSpec,
+  { name, title, at, after, when, every, times, reveal = "Always", fault, do: action, mayFail, byLearner }: StepSpec,
   before: readonly StepSpec[],
   path: string,
 ): TimelineStep {
@@ -229,6 +238,7 @@ function readStep(
   const repeat = every === undefined ? undefined : { every, times }
   return {
     name,
+    title,
     trigger,
     reveal,
     repeat,

@@ -30,10 +30,11 @@ import type { MenuProps } from "../../../widgets/menu-button.tsx"
 import { MenuItems } from "../../../widgets/menu-items.tsx"
 import { Choice, Menu, MenuSeparator, RadioChoice, Submenu } from "../../../widgets/menu.tsx"
 import { maximizeAction } from "../../../widgets/pane-bar.tsx"
-import { showWholeCluster, useDirection } from "../direction.ts"
+import { showWholeCluster, useDirection, chooseDisplay } from "../direction.ts"
 import { DisplayMenuItems } from "../display-menu-items.tsx"
 import { exportView } from "../export/export.ts"
 import { PacketItems } from "../packets/packets-menu.tsx"
+import { useShowsStrip } from "../history/use-strip.ts"
 
 const options = {
   "export-png": { icon: Image, run: () => void exportView("png") },
@@ -53,6 +54,7 @@ export function OptionsMenu(props: MenuProps): ReactNode {
   const t = useText()
   const view = useDiagramView((state) => state.view)
   const { isPartial, isWhole } = useDirection((state) => state)
+  const showsStrip = useShowsStrip()
   const actions = (...ids: readonly (keyof typeof options)[]): readonly Action[] =>
     ids.map((id) => ({ id, ...options[id], name: t(`views>option>${id}>name`), hint: t(`views>option>${id}>hint`) }))
   return (
@@ -77,6 +79,11 @@ export function OptionsMenu(props: MenuProps): ReactNode {
         <NamespaceItems />
       </Submenu>
       <KnowledgeChoice />
+      {view !== "history" && (
+        <Choice on={showsStrip} change={(isOn) => chooseDisplay({ history: isOn ? "shown" : "hidden" })}>
+          {t("history>strip")}
+        </Choice>
+      )}
       {isPartial && (
         <Choice on={isWhole} change={showWholeCluster}>
           {t("views>tools>whole")}

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import type { Input } from "../../../core/sim/recording.ts"
+import type { Input } from "../../core/sim/recording.ts"
 import { hasAnswered, latestAttempt } from "./attempts.ts"
 
 const entered = (line: string, stdin?: string): Pick<Input, "body"> => ({

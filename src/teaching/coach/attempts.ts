@@ -1,6 +1,6 @@
 // Tells an attempt at a task from a look at the cluster. In doubt it is a look, so that nothing is given away.
-import type { Input } from "../../../core/sim/recording.ts"
-import { callsIn, commandsIn, type KubectlCall } from "../../../teaching/coach/command-line.ts"
+import type { Input } from "../../core/sim/recording.ts"
+import { callsIn, commandsIn, type KubectlCall } from "./command-line.ts"
 
 const changingVerbs =
   /^(annotate|apply|autoscale|certificate|config set|cordon|cp|create(?! token)|delete|drain|expose|label|patch|replace|rollout (?!status|history)|run|scale|set|taint|uncordon)/

@@ -1,7 +1,7 @@
-import { instant } from "../../core/base/instant.ts"
-import type { Kind } from "../../core/api/kind.ts"
-import type { ApiObject } from "../../core/api/meta.ts"
-import { assert } from "../../core/base/assert.ts"
+import { instant } from "../base/instant.ts"
+import type { Kind } from "./kind.ts"
+import type { ApiObject } from "./meta.ts"
+import { assert } from "../base/assert.ts"
 
 /**
  * The cell that `kubectl get` prints for an object under a heading. Do not use it for age columns, because it does not

@@ -1,0 +1,111 @@
+import { writeFileSync } from "node:fs"
+import { basename } from "node:path"
+import { openCatalogue } from "../../messages/catalogue.ts"
+import { describeHistory, runResultsText, secondsText } from "../../messages/history-text.ts"
+import { checkExperiment, valuesText } from "../../world/experiments/check-experiment.ts"
+import type { Experiment, ExperimentRun, ExperimentSource } from "../../world/experiments/contract.ts"
+import { runExperiment } from "../../world/experiments/experiment-runner.ts"
+import { writePreview } from "../../world/experiments/preview.ts"
+import { loadExperimentSource, readExperiment, type ExperimentSetup } from "../../world/experiments/read-experiment.ts"
+import type { SettingValues } from "../../world/scenarios/script/experiment.ts"
+import type { Command } from "../command.ts"
+import { CliError } from "../errors.ts"
+import { integerFlag, parseFlags } from "../flags.ts"
+import { readFileAt } from "../kubectl/files.ts"
+import { siblingFiles } from "./sibling-files.ts"
+
+const usage = `Usage: orrery experiment run FILE [--set NAME=VALUE]... [--json]
+       orrery experiment check FILE [--seeds N]
+       orrery experiment preview FILE --out FILE`
+
+/** `orrery experiment`. */
+export const experimentCommand: Command = {
+  name: "experiment",
+  summary: "Run or check an experiment, or store its first run",
+  help: `${usage}
+
+run prints the history and the results of one run.
+check tries the ends of each range and every choice, and verifies the goals.
+preview stores the first run, which an embed shows until the simulator has loaded.
+
+  --set NAME=VALUE  Change a setting; can be repeated
+  --json            Print the run as JSON
+  --seeds N         Number of seeds for each value (default: 3)
+  --out FILE        The JSON file to write
+
+Exits with 1 if a run or the check finds an error, and with 2 if the file is invalid.`,
+  run(args) {
+    const { values, positionals } = parseFlags({
+      args: [...args],
+      allowPositionals: true,
+      options: {
+        set: { type: "string", multiple: true, default: [] },
+        json: { type: "boolean", default: false },
+        seeds: { type: "string", default: "3" },
+        out: { type: "string" },
+      },
+    })
+    const [verb = "", file, extra] = positionals
+    if (!["run", "check", "preview"].includes(verb) || file === undefined || extra !== undefined)
+      throw new CliError(`expected run, check or preview, and one file\n${usage}`)
+    if (verb !== "run" && (values.set.length > 0 || values.json))
+      throw new CliError("--set and --json apply only to run")
+    const text = readFileAt(".", file)
+    if (typeof text !== "string") throw new CliError(`${file}: ${text.problem}`)
+    const source = loadExperimentSource(basename(file), siblingFiles(file))
+    const setup = read(source, {})
+    openCatalogue()
+    if (verb === "check") return check(source, integerFlag("seeds", values.seeds, 1, 100))
+    if (verb === "preview") return preview(setup, values.out)
+    return print(runExperiment(read(source, parseSettings(values.set, setup.experiment))), values.json)
+  },
+}
+
+function read(source: ExperimentSource, values: SettingValues): ExperimentSetup {
+  const setup = readExperiment(source, values)
+  if ("problems" in setup) throw new CliError(setup.problems.join("\n"))
+  return setup
+}
+
+const parseSettings = (pairs: readonly string[], { settings }: Experiment): SettingValues =>
+  Object.fromEntries(
+    pairs.map((pair) => {
+      const [, name, text = ""] = /^([^=]+)=(.*)$/.exec(pair) ?? []
+      if (name === undefined) throw new CliError(`--set must be NAME=VALUE, not "${pair}"`)
+      return [name, settings.find((each) => each.name === name)?.values.find((value) => String(value) === text) ?? text]
+    }),
+  )
+
+function print(run: ExperimentRun, isJson: boolean): number {
+  const { history } = run
+  if (isJson) console.log(JSON.stringify(run, null, 2))
+  else if (history) {
+    for (const { at, text } of describeHistory(history))
+      console.log(`${secondsText(at - history.from).padStart(11)}  ${text}`)
+    console.log(`\n${valuesText(run.values)}\n  ${runResultsText(run)}`)
+  }
+  return report(run.problems)
+}
+
+function check(source: ExperimentSource, seeds: number): number {
+  const { errors, warnings } = checkExperiment(source, {
+    seeds,
+    onChecked: ({ values, runs }) =>
+      console.log([valuesText(values), ...runs.map((run) => runResultsText(run) || run.status)].join("\n  ")),
+  })
+  for (const warning of warnings) console.error(`warning: ${warning}`)
+  if (errors.length === 0) console.log(`${source.file}: ok`)
+  return report(errors)
+}
+
+function preview(setup: ExperimentSetup, out: string | undefined): number {
+  if (!out?.endsWith(".json")) throw new CliError("--out must name a .json file")
+  const run = runExperiment(setup)
+  if (run.problems.length === 0) writeFileSync(out, writePreview({ experiment: setup.experiment, run }))
+  return report(run.problems)
+}
+
+function report(errors: readonly string[]): number {
+  for (const error of errors) console.error(`error: ${error}`)
+  return errors.length > 0 ? 1 : 0
+}

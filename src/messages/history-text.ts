@@ -1,0 +1,172 @@
+// A history in words: the labels of its drawing, and the sentences that stand in for it.
+import { lineText, textOf, translateMessage as t } from "./format.ts"
+import type { ExperimentRun, Readout } from "../world/experiments/contract.ts"
+import type {
+  ClusterHistory,
+  Delay,
+  HistoryAction,
+  HistoryCause,
+  HistoryMark,
+  HistoryPlot,
+  Interval,
+  Lane,
+  PodStack,
+  TrafficLane,
+} from "../world/history/contract.ts"
+import type { SettingValue } from "../world/scenarios/script/experiment.ts"
+
+/** "2.5 s", "45 s" or "5 min 20 s". */
+export function secondsText(seconds: number): string {
+  const whole = Math.round(seconds)
+  if (whole < 120) return `${seconds < 10 ? Number(seconds.toFixed(1)) : whole} s`
+  return whole % 60 === 0 ? `${whole / 60} min` : `${Math.floor(whole / 60)} min ${whole % 60} s`
+}
+
+export function measureText(value: SettingValue | null, unit: string): string {
+  if (value === null) return t("experiment>noValue")
+  if (typeof value === "boolean") return t(value ? "experiment>yes" : "experiment>no")
+  const text = typeof value === "number" && !Number.isInteger(value) ? Number(value.toPrecision(4)) : value
+  return unit === "" || unit === "%" ? `${text}${unit}` : `${text} ${unit}`
+}
+
+export const readoutText = ({ value, unit, isAtLeast }: Readout): string =>
+  isAtLeast ? t("experiment>atLeast", { value: measureText(value, unit) }) : measureText(value, unit)
+
+export function historyActionText(action: HistoryAction): string {
+  if ("text" in action) return action.text
+  if (action.type !== "input") {
+    const fault = textOf(`scenario>fault>${action.kind}`)
+    return action.type === "fault" ? fault : t("history>recovery", { fault })
+  }
+  if (action.kind === "terminal/edited") return t("history>edited")
+  return lineText({ say: action.kind, about: action.about, tone: "learner" }).replace(/\.$/, "")
+}
+
+export function historyMarkText({ type, failures, detail }: HistoryMark): string {
+  const mark = t(`history>mark>${type}`)
+  const name = failures ? t("history>failures", { mark, times: failures[0], threshold: failures[1] }) : mark
+  return detail === "" ? name : `${name}: ${detail.replace(/\.\s*$/, "")}`
+}
+
+export const delayText = ({ type, from, until }: Delay): string =>
+  t(`history>delay>${type}`, { time: secondsText(until - from) })
+
+export const failedRequestCount = ({ traffic }: ClusterHistory): number =>
+  traffic.reduce((sum, { failed }) => sum + failed, 0)
+
+/** "35 of 300 requests failed". Empty without traffic. */
+export function failedRequestsText(history: ClusterHistory): string {
+  const total = history.traffic.reduce((sum, { succeeded, failed }) => sum + succeeded + failed, 0)
+  return total === 0 ? "" : t("history>failed", { count: failedRequestCount(history), total })
+}
+
+/** Everything that a run of an experiment has counted. */
+export const runResultsText = ({ history, readouts, goals }: ExperimentRun): string =>
+  [
+    history && failedRequestsText(history),
+    ...readouts.map((readout) => `${readout.label}: ${readoutText(readout)}`),
+    ...goals.map(
+      ({ title, isMet }) => `${t("experiment>goal", { title })} (${t(isMet ? "experiment>met" : "experiment>unmet")})`,
+    ),
+  ]
+    .filter(Boolean)
+    .join("; ")
+
+/** "timed out, HTTP 5xx". */
+export const requestErrorsText = ({ traffic }: ClusterHistory): string =>
+  [...new Set(traffic.flatMap(({ errors }) => Object.keys(errors)))]
+    .map((kind) => textOf(`history>error>${kind}`))
+    .join(", ")
+
+export const stackCountsText = ({ counts }: PodStack["steps"][number]): string =>
+  counts.map(({ count, state }) => `${count} ${state}`).join(", ") || "0"
+
+export interface HistorySentence {
+  readonly at: number
+  readonly text: string
+  readonly cause?: HistoryCause | undefined
+}
+
+/** What the drawing shows, in the order of time. */
+export const describeHistory = (history: ClusterHistory): readonly HistorySentence[] =>
+  [
+    ...history.actions.map(describeAction),
+    ...history.lanes.flatMap((lane) => [...describeStates(lane, history), ...describeEvents(lane, history)]),
+    ...history.traffic.flatMap(describeFailures),
+    ...(history.stacks ?? []).flatMap(describeStack),
+    ...(history.plots ?? []).flatMap((plot) => describePlot(plot, history)),
+  ].toSorted((a, b) => a.at - b.at)
+
+function describeAction(action: HistoryAction): HistorySentence {
+  const { at, type } = action
+  const text = historyActionText(action)
+  return { at, text: type === "command" || type === "fault" ? t(`history>sentence>${type}`, { text }) : `${text}.` }
+}
+
+const subjectOf = ({ type, name }: Lane): string => t(`history>subject>${type}`, { name })
+
+function* describeStates(lane: Lane, window: Interval): Generator<HistorySentence> {
+  const { spans, type } = lane
+  for (const [i, { from, until, state, look, detail, version, cause }] of spans.entries()) {
+    const subject = version ? `${subjectOf(lane)} (${version})` : subjectOf(lane)
+    const values = { subject, state: detail ? `${state} (${detail.replace(/\.$/, "")})` : state }
+    const isNew = spans[i - 1]?.until !== from && type !== "value"
+    const isBrief = type === "pod" && look === "starting" && until - from < 2 && until < window.until
+    if (from === window.from) yield { at: from, text: t("history>sentence>was", values) }
+    else {
+      if (isNew) yield { at: from, text: t("history>sentence>created", values), cause }
+      if (!isBrief) yield { at: from, text: t("history>sentence>changed", values), cause }
+    }
+    if (until < window.until && spans[i + 1]?.from !== until && type !== "value")
+      yield { at: until, text: t("history>sentence>removed", values) }
+  }
+}
+
+function* describeEvents(lane: Lane, window: Interval): Generator<HistorySentence> {
+  const { name, marks, delays, failures } = lane
+  const event = (text: string): string => t("history>sentence>event", { subject: subjectOf(lane), text })
+  for (const mark of marks) yield { at: mark.at, text: event(historyMarkText(mark)), cause: mark }
+  for (const delay of delays) yield { at: delay.until, text: event(`${delayText(delay)} (${delay.setting})`) }
+  if (lane.type !== "node") return
+  for (const [i, { from, until, failure }] of failures.entries()) {
+    yield { at: from, text: t("history>sentence>failure", { name, failure: t(`history>failure>${failure}`) }) }
+    if (until < window.until && failures[i + 1]?.from !== until && lane.spans.at(-1)?.until !== until)
+      yield { at: until, text: t("history>sentence>recovered", { name }) }
+  }
+}
+
+/** Failed requests less than this many seconds apart get one sentence. */
+const burstGapSeconds = 5
+
+function describeFailures({ name, counts }: TrafficLane): readonly HistorySentence[] {
+  const bursts: { from: number; until: number; failed: number }[] = []
+  for (const { from, until, failed } of counts.filter((each) => each.failed > 0)) {
+    const last = bursts.at(-1)
+    if (last && from - last.until < burstGapSeconds) Object.assign(last, { until, failed: last.failed + failed })
+    else bursts.push({ from, until, failed })
+  }
+  return bursts.map(({ from, until, failed }) => ({
+    at: from,
+    text: t("history>sentence>failed", { count: failed, name, time: secondsText(until - from) }),
+  }))
+}
+
+const stackSentencesMax = 8
+
+function describeStack({ group, steps }: PodStack): readonly HistorySentence[] {
+  const stride = Math.ceil(steps.length / stackSentencesMax)
+  return steps
+    .filter((_, i) => i % stride === 0 || i === steps.length - 1)
+    .map((step) => ({
+      at: step.from,
+      text: t("history>sentence>event", { subject: group.split("/").at(-1), text: stackCountsText(step) }),
+    }))
+}
+
+function describePlot({ label, unit, points }: HistoryPlot, { until }: Interval): readonly HistorySentence[] {
+  const values = points.flatMap(([, value]) => value ?? [])
+  const [first, min, max, last] = [values[0], Math.min(...values), Math.max(...values), values.at(-1)].map((value) =>
+    measureText(value ?? null, unit),
+  )
+  return values.length === 0 ? [] : [{ at: until, text: t("history>sentence>plot", { label, first, min, max, last }) }]
+}

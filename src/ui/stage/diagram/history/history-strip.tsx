@@ -1,0 +1,58 @@
+import { ChartGantt, X } from "lucide-react"
+import type { ReactNode } from "react"
+import { failedRequestCount, failedRequestsText } from "../../../../messages/history-text.ts"
+import type { Lane } from "../../../../world/history/contract.ts"
+import { useWorld } from "../../../cluster/engine/world.ts"
+import { setHoveredCard } from "../../../view-state/diagram-focus.ts"
+import { showView } from "../../../view-state/diagram-view.ts"
+import { HistoryChart } from "../../../widgets/history/history-chart.tsx"
+import { highlightsOf } from "../../../widgets/history/rows.ts"
+import { IconButton } from "../../../widgets/icon-button.tsx"
+import { useText } from "../../../widgets/text.ts"
+import { chooseDisplay } from "../direction.ts"
+import { useHistoryActions } from "./use-history-actions.ts"
+
+const rowsMax = 3
+
+const highlightCard = (lane: Lane | undefined): void => setHoveredCard(lane?.type === "node" ? lane.name : lane?.key)
+
+/** The latest changes in a few lanes, under another view. Its height is fixed, so that the diagram stays in place. */
+export function HistoryStrip({ isInteractive }: { readonly isInteractive: boolean }): ReactNode {
+  const t = useText()
+  const facts = useWorld(({ diagram }) => diagram.history)
+  const { playhead, onTime, onMark } = useHistoryActions()
+  if (facts?.type !== "kept") return null
+  const { history, axis } = facts
+  return (
+    <section
+      aria-label={t("history>strip")}
+      data-testid="history-strip"
+      data-no-export
+      className="flex h-30 shrink-0 flex-col gap-x-3 border-t border-line px-3 pt-0.5 @min-[600px]/diagram:h-25 @min-[600px]/diagram:flex-row-reverse [@container_diagram_(height<280px)]:hidden"
+    >
+      <div className="flex h-5 shrink-0 flex-row-reverse items-center justify-between text-small @min-[600px]/diagram:block @min-[600px]/diagram:h-auto @min-[600px]/diagram:w-24">
+        <div className="flex min-h-4 justify-end">
+          {isInteractive && (
+            <>
+              <IconButton icon={ChartGantt} label={t("history>open")} onClick={() => showView("history")} />
+              <IconButton icon={X} label={t("history>hide")} onClick={() => chooseDisplay({ history: "hidden" })} />
+            </>
+          )}
+        </div>
+        <p className={`font-semibold ${failedRequestCount(history) > 0 ? "text-failed" : "text-muted"}`}>
+          {failedRequestsText(history)}
+        </p>
+      </div>
+      <div className="min-w-0 flex-1">
+        <HistoryChart
+          history={highlightsOf(history, rowsMax)}
+          axis={axis}
+          isCompact
+          playhead={playhead}
+          onHover={highlightCard}
+          {...(isInteractive && { onTime, onMark })}
+        />
+      </div>
+    </section>
+  )
+}

@@ -1,0 +1,111 @@
+import { List, ZoomOut } from "lucide-react"
+import { useEffect, useState, type ReactNode } from "react"
+import { useWorld } from "../../../cluster/engine/world.ts"
+import { setHistoryRange, useDiagramView } from "../../../view-state/diagram-view.ts"
+import { Button } from "../../../widgets/button.tsx"
+import { HistoryChart } from "../../../widgets/history/history-chart.tsx"
+import { FailedRequests, HistoryLegend } from "../../../widgets/history/history-legend.tsx"
+import { HistorySentences } from "../../../widgets/history/history-sentences.tsx"
+import { historyTimeText } from "../../../widgets/history/time-axis.tsx"
+import { useText } from "../../../widgets/text.ts"
+import { useHistoryActions } from "./use-history-actions.ts"
+import { useIsHistoryAllowed } from "./use-strip.ts"
+
+const rangeMinutes = [1, 5, 15, 60]
+
+const showLatest = (): void => setHistoryRange({ type: "story" })
+
+/** What happened on the current branch, and when. */
+export function HistoryView(): ReactNode {
+  const t = useText()
+  const facts = useWorld(({ diagram }) => diagram.history)
+  const booted = useWorld((state) => state.booted)
+  const isAllowed = useIsHistoryAllowed()
+  const { onWhy, ...actions } = useHistoryActions()
+  const [isText, setIsText] = useState(false)
+  // A range means nothing in another cluster, and the strip always shows the latest changes.
+  useEffect(() => showLatest, [booted])
+  if (!isAllowed) return <Note text={t("history>notInExam")} />
+  if (!facts) return <Note text={t("views>loading")} />
+  if (facts.type === "too large") return <Note text={t("history>tooLarge", { count: facts.nodesMax })} />
+  const { history, axis } = facts
+  const { lanes, traffic, stacks = [], unchanged = 0, omitted = 0, keptSince } = history
+  const notes = [
+    unchanged > 0 && t("history>unchanged", { count: unchanged }),
+    omitted > 0 && t("history>omitted", { count: omitted }),
+    keptSince !== undefined && t("history>keptSince", { time: historyTimeText(keptSince, undefined) }),
+  ]
+  return (
+    <div className="flex size-full flex-col" data-testid="history-view">
+      <div className="flex shrink-0 flex-wrap items-center gap-x-2 px-3 pt-1.5">
+        <RangeChoice />
+        <Button
+          icon={List}
+          aria-pressed={isText}
+          className="mr-auto aria-pressed:text-accent"
+          onClick={() => setIsText(!isText)}
+        >
+          {t("history>asText")}
+        </Button>
+        <FailedRequests history={history} />
+      </div>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must take the focus */}
+      <section
+        tabIndex={0}
+        aria-label={t("views>hint>history")}
+        className="min-h-0 flex-1 overflow-y-auto -outline-offset-2 [scrollbar-width:thin]"
+      >
+        <div data-export className="flex flex-col gap-2 px-3 py-2">
+          {lanes.length + traffic.length + stacks.length === 0 ? (
+            <Note text={t(unchanged > 0 ? "history>noChange" : "history>empty")} />
+          ) : isText ? (
+            <HistorySentences history={history} onTime={actions.onTime} onWhy={onWhy} />
+          ) : (
+            <>
+              <HistoryChart
+                history={history}
+                axis={axis}
+                {...actions}
+                onZoom={(interval) => setHistoryRange({ type: "zoom", interval })}
+              />
+              <HistoryLegend histories={[history]} />
+            </>
+          )}
+          <p className="text-small text-muted empty:hidden">{notes.filter(Boolean).join(" ")}</p>
+        </div>
+      </section>
+    </div>
+  )
+}
+
+const Note = ({ text }: { readonly text: string }): ReactNode => <p className="p-8 text-center text-muted">{text}</p>
+
+function RangeChoice(): ReactNode {
+  const t = useText()
+  const range = useDiagramView(({ historyRange }) => historyRange)
+  return (
+    <>
+      <select
+        aria-label={t("history>range>label")}
+        value={range.type === "last" ? range.seconds : range.type}
+        className="rounded-card border border-line bg-canvas px-1.5 py-1 text-small"
+        onChange={({ currentTarget: { value } }) =>
+          value === "story" ? showLatest() : setHistoryRange({ type: "last", seconds: Number(value) })
+        }
+      >
+        <option value="story">{t("history>range>story")}</option>
+        {rangeMinutes.map((count) => (
+          <option key={count} value={count * 60}>
+            {t("history>range>minutes", { count })}
+          </option>
+        ))}
+        {range.type === "zoom" && <option value="zoom">{t("history>range>zoom")}</option>}
+      </select>
+      {range.type === "zoom" && (
+        <Button icon={ZoomOut} onClick={showLatest}>
+          {t("history>range>reset")}
+        </Button>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,22 @@
+import type { DiagramView } from "../../../../teaching/lessons/contract.ts"
+import { useWorld } from "../../../cluster/engine/world.ts"
+import { useDiagramView } from "../../../view-state/diagram-view.ts"
+import { useDirection } from "../direction.ts"
+
+export const useIsHistoryAllowed = (): boolean => useWorld(({ exam }) => !exam || exam.allowed.includes("narration"))
+
+/** Whether the strip is drawn under the current view. A lesson has it only in the steps that ask for it. */
+export function useShowsStrip(): boolean {
+  const mode = useDirection(({ display }) => display.history)
+  const view = useDiagramView((state) => state.view)
+  const isAllowed = useIsHistoryAllowed()
+  const isWanted = useWorld(({ knowledge, scenarioRun, traffic }) => {
+    if (knowledge === "Commands") return false
+    const isAuto = (mode === "auto" || (mode === undefined && !scenarioRun?.isOfLesson)) && cardViews.includes(view)
+    return mode === "shown" || (isAuto && [...traffic.values()].some(({ failed }) => failed > 0))
+  })
+  return isWanted && isAllowed && view !== "history"
+}
+
+/** The other views need all their height. */
+const cardViews: readonly DiagramView[] = ["cluster", "application", "pod"]

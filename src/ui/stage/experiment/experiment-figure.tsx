@@ -1,0 +1,126 @@
+import { CircleCheck, ExternalLink, List, RotateCcw, Target } from "lucide-react"
+import { translateMessage as t } from "../../../messages/format.ts"
+import { useState, type ReactNode } from "react"
+import { useStore } from "zustand"
+import { useShallow } from "zustand/react/shallow"
+import { runResultsText } from "../../../messages/history-text.ts"
+import type { Experiment, ExperimentRun } from "../../../world/experiments/contract.ts"
+import type { SettingLine } from "../../../world/scenarios/script/with-settings.ts"
+import { isSandboxed } from "../../cluster/engine/visit.ts"
+import { siteUrl } from "../../platform/site-url.ts"
+import { Button } from "../../widgets/button.tsx"
+import { HistoryLegend } from "../../widgets/history/history-legend.tsx"
+import { ExperimentController, initialValues, runKey } from "./experiment-store.ts"
+import { ExperimentProblems, RunPanel, settingsText } from "./run-panel.tsx"
+import { SettingControl } from "./setting-control.tsx"
+
+/** An experiment's settings, and its first and latest runs on one time axis. The caller starts the controller. */
+export function ExperimentFigure({ controller }: { readonly controller: ExperimentController }): ReactNode {
+  const { experiment, problems, isEngineReady, values, tried } = useStore(
+    controller.store,
+    useShallow(({ runs: _runs, ...rest }) => rest),
+  )
+  const shown = [initialValues(experiment), ...tried]
+  // Runs of neighbouring values arrive too, and must not draw the figure again.
+  const runs = useStore(
+    controller.store,
+    useShallow((state) => shown.map((each) => state.runs.get(runKey(each)))),
+  )
+  const [isText, setIsText] = useState(false)
+  const currentIndex = shown.findIndex((each) => runKey(each) === runKey(values))
+  const current = runs[currentIndex]
+  // A run's lines arrive a moment after its value was chosen.
+  const [lines, setLines] = useState<readonly SettingLine[]>([])
+  if (current && current.lines.length > 0 && current.lines !== lines) setLines(current.lines)
+  const retry = (): void => controller.retry()
+  if (problems.length > 0)
+    return (
+      <div className="p-3">
+        <p className="font-semibold">{t("experiment>invalid")}</p>
+        <ExperimentProblems problems={problems} onRetry={retry} />
+      </div>
+    )
+  if (!experiment) return <p className="grid h-72 place-items-center text-muted">{t("experiment>loading")}</p>
+  const histories = runs.flatMap((run) => run?.history ?? [])
+  return (
+    <figure aria-label={experiment.title} className="bg-canvas text-body" data-testid="experiment">
+      <div className="flex flex-wrap gap-x-6 gap-y-2.5 bg-surface px-3 py-2.5 empty:hidden">
+        {experiment.settings.map((setting) => (
+          <SettingControl
+            key={setting.name}
+            setting={setting}
+            value={values[setting.name] ?? setting.initial}
+            lines={lines}
+            controller={controller}
+          />
+        ))}
+        {runs[0]?.goals.map(({ title }, i) => (
+          <GoalLine key={i} title={title} isMet={current?.status === "done" ? current.goals[i]?.isMet : undefined} />
+        ))}
+      </div>
+      <ol>
+        {shown.map((each, i) => (
+          <RunPanel
+            key={i}
+            experiment={experiment}
+            values={each}
+            run={runs[i]}
+            place={i === 0 ? "first" : i === currentIndex ? "current" : "previous"}
+            peers={histories}
+            isText={isText}
+            waitingText={t(isEngineReady ? "experiment>running" : "experiment>loading")}
+            onRetry={retry}
+          />
+        ))}
+      </ol>
+      <div className="px-3 pb-2 empty:hidden">{!isText && <HistoryLegend histories={histories} />}</div>
+      <div className="flex flex-wrap items-center border-t border-line px-1 py-0.5">
+        <Button
+          icon={List}
+          aria-pressed={isText}
+          className="aria-pressed:text-accent"
+          onClick={() => setIsText(!isText)}
+        >
+          {t("history>asText")}
+        </Button>
+        <Button icon={RotateCcw} onClick={() => controller.reset()}>
+          {t("experiment>reset")}
+        </Button>
+        {current?.link && !isSandboxed() && (
+          <a
+            href={siteUrl(`./?view=history#${current.link}`)}
+            target="_blank"
+            rel="noreferrer"
+            className="ml-auto inline-flex min-h-7 items-center gap-1.5 px-2 text-accent hover:underline"
+          >
+            {t("experiment>open")}
+            <ExternalLink size={14} aria-hidden="true" />
+          </a>
+        )}
+      </div>
+      <output className="sr-only">
+        {tried.length > 0 && current?.status === "done" && announcementOf(experiment, current)}
+      </output>
+    </figure>
+  )
+}
+
+function GoalLine({ title, isMet }: { readonly title: string; readonly isMet: boolean | undefined }): ReactNode {
+  const Icon = isMet ? CircleCheck : Target
+  return (
+    <p
+      className={`flex w-full gap-1.5 font-medium ${isMet ? "text-ready" : ""}`}
+      data-testid="experiment-goal"
+      data-met={isMet}
+    >
+      <Icon size={16} aria-hidden="true" className="mt-px shrink-0" />
+      {t("experiment>goal", { title })}
+      <span className="ml-auto min-w-14 shrink-0 text-right">
+        {isMet !== undefined && t(isMet ? "experiment>met" : "experiment>unmet")}
+      </span>
+    </p>
+  )
+}
+
+const announcementOf = (experiment: Experiment, run: ExperimentRun): string =>
+  `${settingsText(experiment, run.values)}. ${runResultsText(run)}`

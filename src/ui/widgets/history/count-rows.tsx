@@ -1,0 +1,141 @@
+import { translateMessage as t } from "../../../messages/format.ts"
+import type { ReactNode } from "react"
+import { measureText, stackCountsText } from "../../../messages/history-text.ts"
+import type { HistoryPlot, PodStack, RequestCount } from "../../../world/history/contract.ts"
+import { fitLabel, placeLabel } from "./labels.ts"
+import { RowLabel } from "./lane-rows.tsx"
+import { requestTicks } from "./request-ticks.ts"
+import type { TimeScale } from "./scale.ts"
+
+interface TicksProps {
+  readonly counts: readonly RequestCount[]
+  readonly scale: TimeScale
+  readonly y: number
+  /** The length of a tick whose requests have all failed. It points up if this is negative. */
+  readonly length: number
+}
+
+/** A tick for each request. A failed one is longer, so that colour is not the only difference. */
+export function RequestTicks({ counts, scale, y, length }: TicksProps): ReactNode {
+  const ticks = requestTicks(counts, scale)
+  const succeeded = ticks.filter(({ failed }) => failed === 0).map(({ x }) => `M${x} ${y}v${Math.round(length * 0.38)}`)
+  const failures = ticks
+    .filter(({ failed }) => failed > 0)
+    .map(({ x, failed, total }) => `M${x} ${y}v${Math.round(length * (0.7 + 0.3 * Math.min(1, failed / total)))}`)
+  return (
+    <g strokeWidth={2}>
+      <path d={succeeded.join("")} className="history-succeeded" />
+      <path d={failures.join("")} className="stroke-failed" />
+    </g>
+  )
+}
+
+/** The number of a workload's Pods in each state. */
+export function StackRow({
+  stack,
+  scale,
+  height,
+}: {
+  readonly stack: PodStack
+  readonly scale: TimeScale
+  readonly height: number
+}): ReactNode {
+  const { x, left } = scale
+  const totalOf = (counts: readonly { readonly count: number }[]): number =>
+    counts.reduce((sum, { count }) => sum + count, 0)
+  const most = Math.max(1, ...stack.steps.map(({ counts }) => totalOf(counts)))
+  const podHeight = (height - 6) / most
+  return (
+    <>
+      <RowLabel text={fitLabel(stack.group.split("/").at(-1) ?? "", left - 6)} fullText={stack.group} />
+      <text y={29} className="fill-muted">
+        {fitLabel(t("history>podCount", { count: most }), left - 6)}
+      </text>
+      {stack.steps.map((step) => (
+        <g key={step.from} shapeRendering="crispEdges">
+          <title>{stackCountsText(step)}</title>
+          {step.counts.map(({ state, look, count }, i) => {
+            const top = (most - totalOf(step.counts.slice(0, i + 1))) * podHeight
+            const [start, end] = [x(step.from), x(step.until)]
+            const label = count * podHeight >= 13 && placeLabel([`${count} ${state}`], start, end, [])
+            return (
+              <g key={state}>
+                <rect
+                  x={start}
+                  y={top}
+                  width={end - start}
+                  height={Math.max(1, count * podHeight - 1)}
+                  className="history-span"
+                  data-look={look}
+                />
+                {label && (
+                  <text x={label.x} y={top + (count * podHeight) / 2 + 4}>
+                    {label.text}
+                  </text>
+                )}
+              </g>
+            )
+          })}
+        </g>
+      ))}
+    </>
+  )
+}
+
+interface PlotProps {
+  readonly plot: HistoryPlot
+  /** The same plot in the runs that it is compared with. They share its vertical scale. */
+  readonly peers: readonly HistoryPlot[]
+  readonly until: number
+  readonly scale: TimeScale
+  readonly height: number
+}
+
+export function PlotRow({ plot, peers, until, scale: { x, left, right }, height }: PlotProps): ReactNode {
+  const { label, unit, points } = plot
+  const values = [plot, ...peers].flatMap((each) => each.points.flatMap(([, value]) => value ?? []))
+  const low = Math.min(0, ...values)
+  const high = Math.max(0, ...values) || 1
+  const [top, bottom] = [20, height - 8]
+  const y = (value: number): number => bottom - ((value - low) / (high - low)) * (bottom - top)
+  const steps = points.flatMap(([at, value], i) =>
+    value === null
+      ? []
+      : [
+          {
+            value,
+            start: x(at),
+            end: x(points[i + 1]?.[0] ?? until),
+            isJoined: typeof points[i - 1]?.[1] === "number",
+          },
+        ],
+  )
+  const line = steps.map(({ value, start, end, isJoined }) => `${isJoined ? "L" : "M"}${start} ${y(value)}H${end}`)
+  return (
+    <>
+      <text y={12} className="history-halo">
+        {fitLabel(unit ? `${label} (${unit})` : label, right)}
+      </text>
+      <g textAnchor="end" className="fill-muted">
+        <text x={left - 6} y={top + 8}>
+          {measureText(high, "")}
+        </text>
+        <text x={left - 6} y={bottom}>
+          {measureText(low, "")}
+        </text>
+      </g>
+      <path d={`M${left} ${y(0)}H${right}`} className="stroke-line" />
+      {steps.map(({ value, start, end }, i) => (
+        <path
+          key={i}
+          d={`M${start} ${y(0)}V${y(value)}H${end}V${y(0)}z`}
+          shapeRendering="crispEdges"
+          className="fill-accent/12"
+        >
+          <title>{measureText(value, unit)}</title>
+        </path>
+      ))}
+      <path d={line.join("")} fill="none" strokeWidth={1.5} strokeLinejoin="round" className="stroke-accent" />
+    </>
+  )
+}

@@ -1,0 +1,184 @@
+import { translateMessage as t } from "../../../messages/format.ts"
+import { useId, type ReactNode } from "react"
+import { historyActionText } from "../../../messages/history-text.ts"
+import type { ClusterHistory, HistoryMark, Interval, Lane } from "../../../world/history/contract.ts"
+import { useWidth } from "../use-width.ts"
+import { PlotRow, RequestTicks, StackRow } from "./count-rows.tsx"
+import { fitLabel, placeActionLabels, type ActionLabel } from "./labels.ts"
+import { DelayRow, LaneRow, MachineRow, RowLabel } from "./lane-rows.tsx"
+import { barHeight, historyRows, type HistoryRow } from "./rows.ts"
+import { timeScale, timeTicks, type TimeScale } from "./scale.ts"
+import { TimeAxis } from "./time-axis.tsx"
+import { useTimePointer, type TimeHandlers } from "./use-time-pointer.ts"
+
+export interface HistoryChartProps extends TimeHandlers {
+  readonly history: ClusterHistory
+  /** By default, the history's own interval. */
+  readonly axis?: Interval
+  /** The time that the axis calls 0. Without it, the axis has the cluster's time. */
+  readonly origin?: number
+  /** The histories that it is compared with. */
+  readonly peers?: readonly ClusterHistory[]
+  /** The time to which the cluster is rewound. */
+  readonly playhead?: number | undefined
+  readonly isCompact?: boolean
+  readonly onMark?: ((lane: Lane, mark: HistoryMark) => void) | undefined
+  readonly onHover?: (lane: Lane | undefined) => void
+}
+
+const actionRowHeight = 16
+
+/** Draws a history on one time axis, as wide as its container. `HistorySentences` is its text equivalent. */
+export function HistoryChart(props: HistoryChartProps): ReactNode {
+  const { history, axis = history, origin, playhead, isCompact = false, onHover } = props
+  const [width, ref] = useWidth()
+  const patternId = useId()
+  const scale = timeScale(axis, width)
+  const { x, right } = scale
+  const { selection, handlers } = useTimePointer(scale, props)
+  const actions = placeActionLabels(
+    history.actions.map((each) => ({ x: x(each.at), text: historyActionText(each) })),
+    right,
+    isCompact ? 1 : 3,
+  )
+  const top = actionRowHeight * (1 + Math.max(0, ...actions.map(({ row }) => row))) + 2
+  const rows = historyRows(history, isCompact)
+  const topOf = (index: number): number => rows.slice(0, index).reduce((sum, row) => sum + row.height, top)
+  const height = topOf(rows.length)
+  return (
+    <div ref={ref} className="history" data-testid="history-chart" translate="no" dir="ltr">
+      {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- the drawing uses the page's colours, which an img cannot */}
+      <svg
+        role="img"
+        aria-label={t("history>drawing")}
+        width="100%"
+        height={height}
+        className={props.onTime && "cursor-pointer touch-pan-y"}
+        {...handlers}
+      >
+        <Hatching id={patternId} />
+        <path
+          d={timeTicks(scale, origin ?? 0)
+            .map((at) => `M${Math.round(x(at)) + 0.5} ${top}V${height}`)
+            .join("")}
+          className="stroke-line/60"
+        />
+        {actions.map((action, i) => (
+          <ActionLine key={i} action={action} top={top} bottom={height} />
+        ))}
+        {rows.map((row, i) => {
+          const lane = "lane" in row ? row.lane : undefined
+          return (
+            <g
+              key={row.key}
+              transform={`translate(0 ${topOf(i)})`}
+              data-row={row.key}
+              onPointerEnter={() => onHover?.(lane)}
+              onPointerLeave={() => onHover?.(undefined)}
+            >
+              <Row {...props} row={row} scale={scale} hatching={`url(#${patternId})`} />
+            </g>
+          )
+        })}
+        {playhead !== undefined && playhead < axis.until && (
+          <g pointerEvents="none" data-testid="history-playhead">
+            <rect
+              x={x(playhead)}
+              y={top}
+              width={right - x(playhead)}
+              height={height - top}
+              className="fill-canvas/40"
+            />
+            {playhead >= axis.from && (
+              <path d={`M${x(playhead)} ${top - 4}V${height}`} strokeWidth={2} className="stroke-accent" />
+            )}
+          </g>
+        )}
+        {selection && <rect {...selection} height={height} className="fill-accent/20" />}
+      </svg>
+      <TimeAxis scale={scale} origin={origin} />
+    </div>
+  )
+}
+
+export const Hatching = ({ id }: { readonly id: string }): ReactNode => (
+  <pattern id={id} width={6} height={6} patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+    <rect width={1.5} height={6} className="fill-failed/40" />
+  </pattern>
+)
+
+function ActionLine({
+  action,
+  top,
+  bottom,
+}: {
+  readonly action: ActionLabel
+  readonly top: number
+  readonly bottom: number
+}): ReactNode {
+  const { x, text, fullText, row, isLeftOfLine } = action
+  const y = top - actionRowHeight * (row + 1)
+  return (
+    <g>
+      <title>{fullText}</title>
+      <path d={`M${Math.floor(x) - 0.5} ${y}V${bottom}`} className="stroke-text" />
+      <text x={isLeftOfLine ? x - 5 : x + 4} y={y + 10} textAnchor={isLeftOfLine ? "end" : "start"} fontWeight={500}>
+        {text}
+      </text>
+    </g>
+  )
+}
+
+function Row({
+  row,
+  scale,
+  hatching,
+  history,
+  peers = [],
+  isCompact,
+  onMark,
+}: HistoryChartProps & { readonly row: HistoryRow; readonly scale: TimeScale; readonly hatching: string }): ReactNode {
+  switch (row.type) {
+    case "traffic": {
+      const { name, counts } = row.traffic
+      return (
+        <>
+          <RowLabel
+            text={fitLabel(history.traffic.length > 1 ? name : t("history>requests"), scale.left - 6)}
+            fullText={name}
+          />
+          <RequestTicks counts={counts} scale={scale} y={barHeight} length={-barHeight} />
+        </>
+      )
+    }
+    case "lane":
+      return (
+        <>
+          {!isCompact && <RequestTicks counts={row.lane.requests} scale={scale} y={barHeight + 1} length={6} />}
+          <LaneRow
+            lane={row.lane}
+            scale={scale}
+            hatching={hatching}
+            showsNodes={history.lanes.some(({ type }) => type === "node")}
+            onMark={onMark}
+          />
+        </>
+      )
+    case "heading":
+      return (
+        <text y={12} className="history-halo">
+          {fitLabel(row.lane.name, scale.right)}
+        </text>
+      )
+    case "machine":
+      return <MachineRow lane={row.lane} scale={scale} hatching={hatching} />
+    case "delay":
+      return <DelayRow delay={row.delay} scale={scale} />
+    case "stack":
+      return <StackRow stack={row.stack} scale={scale} height={row.height} />
+    case "plot": {
+      const others = peers.flatMap(({ plots = [] }) => plots.filter(({ label }) => label === row.plot.label))
+      return <PlotRow plot={row.plot} peers={others} until={history.until} scale={scale} height={row.height} />
+    }
+  }
+}

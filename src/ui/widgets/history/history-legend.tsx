@@ -1,0 +1,78 @@
+import { translateMessage as t } from "../../../messages/format.ts"
+import { useId, type ReactNode } from "react"
+import { groupBy } from "../../../core/base/group.ts"
+import { failedRequestCount, failedRequestsText, requestErrorsText } from "../../../messages/history-text.ts"
+import type { ClusterHistory } from "../../../world/history/contract.ts"
+import { Hatching } from "./history-chart.tsx"
+import { MarkGlyph } from "./mark-glyph.tsx"
+
+/** Explains the colours and marks that occur in these histories. */
+export function HistoryLegend({ histories }: { readonly histories: readonly ClusterHistory[] }): ReactNode {
+  const patternId = useId()
+  const lanes = histories.flatMap((history) => history.lanes)
+  const traffic = histories.flatMap((history) => history.traffic)
+  const marks = new Set(lanes.flatMap((lane) => lane.marks.map(({ type }) => type)))
+  const states = [
+    ...lanes.flatMap(({ type, spans }) => (type === "pod" ? spans : [])),
+    ...histories.flatMap(({ stacks = [] }) => stacks.flatMap(({ steps }) => steps.flatMap(({ counts }) => counts))),
+  ]
+  const swatch = { x: -7, y: -6, width: 14, height: 12, rx: 2 }
+  return (
+    <ul aria-hidden="true" className="history flex flex-wrap gap-x-3 gap-y-0.5 text-muted">
+      {[...groupBy(states, ({ look }) => look)].map(([look, own]) => (
+        <Entry
+          key={look}
+          text={[...new Set(own.map(({ state }) => state.replace(/ \(.*/, "")))].slice(0, 3).join(", ")}
+        >
+          <rect {...swatch} className="history-span" data-look={look} />
+        </Entry>
+      ))}
+      {lanes.some(({ failures }) => failures.length > 0) && (
+        <Entry text={t("history>legend>failure")}>
+          <Hatching id={patternId} />
+          <rect {...swatch} fill={`url(#${patternId})`} />
+        </Entry>
+      )}
+      {traffic.length > 0 && (
+        <Entry text={t("history>legend>succeeded")}>
+          <path d="M-3 5v-6m3 0v6m3 0v-6" strokeWidth={2} className="history-succeeded" />
+        </Entry>
+      )}
+      {traffic.some(({ failed }) => failed > 0) && (
+        <Entry text={t("history>legend>failed")}>
+          <path d="M-3 5v-12m3 0v12m3 0v-12" strokeWidth={2} className="stroke-failed" />
+        </Entry>
+      )}
+      {[...marks].map((type) => (
+        <Entry key={type} text={t(`history>mark>${type}`)}>
+          <g transform={type === "sigterm" ? "translate(0 8)" : undefined}>
+            <MarkGlyph type={type} />
+          </g>
+        </Entry>
+      ))}
+    </ul>
+  )
+}
+
+const Entry = ({ text, children }: { readonly text: string; readonly children: ReactNode }): ReactNode => (
+  <li className="flex items-center gap-1">
+    <svg viewBox="-8 -8 16 16" className="size-4 shrink-0">
+      {children}
+    </svg>
+    {text}
+  </li>
+)
+
+/** How many requests failed, and how. */
+export function FailedRequests({ history }: { readonly history: ClusterHistory }): ReactNode {
+  if (history.traffic.length === 0) return null
+  const errors = requestErrorsText(history)
+  return (
+    <span data-testid="failed-requests" data-count={failedRequestCount(history)}>
+      <strong className={`font-semibold tabular-nums ${errors ? "text-failed" : "text-ready"}`}>
+        {failedRequestsText(history)}
+      </strong>
+      {errors && <span className="text-small text-muted"> ({errors})</span>}
+    </span>
+  )
+}

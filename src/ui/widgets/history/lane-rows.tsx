@@ -1,0 +1,154 @@
+import { translateMessage as t } from "../../../messages/format.ts"
+import type { ReactNode } from "react"
+import { delayText, historyMarkText, secondsText } from "../../../messages/history-text.ts"
+import type { Delay, HistoryMark, Interval, Lane, StateSpan } from "../../../world/history/contract.ts"
+import { fitLabel, labelWidth, laneLabel, placeLabel } from "./labels.ts"
+import { MarkGlyph } from "./mark-glyph.tsx"
+import { barHeight } from "./rows.ts"
+import type { TimeScale } from "./scale.ts"
+
+/** The name of a row, to the left of its drawing. */
+export const RowLabel = ({
+  text,
+  fullText = text,
+}: {
+  readonly text: string
+  readonly fullText?: string
+}): ReactNode => (
+  <text y={13}>
+    <title>{fullText}</title>
+    {text}
+  </text>
+)
+
+function boxOf({ from, until }: Interval, { x }: TimeScale): { x: number; width: number; height: number; rx: number } {
+  return { x: x(from), width: Math.max(1, x(until) - x(from) - 0.5), height: barHeight, rx: 3 }
+}
+
+interface LaneProps {
+  readonly lane: Lane
+  readonly scale: TimeScale
+  /** The fill of the time in which a machine has failed. */
+  readonly hatching: string
+}
+
+export function LaneRow({
+  lane,
+  scale,
+  hatching,
+  showsNodes,
+  onMark,
+}: LaneProps & {
+  readonly showsNodes: boolean
+  readonly onMark: ((lane: Lane, mark: HistoryMark) => void) | undefined
+}): ReactNode {
+  const { x, left } = scale
+  const marks = lane.marks.map(({ at }) => x(at))
+  return (
+    <>
+      {lane.type !== "value" && <RowLabel text={laneLabel(lane, left - 6)} fullText={lane.name} />}
+      {lane.spans.map((span, i) => (
+        <rect key={i} {...boxOf(span, scale)} className="history-span" data-look={span.look} data-state={span.state}>
+          <title>
+            {[span.state, secondsText(span.until - span.from), span.version, span.node, span.detail]
+              .filter(Boolean)
+              .join(" · ")}
+          </title>
+        </rect>
+      ))}
+      <g pointerEvents="none">
+        {lane.failures.map((failure) => (
+          <rect key={failure.from} {...boxOf(failure, scale)} fill={hatching} />
+        ))}
+        {lane.spans.map((span, i) => {
+          const [start, end] = [x(span.from), x(span.until)]
+          const label = placeLabel(labelsOf(span, showsNodes, end - start), start, end, marks)
+          return (
+            label && (
+              <text key={i} x={label.x} y={13} className="history-span-label" data-look={span.look}>
+                {label.text}
+              </text>
+            )
+          )
+        })}
+      </g>
+      {lane.marks.map((mark, i) => (
+        <g
+          key={i}
+          transform={`translate(${x(mark.at)} ${barHeight / 2})`}
+          data-mark={mark.type}
+          className={onMark && "cursor-help"}
+          onClick={() => onMark?.(lane, mark)}
+        >
+          <title>{historyMarkText(mark)}</title>
+          <rect x={-7} y={-11} width={14} height={mark.type === "sigterm" ? 8 : 20} fill="transparent" />
+          <MarkGlyph type={mark.type} />
+        </g>
+      ))}
+    </>
+  )
+}
+
+/** From the most to the least informative. */
+function labelsOf({ state, detail, version, node }: StateSpan, showsNodes: boolean, width: number): readonly string[] {
+  const join = (...parts: readonly (string | false | undefined)[]): string => parts.filter(Boolean).join(" · ")
+  const explained = detail && width > 160 ? [fitLabel(join(state, detail), width - 14)] : []
+  return [
+    ...explained,
+    join(state, version, showsNodes && node),
+    join(state, version?.split(":").at(-1), showsNodes && node),
+    state,
+  ]
+}
+
+/** What is true of a machine, above what its Node reports. */
+export function MachineRow({ lane, scale, hatching }: LaneProps): ReactNode {
+  return (
+    <>
+      <RowLabel
+        text={lane.spans.length > 0 ? t("history>machine") : laneLabel(lane, scale.left - 6)}
+        fullText={lane.name}
+      />
+      {lane.failures.map((failure) => {
+        const box = boxOf(failure, scale)
+        const text = t(`history>failure>${failure.failure}`)
+        return (
+          <g key={failure.from}>
+            <title>{text}</title>
+            <rect {...box} className="history-span" data-look="failed" />
+            <rect {...box} fill={hatching} />
+            <text x={box.x + 5} y={13} className="history-span-label" data-look="failed">
+              {fitLabel(text, box.width - 8)}
+            </text>
+          </g>
+        )
+      })}
+    </>
+  )
+}
+
+/** A bracket under a lane, with its length and the setting that decides it. */
+export function DelayRow({
+  delay,
+  scale: { x, right },
+}: {
+  readonly delay: Delay
+  readonly scale: TimeScale
+}): ReactNode {
+  const [start, end] = [x(delay.from), x(delay.until)]
+  const length = delayText(delay)
+  const setting = fitLabel(` · ${delay.setting}`, right - 12 - labelWidth(length))
+  return (
+    <>
+      <path d={`M${start} -1v4H${end}v-4`} fill="none" className="stroke-muted" />
+      <text
+        x={Math.max(0, Math.min(start + 4, right - 12 - labelWidth(length + setting)))}
+        y={17}
+        className="history-halo"
+      >
+        <tspan fontWeight={600}>{length}</tspan>
+        <tspan className="fill-muted">{setting}</tspan>
+      </text>
+    </>
+  )
+}

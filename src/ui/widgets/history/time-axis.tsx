@@ -1,0 +1,36 @@
+import type { ReactNode } from "react"
+import { seconds } from "../../../core/base/time.ts"
+import { secondsText } from "../../../messages/history-text.ts"
+import { elapsedText } from "../../platform/time.ts"
+import { labelWidth } from "./labels.ts"
+import { timeTicks, type TimeScale } from "./scale.ts"
+
+/** The time since `origin` or, without one, as the page's clock shows it. */
+export const historyTimeText = (at: number, origin: number | undefined): string =>
+  origin === undefined ? elapsedText(seconds(at)) : secondsText(at - origin)
+
+export function TimeAxis({
+  scale,
+  origin,
+}: {
+  readonly scale: TimeScale
+  readonly origin: number | undefined
+}): ReactNode {
+  const ticks = timeTicks(scale, origin ?? 0)
+  const isInMinutes = (ticks[1] ?? 0) - (ticks[0] ?? 0) > 59
+  const textOf = (at: number): string =>
+    origin === undefined
+      ? historyTimeText(at, origin)
+      : isInMinutes
+        ? `${Math.round((at - origin) / 60)} min`
+        : `${Math.round(at - origin)} s`
+  return (
+    <svg width="100%" height={16} aria-hidden="true" className="sticky bottom-0 bg-canvas fill-muted">
+      {ticks.map((at) => (
+        <text key={at} x={Math.min(scale.x(at), scale.right - labelWidth(textOf(at)) / 2)} y={12} textAnchor="middle">
+          {textOf(at)}
+        </text>
+      ))}
+    </svg>
+  )
+}

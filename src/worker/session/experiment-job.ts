@@ -1,0 +1,86 @@
+import { epochMicros, headStart } from "../../world/cluster/epoch.ts"
+import { setupOf } from "../../world/cluster/headless-cluster.ts"
+import type { WorldCheckpoint } from "../../core/sim/world.ts"
+import { bootInSlices } from "../../world/cluster/boot-cache.ts"
+import type { Topology } from "../../world/cluster/topology.ts"
+import { ExperimentRunner } from "../../world/experiments/experiment-runner.ts"
+import { readExperiment } from "../../world/experiments/read-experiment.ts"
+import { encodeLink } from "../history/link.ts"
+import { decodeSnapshot, isOnTheWay } from "../history/world-snapshot.ts"
+import type { ExperimentRequest } from "../protocol/experiment.ts"
+import type { SnapshotBytes } from "../protocol/snapshot.ts"
+import type { WorkerEnvironment } from "./environment.ts"
+
+/** The wall time for which a run keeps the worker before other requests get their turn. */
+const sliceMillis = 10
+const reportMillis = 80
+const bootsMax = 8
+
+/** Booted clusters by topology. The figures of a page share them. */
+const boots = new Map<string, Promise<WorldCheckpoint>>()
+
+export async function answerExperimentRequest(
+  request: Exclude<ExperimentRequest, { readonly type: "experiment/cancel" }>,
+  env: Pick<WorkerEnvironment, "respond" | "soon" | "wallMillis">,
+  isWanted: () => boolean,
+): Promise<void> {
+  const { id } = request
+  const turn = (): Promise<void> => new Promise((resolve) => env.soon(resolve))
+  // While a slider is dragged, the cancellation is often the next message.
+  await turn()
+  if (!isWanted()) return
+  const setup = readExperiment(request.source, "values" in request ? request.values : {})
+  if ("problems" in setup) return env.respond({ type: "experiment/refused", id, ...setup })
+  const { topology } = setup.scenario
+  if (request.type === "experiment/read")
+    return env.respond({ type: request.type, id, experiment: setup.experiment, topology })
+
+  const runner = new ExperimentRunner(setup, await bootOnce(topology, request.snapshot, turn))
+  let reportAt = 0
+  let isDrawn = false
+  while (!runner.isOver) {
+    if (env.wallMillis() >= reportAt || runner.hasStarted !== isDrawn) {
+      isDrawn = runner.hasStarted
+      env.respond({ type: "experiment/run", id, run: runner.result })
+      reportAt = env.wallMillis() + reportMillis
+    }
+    await turn()
+    if (!isWanted()) return
+    const sliceEnd = env.wallMillis() + sliceMillis
+    do runner.advance()
+    while (!runner.isOver && env.wallMillis() < sliceEnd)
+  }
+  const link = await encodeLink({ saved: runner.saved, view: {} })
+  env.respond({ type: "experiment/run", id, run: runner.result, ...(link.ok && { link: link.value }) })
+}
+
+function bootOnce(
+  topology: Topology,
+  snapshot: SnapshotBytes | undefined,
+  turn: () => Promise<void>,
+): Promise<WorldCheckpoint> {
+  const key = JSON.stringify(topology)
+  const booted = boots.get(key) ?? boot(topology, snapshot, turn)
+  boots.set(key, booted)
+  // A failed download can be tried again.
+  booted.catch(() => boots.delete(key))
+  for (const oldest of [...boots.keys()].slice(0, -bootsMax)) boots.delete(oldest)
+  return booted
+}
+
+async function boot(
+  topology: Topology,
+  bytes: SnapshotBytes | undefined,
+  turn: () => Promise<void>,
+): Promise<WorldCheckpoint> {
+  const snapshot = bytes && (await decodeSnapshot(bytes))
+  if (
+    snapshot?.checkpoint.kernel.now === headStart &&
+    isOnTheWay(snapshot, { topology, epochMicros, inputs: [] }, headStart)
+  )
+    return { now: headStart, kernels: [snapshot.checkpoint.kernel], inputs: [] }
+  const slices = bootInSlices(topology, setupOf(topology), headStart, 200)
+  let slice = slices.next()
+  for (; !slice.done; slice = slices.next()) await turn()
+  return slice.value.checkpoint()
+}

@@ -1,0 +1,1 @@
+export { answerExperimentRequest } from "./experiment-job.ts"

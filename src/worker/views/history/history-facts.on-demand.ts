@@ -1,0 +1,1 @@
+export { viewHistory } from "./history-facts.ts"

@@ -1,0 +1,48 @@
+import type { ScenarioRunView } from "../../../world/scenarios/view.ts"
+import type { Kernel } from "../../../core/sim/kernel.ts"
+import type { Input } from "../../../core/sim/recording.ts"
+import { headStart } from "../../../world/cluster/epoch.ts"
+import { journalLimits } from "../../../world/cluster/journal/journal.ts"
+import { actionsOfRun } from "../../../world/history/actions.ts"
+import type { Interval } from "../../../world/history/contract.ts"
+import { foldHistory } from "../../../world/history/fold.ts"
+import { toSeconds } from "../../../world/history/intervals.ts"
+import { findStory, readHistory } from "../../../world/history/read-history.ts"
+import type { TrackFilter } from "../../../world/history/tracks.ts"
+import type { HistoryFacts, HistoryRange } from "../../protocol/history.ts"
+import { userActions } from "./user-actions.ts"
+
+export interface HistorySource {
+  readonly kernel: Kernel
+  readonly inputs: readonly Input[]
+  /** With only the steps that the user may see. */
+  readonly run: ScenarioRunView | undefined
+}
+
+export function viewHistory(
+  { kernel, inputs, run }: HistorySource,
+  range: HistoryRange,
+  filter: TrackFilter,
+): HistoryFacts {
+  const options = { ...filter, actions: [...userActions(kernel, inputs), ...actionsOfRun(kernel, run)] }
+  // Neither the cluster's start nor a scenario's setup is part of a story.
+  const start = toSeconds(run?.startedAt ?? headStart)
+  const now = toSeconds(kernel.now)
+  const axis =
+    range.type === "zoom"
+      ? range.interval
+      : range.type === "last"
+        ? recent(now, range.seconds)
+        : (findStory(kernel, start, options) ?? recent(now, 60))
+  const history = readHistory(kernel, axis, options)
+  return history
+    ? { type: "kept", history: foldHistory(history), axis }
+    : { type: "too large", nodesMax: journalLimits.nodes }
+}
+
+/** It moves in steps, and is no longer than the cluster's life. */
+function recent(now: number, length: number): Interval {
+  const step = Math.min(length / 6, 60)
+  const until = (Math.floor(now / step) + 1) * step
+  return { from: Math.max(0, until - step - length), until }
+}

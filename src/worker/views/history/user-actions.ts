@@ -1,0 +1,22 @@
+import { isChange } from "../../../teaching/coach/attempts.ts"
+import { derived } from "../../../core/base/memo.ts"
+import type { Kernel } from "../../../core/sim/kernel.ts"
+import type { Input } from "../../../core/sim/recording.ts"
+import { lineOfInput } from "../../../teaching/why/lines/inputs.ts"
+import { commandAction } from "../../../world/history/actions.ts"
+import type { HistoryAction } from "../../../world/history/contract.ts"
+import { toSeconds } from "../../../world/history/intervals.ts"
+
+/** The user's inputs that may have changed the cluster or its traffic. */
+export function userActions(kernel: Kernel, inputs: readonly Input[]): readonly HistoryAction[] {
+  return inputs.filter(isAction).map((input) => {
+    const { body } = input
+    const at = toSeconds(input.at)
+    if (body.type === "terminal/line") return commandAction(at, body.line)
+    if (body.type === "terminal/type") return commandAction(at, body.text)
+    const { say, about } = lineOfInput(input, (host) => kernel.hosts[host - 1]?.spec.name ?? "")
+    return { at, type: "input", kind: say, about }
+  })
+}
+
+const isAction = derived((input: Input): boolean => isChange(input) || /^(topology|traffic)\//.test(input.body.type))

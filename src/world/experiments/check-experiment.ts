@@ -1,0 +1,101 @@
+// The author's check: does the experiment work at the ends of its ranges, and does its conclusion survive other seeds?
+import { groupBy } from "../../core/base/group.ts"
+import type { SettingValues } from "../scenarios/script/experiment.ts"
+import { failedRun, meetsGoals, type ExperimentRun, type ExperimentSource } from "./contract.ts"
+import { runExperiment } from "./experiment-runner.ts"
+import { readExperiment, type ExperimentSetup } from "./read-experiment.ts"
+
+export interface CheckedValues {
+  readonly values: SettingValues
+  /** One for each seed, starting with the scenario's own. */
+  readonly runs: readonly ExperimentRun[]
+}
+
+export interface ExperimentReport {
+  readonly checked: readonly CheckedValues[]
+  readonly errors: readonly string[]
+  readonly warnings: readonly string[]
+}
+
+export interface ExperimentCheckOptions {
+  readonly seeds: number
+  readonly onChecked?: ((checked: CheckedValues) => void) | undefined
+}
+
+export const valuesText = (values: SettingValues): string =>
+  Object.entries(values)
+    .map(([name, value]) => `${name}=${value}`)
+    .join(" ") || "no settings"
+
+export function checkExperiment(source: ExperimentSource, options: ExperimentCheckOptions): ExperimentReport {
+  const setup = readExperiment(source)
+  if ("problems" in setup) return { checked: [], errors: setup.problems, warnings: [] }
+  const checked = new Map<string, CheckedValues>()
+  const check = (change: SettingValues): CheckedValues => {
+    const values = { ...setup.chosen.values, ...change }
+    const known = checked.get(valuesText(values))
+    if (known) return known
+    const result = { values, runs: runSeeds(source, values, options.seeds) }
+    checked.set(valuesText(values), result)
+    options.onChecked?.(result)
+    return result
+  }
+  const first = check({})
+  const warnings = setup.experiment.settings.flatMap(({ name, control, values }) => {
+    const ends = values.filter((_, i) => control === "choices" || i === 0 || i === values.length - 1)
+    return ends.flatMap((value) => luckIn(first, check({ [name]: value })))
+  })
+  const { solution } = setup.plan
+  const solved = solution ? check(solution) : [...checked.values()].find(({ runs }) => runs.every(meetsGoals))
+  const problems = [...checked.values()].flatMap(({ values, runs }) =>
+    runs.flatMap((run) => run.problems.map((problem) => ({ problem, values }))),
+  )
+  const errors = [...groupBy(problems, ({ problem }) => problem)].map(
+    ([problem, [own]]) => `with ${valuesText(own?.values ?? {})}: ${problem}`,
+  )
+  return {
+    checked: [...checked.values()],
+    errors: errors.length > 0 ? errors : goalErrors(first, solved),
+    warnings: [...setup.warnings, ...unusedSettings(setup), ...warnings],
+  }
+}
+
+function runSeeds(source: ExperimentSource, values: SettingValues, seeds: number): readonly ExperimentRun[] {
+  const setup = readExperiment(source, values)
+  if ("problems" in setup) return [failedRun(values, setup.problems)]
+  const first = runExperiment(setup)
+  if (first.status === "failed") return [first]
+  return [first, ...Array.from({ length: seeds - 1 }, (_, i) => runExperiment(setup, setup.scenario.seed + i + 1))]
+}
+
+function goalErrors(first: CheckedValues, solved: CheckedValues | undefined): readonly string[] {
+  if (first.runs[0]?.goals.length === 0) return []
+  if (first.runs.some(meetsGoals)) return ["the first run already meets the goals with at least one seed"]
+  if (!solved) return ["no run met the goals with every seed: give values that do in experiment.solution"]
+  return solved.runs.every(meetsGoals) ? [] : ["experiment.solution does not meet the goals with every seed"]
+}
+
+function numbersOf(run: ExperimentRun | undefined): ReadonlyMap<string, number> {
+  const failed = run?.history?.traffic.reduce((sum, each) => sum + each.failed, 0) ?? 0
+  const readouts =
+    run?.readouts.flatMap(({ label, value }) => (typeof value === "number" ? [[label, value] as const] : [])) ?? []
+  return new Map([["failed requests", failed], ...readouts])
+}
+
+/** A reader sees only the first seed. A clear difference there must have the same direction with the others. */
+function luckIn(first: CheckedValues, other: CheckedValues): readonly string[] {
+  return [...numbersOf(first.runs[0])].flatMap(([label, shown]) => {
+    const [difference = 0, ...others] = other.runs.map(
+      (run, i) => (numbersOf(run).get(label) ?? 0) - (numbersOf(first.runs[i]).get(label) ?? 0),
+    )
+    const isLuck = Math.abs(difference) > Math.abs(shown) / 5 && others.some((each) => each * difference <= 0)
+    return isLuck
+      ? [
+          `with ${valuesText(other.values)}, "${label}" is ${difference > 0 ? "higher" : "lower"} than in the first run only with some seeds`,
+        ]
+      : []
+  })
+}
+
+const unusedSettings = ({ chosen }: ExperimentSetup): readonly string[] =>
+  chosen.unused.map((name) => `no placeholder uses the setting ${name}: write {{ ${name} }} where its value belongs`)

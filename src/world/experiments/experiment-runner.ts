@@ -1,0 +1,111 @@
+import { World, type WorldCheckpoint } from "../../core/sim/world.ts"
+import { setupOf, HeadlessCluster } from "../cluster/headless-cluster.ts"
+import { warningsOf } from "../scenarios/warnings.ts"
+import { micros, millis, nextOnGrid } from "../../core/base/time.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
+import type { Saved } from "../../core/sim/recording.ts"
+import { bootedWorld } from "../cluster/boot-cache.ts"
+import { headStart } from "../cluster/epoch.ts"
+import { scenarioRunnerOf } from "../cluster/hosts.ts"
+import { journalOf } from "../cluster/journal/journal.ts"
+import { savedAt } from "../cluster/recording/saved-at.ts"
+import { foldHistory } from "../history/fold.ts"
+import { historyOfRun } from "../history/read-history.ts"
+import type { RunnerState } from "../scenarios/run-state.ts"
+import { viewScenarioRun } from "../scenarios/view.ts"
+import type { ExperimentRun } from "./contract.ts"
+import { readMeasures } from "./measures.ts"
+import type { ExperimentSetup } from "./read-experiment.ts"
+
+export const runLimits = { events: 500_000, pods: 200 } as const
+
+/** Simulates one run of an experiment in a cluster of its own, a slice at a time. */
+export class ExperimentRunner {
+  readonly #setup: ExperimentSetup
+  readonly #world: World
+  readonly #kernel: Kernel
+  #events = 0
+
+  /** `booted` is the scenario's cluster after its first minute. */
+  constructor(setup: ExperimentSetup, booted: WorldCheckpoint, seed = setup.scenario.seed) {
+    const { topology, script } = setup.scenario
+    this.#setup = setup
+    this.#world = new World(setupOf(topology), { from: booted })
+    this.#kernel = this.#world.kernels[0] as Kernel
+    this.#world.input(scenarioRunnerOf(topology), { type: "play/start", script, seed })
+  }
+
+  /** Whether the manifests have been applied, and the clock runs. */
+  get hasStarted(): boolean {
+    return this.#runner?.runState?.startedAt !== undefined
+  }
+
+  get isOver(): boolean {
+    return this.#runner?.runState?.endedAt !== undefined || this.#exceededLimit !== undefined
+  }
+
+  advance(): void {
+    // The runner ends a run on one of its ticks, and no request after that may be counted.
+    const { now, nextAt } = this.#world
+    this.#events += this.#world.run(nextAt <= now ? now : nextOnGrid(micros(0), millis(100), now), 200)
+    this.#world.takeOutputs()
+  }
+
+  get result(): ExperimentRun {
+    const { chosen, plan } = this.#setup
+    const runner = this.#runner
+    const run = runner && viewScenarioRun(runner, this.#world.now)
+    const error = run?.status === "broken" ? run.why : this.#exceededLimit
+    const status = error !== undefined ? "failed" : this.isOver ? "done" : "running"
+    const warnings = status === "done" && runner?.runState ? warningsOf(runner.runState) : []
+    const result: ExperimentRun = {
+      values: chosen.values,
+      lines: chosen.lines,
+      status,
+      problems: error === undefined ? warnings.map(({ path, message }) => `${path}: ${message}`) : [error],
+      readouts: [],
+      goals: (run?.goals ?? []).map(({ name, title = name.replaceAll("-", " "), state }) => ({
+        title,
+        isMet: status === "done" && state === "passed",
+      })),
+    }
+    const history = run && historyOfRun(this.#kernel, run)
+    if (!history) return result
+    const { readouts, plots, lanes } = readMeasures(
+      plan.measures,
+      runner?.runState?.measurements?.values() ?? [],
+      history,
+    )
+    const folded = foldHistory(history)
+    return { ...result, readouts, history: { ...folded, lanes: [...folded.lanes, ...lanes], plots } }
+  }
+
+  /** The run so far, as a cluster that the sandbox can open. */
+  get saved(): Saved {
+    const { recording, now } = new HeadlessCluster(this.#setup.scenario.topology, {
+      moment: this.#world.checkpoint(),
+      lines: 0,
+    })
+    return savedAt(recording, now)
+  }
+
+  get #runner(): RunnerState | undefined {
+    return this.#kernel.inspect("director")[0] as RunnerState | undefined
+  }
+
+  get #exceededLimit(): string | undefined {
+    if ((journalOf(this.#kernel)?.podKeys.size ?? 0) > runLimits.pods)
+      return `A run can have at most ${runLimits.pods} Pods, including those of the cluster itself.`
+    if (this.#events > runLimits.events)
+      return `A run can simulate at most ${runLimits.events} messages and timers. Use less traffic, fewer Pods or a shorter duration.`
+    return undefined
+  }
+}
+
+/** Simulates a whole run at once. */
+export function runExperiment(setup: ExperimentSetup, seed?: number): ExperimentRun {
+  const { topology } = setup.scenario
+  const runner = new ExperimentRunner(setup, bootedWorld(topology, setupOf(topology), headStart).checkpoint(), seed)
+  while (!runner.isOver) runner.advance()
+  return runner.result
+}

@@ -1,0 +1,71 @@
+// Turns the samples that the scenario runner took into readouts, plots and lanes.
+import type { Measurement } from "../scenarios/run-state.ts"
+import type { HistoryPlot, Interval, Lane, StateSpan } from "../history/contract.ts"
+import { joinAdjacent, toSeconds } from "../history/intervals.ts"
+import type { Measure, SettingValue } from "../scenarios/script/experiment.ts"
+import type { Readout } from "./contract.ts"
+
+interface Held extends Interval {
+  readonly value: SettingValue | null
+}
+
+export interface Measured {
+  readonly readouts: readonly Readout[]
+  readonly plots: readonly HistoryPlot[]
+  readonly lanes: readonly Lane[]
+}
+
+export function readMeasures(
+  measures: readonly Measure[],
+  samples: readonly Measurement[],
+  window: Interval,
+): Measured {
+  const measured = { readouts: [] as Readout[], plots: [] as HistoryPlot[], lanes: [] as Lane[] }
+  const starts = samples.map(({ at }, i) => (i === 0 ? window.from : toSeconds(at)))
+  for (const [index, measure] of measures.entries()) {
+    const { label, unit } = measure
+    const held = joinAdjacent(
+      samples.map(({ values }, i): Held => ({
+        from: starts[i] ?? 0,
+        until: starts[i + 1] ?? window.until,
+        value: values[index] ?? null,
+      })),
+      (a, b) => a.value === b.value,
+    )
+    if (measure.type !== "plot") measured.readouts.push(readoutOf(measure, held))
+    else if (held.some(({ value }) => value !== null && typeof value !== "number"))
+      measured.lanes.push(valueLane(index, label, held))
+    else measured.plots.push({ label, unit, points: held.map(({ from, value }) => [from, value as number | null]) })
+  }
+  return measured
+}
+
+function readoutOf({ type, label, unit }: Measure, held: readonly Held[]): Readout {
+  const last = held.at(-1)?.value ?? null
+  if (type === "min" || type === "max") {
+    const numbers = held.flatMap(({ value }) => (typeof value === "number" ? [value] : []))
+    return { label, unit, value: numbers.length > 0 ? Math[type](...numbers) : null }
+  }
+  if (type !== "while" || held.every(({ value }) => value === null)) return { label, unit, value: last }
+  const total = held.reduce((sum, { from, until, value }) => sum + (value === true ? until - from : 0), 0)
+  return { label, unit, value: Number(total.toFixed(total < 10 ? 1 : 0)), ...(last === true && { isAtLeast: true }) }
+}
+
+function valueLane(index: number, name: string, held: readonly Held[]): Lane {
+  const first = held.find(({ value }) => value !== null)?.value
+  // A value is neither good nor bad, so its colour says only whether it is still the first one.
+  const spans = held.flatMap(({ from, until, value }): StateSpan[] =>
+    value === null ? [] : [{ from, until, state: String(value), look: value === first ? "completed" : "starting" }],
+  )
+  return {
+    key: `values/${index}`,
+    type: "value",
+    name,
+    group: "values",
+    spans,
+    failures: [],
+    marks: [],
+    delays: [],
+    requests: [],
+  }
+}

@@ -1,0 +1,24 @@
+import type { Interval } from "./contract.ts"
+
+export const toSeconds = (time: number): number => time / 1e6
+
+export const overlaps = (a: Interval, b: Interval): boolean => a.from < b.until && b.from < a.until
+
+export const includesTime = ({ from, until }: Interval, at: number): boolean => from <= at && at <= until
+
+/** The parts of the intervals that lie within `window`. */
+export const clipTo = <T extends Interval>(window: Interval, intervals: readonly T[]): T[] =>
+  intervals
+    .filter((each) => overlaps(each, window))
+    .map((each) => ({ ...each, from: Math.max(each.from, window.from), until: Math.min(each.until, window.until) }))
+
+/** Joins each interval to the one before it, if they touch and are alike. */
+export function joinAdjacent<T extends Interval>(intervals: readonly T[], areAlike: (a: T, b: T) => boolean): T[] {
+  const joined: T[] = []
+  for (const next of intervals) {
+    const last = joined.at(-1)
+    if (last?.until === next.from && areAlike(last, next)) joined[joined.length - 1] = { ...last, until: next.until }
+    else joined.push(next)
+  }
+  return joined
+}

@@ -1,0 +1,132 @@
+import type { MarkEntry, PodFacts } from "../cluster/journal/journal.ts"
+import type { MachineFailure } from "../cluster/journal/statuses.ts"
+import type { Delay, FailureSpan, Interval, Lane, RequestCount, StateSpan } from "./contract.ts"
+import { clipTo, includesTime, joinAdjacent, overlaps, toSeconds } from "./intervals.ts"
+import { historyCauseOf, type HeldStatus, type Track } from "./tracks.ts"
+import { byText } from "../../core/api/go-json.ts"
+import { groupBy } from "../../core/base/group.ts"
+
+export interface LaneSources {
+  readonly tracks: ReadonlyMap<string, Track>
+  readonly window: Interval
+  readonly requests: ReadonlyMap<string, readonly RequestCount[]>
+  readonly withoutCauses: boolean
+}
+
+const laneTypes: Readonly<Record<string, Lane["type"]>> = {
+  pods: "pod",
+  nodes: "node",
+  hosts: "node",
+  leases: "leader",
+}
+
+/** Nodes come first. The Pods of a workload follow it, oldest first and then by node, so two runs have the same order. */
+export function readLanes(sources: LaneSources): readonly Lane[] {
+  const { tracks, window } = sources
+  const shown = [...tracks.values()].filter(
+    ({ key, statuses }) =>
+      statuses.some((each) => overlaps(each, window)) &&
+      // A machine with a Node shares that Node's lane.
+      !(key.startsWith("hosts/") && tracks.has(key.replace("hosts/", "nodes/"))),
+  )
+  const versions = versionNames(shown, window)
+  const lanes = shown.map((track) => laneOf(track, sources, versions))
+  const startOf = ({ spans }: Lane): number => Math.round((spans[0]?.from ?? window.from) - window.from)
+  const nodeOf = ({ spans, group }: Lane): string =>
+    group.startsWith("statefulsets/") ? "" : (spans.at(-1)?.node ?? "~")
+  return lanes.toSorted(
+    (a, b) =>
+      byText(a.group, b.group) ||
+      Number(a.type === "pod") - Number(b.type === "pod") ||
+      startOf(a) - startOf(b) ||
+      byText(nodeOf(a), nodeOf(b)) ||
+      byText(a.key, b.key),
+  )
+}
+
+function laneOf(track: Track, sources: LaneSources, versions: ReadonlyMap<string, string>): Lane {
+  const { key, statuses, marks } = track
+  const { window, withoutCauses } = sources
+  const type = laneTypes[key.split("/")[0] ?? ""] ?? "workload"
+  const name = key.slice(key.lastIndexOf("/") + 1)
+  const spans = statuses.map(({ pod, detail, ...span }): StateSpan => {
+    const version = pod && versions.get(templateKey(pod))
+    return {
+      ...span,
+      ...(detail && !withoutCauses && { detail }),
+      ...(pod?.node && { node: pod.node }),
+      ...(version && { version }),
+    }
+  })
+  const failures = type === "node" ? failuresOn(name, sources) : podFailures(statuses, sources)
+  const requests = sources.requests.get(key) ?? []
+  const shownMarks = marks.filter(({ at }) => includesTime(window, toSeconds(at)))
+  return {
+    key,
+    type,
+    name,
+    group: type === "workload" ? key : (statuses.at(-1)?.pod?.group ?? ""),
+    spans: key.startsWith("hosts/") ? [] : clipTo(window, joinAdjacent(spans, isSameState)),
+    failures: clipTo(window, failures),
+    marks: shownMarks.map((entry) => ({
+      ...historyCauseOf(entry),
+      type: entry.mark,
+      detail: entry.detail,
+      ...(entry.failures && { failures: entry.failures }),
+    })),
+    delays: shownMarks.flatMap((mark) => delayBefore(mark, marks, failures, requests) ?? []),
+    requests,
+  }
+}
+
+const isSameState = (a: StateSpan, b: StateSpan): boolean =>
+  a.state === b.state && a.look === b.look && a.detail === b.detail && a.version === b.version
+
+const failuresOn = (machine: string, { tracks }: LaneSources): readonly FailureSpan[] =>
+  tracks
+    .get(`hosts/${machine}`)
+    ?.statuses.map(({ from, until, state }) => ({ from, until, failure: state as MachineFailure })) ?? []
+
+/** Containers keep running without their kubelet. */
+function podFailures(statuses: readonly HeldStatus[], sources: LaneSources): readonly FailureSpan[] {
+  const parts = statuses.flatMap((status) => clipTo(status, failuresOn(status.pod?.node ?? "", sources)))
+  return joinAdjacent(parts, (a, b) => a.failure === b.failure).filter(({ failure }) => failure !== "kubeletStopped")
+}
+
+/** The time until a fault is detected counts from its first sign: a machine's failure, or a failed request or probe. */
+function delayBefore(
+  { wait, at, mark: type }: MarkEntry,
+  marks: readonly MarkEntry[],
+  failures: readonly FailureSpan[],
+  requests: readonly RequestCount[],
+): Delay | undefined {
+  if (!wait) return undefined
+  const [since, until] = [toSeconds(wait.since), toSeconds(at)]
+  let from = since
+  if (wait.type === "heartbeat") from = failures.find((each) => includesTime(each, until))?.from ?? since
+  if (wait.type === "probe") {
+    const firstProbe = marks.findLast((each) => each.at <= at && each.mark === type && each.failures?.[0] === 1)
+    const firstRequest = requests.find((each) => each.failed > 0 && each.from >= since)
+    from = Math.min(toSeconds(firstProbe?.at ?? at), firstRequest?.from ?? until)
+  }
+  return until - from < 0.5 ? undefined : { from, until, type: wait.type, setting: wait.setting }
+}
+
+const templateKey = ({ group, template }: PodFacts): string => `${group} ${template}`
+
+/** Names the templates of each workload that has several within the window. */
+function versionNames(tracks: readonly Track[], window: Interval): ReadonlyMap<string, string> {
+  const pods = tracks
+    .flatMap(({ statuses }) => statuses.filter((each) => overlaps(each, window)))
+    .toSorted((a, b) => a.from - b.from)
+    .flatMap(({ pod }) => pod ?? [])
+  const names = new Map<string, string>()
+  for (const own of groupBy(pods, ({ group }) => group).values()) {
+    const tags = new Map(own.map((pod) => [templateKey(pod), pod.image.replace(/@.*/, "").replace(/.*\//, "")]))
+    if (tags.size < 2) continue
+    const hasOwnImages = new Set(tags.values()).size === tags.size
+    for (const [i, [key, image]] of [...tags].entries())
+      names.set(key, hasOwnImages ? image : i === tags.size - 1 ? "new" : "old")
+  }
+  return names
+}

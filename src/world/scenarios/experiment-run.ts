@@ -1,0 +1,52 @@
+// What the scenario runner does differently in an experiment.
+import { deepFreeze } from "../../core/base/freeze.ts"
+import { textAt } from "../../core/base/json-path.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import { Table } from "../../core/base/table.ts"
+import { seconds } from "../../core/base/time.ts"
+import type { Measurement } from "./run-state.ts"
+import type { ClusterReader, EtcdReader } from "./conditions/cluster-reader.ts"
+import { samplePending } from "./conditions/sampled.ts"
+import { valueIn } from "./conditions/vocabulary.ts"
+import type { RunContext } from "./run-context.ts"
+import type { ExperimentPlan } from "./script/experiment.ts"
+import { noteResult } from "./warnings.ts"
+import { byText } from "../../core/api/go-json.ts"
+
+/** A long run is sampled less often than at every tick. */
+const samplesMax = 300
+const textLengthMax = 100
+
+export function takeMeasurements(ctx: RunContext, { duration, measures }: ExperimentPlan): void {
+  const { runState, context, evalContext, scenario } = ctx
+  const measurements = (runState.measurements ??= new Table<number, Measurement>())
+  const [slot = -1, last] = measurements.last() ?? []
+  const current = Math.floor(((context.now - (runState.startedAt ?? 0)) * samplesMax) / duration)
+  if (current === slot || measures.length === 0) return
+  const values = measures.map(({ expression }, i) => {
+    const result = expression.run(evalContext, valueIn(evalContext), scenario.fuel)
+    if ("error" in result && result.error === samplePending) return last?.values[i] ?? null
+    noteResult(runState, expression.path, "error" in result ? result.error : undefined)
+    if ("error" in result) return null
+    const { value } = result
+    if (typeof value === "boolean") return value
+    if (typeof value !== "number") return expression.text(value).trim().slice(0, textLengthMax)
+    return expression.type === "duration" ? value / seconds(1) : Number.isFinite(value) ? value : null
+  })
+  measurements.set(current, deepFreeze({ at: context.now, values }))
+}
+
+/**
+ * Lists Pods by node instead of by name. A setting in a Pod template changes the names, and a fault must still pick
+ * the same replica in every run.
+ */
+export function withPodsByNode(reader: ClusterReader): ClusterReader {
+  const { store } = reader
+  if (!store) return reader
+  const nodeOf = (pod: JsonObject): string => textAt(pod, "spec", "nodeName")
+  const objects: EtcdReader["objects"] = (kind, namespace) => {
+    const all = store.objects(kind, namespace)
+    return kind.kind === "Pod" ? all.toSorted((a, b) => byText(nodeOf(a), nodeOf(b))) : all
+  }
+  return { ...reader, store: { ...store, objects } }
+}
