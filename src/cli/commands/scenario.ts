@@ -13,7 +13,6 @@ import { writeSaved } from "../../world/cluster/recording/write.ts"
 import {
   problemsOfStep,
   problemText,
-  readScenarioFile,
   readSolution,
   warningText,
   type ScenarioFile,
@@ -36,6 +35,7 @@ import { writeStudentCopy } from "../grade/student-copy.ts"
 import { checkRecordTarget } from "../record-target.ts"
 import { incidentNotes, incidentReport, type IncidentReport } from "../../world/scenarios/incident/report.ts"
 import { clockStartOf } from "../../world/scenarios/view.ts"
+import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
 
 const usage = `Usage: orrery scenario run FILE [--seeds N] [--from SEED] [--with SOLUTION] [--json] [--record FILE]
        orrery scenario grade SCENARIO RESULT... [--out FILE.csv] [--csv | --json]
@@ -153,7 +153,7 @@ interface Opened {
 /** Reads the scenario and solution files, or returns their problems, one per line. */
 function open({ file, solution }: Pick<Options, "file" | "solution">): Opened | readonly string[] {
   try {
-    const read = readScenarioFile(textOf(file), siblingFiles(file))
+    const read = readJudgedScenario(textOf(file), siblingFiles(file))
     if ("problems" in read) return read.problems.map((problem) => problemText(file, problem))
     const manifestErrors = listAt(read.scenario.script, "manifests").flatMap(({ name, text: manifest }) =>
       manifestProblems(join(dirname(file), text(name)), text(manifest)),

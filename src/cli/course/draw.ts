@@ -1,4 +1,4 @@
-import { problemText, readScenarioFile, type ScenarioFile } from "../../world/cluster/scenario-file.ts"
+import { problemText, type ScenarioFile } from "../../world/cluster/scenario-file.ts"
 import { drawScenario, type Draw } from "../../teaching/lessons/assignments.ts"
 import type { Assignment, LessonAssignment, Library } from "../../teaching/lessons/contract.ts"
 import { drawIncident } from "../../teaching/practice/incidents/assigned.ts"
@@ -6,6 +6,7 @@ import { drawExam } from "../../teaching/practice/tasks/assigned.ts"
 import { studentSeed } from "../../world/scenarios/exam.ts"
 import { loadCatalogue } from "../incident/catalogue.ts"
 import { loadBank } from "../tasks/bank.ts"
+import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
 
 /** The scenario that a student gets. Throws if the assignment's pool cannot supply one. */
 export function drawAssignment(
@@ -20,7 +21,7 @@ export function drawAssignment(
 
 /** Throws if the draw's scenario is invalid. */
 export function scenarioOf({ file, files }: Draw): ScenarioFile {
-  const read = readScenarioFile(files[file] ?? "", (name) => (Object.hasOwn(files, name) ? files[name] : undefined))
+  const read = readJudgedScenario(files[file] ?? "", (name) => (Object.hasOwn(files, name) ? files[name] : undefined))
   if ("problems" in read) throw new Error(read.problems.map((problem) => problemText(file, problem)).join("\n"))
   return read.scenario
 }

@@ -5,7 +5,8 @@ import { isBuiltinKey } from "../../teaching/lessons/assignments.ts"
 import type { Library } from "../../teaching/lessons/contract.ts"
 import { auditedRun, runTimeoutOf } from "../../world/cluster/batch-runner.ts"
 import { boot, type HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
-import { readScenarioFile, warningText, type ScenarioFile } from "../../world/cluster/scenario-file.ts"
+import { warningText, type ScenarioFile } from "../../world/cluster/scenario-file.ts"
+import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
 
 /** Lets a started scenario run without a learner until all of its steps have run, or it has ended. */
 export function runTimeline(cluster: HeadlessCluster, { script }: ScenarioFile): HeadlessCluster {
@@ -25,7 +26,7 @@ export function scenarioMistakes({ drills, bundles }: Library, directory: string
     .flatMap(({ path, file }) => {
       const files = new Map(Object.entries(bundles[path] ?? {}))
       const source = files.get(file) ?? ""
-      const read = readScenarioFile(source, (name) => files.get(name))
+      const read = readJudgedScenario(source, (name) => files.get(name))
       if ("problems" in read) return []
       const { topology, script, seed } = read.scenario
       const cluster = boot(topology)

@@ -1,6 +1,6 @@
 import { join } from "node:path"
 import type { Problem as FieldProblem } from "../../core/base/shape/shape.ts"
-import { problemText, readScenarioFile } from "../../world/cluster/scenario-file.ts"
+import { problemText } from "../../world/cluster/scenario-file.ts"
 import { isBuiltinKey } from "../../teaching/lessons/assignments.ts"
 import type { Files, Library, Problem } from "../../teaching/lessons/contract.ts"
 import { indexFile, locateInIndex } from "../../teaching/lessons/read/course-index.ts"
@@ -12,6 +12,7 @@ import { builtinLibrary } from "../course/builtin.ts"
 import { drawAssignment } from "../course/draw.ts"
 import { CliError, reasonOf } from "../errors.ts"
 import { readSiteMessages } from "../course/site-messages.ts"
+import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
 
 /** Reads a course directory, with the built-in material that it lists. Throws if it holds no lesson or scenario. */
 export function readCourse(directory: string): Library {
@@ -131,9 +132,9 @@ export function warningsBesideLessons(course: Library, directory: string): reado
 function readDrill(
   bundle: Readonly<Record<string, string>> | undefined,
   file: string,
-): ReturnType<typeof readScenarioFile> {
+): ReturnType<typeof readJudgedScenario> {
   const files = new Map(Object.entries(bundle ?? {}))
-  return readScenarioFile(files.get(file) ?? "", (name) => files.get(name))
+  return readJudgedScenario(files.get(file) ?? "", (name) => files.get(name))
 }
 
 /** "10-pods/lesson.md:12: needs: must be a list" */

@@ -8,14 +8,15 @@ import { kinds } from "../../world/scenarios/conditions/objects.ts"
 import { runForAuthor } from "../../world/cluster/scenario-trial.ts"
 import { BatchRunner } from "../../world/cluster/batch-runner.ts"
 import type { HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
-import { readScenarioFile, readSolution } from "../../world/cluster/scenario-file.ts"
+import { readSolution } from "../../world/cluster/scenario-file.ts"
 import type { CheckRun, DraftFiles } from "../protocol/builder.ts"
 import { filesOf } from "./inspect-draft.ts"
 import { goalTitle } from "../../core/base/goal-title.ts"
+import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
 
 /** The runs of a valid draft, seed by seed. */
 export function* checkDraft(draft: DraftFiles, seeds: number): Generator<CheckRun> {
-  const read = readScenarioFile(draft.scenario, filesOf(draft))
+  const read = readJudgedScenario(draft.scenario, filesOf(draft))
   if ("problems" in read) throw new Error(read.problems[0]?.message)
   const { topology, script, seed: first } = read.scenario
   const solved = draft.solution.trim() === "" ? undefined : readSolution(draft.solution, filesOf(draft), read.scenario)

@@ -5,12 +5,13 @@ import { isObject, type JsonObject } from "../../core/base/json.ts"
 import { listAt, text, valueAt } from "../../core/base/json-path.ts"
 import { hostsOf } from "../../world/cluster/hosts.ts"
 import { firstProfile } from "../../world/cluster/profile-ids.ts"
-import { readScenarioFile, readSolution } from "../../world/cluster/scenario-file.ts"
+import { readSolution } from "../../world/cluster/scenario-file.ts"
 import { readTopology } from "../../world/cluster/topology.ts"
 import type { DraftFiles, DraftInspected, DraftProblem, MachineFacts } from "../protocol/builder.ts"
 import { withFiles, type Files } from "../../world/scenarios/script/files.ts"
 import { studentScript } from "../../world/scenarios/student-copy.ts"
 import { manifestErrors } from "./manifest-errors.ts"
+import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
 
 export const filesOf =
   ({ manifests }: DraftFiles): Files =>
@@ -22,7 +23,7 @@ export function inspectDraft(draft: DraftFiles): Omit<DraftInspected, "type" | "
   const file = isObject(parsed) ? parsed : {}
   const spec = withFiles(isObject(file["spec"]) ? file["spec"] : {}, filesOf(draft))
   const machines = machinesOf(spec)
-  const read = readScenarioFile(draft.scenario, filesOf(draft))
+  const read = readJudgedScenario(draft.scenario, filesOf(draft))
   const inManifests = listAt(spec, "manifests").flatMap((manifest) => problemsOfManifest(draft, manifest))
   if ("problems" in read)
     return { machines, problems: [...read.problems.map((each) => ({ ...each, file: "scenario" })), ...inManifests] }

@@ -129,6 +129,7 @@ export function readScenarioFile(
   if (
     !read.play.taskList &&
     read.play.stops.length === 0 &&
+    read.play.goals.length > 0 &&
     !read.play.goals.some(({ mode, within }) => mode === "Eventually" || within !== undefined)
   )
     return withPositions(source, [
