@@ -12,7 +12,7 @@ export interface InvalidScenario {
 /** What the page shows while a destination opens. The engine may still run the previous cluster. */
 type OpeningScreen = { readonly status: "opening" } & (
   | { readonly type: "sandbox" }
-  | { readonly type: "lesson"; readonly lesson?: Lesson }
+  | { readonly type: "lesson"; readonly lessonId?: string; readonly lesson?: Lesson }
   | { readonly type: "scenario" | "exam"; readonly setup?: ScenarioSetup; readonly activity?: string }
 )
 

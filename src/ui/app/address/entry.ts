@@ -38,7 +38,8 @@ export function entryOf({ screen, overlay }: NavigationState): Entry | undefined
         state: { sandbox: "cluster" in screen ? screen.cluster : "" },
       }
     case "lesson":
-      return lessonEntry(lessonOn(screen)?.id)
+      // A lesson has its entry while it downloads, so that Back returns to the page on which it was chosen.
+      return lessonEntry("lessonId" in screen ? screen.lessonId : lessonOn(screen)?.id)
     case "start-page":
       return screen.status === "open"
         ? startPageEntry(screen.source.scenario)

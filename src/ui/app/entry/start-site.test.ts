@@ -359,7 +359,51 @@ describe("opening", () => {
   })
 })
 
+test("Back returns to the course home while the lesson that was chosen there downloads", async () => {
+  const page = await loadPage()
+  const { library } = await import("../../learning/course/library.ts")
+  const route = await import("../../learning/lesson/runner/route.ts")
+  vi.spyOn(route, "routeLesson").mockReturnValue(new Promise(() => undefined))
+  await page.go(page.courseHome)
+  const lessons = [{ id: "pods", folder: "pods", title: "Pods" }]
+  library.setState({ catalog: { courses: [{ lessons }], drills: [] } as never })
+  await page.go({ type: "lesson", id: "pods" })
+  expect(browser.location.search).toBe("?lesson=pods")
+  browser.history.go(-1)
+  await pass()
+  expect(page.state().screen).toMatchObject(page.courseHome)
+})
+
 describe("with two tabs", () => {
+  test("one that is still taking a cluster over says that it is busy, and then gives it back", async () => {
+    const page = await loadPage()
+    await page.clusterStore.put(savedCluster("a"))
+    const slow = new Promise<SavedCluster>((resolve) => setTimeout(resolve, 4_000, savedCluster("a")))
+    vi.spyOn(page.clusterStore, "find").mockReturnValueOnce(slow)
+    await page.go({ type: "take-over", id: "a" })
+    browser.broadcastFromOtherTab({ type: "take-over", id: "a" })
+    await pass(4_000)
+    expect(browser.broadcasts).toContainEqual({ type: "busy", id: "a" })
+    await page.answerSave()
+    await page.respond(booted, opened)
+    await page.answerSave()
+    await page.answerSave()
+    await page.respond(booted)
+    expect(page.state().screen).toMatchObject({ reason: "handedOver", cluster: "a" })
+    expect(browser.locks).not.toContain("orrery/a")
+  })
+
+  test("one waits beyond the timeout only while the other says that it is busy", async () => {
+    const page = await loadPage()
+    browser.locks.add("orrery/a")
+    await page.go({ type: "take-over", id: "a" })
+    browser.broadcastFromOtherTab({ type: "busy", id: "a" })
+    await pass(15_000)
+    expect(page.isNavigating()).toBe(true)
+    await pass(6_000)
+    expect(page.state().screen).toMatchObject({ reason: "noResponse" })
+  })
+
   test("the second offers to take a cluster over, and opens it once the first has saved and released it", async () => {
     const page = await loadPage()
     await page.clusterStore.put(savedCluster("a"))

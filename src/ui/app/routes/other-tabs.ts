@@ -7,15 +7,17 @@ import { currentScreen, isNavigating, navigate, navigation, type RouteContext } 
 import { hidesCluster, inOtherTab, type SettledScreen } from "../../navigation/screen.ts"
 import { clusterStore } from "../../cluster/saving/cluster-list.ts"
 import { activityIn } from "../../cluster/saving/cluster-store.ts"
-import { currentCluster, reachableClusters } from "../../cluster/saving/current-cluster.ts"
+import { currentCluster } from "../../cluster/saving/current-cluster.ts"
 import { createCluster } from "../../cluster/opening/open-cluster.ts"
 import { finishEarlierSaves, saveUnlessFailed, savesEnd } from "../../cluster/saving/save.ts"
-import { acquireLock } from "../../cluster/saving/tab-lock.ts"
+import { acquireLock, holdsLock, type ClusterLock } from "../../cluster/saving/tab-lock.ts"
 import { type StoredShell, readTerminal, storeTerminal } from "../../tools/terminal/stored-terminal.ts"
 import { readLastPosition } from "../../cluster/saving/last-position.ts"
 
 type TabMessage =
   | { readonly type: "take-over"; readonly id: string }
+  /** The sender will hand the cluster over once its own navigation has ended. */
+  | { readonly type: "busy"; readonly id: string }
   /** Shells are stored per tab, so they travel with their cluster. */
   | { readonly type: "shells"; readonly id: string; readonly shells: readonly StoredShell[] }
 
@@ -24,13 +26,26 @@ let channel: BroadcastChannel | undefined
 const tellOtherTabs = (message: TabMessage): void => channel?.postMessage(message)
 
 const timeoutMillis = 10_000
+const busyIntervalMillis = 3_000
+
+/** The clusters whose tabs have reported that they are busy since this tab last began to wait. */
+const busyClusters = new Set<string>()
+
+/** Waits for as long as the other tab responds, because its downloads may take longer than the timeout. */
+async function waitForLock(id: string, signal: AbortSignal): Promise<ClusterLock | undefined> {
+  for (;;) {
+    busyClusters.delete(id)
+    const lock = await acquireLock(id, timeoutMillis)
+    if (lock || signal.aborted || !busyClusters.has(id)) return lock
+  }
+}
 
 export async function routeTakeOver(
   { id }: DestinationOf<"take-over">,
   { signal, redirect }: RouteContext,
 ): Promise<SettledScreen> {
   tellOtherTabs({ type: "take-over", id })
-  const lock = await acquireLock(id, timeoutMillis)
+  const lock = await waitForLock(id, signal)
   if (!lock) return inOtherTab(id, "noResponse")
   try {
     // The other tab may have closed in the middle of a save.
@@ -64,8 +79,10 @@ export async function routeHandOver({ signal, show, openPrevious }: RouteContext
 export function answerOtherTabs(): void {
   const handOver = async (id: string): Promise<void> => {
     // A tab that is waiting for the same cluster must not give it up as soon as it arrives.
-    if (![...reachableClusters().values()].some(({ cluster }) => cluster.id === id)) return
+    if (!(await holdsLock(id))) return
+    const reporting = setInterval(() => tellOtherTabs({ type: "busy", id }), busyIntervalMillis)
     await waitUntil([navigation], () => !isNavigating())
+    clearInterval(reporting)
     if (id !== currentCluster.getState().id) return
     const { overlay } = navigation.getState()
     await Promise.all([navigate({ type: "hand-over" }), navigate({ overlay })])
@@ -73,6 +90,7 @@ export function answerOtherTabs(): void {
   channel = new BroadcastChannel("orrery/tabs")
   channel.addEventListener("message", ({ data }: MessageEvent<TabMessage>) => {
     if (data.type === "take-over") void handOver(data.id)
+    else if (data.type === "busy") busyClusters.add(data.id)
     else storeTerminal(data.id, data.shells)
   })
 }

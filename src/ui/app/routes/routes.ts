@@ -38,7 +38,7 @@ async function open(destination: Destination, context: RouteContext): Promise<Se
       return redirect(await courseStart())
     case "lesson":
       if (shown.status === "open" && continuesLesson(shown, destination)) return shown
-      showTask({ type: "lesson", status: "opening" })
+      showTask({ type: "lesson", status: "opening", lessonId: destination.id })
       return (await import("../../learning/lesson/runner/route.ts")).routeLesson(destination, context)
     case "scenario":
       if (shown.status === "opening" || isEmbedded) showTask({ type: "scenario", status: "opening" })

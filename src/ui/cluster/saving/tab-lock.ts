@@ -66,6 +66,8 @@ export async function acquireLock(
   }
 }
 
+export const holdsLock = async (id: string): Promise<boolean> => (await held.get(id)?.unlock) !== undefined
+
 export async function isInOtherTab(id: string): Promise<boolean> {
   const lock = await acquireLock(id)
   lock?.release()
