@@ -22,6 +22,9 @@ export interface Extension {
   release(isReset: boolean): void
 }
 
+/** The element fires this at itself during `reset()`. A call would reach the extension only after that has returned. */
+export const resetEvent = "orrery-reset"
+
 export type Extend = (cluster: ExtendedCluster) => Extension
 
 /** `embed-page.js` leaves its export on its own script element, so that it needs no global name. */

@@ -2,7 +2,7 @@ import type { ClusterOrder, ClusterTheme, CommandResult, Enveloped, OrreryCluste
 import type { FrameRequest, RunBlock } from "../worker/protocol/embed-private.ts"
 import type { SnapshotMessage } from "../worker/protocol/embed-snapshot.ts"
 import { poster as words } from "../messages/embedded.ts"
-import { loadExtension, type Extension } from "./extension.ts"
+import { loadExtension, resetEvent, type Extension } from "./extension.ts"
 import { frameParameters } from "./frame-address.ts"
 import { hostTheme, onHostTheme } from "./host-theme.ts"
 import { readFrameEvent } from "./frame-events.ts"
@@ -101,6 +101,7 @@ class Cluster extends HTMLElement {
   }
 
   reset(): void {
+    this.dispatchEvent(new CustomEvent(resetEvent))
     this.#abandon()
     if (this.#state !== "failed" && !this.#snapshot) return this.#send({ type: "reset" })
     this.#unload(undefined)

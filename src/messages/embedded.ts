@@ -49,6 +49,7 @@ export const embedded = {
   pause: "Pause",
   position: "Position in the recording",
   away: "Open this cluster in a new tab",
+  cannotRun: "Cannot run this scenario",
   broken: "the scenario is invalid: see the errors in the frame",
   none: "there is no lesson or scenario {{name}}",
   noPageScript: "this page could not load embed-page.js, which fetches files",

@@ -1,4 +1,4 @@
-import type { ExtendedCluster } from "../extension.ts"
+import { resetEvent, type ExtendedCluster } from "../extension.ts"
 import { outcomeText, perform } from "./outcome.ts"
 import type { Action } from "./reading/runnable.ts"
 import { adopt } from "./styles.ts"
@@ -56,6 +56,22 @@ export function addAuthorButtons(cluster: ExtendedCluster, signal: AbortSignal):
     if (outcome?.type === "error") error.textContent = outcomeText(outcome)
   }
   element.addEventListener("click", (event) => void onClick(event), { signal })
+  const onReset = (): void => {
+    error.textContent = ""
+    resetControls(element)
+  }
+  element.addEventListener(resetEvent, onReset, { signal })
+}
+
+/** Like a form's reset, this fires no `change` event, whose listeners would run commands in the new cluster. */
+function resetControls(element: Element): void {
+  for (const input of element.querySelectorAll("input")) {
+    if (input.type === "checkbox" || input.type === "radio") input.checked = input.defaultChecked
+    else if (input.value !== input.defaultValue) input.value = input.defaultValue
+  }
+  for (const field of element.querySelectorAll<HTMLTextAreaElement | HTMLOutputElement>("textarea, output"))
+    field.value = field.defaultValue
+  for (const option of element.querySelectorAll("option")) option.selected = option.defaultSelected
 }
 
 function actionOf(button: Element): Action {

@@ -25,6 +25,10 @@ export async function startTask(options: EmbedOptions, context: RouteContext): P
 
 /** The error for the host page, unless the screen is the lesson or scenario. */
 export function failureOf(screen: SettledScreen, options: EmbedOptions): string | undefined {
+  if ("invalid" in screen && screen.invalid.problems.length > 0) {
+    const { file, problems } = screen.invalid
+    return problems.map(({ line, path, message }) => `${file}:${line}: ${path && `${path}: `}${message}`).join("\n")
+  }
   const [problem] = "problems" in screen ? screen.problems : []
   if (problem) return `${problem.file}:${problem.line}: ${problem.message}`
   if (screen.status === "open" && screen.type !== "sandbox") return undefined

@@ -5,6 +5,7 @@ import { SavedClusterNotice } from "../app/saved-work/notice.tsx"
 import { Tips } from "../widgets/tips.tsx"
 import { useDiagramView } from "../view-state/diagram-view.ts"
 import { HistoryBanner } from "../stage/timeline/history.tsx"
+import { ScenarioFailureBanner } from "./scenario-failure-banner.tsx"
 
 /** A bare figure: only the diagram. The host page supplies its buttons. */
 export function FigureApp() {
@@ -14,6 +15,7 @@ export function FigureApp() {
     <main data-layout="compact" className="flex h-full flex-col">
       {hasGraphs && <HistoryBanner />}
       <SavedClusterNotice />
+      <ScenarioFailureBanner />
       <div className="relative min-h-0 flex-1">
         <Diagram hasToolbar={false} />
         <Failure />

@@ -5,6 +5,7 @@ import { DiagramArea } from "../app/layout/diagram-area.tsx"
 import { paneOf, type Tab } from "../view-state/panes.ts"
 import { MaximizeButton } from "../widgets/pane-bar.tsx"
 import { BrowserResponses } from "../tools/browser/index.tsx"
+import { ScenarioFailureBanner } from "./scenario-failure-banner.tsx"
 
 /**
  * The height classes of the tabbed pane below the diagram (the sheet). `writing` is for the editor, charts and
@@ -52,6 +53,7 @@ export function EmbeddedMain({ panes, hasHint }: { readonly panes: readonly Tab[
   return (
     <main className={`flex min-h-0 flex-1 flex-col ${row?.main ?? ""}`}>
       <div hidden={maximized} className="flex min-h-0 min-w-0 flex-1 flex-col">
+        <ScenarioFailureBanner hasPane={sheet === "lesson" && tabs.length > 0 && !isDiagramMaximized} />
         <div className="min-h-0 flex-1">
           <DiagramArea />
         </div>

@@ -9,6 +9,7 @@ import { useText } from "../widgets/text.ts"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { Tips } from "../widgets/tips.tsx"
 import { togglePlayback, usePlayback } from "./playback.ts"
+import { ScenarioFailureBanner } from "./scenario-failure-banner.tsx"
 
 /** An embed that plays a recording in a loop: the diagram, its caption and a pause button. */
 export function PlaybackApp() {
@@ -17,6 +18,7 @@ export function PlaybackApp() {
   return (
     <main data-layout="compact" className="flex h-full flex-col">
       <SavedClusterNotice />
+      <ScenarioFailureBanner />
       <div className="relative min-h-0 flex-1">
         {/* Acting on a card would branch the recording. */}
         <div inert className="size-full">

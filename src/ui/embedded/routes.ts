@@ -13,6 +13,8 @@ import type { RouteContext, Router } from "../navigation/navigate.ts"
 import type { SettledScreen } from "../navigation/screen.ts"
 import type { Session } from "./snapshot.ts"
 import type { EmbedOptions } from "./address.ts"
+import { packageHost } from "../platform/package-host.ts"
+import { setScenarioFailure } from "./scenario-failure.ts"
 
 /** The site's routes, except that an embed has no pages and no other sandbox, and starts with its author's content. */
 export const embedRoutes = (openDefault: (context: RouteContext) => Promise<SettledScreen>): Router => ({
@@ -68,13 +70,14 @@ async function replay(source: Source, options: EmbedOptions, context: RouteConte
 /** Starts a lesson or scenario. If that fails, the embed still shows a cluster, and lists what it could open. */
 async function openTask(options: EmbedOptions, context: RouteContext): Promise<SettledScreen> {
   showTab("lesson")
+  setScenarioFailure(undefined)
   const { startTask, failureOf } = await import("./content.ts")
   const screen = await startTask(options, context).catch((error: unknown) => routes.recover(error, context))
   const message = failureOf(screen, options)
   if (message === undefined) return screen
   await continueWithoutContent(message, options, context)
-  // A `scenario` with a line break is a scenario's text, whose errors are already listed in its pane.
-  if (!options.scenario?.includes("\n")) refuse({ message })
+  if (options.scenario === undefined || packageHost) refuse({ message })
+  else setScenarioFailure(message)
   return screen.status === "failed" ? screen : clusterScreen("sandbox")
 }
 

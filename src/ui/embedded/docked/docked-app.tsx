@@ -14,6 +14,7 @@ import { PaneBar } from "../../widgets/pane-bar.tsx"
 import { Tips } from "../../widgets/tips.tsx"
 import { Controls } from "./controls.tsx"
 import type { ClusterActions } from "./dock-menu.tsx"
+import { ScenarioFailureBanner } from "../scenario-failure-banner.tsx"
 
 interface Props extends ClusterActions {
   readonly panes: readonly Tab[]
@@ -44,6 +45,7 @@ export function DockedApp({ panes, ...actions }: Props): ReactNode {
   )
   return (
     <div data-layout="compact" className="flex h-full flex-col">
+      <ScenarioFailureBanner hasPane={hasTools && sheet === "lesson"} />
       {hasTools && isWide ? (
         <main className="grid min-h-0 flex-1 grid-cols-[minmax(0,6fr)_minmax(0,5fr)] grid-rows-1 divide-x divide-line">
           {diagram}
