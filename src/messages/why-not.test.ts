@@ -331,6 +331,19 @@ const bound: readonly Case[] = [
     ],
   ],
   [
+    "a corrected image, whose status still has the old error",
+    webPod,
+    {
+      objects: [
+        pod({
+          spec: { containers: [{ name: "nginx", image: "nginx" }] },
+          status: waiting("ImagePullBackOff", pull, { image: "nginx" }),
+        }),
+      ],
+    },
+    [expect.stringContaining("starting")],
+  ],
+  [
     "an invalid image name",
     webPod,
     { objects: [pod({ status: waiting("InvalidImageName", "couldn't parse") })] },

@@ -17,6 +17,7 @@ base.run(seconds(15))
 
 interface Options extends Partial<Pick<CommandReport, "host" | "phase" | "typed" | "stdin">> {
   readonly editor?: CoachQuestion["editor"]
+  readonly settleSeconds?: number
   readonly cluster?: HeadlessCluster
   readonly lesson?: Partial<LessonReport>
   readonly unsavedFiles?: readonly string[]
@@ -29,7 +30,7 @@ function coach(line: string, options: Options = {}): Advice | undefined {
   const progress = cluster.start(line, { host, stdin, shell: "a" })
   cluster.runUntil(() => progress().hasEnded, seconds(phase === "running" || phase === "waiting" ? 1 : 10))
   const { output, problem, hasEnded } = progress()
-  if (phase === "settled") cluster.run(seconds(8))
+  if (phase === "settled") cluster.run(seconds(options.settleSeconds ?? 8))
   const exit = hasEnded ? Number(problem !== "") : undefined
   const directory = host ? "/root" : "/home/learner"
   const command = { line, output, exit, host, stdin, phase, typed, directory, shell: "a" }
@@ -321,6 +322,15 @@ describe("in a lesson", () => {
     const lesson = { goal: { id: "a", condition: "deployment('api', 'shop').ready == 1" } }
     expect(coach("kubectl create deployment api --image=nginx", { lesson })?.text).toContain("expects it in `shop`")
   })
+})
+
+test("a corrected image is not blamed for the old pull error", () => {
+  const cluster = base.fork()
+  cluster.command("kubectl run a --image=ngnix:1.27")
+  cluster.run(seconds(20))
+  const advice = coach("kubectl set image pod/a a=postgres:16", { cluster, phase: "settled", settleSeconds: 1 })
+  expect(cluster.command("kubectl get pod a").output).toContain("ImagePull")
+  expect(advice?.text ?? "").not.toContain("cannot pull")
 })
 
 describe("commands that the coach offers", () => {

@@ -6,6 +6,7 @@ import type { LessonReport } from "../contract.ts"
 import { containerStatusesOf, podKey, podsChangedBy } from "../objects.ts"
 import { advice, insert, undoLast, type Rule } from "../situation.ts"
 import { nearest } from "../../../core/base/spelling.ts"
+import { hasOutdatedImageError, requestedImage } from "../../../core/api/images/outdated-error.ts"
 
 const textOf = (lesson: LessonReport | undefined, isShownOnly: boolean): string =>
   [
@@ -41,7 +42,8 @@ export const misspeltImage: Rule = (situation) => {
   if (situation.phase !== "settled") return undefined
   for (const pod of podsChangedBy(situation))
     for (const status of containerStatusesOf(pod)) {
-      const image = textAt(status, "image")
+      if (hasOutdatedImageError(pod, status)) continue
+      const image = requestedImage(pod, status)
       const reason = textAt(status, "state", "waiting", "reason")
       if (!/^(ErrImagePull|ImagePullBackOff|InvalidImageName)$/.test(reason) || isPlanned(image)) continue
       const meant = meantImage(image, lesson)

@@ -12,6 +12,7 @@ import {
   type DiagnosisContext,
   type Subject,
 } from "./diagnosis.ts"
+import { hasOutdatedImageError, requestedImage } from "../../../core/api/images/outdated-error.ts"
 
 /** Why a Pod's containers are not ready. Until the init containers are done, only those are examined. */
 export function containerReasons(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
@@ -51,6 +52,7 @@ interface Case {
 
 function reasonsOf(it: Case): readonly Reason[] {
   const { status } = it
+  if (hasOutdatedImageError(it.subject.object, status)) return []
   const waiting = objectAt(status, "state", "waiting")
   if (waiting) return waits(it, textAt(waiting, "reason"), textAt(waiting, "message"))
   const ended = objectAt(status, "state", "terminated")
@@ -72,7 +74,13 @@ function waits(it: Case, why: string, message: string): readonly Reason[] {
       return [image(it, message)]
     case "InvalidImageName":
     case "ErrImageNeverPull":
-      return [reason("not/image", { container, image: textAt(status, "image"), message, context: "never" }, key)]
+      return [
+        reason(
+          "not/image",
+          { container, image: requestedImage(it.subject.object, status), message, context: "never" },
+          key,
+        ),
+      ]
     case "CrashLoopBackOff":
       return [crashLoop(it, message)]
     case "":
@@ -95,13 +103,13 @@ const backOffMax = seconds(300)
  * Reports a failed image pull: the registry's error, the last attempt and the next one. The kubelet's back-off doubles
  * with each failure, up to five minutes.
  */
-function image({ subject: { key }, ctx, events, status }: Case, message: string): Reason {
+function image({ subject: { key, object }, ctx, events, status }: Case, message: string): Reason {
   const tries = events.filter((event) => event.reason === "Failed" && event.message.startsWith("Failed to pull image"))
   const last = sinceOf(ctx, tries.at(-1)?.last ?? "")
   const count = tries.reduce((sum, each) => sum + each.count, 0)
   const about = {
     container: textAt(status, "name"),
-    image: textAt(status, "image"),
+    image: requestedImage(object, status),
     message: message.replace(/^Back-off pulling image "[^"]*": (?:ErrImagePull: )?/, ""),
   }
   if (last === undefined) return reason("not/image", about, key)

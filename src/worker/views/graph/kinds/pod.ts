@@ -14,6 +14,7 @@ import { missingDependency, podDependencies, type Dependency } from "../pod-depe
 import { conditionMessage, shortDigest, shortImage } from "../replicas.ts"
 import { podRevision } from "../pod-revision.ts"
 import { unreachableProblem } from "../unreachable.ts"
+import { hasOutdatedImageError } from "../../../../core/api/images/outdated-error.ts"
 
 export const pod: GraphKind<Pod> = {
   kind: "Pod",
@@ -109,10 +110,14 @@ function problemOf(object: Pod, index: ObjectIndex): Fact | undefined {
     status.phase === "Pending" ? (awaitedObject(object, index) ?? attachProblem(object, index)) : undefined
   const containers = [...(spec.initContainers ?? []), ...spec.containers]
   return (
-    missing ??
-    firstSentence(status.message) ??
-    containers.map((each) => containerProblem(each, statusOf(object, each))).find(Boolean)
+    missing ?? firstSentence(status.message) ?? containers.map((each) => currentProblem(object, each)).find(Boolean)
   )
+}
+
+/** A container's problem, unless its image has been changed since. */
+export function currentProblem(object: Pod, container: Container): Fact | undefined {
+  const status = statusOf(object, container)
+  return status && hasOutdatedImageError(object, status) ? undefined : containerProblem(container, status)
 }
 
 /** The first missing dependency, with the stand-in whose real program might have created it. */
