@@ -187,6 +187,10 @@ export const views = {
     detachingFrom: "{{volume}} · detaching from {{node}}",
     claimOf: "{{size}} · used only by {{pod}}",
     exited: "{{name}} exited with code {{code}}",
+    stoppedByLiveness: "Liveness probe failed, so {{name}} is stopped",
+    stoppedByStartup: "Startup probe failed, so {{name}} is stopped",
+    restartedByLiveness: "Liveness probe failed, so {{name}} was restarted",
+    restartedByStartup: "Startup probe failed, so {{name}} was restarted",
     outOfMemory: "{{name}} ran out of memory",
     startFailed: "{{name}} could not start",
     pullFailed: "Cannot pull {{image}}",
@@ -400,6 +404,8 @@ export const views = {
     liveness: "Liveness probe {{action}}",
     passing: "passing",
     failing: "not passing",
+    failed: "failed {{times}} of {{threshold}}",
+    passed: "passed {{times}} of {{threshold}}",
   },
   etcd: {
     healthy_one: "etcd has one member, so it tolerates no failure.",
@@ -480,7 +486,9 @@ export const views = {
   },
   sequence: {
     empty: "Run a kubectl command or apply a manifest to see the messages that it causes.",
-    none: "This action has caused no API requests so far. If the simulation is paused, press Play.",
+    none: "This action has sent no message itself so far. If the simulation is paused, press Play.",
+    later:
+      "Components may notice a change later, for example through a probe or a timeout. The History view shows what happened next.",
     action: "Action",
     latest: "Latest change",
     all: "All messages ({{count}})",

@@ -105,6 +105,10 @@ type FactName =
   | "detachingFrom"
   | "pullFailed"
   | "exited"
+  | "stoppedByLiveness"
+  | "stoppedByStartup"
+  | "restartedByLiveness"
+  | "restartedByStartup"
   | "outOfMemory"
   | "startFailed"
   | "imageNotFound"
@@ -366,6 +370,15 @@ export interface ProcessDetail {
   readonly privileged: boolean
 }
 
+export interface ProbeDetail {
+  readonly type: "startup" | "readiness" | "liveness"
+  readonly action: string
+  /** The last result, or else what the Pod's status implies. Undefined if neither is known. */
+  readonly passing: boolean | undefined
+  /** How many consecutive probes had that result, up to the number at which the kubelet acts. */
+  readonly streak?: { readonly times: number; readonly threshold: number }
+}
+
 export interface ContainerDetail {
   readonly name: string
   readonly type: "init" | "sidecar" | "app" | "ephemeral"
@@ -377,12 +390,7 @@ export interface ContainerDetail {
   readonly ports: readonly string[]
   readonly requests: string
   readonly limits: string
-  /** `passing` is undefined where the Pod's status does not record the result. */
-  readonly probes: readonly {
-    readonly type: "startup" | "readiness" | "liveness"
-    readonly action: string
-    readonly passing: boolean | undefined
-  }[]
+  readonly probes: readonly ProbeDetail[]
   /** An empty path stands for environment variables. */
   readonly mounts: readonly { readonly volume: string; readonly path: string; readonly readOnly: boolean }[]
 }

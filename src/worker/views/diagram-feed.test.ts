@@ -226,3 +226,12 @@ test("a quota shows how much of each limit is used", async () => {
   await run(`sleep 8; kubectl create quota team --hard=pods=8; ${createWeb}`)
   expect(object("resourcequotas/default/team")?.gauges).toEqual([{ name: "pods", percent: 25, text: "2/8" }])
 })
+
+test("cards do not blame a corrected image for the old pull error", async () => {
+  const { run, object, diagram } = await openCluster({ nodes: 1 })
+  await run("sleep 8; kubectl run web --image=nginx:1.277", 30)
+  expect(object("pods/default/web")?.problem).toMatchObject({ say: "imageNotFound" })
+  await run("kubectl set image pod/web web=postgres:16", 1)
+  expect(object("pods/default/web")).toMatchObject({ status: expect.stringContaining("ImagePull"), problem: undefined })
+  expect(diagram.pod?.containers[0]?.problem).toBeUndefined()
+})

@@ -1,4 +1,5 @@
 import { deliveryFacts } from "./graph/delivery.ts"
+import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
 import type { History } from "../history/history.ts"
 import { removedWorkers } from "../observers/host-view.ts"
 import type { DiagramData, DiagramRequest } from "../protocol/diagram.ts"
@@ -18,6 +19,7 @@ import { seconds } from "../../core/base/time.ts"
 import type { EventFeed } from "../history/event-feed.ts"
 import { MetricsFeed } from "./metrics/metrics-feed.ts"
 import { failedDownloadIn } from "../protocol/downloads.ts"
+import { probeReader, type ProbeReader } from "./probes.ts"
 
 /** While time runs, the views are recomputed at most this often, and less often in a large cluster. */
 const intervalMillis = 90
@@ -43,6 +45,8 @@ export class DiagramFeed {
   ])
   #metrics = new MetricsFeed()
   #showsMachines = true
+  /** The key of the Pod in the Pod view. */
+  #shownPod = ""
   #last = { request: "", version: -1, wallMillis: -Infinity }
 
   constructor(history: Source, objects: ObjectTracker, events: EventFeed, turn: () => Promise<void>) {
@@ -117,23 +121,34 @@ export class DiagramFeed {
     const portsAge = graphOptions.withoutPods ? 0 : Math.floor(kernel.now / portsInterval)
     const changed = this.#isNew("machines", [degradations, machines, delivery, portsAge]) || objectsChanged
     const runtime = changed && this.#showsMachines && !graphOptions.withoutPods ? runtimeFacts(kernel) : undefined
+    const probes = this.#showsMachines ? probeReader(kernel) : undefined
+    const pod =
+      parts.includes("pod") && (this.#hasNewProbeResults(probes) || changed)
+        ? viewPodDetail(this.#objects, selection, hiddenNamespaces, degradations, { ...graphOptions, probes })
+        : undefined
+    if (pod) this.#shownPod = pod.object.key
     return {
       ...(objectsChanged && { desiredPods: desiredPods(this.#objects, hiddenNamespaces) }),
       ...(parts.includes("graph") &&
         changed && {
           graph: {
-            ...viewGraph(this.#objects, hiddenNamespaces, degradations, { ...graphOptions, runtime, delivery }),
+            ...viewGraph(this.#objects, hiddenNamespaces, degradations, { ...graphOptions, runtime, probes, delivery }),
             ...machines,
           },
         }),
-      ...(parts.includes("pod") &&
-        changed && { pod: viewPodDetail(this.#objects, selection, hiddenNamespaces, degradations) }),
+      ...(pod !== undefined && { pod }),
       ...(parts.includes("etcd") && { etcd: viewEtcd(kernel) }),
       ...(parts.includes("controlPlane") && { controlPlane: viewControlPlane(kernel, selection) }),
       ...(parts.includes("network") && { network: viewNetwork(kernel, this.#objects.all, hiddenNamespaces) }),
       ...(parts.includes("sequence") &&
         "branch" in history && { sequence: await this.#sequence.view(history, action, this.#turn) }),
     }
+  }
+
+  /** A probe's result changes no object until it reaches its threshold. */
+  #hasNewProbeResults(probes: ProbeReader | undefined): boolean {
+    const pod = this.#objects.all.get(this.#shownPod) as Pod | undefined
+    return this.#isNew("probes", pod && probes ? probes(pod) : [])
   }
 
   #takeMetrics(

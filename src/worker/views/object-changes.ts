@@ -17,6 +17,14 @@ export interface ObjectUpdates {
   readonly gone: readonly string[]
 }
 
+/** An Event in which the kubelet says that it stops a container because a probe failed. */
+export interface ProbeKill {
+  readonly podUid: string
+  readonly container: string
+  readonly probe: "liveness" | "startup"
+  readonly timestamp: string
+}
+
 const nodeLeases = "leases/kube-node-lease/"
 
 /** Limits on one frame's objects, by count and by characters. The rest follow in the next frame. */
@@ -38,6 +46,7 @@ export class ObjectTracker {
   readonly #podsOn = new Map<string, Set<string>>()
   /** The keys of ready, non-terminating Pods outside kube-system. */
   readonly #ready = new Set<string>()
+  readonly #probeKills = new Map<string, ProbeKill>()
   #changed = new Set<string>()
   #gone = new Set<string>()
   #version = 0
@@ -52,7 +61,7 @@ export class ObjectTracker {
     // Ignore the kind of a custom resource, because it may have the same name as a built-in kind such as "Pod".
     const kind = isCustom(key) ? "" : either?.["kind"]
     const name = nameOf(either)
-    if (kind === "Event") return
+    if (kind === "Event") return this.#noteEvent(key, object)
     if (kind === "Lease") return this.#noteLease(textAt(either, "metadata", "namespace"), name, object)
     this.#version++
     const known = this.#all.get(key)
@@ -69,6 +78,8 @@ export class ObjectTracker {
   /** Replaces all objects after a move to another time. Those that differ from before are marked as changed. */
   replaceAll(objects: readonly ObjectChange[]): void {
     const present = new Set<string>()
+    if (this.#probeKills.size > 0) this.#version++
+    this.#probeKills.clear()
     for (const change of objects) {
       const key = pageKey(change.key)
       present.add(key)
@@ -76,6 +87,20 @@ export class ObjectTracker {
     }
     for (const [key, before] of [...this.#all, ...this.#leasesByKey()])
       if (!present.has(key)) this.apply({ key, object: undefined, before, revision: 0 })
+  }
+
+  #noteEvent(key: string, event: JsonObject | undefined): void {
+    if (this.#probeKills.delete(key)) this.#version++
+    if (event?.["reason"] !== "Killing") return
+    const [, container = "", probe] = /container (\S+) failed (\w+) probe/i.exec(textAt(event, "message")) ?? []
+    if (probe !== "liveness" && probe !== "startup") return
+    const podUid = textAt(event, "involvedObject", "uid")
+    this.#probeKills.set(key, { podUid, container, probe, timestamp: textAt(event, "lastTimestamp") })
+    this.#version++
+  }
+
+  probeKillsOf({ metadata }: Pod): readonly ProbeKill[] {
+    return [...this.#probeKills.values()].filter(({ podUid }) => podUid === metadata.uid)
   }
 
   get hasUnsent(): boolean {
@@ -93,7 +118,7 @@ export class ObjectTracker {
     return this.#all
   }
 
-  /** Increases whenever {@link all} changes. */
+  /** Increases whenever {@link all} or {@link probeKillsOf} changes. */
   get version(): number {
     return this.#version
   }

@@ -5,10 +5,9 @@ import {
   type Pod,
   type Probe,
 } from "../../core/api/kinds/core/pod/types.ts"
-import type { ContainerDetail, Look, PodDetail, VolumeDetail } from "../protocol/diagram.ts"
+import type { ContainerDetail, DiagramRequest, Look, PodDetail, VolumeDetail } from "../protocol/diagram.ts"
 import { describeObject } from "./graph/graph.ts"
-import { containerProblem } from "./graph/faults.ts"
-import { statusOf } from "./graph/kinds/pod.ts"
+import { currentProblem, statusOf } from "./graph/kinds/pod.ts"
 import { ObjectIndex, podKey } from "./graph/object-index.ts"
 import {
   declaredVolumes,
@@ -21,6 +20,12 @@ import type { ObjectTracker } from "./object-changes.ts"
 import type { ResourceList } from "../../core/api/rules/resources.ts"
 import { viewPodProcesses } from "./pod-processes.ts"
 import type { Degradations } from "./degradations.ts"
+import { lastResult, stoppedByProbe, withProbeStop, type ProbeEvidence, type ProbeReader } from "./probes.ts"
+
+interface PodOptions extends Pick<DiagramRequest, "withoutCauses"> {
+  /** Undefined if the machines' real state is hidden. */
+  readonly probes?: ProbeReader | undefined
+}
 
 /** The inside of the selected Pod, or of a Pod of the selected workload, or else of the first visible Pod. */
 export function viewPodDetail(
@@ -28,6 +33,7 @@ export function viewPodDetail(
   selection: string | undefined,
   hiddenNamespaces: readonly string[],
   degradations: Degradations = {},
+  { withoutCauses = false, probes }: PodOptions = {},
 ): PodDetail | null {
   const index = new ObjectIndex(objects.all)
   const pods = index.pods.toSorted((a, b) => (podKey(a) < podKey(b) ? -1 : 1))
@@ -39,27 +45,38 @@ export function viewPodDetail(
   const { initContainers = [], containers, ephemeralContainers = [] } = pod.spec
   const owner = index.owner(pod)
   const degraded = degradations[pod.metadata.uid ?? ""] ?? []
+  const evidence = { kills: objects.probeKillsOf(pod), workers: probes?.(pod) ?? [] }
+  const volumes = viewVolumes(pod, index)
   return {
-    object,
+    object: withoutCauses ? withoutProblem(object) : withProbeStop(object, pod, evidence),
     owner: owner ? `${owner.kind} ${owner.metadata.name}` : "",
     containers: [
-      ...initContainers.map((each) => viewContainer(pod, each, isSidecar(each) ? "sidecar" : "init")),
-      ...containers.map((each) => viewContainer(pod, each, "app")),
-      ...ephemeralContainers.map((each) => viewContainer(pod, each, "ephemeral")),
+      ...initContainers.map((each) => viewContainer(pod, each, isSidecar(each) ? "sidecar" : "init", evidence)),
+      ...containers.map((each) => viewContainer(pod, each, "app", evidence)),
+      ...ephemeralContainers.map((each) => viewContainer(pod, each, "ephemeral", evidence)),
     ].map((each) => {
+      if (withoutCauses) return withoutProblem(each)
       const own = degraded.find(({ container = each.name }) => container === each.name)
       return own ? { ...each, problem: each.problem ?? { say: own.kind } } : each
     }),
-    volumes: viewVolumes(pod, index),
+    volumes: withoutCauses ? volumes.map(withoutProblem) : volumes,
     processes: viewPodProcesses(pod),
   }
 }
 
-function viewContainer(pod: Pod, container: Container, type: ContainerDetail["type"]): ContainerDetail {
+const withoutProblem = <Card extends object>(card: Card): Card => ({ ...card, problem: undefined })
+
+function viewContainer(
+  pod: Pod,
+  container: Container,
+  type: ContainerDetail["type"],
+  evidence: ProbeEvidence,
+): ContainerDetail {
   const status = statusOf(pod, container)
   const { running, waiting, terminated } = status?.state ?? {}
   const volumes = new Set(declaredVolumes(pod).map(({ name }) => name))
   const environment = new Set(environmentDependencies(pod, container).map(({ key }) => key))
+  const problem = currentProblem(pod, container)
   const passing = { startup: status?.started, readiness: status?.ready, liveness: undefined }
   return {
     name: container.name,
@@ -67,14 +84,19 @@ function viewContainer(pod: Pod, container: Container, type: ContainerDetail["ty
     image: shortImage(container.image),
     look: lookOf(status, type),
     state: running ? "Running" : (terminated?.reason ?? waiting?.reason ?? "Waiting"),
-    problem: containerProblem(container, status),
+    problem: stoppedByProbe(pod, container, problem, evidence) ?? problem,
     restarts: status?.restartCount ?? 0,
     ports: (container.ports ?? []).map(({ containerPort, protocol }) => `${containerPort}/${protocol}`),
     requests: amountsText(container.resources?.requests),
     limits: amountsText(container.resources?.limits),
     probes: (["startup", "readiness", "liveness"] as const).flatMap((probeType) => {
       const probe = container[`${probeType}Probe`]
-      return probe ? [{ type: probeType, action: actionOf(probe), passing: running && passing[probeType] }] : []
+      if (!probe) return []
+      const worker = evidence.workers.find((each) => each.container === container.name && each.kind === probeType)
+      // Of a stopped container, only the probe that stopped it still has a result.
+      const result =
+        worker && (running || worker.onHold) ? lastResult(worker, probe) : { passing: running && passing[probeType] }
+      return [{ type: probeType, action: actionOf(probe), ...result }]
     }),
     mounts: [
       ...(container.volumeMounts ?? [])

@@ -68,6 +68,12 @@ class Replay {
   readonly #previous: number[] = []
   /** Every event that descends from the action, with the index of the last message on the way to it. */
   readonly #effects = new Map<EventId, number>()
+  /**
+   * The effects that come through a periodic probe, and the time of the last. The kernel does not follow them, but it
+   * takes several probes to find what an action broke.
+   */
+  readonly #probeEffects = new Set<EventId>()
+  #probedUntil = 0
   /** The first node that starts or stops a Pod. Its CRI calls are essential, as an example of what every node does. */
   #exampleNode: string | undefined
 
@@ -85,18 +91,24 @@ class Replay {
     const until = Math.min(end, action.at + horizon) as Micros
     const budget = engine.eventsHandled + eventsPerFrame
     const isFull = (): boolean => this.#messages.length >= messagesMax
-    const isQuiet = (): boolean => engine.now > action.at && localOf(engine).kernel.followedAt === never
+    const isQuiet = (): boolean =>
+      engine.now > Math.max(action.at, this.#probedUntil) && localOf(engine).kernel.followedAt === never
     while (!isFull() && !isQuiet() && engine.eventsHandled < budget && (await engine.advance(until, 200)));
     // Only the first shard is observed, so a cluster that runs in two workers lacks its nodes' messages.
     return { messages: [...this.#messages], truncated: isFull() || engine.shards.length > 1 }
   }
 
   #record(event: Event, sentAt: Micros, sender: ActorId | undefined): void {
-    const previous = [event.cause, ...(event.parts ?? [])]
-      .map((cause) => this.#effects.get(cause))
-      .find((index) => index !== undefined)
-    if (previous === undefined || !event.followed) return
+    const causes = [event.cause, ...(event.parts ?? [])]
+    const previous = causes.map((cause) => this.#effects.get(cause)).find((index) => index !== undefined)
+    if (previous === undefined) return
     const id = eventId(event.from, event.seq)
+    if (!event.followed) {
+      const isProbe = event.body.type === "probe/turn" || event.body.type === "probe/late"
+      if (!isProbe && !causes.some((cause) => this.#probeEffects.has(cause))) return
+      this.#probeEffects.add(id)
+      this.#probedUntil = Math.max(this.#probedUntil, event.at)
+    }
     this.#effects.set(id, previous)
     const described = this.#describePacket(event) ?? this.#describeCriCall(event, sender)
     if (!described) return

@@ -1,5 +1,6 @@
 import { isApplicationKey, withDelivery, type DeliveryFacts } from "./delivery.ts"
 import type { IService } from "kubernetes-models/v1"
+import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { ApiObject, Served } from "../../../core/api/meta.ts"
 import { isCustom } from "../../../world/cluster/etcd-keys.ts"
 import type { DiagramRequest, GraphEdge, GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
@@ -13,6 +14,7 @@ import { ObjectIndex, pluralOf, podKey } from "./object-index.ts"
 import type { Degradations } from "../degradations.ts"
 import { closedPortFault } from "./closed-port.ts"
 import type { RuntimeFacts } from "../../../teaching/why/not/runtime-facts.ts"
+import { withProbeStop, type ProbeReader } from "../probes.ts"
 
 /** The Cluster view draws up to 200 Pods, plus the control plane's mirror Pods. */
 export const podsMax = 220
@@ -27,6 +29,7 @@ interface Described {
 interface GraphOptions extends Pick<DiagramRequest, "include" | "withoutPods" | "withoutCauses"> {
   /** What only the machines know. */
   readonly runtime?: RuntimeFacts | undefined
+  readonly probes?: ProbeReader | undefined
   readonly delivery?: DeliveryFacts | undefined
 }
 
@@ -35,7 +38,7 @@ export function viewGraph(
   objects: ObjectTracker,
   hiddenNamespaces: readonly string[],
   degradations: Degradations = {},
-  { include = [], withoutPods = false, withoutCauses = false, runtime, delivery }: GraphOptions = {},
+  { include = [], withoutPods = false, withoutCauses = false, runtime, probes, delivery }: GraphOptions = {},
 ): ObjectGraph {
   const index = new ObjectIndex(objects.all)
   const hiddenKeys = hiddenAddonPermissions(index, hiddenNamespaces)
@@ -56,8 +59,11 @@ export function viewGraph(
     .map((each): Described => {
       if (withoutCauses) return { ...each, object: { ...each.object, problem: undefined } }
       if (runtime && each.object.role === "service") return withClosedPort(each, index, runtime)
-      const [first] = degradations[index.all.get(each.object.key)?.metadata.uid ?? ""] ?? []
-      return first ? { ...each, object: { ...each.object, detail: { say: first.kind } } } : each
+      if (each.object.role !== "pod") return each
+      const pod = index.all.get(each.object.key) as Pod
+      const card = withProbeStop(each.object, pod, { kills: objects.probeKillsOf(pod), workers: probes?.(pod) ?? [] })
+      const [first] = degradations[pod.metadata.uid ?? ""] ?? []
+      return { ...each, object: first ? { ...card, detail: { say: first.kind } } : card }
     })
   // A DNS outage breaks every application, so it shows even while kube-system is hidden.
   const dns = keys.includes(clusterDns) ? undefined : describeObject(clusterDns, objects, index)

@@ -56,8 +56,11 @@ export function containerCard(sheet: Sheet, container: ContainerDetail, pod: str
     requests && t("views>fact>requests", { amounts: requests }),
     limits && t("views>fact>limits", { amounts: limits }),
   ).join(" · ")
-  const probes = container.probes.map(({ type: probe, action, passing }) => {
-    const result = passing === undefined ? "" : ` · ${t(passing ? "views>probe>passing" : "views>probe>failing")}`
+  const probes = container.probes.map(({ type: probe, action, passing, streak }) => {
+    const outcome = streak
+      ? t(passing ? "views>probe>passed" : "views>probe>failed", streak)
+      : t(passing ? "views>probe>passing" : "views>probe>failing")
+    const result = passing === undefined ? "" : ` · ${outcome}`
     const words = t(`views>probe>${probe}`, { action }) + result
     return { words, look: passing === undefined ? "none" : passing ? "ready" : "notReady" } as const
   })

@@ -22,7 +22,8 @@ export function SequenceView() {
   if (!sequence) return null
   const action = sequence.actions.find(({ number }) => number === sequence.action)
   if (!action) return <Empty text={t("views>sequence>empty")} />
-  const messages = showsAll ? sequence.messages : sequence.messages.filter(({ essential }) => essential)
+  const essentials = sequence.messages.filter(({ essential }) => essential)
+  const messages = showsAll || essentials.length === 0 ? sequence.messages : essentials
   return (
     <div className="flex size-full flex-col">
       <div className="flex shrink-0 items-center gap-3 px-3 pt-1.5 text-small">
@@ -50,7 +51,9 @@ export function SequenceView() {
       </div>
       <div className="min-h-0 flex-1">
         {messages.length === 0 ? (
-          <p className="p-6 text-center text-muted">{t("views>sequence>none")}</p>
+          <p className="p-6 text-center text-muted">
+            {t("views>sequence>none")} {t("views>sequence>later")}
+          </p>
         ) : (
           <Lifelines messages={messages} start={action.at} truncated={sequence.truncated} />
         )}
@@ -125,6 +128,7 @@ function Lifelines({
         </div>
         {truncated && <p className="p-2 text-center text-small text-muted">{t("views>sequence>truncated")}</p>}
       </div>
+      <p className="px-2 pb-2 text-center text-small text-muted">{t("views>sequence>later")}</p>
     </div>
   )
 }
