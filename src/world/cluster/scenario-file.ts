@@ -153,6 +153,7 @@ export function readScenarioFile(
     !read.play.experiment &&
     !read.play.taskList &&
     read.play.stops.length === 0 &&
+    read.play.goals.length > 0 &&
     !read.play.goals.some(({ mode, within }) => mode === "Eventually" || within !== undefined)
   )
     return withPositions(source, [
