@@ -39,6 +39,8 @@ export const testedElsewhere: Readonly<Record<string, readonly Selector[]>> = {
     first("lessons", "text", 2),
     first("writing-exams", "yaml"),
   ],
+  "src/cli/commands/experiment.test.ts": [all("experiments", "yaml"), all("experiments", "console")],
+  "e2e/experiment.spec.ts": [all("experiments", "html")],
   "src/library/contract.test.ts": [all("library", "js"), all("library", "html"), all("library", "tsx")],
   "src/world/cluster/argocd-in-depth.test.ts": [all("argocd", "sh"), all("argocd", "text")],
   "e2e/embed.spec.ts": [first("embedding", "html"), starting("embedding", /^\/\/ page\.js\n/)],

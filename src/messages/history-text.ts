@@ -111,7 +111,11 @@ function* describeStates(lane: Lane, window: Interval): Generator<HistorySentenc
     const subject = version ? `${subjectOf(lane)} (${version})` : subjectOf(lane)
     const values = { subject, state: detail ? `${state} (${detail.replace(/\.$/, "")})` : state }
     const isNew = spans[i - 1]?.until !== from && type !== "value"
-    const isBrief = type === "pod" && look === "starting" && until - from < 2 && until < window.until
+    const isBrief =
+      type === "pod" &&
+      (look === "starting" || spans[i - 1]?.look === "terminating") &&
+      until - from < 2 &&
+      until < window.until
     if (from === window.from) yield { at: from, text: t("history>sentence>was", values) }
     else {
       if (isNew) yield { at: from, text: t("history>sentence>created", values), cause }

@@ -40,7 +40,12 @@ export const historyMessages = {
     "5xx": "HTTP 5xx",
   },
   failure: { off: "Powered off", frozen: "Frozen", disconnected: "Disconnected", kubeletStopped: "kubelet stopped" },
-  legend: { succeeded: "Request succeeded", failed: "Request failed", failure: "Machine down or cut off" },
+  legend: {
+    readiness: "Readiness probe failed (up to its threshold)",
+    succeeded: "Request succeeded",
+    failed: "Request failed",
+    failure: "Machine down or cut off",
+  },
   mark: {
     readiness: "Readiness probe failed",
     liveness: "Liveness probe failed",
@@ -88,7 +93,7 @@ export const experimentMessages = {
   current: "This run",
   reset: "Reset",
   retry: "Try again",
-  open: "Open in the sandbox",
+  open: "Open in sandbox",
   goal: "Goal: {{title}}",
   met: "Met",
   unmet: "Not met",

@@ -26,12 +26,14 @@ import { serve } from "./benches/serve.ts"
 import { terminal } from "./benches/terminal.ts"
 import { traffic } from "./benches/traffic.ts"
 import { time } from "./benches/time.ts"
+import { historyBenches } from "./benches/history.ts"
 
 const benches: readonly Bench[] = [
   ...idle,
   ...monitoring,
   kernelEvents,
   ...time,
+  ...historyBenches,
   ...pods,
   ...freshClone,
   ...firstVisit,

@@ -6,6 +6,7 @@ import { fieldTable, mappingWith, schemaAt } from "./fields.ts"
 import { imageTable } from "./images.ts"
 import type { Parts } from "../testing/markdown.ts"
 import { faultTable, functionTable, settingTable } from "./scenario.ts"
+import { settingShape } from "../../world/scenarios/script/experiment.ts"
 
 const spec = schemaAt(scenarioShape.schema, "spec")
 const lesson = frontMatterShape.schema
@@ -18,6 +19,7 @@ const links = {
   diagram: "diagram.md#directing-the-diagram",
   expect: "expressions.md",
   fault: "faults.md",
+  experiment: "experiment-reference.md",
   let: "scenario-reference.md#named-values",
   preserve: "preserve.md",
   test: "scenario-reference.md#tests",
@@ -73,6 +75,14 @@ export const referencePages: Readonly<Record<string, Parts>> = {
     settings: settingTable(),
   },
   images: { image: fieldTable(schemaAt(spec, "cluster", "images")), images: imageTable() },
+  "experiment-reference": {
+    experiment: fieldTable(schemaAt(spec, "experiment"), {
+      links: { settings: "#settings", readouts: "#readouts", plots: "#plots" },
+    }),
+    setting: fieldTable(settingShape.schema),
+    readout: fieldTable(schemaAt(spec, "experiment", "readouts")),
+    plot: fieldTable(schemaAt(spec, "experiment", "plots")),
+  },
   "lesson-reference": {
     lesson: fieldTable(lesson, { links: { ...links, goals: "#goals", panels: "#panels", review: "task-bank.md" } }),
     "lesson-goal": fieldTable(schemaAt(lesson, "goals"), { links }),

@@ -16,6 +16,10 @@ export interface ClusterAttributes {
   readonly lesson?: string
   /** A drill's name, a scenario's YAML, or the URL of its file or zip. */
   readonly scenario?: string
+  /** An experiment's YAML, or the URL of its file. The embed then shows its settings and runs instead of a cluster. */
+  readonly experiment?: string
+  /** The file that `orrery experiment preview` wrote, relative to the experiment's own. */
+  readonly preview?: string
   /** A link created with Share. */
   readonly link?: string
   /** The URL of a recording. */
@@ -44,6 +48,8 @@ export interface ClusterAttributes {
   readonly messages?: string
   readonly wording?: string
   readonly causes?: string
+  /** Whether a strip of the History view is drawn under the diagram. With `auto`, it appears when requests fail. */
+  readonly history?: "auto" | "shown" | "hidden"
   readonly exclude?: string
   readonly include?: string
   readonly camera?: string

@@ -8,7 +8,12 @@ export function readJudgedScenario(source: string, files: Files): ReturnType<typ
   const read = readScenarioFile(source, files)
   if ("problems" in read) return read
   const { script } = read.scenario
-  if ("tasks" in script || ["goals", "stopWhen"].some((field) => listAt(script, field).length > 0)) return read
+  if (
+    "tasks" in script ||
+    "experiment" in script ||
+    ["goals", "stopWhen"].some((field) => listAt(script, field).length > 0)
+  )
+    return read
   const path = "spec.goals"
   const message =
     "a scenario without goals is valid as an embedded figure, but has no result to check: add a goal or stopWhen"

@@ -74,7 +74,7 @@ export interface Delay extends Interval {
   readonly setting: string
 }
 
-/** The requests that ended in an interval. */
+/** The requests that ended in an interval, and those that were sent in it and later timed out. */
 export interface RequestCount extends Interval {
   readonly succeeded: number
   readonly failed: number

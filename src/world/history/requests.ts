@@ -1,6 +1,6 @@
 // Reads the users' requests from the counts that the traffic client keeps.
-import { bucketsOf, closeBucket, failuresOf, responsesOf, addTo, type Bucket } from "../traffic/buckets.ts"
-import { seconds } from "../../core/base/time.ts"
+import { bucketsOf, closeBucket, failuresOf, responsesOf, addTo, type Bucket, openBucket } from "../traffic/buckets.ts"
+import { seconds, type Micros, micros, millis } from "../../core/base/time.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import type { TrafficState } from "../traffic/types.ts"
 import type { Interval, RequestCount, TrafficLane } from "./contract.ts"
@@ -20,13 +20,28 @@ export function readBuckets(kernel: Kernel, window: Interval): ReadonlyMap<strin
   const flows = (kernel.inspect("traffic")[0] as TrafficState | undefined)?.flows ?? {}
   const longestBucket = seconds(10)
   return new Map(
-    Object.entries(flows).map(([name, { history, now }]) => [
+    Object.entries(flows).map(([name, { history, now, spec }]) => [
       name,
       [...bucketsOf(history, seconds(window.from) - longestBucket), closeBucket(now)]
+        .flatMap((bucket) => withTimeoutsWhenSent(bucket, millis(spec.timeoutMillis)))
         .map((bucket) => ({ from: toSeconds(bucket.at), until: toSeconds(bucket.at + bucket.span), bucket }))
         .filter((each) => overlaps(each, window)),
     ]),
   )
+}
+
+/** A timeout is counted when the client gives up, but its cause lies at the time when the request was sent. */
+function withTimeoutsWhenSent(bucket: Bucket, waited: Micros): readonly Bucket[] {
+  const { timeout, ...errors } = bucket.errors
+  if (timeout === undefined) return [bucket]
+  const { timedOut = {} } = bucket
+  const others = Object.entries(bucket.failing).map(
+    ([endpoint, count]) => [endpoint, Math.max(0, count - (timedOut[endpoint] ?? 0))] as const,
+  )
+  return [
+    { ...openBucket(micros(bucket.at - waited)), span: bucket.span, errors: { timeout }, failing: timedOut },
+    { ...bucket, errors, failing: Object.fromEntries(others) },
+  ]
 }
 
 export function trafficLane(name: string, buckets: readonly TimedBucket[], window: Interval): TrafficLane {

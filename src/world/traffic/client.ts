@@ -412,7 +412,10 @@ function fail(flow: FlowState, context: Context, number: number, kind: Failure, 
   const endpoint = passed ? hostPortOf(passed.to) : open.endpoint
   // A request that spent most of its time waiting for DNS says nothing about the endpoint.
   const isLookupSlow = kind === "timeout" && (open.resolvedAt ?? open.at) - open.at > (context.now - open.at) / 2
-  if (endpoint !== "" && !isLookupSlow) addEndpoint(counts.failing, endpoint)
+  if (endpoint !== "" && !isLookupSlow) {
+    addEndpoint(counts.failing, endpoint)
+    if (kind === "timeout") addEndpoint((counts.timedOut ??= {}), endpoint)
+  }
   const trace = traceOf(flow, context, number, { ...open, endpoint }, kind, passed)
   flow.failing.set(kind, trace)
   if (open.traced) keepTrace(flow.traces, trace)

@@ -41,9 +41,10 @@ export function ExperimentFigure({ controller }: { readonly controller: Experime
       </div>
     )
   if (!experiment) return <p className="grid h-72 place-items-center text-muted">{t("experiment>loading")}</p>
+  const waitingText = t(isEngineReady ? "experiment>running" : "experiment>loading")
   const histories = runs.flatMap((run) => run?.history ?? [])
   return (
-    <figure aria-label={experiment.title} className="bg-canvas text-body" data-testid="experiment">
+    <figure aria-label={experiment.title} className="@container bg-canvas text-body" data-testid="experiment">
       <div className="flex flex-wrap gap-x-6 gap-y-2.5 bg-surface px-3 py-2.5 empty:hidden">
         {experiment.settings.map((setting) => (
           <SettingControl
@@ -54,6 +55,12 @@ export function ExperimentFigure({ controller }: { readonly controller: Experime
             controller={controller}
           />
         ))}
+        {experiment.settings.length > 0 && (
+          // On a phone, the run itself can be a screen further down.
+          <p aria-hidden="true" className="w-full text-muted @min-[460px]:hidden">
+            {current && current.status !== "running" ? runResultsText({ ...current, goals: [] }) : waitingText}
+          </p>
+        )}
         {runs[0]?.goals.map(({ title }, i) => (
           <GoalLine key={i} title={title} isMet={current?.status === "done" ? current.goals[i]?.isMet : undefined} />
         ))}
@@ -68,7 +75,7 @@ export function ExperimentFigure({ controller }: { readonly controller: Experime
             place={i === 0 ? "first" : i === currentIndex ? "current" : "previous"}
             peers={histories}
             isText={isText}
-            waitingText={t(isEngineReady ? "experiment>running" : "experiment>loading")}
+            waitingText={waitingText}
             onRetry={retry}
           />
         ))}

@@ -18,7 +18,7 @@ export function SettingControl({ lines, ...props }: Props & { readonly lines: re
   const line = lines.findLast(({ settings }) => settings.includes(setting.name))
   return (
     <div
-      className="flex min-w-0 flex-[1_1_260px] flex-wrap content-start items-center gap-x-6 gap-y-1"
+      className="flex min-w-0 flex-[1_1_200px] flex-wrap content-start items-center gap-x-6 gap-y-1"
       onPointerEnter={() => controller.pointAt(setting.name)}
     >
       <div className="min-w-0 flex-[1_1_240px]">
@@ -28,10 +28,12 @@ export function SettingControl({ lines, ...props }: Props & { readonly lines: re
         <code
           translate="no"
           data-testid="setting-line"
-          className="min-w-0 flex-[1_1_240px] leading-4 wrap-anywhere whitespace-pre-wrap text-muted"
+          className="min-w-0 flex-[1_1_240px] leading-4 wrap-anywhere text-muted"
         >
-          {line.parent && `${line.parent}:\n  `}
-          <mark className="rounded-sm bg-accent/12 px-0.5 text-text">{line.text}</mark>
+          {line.parent}
+          <span className={`block ${line.parent && "pl-[2ch]"}`}>
+            <mark className="rounded-sm bg-accent/12 px-0.5 text-text">{line.text}</mark>
+          </span>
         </code>
       )}
     </div>
@@ -67,7 +69,7 @@ function Slider({ setting: { name, label, unit, values }, value, controller }: P
         step={step}
         value={Number(value)}
         aria-valuetext={measureText(value, unit)}
-        className="block h-6 w-full cursor-pointer accent-accent"
+        className="block h-6 w-full cursor-pointer rounded-full accent-accent -outline-offset-2"
         onPointerDown={() => (gesture.current = { isDragging: true, changedAt: -Infinity })}
         onKeyDown={() => (gesture.current.isDragging = false)}
         onChange={({ currentTarget, timeStamp }) => change(currentTarget.valueAsNumber, timeStamp)}

@@ -15,7 +15,7 @@ export function HistoryLegend({ histories }: { readonly histories: readonly Clus
   const states = [
     ...lanes.flatMap(({ type, spans }) => (type === "pod" ? spans : [])),
     ...histories.flatMap(({ stacks = [] }) => stacks.flatMap(({ steps }) => steps.flatMap(({ counts }) => counts))),
-  ]
+  ].filter(({ look, state }) => look !== "terminating" || state.startsWith("Terminating"))
   const swatch = { x: -7, y: -6, width: 14, height: 12, rx: 2 }
   return (
     <ul aria-hidden="true" className="history flex flex-wrap gap-x-3 gap-y-0.5 text-muted">
@@ -44,7 +44,7 @@ export function HistoryLegend({ histories }: { readonly histories: readonly Clus
         </Entry>
       )}
       {[...marks].map((type) => (
-        <Entry key={type} text={t(`history>mark>${type}`)}>
+        <Entry key={type} text={t(type === "readiness" ? "history>legend>readiness" : `history>mark>${type}`)}>
           <g transform={type === "sigterm" ? "translate(0 8)" : undefined}>
             <MarkGlyph type={type} />
           </g>

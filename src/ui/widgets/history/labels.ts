@@ -51,7 +51,7 @@ export function placeLabel(
     if (gap) return { x: gap.x, text }
   }
   const [widest] = gaps.toSorted((a, b) => b.width - a.width)
-  return widest && widest.width > 44 ? { x: widest.x, text: fitLabel(texts.at(-1) ?? "", widest.width) } : undefined
+  return widest && widest.width > 70 ? { x: widest.x, text: fitLabel(texts.at(-1) ?? "", widest.width) } : undefined
 }
 
 export interface ActionLabel extends PlacedLabel {

@@ -33,7 +33,7 @@ export function objectStatus(kernel: KernelApi, object: JsonObject, before: Stat
 function podStatus(kernel: KernelApi, pod: Pod, before: Status | undefined): Status {
   const { uid = "", labels = {} } = pod.metadata
   const look = podLook(pod, false)
-  const column = look === "terminating" ? "Terminating" : cellOf(podKind, "Status", pod)
+  const column = cellOf(podKind, "Status", pod)
   const detail = look === "terminating" ? "" : podProblem(pod)
   return {
     state: column !== "Running" ? column : look === "ready" ? "Ready" : "Not ready",

@@ -23,7 +23,7 @@ const valueShape = scalar<SettingValue>(
 const label = text({ max: 60 })
 const unit = optional(described("Shown after the value, such as `s` or `Mi`", text({ max: 20 })))
 
-const settingShape = record(
+export const settingShape = record(
   {
     label: optional(described("What the reader sees. Default: the setting's name", label)),
     value: optional(described("The value of the first run. Default: `min`, or the first choice", valueShape)),

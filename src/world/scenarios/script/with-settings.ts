@@ -16,7 +16,7 @@ import {
 /** A line of a manifest that a setting changes, with its placeholders filled. */
 export interface SettingLine {
   readonly settings: readonly string[]
-  /** The field that it belongs to, such as "readinessProbe". */
+  /** The line that it is nested under, such as "readinessProbe:". Empty if that is long. */
   readonly parent: string
   readonly text: string
 }
@@ -123,7 +123,8 @@ class Filler {
 }
 
 function parentOf(lines: readonly string[], index: number): string {
-  const indentOf = (line = ""): number => line.search(/[^\s-]/)
+  const indentOf = (line = ""): number => line.search(/[^ ]|$/)
   const parent = lines.slice(0, index).findLast((line) => /\w/.test(line) && indentOf(line) < indentOf(lines[index]))
-  return /^[\s-]*([\w./-]+):\s*$/.exec(parent ?? "")?.[1] ?? ""
+  const isListItem = lines[index]?.trimStart().startsWith("- ")
+  return parent === undefined || isListItem || parent.trim().length > 40 ? "" : parent.trim()
 }

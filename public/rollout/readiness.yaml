@@ -1,0 +1,14 @@
+apiVersion: orrery.dev/v1alpha1
+kind: Scenario
+metadata: {name: readiness}
+spec:
+  title: A server that starts slowly
+  cluster: {profile: 4}
+  manifests: [readiness-app.yaml]
+  traffic: [{name: users, to: svc/web, rps: 8}]
+  timeline:
+  - {name: release, title: The release starts, at: 2s, do: {kubectl: set env deployment/web VERSION=2}}
+  experiment:
+    duration: 25s
+    settings:
+      probe: {label: Readiness probe, choices: [false, true]}

@@ -1,0 +1,49 @@
+// @slow
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { afterAll, beforeEach, expect, test, vi } from "vitest"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import { experimentCommand } from "./experiment.ts"
+import { scenarioCommand } from "./scenario.ts"
+
+const guide = readFileSync("docs/experiments.md", "utf8")
+const folder = mkdtempSync(join(tmpdir(), "orrery-experiment-"))
+for (const [, name = "", text = ""] of guide.matchAll(/```yaml\n# (\S+)\n([^`]*)```/g))
+  writeFileSync(join(folder, name), text)
+afterAll(() => rmSync(folder, { recursive: true }))
+
+let output = ""
+beforeEach(() => {
+  output = ""
+  for (const stream of ["log", "error"] as const)
+    vi.spyOn(console, stream).mockImplementation((line) => void (output += `${line}\n`))
+})
+
+const argsOf = (line: string) =>
+  line.split(" ").map((word) => (/\.(yaml|json)$/.test(word) ? join(folder, word) : word))
+const run = async (line: string) => experimentCommand.run(argsOf(line))
+
+test("the guide's commands work, and write the essay's preview", async () => {
+  for (const [, line = ""] of guide.matchAll(/^orrery experiment (.*)$/gm)) expect(await run(line)).toBe(0)
+  expect(output).toContain("Readiness probe failed (3 of 3)")
+  expect(output).toMatch(/period=1\n.*period=15\n.*period.yaml: ok/s)
+  expect(output).not.toContain("warning")
+  expect(readFileSync(join(folder, "period.json"), "utf8")).toBe(readFileSync("public/rollout/period.json", "utf8"))
+})
+
+test("scenario run --json has the same history as the experiment", async () => {
+  await run("run period.yaml --json")
+  const { history } = JSON.parse(output)
+  output = ""
+  await scenarioCommand.run(argsOf("run period.yaml --json"))
+  const [verdict] = JSON.parse(output).verdicts
+  expect(verdict.history.actions).toEqual(history.actions)
+  expect(verdict.history.traffic[0].failed).toBe(history.traffic[0].failed)
+})
+
+test.each([
+  ["run period.yaml --set period=99", "period must be one of 1, 2, …, 15"],
+  ["run period.yaml --set size=1", "there is no setting size"],
+  ["run missing.yaml", "missing.yaml"],
+  ["preview period.yaml --out period.yaml", "--out must name a .json file"],
+])("refuses %s", (line, message) => expect(run(line)).rejects.toThrow(message))

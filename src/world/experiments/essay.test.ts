@@ -1,0 +1,33 @@
+// @slow
+import { join, resolve } from "node:path"
+import { expect, test } from "vitest"
+import { readFileSync } from "node:fs"
+import { checkExperiment } from "./check-experiment.ts"
+import type { ExperimentRun } from "./contract.ts"
+import { runExperiment } from "./experiment-runner.ts"
+import { writePreview } from "./preview.ts"
+import { loadExperimentSource, readExperiment, type ExperimentSetup } from "./read-experiment.ts"
+
+const folder = resolve("public/rollout")
+const sourceOf = (name: string) =>
+  loadExperimentSource(`${name}.yaml`, (file) => readFileSync(join(folder, file), "utf8"))
+const setupOf = (name: string, values = {}) => readExperiment(sourceOf(name), values) as ExperimentSetup
+const failedIn = ({ history }: ExperimentRun) => history?.traffic[0]?.failed ?? Number.NaN
+
+test.each([
+  ["strategy", { strategy: "RollingUpdate" }, 0.5],
+  ["readiness", { probe: true }, 0.2],
+  ["period", { period: 2 }, 0.35],
+  ["shutdown", { sleep: 3 }, 0],
+  ["release", { surge: 3, unavailable: 0, sleep: 3 }, 0],
+])("the figure %s shows what the essay says, and its preview is current", async (name, values, share) => {
+  const setup = setupOf(name)
+  const run = runExperiment(setup)
+  expect(failedIn(run)).toBeGreaterThan(5)
+  expect(failedIn(runExperiment(setupOf(name, values)))).toBeLessThanOrEqual(failedIn(run) * share)
+  await expect(writePreview({ experiment: setup.experiment, run })).toMatchFileSnapshot(join(folder, `${name}.json`))
+})
+
+test.each(["strategy", "readiness", "shutdown", "release"])("the figure %s passes the author's check @long", (name) => {
+  expect(checkExperiment(sourceOf(name), { seeds: 3 })).toMatchObject({ errors: [], warnings: [] })
+})

@@ -1,0 +1,129 @@
+import { describe, expect, test } from "vitest"
+import { readFileSync } from "node:fs"
+import type { ClusterHistory } from "../history/contract.ts"
+import { checkExperiment } from "./check-experiment.ts"
+import type { ExperimentSource } from "./contract.ts"
+import { runExperiment } from "./experiment-runner.ts"
+import { readPreview } from "./preview.ts"
+import { readExperiment, type ExperimentSetup } from "./read-experiment.ts"
+
+const app = readFileSync("public/rollout/period-app.yaml", "utf8")
+const period = { value: 10, min: 1, max: 15 }
+const fault = { kind: "ReadinessFail", target: { selector: "app=web", count: 1 } }
+
+function sourceOf(experiment: object = {}, more: object = {}, manifest = app) {
+  const spec = {
+    cluster: { profile: 4 },
+    manifests: ["app.yaml"],
+    traffic: [{ name: "users", to: "svc/web", rps: 4 }],
+    timeline: [{ name: "break", at: "1s", fault }],
+    experiment: { duration: "12s", settings: { period }, ...experiment },
+    ...more,
+  }
+  const text = JSON.stringify({ apiVersion: "orrery.dev/v1alpha1", kind: "Scenario", metadata: { name: "a" }, spec })
+  return { file: "a.yaml", files: { "a.yaml": text, "app.yaml": manifest } }
+}
+
+const run = (source: ExperimentSource, values = {}) => runExperiment(readExperiment(source, values) as ExperimentSetup)
+
+describe("reading an experiment", () => {
+  test.each([
+    [sourceOf({ duration: "16m" }), "must be from 1s to 15m"],
+    [sourceOf({ settings: { period: { max: 1e9 } } }), "at most 1000 steps"],
+    [sourceOf({ settings: { period: { max: 5, step: 0 } } }), "greater than 0"],
+    [sourceOf({ settings: { period: { min: 5, max: 5 } } }), "greater than min"],
+    [sourceOf({ settings: { period: { max: 5, value: 7 } } }), "must be one of 0, 1, …, 5"],
+    [sourceOf({ settings: { period: { choices: [1, "1"] } } }), "the same value twice"],
+    [sourceOf({ settings: { interval: period } }), "uses {{ period }}, but there is no such setting"],
+    [sourceOf({ readouts: [{ label: "a", while: "1" }] }), "true or false"],
+    [sourceOf({}, { params: { period: { value: 1 } } }), "also in params"],
+    [sourceOf({}, { cluster: { profile: 4, nodes: 11 } }), "at most 10 nodes"],
+    [sourceOf({}, { experiment: undefined }), "add spec.experiment"],
+  ])("refuses mistake %#", (source, message) => {
+    expect(readExperiment(source)).toMatchObject({ problems: [expect.stringContaining(message)] })
+  })
+
+  test("fills settings into manifests and other fields, and leaves Go templates alone", () => {
+    const traffic = [{ name: "users", to: "svc/web", rps: "{{ period * 2 }}" }]
+    const { scenario, chosen } = readExperiment(sourceOf({}, { traffic }, `${app}# {{ .Name }}`), {
+      period: 3,
+    }) as ExperimentSetup
+    expect(scenario.script).toMatchObject({
+      traffic: [{ rps: 6 }],
+      manifests: [{ text: expect.stringContaining("{{ .Name }}") }],
+    })
+    expect(chosen.lines).toEqual([{ settings: ["period"], parent: "readinessProbe:", text: "periodSeconds: 3" }])
+  })
+
+  test("gives a slider with fractional steps exact values", () => {
+    const { experiment } = readExperiment(
+      sourceOf({ settings: { period: { max: 0.3, step: 0.1 } } }),
+    ) as ExperimentSetup
+    expect(experiment.settings[0]?.values).toEqual([0, 0.1, 0.2, 0.3])
+  })
+})
+
+describe("a run", () => {
+  test("breaks the same replica at the same time, although Pod names differ", () => {
+    const hits = [1, 2, 3, 4].map((value) => {
+      const { lanes, actions, from } = run(sourceOf(), { period: value }).history as ClusterHistory
+      const index = lanes.findIndex(({ marks }) => marks.length > 0)
+      return {
+        name: lanes[index]?.name,
+        place: `${index} ${lanes[index]?.spans[0]?.node} ${Math.round((actions[0]?.at ?? 0) - from)}`,
+      }
+    })
+    expect(new Set(hits.map(({ name }) => name)).size).toBe(4)
+    expect([...new Set(hits.map(({ place }) => place))]).toEqual([expect.stringMatching(/^\d node-\d 1$/)])
+  })
+
+  test("measures readouts and plots", () => {
+    const ready = "deployment('web').ready"
+    const readouts = [
+      { label: "failed", value: "traffic('users').failed" },
+      { label: "fewest", min: ready },
+      { label: "late", while: "elapsed >= duration('4s')" },
+      { label: "elapsed", max: "elapsed" },
+    ]
+    const plots = [
+      { label: "ready", value: ready },
+      { label: "whole", value: `${ready} == 3` },
+    ]
+    const { history, ...result } = run(sourceOf({ readouts, plots }), { period: 1 })
+    expect(result.readouts).toMatchObject([
+      { value: history?.traffic[0]?.failed },
+      { value: 2 },
+      { value: 8, isAtLeast: true },
+      { value: 12 },
+    ])
+    expect(history?.plots?.[0]?.points.map(([, value]) => value)).toEqual([3, 2])
+    expect(history?.lanes.at(-1)?.spans.map(({ state }) => state)).toEqual(["true", "false"])
+  })
+
+  test("fails with the API server's error if a value makes the manifest invalid", () => {
+    const result = run(sourceOf({ settings: { period: { min: -1, max: 1 } } }))
+    expect(result).toMatchObject({ status: "failed", problems: [expect.stringContaining("periodSeconds")] })
+  })
+
+  test("stops when it has too many Pods @slow", () => {
+    const result = run(sourceOf({}, {}, app.replace("replicas: 3", "replicas: 5000")))
+    expect(result).toMatchObject({ status: "failed", problems: [expect.stringContaining("at most 200 Pods")] })
+  })
+})
+
+test.each([
+  ["deployment('web').ready == 2", undefined, []],
+  ["true", undefined, [expect.stringContaining("already meets")]],
+  ["period == 5", undefined, [expect.stringContaining("no run met")]],
+  ["period == 5", { period: 6 }, [expect.stringContaining("solution does not meet")]],
+])("the author's check judges the goal %s with the solution %j @slow", (condition, solution, errors) => {
+  const source = sourceOf({ solution, duration: "6s" }, { goals: [{ name: "goal", expect: condition }] })
+  expect(checkExperiment(source, { seeds: 1 }).errors).toEqual(errors)
+})
+
+test("a preview that was cut off or edited is ignored", () => {
+  const text = readFileSync("public/rollout/period.json", "utf8")
+  expect(readPreview(text)?.run.status).toBe("done")
+  for (const damaged of [text.slice(0, 500), text.replace('"lanes"', '"rows"'), "null", ""])
+    expect(readPreview(damaged)).toBeUndefined()
+})
