@@ -18,6 +18,22 @@ export function scrollIntoView(element: HTMLElement | null): void {
   if (element) setTimeout(scroll, settlingMillis)
 }
 
+/** Like `scrollIntoView`, and again whenever its siblings grow, until the reader uses the scroller. */
+export function holdInView(element: HTMLElement | null): () => void {
+  const observer = new ResizeObserver(() => scrollIntoView(element))
+  const holding = new AbortController()
+  const release = (): void => {
+    observer.disconnect()
+    holding.abort()
+  }
+  if (element?.parentElement) observer.observe(element.parentElement)
+  for (const type of ["wheel", "pointerdown", "keydown"])
+    element
+      ?.closest("[data-scroller]")
+      ?.addEventListener(type, release, { signal: holding.signal, passive: true, capture: true })
+  return release
+}
+
 /** Call this before a `[data-scroller]` shrinks. An element that the reader has not reached yet is left alone. */
 export function keepInView(element: HTMLElement | null): void {
   const scroller = element?.closest("[data-scroller]")

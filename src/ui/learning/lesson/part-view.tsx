@@ -4,7 +4,7 @@ import type { Lesson, Step } from "../../../teaching/lessons/contract.ts"
 import { goalsIn, waiting } from "../../../teaching/lessons/lesson-state.ts"
 import { CoachNote } from "../../tools/advice/coach-note.tsx"
 import type { LessonRecord } from "../course/progress.ts"
-import { scrollIntoView } from "../../platform/scroll.ts"
+import { scrollIntoView, holdInView } from "../../platform/scroll.ts"
 import { useText } from "../../widgets/text.ts"
 import { Button } from "../../widgets/button.tsx"
 import { TaskActionsSlot, TaskStatusSlot } from "../../widgets/slot.tsx"
@@ -85,7 +85,7 @@ export function PartView({ lesson, record, part, previous, isFinished, onMove }:
             >
               {render(part.tasks)}
               {isFinished ? (
-                <div ref={scrollIntoView} className={`${column} empty:hidden`} aria-live="polite">
+                <div ref={holdInView} className={`${column} empty:hidden`} aria-live="polite">
                   {isSolved && <Success lesson={lesson} record={record} tasks={part.tasks} />}
                   {render(part.results)}
                 </div>
