@@ -12,6 +12,8 @@ import { pressShortcut } from "../support/keyboard.ts"
 import { waitForStableRendering } from "../support/page.ts"
 import { Terminal } from "../support/terminal.ts"
 import { closeEditor, newCoursePage, newPage, type Setup } from "./pages.ts"
+import type { Locator } from "@playwright/test"
+import { web } from "../../src/worker/fixtures/web.ts"
 
 const readGuide = (name: string): string => readFileSync(`docs/${name}.md`, "utf8")
 
@@ -21,11 +23,11 @@ function exampleOf(guide: string, language: string): string {
   return example.text
 }
 
-async function saveAndClose(page: Page, name: string): Promise<void> {
+async function saveAndClose(page: Page, name: string, part?: Locator): Promise<void> {
   const path = `docs/pictures/${name}.webp`
   await page.mouse.move(0, 0)
   await waitForStableRendering(page)
-  await page.screenshot({ path, type: "webp", quality: 70 })
+  await (part ?? page).screenshot({ path, type: "webp", quality: 70 })
   await page.close()
   console.log(`Wrote ${path}`)
 }
@@ -66,6 +68,38 @@ async function why(setup: Setup): Promise<void> {
   await page.getByTestId("sentence").first().waitFor()
   await cluster.waitForFrames(5)
   await saveAndClose(page, "why")
+}
+
+async function history(setup: Setup): Promise<void> {
+  const { page, cluster } = await openSandbox(setup, 1000)
+  await closeEditor(page)
+  await cluster.run("kubectl apply -f -", 20, web)
+  const flow = {
+    id: "users",
+    target: "web",
+    rate: 2,
+    path: "/",
+    timeoutMillis: 2_000,
+    from: "inside",
+    keepAlive: false,
+  } as const
+  await cluster.act({ type: "traffic/start", ...flow }, 60)
+  await cluster.act({ type: "host/crash", host: "node-2" }, 600)
+  await page.getByTestId("view-history").click()
+  await page.locator('[data-mark="eviction"]').waitFor()
+  await saveAndClose(page, "history", page.getByTestId("history-view"))
+}
+
+async function experiment(setup: Setup): Promise<void> {
+  const page = await newPage(setup)
+  await page.goto("./rollout/index.html")
+  const element = page.locator('[experiment="period.yaml"]')
+  await element.scrollIntoViewIfNeeded()
+  const figure = element.frameLocator("iframe")
+  await figure.getByRole("slider").fill("2")
+  await figure.getByRole("slider").blur()
+  await figure.locator('[data-testid="run-current"][data-status="done"]').waitFor()
+  await saveAndClose(page, "experiment", element)
 }
 
 async function courseHome(setup: Setup): Promise<void> {
@@ -115,6 +149,8 @@ async function firstTest(setup: Setup): Promise<void> {
 
 /** By the name of the page in docs/. */
 export const guides = {
+  history,
+  experiment,
   async learning(setup: Setup): Promise<void> {
     await firstLesson(setup)
     await why(setup)

@@ -353,7 +353,7 @@ export interface ClusterHistory extends Interval {
 export interface HistoryLane {
   /** Such as `pods/default/web-0` or `nodes/node-1`. */
   readonly key: string
-  readonly type: "pod" | "node" | "workload" | "leader" | "value"
+  readonly type: "pod" | "node" | "service" | "workload" | "leader" | "value"
   readonly name: string
   /** What Kubernetes reported, such as `Ready` or `CrashLoopBackOff`. */
   readonly spans: readonly (Interval & { readonly state: string; readonly node?: string })[]

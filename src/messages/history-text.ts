@@ -51,6 +51,9 @@ export function historyMarkText({ type, failures, detail }: HistoryMark): string
 export const delayText = ({ type, from, until }: Delay): string =>
   t(`history>delay>${type}`, { time: secondsText(until - from) })
 
+export const delaySettingText = ({ type, setting }: Delay): string =>
+  type === "heartbeat" ? t("history>fromHeartbeat", { setting }) : setting
+
 export const failedRequestCount = ({ traffic }: ClusterHistory): number =>
   traffic.reduce((sum, { failed }) => sum + failed, 0)
 
@@ -130,7 +133,7 @@ function* describeEvents(lane: Lane, window: Interval): Generator<HistorySentenc
   const { name, marks, delays, failures } = lane
   const event = (text: string): string => t("history>sentence>event", { subject: subjectOf(lane), text })
   for (const mark of marks) yield { at: mark.at, text: event(historyMarkText(mark)), cause: mark }
-  for (const delay of delays) yield { at: delay.until, text: event(`${delayText(delay)} (${delay.setting})`) }
+  for (const delay of delays) yield { at: delay.until, text: event(`${delayText(delay)} (${delaySettingText(delay)})`) }
   if (lane.type !== "node") return
   for (const [i, { from, until, failure }] of failures.entries()) {
     yield { at: from, text: t("history>sentence>failure", { name, failure: t(`history>failure>${failure}`) }) }

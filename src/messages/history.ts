@@ -44,7 +44,7 @@ export const historyMessages = {
     readiness: "Readiness probe failed (up to its threshold)",
     succeeded: "Request succeeded",
     failed: "Request failed",
-    failure: "Machine down or cut off",
+    stopped: "Stopped",
   },
   mark: {
     readiness: "Readiness probe failed",
@@ -66,9 +66,17 @@ export const historyMessages = {
     preStop: "{{time}} until SIGTERM",
     gracePeriod: "{{time}} until SIGKILL",
   },
+  fromHeartbeat: "{{setting}}, from the last heartbeat",
   recovery: "Ended: {{fault}}",
   edited: "You saved an edit",
-  subject: { pod: "Pod {{name}}", node: "Node {{name}}", workload: "{{name}}", leader: "{{name}}", value: "{{name}}" },
+  subject: {
+    pod: "Pod {{name}}",
+    node: "Node {{name}}",
+    service: "Service {{name}}",
+    workload: "{{name}}",
+    leader: "{{name}}",
+    value: "{{name}}",
+  },
   sentence: {
     command: "Command: {{text}}",
     fault: "Fault: {{text}}.",

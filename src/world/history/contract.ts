@@ -26,7 +26,7 @@ export interface ClusterHistory extends Interval {
 export interface Lane {
   /** Such as "pods/default/web-0". A Pod that is replaced under the same name keeps its lane. */
   readonly key: string
-  readonly type: "pod" | "node" | "workload" | "leader" | "value"
+  readonly type: "pod" | "node" | "service" | "workload" | "leader" | "value"
   readonly name: string
   /** The key of a Pod's workload. */
   readonly group: string

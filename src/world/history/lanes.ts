@@ -18,6 +18,7 @@ const laneTypes: Readonly<Record<string, Lane["type"]>> = {
   nodes: "node",
   hosts: "node",
   leases: "leader",
+  endpoints: "service",
 }
 
 /** Nodes come first. The Pods of a workload follow it, oldest first and then by node, so two runs have the same order. */
@@ -62,7 +63,7 @@ function laneOf(track: Track, sources: LaneSources, versions: ReadonlyMap<string
   const requests = sources.requests.get(key) ?? []
   const shownMarks = marks.filter(({ at }) => includesTime(window, toSeconds(at)))
   return {
-    key,
+    key: key.replace(/^endpoints\//, "services/"),
     type,
     name,
     group: type === "workload" ? key : (statuses.at(-1)?.pod?.group ?? ""),

@@ -17,13 +17,13 @@ export function latestStory(
   tracks: readonly Track[],
   actions: readonly HistoryAction[],
   failedRequests: readonly Interval[],
-  since: number,
+  { from: since, until: now }: Interval,
 ): Interval | undefined {
   const statuses = tracks.flatMap((track) => track.statuses)
   const changes = [
     ...statuses.flatMap(({ from, until }) => [from, until]),
     ...tracks.flatMap(({ marks }) => marks.map(({ at }) => toSeconds(at))),
-    ...failedRequests.map(({ from }) => from),
+    ...failedRequests.map(({ until }) => until),
   ]
     .filter((at) => at > since && at < Infinity)
     .toSorted((a, b) => a - b)
@@ -39,8 +39,11 @@ export function latestStory(
     const wasHealthy = !problems.some(({ from, until }) => from <= previous && previous < until)
     if (at - previous > longPauseSeconds || (action && wasHealthy)) start = action?.at ?? at
   }
-  const length = lengths.find((each) => each * 0.8 >= last - start)
+  // The story goes on for a while if something that it broke is still broken.
+  const isUnresolved = problems.some(({ from, until }) => from >= start && until === Infinity)
+  const end = isUnresolved ? Math.min(now, last + Math.max(30, last - start)) : last
+  const length = lengths.find((each) => each * 0.88 >= end - start)
   if (length !== undefined) return { from: start - length / 15, until: start + (length * 14) / 15 }
-  const until = Math.ceil(last / 60) * 60 + 30
+  const until = Math.min(Math.ceil(end / 60), Math.ceil(last / 60) + 1) * 60 + 30
   return { from: until - storySecondsMax, until }
 }

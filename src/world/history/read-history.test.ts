@@ -80,6 +80,35 @@ test("a Pod that ignores SIGTERM shows its preStop hook and its grace period", (
   ])
 })
 
+test("failed requests keep their times and their total as the counts get coarser", () => {
+  const cluster = clusterWith(1)
+  cluster.enter("kubectl expose deployment web --port=80")
+  cluster.run(seconds(2))
+  cluster.sendTraffic({
+    type: "traffic/start",
+    id: "a",
+    target: "web",
+    rate: 20,
+    path: "/",
+    timeoutMillis: 2_000,
+    from: "inside",
+    keepAlive: false,
+  })
+  cluster.run(seconds(1.4))
+  const brokenAt = toSeconds(cluster.now)
+  cluster.enter("kubectl set selector service web app=other")
+  cluster.run(seconds(70))
+  const { traffic, lanes } = historyOf(cluster, 83)
+  expect(traffic[0]?.counts.find(({ failed }) => failed > 0)?.from).toBeGreaterThan(brokenAt)
+  expect(lanes[0]).toMatchObject({
+    key: "services/default/web",
+    spans: [{ look: "ready" }, { state: "No ready endpoints" }],
+  })
+  // More than are kept one by one.
+  cluster.run(seconds(50))
+  expect(historyOf(cluster).traffic[0]?.failed).toBe(cluster.flows["a"]?.failed)
+})
+
 test("thirty Pods become a stacked count", () => {
   const { lanes, stacks } = historyOf(clusterWith(30), 60)
   expect(lanes).toEqual([])

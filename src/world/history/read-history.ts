@@ -66,7 +66,10 @@ export function findStory(kernel: Kernel, since: number, options: HistoryOptions
   const now = toSeconds(kernel.now)
   const buckets = [...readBuckets(kernel, { from: now - 4 * storySecondsMax, until: now }).values()].flat()
   const failed = buckets.filter(({ bucket }) => failuresOf(bucket) > 0)
-  return latestStory([...readTracks(journal, options).values()], inOrder(options.actions ?? []), failed, since)
+  return latestStory([...readTracks(journal, options).values()], inOrder(options.actions ?? []), failed, {
+    from: since,
+    until: now,
+  })
 }
 
 const inOrder = (actions: readonly HistoryAction[]): readonly HistoryAction[] => actions.toSorted((a, b) => a.at - b.at)

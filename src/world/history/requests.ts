@@ -1,8 +1,8 @@
 // Reads the users' requests from the counts that the traffic client keeps.
 import { bucketsOf, closeBucket, failuresOf, responsesOf, addTo, type Bucket, openBucket } from "../traffic/buckets.ts"
-import { seconds, type Micros, micros, millis } from "../../core/base/time.ts"
+import { seconds, micros } from "../../core/base/time.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
-import type { TrafficState } from "../traffic/types.ts"
+import type { TrafficState, FailedRequest, FlowState } from "../traffic/types.ts"
 import type { Interval, RequestCount, TrafficLane } from "./contract.ts"
 import { clipTo, overlaps, toSeconds } from "./intervals.ts"
 import type { Track } from "./tracks.ts"
@@ -12,7 +12,7 @@ export interface TimedBucket extends Interval {
   readonly bucket: Bucket
 }
 
-/** The most counts in a lane. A longer window gets coarser ones. */
+/** The most counts of each outcome in a lane. A longer window gets coarser ones. */
 const countsMax = 600
 
 /** The buckets of each stream of requests that overlap the window. */
@@ -20,29 +20,36 @@ export function readBuckets(kernel: Kernel, window: Interval): ReadonlyMap<strin
   const flows = (kernel.inspect("traffic")[0] as TrafficState | undefined)?.flows ?? {}
   const longestBucket = seconds(10)
   return new Map(
-    Object.entries(flows).map(([name, { history, now, spec }]) => [
+    Object.entries(flows).map(([name, flow]) => [
       name,
-      [...bucketsOf(history, seconds(window.from) - longestBucket), closeBucket(now)]
-        .flatMap((bucket) => withTimeoutsWhenSent(bucket, millis(spec.timeoutMillis)))
+      bucketsSince(flow, seconds(window.from) - longestBucket)
         .map((bucket) => ({ from: toSeconds(bucket.at), until: toSeconds(bucket.at + bucket.span), bucket }))
         .filter((each) => overlaps(each, window)),
     ]),
   )
 }
 
-/** A timeout is counted when the client gives up, but its cause lies at the time when the request was sent. */
-function withTimeoutsWhenSent(bucket: Bucket, waited: Micros): readonly Bucket[] {
-  const { timeout, ...errors } = bucket.errors
-  if (timeout === undefined) return [bucket]
-  const { timedOut = {} } = bucket
-  const others = Object.entries(bucket.failing).map(
-    ([endpoint, count]) => [endpoint, Math.max(0, count - (timedOut[endpoint] ?? 0))] as const,
-  )
+/** Each failure whose exact time is still known gets a bucket of its own. */
+function bucketsSince({ history, now, failures }: FlowState, from: number): readonly Bucket[] {
+  const buckets = [...bucketsOf(history, from), closeBucket(now)]
+  const [number = 1, oldest] = failures.first() ?? []
+  const exactFrom = buckets.find(({ at }) => number === 1 || at > (oldest?.endedAt ?? 0))?.at ?? Infinity
   return [
-    { ...openBucket(micros(bucket.at - waited)), span: bucket.span, errors: { timeout }, failing: timedOut },
-    { ...bucket, errors, failing: Object.fromEntries(others) },
+    ...buckets.map((bucket) => (bucket.at < exactFrom ? bucket : { ...bucket, errors: {}, failing: {} })),
+    ...failures
+      .values()
+      .filter(({ endedAt }) => endedAt >= exactFrom)
+      .map(bucketOfFailure),
   ]
 }
+
+/** A timeout ends when the client gives up, but its cause lies at the time when the request was sent. */
+const bucketOfFailure = ({ sentAt, endedAt, kind, endpoint }: FailedRequest): Bucket => ({
+  ...openBucket(kind === "timeout" || kind === "dns" ? sentAt : endedAt),
+  span: micros(1),
+  errors: { [kind]: 1 },
+  failing: { [endpoint]: 1 },
+})
 
 export function trafficLane(name: string, buckets: readonly TimedBucket[], window: Interval): TrafficLane {
   const errors: Record<string, number> = {}
@@ -84,7 +91,13 @@ export function requestsByPod(
   return new Map([...groupBy(counts, ({ key }) => key)].map(([key, own]) => [key, coarsen(own, window)]))
 }
 
-function coarsen(counts: readonly RequestCount[], window: Interval): readonly RequestCount[] {
+/** Failures are merged only with each other, because their times are more exact. */
+const coarsen = (counts: readonly RequestCount[], window: Interval): readonly RequestCount[] =>
+  [...groupBy(counts, ({ failed }) => String(failed > 0)).values()]
+    .flatMap((own) => mergeNearby(own, window))
+    .toSorted((a, b) => a.from - b.from)
+
+function mergeNearby(counts: readonly RequestCount[], window: Interval): readonly RequestCount[] {
   const step = (window.until - window.from) / countsMax
   const merged: RequestCount[] = []
   for (const { from, until, succeeded, failed } of clipTo(window, counts).toSorted((a, b) => a.from - b.from)) {

@@ -26,8 +26,6 @@ export interface Bucket {
    */
   readonly endpoints: Counts
   readonly failing: Counts
-  /** The timeouts among `failing`. */
-  readonly timedOut?: Counts
 }
 
 /** The bucket that is still being counted, as a plain record in an actor's state. */
@@ -39,7 +37,6 @@ export interface OpenBucket {
   readonly latency: Record<number, number>
   readonly endpoints: Record<string, number>
   readonly failing: Record<string, number>
-  timedOut?: Record<string, number>
 }
 
 const tick = 100_000 as Micros
@@ -123,7 +120,6 @@ function merged(at: Micros, span: Micros, buckets: readonly Bucket[]): Bucket {
     for (const slot of Object.keys(bucket.latency).map(Number)) addToSlot(all.latency, slot, bucket.latency[slot])
     for (const key in bucket.endpoints) addEndpoint(all.endpoints, key, bucket.endpoints[key])
     for (const key in bucket.failing) addEndpoint(all.failing, key, bucket.failing[key])
-    for (const key in bucket.timedOut) addEndpoint((all.timedOut ??= {}), key, bucket.timedOut[key])
   }
   return { ...all, span }
 }

@@ -67,6 +67,7 @@ const paceMin = 1_000
  * up.
  */
 const behindMax = 1_000_000
+const failuresMax = 2_000
 const agent = "orrery-traffic/1.0"
 
 /** Sends requests and counts their outcomes. Inputs control it; see {@link TrafficInput}. */
@@ -172,6 +173,7 @@ function begin(
     history,
     tracedAt: -1 as Micros,
     traces: new Table(),
+    failures: new Table(),
     failing: new Table(),
   }
 }
@@ -412,10 +414,14 @@ function fail(flow: FlowState, context: Context, number: number, kind: Failure, 
   const endpoint = passed ? hostPortOf(passed.to) : open.endpoint
   // A request that spent most of its time waiting for DNS says nothing about the endpoint.
   const isLookupSlow = kind === "timeout" && (open.resolvedAt ?? open.at) - open.at > (context.now - open.at) / 2
-  if (endpoint !== "" && !isLookupSlow) {
-    addEndpoint(counts.failing, endpoint)
-    if (kind === "timeout") addEndpoint((counts.timedOut ??= {}), endpoint)
-  }
+  if (endpoint !== "" && !isLookupSlow) addEndpoint(counts.failing, endpoint)
+  flow.failures.set(flow.failed, {
+    sentAt: open.at,
+    endedAt: context.now,
+    kind,
+    endpoint: isLookupSlow ? "" : endpoint,
+  })
+  flow.failures.delete(flow.failed - failuresMax)
   const trace = traceOf(flow, context, number, { ...open, endpoint }, kind, passed)
   flow.failing.set(kind, trace)
   if (open.traced) keepTrace(flow.traces, trace)

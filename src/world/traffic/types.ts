@@ -4,7 +4,7 @@ import type { RequestCounts } from "../../machine/net/request-counts.ts"
 import type { OpenConnection } from "../../machine/net/exchange.ts"
 import type { Hop } from "../../machine/net/packet-header.ts"
 import type { PolicyDrop } from "../../machine/net/policy-rules.ts"
-import type { OpenBucket, History } from "./buckets.ts"
+import type { OpenBucket, History, Failure } from "./buckets.ts"
 import type { FlowSpec, RunningFlows, Target } from "./flows.ts"
 import type { DnsCache } from "./dns-cache.ts"
 import type { Trace } from "./traces.ts"
@@ -23,6 +23,14 @@ export interface InFlightRequest {
   /** Whether it reused an open connection. */
   readonly reused: boolean
   readonly drop?: PolicyDrop
+}
+
+export interface FailedRequest {
+  readonly sentAt: Micros
+  readonly endedAt: Micros
+  readonly kind: Failure
+  /** "" unless an endpoint is to blame. */
+  readonly endpoint: string
 }
 
 export interface FlowState {
@@ -62,6 +70,8 @@ export interface FlowState {
    */
   tracedAt: Micros
   readonly traces: Table<number, Trace>
+  /** The latest failures, numbered from 1. Unlike the buckets, they keep their exact times. */
+  readonly failures: Table<number, FailedRequest>
   /** The latest trace for each kind of failure. */
   readonly failing: Table<string, Trace>
 }

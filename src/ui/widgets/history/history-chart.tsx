@@ -2,7 +2,6 @@ import { translateMessage as t } from "../../../messages/format.ts"
 import { useId, type ReactNode } from "react"
 import { historyActionText } from "../../../messages/history-text.ts"
 import type { ClusterHistory, HistoryMark, Interval, Lane } from "../../../world/history/contract.ts"
-import { useWidth } from "../use-width.ts"
 import { PlotRow, RequestTicks, StackRow } from "./count-rows.tsx"
 import { fitLabel, placeActionLabels, type ActionLabel } from "./labels.ts"
 import { DelayRow, LaneRow, MachineRow, RowLabel } from "./lane-rows.tsx"
@@ -10,6 +9,7 @@ import { barHeight, historyRows, type HistoryRow } from "./rows.ts"
 import { timeScale, timeTicks, type TimeScale } from "./scale.ts"
 import { TimeAxis } from "./time-axis.tsx"
 import { useTimePointer, type TimeHandlers } from "./use-time-pointer.ts"
+import { useSize } from "../use-size.ts"
 
 export interface HistoryChartProps extends TimeHandlers {
   readonly history: ClusterHistory
@@ -31,7 +31,7 @@ const actionRowHeight = 16
 /** Draws a history on one time axis, as wide as its container. `HistorySentences` is its text equivalent. */
 export function HistoryChart(props: HistoryChartProps): ReactNode {
   const { history, axis = history, origin, playhead, isCompact = false, onHover } = props
-  const [width, ref] = useWidth()
+  const [width, ref] = useSize("clientWidth")
   const patternId = useId()
   const scale = timeScale(axis, width)
   const { x, right } = scale

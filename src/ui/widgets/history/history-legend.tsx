@@ -2,9 +2,12 @@ import { translateMessage as t } from "../../../messages/format.ts"
 import { useId, type ReactNode } from "react"
 import { groupBy } from "../../../core/base/group.ts"
 import { failedRequestCount, failedRequestsText, requestErrorsText } from "../../../messages/history-text.ts"
-import type { ClusterHistory } from "../../../world/history/contract.ts"
+import type { ClusterHistory, StateSpan } from "../../../world/history/contract.ts"
 import { Hatching } from "./history-chart.tsx"
 import { MarkGlyph } from "./mark-glyph.tsx"
+
+const isStopped = ({ look, state }: Pick<StateSpan, "look" | "state">): boolean =>
+  look === "terminating" && !state.startsWith("Terminating")
 
 /** Explains the colours and marks that occur in these histories. */
 export function HistoryLegend({ histories }: { readonly histories: readonly ClusterHistory[] }): ReactNode {
@@ -15,7 +18,8 @@ export function HistoryLegend({ histories }: { readonly histories: readonly Clus
   const states = [
     ...lanes.flatMap(({ type, spans }) => (type === "pod" ? spans : [])),
     ...histories.flatMap(({ stacks = [] }) => stacks.flatMap(({ steps }) => steps.flatMap(({ counts }) => counts))),
-  ].filter(({ look, state }) => look !== "terminating" || state.startsWith("Terminating"))
+  ].filter((each) => !isStopped(each))
+  const failures = new Set(lanes.flatMap((lane) => lane.failures.map(({ failure }) => t(`history>failure>${failure}`))))
   const swatch = { x: -7, y: -6, width: 14, height: 12, rx: 2 }
   return (
     <ul aria-hidden="true" className="history flex flex-wrap gap-x-3 gap-y-0.5 text-muted">
@@ -27,8 +31,13 @@ export function HistoryLegend({ histories }: { readonly histories: readonly Clus
           <rect {...swatch} className="history-span" data-look={look} />
         </Entry>
       ))}
-      {lanes.some(({ failures }) => failures.length > 0) && (
-        <Entry text={t("history>legend>failure")}>
+      {lanes.some(({ spans }) => spans.some(isStopped)) && (
+        <Entry text={t("history>legend>stopped")}>
+          <rect {...swatch} className="history-span" data-look="terminating" data-state="" />
+        </Entry>
+      )}
+      {failures.size > 0 && (
+        <Entry text={[...failures].join(", ")}>
           <Hatching id={patternId} />
           <rect {...swatch} fill={`url(#${patternId})`} />
         </Entry>

@@ -1,5 +1,6 @@
 // Fits the chart's texts into the room that they have.
-import type { Lane } from "../../../world/history/contract.ts"
+import type { Lane, HistoryMark } from "../../../world/history/contract.ts"
+import type { MarkType } from "../../../world/cluster/journal/journal.ts"
 
 /** An estimate for Inter at 12 px, so that the layout needs no browser. */
 export const labelWidth = (text: string): number =>
@@ -19,6 +20,7 @@ export function fitLabel(text: string, width: number): string {
 
 /** Keeps the end of a name, which tells the Pods of a workload apart. */
 export function laneLabel({ name, type, group }: Lane, width: number): string {
+  if (type === "service") return fitLabel(`svc/${name}`, width)
   const suffix = name.slice(name.lastIndexOf("-") + 1)
   const prefix = group.startsWith("deployments/") && type === "pod" ? `${group.split("/").at(-1)}-…` : undefined
   const whole = prefix ? prefix + suffix : name
@@ -34,6 +36,18 @@ export interface PlacedLabel {
 const markRadius = 5
 const padding = 5
 
+/** A mark that would cover one of another type moves just to the right of it. Of crowded ones, some still overlap. */
+export function markPositions(marks: readonly HistoryMark[], x: (at: number) => number): readonly number[] {
+  const pitch = 2 * markRadius + 2
+  let last: { readonly x: number; readonly type: MarkType } | undefined
+  return marks.map(({ at, type }) => {
+    if (type === "sigterm") return x(at)
+    const free = last ? last.x + (last.type === type ? 0 : pitch) : 0
+    last = { x: Math.max(x(at), Math.min(free, x(at) + 2 * pitch)), type }
+    return last.x
+  })
+}
+
 /** The first of the texts that fits between the marks of a span. Failing that, the last one is shortened. */
 export function placeLabel(
   texts: readonly string[],
@@ -41,7 +55,7 @@ export function placeLabel(
   end: number,
   marks: readonly number[],
 ): PlacedLabel | undefined {
-  const inside = marks.filter((x) => x > start - markRadius && x < end + markRadius)
+  const inside = marks.filter((x) => x > start - markRadius && x < end + markRadius).toSorted((a, b) => a - b)
   const gaps = [start - markRadius, ...inside].map((from, i) => {
     const x = from + markRadius + padding
     return { x, width: Math.min(end, (inside[i] ?? Infinity) - markRadius) - x - 1 }

@@ -1,8 +1,8 @@
 import { translateMessage as t } from "../../../messages/format.ts"
 import type { ReactNode } from "react"
-import { delayText, historyMarkText, secondsText } from "../../../messages/history-text.ts"
+import { delayText, historyMarkText, secondsText, delaySettingText } from "../../../messages/history-text.ts"
 import type { Delay, HistoryMark, Interval, Lane, StateSpan } from "../../../world/history/contract.ts"
-import { fitLabel, labelWidth, laneLabel, placeLabel } from "./labels.ts"
+import { fitLabel, labelWidth, laneLabel, placeLabel, markPositions } from "./labels.ts"
 import { MarkGlyph } from "./mark-glyph.tsx"
 import { barHeight } from "./rows.ts"
 import type { TimeScale } from "./scale.ts"
@@ -43,7 +43,7 @@ export function LaneRow({
   readonly onMark: ((lane: Lane, mark: HistoryMark) => void) | undefined
 }): ReactNode {
   const { x, left } = scale
-  const marks = lane.marks.map(({ at }) => x(at))
+  const marks = markPositions(lane.marks, x)
   return (
     <>
       {lane.type !== "value" && <RowLabel text={laneLabel(lane, left - 6)} fullText={lane.name} />}
@@ -62,7 +62,7 @@ export function LaneRow({
         ))}
         {lane.spans.map((span, i) => {
           const [start, end] = [x(span.from), x(span.until)]
-          const label = placeLabel(labelsOf(span, showsNodes, end - start), start, end, marks)
+          const label = placeLabel(labelsOf(span, lane, showsNodes, end - start), start, end, marks)
           return (
             label && (
               <text key={i} x={label.x} y={13} className="history-span-label" data-look={span.look}>
@@ -75,7 +75,7 @@ export function LaneRow({
       {lane.marks.map((mark, i) => (
         <g
           key={i}
-          transform={`translate(${x(mark.at)} ${barHeight / 2})`}
+          transform={`translate(${marks[i]} ${barHeight / 2})`}
           data-mark={mark.type}
           className={onMark && "cursor-help"}
           onClick={() => onMark?.(lane, mark)}
@@ -90,11 +90,15 @@ export function LaneRow({
 }
 
 /** From the most to the least informative. */
-function labelsOf({ state, detail, version, node }: StateSpan, showsNodes: boolean, width: number): readonly string[] {
+function labelsOf(span: StateSpan, { marks }: Lane, showsNodes: boolean, width: number): readonly string[] {
+  const { state, detail, version, node, look, from, until } = span
+  const probe =
+    look === "notReady" && marks.findLast(({ type, at }) => type === "readiness" && at > from - 1 && at < until)
   const join = (...parts: readonly (string | false | undefined)[]): string => parts.filter(Boolean).join(" · ")
   const explained = detail && width > 160 ? [fitLabel(join(state, detail), width - 14)] : []
   return [
     ...explained,
+    ...(probe ? [join(state, version, probe.detail.replace(/^Get "[^"]*": /, ""))] : []),
     join(state, version, showsNodes && node),
     join(state, version?.split(":").at(-1), showsNodes && node),
     state,
@@ -137,7 +141,7 @@ export function DelayRow({
 }): ReactNode {
   const [start, end] = [x(delay.from), x(delay.until)]
   const length = delayText(delay)
-  const setting = fitLabel(` · ${delay.setting}`, right - 12 - labelWidth(length))
+  const setting = fitLabel(` · ${delaySettingText(delay)}`, right - 12 - labelWidth(length))
   return (
     <>
       <path d={`M${start} -1v4H${end}v-4`} fill="none" className="stroke-muted" />

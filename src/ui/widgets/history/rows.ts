@@ -54,7 +54,7 @@ export function highlightsOf(history: ClusterHistory, rowsMax: number): ClusterH
   const traffic = history.traffic.toSorted((a, b) => b.failed - a.failed).slice(0, 1)
   const stacks = history.lanes.some(({ type }) => type === "pod") ? [] : (history.stacks ?? []).slice(0, 1)
   const weightOf = ({ type, spans, marks, failures, requests }: Lane): number =>
-    (failures.length > 0 && type === "node" ? 1_000 : 0) +
+    (failures.length > 0 && type === "node" ? 50 : 0) +
     (requests.some(({ failed }) => failed > 0) ? 100 : 0) +
     marks.length +
     spans.length

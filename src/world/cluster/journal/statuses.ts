@@ -3,7 +3,7 @@ import { pod as podKind } from "../../../core/api/kinds/index.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { controllerOf, type ApiObject } from "../../../core/api/meta.ts"
 import { cellOf } from "../../../core/api/table-cells.ts"
-import { conditionOf, numberAt, textAt, valueAt } from "../../../core/base/json-path.ts"
+import { conditionOf, numberAt, textAt, valueAt, listAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import type { Host } from "../../../core/sim/host.ts"
 import type { KernelApi } from "../../../core/sim/kernel-api.ts"
@@ -13,7 +13,7 @@ import { podLook } from "../pod-look.ts"
 import type { Status } from "./journal.ts"
 
 /** The keys in etcd that have a status. */
-export const journalledKeys = /^(pods|nodes|deployments|statefulsets)\/|^leases\/kube-system\/kube-/
+export const journalledKeys = /^(pods|nodes|deployments|statefulsets|endpoints)\/|^leases\/kube-system\/kube-/
 
 export function objectStatus(kernel: KernelApi, object: JsonObject, before: Status | undefined): Status {
   switch (textAt(object, "kind")) {
@@ -21,6 +21,10 @@ export function objectStatus(kernel: KernelApi, object: JsonObject, before: Stat
       return podStatus(kernel, object as Pod, before)
     case "Node":
       return nodeStatus(object)
+    case "Endpoints":
+      return listAt(object, "subsets").some((subset) => listAt(subset, "addresses").length > 0)
+        ? { state: "Has ready endpoints", look: "ready" }
+        : { state: "No ready endpoints", look: "failed" }
     case "Lease": {
       const [holder] = textAt(object, "spec", "holderIdentity").split("_")
       return holder ? { state: `Leader: ${holder}`, look: "completed" } : { state: "No leader", look: "notReady" }

@@ -11,8 +11,11 @@ import { IconButton } from "../../../widgets/icon-button.tsx"
 import { useText } from "../../../widgets/text.ts"
 import { chooseDisplay } from "../direction.ts"
 import { useHistoryActions } from "./use-history-actions.ts"
+import { useSize } from "../../../widgets/use-size.ts"
 
-const rowsMax = 3
+/** The height of a lane, and that of the actions and the axis together. */
+const rowHeight = 20
+const marginsHeight = 36
 
 const highlightCard = (lane: Lane | undefined): void => setHoveredCard(lane?.type === "node" ? lane.name : lane?.key)
 
@@ -21,6 +24,8 @@ export function HistoryStrip({ isInteractive }: { readonly isInteractive: boolea
   const t = useText()
   const facts = useWorld(({ diagram }) => diagram.history)
   const { playhead, onTime, onMark } = useHistoryActions()
+  const [height, ref] = useSize("clientHeight")
+  const rowsMax = Math.floor((height - marginsHeight) / rowHeight)
   if (facts?.type !== "kept") return null
   const { history, axis } = facts
   return (
@@ -28,7 +33,7 @@ export function HistoryStrip({ isInteractive }: { readonly isInteractive: boolea
       aria-label={t("history>strip")}
       data-testid="history-strip"
       data-no-export
-      className="flex h-30 shrink-0 flex-col gap-x-3 border-t border-line px-3 pt-0.5 @min-[600px]/diagram:h-25 @min-[600px]/diagram:flex-row-reverse [@container_diagram_(height<280px)]:hidden"
+      className="flex shrink-0 flex-col gap-x-3 border-t border-line px-3 pt-0.5 @min-[600px]/diagram:flex-row-reverse [@container_diagram_(height<280px)]:hidden"
     >
       <div className="flex h-5 shrink-0 flex-row-reverse items-center justify-between text-small @min-[600px]/diagram:block @min-[600px]/diagram:h-auto @min-[600px]/diagram:w-24">
         <div className="flex min-h-4 justify-end">
@@ -43,7 +48,7 @@ export function HistoryStrip({ isInteractive }: { readonly isInteractive: boolea
           {failedRequestsText(history)}
         </p>
       </div>
-      <div className="min-w-0 flex-1">
+      <div ref={ref} className="h-19 min-w-0 grow [@container_diagram_(height>560px)]:h-29">
         <HistoryChart
           history={highlightsOf(history, rowsMax)}
           axis={axis}
