@@ -4,7 +4,7 @@ import type { Problem as FieldProblem } from "../core/base/shape/shape.ts"
 import { attemptsIn, isSolution, runAttempts, type Attempt } from "../teaching/lessons/check/attempts.ts"
 import { checkEvidence, evidenceFile, readEvidence } from "../teaching/lessons/check/evidence.ts"
 import type { Observer } from "../teaching/lessons/check/learner.ts"
-import type { Lesson } from "../teaching/lessons/contract.ts"
+import type { ExperimentStep, Lesson } from "../teaching/lessons/contract.ts"
 import { goalsIn } from "../teaching/lessons/lesson-state.ts"
 import { readLesson, readTranslations } from "../teaching/lessons/read/lesson.ts"
 import { frontMatterOf } from "../teaching/lessons/read/split.ts"
@@ -18,6 +18,8 @@ import { lessonProblemText } from "./site/course.ts"
 import { seconds } from "../core/base/time.ts"
 import { isLab } from "../teaching/lessons/labs/folder.ts"
 import { checkLab } from "./check-lab.ts"
+import { checkExperiment } from "../world/experiments/check-experiment.ts"
+import { problemInExperiment } from "../teaching/lessons/read/experiment.ts"
 
 export interface CheckOptions extends Pick<Observer, "onCommand"> {
   readonly seeds: number
@@ -88,8 +90,23 @@ export function checkLesson(
     console.log(`  ${staleClaims.length === 0 ? "✓" : "✗"} ${evidenceFile.padEnd(32)} holds`)
     for (const failure of staleClaims) console.log(`      ${failure}`)
   }
+  const experimentErrors = lesson.steps.flatMap((step) =>
+    step.type === "experiment" && only === undefined ? checkExperimentStep(folder, step, seeds) : [],
+  )
   for (const warning of warnings) console.error(warning)
-  return [...bySeed.flat(), ...(staleClaims ?? [])].some((failure) => failure !== "") ? 1 : 0
+  return [...bySeed.flat(), ...(staleClaims ?? []), ...experimentErrors].some((failure) => failure !== "") ? 1 : 0
+}
+
+/** Prints the result, and returns the errors. */
+function checkExperimentStep(folder: string, { source }: ExperimentStep, seeds: number): readonly string[] {
+  const { errors, warnings } = checkExperiment(source, { seeds })
+  const place = problemInExperiment(source, "spec.experiment", "")
+  console.log(
+    `  ${errors.length === 0 ? "✓" : "✗"} ${source.file.padEnd(32)} ${errors.length === 0 ? "works" : "must work"}`,
+  )
+  for (const message of errors) console.log(`      ${lessonProblemText(folder, { ...place, message })}`)
+  for (const message of warnings) console.error(lessonProblemText(folder, { ...place, field: "warning", message }))
+  return errors
 }
 
 function warnOfUnknownNames(

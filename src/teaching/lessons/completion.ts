@@ -1,5 +1,5 @@
 import type { Lesson } from "./contract.ts"
-import { waits, type LessonState } from "./lesson-state.ts"
+import { waits, type LessonState, isTask } from "./lesson-state.ts"
 import type { LessonRecord } from "./progress.ts"
 
 /**
@@ -7,8 +7,8 @@ import type { LessonRecord } from "./progress.ts"
  * unless the lesson has nothing else.
  */
 export function isCompleted({ steps }: Pick<Lesson, "steps">, { past }: LessonState): boolean {
-  const actions = steps.flatMap((step, i) => (waits(step) ? [{ type: step.type, isDone: past[i] === "done" }] : []))
-  const tasks = actions.filter(({ type }) => type === "check" || type === "attack")
+  const actions = steps.flatMap((step, i) => (waits(step) ? [{ step, isDone: past[i] === "done" }] : []))
+  const tasks = actions.filter(({ step }) => isTask(step))
   return (tasks.length > 0 ? tasks : actions).every(({ isDone }) => isDone)
 }
 
@@ -20,6 +20,7 @@ export function lessonStatus(record: LessonRecord | undefined): LessonStatus {
   if (record.doneAt !== undefined) return "completed"
   const { steps = [], walk } = record
   const last = steps.length - 1
-  const isWaiting = /^(check|predict|run|attack|read)\b[^/]*$/.test(steps[last] ?? "") && walk.past[last] === undefined
+  const isWaiting =
+    /^(check|predict|run|attack|read|experiment)\b[^/]*$/.test(steps[last] ?? "") && walk.past[last] === undefined
   return last >= 0 && walk.open > last && !isWaiting ? "skimmed" : "begun"
 }

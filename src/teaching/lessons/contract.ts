@@ -2,6 +2,8 @@ import type { JsonObject } from "../../core/base/json.ts"
 import type { ExamPool, IncidentPool } from "../practice/assigned.ts"
 import type { Direction } from "../../world/scenarios/direction.ts"
 import type { Panel } from "./panels/contract.ts"
+import type { ExperimentSource } from "../../world/experiments/contract.ts"
+import type { Setting, SettingValues } from "../../world/scenarios/script/experiment.ts"
 
 /** The contents of a lesson's files by relative path: "lesson.md", "start/shop.yaml". Images are `data:` URLs. */
 export type Files = Readonly<Record<string, string>>
@@ -168,6 +170,7 @@ export type Step = {
       readonly hints: readonly (readonly Block[])[]
     }
   | Attack
+  | ExperimentStep
   /** Ends a page of a lab that has nothing to check. It waits until the learner continues. */
   | { readonly type: "read"; readonly id: string; readonly blocks: readonly Block[] }
   | { readonly type: "debrief"; readonly blocks: readonly Block[] }
@@ -192,6 +195,18 @@ export interface Attack {
   readonly speed: number
   /** The rows of the report. */
   readonly goals: readonly { readonly id: string; readonly words: readonly Inline[] }[]
+  readonly blocks: readonly Block[]
+  readonly hints: readonly (readonly Block[])[]
+}
+
+/** Shows an experiment on the stage. It waits until a run meets the goals or, without any, until the learner continues. */
+export interface ExperimentStep {
+  readonly type: "experiment"
+  readonly id: string
+  readonly source: ExperimentSource
+  readonly settings: readonly Setting[]
+  /** Values that meet its goals. Undefined if it has no goals, and so is not a task. */
+  readonly solution: SettingValues | undefined
   readonly blocks: readonly Block[]
   readonly hints: readonly (readonly Block[])[]
 }

@@ -12,7 +12,7 @@ export function expressionsOf(step: Step, { steps }: Pick<Lesson, "steps">): rea
   const { camera = [], callouts = [] } = step.diagram ?? {}
   words.push({ type: "code", text: [...camera.flat(), ...callouts.flatMap(({ card, text }) => [...card, ...text])] })
   if (step.browser) words.push({ type: "code", text: step.browser.url })
-  if (step.type === "check" || step.type === "attack") words.push(...step.hints.flatMap(inlinesIn))
+  if ("hints" in step) words.push(...step.hints.flatMap(inlinesIn))
   if (step.type === "attack") words.push(...step.goals.flatMap((goal) => flattenInlines(goal.words)))
   const explained =
     step.type === "explain" ? steps.find((each) => each.type === "predict" && each.id === step.for) : undefined

@@ -10,7 +10,7 @@ export interface LessonState {
   readonly open: number
   /** The interactive steps that are finished, by index. */
   readonly past: Readonly<Record<number, "done" | "skipped">>
-  /** The learner's guesses, by prediction id. */
+  /** The learner's guesses, and the values that solved an experiment, by the step's id. */
   readonly guesses: Readonly<Record<string, string>>
   /** The value of each expression at the time that its step opened, by step index. */
   readonly values: Readonly<Record<number, Readonly<Record<Expression, string>>>>
@@ -44,7 +44,11 @@ export function resume(lesson: Lesson, state: LessonState): Transition {
 
 /** Whether a step waits for the learner. Later steps open only when it is finished. */
 export const waits = ({ type }: Step): boolean =>
-  type === "predict" || type === "run" || type === "check" || type === "attack" || type === "read"
+  ["predict", "run", "check", "attack", "read", "experiment"].includes(type)
+
+/** Whether a step is checked, and earns a point. */
+export const isTask = (step: Step): boolean =>
+  step.type === "check" || step.type === "attack" || (step.type === "experiment" && step.solution !== undefined)
 
 /** The goals that a step asks for. */
 export function goalsIn(step: Step): readonly string[] {
@@ -83,19 +87,19 @@ export const isAtEnd = (lesson: Lesson, state: LessonState): boolean =>
   state.open === lesson.steps.length && waiting(lesson, state) === undefined
 
 /**
- * Records the learner's guess for a prediction step, replacing any earlier guess, and finishes the step if it is
- * waiting.
+ * Records the learner's guess for a prediction or their answer to an experiment, replacing any earlier one, and finishes
+ * the step if it is waiting.
  */
 export function guess(lesson: Lesson, state: LessonState, step: number, answer: string): Transition {
-  const prediction = lesson.steps[step]
-  if (prediction?.type !== "predict") return [state, []]
+  const asked = lesson.steps[step]
+  if (asked?.type !== "predict" && asked?.type !== "experiment") return [state, []]
   const [next, effects] = finishStep(
     lesson,
-    { ...state, guesses: { ...state.guesses, [prediction.id]: answer } },
+    { ...state, guesses: { ...state.guesses, [asked.id]: answer } },
     step,
     "done",
   )
-  return [next, [{ type: "answer", id: prediction.id, guess: answer }, ...effects]]
+  return [next, [{ type: "answer", id: asked.id, guess: answer }, ...effects]]
 }
 
 /**
@@ -143,12 +147,14 @@ function advance(lesson: Lesson, state: LessonState): Transition {
   return [{ ...state, open }, effects]
 }
 
-/** Whether a step is hidden because it explains a goal or a run that the learner skipped. */
+/** Whether a step is hidden because it explains a goal, an experiment or a run that the learner skipped. */
 export function isHidden({ steps }: Lesson, { past }: LessonState, step: Step): boolean {
   if (step.type !== "explain") return false
   const previous = steps.slice(0, steps.indexOf(step)).findLastIndex(waits)
-  const isExplained = (each: Step, index: number): boolean =>
-    each.type === "check" ? each.goal === step.for : each.type === "run" && index === previous
+  const isExplained = (each: Step, index: number): boolean => {
+    if (each.type === "experiment") return each.id === step.for
+    return each.type === "check" ? each.goal === step.for : each.type === "run" && index === previous
+  }
   return steps.some((each, index) => past[index] === "skipped" && isExplained(each, index))
 }
 

@@ -4,6 +4,8 @@ import type { Lesson, Step } from "./contract.ts"
 function labelOf(step: Step): string {
   if (step.type === "check") return `check:${step.goal}`
   if (step.type === "explain") return `explain:${step.for}`
+  // An id alone must tell whether its step earns a point.
+  if (step.type === "experiment" && !step.solution) return `read:${step.id}`
   return "id" in step ? `${step.type}:${step.id}` : step.type
 }
 
@@ -30,7 +32,7 @@ export const nameInId = (id: string): string => id.replaceAll(/^\w+:|#\d+$/g, ""
 
 /** The ids of the steps that earn a point: the checked tasks, or the predictions of a lesson that has none. */
 export function tasksAmong(ids: readonly string[]): readonly string[] {
-  const checked = ids.filter((id) => /^(check|attack):[^/]*$/.test(id))
+  const checked = ids.filter((id) => /^(check|attack|experiment):[^/]*$/.test(id))
   return checked.length > 0 ? checked : ids.filter((id) => /^predict:[^/]*$/.test(id))
 }
 

@@ -1,14 +1,14 @@
 // Which tasks count towards mastery, and how they are stored. Like attempts at the task bank, they are kept among the
 // results of scenarios, so that restarting a lesson, merging two files or using an older release loses none.
 import type { Lesson, Step } from "./contract.ts"
-import { waits } from "./lesson-state.ts"
+import { waits, isTask } from "./lesson-state.ts"
 import type { LessonRecord, Progress } from "./progress.ts"
 
 type Steps = Pick<Lesson, "steps" | "lab">
 
 /** The id of a checked task, under which its hints are counted; undefined for any other step. */
 export const taskIdOf = (step: Step): string | undefined =>
-  step.type === "check" ? step.goal : step.type === "attack" ? step.id : undefined
+  step.type === "check" ? step.goal : isTask(step) && "id" in step ? step.id : undefined
 
 /** Whether the task hands over its solution: as code in its own text, or as a button. */
 export function isGuided({ steps, lab }: Steps, task: number): boolean {

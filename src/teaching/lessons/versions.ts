@@ -24,7 +24,7 @@ export function setupId({ cluster, script, originalSetup }: Lesson): string {
 
 /** Whether the lesson still has these tasks, questions, runs and marks, in the same order. */
 function hasSteps(lesson: Lesson, ids: readonly string[]): boolean {
-  const expected = ids.filter((id) => /^(check|attack|predict|mark|run)[^/]*$/.test(id))
+  const expected = ids.filter((id) => /^(check|attack|experiment|predict|mark|run)[^/]*$/.test(id))
   const kept = stepIds(lesson).filter((id) => expected.includes(id))
   return kept.join() === expected.join()
 }

@@ -49,7 +49,13 @@ export function hasOtherRules(lesson: Lesson, recording: LessonRecording): boole
 export const goalNames = (script: JsonObject): readonly string[] =>
   listAt(script, "goals").map((goal) => textAt(goal, "name"))
 
-const marksOf = ({ marks }: JsonObject): readonly string[] => (Array.isArray(marks) ? marks.map(String) : [])
+/** The recorded answers to a prediction or an experiment. */
+export const answersTo = ({ branches }: Saved, id: string): readonly string[] =>
+  branches
+    .flatMap(({ inputs }) => inputs)
+    .flatMap(({ body }) => (body.type === "play/answer" && body.id === id ? [body.answer] : []))
+
+export const marksOf = ({ marks }: JsonObject): readonly string[] => (Array.isArray(marks) ? marks.map(String) : [])
 
 /** The name that a mark or attack of one script has in another: its own, or a new one in the same place. */
 export function markIn(to: JsonObject, from: JsonObject, mark: string): string {

@@ -3,14 +3,14 @@ import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
 import { goalsIn, isRequirement } from "../../teaching/lessons/lesson-state.ts"
 import { realign } from "../../teaching/lessons/realign.ts"
 import type { LessonWork } from "../protocol/class-sheet.ts"
-import { isScenarioInput } from "../../world/scenarios/inputs.ts"
 import type { Saved } from "../../core/sim/recording.ts"
 import type { JsonObject } from "../../core/base/json.ts"
-import { formerId, goalNames, hasOtherRules, type LessonRecording } from "./lesson-recordings.ts"
+import { formerId, goalNames, hasOtherRules, type LessonRecording, answersTo, marksOf } from "./lesson-recordings.ts"
 import { provenAsBegun, provenGoals, seenGoals } from "./lesson-replay.ts"
 import { clustersOf, earnedTasks, type LessonRecord } from "../../teaching/lessons/progress.ts"
 import { nameInId, tasksAmong } from "../../teaching/lessons/step-ids.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
+import { solvesExperiment } from "./lesson-experiments.ts"
 
 export type Outcome =
   | "passed"
@@ -52,13 +52,12 @@ export function judgeTasks(
     recordings,
     goals.filter((goal) => !proven.has(goal)),
   )
-  const passed = claims.filter(
-    ({ step, name, mayCount }) =>
-      mayCount &&
-      (step.type === "predict"
-        ? recordings.some(({ saved }) => firstAnswer(saved, name) !== undefined)
-        : goalsIn(step).every((goal) => proven.has(goal) || asBegun.has(goal))),
-  )
+  function isProven({ step, name }: Claim): boolean {
+    if (step.type === "predict") return recordings.some(({ saved }) => firstAnswer(saved, name) !== undefined)
+    if (step.type === "experiment") return recordings.some((recording) => solvesExperiment(step, recording))
+    return goalsIn(step).every((goal) => proven.has(goal) || asBegun.has(goal))
+  }
+  const passed = claims.filter((claim) => claim.mayCount && isProven(claim))
 
   const earlier = recordings.filter((recording) => hasOtherRules(lesson, recording))
   const recordedGoals = new Set(earlier.flatMap(({ scripts }) => scripts.flatMap(goalNames)))
@@ -103,7 +102,9 @@ function claimsOf(lesson: Lesson, record: LessonRecord, recordings: readonly Les
     const ids = [...new Set([id, ...scripts.flatMap((script) => formerId(lesson, step, script) ?? [])])]
     const wasShown = ids.some((each) => record.steps?.includes(each))
     const lacksIt = (script: JsonObject): boolean =>
-      !goalsIn(step).some((goal) => goalNames(script).includes(goal)) && !formerId(lesson, step, script)
+      step.type === "experiment"
+        ? !marksOf(script).includes(step.id)
+        : !goalsIn(step).some((goal) => goalNames(script).includes(goal)) && !formerId(lesson, step, script)
     const own = ids.flatMap((each) => earned[each] ?? [])
     const isNew = step.type === "predict" ? record.doneAt !== undefined && own.length === 0 : scripts.some(lacksIt)
     const isImplied = own.length === 0 && record.doneAt !== undefined && wasShown && !isNew
@@ -121,8 +122,4 @@ function claimsOf(lesson: Lesson, record: LessonRecord, recordings: readonly Les
   })
 }
 
-export function firstAnswer(saved: Saved, prediction: string): string | undefined {
-  for (const { body } of saved.branches.flatMap(({ inputs }) => inputs))
-    if (isScenarioInput(body) && body.type === "play/answer" && body.id === prediction) return body.answer
-  return undefined
-}
+export const firstAnswer = (saved: Saved, prediction: string): string | undefined => answersTo(saved, prediction)[0]

@@ -170,6 +170,8 @@ function werePassed(ids: readonly string[], shown: readonly string[], recordings
   const attacks = namesOfType("attack")
   const ofAttacks = attacks.length > 0 ? recorded.filter((goal) => !shown.includes(`check:${goal}`)) : []
   return (
+    // A recording lacks the file of an experiment, so one that was removed cannot be run.
+    namesOfType("experiment").length === 0 &&
     seenGoals(recordings, namesOfType("check")).size === new Set(namesOfType("check")).size &&
     seenGoals(recordings, ofAttacks).size >= attacks.length &&
     namesOfType("predict").every((name) => recordings.some(({ saved }) => firstAnswer(saved, name) !== undefined))

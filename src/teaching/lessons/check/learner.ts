@@ -28,6 +28,7 @@ import { isInCluster } from "./highlights.ts"
 import { buttonCommand, shownCommands } from "./shown-code.ts"
 import { hasHappened } from "../runs.ts"
 import { panelContent } from "../panels/content.ts"
+import { writeAnswer } from "../experiment-answer.ts"
 
 const runTimeout = minutes(30)
 /** Long enough for the slowest common process: evicting the Pods of a dead node. */
@@ -68,6 +69,8 @@ export class Learner {
   readonly #marks = new Map<string, HeadlessCluster>()
   /** Whether each name that the lesson has highlighted was ever in the cluster. */
   readonly #highlights = new Map<string, boolean>()
+  /** A learner who does nothing does not solve experiments either. */
+  readonly #isIdle: boolean
   #pausedAt: number | undefined
   #stage: HeadlessCluster
   #walk: LessonState = { open: 0, past: {}, guesses: {}, values: {} }
@@ -81,6 +84,7 @@ export class Learner {
     pause?: Micros,
   ) {
     this.#readingPause = pause
+    this.#isIdle = actions.length === 0
     this.#lesson = lesson
     this.#observer = observer
     this.#answers = new Map(actions.flatMap((action) => (action.type === "answer" ? [[action.id, action.choice]] : [])))
@@ -241,12 +245,17 @@ export class Learner {
     const position = this.#position ?? -1
     const step = this.#lesson.steps[position]
     if (step?.type === "run") this.#watch(step)
-    if (step?.type === "predict") this.#pause()
+    if (step?.type === "predict" || step?.type === "experiment") this.#pause()
     this.#logPanels()
     for (const { name } of this.#goals) this.#observer.log?.(`goal ${name} passed`)
-    const answer = step?.type === "predict" ? this.#answers.get(step.id) : undefined
+    const answer = this.#answerTo(step)
     if (answer !== undefined) this.#advance(guess(this.#lesson, this.#walk, position, answer))
     else this.#advance(finishStep(this.#lesson, this.#walk, position, step?.type === "predict" ? "skipped" : "done"))
+  }
+
+  #answerTo(step: Step | undefined): string | undefined {
+    if (step?.type === "experiment") return step.solution && writeAnswer(step, step.solution)
+    return step?.type === "predict" ? this.#answers.get(step.id) : undefined
   }
 
   #watch({ until, expect = "true" }: Extract<Step, { type: "run" }>): void {
@@ -311,6 +320,7 @@ export class Learner {
   }
 
   get #hasPassed(): boolean {
+    if (this.#isIdle && this.#step?.type === "experiment" && this.#step.solution) return false
     return this.#goals.every(({ state }) => state === "passed")
   }
 

@@ -4,6 +4,7 @@ import { isDirection, withDirective } from "./direction.ts"
 import { templateOf, type Markdown, type Node, type NodeOf } from "./markdown.ts"
 import { blocksOf, lineOf, inlinesOf, type ReportProblem } from "./blocks.ts"
 import { isPanelsDirective, readPanelIds } from "./panels.ts"
+import { experimentSourceIn, readExperimentFile } from "./experiment.ts"
 
 /** A step with its starting line in the file. */
 export type LocatedStep = Step & { readonly line: number }
@@ -63,6 +64,7 @@ const directives: Readonly<Record<string, DirectiveSpec>> = {
     read: ({ text, blocks }) => ({ type: "check", goal: text("goal"), title: text("title"), blocks, hints: [] }),
   },
   attack: { needs: ["id"], takes: ["speed"], hasList: true, read: readAttack },
+  experiment: { needs: ["id", "file"], takes: [], read: readExperimentStep },
   hint: { needs: [], takes: ["for"], read: ({ text, blocks }) => ({ type: "hint", for: text("for"), blocks }) },
   debrief: { needs: [], takes: [], read: ({ blocks }) => ({ type: "debrief", blocks }) },
 }
@@ -141,6 +143,17 @@ function readSpotlight({ text, template, blocks, report, line }: DirectiveContex
     wish: words === "" ? undefined : { words, line: text("line") === "" ? undefined : template("line") },
     blocks,
   }
+}
+
+function readExperimentStep({ text, blocks, report, line, source: { files } }: DirectiveContext): Step {
+  const [id, file] = [text("id"), text("file")]
+  if (!/^([a-z][a-z\d-]{0,59})?$/.test(id))
+    report(line, "must start with a letter, and have at most 60 lowercase letters, digits and hyphens", "id")
+  if (file !== "" && (file.includes("/") || !Object.hasOwn(files, file)))
+    report(line, `there is no file ${file} beside lesson.md`, "file")
+  const source = experimentSourceIn(files, file)
+  const { settings, solution } = readExperimentFile(source)
+  return { type: "experiment", id, source, settings, solution, blocks, hints: [] }
 }
 
 const speeds = { usual: 10, max: 1_000 } as const

@@ -12,6 +12,7 @@ import { splitLesson, readFrontMatter, type ParsedFrontMatter } from "./split.ts
 import { readScript } from "./script.ts"
 import type { ReportProblem } from "./blocks.ts"
 import { canonicalTag } from "../../../core/base/language.ts"
+import { experimentProblems } from "./experiment.ts"
 
 /** Collects the problems of one file. */
 export interface ProblemLog {
@@ -51,6 +52,7 @@ export function assembleLesson(
 ): Lesson | undefined {
   const located = stepsIn(source, report)
   const steps = assembleSteps(located, read, report)
+  problems.push(...experimentProblems(steps))
   const scripted = readScript(files, file, read, steps)
   if ("problems" in scripted) return void problems.push(...scripted.problems)
   for (const { expression, line, condition } of [

@@ -3,7 +3,7 @@ import type { Catalog, DrillTitle, Files, LessonTitle, Library } from "../contra
 import { indexFile, locateInIndex, pathsOf, readIndex } from "./course-index.ts"
 import { goalsOf } from "./front-matter.ts"
 import { frontMatterOf } from "./split.ts"
-import { lessonReferences, mappingIn, scenarioReferences } from "./references.ts"
+import { lessonReferences, mappingIn, scenarioReferences, experimentFilesIn } from "./references.ts"
 import { resolveSyllabus, type Sources } from "./syllabus.ts"
 import { idOf, isLab, isLabIndex, labIndexFile, structureFile, withFolderName } from "../labs/folder.ts"
 import { readLabIndex } from "../labs/index-file.ts"
@@ -160,5 +160,7 @@ function isDrill(files: Files, path: string): boolean {
   if (messagesFile.test(path)) return false
   const isOfLesson =
     Object.hasOwn(files, path.replace(/scenario\.yaml$/, "lesson.md")) && path.endsWith("scenario.yaml")
-  return !isOfLesson && /\bkind["']?:\s*["']?Scenario\b/.test(files[path] ?? "")
+  if (isOfLesson || !/\bkind["']?:\s*["']?Scenario\b/.test(files[path] ?? "")) return false
+  const folder = directoryOf(path)
+  return !experimentFilesIn(files[resolve(folder, "lesson.md")] ?? "").some((file) => resolve(folder, file) === path)
 }

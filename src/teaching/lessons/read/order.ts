@@ -7,7 +7,7 @@ import { goalsOf } from "./front-matter.ts"
 import type { ParsedFrontMatter } from "./split.ts"
 import type { ReportProblem } from "./blocks.ts"
 
-/** Checks the steps' references. Returns the steps in order, with the hints attached to their checks and attacks. */
+/** Checks the steps' references. Returns the steps in order, with the hints attached to their tasks. */
 export function assembleSteps(
   found: readonly (LocatedStep | Hint)[],
   { head, lineOf }: ParsedFrontMatter,
@@ -37,7 +37,7 @@ export function assembleSteps(
           ...step,
           hints: [...hintsAfter(line, step.goal, found), ...(step.goal === goals.at(-1)?.id ? lastHints : [])],
         }
-      : step.type === "attack"
+      : "hints" in step
         ? { ...step, hints: hintsAfter(line, undefined, found) }
         : step,
   )
@@ -45,15 +45,14 @@ export function assembleSteps(
 
 /**
  * The hints for the check on `line`: those that name its goal, and those that name no goal and lie between it and the
- * next check or attack.
+ * next check, attack or experiment.
  */
 function hintsAfter(
   line: number,
   goal: string | undefined,
   found: readonly (LocatedStep | Hint)[],
 ): readonly (readonly Block[])[] {
-  const next =
-    found.find((step) => (step.type === "check" || step.type === "attack") && step.line > line)?.line ?? Infinity
+  const next = found.find((step) => "hints" in step && step.line > line)?.line ?? Infinity
   return found.flatMap((step) =>
     step.type === "hint" && (step.for === goal || (step.for === "" && step.line > line && step.line < next))
       ? [step.blocks]
@@ -85,7 +84,8 @@ function checkStep(
       if (
         !before.some(
           (each) =>
-            (each.type === "predict" && each.id === step.for) || (each.type === "check" && each.goal === step.for),
+            ((each.type === "predict" || each.type === "experiment") && each.id === step.for) ||
+            (each.type === "check" && each.goal === step.for),
         )
       )
         reportOnStep(`no prediction or check ${step.for} comes before its explanation`, "for")
@@ -103,6 +103,10 @@ function checkStep(
         else if (goal.since === undefined || goal.within === undefined)
           reportOnStep(`the goal ${id} needs since and within, so that the attack decides it`)
       }
+      return
+    case "experiment":
+      if ([...before, ...after, ...goals].some((each) => "id" in each && each.id === step.id))
+        reportOnStep(`${step.id} is already in use`, "id")
       return
     case "words":
     case "read":

@@ -5,6 +5,7 @@ import type { Files } from "../contract.ts"
 import { readMarkdown, type Node } from "./markdown.ts"
 import { frontMatterOf, splitLesson } from "./split.ts"
 import { imagePathOf } from "./blocks.ts"
+import { withSettings } from "../../../world/scenarios/script/with-settings.ts"
 
 /** The first document of a YAML text, or an empty mapping. */
 export function mappingIn(text: string): JsonObject {
@@ -15,8 +16,23 @@ export function mappingIn(text: string): JsonObject {
 /** The manifests that a scenario names. */
 export function scenarioReferences({ spec }: JsonObject): readonly string[] {
   const names: string[] = []
-  if (isObject(spec)) withFiles(spec, (name) => void names.push(name))
-  return names
+  const note = (name: string): undefined => void names.push(name)
+  if (!isObject(spec)) return []
+  if (spec["experiment"] === undefined) withFiles(spec, note)
+  // A setting of an experiment may choose a file.
+  const filled = withSettings(spec, note, {})
+  for (const { name, control, values } of ("chosen" in filled && filled.chosen?.settings) || [])
+    if (control === "choices") for (const value of values) withSettings(spec, note, { [name]: value })
+  return [...new Set(names)]
+}
+
+/** The scenario files that the `experiment` directives of a lesson.md name. */
+export function experimentFilesIn(text: string): readonly string[] {
+  if (!text.includes("::experiment")) return []
+  const { root } = readMarkdown(splitLesson(text, () => undefined)?.body ?? "")
+  return root.children.flatMap(
+    (node) => ("name" in node && node.name === "experiment" && node.attributes?.["file"]) || [],
+  )
 }
 
 /** The files that a lesson needs in a browser, whether or not its folder has them. Solutions are not among them. */
@@ -26,10 +42,14 @@ export function lessonReferences(folder: Files): readonly string[] {
     if (!/^lesson(\.[\w-]+)?\.md$/.test(name)) return []
     const { scenario, start = [] } = frontMatterOf(text)?.head ?? {}
     const body = splitLesson(text, () => undefined)?.body ?? ""
+    const scenarios = [...(scenario ? [scenario] : []), ...experimentFilesIn(text)]
     return [
       name,
       ...start.map((manifest) => `start/${manifest}`),
-      ...(scenario ? [scenario, ...scenarioReferences(mappingIn(folder[scenario] ?? ""))] : []),
+      ...scenarios.flatMap((file) => [
+        file,
+        ...scenarioReferences(mappingIn(Object.hasOwn(folder, file) ? (folder[file] ?? "") : "")),
+      ]),
       ...(body.includes("![") ? readMarkdown(body).root.children.flatMap(imagesIn) : []),
     ]
   })

@@ -43,7 +43,11 @@ export function readScript(
     ...(head.let && { let: { ...(spec["let"] as JsonObject | undefined), ...head.let } }),
     lesson: head.id,
     title: head.title,
-    marks: steps.flatMap((step) => (step.type === "mark" || step.type === "attack" ? [step.id] : [])),
+    marks: [
+      ...steps.flatMap((step) => (step.type === "mark" || step.type === "attack" ? [step.id] : [])),
+      // These are never set. They tell the grader which experiments the student's version had as tasks.
+      ...steps.flatMap((step) => (step.type === "experiment" && step.solution ? [step.id] : [])),
+    ],
     manifests: [...(manifests as readonly Json[]), ...start.map((name) => ({ name, text: files[name] ?? "" }))],
     goals: [...goals.map(scriptGoalOf), ...(more as readonly Json[])],
   }

@@ -1,7 +1,9 @@
-// The texts of a lesson that are not in its Markdown: feedback, a scenario's messages, and the labels of panels.
+// The texts of a lesson that are not in its Markdown: feedback, a scenario's messages, and the labels of panels and
+// experiments.
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import type { Lesson } from "../contract.ts"
 import type { Panel } from "../panels/contract.ts"
+import { mapLabels } from "./experiment.ts"
 
 type Translate = (text: string) => string
 
@@ -36,6 +38,9 @@ export function mapMessages(lesson: Lesson, translate: Translate): Lesson {
   })
   return {
     ...lesson,
+    steps: lesson.steps.map((step) =>
+      step.type === "experiment" ? { ...step, source: mapLabels(step.source, translate) } : step,
+    ),
     script: mapSay(script, translate) as JsonObject,
     panels: panels && Object.fromEntries(Object.entries(panels).map(([id, panel]) => [id, mapPanel(panel)])),
     diagram: diagram?.callouts

@@ -11,6 +11,7 @@ import { isFullCopy, sourceIdOf, translationShape, type TranslationFile } from "
 import { mergeMarkdown } from "./merge.ts"
 import { mapMessages, messagesOf } from "./messages.ts"
 import { goalsIn } from "../lesson-state.ts"
+import { experimentProblems } from "../read/experiment.ts"
 
 export interface Translated {
   /** Undefined if there are problems. */
@@ -78,6 +79,7 @@ function readTextOnly(files: Files, original: Lesson, log: ProblemLog, warn: Rep
   const lesson = mapMessages({ ...assembled, title, summary, originalSetup: setupId(original) }, translate)
   const scenario = readScenario(lesson.script)
   if ("problems" in scenario) for (const { message } of scenario.problems) report(line, message, "messages")
+  for (const { field, message } of experimentProblems(lesson.steps)) report(line, `${field}: ${message}`, "messages")
   return lesson
 }
 
@@ -112,6 +114,7 @@ function rulesOf(lesson: Lesson): JsonObject {
   const { goals = [], let: values = {} } = mapMessages(lesson, () => "").script
   const steps = lesson.steps.flatMap((step): readonly Json[] => {
     if (step.type === "predict") return [[step.id, JSON.stringify(step.truth), itemIds(lesson).get(step.id) ?? ""]]
+    if (step.type === "experiment") return [[step.id, step.source.file]]
     return step.type === "run" ? [step.until] : goalsIn(step)
   })
   return { "id or cluster": [lesson.id, lesson.cluster], goals: [goals, values], "tasks, questions or runs": steps }

@@ -1,0 +1,54 @@
+// The scenario file that an `experiment` directive names.
+import { positionsIn } from "../../../core/api/yaml-positions.ts"
+import { listAt, valueAt } from "../../../core/base/json-path.ts"
+import { readScenarioFile } from "../../../world/cluster/scenario-file.ts"
+import type { ExperimentSource } from "../../../world/experiments/contract.ts"
+import type { SettingValues } from "../../../world/scenarios/script/experiment.ts"
+import type { ExperimentStep, Files, Problem, Step } from "../contract.ts"
+import { mappingIn, scenarioReferences } from "./references.ts"
+
+/** The file and its manifests, as far as the lesson's folder has them. */
+export function experimentSourceIn(folder: Files, file: string): ExperimentSource {
+  const isPresent = (name: string): boolean => Object.hasOwn(folder, name)
+  const names = isPresent(file) ? [file, ...scenarioReferences(mappingIn(folder[file] ?? ""))] : []
+  return { file, files: Object.fromEntries(names.filter(isPresent).map((name) => [name, folder[name] ?? ""])) }
+}
+
+export const problemInExperiment = ({ file, files }: ExperimentSource, field: string, message: string): Problem => ({
+  file,
+  line: positionsIn(files[file] ?? "")(field).line,
+  field,
+  message,
+})
+
+interface ExperimentRead extends Pick<ExperimentStep, "settings" | "solution"> {
+  readonly problems: readonly Problem[]
+}
+
+const invalid = (...problems: readonly Problem[]): ExperimentRead => ({ settings: [], solution: undefined, problems })
+
+/** A missing file is a problem of the directive, and is not reported here. */
+export function readExperimentFile(source: ExperimentSource): ExperimentRead {
+  const { file, files } = source
+  const contentOf = (name: string): string | undefined => (Object.hasOwn(files, name) ? files[name] : undefined)
+  const text = contentOf(file)
+  if (text === undefined) return invalid()
+  const read = readScenarioFile(text, contentOf)
+  if ("problems" in read)
+    return invalid(...read.problems.map(({ line, path, message }) => ({ file, line, field: path, message })))
+  const { chosen, script } = read.scenario
+  const refuse = (field: string, message: string): ExperimentRead =>
+    invalid(problemInExperiment(source, field, message))
+  if (!chosen) return refuse("spec", "this scenario is not an experiment: add spec.experiment")
+  const { settings } = chosen
+  if (listAt(script, "goals").length === 0) return { settings, solution: undefined, problems: [] }
+  const solution = valueAt(script, ["experiment", "solution"]) as SettingValues | undefined
+  if (!solution) return refuse("spec.experiment", "in a lesson, an experiment with goals needs a solution")
+  const solved = readScenarioFile(text, contentOf, solution)
+  return "problems" in solved
+    ? refuse("spec.experiment.solution", solved.problems.map(({ message }) => message).join("; "))
+    : { settings, solution, problems: [] }
+}
+
+export const experimentProblems = (steps: readonly Step[]): readonly Problem[] =>
+  steps.flatMap((step) => (step.type === "experiment" ? readExperimentFile(step.source).problems : []))

@@ -1,0 +1,21 @@
+import { equalJson, isObject, type Json } from "../../../core/base/json.ts"
+import type { ExperimentSource } from "../../../world/experiments/contract.ts"
+import { mappingIn } from "../read/references.ts"
+
+/** The paths of the texts that a figure shows. */
+const labelPath =
+  /^\.spec\.(title|(timeline|goals)\.\d+\.title|experiment\.(settings|readouts|plots)\.\w+\.(label|unit))$/
+
+/** The experiment with its titles, labels and units translated. */
+export function mapLabels(source: ExperimentSource, translate: (text: string) => string): ExperimentSource {
+  function map(value: Json, path: string): Json {
+    if (Array.isArray(value)) return (value as readonly Json[]).map((item, i) => map(item, `${path}.${i}`))
+    if (isObject(value))
+      return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, map(inner, `${path}.${name}`)]))
+    return typeof value === "string" && labelPath.test(path) ? translate(value) : value
+  }
+  const { file, files } = source
+  const original = mappingIn(files[file] ?? "")
+  const translated = map(original, "")
+  return equalJson(original, translated) ? source : { file, files: { ...files, [file]: JSON.stringify(translated) } }
+}
