@@ -3,7 +3,7 @@
 import { setTimeout as delay } from "node:timers/promises"
 import type { Locator, Page } from "playwright"
 import type { Action } from "../../src/teaching/lessons/check/actions.ts"
-import type { Lesson, Prediction } from "../../src/teaching/lessons/contract.ts"
+import type { ExperimentStep, Lesson, Prediction } from "../../src/teaching/lessons/contract.ts"
 import type { Progress } from "../../src/teaching/lessons/progress.ts"
 import { flushFocusChanges, press } from "../support/keyboard.ts"
 import { chooseAction, pressIfOffered } from "../support/page.ts"
@@ -127,9 +127,11 @@ export class Controls {
     return this.#runUntil("time passes", async () => (await this.now()) >= time)
   }
 
-  /** Lets a run, task or attack finish. */
+  /** Lets a run, task, attack or experiment finish. */
   async runUntilDone(step: number): Promise<void> {
-    const { type } = this.#lesson.steps[step] ?? {}
+    const current = this.#lesson.steps[step]
+    const type = current?.type
+    if (current?.type === "experiment") await this.#solve(current)
     if (type === "run") await this.#control("ahead").click()
     if (type === "attack") await this.#control("start-attack").click()
     const isDone = async (): Promise<boolean> => {
@@ -156,6 +158,18 @@ export class Controls {
       await delay(100)
     }
     if (hasSpedUp && (await readClock(this.#page)).speed > 1) await pressIfOffered(this.#control("decide"))
+  }
+
+  async #solve({ settings, solution }: ExperimentStep): Promise<void> {
+    const figure = this.#control("experiment")
+    await figure.locator("[data-testid=run-first][data-status=done]").waitFor({ timeout: timeout(90) })
+    if (!solution) return this.#control("finish-experiment").click()
+    for (const [index, { name, control, values, initial }] of settings.entries()) {
+      const field = figure.locator("input[type=range], fieldset").nth(index)
+      const value = solution[name] ?? initial
+      if (control === "slider") await field.fill(String(value))
+      else await field.getByRole("radio").nth(values.indexOf(value)).check()
+    }
   }
 
   async #expand(step: number): Promise<void> {

@@ -11,6 +11,7 @@ export const editor = {
   saveHint: "Save this file on the laptop (Ctrl+Enter)",
   deploy: "Deploy",
   deployHint: "Save this operator and run it in a Pod (Ctrl+Enter)",
+  experimentExample: "Experiment: how long a broken Pod gets requests",
   operatorExample: "An operator in JavaScript",
   play: "Run",
   playHint: "Run this scenario in a new cluster (Ctrl+Enter)",

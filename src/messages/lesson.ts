@@ -76,6 +76,15 @@ export const lesson = {
     near: "Your prediction was close",
     wrong: "Not what you predicted",
   },
+  experiment: {
+    title: "Experiment",
+    open: "Change the settings until a run meets every goal.",
+    separate: "The experiment does not change your cluster.",
+    ownCluster: "Your cluster",
+    show: "Show experiment",
+    showDiagram: "Show diagram",
+    close: "Close experiment",
+  },
   check: {
     title: "Your turn",
     ask: "Check",

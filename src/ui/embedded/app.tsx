@@ -16,6 +16,7 @@ import { Workspace } from "../app/layout/workspace.tsx"
 import { PageButton } from "../tools/actions/page-button.tsx"
 import { pageActions } from "../tools/actions/page-actions.ts"
 import { PlayButton, UnusualSpeed } from "../stage/timeline/playback.tsx"
+import { useIsExperimentShown } from "../view-state/staged-experiment.ts"
 
 interface Props {
   readonly panes: readonly Tab[]
@@ -29,6 +30,7 @@ interface Props {
 
 /** The embedded page: the diagram, the timeline, and the panes that its author chose. A SCORM package has the site's layout. */
 export function EmbeddedApp({ panes, hasHint, reset, openInNewTab }: Props) {
+  const showsExperiment = useIsExperimentShown()
   const sheet = useSettings((state) => state.sheet)
   return (
     <div data-layout="compact" className="flex h-full flex-col">
@@ -44,7 +46,10 @@ export function EmbeddedApp({ panes, hasHint, reset, openInNewTab }: Props) {
           <Header reset={reset} openInNewTab={openInNewTab} />
           <EmbeddedMain panes={panes} hasHint={hasHint} />
           {/* The time controls take two rows on a phone, which a docked terminal cannot spare. */}
-          <div className={sheet === "terminal" ? "[@media(max-width:560px)_and_(max-height:559px)]:hidden" : ""}>
+          <div
+            hidden={showsExperiment}
+            className={sheet === "terminal" ? "[@media(max-width:560px)_and_(max-height:559px)]:hidden" : ""}
+          >
             <Timeline
               playback={
                 <>

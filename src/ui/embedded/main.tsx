@@ -6,6 +6,7 @@ import { paneOf, type Tab } from "../view-state/panes.ts"
 import { MaximizeButton } from "../widgets/pane-bar.tsx"
 import { BrowserResponses } from "../tools/browser/index.tsx"
 import { ScenarioFailureBanner } from "./scenario-failure-banner.tsx"
+import { useIsExperimentShown } from "../view-state/staged-experiment.ts"
 
 /**
  * The height classes of the tabbed pane below the diagram (the sheet). `writing` is for the editor, charts and
@@ -35,6 +36,7 @@ export function EmbeddedMain({ panes, hasHint }: { readonly panes: readonly Tab[
   const sheet = useSettings((state) => (state.sheet === "diagram" ? (panes[0] ?? "events") : state.sheet))
   // Also show a pane that the user opens, even if the author left it out, unless the author chose no panes at all.
   const tabs = panes.length === 0 || panes.includes(sheet) ? panes : [...panes, sheet]
+  const showsExperiment = useIsExperimentShown()
   const isAsked = useSettings(({ whyQuestion }) => whyQuestion !== undefined)
   const writing =
     (sheet === "details" && isAsked) ||
@@ -57,9 +59,9 @@ export function EmbeddedMain({ panes, hasHint }: { readonly panes: readonly Tab[
         <div className="min-h-0 flex-1">
           <DiagramArea />
         </div>
-        {sheet === "lesson" && <BrowserResponses />}
+        {sheet === "lesson" && !showsExperiment && <BrowserResponses />}
         {/* Above a terminal in a low frame, the diagram needs the room. */}
-        <div className={isTerminal ? "[@media(max-height:559px)]:hidden" : ""}>
+        <div hidden={showsExperiment} className={isTerminal ? "[@media(max-height:559px)]:hidden" : ""}>
           <CaptionStrip hasHint={hasHint} />
         </div>
       </div>

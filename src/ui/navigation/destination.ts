@@ -1,7 +1,7 @@
 import { randomId } from "../platform/random-id.ts"
 import { scenarioActivity } from "../cluster/saving/activity.ts"
 import type { JsonObject } from "../../core/base/json.ts"
-import type { Assignment, DrillTitle, LessonAssignment } from "../../teaching/lessons/contract.ts"
+import type { Assignment, DrillTitle, Files, LessonAssignment } from "../../teaching/lessons/contract.ts"
 import type { ScenarioRead, ScenarioSetup } from "../../worker/protocol/lesson.ts"
 import type { Source } from "../../worker/protocol/time.ts"
 
@@ -56,6 +56,8 @@ export type Destination =
       readonly speed?: number
       readonly exam?: { readonly student: string; readonly attempt: number }
     }
+  /** The sandbox, with an experiment on its stage and in its editor. `files` has the manifests that it names. */
+  | { readonly type: "experiment"; readonly text: string; readonly files: Files }
   /** The scenario pane, beside the cluster that is running. */
   | { readonly type: "current-run" }
   | { readonly type: "leave-exam" }

@@ -1,6 +1,7 @@
 import type { Lesson, Problem } from "../../teaching/lessons/contract.ts"
 import type { ScenarioRead, ScenarioSetup } from "../../worker/protocol/lesson.ts"
 import type { Destination, Page, ScenarioSource } from "./destination.ts"
+import type { StagedExperiment } from "../view-state/staged-experiment.ts"
 
 /** A scenario file that cannot be run. */
 export interface InvalidScenario {
@@ -19,7 +20,7 @@ type OpeningScreen = { readonly status: "opening" } & (
 type OpenScreen = { readonly status: "open" } & (
   | { readonly type: "page"; readonly page: Page }
   | { readonly type: "start-page"; readonly source: ScenarioSource }
-  | { readonly type: "sandbox" | "scenario" | "exam"; readonly cluster: string }
+  | { readonly type: "sandbox" | "scenario" | "exam"; readonly cluster: string; readonly experiment?: StagedExperiment }
   | { readonly type: "lesson"; readonly cluster: string; readonly lesson: Lesson }
 )
 
@@ -55,6 +56,9 @@ export const isOpening = ({ status }: Screen): boolean => status === "opening"
 
 /** A lesson is shown as soon as its text has loaded, before its cluster is ready. */
 export const lessonOn = (screen: Screen): Lesson | undefined => ("lesson" in screen ? screen.lesson : undefined)
+
+export const experimentOn = (screen: Screen): StagedExperiment | undefined =>
+  "experiment" in screen ? screen.experiment : undefined
 
 export const pageOn = (screen: Screen): Page | undefined => (screen.type === "page" ? screen.page : undefined)
 

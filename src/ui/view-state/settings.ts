@@ -57,6 +57,8 @@ export interface Settings extends Panes {
   readonly open: "help" | "glossary" | "palette" | "fresh" | undefined
   /** Whether the list of the history's branches is open. */
   readonly branchesOpen: boolean
+  /** The panes that have given their room to an experiment. Opening one of their tools brings them back. */
+  readonly hiddenPanes: readonly PaneName[]
 }
 
 const persistedKeys = ["theme", "singleKeys", "screenReader", "followLines", "coach", "lessonOpen", "sizes"] as const
@@ -78,6 +80,7 @@ const defaults: Settings = {
   search: "",
   open: undefined,
   branchesOpen: false,
+  hiddenPanes: [],
 }
 
 /** Releases up to 0.2.0 also stored the sizes that the user had not changed. Only they have the size `lesson`. */
@@ -126,16 +129,24 @@ export function setSelection(selection: string | undefined): void {
 /** Opens a tool in its pane. */
 export function showTab(tab: Tab): void {
   if (!tabs.includes(tab)) return
-  settings.setState((state) => withTab(state, tab))
+  settings.setState((state) => ({
+    ...withTab(state, tab),
+    hiddenPanes: state.hiddenPanes.filter((pane) => pane !== paneOf(tab)),
+  }))
 }
+
+export const hidePanes = (hiddenPanes: readonly PaneName[]): void => settings.setState({ hiddenPanes })
 
 /** Opens a tool that the user has not asked for. It does not replace what a phone or an embed shows. */
 export const revealTab = (tab: Tab): void => settings.setState((state) => ({ openTabs: withTab(state, tab).openTabs }))
 
 export const closePane = (pane: PaneName): void => settings.setState((state) => withoutPane(state, pane))
 
-export const toggleTab = (tab: Tab): void =>
-  isTabShown(settings.getState(), tab) ? closePane(paneOf(tab)) : showTab(tab)
+export function toggleTab(tab: Tab): void {
+  const state = settings.getState()
+  if (isTabShown(state, tab) && !state.hiddenPanes.includes(paneOf(tab))) closePane(paneOf(tab))
+  else showTab(tab)
+}
 
 export const toggleMaximized = (pane: PaneName): void =>
   settings.setState(({ maximized }) => ({ maximized: maximized === pane ? undefined : pane }))

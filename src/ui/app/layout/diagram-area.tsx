@@ -12,22 +12,45 @@ import { Waiting } from "../../widgets/waiting.tsx"
 import { KnowledgeBar } from "../../tools/knowledge/knowledge-bar.tsx"
 import { NoticesSlot } from "../../widgets/slot.tsx"
 import { useScreen } from "../../navigation/navigate.ts"
-import { awaitedIncident } from "../../navigation/screen.ts"
+import { awaitedIncident, experimentOn } from "../../navigation/screen.ts"
+import { useIsExperimentShown, useExperimentSource, useStagedExperiment } from "../../view-state/staged-experiment.ts"
+import { lazyComponent } from "../../widgets/lazy.tsx"
 
-/** The diagram, with its banners and notices. */
+const ExperimentBar = lazyComponent(async () => (await import("./experiment-stage.tsx")).ExperimentBar, {
+  heavy: true,
+  silent: true,
+})
+const ExperimentStage = lazyComponent(async () => (await import("./experiment-stage.tsx")).ExperimentStage, {
+  heavy: true,
+  placeholder: "experiment>loading",
+})
+
+/** The diagram or an experiment, with its banners and notices. */
 export function DiagramArea({ hasNotice = true }: { readonly hasNotice?: boolean }) {
+  useExperimentSource(useScreen(experimentOn))
+  const staged = useStagedExperiment()
+  const showsExperiment = useIsExperimentShown()
   return (
     <div className="relative flex size-full flex-col" data-diagram-area>
       <div className="contents" data-outside-lecture>
         <HistoryBanner />
         {hasNotice && <SavedClusterNotice />}
       </div>
+      {staged && <ExperimentBar staged={staged} />}
       <div className="relative min-h-0 flex-1">
-        <Diagram />
-        <Starting />
-        <div className="contents" data-outside-lecture>
-          <HistoryFrame />
+        {/* The diagram stays mounted, and so keeps its layout. */}
+        <div inert={showsExperiment} className={showsExperiment ? "invisible size-full opacity-0" : "contents"}>
+          <Diagram />
+          <Starting />
+          <div className="contents" data-outside-lecture>
+            <HistoryFrame />
+          </div>
         </div>
+        {staged && showsExperiment && (
+          <div className="absolute inset-0 overflow-y-auto bg-canvas">
+            <ExperimentStage staged={staged} />
+          </div>
+        )}
         <Failure />
       </div>
       <div className="contents" data-outside-lecture>

@@ -5,7 +5,8 @@ import { useSettings } from "../../view-state/settings.ts"
 import { Boundary } from "../../widgets/boundary.tsx"
 import { PaneButtons } from "../../widgets/pane-bar.tsx"
 
-export const useIsOpen = (pane: PaneName): boolean => useSettings((state) => shownTab(state, pane) !== undefined)
+export const useIsOpen = (pane: PaneName): boolean =>
+  useSettings((state) => shownTab(state, pane) !== undefined && !state.hiddenPanes.includes(pane))
 
 /** A part of the page that fails by itself, and can fill the window. */
 export function Pane({ name, children }: { readonly name: PaneName; readonly children: ReactNode }): ReactNode {

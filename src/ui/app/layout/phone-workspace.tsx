@@ -12,6 +12,7 @@ import { DiagramArea } from "./diagram-area.tsx"
 import { TaskPane } from "./task-pane.tsx"
 import { TimeBar } from "./time-bar.tsx"
 import { SavedClusterNotice } from "../saved-work/notice.tsx"
+import { useIsExperimentShown } from "../../view-state/staged-experiment.ts"
 
 /** The maximum height of the task pane. A lesson gets more of the screen until the learner uses the tool below it. */
 function taskHeight(shown: Tab | "diagram", isSheetInUse: boolean): string {
@@ -34,6 +35,7 @@ function onSheetFocus({ target }: FocusEvent): void {
 /** The task, pinned above one surface. An exam offers `only` some tools, and no diagram. */
 export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): ReactNode {
   const hasDiagram = only === undefined
+  const showsExperiment = useIsExperimentShown()
   const panes = useSettings((state) => state)
   const { arrangement, maximized, sheet, isSheetInUse } = panes
   // The reason for a failure is shown on the diagram.
@@ -47,9 +49,9 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
       <div className="min-h-0 flex-1">
         <DiagramArea hasNotice={false} />
       </div>
-      {shown === "diagram" && <BrowserPreview />}
-      {shown === "diagram" && <BrowserResponses />}
-      {arrangement === "sandbox" && <CaptionStrip />}
+      {shown === "diagram" && !showsExperiment && <BrowserPreview />}
+      {shown === "diagram" && !showsExperiment && <BrowserResponses />}
+      {arrangement === "sandbox" && !showsExperiment && <CaptionStrip />}
     </div>
   )
   return (

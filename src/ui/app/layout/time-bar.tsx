@@ -8,12 +8,14 @@ import { Boundary } from "../../widgets/boundary.tsx"
 import { LiveStatusBar } from "./live-status-bar.tsx"
 import { useDelayedFlag } from "../../platform/use-delayed-flag.ts"
 import { useHistory } from "../../tools/actions/use-history.ts"
+import { useIsExperimentShown } from "../../view-state/staged-experiment.ts"
 
 const settleMillis = 500
 
 /** The timeline. It opens by itself when the user first travels in time. */
 export function TimeBar(): ReactNode {
   const isOpen = useSettings(({ timelineOpen }) => timelineOpen)
+  const showsExperiment = useIsExperimentShown()
   const showsBranches = useSettings(({ branchesOpen }) => branchesOpen)
   const hasLecture = useWorld(({ moments }) => moments.length > 0)
   // A saved cluster is briefly in the past while it opens.
@@ -22,5 +24,6 @@ export function TimeBar(): ReactNode {
     if (isNeeded) setTimelineOpen(true)
   }, [isNeeded])
   if (isLive) return <LiveStatusBar />
+  if (showsExperiment) return null
   return <Boundary>{(isOpen || isNeeded) && <Timeline menus={<LectureButton />} />}</Boundary>
 }

@@ -33,6 +33,8 @@ async function open(destination: Destination, context: RouteContext): Promise<Se
       return routeSandbox(context)
     case "example":
       return (await import("./example.ts")).routeExample(destination, context)
+    case "experiment":
+      return (await import("./experiment.ts")).routeExperiment(destination, context)
     case "course-start":
       showTask({ type: "lesson", status: "opening" })
       return redirect(await courseStart())

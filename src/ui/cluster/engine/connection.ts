@@ -121,6 +121,15 @@ export function connect(engine: EngineHandle): void {
   frameScheduler.soon()
 }
 
+/** The engine, for experiments. They run beside the open cluster. */
+export const experimentEngine: Pick<EngineHandle, "send" | "listen"> = {
+  send: (request) => handle?.send(request),
+  listen(listener) {
+    responseListeners.add(listener)
+    return () => responseListeners.delete(listener)
+  },
+}
+
 /** Has the engine simulate a scenario's past beside the open world, for a later `boot`. */
 export const preloadScenario = (seed: number, topology: JsonObject, scenario: ScenarioStart): void =>
   handle?.send({ type: "preload", seed, topology, scenario })

@@ -10,7 +10,7 @@ const actionRequests: ReadonlySet<WorkerRequest["type"]> = new Set(["act", "run"
 
 /** The responses that still matter after their world has been replaced. */
 const outlastsWorld = ({ type }: WorkerResponse): boolean =>
-  /^(lesson\/|scenario\/|saved$|snapshot$|refused$)/.test(type)
+  /^(lesson\/|scenario\/|experiment\/|saved$|snapshot$|refused$)/.test(type)
 
 /**
  * Answers the request for a prepared cluster at once, with what the engine answered at build time. The page shows that

@@ -3,7 +3,7 @@ import { useEffect, useState, type ReactNode } from "react"
 import { lessonAssignment } from "../../../teaching/lessons/assignments.ts"
 import { isCompleted } from "../../../teaching/lessons/completion.ts"
 import type { Assignment, Lesson } from "../../../teaching/lessons/contract.ts"
-import { verdictIn } from "../../../teaching/lessons/lesson-state.ts"
+import { verdictIn, isTask } from "../../../teaching/lessons/lesson-state.ts"
 import { isGuided, isUnaided } from "../../../teaching/lessons/unaided.ts"
 import { assignmentsIn, lessonsIn, useLibrary } from "../course/library.ts"
 import { competencyNames, lessonAfter } from "../course/overview.ts"
@@ -23,7 +23,7 @@ interface Props {
 export function Earned({ lesson, record }: Props): ReactNode {
   const t = useText()
   const { walk } = record
-  const tasks = lesson.steps.flatMap((step, index) => (step.type === "check" || step.type === "attack" ? [index] : []))
+  const tasks = lesson.steps.flatMap((step, index) => (isTask(step) ? [index] : []))
   const done = tasks.filter((task) => walk.past[task] === "done").length
   const unaided = tasks.filter((task) => isUnaided(lesson, record, task)).length
   const questions = lesson.steps.filter((step) => step.type === "predict")

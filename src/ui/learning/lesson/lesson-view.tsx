@@ -9,6 +9,7 @@ import { useLessonDiagram } from "./use-lesson-diagram.ts"
 import { useStepPage } from "./use-step-page.ts"
 import { useStepTools } from "./use-step-tools.ts"
 import { resumeForTask } from "./runner/watch.ts"
+import { useStepExperiment } from "./use-step-experiment.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -30,6 +31,7 @@ export function LessonView({ lesson, journey: record }: Props): ReactNode {
   useLessonDiagram(lesson, { ...record, walk }, onStage)
   useStepPage(lesson, walk)
   useStepTools(lesson, onStage, reached < current)
+  useStepExperiment(lesson, parts[shown] as Part, record.attempts)
 
   const show = (index: number): void => {
     showEarlier(index < reached ? index : undefined)

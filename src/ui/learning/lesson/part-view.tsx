@@ -1,7 +1,7 @@
 import { ArrowRight } from "lucide-react"
 import type { ReactNode } from "react"
 import type { Lesson, Step } from "../../../teaching/lessons/contract.ts"
-import { goalsIn, waiting } from "../../../teaching/lessons/lesson-state.ts"
+import { isTask, waiting } from "../../../teaching/lessons/lesson-state.ts"
 import { CoachNote } from "../../tools/advice/coach-note.tsx"
 import type { LessonRecord } from "../course/progress.ts"
 import { scrollIntoView } from "../../platform/scroll.ts"
@@ -47,8 +47,7 @@ export function PartView({ lesson, record, part, previous, isFinished, onMove }:
   )
   const isEnding = part.tasks.length === 0
   const isSolved =
-    isFinished &&
-    part.tasks.every((task) => goalsIn(lesson.steps[task] as Step).length > 0 && walk.past[task] === "done")
+    isFinished && part.tasks.every((task) => isTask(lesson.steps[task] as Step) && walk.past[task] === "done")
   const render = (indexes: readonly number[]): ReactNode =>
     indexes.map((index) => {
       const step = lesson.steps[index] as Step

@@ -1,6 +1,6 @@
 // The reader shows one part of a lesson at a time. The interface calls a part a step.
 import type { Lesson, Step } from "../../../teaching/lessons/contract.ts"
-import { goalsIn, groupAt, isHidden, waits, type LessonState } from "../../../teaching/lessons/lesson-state.ts"
+import { isTask, groupAt, isHidden, waits, type LessonState } from "../../../teaching/lessons/lesson-state.ts"
 
 /** Consecutive steps, by index. Any of the three lists may be empty. */
 export interface Part {
@@ -46,7 +46,7 @@ export function statusOf(parts: readonly Part[], index: number, walk: LessonStat
 
 /** Whether a finished part stays on screen until the learner continues, because it has a success or an explanation. */
 export function hasOutcome(lesson: Lesson, { tasks, results }: Part, walk: LessonState): boolean {
-  const isSolved = tasks.every((task) => goalsIn(lesson.steps[task] as Step).length > 0 && walk.past[task] === "done")
+  const isSolved = tasks.every((task) => isTask(lesson.steps[task] as Step) && walk.past[task] === "done")
   return isSolved || results.some((index) => !isHidden(lesson, walk, lesson.steps[index] as Step))
 }
 

@@ -13,6 +13,7 @@ import { Watching } from "./watching.tsx"
 import { Blocks, Rewind, type Values } from "./words.tsx"
 import { useText } from "../../widgets/text.ts"
 import { LabStep } from "./lab-step.tsx"
+import { ExperimentCard } from "./experiment-card.tsx"
 
 /** Renders a step of any type. `waits` is true for the step that the lesson is waiting on. */
 export function OneStep({
@@ -65,6 +66,17 @@ export function OneStep({
       return <Explanation explain={step} outcome={verdictIn(lesson, walk, step.for)} values={values} />
     case "attack":
       return <AttackCard lesson={lesson} step={index} attack={step} record={lessonRecord} waits={waits} />
+    case "experiment":
+      return (
+        <ExperimentCard
+          lesson={lesson}
+          step={index}
+          experiment={step}
+          values={values}
+          waits={waits}
+          openedHints={hints[step.id] ?? 0}
+        />
+      )
     case "read":
       return waits && <LabStep lesson={lesson} step={index} />
     case "check":

@@ -16,7 +16,7 @@ interface Needs {
   readonly surface: Tab | "diagram"
 }
 
-function needsOf(steps: readonly Step[]): Needs {
+export function needsOf(steps: readonly Step[]): Needs {
   const blocks = steps.flatMap((step) => step.blocks)
   const links = inlinesIn(blocks).flatMap((inline) => (typeof inline === "object" && "to" in inline ? [inline.to] : []))
   const code = blocks.filter((block) => block.type === "code")

@@ -13,6 +13,7 @@ import { Term } from "../../tools/glossary/term.tsx"
 import { Code, InlineCommand } from "./code.tsx"
 import { Disclosure } from "./disclosure.tsx"
 import { rewind } from "./runner/step-actions.ts"
+import { setExperimentShown } from "../../view-state/staged-experiment.ts"
 
 /**
  * The value of each expression in a lesson's text, as evaluated in the learner's cluster. An expression without a value
@@ -213,6 +214,7 @@ function PageLink({ to, children }: { readonly to: string; readonly children: Re
     else if (to.startsWith("browser:")) openUrl(to.slice("browser:".length))
     else if (to.startsWith("path:")) showRequestPath({ text: to.slice("path:".length) })
     else showView(to.slice("diagram:".length))
+    if (/^(diagram|path):/.test(to)) setExperimentShown(false)
   }
   return (
     <button

@@ -1,6 +1,6 @@
 import { draft, dismissApplied } from "../../tools/editor/draft.ts"
 import { reveal } from "../../tools/editor/reveal.ts"
-import { readWithFiles, lastReadScenario } from "../../tools/editor/scenario-files.ts"
+import { readWithFiles, lastReadScenario, scenarioFiles } from "../../tools/editor/scenario-files.ts"
 import { runOf, type Destination } from "../../navigation/destination.ts"
 import { navigate } from "../../navigation/navigate.ts"
 import { openActivity } from "../../navigation/open-activity.ts"
@@ -17,6 +17,7 @@ export async function runDraft(): Promise<void> {
 async function runOfText(text: string, activity: string): Promise<Destination | undefined> {
   const read = await readWithFiles(text, lastReadScenario.getState().files)
   if (!read?.scenario) return undefined
+  if (read.scenario.chosen) return { type: "experiment", text, files: scenarioFiles() }
   // Clear the last Apply result, because the scenario runs in a new cluster.
   dismissApplied()
   return { ...runOf(read.scenario), activity }

@@ -3,7 +3,7 @@ import { isCompleted } from "../../../../teaching/lessons/completion.ts"
 import {
   finishStep,
   goalsAt,
-  goalsIn,
+  isTask,
   isAtEnd,
   verdictIn,
   waiting,
@@ -36,7 +36,8 @@ export async function advance(lesson: Lesson, [walk, effects]: Transition): Prom
   const endsPrediction = isNewStep && currentStep(lesson)?.type === "predict"
   // A run that went wrong is retried from before its prediction, which undoes what the learner changed meanwhile.
   const testsPrediction = endsPrediction && lesson.steps[walk.open - 1]?.type === "run"
-  const checkpoint = endsPrediction ? leaveHistory() : checkpointNow()
+  const checkpoint =
+    endsPrediction || (isNewStep && currentStep(lesson)?.type === "experiment") ? leaveHistory() : checkpointNow()
   setLessonRecord(lesson.id, isNewStep && !testsPrediction ? { walk, checkpoint } : { walk })
   creditUnaidedTasks(lesson)
   // What the learner is asked to watch must not happen while they are still reading.
@@ -135,7 +136,7 @@ function finish(lesson: Lesson): void {
     const asked = lesson.review?.length ? [wholeLesson] : [...new Set([...lesson.recap, ...wrong])]
     addRecaps(asked.map((id) => firstRecap(lesson.id, id, now)))
   }
-  const tasks = lesson.steps.flatMap((step, i) => (goalsIn(step).length > 0 ? [walk.past[i]] : []))
+  const tasks = lesson.steps.flatMap((step, i) => (isTask(step) ? [walk.past[i]] : []))
   const points = tasks.filter((outcome) => outcome === "done").length
   const passed = points === tasks.length
   if (passed) emitHostEvent({ type: "passed", lesson: lesson.id })

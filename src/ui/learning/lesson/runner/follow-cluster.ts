@@ -82,6 +82,10 @@ function restoreMarks(lesson: Lesson, scenarioRun: ScenarioRunView): void {
   const known = new Set([...scenarioRun.marks.map(({ name }) => name), ...heldMarks(lesson)])
   for (const step of lesson.steps.slice(0, lessonRecordOf(lesson).walk.open))
     if (step.type === "mark" && !known.has(step.id)) sendToScenario({ type: "play/mark", name: step.id })
+  // Progress is stored before the cluster is, and an experiment earns its point only with the answer in the recording.
+  for (const [id, answer] of Object.entries(lessonRecordOf(lesson).walk.guesses))
+    if (lesson.steps.some((step) => step.type === "experiment" && step.id === id))
+      sendToScenario({ type: "play/answer", id, answer })
   const [walk, effects] = resume(lesson, lessonRecordOf(lesson).walk)
   if (effects.length > 0 || walk.open > lessonRecordOf(lesson).walk.open) void advance(lesson, [walk, effects])
 }

@@ -10,8 +10,10 @@ import { world } from "../../../cluster/engine/world.ts"
 import { emitHostEvent } from "../../../platform/host-events.ts"
 import { countRestart, setWatched } from "../lesson-store.ts"
 import { advance, resendAnswers } from "./advance.ts"
-import { currentStep, isTimed, lessonRecordOf } from "./position.ts"
+import { currentStep, isTimed, lessonRecordOf, isHere } from "./position.ts"
 import type { Attack, Lesson } from "../../../../teaching/lessons/contract.ts"
+import { writeAnswer } from "../../../../teaching/lessons/experiment-answer.ts"
+import type { SettingValues } from "../../../../world/scenarios/script/experiment.ts"
 
 /** Submits the learner's prediction. */
 export function submitPrediction(lesson: Lesson, step: number, answer: string): void {
@@ -19,6 +21,14 @@ export function submitPrediction(lesson: Lesson, step: number, answer: string): 
   if (prediction?.type === "predict")
     emitHostEvent({ type: "predicted", lesson: lesson.id, prediction: prediction.id, guess: answer })
   void advance(lesson, guess(lesson, lessonRecordOf(lesson).walk, step, answer))
+}
+
+/** Passes an experiment whose goals were met. The values go into the recording, so that the grader can run them. */
+export function submitExperiment(lesson: Lesson, step: number, values: SettingValues): void {
+  const experiment = lesson.steps[step]
+  if (experiment?.type !== "experiment" || currentStep(lesson) !== experiment || !isHere(lesson)) return
+  emitHostEvent({ type: "check", lesson: lesson.id, goal: experiment.id, passed: true })
+  void advance(lesson, guess(lesson, lessonRecordOf(lesson).walk, step, writeAnswer(experiment, values)))
 }
 
 /** Starts an attack: the scenario's faults wait for its mark. */
@@ -36,7 +46,7 @@ export function undoAttack({ id }: Attack): void {
   pace(true, 1)
 }
 
-/** Leaves a page of a lab that has nothing to check. */
+/** Leaves an experiment or a page of a lab that has nothing to check. */
 export function finishReading(lesson: Lesson, step: number): void {
   void advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "done"))
 }

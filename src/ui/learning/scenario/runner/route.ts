@@ -14,6 +14,7 @@ import { watchRun } from "./watch-run.ts"
 import type { RouteContext } from "../../../navigation/navigate.ts"
 import { scenarioOfActivity } from "../../../../worker/grading/sheets/runs.ts"
 import { activityIn } from "../../../cluster/saving/cluster-store.ts"
+import { scenarioFiles } from "../../../tools/editor/scenario-files.ts"
 
 /** Shows a scenario's start page, or runs it. */
 export async function routeScenario(
@@ -24,6 +25,9 @@ export async function routeScenario(
   if (!read) return redirect(courseHome)
   if ("source" in read) {
     const { source, startsAtOnce } = read
+    // An embed asks for the figure with its attribute `experiment`.
+    if (source.scenario.chosen && !isEmbedded)
+      return redirect({ type: "experiment", text: source.text, files: scenarioFiles() })
     const run = skipsStartPage || startsAtOnce ? runOf(source.scenario) : undefined
     const taken = "source" in choice ? undefined : await runInOtherTab(source.scenario)
     if (taken !== undefined) return { ...inOtherTab(taken), newRun: run ?? { type: "scenario", choice: { source } } }

@@ -1,0 +1,64 @@
+import { FlaskConical, Network, X } from "lucide-react"
+import { useEffect, type ReactNode } from "react"
+import { useStore } from "zustand"
+import { experimentEngine } from "../../cluster/engine/connection.ts"
+import { loadBootSnapshot } from "../../cluster/opening/boot-snapshots.ts"
+import { navigate, useScreen } from "../../navigation/navigate.ts"
+import { experimentOn } from "../../navigation/screen.ts"
+import { ExperimentFigure } from "../../stage/experiment/experiment-figure.tsx"
+import type { ExperimentServices } from "../../stage/experiment/experiment-store.ts"
+import { controllerOf, solvingValues } from "../../stage/experiment/staged-controller.ts"
+import { setExperimentShown, useIsExperimentShown, type StagedExperiment } from "../../view-state/staged-experiment.ts"
+import { Button } from "../../widgets/button.tsx"
+import { IconButton } from "../../widgets/icon-button.tsx"
+import { PaneBar } from "../../widgets/pane-bar.tsx"
+import { useText } from "../../widgets/text.ts"
+
+interface Props {
+  readonly staged: StagedExperiment
+}
+
+const services: ExperimentServices = {
+  engine: experimentEngine,
+  loadSnapshot: (topology) => loadBootSnapshot(topology.seed, topology),
+}
+
+/** Switches between the experiment and the diagram. */
+export function ExperimentBar({ staged }: Props): ReactNode {
+  const t = useText()
+  const isShown = useIsExperimentShown()
+  const isClosable = useScreen(experimentOn) !== undefined
+  const title = useStore(controllerOf(staged, services).store, ({ experiment }) => experiment?.title)
+  return (
+    <PaneBar>
+      <span className="min-w-0 flex-1 truncate px-1.5 font-semibold">
+        {isShown ? title : t("lesson>experiment>ownCluster")}
+      </span>
+      <Button
+        icon={isShown ? Network : FlaskConical}
+        onClick={() => setExperimentShown(!isShown)}
+        data-testid="toggle-experiment"
+      >
+        {t(isShown ? "lesson>experiment>showDiagram" : "lesson>experiment>show")}
+      </Button>
+      {isClosable && (
+        <IconButton
+          icon={X}
+          label={t("lesson>experiment>close")}
+          onClick={() => void navigate({ type: "sandbox" })}
+          data-testid="close-experiment"
+        />
+      )}
+    </PaneBar>
+  )
+}
+
+export function ExperimentStage({ staged }: Props): ReactNode {
+  const controller = controllerOf(staged, services)
+  useEffect(() => controller.start(), [controller])
+  const solving = useStore(controller.store, solvingValues)
+  useEffect(() => {
+    if (solving) staged.onGoalsMet?.(solving)
+  }, [solving, staged])
+  return <ExperimentFigure controller={controller} />
+}
