@@ -1,5 +1,6 @@
 // @slow
 import { assert, expect, test } from "vitest"
+import type { JsonObject } from "../../core/base/json.ts"
 import { inStartingCluster } from "../../teaching/lessons/check/attempts.ts"
 import type { Files } from "../../teaching/lessons/contract.ts"
 import { begin, guess } from "../../teaching/lessons/lesson-state.ts"
@@ -24,7 +25,7 @@ function grade(answers: readonly string[], files: Files = experimentLesson, take
   assert("steps" in lesson, JSON.stringify(lesson))
   const saved = inStartingCluster(lesson, (cluster) => {
     for (const answer of answers) cluster.sendToRunner({ type: "play/answer", id: "size", answer })
-    return writeSaved(savedAt(cluster.recording, cluster.now))
+    return JSON.parse(JSON.stringify(writeSaved(savedAt(cluster.recording, cluster.now)))) as JsonObject
   })
   assert(typeof saved !== "string", "the cluster starts")
   const [walk] = guess(lesson, begin(lesson)[0], 0, "replicas=3")
@@ -40,7 +41,6 @@ function grade(answers: readonly string[], files: Files = experimentLesson, take
     doneAt: 1,
   }
   return verifyLesson({
-    type: "verify",
     assignment: "sizing",
     files,
     released: [],
