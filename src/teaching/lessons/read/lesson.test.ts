@@ -169,7 +169,7 @@ test("reports all errors at once, each with its line and field", () => {
       "13 colour: is unknown; mark takes id, view",
       "17 : a choice must start with its id and a colon: - a: Its Pods are deleted",
       "23 : invalid directive; check that its quotes and braces are closed",
-      "38 : there is no directive farewell; there are mark, predict, run, explain, spotlight, check, requirement, attack, hint, debrief",
+      "38 : there is no directive farewell; there are mark, predict, run, explain, spotlight, check, requirement, attack, experiment, hint, debrief",
       "15 : no :::explain follows for this prediction",
       "26 for: no prediction or check last comes before its explanation",
       "31 : no mark after comes before this link to it",
