@@ -37,6 +37,7 @@ import { traffic } from "./traffic.ts"
 import { whyMessages } from "./why.ts"
 import { knowledge } from "./knowledge.ts"
 import { experimentMessages, historyMessages } from "./history.ts"
+import { whatIfMessages } from "./what-if.ts"
 
 /**
  * The English message catalogue of the page. `line` holds the lines of the event log, under the keys that the
@@ -80,6 +81,7 @@ export const en = {
   surveyed,
   comparison,
   history: historyMessages,
+  whatIf: whatIfMessages,
   experiment: experimentMessages,
   incident,
   practice,

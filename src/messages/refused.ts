@@ -48,6 +48,13 @@ export const refused = {
     "branch/shown": "the current branch cannot be deleted",
     "branch/moments": "this branch has moments of a lecture; delete those first",
     "branch/same": "a branch cannot be compared with itself",
+    "what-if/off": "“What if?” is not available in a lesson, a graded scenario or an exam",
+    "what-if/gone": "the current branch does not have this manifest or command; open “What if?” again",
+    "what-if/same": "the text is the same as in the first run; change a value first",
+    "what-if/empty": "the text has no objects or commands",
+    "what-if/long":
+      "a replay covers at most {{minutes}} simulated minutes, and your last action came later than that; choose a later manifest, or rewind and continue from there",
+    "what-if/large": "“What if?” works in clusters of at most {{max}} nodes",
     "moment/none": "{{at}} is not a valid time",
     "host/none": "machine {{host}} does not exist",
     "process/none": "{{host}} has no process named {{process}}",

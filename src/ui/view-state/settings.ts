@@ -54,7 +54,7 @@ export interface Settings extends Panes {
   /** The search text. Objects whose names lack it are dimmed. */
   readonly search: string
   /** The open dialog. "fresh" is the New cluster dialog. */
-  readonly open: "help" | "glossary" | "palette" | "fresh" | undefined
+  readonly open: "help" | "glossary" | "palette" | "fresh" | "what-if" | undefined
   /** Whether the list of the history's branches is open. */
   readonly branchesOpen: boolean
 }

@@ -78,6 +78,14 @@ export class Branches {
     })
   }
 
+  /** Creates a branch that has run until `forkedAt`, like its parent, and has other inputs to replay from there. */
+  addAlternative(parent: Branch, inputs: readonly Input[], forkedAt: Micros, name: string): Branch {
+    const shared = sharedBy(parent.inputs, inputs).inputs
+    // A checkpoint is matched to a branch by the identity of its last input, so none after the fork may be shared.
+    const own = inputs.map((input, i) => (i < shared ? input : Object.freeze({ ...input })))
+    return this.#put({ ...this.fork(parent, own.slice(0, shared), forkedAt, name), inputs: Object.freeze(own) })
+  }
+
   /** Records that a branch has run until `now`, with these inputs. */
   extend(id: number, inputs: readonly Input[], now: Micros): Branch {
     const branch = this.get(id)

@@ -246,6 +246,11 @@ export class History {
     return branch
   }
 
+  /** Adds a branch whose inputs differ from the current one's after `forkedAt`, without switching to it. */
+  addAlternative(inputs: readonly Input[], forkedAt: Micros, name: string): Branch {
+    return this.#branches.addAlternative(this.branch, inputs, forkedAt, name)
+  }
+
   rename(id: number, name: string): void {
     this.#branches.rename(id, name)
   }

@@ -20,6 +20,8 @@ const requiredLevel: Partial<Record<WorkerRequest["type"], Knowledge>> = {
   survey: "Everything",
   requests: "Everything",
   follow: "Everything",
+  "what-if/list": "Everything",
+  "what-if/run": "Everything",
 }
 
 /** The parts of the diagram that are computed from API objects alone, and those that Prometheus would show. */

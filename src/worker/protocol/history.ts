@@ -1,4 +1,4 @@
-import type { ClusterHistory, Interval } from "../../world/history/contract.ts"
+import type { ClusterHistory, HistoryAction, Interval } from "../../world/history/contract.ts"
 
 export type HistoryRange =
   /** The latest changes, with the action that led to them. */
@@ -9,5 +9,21 @@ export type HistoryRange =
 /** The history of the whole branch, also while the cluster is rewound. */
 export type HistoryFacts =
   /** `axis` can end later than the history, which then grows into it. */
-  | { readonly type: "kept"; readonly history: ClusterHistory; readonly axis: Interval }
+  | {
+      readonly type: "kept"
+      readonly history: ClusterHistory
+      readonly axis: Interval
+      readonly pair?: readonly [BranchHistory, BranchHistory]
+    }
   | { readonly type: "too large"; readonly nodesMax: number }
+
+/** One of two branches that are shown side by side. The older one comes first. */
+export interface BranchHistory {
+  readonly branch: number
+  readonly history: ClusterHistory
+  readonly axis: Interval
+  /** Set if a scenario's clock started at different times on the two branches. The axes then count from there. */
+  readonly origin?: number
+  /** The commands that failed here, but succeeded at the same time on the older branch. */
+  readonly failedCommands: readonly HistoryAction[]
+}

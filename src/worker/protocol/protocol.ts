@@ -38,6 +38,7 @@ import type {
 import type { DiagramData, DiagramRequest, Look } from "./diagram.ts"
 import type { Knowledge, KnowledgeRequest, Seen } from "./knowledge.ts"
 import type { ExperimentRequest, ExperimentResponse } from "./experiment.ts"
+import type { WhatIfListed, WhatIfRequest, WhatIfStarted } from "./what-if.ts"
 
 export type { Look } from "./diagram.ts"
 export type { EditorChoice, TerminalOutput } from "../../machine/shell/terminal.ts"
@@ -121,6 +122,7 @@ export type WorkerRequest =
   | ScenarioRequest
   | LessonRequest
   | ExperimentRequest
+  | WhatIfRequest
   /** Completes the word before the cursor in a shell. It reads the current state and is not recorded. */
   | {
       readonly type: "complete"
@@ -654,6 +656,8 @@ export type WorkerResponse =
   | RequestsListed
   | Replayed
   | Compared
+  | WhatIfListed
+  | WhatIfStarted
   | FailureImpactResponse
   | Failed
   | Replaced

@@ -66,6 +66,8 @@ const requiredFeature: Readonly<Record<Exclude<WorldRequest["type"], "play" | "a
   knowledge: "instructor",
   moments: "instructor",
   replay: "instructor",
+  "what-if/list": "instructor",
+  "what-if/run": "instructor",
   until: "instructor",
   evaluate: "instructor",
   panels: "instructor",

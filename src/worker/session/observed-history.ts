@@ -17,6 +17,7 @@ import { ScenarioRuns } from "../history/scenario-runs.ts"
 import { FailureImpactAnalyzer } from "./failure-impact.ts"
 import type { Compared, TimelineView } from "../protocol/time.ts"
 import { ClusterObserver } from "../views/cluster-view.ts"
+import { allowsWhatIf } from "./what-if/allowed.ts"
 
 /** The shortest wall time between two timeline updates. */
 const timelineMillis = 250
@@ -174,7 +175,8 @@ export class ObservedHistory {
   /** Returns the timeline if it has changed, at most a few times a second. */
   timeline(wallMillis: number): TimelineView | undefined {
     if (wallMillis - this.#timeline.wallMillis < timelineMillis) return undefined
-    const view = viewTimeline(this.history.branches, this.eventFeed.eventLog)
+    const { branch, branches } = this.history
+    const view = { ...viewTimeline(branches, this.eventFeed.eventLog), allowsWhatIf: allowsWhatIf(branch.inputs) }
     const json = JSON.stringify(view)
     const changed = json !== this.#timeline.told
     this.#timeline = { told: json, wallMillis }

@@ -13,6 +13,7 @@ import type { RequestOf } from "./request-categories.ts"
 import type { SessionState } from "./session-state.ts"
 import { panelContent } from "../../teaching/lessons/panels/content.ts"
 import { downloadErrors, failedDownloadIn } from "../protocol/downloads.ts"
+import { listSetups } from "./what-if/what-if.on-demand.ts"
 
 type Query = RequestOf<
   | "evaluate"
@@ -27,6 +28,7 @@ type Query = RequestOf<
   | "replay"
   | "why"
   | "survey"
+  | "what-if/list"
 >
 
 /** Answers questions about a session's world without changing it. */
@@ -84,6 +86,8 @@ export class Queries {
         return env.respond({ type: "peeked", id, ...peekAt(kernel, request.line) })
       case "compare":
         return observed.compare(request.branch).then((compared) => env.respond({ type: "compared", id, ...compared }))
+      case "what-if/list":
+        return env.respond({ type: "what-if/listed", id, ...listSetups(history) })
       case "requests":
         return this.#listRequests(request)
       case "replay":

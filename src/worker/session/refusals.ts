@@ -11,6 +11,7 @@ import type { Refused } from "../protocol/refusal.ts"
 import type { KnowledgeFilter } from "../knowledge/filter.ts"
 import { isSimulatingPast } from "../../world/scenarios/run-state.ts"
 import { runnerStateIn } from "../history/scenario-runs.ts"
+import { allowsWhatIf } from "./what-if/allowed.ts"
 
 /** Why a request is refused, and what the user can do about it. */
 export type Refusal = Pick<Refused, "why" | "next">
@@ -41,6 +42,7 @@ export function whyNot(
   if (isStopped) return requestsAfterStop.includes(type) ? undefined : { why: because("world/over"), next: "stopped" }
   if (exam && !isAllowedRequest(exam, request)) return { why: because("exam/off") }
   if (!knowledge.allows(request)) return { why: because("knowledge/hidden") }
+  if (type.startsWith("what-if/") && (exam || !allowsWhatIf(branch.inputs))) return { why: because("what-if/off") }
   if (isOpening && mutatingRequests.includes(type)) return { why: because("world/opening"), next: "opening" }
   const addsInput = type === "act" || type === "play" || terminalRequests.includes(type)
   if (addsInput && !isAboutRun(request, isInPast) && isBeforeOpening(history))

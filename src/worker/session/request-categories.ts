@@ -47,4 +47,5 @@ export const mutatingRequests: readonly WorkerRequest["type"][] = [
   "until",
   "moments",
   "replay",
+  "what-if/run",
 ]

@@ -17,6 +17,7 @@ import { Saving } from "./saving.ts"
 import { Seeks } from "./seeks.ts"
 import { SessionState } from "./session-state.ts"
 import type { Opening } from "./opening.ts"
+import { runWhatIf } from "./what-if/what-if.on-demand.ts"
 
 /** The page's session with one simulated cluster (a world). It passes each request to the part that handles it. */
 export class Session {
@@ -134,6 +135,8 @@ export class Session {
         return this.#seeks.seek(request)
       case "fork":
         return state.observed.fork(request.name)
+      case "what-if/run":
+        return runWhatIf(state, request).then(() => this.#loop.start())
       case "branch/name":
         return state.history.rename(request.branch, request.name)
       case "branch/delete":

@@ -190,11 +190,13 @@ export class DiagramFeed {
     })
   }
 
-  async #otherBranch({ otherBranch, hiddenNamespaces }: DiagramRequest): Promise<Frame["otherBranch"]> {
+  async #otherBranch({ parts, otherBranch, hiddenNamespaces }: DiagramRequest): Promise<Frame["otherBranch"]> {
     if (!("branch" in this.#history)) return undefined
     const { branches, branch: current } = this.#history
     const other = branches.find(({ id }) => id === otherBranch && id !== current.id)
-    if (other) return this.#other.view(this.#history, other.id, hiddenNamespaces, this.#turn)
+    // The History view shows the whole of the other branch, and needs no copy in lockstep.
+    if (other && !parts.includes("history"))
+      return this.#other.view(this.#history, other.id, hiddenNamespaces, this.#turn)
     this.#other.close()
     return undefined
   }

@@ -10,6 +10,9 @@ const Palette = lazyComponent(async () => (await import("../palette/palette.tsx"
 const Help = lazyComponent(async () => (await import("./help.tsx")).Help)
 const Glossary = lazyComponent(async () => (await import("../../tools/glossary/glossary-dialog.tsx")).GlossaryDialog)
 const NewClusterDialog = lazyComponent(async () => (await import("./new-cluster.tsx")).NewClusterDialog)
+const WhatIfDialog = lazyComponent(
+  async () => (await import("../../stage/diagram/history/what-if-dialog.tsx")).WhatIfDialog,
+)
 const Share = lazyComponent(async () => (await import("../saved-work/share.tsx")).Share)
 const Remove = lazyComponent(async () => (await import("../../stage/machines/remove.tsx")).Remove)
 const FailureImpactDialog = lazyComponent(
@@ -28,6 +31,7 @@ export function Dialogs() {
       {open === "help" && <Help />}
       {open === "glossary" && <Glossary />}
       {open === "fresh" && <NewClusterDialog />}
+      {open === "what-if" && <WhatIfDialog />}
       {shares && <Share />}
       <LectureDialog />
       {removal && <Remove removal={removal} />}

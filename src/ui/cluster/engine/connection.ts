@@ -64,6 +64,7 @@ import { hideAddonNamespaces } from "./addon-namespaces.ts"
 import type { Moment, Replayed } from "../../../worker/protocol/lecture.ts"
 import type { Knowledge } from "../../../worker/protocol/knowledge.ts"
 import type { Panel } from "../../../teaching/lessons/panels/contract.ts"
+import type { WhatIfListed, WhatIfStarted } from "../../../worker/protocol/what-if.ts"
 
 /**
  * The page's connection to the simulation engine in the worker. The engine sends frames, which are the changes since
@@ -88,6 +89,7 @@ const inputRequests: ReadonlySet<WorkerRequest["type"]> = new Set([
   "eof",
   "edited",
   "downloaded",
+  "what-if/run",
 ])
 let handle: EngineHandle | undefined
 /** The keys of the objects and logs that React components watch, in addition to those of the selection. */
@@ -184,6 +186,14 @@ export const fork = (name?: string): void => handle?.send({ type: "fork", ...(na
 export const renameBranch = (branch: number, name: string): void => handle?.send({ type: "branch/name", branch, name })
 
 export const deleteBranch = (branch: number): void => handle?.send({ type: "branch/delete", branch })
+
+/** Lists the manifests and commands of the current branch that "What if?" can change. */
+export const listWhatIfSetups = async (): Promise<WhatIfListed | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "what-if/list", id }))
+
+/** Replays the current branch as a new one, with another text for one of its setups. */
+export const requestWhatIf = async (key: string, text: string): Promise<WhatIfStarted | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "what-if/run", id, key, text }))
 
 /** Compares the current branch with another at the current time. Undefined if the world closes first. */
 export const compare = async (branch: number): Promise<Compared | undefined> =>
@@ -400,6 +410,8 @@ function onMessage(response: WorkerResponse): void {
     case "peeked":
     case "completed":
     case "compared":
+    case "what-if/listed":
+    case "what-if/started":
     case "surveyed":
     case "explained":
     case "requests":

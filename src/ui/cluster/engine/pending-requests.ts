@@ -24,6 +24,7 @@ import type { ResultResponse } from "../../../worker/protocol/grading.ts"
 import type { FailureImpactResponse } from "../../../worker/protocol/failure-impact.ts"
 import type { Compared, Explained, SaveResponse } from "../../../worker/protocol/time.ts"
 import { randomId } from "../../platform/random-id.ts"
+import type { WhatIfListed, WhatIfStarted } from "../../../worker/protocol/what-if.ts"
 
 /** The result of a command on the laptop. */
 export interface CommandResult {
@@ -56,6 +57,8 @@ interface Replies {
   readonly peek: Peeked
   readonly complete: Completed
   readonly compare: Compared
+  readonly "what-if/list": WhatIfListed
+  readonly "what-if/run": WhatIfStarted
   readonly survey: FailureImpactResponse
   readonly why: Explained
   readonly requests: RequestsListed

@@ -65,7 +65,8 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
   const error = useWorld(({ diagram }) => diagram.error)
   const isLarge = useIsLarge()
   const { second } = usePair()
-  const canPair = second !== undefined && !isLarge && (view === "cluster" || view === "application")
+  const canPair =
+    second !== undefined && (view === "history" || (!isLarge && (view === "cluster" || view === "application")))
   const isPair = canPair && wantsPair
   const showsStrip = useShowsStrip() && !isPair
   useDiagramRequest(view, isPair ? second.id : undefined, showsStrip)
@@ -99,7 +100,13 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
         >
           <Boundary key={view}>
             <KnowledgeGate>
-              {error ? <RenderError error={error} /> : isPair ? <SideBySide view={View} /> : hasCluster && <View />}
+              {error ? (
+                <RenderError error={error} />
+              ) : isPair && view !== "history" ? (
+                <SideBySide view={View} />
+              ) : (
+                hasCluster && <View />
+              )}
             </KnowledgeGate>
           </Boundary>
         </div>

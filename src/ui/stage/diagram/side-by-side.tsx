@@ -9,10 +9,28 @@ import { compareWith, usePair } from "../../cluster/engine/compared-branch.ts"
 /** One view of two branches at the same simulated time. Actions apply to the current branch, on the left. */
 export function SideBySide({ view: View }: { readonly view: ComponentType }) {
   const t = useText()
-  const { first, second, others } = usePair()
+  const { first, second } = usePair()
   const isReady = useWorld(({ otherBranch }) => otherBranch?.branch === second?.id)
   if (!first || !second) return null
-  const chooser = others.length > 1 && (
+  return (
+    <div data-export className="grid size-full grid-cols-2 grid-rows-1 divide-x divide-line-strong">
+      <Half title={t("views>pair>current", { name: first.name })} testId="branch-current">
+        <View />
+      </Half>
+      <Half title={t("views>pair>other", { name: second.name })} testId="branch-other" control={<OtherBranchChoice />}>
+        <OtherBranchContext value>
+          {isReady ? <View /> : <p className="p-3 text-muted">{t("views>loading")}</p>}
+        </OtherBranchContext>
+      </Half>
+    </div>
+  )
+}
+
+export function OtherBranchChoice(): ReactNode {
+  const t = useText()
+  const { second, others } = usePair()
+  if (!second || others.length < 2) return null
+  return (
     <select
       data-no-export
       aria-label={t("views>pair>choose")}
@@ -26,18 +44,6 @@ export function SideBySide({ view: View }: { readonly view: ComponentType }) {
         </option>
       ))}
     </select>
-  )
-  return (
-    <div data-export className="grid size-full grid-cols-2 grid-rows-1 divide-x divide-line-strong">
-      <Half title={t("views>pair>current", { name: first.name })} testId="branch-current">
-        <View />
-      </Half>
-      <Half title={t("views>pair>other", { name: second.name })} testId="branch-other" control={chooser}>
-        <OtherBranchContext value>
-          {isReady ? <View /> : <p className="p-3 text-muted">{t("views>loading")}</p>}
-        </OtherBranchContext>
-      </Half>
-    </div>
   )
 }
 

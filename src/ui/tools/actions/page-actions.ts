@@ -10,6 +10,7 @@ import {
   Command,
   CornerUpLeft,
   Crosshair,
+  FlaskConical,
   FolderOpen,
   Footprints,
   Gauge,
@@ -43,7 +44,7 @@ import {
 import { translateMessage, type MessageKey, type Text } from "../../../messages/format.ts"
 import { fitDiagram, focusDiagram } from "../../view-state/diagram-focus.ts"
 import { accelerate, follow, pace, skip, step, togglePlaying } from "../../cluster/engine/connection.ts"
-import { inHistory, world } from "../../cluster/engine/world.ts"
+import { inHistory, world, type World } from "../../cluster/engine/world.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { chooseFile } from "../../platform/choose-file.ts"
@@ -91,6 +92,9 @@ export interface PageAction {
 const isStandalone = (): boolean => !isEmbedded
 const isPast = (): boolean => inHistory(world.getState())
 
+export const offersWhatIf = ({ timeline, knowledge, exam }: World): boolean =>
+  !isEmbedded && !exam && knowledge === "Everything" && timeline?.allowsWhatIf === true
+
 function openPalette(): void {
   typedAhead.begin()
   openDialog("palette")
@@ -120,6 +124,12 @@ export const pageActions = {
     key: "b",
     does: "help>press>branches",
     run: () => setBranchesOpen(true),
+  },
+  whatIf: {
+    icon: FlaskConical,
+    does: "whatIf>action",
+    isPossible: () => offersWhatIf(world.getState()),
+    run: () => openDialog("what-if"),
   },
   undo: {
     icon: Undo2,

@@ -1,1 +1,2 @@
 export { viewHistory } from "./history-facts.ts"
+export { viewHistoryPair } from "./history-pair.ts"

@@ -41,7 +41,7 @@ export function viewHistory(
 }
 
 /** It moves in steps, and is no longer than the cluster's life. */
-function recent(now: number, length: number): Interval {
+export function recent(now: number, length: number): Interval {
   const step = Math.min(length / 6, 60)
   const until = (Math.floor(now / step) + 1) * step
   return { from: Math.max(0, until - step - length), until }

@@ -1,10 +1,12 @@
 import { localOf, type History } from "../../history/history.ts"
-import { viewHistory } from "./history-facts.on-demand.ts"
+import { viewHistory, viewHistoryPair } from "./history-facts.on-demand.ts"
 import type { ScenarioRunView } from "../../../world/scenarios/view.ts"
 import { minutes } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { DiagramRequest } from "../../protocol/diagram.ts"
 import type { HistoryFacts } from "../../protocol/history.ts"
+import type { Branch } from "../../history/branches.ts"
+import type { BranchSource } from "./history-pair.ts"
 
 /** A rewind leaves a checkpoint at the end of its branch. Without one, at most this much is replayed. */
 const replayMax = minutes(2)
@@ -12,6 +14,7 @@ const replayMax = minutes(2)
 /** Computes the history of the current branch up to its end, so that a rewind does not shorten it. */
 export class HistoryFeed {
   #atEnd: { readonly position: string; readonly kernel: Kernel } | undefined
+  #other: { readonly branch: Branch; readonly kernel: Kernel } | undefined
   #last: { readonly key: string; readonly facts: HistoryFacts } | undefined
 
   /** `viewRun` gives what the user may see of a cluster's scenario. */
@@ -26,10 +29,33 @@ export class HistoryFeed {
     const branch = "branch" in history ? history.branch : undefined
     const kernel = "branch" in history ? await this.#latestKernel(history, turn) : history.local.kernel
     const run = viewRun(kernel)
-    const key = JSON.stringify([branch?.id, kernel.now, run?.curtain, historyRange, filter])
-    if (this.#last?.key !== key)
-      this.#last = { key, facts: viewHistory({ kernel, inputs: branch?.inputs ?? [], run }, historyRange, filter) }
-    return this.#last.facts
+    const other = "branch" in history ? await this.#otherBranch(history, request.otherBranch, turn) : undefined
+    const key = JSON.stringify([branch?.id, kernel.now, run?.curtain, historyRange, filter, other?.branch])
+    if (this.#last?.key === key) return this.#last.facts
+    const source = { branch: branch?.id ?? 0, kernel, inputs: branch?.inputs ?? [], run }
+    const facts = other
+      ? viewHistoryPair(source, { ...other, run: viewRun(other.kernel) }, historyRange, filter)
+      : viewHistory(source, historyRange, filter)
+    this.#last = { key, facts }
+    return facts
+  }
+
+  /** Another branch at its end. */
+  async #otherBranch(
+    history: History,
+    id: number | undefined,
+    turn: () => Promise<void>,
+  ): Promise<Omit<BranchSource, "run"> | undefined> {
+    const branch = history.branches.find((each) => each.id === id && each !== history.branch)
+    if (!branch || !history.local.kernel.journal) {
+      this.#other = undefined
+      return undefined
+    }
+    if (this.#other?.branch !== branch) {
+      this.#other = { branch, kernel: localOf(await history.scratch(branch.id, branch.end, turn)).kernel }
+      this.#last = undefined
+    }
+    return { branch: branch.id, inputs: branch.inputs, kernel: this.#other.kernel }
   }
 
   async #latestKernel(history: History, turn: () => Promise<void>): Promise<Kernel> {

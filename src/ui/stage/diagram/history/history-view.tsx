@@ -10,6 +10,8 @@ import { historyTimeText } from "../../../widgets/history/time-axis.tsx"
 import { useText } from "../../../widgets/text.ts"
 import { useHistoryActions } from "./use-history-actions.ts"
 import { useIsHistoryAllowed } from "./use-strip.ts"
+import { offersWhatIf, pageActions } from "../../../tools/actions/page-actions.ts"
+import { BranchHistories } from "./branch-histories.tsx"
 
 const rangeMinutes = [1, 5, 15, 60]
 
@@ -20,6 +22,7 @@ export function HistoryView(): ReactNode {
   const t = useText()
   const facts = useWorld(({ diagram }) => diagram.history)
   const booted = useWorld((state) => state.booted)
+  const hasWhatIf = useWorld(offersWhatIf)
   const isAllowed = useIsHistoryAllowed()
   const { onWhy, ...actions } = useHistoryActions()
   const [isText, setIsText] = useState(false)
@@ -28,7 +31,7 @@ export function HistoryView(): ReactNode {
   if (!isAllowed) return <Note text={t("history>notInExam")} />
   if (!facts) return <Note text={t("views>loading")} />
   if (facts.type === "too large") return <Note text={t("history>tooLarge", { count: facts.nodesMax })} />
-  const { history, axis } = facts
+  const { history, axis, pair } = facts
   const { lanes, traffic, stacks = [], unchanged = 0, omitted = 0, keptSince } = history
   const notes = [
     unchanged > 0 && t("history>unchanged", { count: unchanged }),
@@ -47,7 +50,17 @@ export function HistoryView(): ReactNode {
         >
           {t("history>asText")}
         </Button>
-        <FailedRequests history={history} />
+        {!pair && <FailedRequests history={history} />}
+        {hasWhatIf && (
+          <Button
+            variant="secondary"
+            icon={pageActions.whatIf.icon}
+            data-testid="what-if"
+            onClick={pageActions.whatIf.run}
+          >
+            {t("whatIf>title")}
+          </Button>
+        )}
       </div>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must take the focus */}
       <section
@@ -56,7 +69,9 @@ export function HistoryView(): ReactNode {
         className="min-h-0 flex-1 overflow-y-auto -outline-offset-2 [scrollbar-width:thin]"
       >
         <div data-export className="flex flex-col gap-2 px-3 py-2">
-          {lanes.length + traffic.length + stacks.length === 0 ? (
+          {pair ? (
+            <BranchHistories pair={pair} isText={isText} />
+          ) : lanes.length + traffic.length + stacks.length === 0 ? (
             <Note text={t(unchanged > 0 ? "history>noChange" : "history>empty")} />
           ) : isText ? (
             <HistorySentences history={history} onTime={actions.onTime} onWhy={onWhy} />

@@ -1,0 +1,68 @@
+// @slow
+import { expect, test } from "@playwright/test"
+import { EngineDriver } from "./support/engine-driver.ts"
+import { expectAccessible, savePicture } from "./support/page.ts"
+import { timeout } from "./support/timeout.ts"
+
+const manifest = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+      - name: web
+        image: nginx:1.27
+        readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 10}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {selector: {app: web}, ports: [{port: 80}]}
+`
+
+test("What if? replays an outage with a shorter probe period under the first run", async ({ page }) => {
+  const cluster = await EngineDriver.open(page, "/?view=history")
+  await cluster.apply(manifest)
+  await cluster.sendTraffic("web", 10)
+  const lane = await page.locator('[data-row^="pods/default/web-"]').first().getAttribute("data-row")
+  await cluster.run(`kubectl exec ${lane?.split("/").at(-1)} -- rm /usr/share/nginx/html/index.html`, 45)
+
+  await page.getByTestId("what-if").click()
+  const dialog = page.getByTestId("what-if-dialog")
+  const field = dialog.getByTestId("editor-field")
+  await expect(field).toHaveValue(manifest)
+  await field.fill(manifest.replace("periodSeconds", "period"))
+  await page.getByTestId("what-if-run").click()
+  await expect(dialog.getByRole("alert")).toContainText("unknown field")
+  await expectAccessible(page)
+  await savePicture(page, "what-if-dialog")
+
+  await field.fill(manifest.replace("periodSeconds: 10", "periodSeconds: 2"))
+  await page.getByTestId("what-if-run").click()
+  const [first, second] = [page.getByTestId("branch-other"), page.getByTestId("branch-current")]
+  await expect(second).toContainText("periodSeconds: 2", { timeout: timeout(30) })
+  await expect(second).toHaveAttribute("aria-busy", "false", { timeout: timeout(30) })
+  await expect(first).toContainText("main")
+  const [before = 0, after] = await Promise.all(
+    [first, second].map(async (run) => Number(await run.getByTestId("failed-requests").getAttribute("data-count"))),
+  )
+  expect(after).toBeGreaterThan(0)
+  expect(after).toBeLessThan(before / 2)
+  await expectAccessible(page)
+  await savePicture(page, "what-if")
+
+  await page.getByTestId("side-by-side").click()
+  await expect(page.getByTestId("history-chart")).toHaveCount(1)
+})
+
+test("the palette opens What if?, which says what to do first in an empty cluster", async ({ page }) => {
+  await EngineDriver.open(page)
+  await page.keyboard.press("ControlOrMeta+k")
+  await page.keyboard.type("What if")
+  await page.getByRole("option", { name: /^What if\?/ }).click()
+  await expect(page.getByTestId("what-if-dialog")).toContainText("Apply a manifest")
+})

@@ -1,0 +1,121 @@
+import { deepFreeze } from "../../../core/base/freeze.ts"
+import { refusal, success, type Result } from "../../../core/base/result.ts"
+import { micros, millis, minutes, seconds, type Micros } from "../../../core/base/time.ts"
+import type { Kernel } from "../../../core/sim/kernel.ts"
+import type { Input } from "../../../core/sim/recording.ts"
+import { viewScenarioRun } from "../../../world/scenarios/view.ts"
+import { localOf, type History } from "../../history/history.ts"
+import { runnerStateIn } from "../../history/scenario-runs.ts"
+import type { ReplayWarning } from "../../protocol/what-if.ts"
+import type { ShardedWorld } from "../../shards/sharded-world.ts"
+import { eventsPerPoll } from "../session-state.ts"
+import { Outbox } from "../terminal-output.ts"
+import { podWordsIn, replacePodWords, ReplicaPairs, replicasIn, type Replica } from "./replicas.ts"
+
+/** A command that still runs after this time is taken to be valid. */
+const commandWait = seconds(3)
+const setupWait = minutes(10)
+const errorLengthMax = 1_000
+
+/** Tries changed inputs in copies of the current branch, so that a new branch is complete and valid when it is added. */
+export class Rehearsal {
+  readonly #history: History
+  readonly #turn: () => Promise<void>
+
+  constructor(history: History, turn: () => Promise<void>) {
+    this.#history = history
+    this.#turn = turn
+  }
+
+  /** What a command prints if it fails at once. */
+  async commandError({ at, to, body }: Input): Promise<string | undefined> {
+    if (body.type !== "terminal/line") return undefined
+    return this.#inCopyBefore(at, async (world, kernel) => {
+      const outbox = new Outbox()
+      outbox.expect(body.run, to, world.now)
+      kernel.takeOutputs()
+      world.input(to, body)
+      while (outbox.running.size > 0 && world.now < at + commandWait) {
+        await this.#run(world, world.now + millis(100))
+        outbox.add(kernel.takeOutputs())
+      }
+      let printed = ""
+      for (const output of outbox.take()) {
+        if (output.type === "terminal/out" && output.stream === "stderr") printed += output.text
+        if (output.type === "terminal/end" && output.exit !== 0)
+          return printed.trim().slice(0, errorLengthMax) || `exit code ${output.exit}`
+      }
+      return undefined
+    })
+  }
+
+  /** When the clock of the scenario that this input starts begins to run. That depends on its manifests. */
+  clockStart({ at, to, body }: Input): Promise<Result<Micros>> {
+    return this.#inCopyBefore(at, async (world, kernel) => {
+      world.input(to, body)
+      while (world.now < at + setupWait) {
+        await this.#run(world, world.now + seconds(1))
+        const runner = runnerStateIn(kernel)
+        const run = runner && viewScenarioRun(runner, world.now)
+        if (run?.status === "broken") return refusal(run.why)
+        if (run?.startedAt !== undefined) return success(run.startedAt)
+      }
+      return refusal("the workloads did not become ready")
+    })
+  }
+
+  /**
+   * Makes inputs name the Pods of their own run. They replace the current branch's from the first one's number on.
+   * The copy runs only as far as the last input that names a Pod.
+   */
+  withOwnPods(
+    planned: readonly Input[],
+  ): Promise<{ readonly inputs: readonly Input[]; readonly warnings: readonly ReplayWarning[] }> {
+    return this.#inCopyBefore(planned[0]?.at ?? this.#history.now, async (world, kernel) => {
+      const pairs = new ReplicaPairs()
+      const inputs = planned.slice(0, 1)
+      const warnings: ReplayWarning[] = []
+      let submitted = 0
+      for (const input of planned.slice(1)) {
+        const replacements = new Map<string, string>()
+        for (const pod of await this.#podsNamedBy(input)) {
+          for (const { at, to, body } of inputs.slice(submitted)) {
+            await this.#run(world, at - 1)
+            world.input(to, body)
+            submitted++
+          }
+          await this.#run(world, input.at - 1)
+          const counterpart = pairs.counterpartOf(pod, replicasIn(kernel))
+          if (counterpart) replacements.set(pod.name, counterpart.name).set(pod.ip, counterpart.ip || pod.ip)
+          else warnings.push({ type: "noPod", at: input.at, pod: pod.name })
+        }
+        const body =
+          replacements.size > 0 ? replacePodWords(input.body, (word) => replacements.get(word) ?? word) : input.body
+        inputs.push(deepFreeze({ ...input, body }))
+      }
+      return { inputs, warnings }
+    })
+  }
+
+  /** The Pods that an input named in the first run. */
+  async #podsNamedBy({ number, body }: Input): Promise<readonly Replica[]> {
+    const words = podWordsIn(body)
+    const original = this.#history.branch.inputs[number - 1]
+    if (words.size === 0 || !original) return []
+    const pods = await this.#inCopyBefore(original.at, async (_, kernel) => replicasIn(kernel))
+    return pods.filter(({ name, ip }) => words.has(name) || words.has(ip))
+  }
+
+  async #inCopyBefore<T>(at: Micros, read: (world: ShardedWorld, kernel: Kernel) => Promise<T>): Promise<T> {
+    const world = await this.#history.scratch(this.#history.branch.id, micros(at - 1), this.#turn)
+    try {
+      return await read(world, localOf(world).kernel)
+    } finally {
+      world.close()
+    }
+  }
+
+  async #run(world: ShardedWorld, until: number): Promise<void> {
+    while (await world.advance(micros(until), eventsPerPoll)) await this.#turn()
+  }
+}

@@ -1,0 +1,2 @@
+export { listSetups } from "./setups.ts"
+export { runWhatIf } from "./run-what-if.ts"
