@@ -55,9 +55,8 @@ test("a crash's failed requests are attributed, and it can be rewound, undone an
   await showTool(page, "compare")
   await expect(page.getByTestId("course-0")).toHaveText("before crash node-1: 3 ready Pods throughout.")
   await expect(page.getByTestId("course-1")).toContainText("main: 3 → 2 ready")
-  await expect(page.getByTestId("compared-traffic")).toContainText(
-    /before crash node-1, nginx: \d+ completed, 0 failed\s*main, nginx: \d+ completed, [1-9]\d* failed/,
-  )
+  await expect(page.getByTestId("compared-0").getByTestId("failed-requests")).toHaveAttribute("data-count", "0")
+  await expect(page.getByTestId("compared-1").getByTestId("failed-requests")).toHaveAttribute("data-count", /^[1-9]/)
   await savePicture(page, "time-outcomes")
   await page.getByTestId("search-differences").fill("node-1")
   await page.getByTestId("difference").first().click()

@@ -35,7 +35,7 @@ for (const { name, viewport, colorScheme } of sampleDisplays(4))
       "Sent 6900, completed 6735, failed 165, in flight 0.",
     )
     await expect(page.getByTestId("traffic-said")).toContainText("all requests succeed; p95")
-    await expect(page.getByTestId("traffic-chart").locator("canvas")).toHaveCount(2)
+    await expect(page.getByTestId("traffic-chart").locator("[data-row]")).toHaveCount(3)
     await waitForStableRendering(page)
     await expectAccessible(page)
     await savePicture(page, `traffic-charts-${name}`)

@@ -143,10 +143,9 @@ export const builder = {
     throughout: "for {{time}}",
     toEnd: "until the end",
     atEnd: "checked at the end",
-    served: "Requests answered",
+    requests: "Requests: {{run}}",
     idle: "doing nothing",
     solved: "solution",
-    chart: "If nothing is done, the share of requests that are answered drops to {{lowest}}%.",
   },
   faults: {
     title: "What goes wrong at {{time}}?",

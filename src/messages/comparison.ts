@@ -6,7 +6,6 @@ export const comparison = {
   with: "Compare {{name}} with",
   at: "Both shown at {{clock}}. They diverge at {{fork}}.",
   ready: "Ready Pods over time, excluding kube-system",
-  fork: "branch point",
   same: "The branches have no differences at this time.",
   notFound: "No differences match “{{search}}”.",
   differences_one: "{{count}} object differs",

@@ -17,6 +17,8 @@ export const resilience = {
   available: "100% available",
   worst: "{{worstAvailability}}% available at worst ({{worstService}})",
   stuck: "Stuck",
+  oneRun: "One of the runs",
+  worstRun: "The worst run",
   lostData: "Data lost",
   requests: "{{failed}} of {{requests}} requests failed.",
   noLoss: "None of {{requests}} requests failed.",

@@ -73,9 +73,6 @@ export const traffic = {
   chart: {
     requests: "Requests per second",
     latency: "Response latency",
-    ok: "completed",
-    timeout: "timed out",
-    other: "other failures",
   },
   parts: "Traffic views",
   part: { charts: "Charts", table: "Table", path: "Request trace" },
@@ -110,10 +107,5 @@ export const traffic = {
     answered: "HTTP {{outcome}} after {{micros}}",
     failed: "Request failed: {{outcome}} after {{micros}}",
     failedAtOnce: "Request failed: {{outcome}}",
-  },
-  compared: {
-    title: "Failed requests per second",
-    said: "{{name}}, {{id}}: {{answered}} completed, {{failed}} failed",
-    none: "{{name}}: no traffic",
   },
 } as const

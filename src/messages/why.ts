@@ -192,6 +192,7 @@ export const whyMessages = {
   notes: "Worth checking",
   goal: {
     checking: "Checking…",
+    trial: "The test, in a copy of your cluster",
     settling: "Waiting for your change to take effect…",
     causes: "Diagnosis:",
     finding: "What the check found",

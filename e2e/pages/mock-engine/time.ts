@@ -50,15 +50,24 @@ const lines = [
   line(27, 470, "pod/failed", { name: "shop-7bcd9dd5f4-tt6xs", reason: "Error", message: "" }, "warning"),
 ]
 
-const failing = {
-  id: "web",
-  target: "web",
-  sent: 5_000,
-  answered: 4_588,
-  unnamed: 0,
-  at: [500, 545, 680, 700].map((at) => seconds(at)),
-  ok: [10, 7, 7, 10],
-}
+const historyWith = (failed: number, until: number): Compared["histories"][number] => ({
+  from: 500,
+  until,
+  lanes: [],
+  actions: [],
+  traffic: [
+    {
+      name: "web",
+      succeeded: 4_588,
+      failed,
+      errors: { timeout: failed },
+      counts: [
+        { from: 500, until: 545, succeeded: 3_000, failed: 0 },
+        { from: 545, until: 590, succeeded: 1_588, failed },
+      ],
+    },
+  ],
+})
 
 export class MockTime {
   changed = false
@@ -185,12 +194,8 @@ export class MockTime {
       at: this.#now,
       forkedAt: seconds(538),
       more: 0,
-      traffic: [
-        [{ ...failing, failed: 412, failures: [0, 3, 3, 0] }],
-        [{ ...failing, failed: 96, failures: [0, 3, 0, 0] }],
-      ],
+      histories: [historyWith(412, this.#now / 1e6), historyWith(96, this.#now / 1e6)],
       ready: [quick, slow],
-      ends: [this.#now, this.#now],
       differences: [
         { key: "deployments/default/web", kind: "Deployment", fields },
         {

@@ -55,7 +55,7 @@ Exits with 1 if --min is missed, and with 2 if the manifest cannot be tested.`,
 
 /** `link` is null if the manifest is too long for one. */
 type LinkedLoss = Omit<Loss, "moment"> & { readonly link: string | null }
-type LinkedResult = Omit<DisruptionResult, "losses"> & { readonly losses: readonly LinkedLoss[] }
+type LinkedResult = Omit<DisruptionResult, "losses" | "history"> & { readonly losses: readonly LinkedLoss[] }
 type LinkedReport = Omit<Report, "disruptions"> & { readonly disruptions: readonly LinkedResult[] }
 
 async function withLinks(report: Report): Promise<LinkedReport> {
@@ -63,7 +63,7 @@ async function withLinks(report: Report): Promise<LinkedReport> {
     const link = await encodeLink({ saved: moment, view: {} })
     return { ...loss, link: link.ok ? `#${link.value}` : null }
   }
-  const results = report.disruptions.map(async (each) => ({
+  const results = report.disruptions.map(async ({ history: _history, ...each }) => ({
     ...each,
     losses: await Promise.all(each.losses.map(linked)),
   }))

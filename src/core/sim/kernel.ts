@@ -78,6 +78,8 @@ export class Kernel implements KernelApi {
   readonly outcomes: Table<string, string>
   /** The notes of `setup.journal`. */
   readonly journal: State | undefined
+  /** Lets an observer see each copy that a fork timer with this body starts. It must only read the copy. */
+  onCopy: ((body: Body, copy: Kernel) => void) | undefined
   #queue: EventQueue
   #hosts: Host[]
   #age = 1
@@ -426,7 +428,10 @@ export class Kernel implements KernelApi {
     const event = this.#queue.peek()
     if (event?.timer !== forkTimer || this.setup.isCopy) return undefined
     if (!this.#fires(this.#hosts[hostOf(event.to) - 1] as Host, event)) return undefined
-    return (this.#fork ??= new Fork(this.setup.owns ? undefined : this.#copyFor(event)))
+    if (this.#fork) return this.#fork
+    const copy = this.setup.owns ? undefined : this.#copyFor(event)
+    if (copy) this.onCopy?.(event.body, copy)
+    return (this.#fork = new Fork(copy))
   }
 
   #copyFor({ to, body }: Event): Kernel {

@@ -1,4 +1,5 @@
 import type { Saved } from "../../core/sim/recording.ts"
+import type { ClusterHistory } from "../../world/history/contract.ts"
 
 export type DisruptionName = "rollout" | "drain" | "node-loss" | "zone-loss"
 
@@ -33,6 +34,8 @@ export interface DisruptionResult {
   readonly stuck: boolean
   /** Whether a database lost its data. `problems` says which. */
   readonly lostData: boolean
+  /** What happened in a run that got stuck, or else in the one with the lowest availability. */
+  readonly history: ClusterHistory | undefined
   /** Largest first. */
   readonly losses: readonly Loss[]
   /** Problems other than failed requests, such as a drain that never finishes. */

@@ -37,6 +37,7 @@ it("explains why a single replica is lost with its node, and links to the first 
     expect.stringContaining("No manifest prevents this"),
   ])
   expect(loss?.losses.reduce((sum, { failed }) => sum + failed, 0)).toBe(loss?.failed)
+  expect(loss?.history?.traffic).toMatchObject([{ name: "web", failed: loss?.failed }])
 
   const { branches, branch: _, now, ...recording } = loss!.losses[1]!.moment
   const world = replay({ ...recording, inputs: branches[0]!.inputs }, now)

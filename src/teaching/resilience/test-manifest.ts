@@ -90,6 +90,8 @@ function summarize({ name, title }: Disruption, bySeed: readonly (readonly Trial
     worstService: worst.service,
     stuck: trials.some(({ stuck }) => stuck),
     lostData: dataLosses.size > 0,
+    history: (trials.find(({ stuck }) => stuck) ?? trials.find(({ measurements }) => measurements.includes(worst)))
+      ?.history,
     losses: losses.toSorted((a, b) => b.failed - a.failed),
     problems: [...dataLosses, ...outages, ...new Set(trials.flatMap(({ problems }) => problems))],
   }

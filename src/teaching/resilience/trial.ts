@@ -9,10 +9,15 @@ import { requestsPerSecond, type Serving } from "./deploy.ts"
 import type { Disruption, Plan } from "./disruptions.ts"
 import { dataLossesAfter, problemsAfter } from "./problems.ts"
 import type { Loss } from "./report.ts"
+import type { ClusterHistory, TrafficLane } from "../../world/history/contract.ts"
+import { foldHistory } from "../../world/history/fold.ts"
+import { toSeconds } from "../../world/history/intervals.ts"
+import { readHistory } from "../../world/history/read-history.ts"
 
 /** One plan of a disruption on one seed. */
 export interface Trial {
   readonly measurements: readonly Measurement[]
+  readonly history: ClusterHistory | undefined
   readonly stuck: boolean
   readonly dataLosses: readonly string[]
   readonly problems: readonly string[]
@@ -96,7 +101,16 @@ export function runTrial(serving: Serving, disruption: Disruption, plan: Plan): 
     measure(seconds(10))
   }
 
+  const from = toSeconds(start)
+  const actions = [{ type: "step", at: from, text: disruption.title } as const]
+  const history = readHistory(cluster.kernel, { from, until: toSeconds(cluster.now) }, { actions })
   return {
+    history:
+      history &&
+      foldHistory({
+        ...history,
+        traffic: history.traffic.flatMap((lane) => namedAfterService(lane, serving, running)),
+      }),
     measurements: meters.map((meter) => meter.result()),
     stuck: !isFinished() || Boolean(progress?.().problem),
     dataLosses: dataLossesAfter(cluster, original),
@@ -108,6 +122,10 @@ export function runTrial(serving: Serving, disruption: Disruption, plan: Plan): 
     }),
   }
 }
+
+/** Empty for a flow that this trial has stopped. */
+const namedAfterService = (lane: TrafficLane, { flows }: Serving, running: readonly string[]): readonly TrafficLane[] =>
+  [...flows].flatMap(([{ name }, id]) => (id === lane.name && running.includes(id) ? [{ ...lane, name }] : []))
 
 interface MeterContext {
   readonly cluster: HeadlessCluster

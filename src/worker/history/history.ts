@@ -13,7 +13,6 @@ import { Checkpoints } from "./checkpoints.ts"
 import type { HostView } from "../protocol/protocol.ts"
 import { LocalShard, type ShardUpdate, type Shard } from "../shards/shard.ts"
 import type { SavedBranch } from "../protocol/time.ts"
-import type { TrafficSeries } from "../protocol/traffic.ts"
 import { isInScenarioPast } from "./scenario-runs.ts"
 
 /** The learner waits while a scenario's past runs, so it gets this many times fewer checkpoints. A rewind adds more. */
@@ -307,10 +306,6 @@ export class History {
 
   takeUpdates(logs: readonly LogRequest[]): Promise<ShardUpdate> {
     return this.#world.takeUpdates(logs)
-  }
-
-  trafficSeries(): Promise<readonly TrafficSeries[]> {
-    return this.#world.trafficSeries()
   }
 
   trace(event: EventId, at: Micros, period: Period): Promise<Trace> {

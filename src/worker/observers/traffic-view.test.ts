@@ -115,13 +115,13 @@ it("shows a limited sample of in-flight requests, plus the failures", () => {
   })
 })
 
-it("aggregates traffic into one point per second", () => {
+it("counts the requests of each flow", () => {
   const net = new Net()
   net.input(3, 2, start({ rate: 20 }))
   net.run(10)
-  const [series] = net.shard.trafficSeries()
-  expect(series).toMatchObject({ id: "f", failed: 0 })
-  expect(series?.ok.slice(1, -1).every((rate) => rate >= 19 && rate <= 21)).toBe(true)
+  const [totals] = net.shard.trafficTotals()
+  expect(totals).toMatchObject({ id: "f", failed: 0 })
+  expect(totals?.answered).toBeGreaterThan(180)
 })
 
 it("traffic can be started if the cluster has a machine for simulated users and the flow's ID is free, and is otherwise refused with a reason", () => {

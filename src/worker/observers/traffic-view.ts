@@ -1,17 +1,14 @@
-import type { Micros } from "../../core/base/time.ts"
 import { textAt } from "../../core/base/json-path.ts"
 import type { HostId } from "../../core/sim/types.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import { bucketsOf } from "../../world/traffic/buckets.ts"
 import type { FlowState, TrafficState } from "../../world/traffic/types.ts"
 import type { Trace } from "../../world/traffic/traces.ts"
-import type { TrafficSeries, FlowView, PathView, TrafficView } from "../protocol/traffic.ts"
+import type { TrafficTotals, FlowView, PathView, TrafficView } from "../protocol/traffic.ts"
 
 /** The most spans (request counts for one time interval) in one update to the page. The rest follow in the next. */
 const spansMax = 300
 const paths = 5
-/** Limits the length of the series from `trafficSeriesOf`, which reads only the last ten times this many spans. */
-const seriesPointsMax = 1_000
 
 interface ReportedFlow {
   /** The start of the last span that was sent. */
@@ -121,30 +118,9 @@ function clientOf(kernel: Kernel): TrafficState | undefined {
   return undefined
 }
 
-/**
- * All simulated user traffic as time series with at most one point per second, for comparing branches of the history.
- */
-export function trafficSeriesOf(kernel: Kernel): readonly TrafficSeries[] {
-  return Object.entries(clientOf(kernel)?.flows ?? {}).map(([id, { history, now, sent, answered, failed, spec }]) => {
-    const buckets = bucketsOf(history).slice(-seriesPointsMax * 10)
-    const at: Micros[] = []
-    const ok: number[] = []
-    const failures: number[] = []
-    for (const bucket of buckets) {
-      const second = (bucket.at - (bucket.at % 1_000_000)) as Micros
-      if (at.at(-1) !== second) {
-        at.push(second)
-        ok.push(0)
-        failures.push(0)
-      }
-      ok[ok.length - 1] = (ok.at(-1) ?? 0) + total(bucket.ok) / Math.max(1, bucket.span / 1_000_000)
-      failures[failures.length - 1] =
-        (failures.at(-1) ?? 0) + total(bucket.errors) / Math.max(1, bucket.span / 1_000_000)
-    }
-    const unnamed = buckets.reduce((sum, { errors }) => sum + (errors["dns"] ?? 0), now.errors["dns"] ?? 0)
-    return { id, target: spec.target, sent, answered, failed, unnamed, at, ok, failures }
+export function trafficTotalsOf(kernel: Kernel): readonly TrafficTotals[] {
+  return Object.entries(clientOf(kernel)?.flows ?? {}).map(([id, { history, now, answered, failed }]) => {
+    const unnamed = bucketsOf(history).reduce((sum, { errors }) => sum + (errors["dns"] ?? 0), now.errors["dns"] ?? 0)
+    return { id, answered, failed, unnamed }
   })
 }
-
-const total = (counts: Readonly<Record<string, number>>): number =>
-  Object.values(counts).reduce((sum, each) => sum + each, 0)

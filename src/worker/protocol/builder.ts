@@ -3,6 +3,7 @@ import type { FileProblem, ScenarioFile } from "../../world/cluster/scenario-fil
 import type { Files } from "../../teaching/lessons/contract.ts"
 import type { Micros } from "../../core/base/time.ts"
 import type { Saved } from "./time.ts"
+import type { ClusterHistory } from "../../world/history/contract.ts"
 
 /** The files of a scenario that is being written. */
 export interface DraftFiles {
@@ -82,8 +83,8 @@ export interface CheckRun {
   readonly failedSteps: readonly string[]
   /** The Pods that are not ready at the end, as "default/web-0 (node-1)". Those of `kube-system` come last. */
   readonly unreadyPods: readonly string[]
-  /** The share of user requests that succeeded, from 0 to 1, in each interval that ends at `seconds`. */
-  readonly success: readonly { readonly seconds: number; readonly rate: number }[]
+  /** Only the runs on the first seed have one. */
+  readonly history?: ClusterHistory
 }
 
 export type DraftCheckResponse = { readonly type: "run"; readonly run: CheckRun } | { readonly type: "done" }

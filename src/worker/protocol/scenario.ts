@@ -5,6 +5,7 @@ import type { ScenarioInput } from "../../world/scenarios/inputs.ts"
 import type { Reason } from "../../teaching/why/contract.ts"
 import { valueMax } from "../../teaching/lessons/progress.ts"
 import type { Panel, PanelContent } from "../../teaching/lessons/panels/contract.ts"
+import type { ClusterHistory } from "../../world/history/contract.ts"
 
 export { outageInterval, recoveryTime, stages, type OwnOutagesView } from "../../world/scenarios/incident/contract.ts"
 export { pagingAlertsOf, reportOf } from "../../world/scenarios/incident/paging.ts"
@@ -58,6 +59,8 @@ export interface GoalReport extends GoalDiagnosis {
   readonly stage: "unattempted" | "checking" | "settling" | "settled"
   /** The author's message, if the goal's own is from before the attempt. */
   readonly why?: string
+  /** What happened in the copy in which the goal's test failed. */
+  readonly trial?: ClusterHistory
 }
 
 export interface Diagnosed extends GoalReport {

@@ -3,8 +3,8 @@ import type { Micros } from "../../core/base/time.ts"
 import type { OutcomeDifference } from "../../world/cluster/outcomes.ts"
 import type { Saved as Session } from "../../core/sim/recording.ts"
 import type { Explanation } from "../../teaching/why/contract.ts"
-import type { TrafficSeries } from "./traffic.ts"
 import type { Delays } from "../../world/cluster/recording/delays.ts"
+import type { ClusterHistory } from "../../world/history/contract.ts"
 
 export { epochMicros, headStart } from "../../world/cluster/epoch.ts"
 export { delayedTime, type Delays } from "../../world/cluster/recording/delays.ts"
@@ -110,11 +110,10 @@ export interface Compared {
   readonly differences: readonly Difference[]
   /** The number of objects that differ but were left out of `differences`, whose length is limited. */
   readonly more: number
-  /** Ready Pods outside kube-system over time. Each curve extends to its entry in `ends`, which may be after `at`. */
+  /** Ready Pods outside kube-system over time. Each curve extends to the end of its history, which may be after `at`. */
   readonly ready: readonly [Curve, Curve]
-  readonly ends: readonly [Micros, Micros]
-  /** The user traffic on both branches. */
-  readonly traffic: readonly [readonly TrafficSeries[], readonly TrafficSeries[]]
+  /** The user's actions and traffic, from a little before the fork. Requests are counted up to `at`. */
+  readonly histories: readonly [ClusterHistory, ClusterHistory]
 }
 
 /**

@@ -79,17 +79,11 @@ export interface PathView {
   }[]
 }
 
-/** A traffic flow on one branch, as a time series with at most one point per second. */
-export interface TrafficSeries {
+/** The requests of a flow that have ended. */
+export interface TrafficTotals {
   readonly id: string
-  readonly target: string
-  readonly sent: number
   readonly answered: number
   readonly failed: number
   /** The number of failed requests whose DNS lookup failed. */
   readonly unnamed: number
-  readonly at: readonly Micros[]
-  /** For each time in `at`, `ok` has the responses per second and `failures` the failures per second. */
-  readonly ok: readonly number[]
-  readonly failures: readonly number[]
 }

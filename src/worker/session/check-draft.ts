@@ -2,7 +2,6 @@
 import type { JsonObject } from "../../core/base/json.ts"
 import { listAt, text } from "../../core/base/json-path.ts"
 import type { Problem } from "../../core/base/shape/shape.ts"
-import { seconds } from "../../core/base/time.ts"
 import { isReady, type Pod } from "../../core/api/kinds/core/pod/types.ts"
 import { kinds } from "../../world/scenarios/conditions/objects.ts"
 import { runForAuthor } from "../../world/cluster/scenario-trial.ts"
@@ -13,6 +12,8 @@ import type { CheckRun, DraftFiles } from "../protocol/builder.ts"
 import { filesOf } from "./inspect-draft.ts"
 import { goalTitle } from "../../core/base/goal-title.ts"
 import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
+import { foldHistory } from "../../world/history/fold.ts"
+import { historyOfRun } from "../../world/history/read-history.ts"
 
 /** The runs of a valid draft, seed by seed. */
 export function* checkDraft(draft: DraftFiles, seeds: number): Generator<CheckRun> {
@@ -23,19 +24,20 @@ export function* checkDraft(draft: DraftFiles, seeds: number): Generator<CheckRu
   if (solved && "problems" in solved) throw new Error(solved.problems[0]?.message)
   const runner = new BatchRunner(topology)
   for (let seed = first; seed < first + seeds; seed++) {
-    yield { ...runOnce(runner, script, seed), isSolved: false }
-    if (solved) yield { ...runOnce(runner, solved.script, seed), isSolved: true }
+    yield { ...runOnce(runner, script, seed, seed === first), isSolved: false }
+    if (solved) yield { ...runOnce(runner, solved.script, seed, seed === first), isSolved: true }
   }
 }
 
-function runOnce(runner: BatchRunner, script: JsonObject, seed: number): Omit<CheckRun, "isSolved"> {
-  const samples: Sample[] = []
+function runOnce(runner: BatchRunner, script: JsonObject, seed: number, isDrawn: boolean): Omit<CheckRun, "isSolved"> {
+  let last: HeadlessCluster | undefined
   let unreadyPods: readonly string[] = []
   const { scenarioRun, until, warnings } = runForAuthor(runner, script, seed, (cluster) => {
-    if (cluster.now >= (samples.at(-1)?.at ?? 0) + sampleInterval) samples.push(sampleOf(cluster))
+    last = cluster
     if (cluster.hasEnded) unreadyPods = unreadyPodsIn(cluster)
   })
   const { status, why, goals, steps, begunAt, startedAt = begunAt, openedAt = startedAt, hasPast } = scenarioRun
+  const history = isDrawn && last && historyOfRun(last.kernel, scenarioRun)
   return {
     seed,
     verdict: status === "passed" || status === "broken" ? status : "failed",
@@ -51,12 +53,7 @@ function runOnce(runner: BatchRunner, script: JsonObject, seed: number): Omit<Ch
     warnings: warnings.map((warning) => warningText(script, warning)),
     failedSteps: steps.filter(({ problem }) => problem !== "").map(({ name }) => name),
     unreadyPods,
-    success: samples.flatMap(({ at, succeeded, ended }, i) => {
-      const before = samples[i - 1]
-      return before && at > startedAt && ended > before.ended
-        ? [{ seconds: (at - startedAt) / 1e6, rate: (succeeded - before.succeeded) / (ended - before.ended) }]
-        : []
-    }),
+    ...(history && { history: foldHistory(history) }),
   }
 }
 
@@ -67,21 +64,6 @@ function unreadyPodsIn(cluster: HeadlessCluster): readonly string[] {
     .filter((pod) => !isReady(pod) && !pod.metadata.deletionTimestamp && pod.status.phase !== "Succeeded")
     .toSorted((a, b) => rank(a) - rank(b))
     .map(({ metadata, spec }) => `${metadata.namespace}/${metadata.name} (${spec.nodeName ?? "Pending"})`)
-}
-
-const sampleInterval = seconds(4)
-
-/** The counts of all user requests so far. */
-interface Sample {
-  readonly at: number
-  readonly succeeded: number
-  readonly ended: number
-}
-
-function sampleOf(cluster: HeadlessCluster): Sample {
-  const flows = Object.values(cluster.flows)
-  const succeeded = flows.reduce((total, { answered }) => total + answered, 0)
-  return { at: cluster.now, succeeded, ended: flows.reduce((total, { failed }) => total + failed, succeeded) }
 }
 
 /** Names the step or goal in place of its path, such as "timeline[2]". */

@@ -142,11 +142,11 @@ function* change(actions: readonly Action[], micros: Micros): Measurement<void> 
 async function readerOf(world: ShardedWorld, lines: CommandResults): Promise<MeasurementReader> {
   const { kernel } = localOf(world)
   lines.add(kernel.takeOutputs() as readonly TerminalOutput[])
-  const trafficSeries = await world.trafficSeries()
+  const trafficTotals = await world.trafficTotals()
   return {
     ...clusterSnapshot(kernel, []),
     line: (run) => lines.of(run),
-    flow: (id) => trafficSeries.find((series) => series.id === id),
+    flow: (id) => trafficTotals.find((totals) => totals.id === id),
   }
 }
 

@@ -326,7 +326,7 @@ describe("two branches", () => {
       id: 6,
       at: now + 4e6,
       ready: [{}, compared.ready[0]],
-      ends: [expect.any(Number), compared.at],
+      histories: [{}, { until: compared.at / 1e6 }],
     })
   })
 })

@@ -18,6 +18,7 @@ import { FailureImpactAnalyzer } from "./failure-impact.ts"
 import type { Compared, TimelineView } from "../protocol/time.ts"
 import { ClusterObserver } from "../views/cluster-view.ts"
 import { allowsWhatIf } from "./what-if/allowed.ts"
+import { keepTestCopies } from "./goal-feedback/test-copies.ts"
 
 /** The shortest wall time between two timeline updates. */
 const timelineMillis = 250
@@ -46,6 +47,7 @@ export class ObservedHistory {
     this.view = new ClusterObserver(history.local, this.eventFeed)
     this.#yieldToTasks = yieldToTasks
     history.local.recordWrites()
+    keepTestCopies(history.local.kernel)
     this.scenarioRuns = new ScenarioRuns(() => history.local.kernel)
     this.causalQuery = new CausalQuery(history, this.scenarioRuns, yieldToTasks)
     this.impactAnalyzer = new FailureImpactAnalyzer(history, yieldToTasks)
@@ -53,6 +55,7 @@ export class ObservedHistory {
     history.onWorld = (local) => {
       this.requestLog.reset()
       local.recordWrites()
+      keepTestCopies(local.kernel)
       this.#switchEventLog()
       this.view.switchTo(local)
     }

@@ -8,11 +8,11 @@ import type { CausalChain } from "../observers/causal-chain.ts"
 import type { LogRequest } from "../observers/log-watch.ts"
 import type { HostView } from "../protocol/protocol.ts"
 import type { LocalShard, ShardUpdate, RunRequest, Shard, ShardStatus } from "./shard.ts"
-import type { TrafficSeries } from "../protocol/traffic.ts"
+import type { TrafficTotals } from "../protocol/traffic.ts"
 
 /**
  * The requests to a shard (a part of the simulation) in another worker. Each calls the `LocalShard` method of the same
- * name, except that "look" is `takeUpdates`, "courses" is `trafficSeries`, "keep" is `checkpoint` and "forget" is
+ * name, except that "look" is `takeUpdates`, "courses" is `trafficTotals`, "keep" is `checkpoint` and "forget" is
  * `discardCheckpoints`. "close" closes the port.
  */
 type ShardRequest =
@@ -70,8 +70,8 @@ export class RemoteShard implements Shard {
     return this.#call({ type: "machines" }) as Promise<readonly HostView[]>
   }
 
-  trafficSeries(): Promise<readonly TrafficSeries[]> {
-    return this.#call({ type: "courses" }) as Promise<readonly TrafficSeries[]>
+  trafficTotals(): Promise<readonly TrafficTotals[]> {
+    return this.#call({ type: "courses" }) as Promise<readonly TrafficTotals[]>
   }
 
   async checkpoint(id: number): Promise<void> {
@@ -130,7 +130,7 @@ function handleRequest(shard: LocalShard, request: Exclude<ShardRequest, { reado
     case "machines":
       return shard.machines()
     case "courses":
-      return shard.trafficSeries()
+      return shard.trafficTotals()
     case "keep":
       return shard.checkpoint(request.id)
     case "forget":

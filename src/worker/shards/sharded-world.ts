@@ -10,7 +10,7 @@ import { earliestPerLane, type CausalChain } from "../observers/causal-chain.ts"
 import type { LogRequest } from "../observers/log-watch.ts"
 import type { HostView } from "../protocol/protocol.ts"
 import type { ShardUpdate, RunRequest, Shard, ShardStatus } from "./shard.ts"
-import type { TrafficSeries } from "../protocol/traffic.ts"
+import type { TrafficTotals } from "../protocol/traffic.ts"
 
 /**
  * How a simulated cluster (a world) is split into shards, the groups of hosts that each worker runs. `shardOf` gives a
@@ -273,9 +273,9 @@ export class ShardedWorld {
     return (await Promise.all(this.shards.map(async (shard) => shard.machines()))).flat()
   }
 
-  /** The time series of the simulated user traffic. */
-  async trafficSeries(): Promise<readonly TrafficSeries[]> {
-    return (await Promise.all(this.shards.map(async (shard) => shard.trafficSeries()))).flat()
+  /** The totals of the simulated user traffic. */
+  async trafficTotals(): Promise<readonly TrafficTotals[]> {
+    return (await Promise.all(this.shards.map(async (shard) => shard.trafficTotals()))).flat()
   }
 
   /** The pending effects of the learner's last action, across all shards. */

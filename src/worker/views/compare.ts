@@ -10,6 +10,7 @@ import type { ShardedWorld } from "../shards/sharded-world.ts"
 import { EventFeed } from "../history/event-feed.ts"
 import type { Compared, Curve, Difference } from "../protocol/time.ts"
 import { ClusterObserver } from "./cluster-view.ts"
+import { viewTrafficHistory } from "./history/history-facts.on-demand.ts"
 
 /**
  * `objectsMax` limits the objects reported, `fieldsMax` the fields per object, and `valueMax` the characters per value.
@@ -17,6 +18,9 @@ import { ClusterObserver } from "./cluster-view.ts"
 const objectsMax = 200
 const fieldsMax = 20
 const valueMax = 120
+
+/** How much of the time before the fork is shown, as a share of the time after it. */
+const leadShare = 0.25
 
 type Objects = ReadonlyMap<string, JsonObject>
 type Field = Difference["fields"][number]
@@ -47,12 +51,16 @@ export async function compareAt(
       left.coveredUntil > at ? left.ready : await readyUntil(other, at, left, yieldToTasks),
     ] as const
     const forkedAt = forkOf(history, branch)
+    const sinceFork = Math.max(...ends) - forkedAt
+    const from = sinceFork > 0 ? Math.max(0, Math.floor((forkedAt - sinceFork * leadShare) / 1e6)) : 0
     return {
       at,
       forkedAt,
       ready,
-      ends,
-      traffic: [await history.trafficSeries(), await other.trafficSeries()],
+      histories: [
+        viewTrafficHistory(history.local.kernel, history.receivedInputs, { from, until: ends[0] / 1e6 }),
+        viewTrafficHistory(localOf(other).kernel, other.inputs, { from, until: ends[1] / 1e6 }),
+      ],
       ...differencesOf(objectsIn(history.local.kernel), objectsIn(localOf(other).kernel)),
     }
   } finally {

@@ -16,6 +16,7 @@ import {
 import { obstacleOf, type ModelProps } from "./model.ts"
 import { Section } from "./parts.tsx"
 import { Button } from "../../widgets/button.tsx"
+import { RunHistory } from "../../widgets/run-history.tsx"
 
 /** A drag on the timeline changes the draft many times, and only the last version is checked. */
 const restartMillis = 300
@@ -84,6 +85,7 @@ function Results({ runs }: { readonly runs: readonly CheckRun[] }): ReactNode {
   const warnings = (complete[0]?.warnings ?? []).filter((warning) =>
     complete.every((run) => run.warnings.some((each) => each.split(":")[0] === warning.split(":")[0])),
   )
+  const longest = Math.max(1, ...runs.map(({ history }) => (history ? history.until - history.from : 0)))
   const unsolved = runs.find(({ isSolved, verdict }) => isSolved && verdict === "failed")
   return (
     <>
@@ -137,6 +139,17 @@ function Results({ runs }: { readonly runs: readonly CheckRun[] }): ReactNode {
             {unsolved.unreadyPods.length > unreadyPodsMax && <li>…</li>}
           </ul>
         </div>
+      )}
+      {runs.map(
+        ({ history, isSolved }, i) =>
+          history && (
+            <RunHistory
+              key={i}
+              title={t(isSolved ? "check>solved" : "check>idle")}
+              history={history}
+              seconds={longest}
+            />
+          ),
       )}
     </>
   )

@@ -58,6 +58,11 @@ it("checks a draft without its solution and with it, and names the step whose co
 - {name: fix, at: 10s, do: {kubectl: rollout undo deploy/nginx}}`
   expect([...checkDraft({ ...edited(broken, [[["goals", 0, "within"], "30s"]]), solution }, 1)]).toMatchObject([
     { isSolved: false, verdict: "failed", goals: [{ why: "Not every Pod of nginx is ready with the right image." }] },
-    { isSolved: true, verdict: "passed", warnings: [expect.stringMatching(/^typo: .*"ngnix" not found/)] },
+    {
+      isSolved: true,
+      verdict: "passed",
+      history: { lanes: expect.arrayContaining([expect.objectContaining({ type: "pod" })]) },
+      warnings: [expect.stringMatching(/^typo: .*"ngnix" not found/)],
+    },
   ])
 })

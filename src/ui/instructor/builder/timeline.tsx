@@ -15,6 +15,11 @@ import { durationText, editFile, editSpec, itemsOf, listOf, objectOf, removeItem
 import { TimelineBar, type Bar, type Scale } from "./timeline-bar.tsx"
 import { openTab, useTab, useView, closeStepForm, showGoalForm } from "./view-store.ts"
 import { moveEdits, readRelease } from "./release.ts"
+import { failedRequestsText } from "../../../messages/history-text.ts"
+import { RequestTicks } from "../../widgets/history/count-rows.tsx"
+import { barHeight } from "../../widgets/history/rows.ts"
+import type { TimeScale } from "../../widgets/history/scale.ts"
+import { useWidth } from "../../widgets/use-width.ts"
 
 const joined = (...parts: readonly (string | false)[]): string => parts.filter(Boolean).join(" · ")
 
@@ -209,14 +214,9 @@ export function Timeline({ model }: ModelProps): ReactNode {
           ))}
         </Lane>
       )}
-      {runs[0] && runs[0].success.length > 0 && (
-        <SuccessLane
-          idle={runs[0]}
-          solved={runs.find(({ isSolved }) => isSolved)}
-          span={axis.span}
-          ticks={ticks.length}
-        />
-      )}
+      {runs.map((run, i) => (
+        <RequestsLane key={i} run={run} span={axis.span} ticks={ticks.length} />
+      ))}
     </section>
   )
 }
@@ -304,46 +304,37 @@ function Placement({
   )
 }
 
-function SuccessLane({
-  idle,
-  solved,
+/** The users' requests in a run of the last check, on the timeline's own axis. */
+function RequestsLane({
+  run: { history, isSolved, seconds },
   span,
   ticks,
 }: {
-  readonly idle: CheckRun
-  readonly solved: CheckRun | undefined
+  readonly run: CheckRun
   readonly span: number
   readonly ticks: number
 }): ReactNode {
-  const points = ({ success }: CheckRun): string =>
-    success.map(({ seconds, rate }) => `${seconds},${1 - rate}`).join(" ")
-  const lowest = ({ success }: CheckRun): number => Math.round(100 * Math.min(1, ...success.map(({ rate }) => rate)))
-  const line = { fill: "none", strokeWidth: 1.75, vectorEffect: "non-scaling-stroke" } as const
-  const label = (
-    <p className="truncate">
-      {t("timeline>served")}
-      <span className="flex items-center gap-1 text-tiny text-muted">
-        <span className="w-3 shrink-0 border-t-2 border-dashed border-failed" />
-        {t("timeline>idle")}
-        {solved && <span className="ml-1.5 w-3 shrink-0 border-t-2 border-ready" />}
-        {solved && t("timeline>solved")}
-      </span>
-    </p>
-  )
+  const [width, ref] = useWidth()
+  if (!history || history.traffic.length === 0) return null
+  const from = history.until - seconds
+  const axis = { from, until: from + span }
+  const scale: TimeScale = {
+    axis,
+    left: 0,
+    right: width,
+    x: (at) => Math.min(1, (at - from) / span) * width,
+    timeAt: (x) => from + (x / width) * span,
+  }
+  const counts = history.traffic.flatMap((lane) => lane.counts).filter((count) => count.from < axis.until)
+  const label = t("timeline>requests", { run: t(isSolved ? "timeline>solved" : "timeline>idle") })
   return (
-    <Lane label={label} ticks={ticks} className="h-10">
-      <svg viewBox={`0 -0.08 ${span} 1.16`} preserveAspectRatio="none" className="absolute inset-0 size-full">
-        <title>{t("timeline>chart", { lowest: lowest(idle) })}</title>
-        <polyline {...line} points={points(idle)} stroke="var(--failed)" strokeDasharray="4 3" />
-        {solved && <polyline {...line} points={points(solved)} stroke="var(--ready)" />}
-      </svg>
-      <span
-        aria-hidden="true"
-        className="absolute inset-y-0 right-full flex flex-col justify-between pr-1 text-right text-tiny text-muted max-sm:hidden"
-      >
-        <span>100%</span>
-        <span>0</span>
-      </span>
+    <Lane label={<span className="truncate">{label}</span>} ticks={ticks}>
+      <div ref={ref} className="history absolute inset-0" data-testid="checked-requests">
+        <svg className="size-full">
+          <title>{failedRequestsText(history)}</title>
+          <RequestTicks counts={counts} scale={scale} y={barHeight + 3} length={-barHeight} />
+        </svg>
+      </div>
     </Lane>
   )
 }

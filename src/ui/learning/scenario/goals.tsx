@@ -76,9 +76,9 @@ function Row({ goal, isRevealed, isDescribed }: RowProps) {
           )}
         </p>
         {state === "failed" && (
-          <p className="text-small">
+          <div className="text-small">
             <GoalFeedback goal={name} why={why} />
-          </p>
+          </div>
         )}
         <Remarks remarks={goal.remarks} />
         {isRevealed && text !== "" && (

@@ -85,9 +85,9 @@ export function CheckResults({
               <p className="mt-1 ml-5.75 text-muted">{t(repeats ? "practice>blockedAbove" : "practice>blocked")}</p>
             )}
             {!passed && !repeats && (
-              <p className="mt-2 ml-1.5 border-l-2 border-not-ready pl-3.75" data-testid="why-not">
+              <div className="mt-2 ml-1.5 border-l-2 border-not-ready pl-3.75" data-testid="why-not">
                 <GoalFeedback goal={goal} why={why} />
-              </p>
+              </div>
             )}
           </li>
         ))}

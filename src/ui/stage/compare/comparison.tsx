@@ -1,4 +1,4 @@
-import { useEffect, useState } from "react"
+import { useEffect, useState, type ReactNode } from "react"
 import type { Compared } from "../../../worker/protocol/time.ts"
 import { compare } from "../../cluster/engine/connection.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
@@ -7,12 +7,14 @@ import { PageOffer } from "../../tools/actions/page-button.tsx"
 import { useText } from "../../widgets/text.ts"
 import { clockText } from "../../platform/time.ts"
 import { Waiting } from "../../widgets/waiting.tsx"
-import { Chart } from "./chart.tsx"
-import { TrafficComparison } from "./traffic-comparison.tsx"
 import { compareWith, usePair } from "../../cluster/engine/compared-branch.ts"
 import { trendText } from "./trend-text.ts"
-import { trendOf } from "./curves.ts"
+import { pointsSince, trendOf } from "./curves.ts"
 import { Differences } from "./differences.tsx"
+import { seconds } from "../../../core/base/time.ts"
+import type { ClusterHistory } from "../../../world/history/contract.ts"
+import { HistoryChart } from "../../widgets/history/history-chart.tsx"
+import { FailedRequests } from "../../widgets/history/history-legend.tsx"
 
 /**
  * Compares the current branch of the simulation's history with another at the same simulated time: their ready Pods
@@ -71,7 +73,6 @@ function SingleBranchHint() {
 
 function Outcome({ compared, names }: { readonly compared: Compared; readonly names: readonly [string, string] }) {
   const t = useText()
-  const { ready, forkedAt, ends } = compared
   return (
     <section
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
@@ -79,39 +80,47 @@ function Outcome({ compared, names }: { readonly compared: Compared; readonly na
       aria-label={t("comparison>title")}
       className="grid min-h-0 flex-1 gap-x-4 [container:outcome/size] overflow-y-auto px-3 py-2 outline-offset-[-2px] @[720px]:grid-cols-[3fr_2fr] @[720px]:grid-rows-[minmax(0,1fr)] @[720px]:overflow-hidden"
     >
-      <figure className="flex min-h-44 min-w-0 flex-col @[720px]:min-h-0">
-        <figcaption className="flex flex-wrap gap-x-4">
-          <span className="sr-only">{t("comparison>ready")}</span>
-          {([0, 1] as const).map((i) => (
-            <span key={i} className="flex items-center gap-2" data-testid={`course-${i}`}>
-              <LineLegend dashed={i === 1} />
-              {trendText(t, names[i], trendOf(ready[i], forkedAt, ends[i]))}
-            </span>
-          ))}
-        </figcaption>
-        <Chart compared={compared} names={names} />
-        <TrafficComparison compared={compared} names={names} />
-      </figure>
+      <Histories compared={compared} names={names} />
       <Differences compared={compared} names={names} />
     </section>
   )
 }
 
-/**
- * The legend for a branch's curve. The first branch's curve is solid and the second's is dashed, so that colour is not
- * the only difference.
- */
-function LineLegend({ dashed }: { readonly dashed: boolean }) {
+function Histories({
+  compared,
+  names,
+}: {
+  readonly compared: Compared
+  readonly names: readonly [string, string]
+}): ReactNode {
+  const t = useText()
+  const { ready, forkedAt, histories } = compared
+  const { from } = histories[0]
+  const axis = { from, until: Math.max(from + 1, ...histories.map(({ until }) => until)) }
+  const withPlot = (i: 0 | 1): ClusterHistory => ({
+    ...histories[i],
+    plots: [{ label: t("comparison>ready"), unit: "", points: pointsSince(ready[i], seconds(from)) }],
+  })
+  const drawn = [withPlot(0), withPlot(1)] as const
   return (
-    <svg
-      width="22"
-      height="8"
-      viewBox="0 0 22 8"
-      aria-hidden="true"
-      className={`shrink-0 ${dashed ? "text-text" : "text-accent"}`}
+    <section
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
+      tabIndex={0}
+      aria-label={t("comparison>ready")}
+      className="min-w-0 -outline-offset-2 @[720px]:overflow-y-auto"
     >
-      <path d="M1 4h20" stroke="currentColor" strokeWidth="2" strokeDasharray={dashed ? "5 3" : "none"} />
-    </svg>
+      {([0, 1] as const).map((i) => (
+        <figure key={i} className="pb-2" data-testid={`compared-${i}`}>
+          <figcaption className="flex flex-wrap justify-between gap-x-4">
+            <span data-testid={`course-${i}`}>
+              {trendText(t, names[i], trendOf(ready[i], forkedAt, seconds(drawn[i].until)))}
+            </span>
+            <FailedRequests history={drawn[i]} />
+          </figcaption>
+          <HistoryChart history={drawn[i]} peers={drawn} axis={axis} isCompact />
+        </figure>
+      ))}
+    </section>
   )
 }
 

@@ -4,7 +4,7 @@ import type { Curve } from "../../../worker/protocol/time.ts"
 import { openCatalogue } from "../../../messages/catalogue.ts"
 import { translateMessage } from "../../../messages/format.ts"
 import { trendText } from "./trend-text.ts"
-import { trendOf, alignCurves, valueAt } from "./curves.ts"
+import { trendOf, pointsSince, valueAt } from "./curves.ts"
 
 openCatalogue()
 const curve = (...steps: readonly (readonly [second: number, value: number])[]): Curve => ({
@@ -35,13 +35,10 @@ test.each([
   expect(describeCurve(of, seconds(60), seconds(500))).toBe(expected)
 })
 
-test("aligns two curves on shared times, holding each value until it changes or its curve ends", () => {
-  expect(alignCurves([curve([1, 1], [5, 2]), curve([3, 7], [9, 8])], [seconds(6), seconds(10)])).toEqual({
-    at: [1, 3, 5, 6, 9, 10].map(seconds),
-    values: [
-      [1, 1, 2, 2, null, null],
-      [null, 7, 7, 7, 8, 8],
-    ],
-  })
+test("a plot starts with the value that held at its start", () => {
+  expect(pointsSince(curve([1, 1], [5, 2]), seconds(3))).toEqual([
+    [3, 1],
+    [5, 2],
+  ])
   expect([valueAt(curve([1, 1], [5, 2]), seconds(4)), valueAt(curve([1, 1]), seconds(0))]).toEqual([1, undefined])
 })

@@ -1,11 +1,6 @@
 import { micros, type Micros } from "../../../core/base/time.ts"
-import type { Compared, Curve } from "../../../worker/protocol/time.ts"
-
-/**
- * The chart also shows some time before the two compared branches fork. This is its length, as a fraction of the time
- * after the fork.
- */
-const before = 0.25
+import type { Curve } from "../../../worker/protocol/time.ts"
+import type { HistoryPlot } from "../../../world/history/contract.ts"
 
 /** The value of a curve at a time; undefined before its first point. */
 export function valueAt({ at, values }: Curve, time: Micros): number | undefined {
@@ -13,36 +8,11 @@ export function valueAt({ at, values }: Curve, time: Micros): number | undefined
   return index < 0 ? undefined : values[index]
 }
 
-/** Aligns two step curves on the same times, each up to its own end. */
-export function alignCurves(
-  curves: readonly [Curve, Curve],
-  ends: readonly [Micros, Micros],
-): {
-  readonly at: readonly Micros[]
-  readonly values: readonly [readonly (number | null)[], readonly (number | null)[]]
-} {
-  const at = [
-    ...new Set([...curves.flatMap((curve, i) => curve.at.filter((each) => each <= (ends[i] ?? 0))), ...ends]),
-  ].sort((a, b) => a - b)
-  const held = (curve: Curve, end: Micros): readonly (number | null)[] =>
-    at.map((time) => (time > end ? null : (valueAt(curve, time) ?? null)))
-  return { at, values: [held(curves[0], ends[0]), held(curves[1], ends[1])] }
-}
-
-/**
- * The time range to plot: from some time before the fork to the end of the longer branch. If neither branch extends
- * past the fork, the range starts at time 0.
- */
-export function timeRangeOf({
-  forkedAt,
-  ends,
-}: Pick<Compared, "forkedAt" | "ends">): readonly [from: Micros, until: Micros] {
-  const until = Math.max(...ends)
-  return [
-    until > forkedAt ? micros(Math.max(0, Math.round(forkedAt - (until - forkedAt) * before))) : micros(0),
-    micros(Math.max(until, forkedAt + 1_000_000)),
-  ]
-}
+/** The points of a curve from `from` on, for a plot. */
+export const pointsSince = (curve: Curve, from: Micros): HistoryPlot["points"] => [
+  [from / 1e6, valueAt(curve, from) ?? 0],
+  ...curve.at.flatMap((at, i) => (at > from ? [[at / 1e6, curve.values[i] ?? 0] as const] : [])),
+]
 
 /** How the number of ready Pods developed over a time range. */
 export type Trend =

@@ -1,6 +1,6 @@
 import { lazyComponent } from "../../widgets/lazy.tsx"
 
-/** The branch comparison and its chart library, loaded on demand. */
+/** The branch comparison, loaded on demand. */
 export const Compare = lazyComponent(async () => (await import("./comparison.tsx")).Comparison, {
   placeholder: "comparison>waiting",
 })

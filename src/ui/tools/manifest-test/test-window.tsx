@@ -10,6 +10,7 @@ import { manifestTest, startTest } from "./store.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { recordingFrom } from "../../navigation/destination.ts"
 import { navigate } from "../../navigation/navigate.ts"
+import { RunHistory } from "../../widgets/run-history.tsx"
 
 /** Tests the editor's text, and shows the progress and the report. */
 export function TestWindow({ close }: { readonly close: () => void }): ReactNode {
@@ -96,7 +97,7 @@ function Notes({ title, notes }: { readonly title: string; readonly notes: reado
 
 function Disruption({ result, open }: Opening & { readonly result: DisruptionResult }): ReactNode {
   const t = useText()
-  const { title, losses, problems, stuck, lostData, ...figures } = result
+  const { title, losses, problems, stuck, lostData, history, ...figures } = result
   const hasPassed = !stuck && figures.worstAvailability === 100
   return (
     <section className="grid gap-1.5 rounded-lg border border-line p-3" data-testid={`disruption-${result.name}`}>
@@ -129,6 +130,7 @@ function Disruption({ result, open }: Opening & { readonly result: DisruptionRes
           {withCode(problem)}
         </p>
       ))}
+      {history && <RunHistory title={t(hasPassed ? "resilience>oneRun" : "resilience>worstRun")} history={history} />}
     </section>
   )
 }

@@ -5,6 +5,7 @@ import { openCatalogue } from "../../../messages/catalogue.ts"
 import { translateMessage } from "../../../messages/format.ts"
 import { mergeFlows, noFlows } from "../../cluster/engine/flows.ts"
 import { seriesOf, recentStatsOf, latencyText, outcomeText, rowsOf, shareText } from "./stats.ts"
+import { flowHistory } from "./flow-history.ts"
 
 openCatalogue()
 
@@ -101,4 +102,11 @@ it("appends new request counts (spans) to earlier ones, and drops the request st
 
 it("formats latencies with two or three digits", () => {
   expect([340, 1_240, 12_400, 2_000_000].map(latencyText)).toEqual(["340 µs", "1.2 ms", "12 ms", "2.0 s"])
+})
+
+it("turns a flow into a history, with a gap in the latency where nothing was answered", () => {
+  const spans = [span(1, 5), span(2, 0, { timeout: 3 }), span(9, 1)]
+  const { traffic, plots } = flowHistory(translateMessage, flow(spans), [], seconds(3))
+  expect(traffic).toMatchObject([{ succeeded: 5, failed: 3, counts: [{ from: 1 }, { from: 2, failed: 3 }] }])
+  expect(plots?.[0]?.points.map(([, value]) => value)).toEqual([expect.any(Number), null])
 })

@@ -26,7 +26,7 @@ function add(into: Record<string, number>, counts: Readonly<Record<string, numbe
 }
 
 /** Aggregates several spans into one. */
-function aggregate(at: Micros, span: Micros, spans: readonly SpanView[]): Stats {
+export function aggregate(at: Micros, span: Micros, spans: readonly SpanView[]): Stats {
   const [ok, errors, latency]: Record<string, number>[] = [{}, {}, {}]
   let sent = 0
   for (const each of spans) {

@@ -5,6 +5,9 @@ import type { GoalReport } from "../../../worker/protocol/scenario.ts"
 import { useText } from "../../widgets/text.ts"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { useGoalReport } from "./use-goal-report.ts"
+import { lazyComponent } from "../../widgets/lazy.tsx"
+
+const RunHistory = lazyComponent(async () => (await import("../../widgets/run-history.tsx")).RunHistory)
 
 const briefLength = 80
 
@@ -40,7 +43,7 @@ export function FeedbackText({
     </span>
   )
   return (
-    <span className="grid grid-cols-1 gap-1 wrap-anywhere" data-testid="goal-feedback" data-stage={stage}>
+    <div className="grid grid-cols-1 gap-1 wrap-anywhere" data-testid="goal-feedback" data-stage={stage}>
       {report && message + finding + causes === "" && otherwise}
       {message !== "" && (
         <span>
@@ -65,6 +68,7 @@ export function FeedbackText({
         </button>
       )}
       {isFolded && isOpen && evidence}
-    </span>
+      {report?.trial && <RunHistory title={t("why>goal>trial")} history={report.trial} />}
+    </div>
   )
 }

@@ -5,13 +5,20 @@ import type { TestRecord } from "../../../world/scenarios/tests/test-state.ts"
 import { runnerStateIn } from "../../history/scenario-runs.ts"
 import type { GoalDiagnosis } from "../../protocol/scenario.ts"
 import { diagnoseGoal } from "./diagnose-goal.ts"
+import type { ClusterHistory } from "../../../world/history/contract.ts"
+import { viewTestHistory } from "../../views/history/history-facts.on-demand.ts"
+import { failedTestCopy, keepTestCopies } from "./test-copies.ts"
 
 /** What becomes of a goal if the learner does nothing more. */
 export type Forecast =
   /** By then it has passed, or its first test has begun. */
   | { readonly progressesAt: Micros }
-  /** `retest` is the latest test that ended in the copy. */
-  | { readonly diagnosis: GoalDiagnosis; readonly retest: TestRecord | undefined }
+  /** `retest` is the latest test that ended in the copy, and `trial` its history. */
+  | {
+      readonly diagnosis: GoalDiagnosis
+      readonly retest: TestRecord | undefined
+      readonly trial: ClusterHistory | undefined
+    }
 
 /** A busy cluster is not followed to the horizon. */
 const eventsMax = 100_000
@@ -29,18 +36,20 @@ export async function forecast(
 ): Promise<Forecast | undefined> {
   if (kernel.setup.owns) return undefined
   const copy = new Kernel({ ...kernel.setup, unhashed: true }, kernel.checkpoint())
+  keepTestCopies(copy)
   const start = copy.now
   const wasTested = latestTest(copy, goal) !== undefined
   let retest: TestRecord | undefined
+  let tested: Kernel | undefined
   for (let events = 0; copy.now < start + horizon && events < eventsMax;) {
     events += copy.run(plus(copy.now, seconds(5)), eventsPerSlice)
     copy.takeOutputs()
     const state = runnerStateIn(copy)?.runState?.goals.get(goal)?.state
     const test = latestTest(copy, goal)
     if (state === "passed" || test?.result?.passed || (test && !wasTested)) return { progressesAt: copy.now }
-    if (test?.result && test.at >= start) retest = test
+    if (test?.result && test.at >= start) [retest, tested] = [test, failedTestCopy(copy, goal)]
     if (state !== "open") break
     await pause()
   }
-  return { diagnosis: diagnoseGoal(copy, goal), retest }
+  return { diagnosis: diagnoseGoal(copy, goal), retest, trial: tested && viewTestHistory(tested) }
 }

@@ -102,3 +102,11 @@ test("says nothing in a running exam", async () => {
   expect(await reportAfter(page, mistake, until(110))).toMatchObject({ stage: "unattempted", text: "", causes: [] })
   expect(page.last("frame")?.now).toBe(seconds(110))
 })
+
+test.each(["Everything", "API"])("shows a failed test's history only if nothing is hidden: %s", async (knowledge) => {
+  const steps = [{ run: "kubectl delete pod web" }, { expect: "exists('Pod', 'web')", within: "2s" }]
+  const page = await started({ knowledge, goals: [{ name: "goal", expect: "exists('Pod', 'web')", test: steps }] })
+  const { stage, trial } = await reportAfter(page, run("kubectl run web --image=nginx:1.27"), until(110))
+  expect(stage).toBe("settled")
+  expect(trial?.lanes.map(({ name }) => name)).toEqual(knowledge === "API" ? undefined : ["web"])
+})

@@ -9,6 +9,8 @@ import { diagnoseGoal, findingIn } from "./diagnose-goal.ts"
 import { forecast, latestTest, type Forecast } from "./forecast.ts"
 import { taskStart } from "./task-start.ts"
 import { withReview } from "./review-attempt.on-demand.ts"
+import { viewTestHistory } from "../../views/history/history-facts.on-demand.ts"
+import { failedTestCopy } from "./test-copies.ts"
 
 /** A learner who enters several commands in a row is not interrupted, and costs no forecast. */
 const settlingMin = seconds(3)
@@ -53,6 +55,7 @@ export class GoalFeedback {
     const settled = (retested?: string): GoalReport => ({
       stage: "settled",
       ...this.#diagnose(run, goal, question, retested),
+      ...(retested === undefined && this.#latestTrial(goal.name)),
     })
     if (isOver) return settled()
     const start = taskStart(run, question)
@@ -64,6 +67,18 @@ export class GoalFeedback {
     if (!attempt && (await this.#isTakingEffect(change, goal))) return this.#settling(goal.name)
     if (!attempt) return goal.why === "" ? symptom() : silence
     return this.#onceSettled(attempt, goal, settled)
+  }
+
+  #latestTrial(goal: string): Pick<GoalReport, "trial"> {
+    const copy = failedTestCopy(this.#state.history.local.kernel, goal)
+    return this.#ifAllowed(copy && viewTestHistory(copy))
+  }
+
+  /** A history shows the machines' real state, and so the effects of hidden faults. */
+  #ifAllowed(trial: GoalReport["trial"]): Pick<GoalReport, "trial"> {
+    const { observed, knowledge, exam } = this.#state
+    const isHidden = exam !== undefined || observed.scenarioRuns.view?.hides || knowledge.level !== "Everything"
+    return trial && !isHidden ? { trial } : {}
   }
 
   #settling(goal: string): GoalReport {
@@ -111,7 +126,9 @@ export class GoalFeedback {
     if ((latestTest(local.kernel, name)?.at ?? Infinity) < attempt.at) {
       // After a change of a file, the runner's next test can be minutes away. The copy has already run it.
       const result = outcome?.retest?.result
-      return result ? { ...settled(result.finding?.text ?? ""), why: result.feedback } : checking
+      return result
+        ? { ...settled(result.finding?.text ?? ""), why: result.feedback, ...this.#ifAllowed(outcome?.trial) }
+        : checking
     }
     const isLate = now >= attempt.at + settlingMax
     return isLate || (outcome && gistOf(outcome.diagnosis) === gistOf(diagnoseGoal(local.kernel, name)))

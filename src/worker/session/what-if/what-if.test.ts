@@ -63,8 +63,10 @@ async function send(page: FakePage, ...requests: readonly WorkerRequest[]): Prom
 const clusterAfter = async (...requests: readonly WorkerRequest[]): Promise<FakePage> =>
   send(await new FakePage(1).boot(), ...requests)
 
-const podsOf = async (page: FakePage): Promise<readonly string[]> =>
-  (await page.frame()).pods.map(({ name }) => name).filter((name) => name.startsWith("web-"))
+async function podsOf(page: FakePage): Promise<readonly string[]> {
+  await send(page, { type: "peek", id: 3, line: "kubectl get pods" })
+  return page.last("peeked")?.text.match(/web-\S+/g) ?? []
+}
 
 async function whatIf(page: FakePage, text: string): Promise<WhatIfStarted["result"] | undefined> {
   await send(page, { type: "what-if/list", id: 1 })

@@ -1,2 +1,3 @@
-export { viewHistory } from "./history-facts.ts"
+export { viewHistory, viewTrafficHistory } from "./history-facts.ts"
 export { viewHistoryPair } from "./history-pair.ts"
+export { viewTestHistory } from "./test-history.ts"

@@ -4,13 +4,14 @@ import type { Input } from "../../../core/sim/recording.ts"
 import { headStart } from "../../../world/cluster/epoch.ts"
 import { journalLimits } from "../../../world/cluster/journal/journal.ts"
 import { actionsOfRun } from "../../../world/history/actions.ts"
-import type { Interval } from "../../../world/history/contract.ts"
+import type { ClusterHistory, Interval } from "../../../world/history/contract.ts"
 import { foldHistory } from "../../../world/history/fold.ts"
 import { toSeconds } from "../../../world/history/intervals.ts"
 import { findStory, readHistory } from "../../../world/history/read-history.ts"
 import type { TrackFilter } from "../../../world/history/tracks.ts"
 import type { HistoryFacts, HistoryRange } from "../../protocol/history.ts"
 import { userActions } from "./user-actions.ts"
+import { readBuckets, trafficLane } from "../../../world/history/requests.ts"
 
 export interface HistorySource {
   readonly kernel: Kernel
@@ -39,6 +40,16 @@ export function viewHistory(
     ? { type: "kept", history: foldHistory(history), axis }
     : { type: "too large", nodesMax: journalLimits.nodes }
 }
+
+/** Only the user's actions and requests, which give no hidden cause away and need no journal. */
+export const viewTrafficHistory = (kernel: Kernel, inputs: readonly Input[], window: Interval): ClusterHistory => ({
+  ...window,
+  lanes: [],
+  actions: userActions(kernel, inputs).filter(({ at }) => at >= window.from),
+  traffic: [...readBuckets(kernel, window)]
+    .map(([name, buckets]) => trafficLane(name, buckets, window))
+    .filter(({ counts }) => counts.length > 0),
+})
 
 /** It moves in steps, and is no longer than the cluster's life. */
 export function recent(now: number, length: number): Interval {

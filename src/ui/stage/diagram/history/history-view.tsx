@@ -62,8 +62,8 @@ export function HistoryView(): ReactNode {
           </Button>
         )}
       </div>
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must take the focus */}
       <section
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={t("views>hint>history")}
         className="min-h-0 flex-1 overflow-y-auto -outline-offset-2 [scrollbar-width:thin]"
