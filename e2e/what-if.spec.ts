@@ -4,6 +4,7 @@ import { EngineDriver } from "./support/engine-driver.ts"
 import { expectAccessible, savePicture } from "./support/page.ts"
 import { timeout } from "./support/timeout.ts"
 
+const breakNginx = `sh -c 'echo "server { listen 80; return 500; }" > /etc/nginx/conf.d/default.conf; nginx -s reload'`
 const manifest = `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
@@ -29,7 +30,7 @@ test("What if? replays an outage with a shorter probe period under the first run
   await cluster.apply(manifest)
   await cluster.sendTraffic("web", 10)
   const lane = await page.locator('[data-row^="pods/default/web-"]').first().getAttribute("data-row")
-  await cluster.run(`kubectl exec ${lane?.split("/").at(-1)} -- rm /usr/share/nginx/html/index.html`, 45)
+  await cluster.run(`kubectl exec ${lane?.split("/").at(-1)} -- ${breakNginx}`, 45)
 
   await page.getByTestId("what-if").click()
   const dialog = page.getByTestId("what-if-dialog")

@@ -19,7 +19,7 @@ import { failedRequestsText } from "../../../messages/history-text.ts"
 import { RequestTicks } from "../../widgets/history/count-rows.tsx"
 import { barHeight } from "../../widgets/history/rows.ts"
 import type { TimeScale } from "../../widgets/history/scale.ts"
-import { useWidth } from "../../widgets/use-width.ts"
+import { useSize } from "../../widgets/use-size.ts"
 
 const joined = (...parts: readonly (string | false)[]): string => parts.filter(Boolean).join(" · ")
 
@@ -314,7 +314,7 @@ function RequestsLane({
   readonly span: number
   readonly ticks: number
 }): ReactNode {
-  const [width, ref] = useWidth()
+  const [width, ref] = useSize("clientWidth")
   if (!history || history.traffic.length === 0) return null
   const from = history.until - seconds
   const axis = { from, until: from + span }

@@ -8,6 +8,7 @@ import type { BranchHistory } from "../../protocol/history.ts"
 import type { WorkerRequest } from "../../protocol/protocol.ts"
 import type { WhatIfStarted } from "../../protocol/what-if.ts"
 
+const breakNginx = `sh -c 'echo "server { listen 80; return 500; }" > /etc/nginx/conf.d/default.conf; nginx -s reload'`
 const manifest = `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
@@ -90,7 +91,7 @@ const failedIn = ({ history }: BranchHistory): number => history.traffic[0]?.fai
 test("repeats an outage on the corresponding replica, as a branch that survives a reload", async () => {
   const page = await clusterAfter(run("kubectl apply -f -", manifest), until(85), traffic, until(95))
   const [, pod] = await podsOf(page)
-  await send(page, run(`kubectl exec ${pod} -- rm /usr/share/nginx/html/index.html`), until(135))
+  await send(page, run(`kubectl exec ${pod} -- ${breakNginx}`), until(135))
   const { hash } = await page.record()
   expect(await whatIf(page, quicker)).toEqual({ branch: 2, parent: 1, warnings: [] })
   const pair = await pairOf(page)
