@@ -13,7 +13,6 @@ import { Checkpoints } from "./checkpoints.ts"
 import type { HostView } from "../protocol/protocol.ts"
 import { LocalShard, type ShardUpdate, type Shard } from "../shards/shard.ts"
 import type { SavedBranch } from "../protocol/time.ts"
-import type { TrafficSeries } from "../protocol/traffic.ts"
 import { isInScenarioPast } from "./scenario-runs.ts"
 
 /** The learner waits while a scenario's past runs, so it gets this many times fewer checkpoints. A rewind adds more. */
@@ -246,6 +245,11 @@ export class History {
     return branch
   }
 
+  /** Adds a branch whose inputs differ from the current one's after `forkedAt`, without switching to it. */
+  addAlternative(inputs: readonly Input[], forkedAt: Micros, name: string): Branch {
+    return this.#branches.addAlternative(this.branch, inputs, forkedAt, name)
+  }
+
   rename(id: number, name: string): void {
     this.#branches.rename(id, name)
   }
@@ -302,10 +306,6 @@ export class History {
 
   takeUpdates(logs: readonly LogRequest[]): Promise<ShardUpdate> {
     return this.#world.takeUpdates(logs)
-  }
-
-  trafficSeries(): Promise<readonly TrafficSeries[]> {
-    return this.#world.trafficSeries()
   }
 
   trace(event: EventId, at: Micros, period: Period): Promise<Trace> {

@@ -17,6 +17,8 @@ import { ScenarioRuns } from "../history/scenario-runs.ts"
 import { FailureImpactAnalyzer } from "./failure-impact.ts"
 import type { Compared, TimelineView } from "../protocol/time.ts"
 import { ClusterObserver } from "../views/cluster-view.ts"
+import { allowsWhatIf } from "./what-if/allowed.ts"
+import { keepTestCopies } from "./goal-feedback/test-copies.ts"
 
 /** The shortest wall time between two timeline updates. */
 const timelineMillis = 250
@@ -45,6 +47,7 @@ export class ObservedHistory {
     this.view = new ClusterObserver(history.local, this.eventFeed)
     this.#yieldToTasks = yieldToTasks
     history.local.recordWrites()
+    keepTestCopies(history.local.kernel)
     this.scenarioRuns = new ScenarioRuns(() => history.local.kernel)
     this.causalQuery = new CausalQuery(history, this.scenarioRuns, yieldToTasks)
     this.impactAnalyzer = new FailureImpactAnalyzer(history, yieldToTasks)
@@ -52,6 +55,7 @@ export class ObservedHistory {
     history.onWorld = (local) => {
       this.requestLog.reset()
       local.recordWrites()
+      keepTestCopies(local.kernel)
       this.#switchEventLog()
       this.view.switchTo(local)
     }
@@ -174,7 +178,8 @@ export class ObservedHistory {
   /** Returns the timeline if it has changed, at most a few times a second. */
   timeline(wallMillis: number): TimelineView | undefined {
     if (wallMillis - this.#timeline.wallMillis < timelineMillis) return undefined
-    const view = viewTimeline(this.history.branches, this.eventFeed.eventLog)
+    const { branch, branches } = this.history
+    const view = { ...viewTimeline(branches, this.eventFeed.eventLog), allowsWhatIf: allowsWhatIf(branch.inputs) }
     const json = JSON.stringify(view)
     const changed = json !== this.#timeline.told
     this.#timeline = { told: json, wallMillis }
