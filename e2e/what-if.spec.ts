@@ -1,36 +1,20 @@
 // @slow
 import { expect, test } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
-import { expectAccessible, savePicture } from "./support/page.ts"
+import { expectAccessible, savePicture, shareLink, showTool } from "./support/page.ts"
 import { timeout } from "./support/timeout.ts"
+import { readFileSync } from "node:fs"
 
-const breakNginx = `sh -c 'echo "server { listen 80; return 500; }" > /etc/nginx/conf.d/default.conf; nginx -s reload'`
-const manifest = `apiVersion: apps/v1
-kind: Deployment
-metadata: {name: web}
-spec:
-  replicas: 3
-  selector: {matchLabels: {app: web}}
-  template:
-    metadata: {labels: {app: web}}
-    spec:
-      containers:
-      - name: web
-        image: nginx:1.27
-        readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 10}
----
-apiVersion: v1
-kind: Service
-metadata: {name: web}
-spec: {selector: {app: web}, ports: [{port: 80}]}
-`
+const manifest = readFileSync("e2e/inputs/figure/web.yaml", "utf8")
 
 test("What if? replays an outage with a shorter probe period under the first run", async ({ page }) => {
   const cluster = await EngineDriver.open(page, "/?view=history")
   await cluster.apply(manifest)
-  await cluster.sendTraffic("web", 10)
+  await showTool(page, "traffic")
+  await page.getByTestId("traffic-offer").click()
+  await cluster.advance(10)
   const lane = await page.locator('[data-row^="pods/default/web-"]').first().getAttribute("data-row")
-  await cluster.run(`kubectl exec ${lane?.split("/").at(-1)} -- ${breakNginx}`, 45)
+  await cluster.run(`kubectl exec ${lane?.split("/").at(-1)} -- rm /usr/share/nginx/html/index.html`, 45)
 
   await page.getByTestId("what-if").click()
   const dialog = page.getByTestId("what-if-dialog")
@@ -57,7 +41,10 @@ test("What if? replays an outage with a shorter probe period under the first run
   await savePicture(page, "what-if")
 
   await page.getByTestId("side-by-side").click()
-  await expect(page.getByTestId("history-chart")).toHaveCount(1)
+  await expect(page.getByTestId("history-view").getByTestId("history-chart")).toHaveCount(1)
+
+  await page.goto(await shareLink(page))
+  await expect(page.getByText("Opened from a link")).toBeVisible()
 })
 
 test("the palette opens What if?, which says what to do first in an empty cluster", async ({ page }) => {

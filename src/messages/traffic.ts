@@ -32,6 +32,7 @@ export const traffic = {
   from: "From",
   where: { inside: "inside", outside: "outside" },
   keepAlive: "Keep-alive",
+  failOn4xx: "Count 4xx as failed",
   keepAliveHint: "Reuses open connections. All requests on a connection go to the same endpoint.",
   toHint: "A Service name, IP:PORT or node:PORT",
   more: "Add traffic flow",

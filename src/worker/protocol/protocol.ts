@@ -218,7 +218,7 @@ export interface Booted {
   /** The moments that were saved with it, if any. */
   readonly moments?: readonly Moment[]
   /** What its recorded inputs start, if anything. */
-  readonly runs?: "lesson" | "scenario" | "exam" | undefined
+  readonly runs?: "lesson" | "scenario" | "experiment" | "exam" | undefined
   readonly kinds: readonly KindFacts[]
 }
 

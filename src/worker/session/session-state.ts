@@ -76,7 +76,7 @@ export class SessionState {
     if (this.exam) return "exam"
     const start = this.history.branch.inputs.findLast(({ body }) => body.type === "play/start")?.body
     if (start?.type !== "play/start") return undefined
-    return "lesson" in start.script ? "lesson" : "scenario"
+    return "lesson" in start.script ? "lesson" : "experiment" in start.script ? "experiment" : "scenario"
   }
 
   /** The path of a request would give away a fault that the learner is meant to find. */

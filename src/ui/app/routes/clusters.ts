@@ -25,7 +25,8 @@ const openingSandbox = (): Screen => ({ type: "sandbox", status: "opening" })
 /** The screen of the current cluster. An exam is always shown as one, whatever is `preferred`. */
 export function clusterScreen(preferred?: "sandbox" | "scenario"): SettledScreen {
   const { booted, exam, scenarioRun } = world.getState()
-  const runsScenario = scenarioRun ? !scenarioRun.isOfLesson : booted?.runs === "scenario"
+  const runsScenario =
+    booted?.runs !== "experiment" && (scenarioRun ? !scenarioRun.isOfLesson : booted?.runs === "scenario")
   const type = exam || booted?.runs === "exam" ? "exam" : (preferred ?? (runsScenario ? "scenario" : "sandbox"))
   return { type, status: "open", cluster: currentCluster.getState().id }
 }

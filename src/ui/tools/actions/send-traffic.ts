@@ -31,13 +31,32 @@ export function start(spec: Omit<FlowSpec, "id" | "timeoutMillis">): string {
 }
 
 /** Restarts a stopped flow with the same settings. */
-export function startAgain({ id, target, rate, path, timeoutMillis: timeout, from, keepAlive }: FlowSpec): void {
-  act({ type: "traffic/start", id, target, rate, path, timeoutMillis: timeout, from, keepAlive })
+export function startAgain({
+  id,
+  target,
+  rate,
+  path,
+  timeoutMillis: timeout,
+  from,
+  keepAlive,
+  failOn4xx,
+}: FlowSpec): void {
+  act({
+    type: "traffic/start",
+    id,
+    target,
+    rate,
+    path,
+    timeoutMillis: timeout,
+    from,
+    keepAlive,
+    ...(failOn4xx && { failOn4xx }),
+  })
 }
 
 /** Starts a flow to a target with the default settings. */
 export const sendTo = (target: string): string =>
-  start({ target, rate: 10, path: "/", from: "inside", keepAlive: false })
+  start({ target, rate: 10, path: "/", from: "inside", keepAlive: false, failOn4xx: true })
 
 /** Starts a default flow to a Service, and opens the Traffic tab. */
 export function sendTraffic(service: ResourceView): void {

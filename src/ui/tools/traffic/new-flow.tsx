@@ -48,9 +48,16 @@ export function NewFlow({ onStarted }: { readonly onStarted?: (id: string) => vo
   const [path, setPath] = useState("/")
   const [from, setFrom] = useState<FlowSpec["from"]>("inside")
   const [keepAlive, setKeepAlive] = useState(false)
+  const [failOn4xx, setFailOn4xx] = useState(true)
   const send = (event: FormEvent): void => {
     event.preventDefault()
-    const id = start({ ...parseTarget(target.trim() || first, path), rate: Number(rate), from, keepAlive })
+    const id = start({
+      ...parseTarget(target.trim() || first, path),
+      rate: Number(rate),
+      from,
+      keepAlive,
+      ...(failOn4xx && { failOn4xx }),
+    })
     onStarted?.(id)
   }
   const field = "rounded-card border border-line bg-canvas px-1.5 py-0.5 text-text"
@@ -113,6 +120,10 @@ export function NewFlow({ onStarted }: { readonly onStarted?: (id: string) => vo
       <label className="flex items-center gap-1.5" title={t("traffic>keepAliveHint")}>
         <input type="checkbox" checked={keepAlive} onChange={(event) => setKeepAlive(event.currentTarget.checked)} />
         {t("traffic>keepAlive")}
+      </label>
+      <label className="flex items-center gap-1.5">
+        <input type="checkbox" checked={failOn4xx} onChange={(event) => setFailOn4xx(event.currentTarget.checked)} />
+        {t("traffic>failOn4xx")}
       </label>
       <Button type="submit" variant="secondary" data-testid="traffic-send">
         {t("traffic>start")}

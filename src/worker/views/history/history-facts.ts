@@ -34,7 +34,7 @@ export function viewHistory(
       ? range.interval
       : range.type === "last"
         ? recent(now, range.seconds)
-        : (findStory(kernel, start, options) ?? recent(now, 60))
+        : (findStory(kernel, start, options) ?? recent(now, 60, now < start ? 0 : start))
   const history = readHistory(kernel, axis, options)
   return history
     ? { type: "kept", history: foldHistory(history), axis }
@@ -51,9 +51,9 @@ export const viewTrafficHistory = (kernel: Kernel, inputs: readonly Input[], win
     .filter(({ counts }) => counts.length > 0),
 })
 
-/** It moves in steps, and is no longer than the cluster's life. */
-export function recent(now: number, length: number): Interval {
+/** It moves in steps, and starts no earlier than `earliest`. */
+export function recent(now: number, length: number, earliest = 0): Interval {
   const step = Math.min(length / 6, 60)
   const until = (Math.floor(now / step) + 1) * step
-  return { from: Math.max(0, until - step - length), until }
+  return { from: Math.max(earliest, until - step - length), until }
 }

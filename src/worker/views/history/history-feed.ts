@@ -1,15 +1,11 @@
 import { localOf, type History } from "../../history/history.ts"
 import { viewHistory, viewHistoryPair } from "./history-facts.on-demand.ts"
 import type { ScenarioRunView } from "../../../world/scenarios/view.ts"
-import { minutes } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { DiagramRequest } from "../../protocol/diagram.ts"
 import type { HistoryFacts } from "../../protocol/history.ts"
 import type { Branch } from "../../history/branches.ts"
 import type { BranchSource } from "./history-pair.ts"
-
-/** A rewind leaves a checkpoint at the end of its branch. Without one, at most this much is replayed. */
-const replayMax = minutes(2)
 
 /** Computes the history of the current branch up to its end, so that a rewind does not shorten it. */
 export class HistoryFeed {
@@ -60,14 +56,14 @@ export class HistoryFeed {
 
   async #latestKernel(history: History, turn: () => Promise<void>): Promise<Kernel> {
     const { branch, end, now, local } = history
-    const checkpointAt = now < end ? history.lastCheckpointAt(branch, end) : end
-    const at = end - checkpointAt > replayMax ? checkpointAt : end
+    // A rewind leaves a checkpoint at the end of its branch, so nothing is replayed.
+    const at = now < end ? history.lastCheckpointAt(branch, end) : end
     if (at <= now || !local.kernel.journal) {
       this.#atEnd = undefined
       return local.kernel
     }
-    const position = `${branch.id} ${end}`
-    if (this.#atEnd?.position !== position || this.#atEnd.kernel.now < at)
+    const position = `${branch.id} ${at}`
+    if (this.#atEnd?.position !== position)
       this.#atEnd = { position, kernel: localOf(await history.scratch(branch.id, at, turn)).kernel }
     return this.#atEnd.kernel
   }

@@ -205,7 +205,7 @@ const fieldsOf = {
   "terminal/downloaded": ["run", "text"],
   "net/rule": ["rule"],
   "net/unrule": ["id"],
-  "traffic/start": ["id", "target", "rate", "path", "timeoutMillis", "from", "keepAlive"],
+  "traffic/start": ["id", "target", "rate", "path", "timeoutMillis", "from", "keepAlive", "failOn4xx"],
   "traffic/stop": ["id"],
   "traffic/rate": ["id", "rate"],
   "topology/add-node": ["zone"],
@@ -243,7 +243,10 @@ function readTraffic(fields: FieldReader, type: TrafficInput["type"], tracker: I
             timeoutMillis: fields.integer("timeoutMillis", 1),
             from: fields.oneOf("from", ["inside", "outside"]),
             keepAlive: fields.get("keepAlive") === true,
+            ...(fields.get("failOn4xx") === true && { failOn4xx: true }),
           }
+  if (type === "traffic/start" && (fields.get("failOn4xx") ?? true) !== true)
+    throw new RecordingError(`${fields.pathOf("failOn4xx")}: must be true or absent`)
   if (type === "traffic/start" && typeof fields.get("keepAlive") !== "boolean")
     throw new RecordingError(`${fields.pathOf("keepAlive")}: must be true or false`)
   const problem = tracker.refusalOfTraffic(input)
