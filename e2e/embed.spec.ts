@@ -193,14 +193,14 @@ test("an embed whose manifest is missing fires its failed event", async ({ page,
 
 const figureInput = (name: string): string => readFileSync(`e2e/inputs/figure/${name}`, "utf8")
 
-test("a figure runs a scenario without goals, and Reset restores its form controls", async ({ page, baseURL = "" }) => {
+test("a figure runs a scenario without goals, and Reset restores its form controls", async ({ page, baseURL }) => {
   const body = `<script src="${baseURL}/embed.js"></script>
     <orrery-cluster bare load="eager" scenario="outage.yaml">
       <input type="range" min="1" max="6" value="3"><input type="checkbox" checked>
       <select><option>a</option><option>b</option></select><button data-reset>Reset</button>
     </orrery-cluster>`
   const files = { scenario: figureInput("no-goal.yaml"), web: figureInput("web.yaml") }
-  const server = await openDocumentation(page, baseURL, body, "", files)
+  const server = await openDocumentation(page, baseURL ?? "", body, "", files)
   const figure = page.locator("orrery-cluster")
   for (const reset of [
     (): Promise<void> => page.getByRole("button", { name: "Reset" }).click(),
@@ -219,10 +219,10 @@ test("a figure runs a scenario without goals, and Reset restores its form contro
 })
 
 for (const layout of ["bare", 'panes="none"'])
-  test(`an embed with ${layout} lists the errors of an invalid scenario`, async ({ page, baseURL = "" }) => {
+  test(`an embed with ${layout} lists the errors of an invalid scenario`, async ({ page, baseURL }) => {
     const body = `<script src="${baseURL}/embed.js"></script><orrery-cluster ${layout} load="eager" scenario="outage.yaml"></orrery-cluster>`
     const scenario = figureInput("no-goal.yaml").replace("rps: 5", "rps: many")
-    const server = await openDocumentation(page, baseURL, body, "", { scenario })
+    const server = await openDocumentation(page, baseURL ?? "", body, "", { scenario })
     const errors = page.frameLocator("orrery-cluster iframe").getByTestId("scenario-failure")
     await expect(errors).toContainText("outage.yaml:7: spec.traffic[0].rps")
     await expect(errors).toBeInViewport()

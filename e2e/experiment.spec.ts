@@ -74,13 +74,13 @@ test("on a phone, the essay shows a first run before the engine has loaded, and 
 
 test("an experiment runs in a sandboxed frame on another origin, and an invalid one shows its error @long", async ({
   page,
-  baseURL = "",
+  baseURL,
 }) => {
   const scenario = essayFile("period.yaml").replace("period-app", "web")
   const body = `<script src="${baseURL}/embed.js"></script>
     <orrery-cluster id="valid" sandbox experiment="outage.yaml"></orrery-cluster>
     <orrery-cluster id="invalid" experiment="${scenario.replace("60s", "soon")}"></orrery-cluster>`
-  const server = await openDocumentation(page, baseURL, body, "", { scenario, web: essayFile("period-app.yaml") })
+  const server = await openDocumentation(page, baseURL ?? "", body, "", { scenario, web: essayFile("period-app.yaml") })
   expect(await failedIn(page.frameLocator("#valid iframe"), "first")).toBeGreaterThan(0)
   await expect(page.frameLocator("#invalid iframe").getByRole("alert")).toContainText("spec.experiment.duration")
   server.close()
