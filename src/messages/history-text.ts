@@ -1,17 +1,18 @@
 // A history in words: the labels of its drawing, and the sentences that stand in for it.
 import { lineText, textOf, translateMessage as t } from "./format.ts"
 import type { ExperimentRun, Readout } from "../world/experiments/contract.ts"
-import type {
-  ClusterHistory,
-  Delay,
-  HistoryAction,
-  HistoryCause,
-  HistoryMark,
-  HistoryPlot,
-  Interval,
-  Lane,
-  PodStack,
-  TrafficLane,
+import {
+  type ClusterHistory,
+  type Delay,
+  type HistoryAction,
+  type HistoryCause,
+  type HistoryMark,
+  type HistoryPlot,
+  type Interval,
+  type Lane,
+  type PodStack,
+  type TrafficLane,
+  failedRequestCount,
 } from "../world/history/contract.ts"
 import type { SettingValue } from "../world/scenarios/script/experiment.ts"
 
@@ -42,8 +43,9 @@ export function historyActionText(action: HistoryAction): string {
   return lineText({ say: action.kind, about: action.about, tone: "learner" }).replace(/\.$/, "")
 }
 
-export function historyMarkText({ type, failures, detail }: HistoryMark): string {
-  const mark = t(`history>mark>${type}`)
+export function historyMarkText({ type, failures, detail, container }: HistoryMark): string {
+  const event = t(`history>mark>${type}`)
+  const mark = container ? t("history>inContainer", { mark: event, container }) : event
   const name = failures ? t("history>failures", { mark, times: failures[0], threshold: failures[1] }) : mark
   return detail === "" ? name : `${name}: ${detail.replace(/\.\s*$/, "")}`
 }
@@ -53,9 +55,6 @@ export const delayText = ({ type, from, until }: Delay): string =>
 
 export const delaySettingText = ({ type, setting }: Delay): string =>
   type === "heartbeat" ? t("history>fromHeartbeat", { setting }) : setting
-
-export const failedRequestCount = ({ traffic }: ClusterHistory): number =>
-  traffic.reduce((sum, { failed }) => sum + failed, 0)
 
 /** "35 of 300 requests failed". Empty without traffic. */
 export function failedRequestsText(history: ClusterHistory): string {
@@ -136,7 +135,13 @@ function* describeEvents(lane: Lane, window: Interval): Generator<HistorySentenc
   for (const delay of delays) yield { at: delay.until, text: event(`${delayText(delay)} (${delaySettingText(delay)})`) }
   if (lane.type !== "node") return
   for (const [i, { from, until, failure }] of failures.entries()) {
-    yield { at: from, text: t("history>sentence>failure", { name, failure: t(`history>failure>${failure}`) }) }
+    yield {
+      at: from,
+      text: t(from > window.from ? "history>sentence>failure" : "history>sentence>earlierFailure", {
+        name,
+        failure: t(`history>failure>${failure}`),
+      }),
+    }
     if (until < window.until && failures[i + 1]?.from !== until && lane.spans.at(-1)?.until !== until)
       yield { at: until, text: t("history>sentence>recovered", { name }) }
   }

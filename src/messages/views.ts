@@ -489,7 +489,7 @@ export const views = {
   },
   sequence: {
     empty: "Run a kubectl command or apply a manifest to see the messages that it causes.",
-    none: "This action has sent no message itself so far. If the simulation is paused, press Play.",
+    none: "This action has not sent any messages yet. If the simulation is paused, press Play.",
     later:
       "Components may notice a change later, for example through a probe or a timeout. The History view shows what happened next.",
     action: "Action",

@@ -51,13 +51,15 @@ export function valuesOf(schema: Schema): string {
   if (alternatives.length > 0) return alternatives.map(valuesOf).join(", or ")
   const choices = textsAt(schema, "enum")
   if (choices.length > 0) return codes(choices)
+  const types = textsAt(schema, "type")
+  if (types.length > 0) return types.join(", ")
   const limit = (key: string): string => numberAt(schema, key).toLocaleString("en-US")
   switch (textAt(schema, "type")) {
     case "boolean":
       return codes(["true", "false"])
     case "integer":
     case "number":
-      return `${limit("minimum")} to ${limit("maximum")}`
+      return valueAt(schema, ["maximum"]) === undefined ? "number" : `${limit("minimum")} to ${limit("maximum")}`
     case "array": {
       const items = textsAt(schema, "items", "enum")
       return items.length > 0 ? `list of ${codes(items)}` : `list of up to ${limit("maxItems")}`

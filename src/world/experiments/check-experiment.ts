@@ -4,6 +4,7 @@ import type { SettingValues } from "../scenarios/script/experiment.ts"
 import { failedRun, meetsGoals, type ExperimentRun, type ExperimentSource } from "./contract.ts"
 import { runExperiment } from "./experiment-runner.ts"
 import { readExperiment, type ExperimentSetup } from "./read-experiment.ts"
+import { failedRequestCount } from "../history/contract.ts"
 
 export interface CheckedValues {
   readonly values: SettingValues
@@ -76,7 +77,7 @@ function goalErrors(first: CheckedValues, solved: CheckedValues | undefined): re
 }
 
 function numbersOf(run: ExperimentRun | undefined): ReadonlyMap<string, number> {
-  const failed = run?.history?.traffic.reduce((sum, each) => sum + each.failed, 0) ?? 0
+  const failed = run?.history ? failedRequestCount(run.history) : 0
   const readouts =
     run?.readouts.flatMap(({ label, value }) => (typeof value === "number" ? [[label, value] as const] : [])) ?? []
   return new Map([["failed requests", failed], ...readouts])
@@ -97,5 +98,10 @@ function luckIn(first: CheckedValues, other: CheckedValues): readonly string[] {
   })
 }
 
-const unusedSettings = ({ chosen }: ExperimentSetup): readonly string[] =>
-  chosen.unused.map((name) => `no placeholder uses the setting ${name}: write {{ ${name} }} where its value belongs`)
+const unusedSettings = ({ chosen, scenario: { script } }: ExperimentSetup): readonly string[] =>
+  chosen.unused
+    .filter((name) => !mentions([script["timeline"], script["goals"], script["let"]], name))
+    .map((name) => `no placeholder uses the setting ${name}: write {{ ${name} }} where its value belongs`)
+
+/** An expression can use a setting without a placeholder. */
+const mentions = (fields: unknown, name: string): boolean => JSON.stringify(fields).split(/\W/).includes(name)

@@ -63,6 +63,8 @@ export interface FailureSpan extends Interval {
 
 export interface HistoryMark extends HistoryCause {
   readonly type: MarkType
+  /** Set in a Pod with several containers. */
+  readonly container?: string
   readonly detail: string
   /** For a probe: the failures in a row, and its `failureThreshold`. */
   readonly failures?: readonly [count: number, threshold: number]
@@ -70,7 +72,8 @@ export interface HistoryMark extends HistoryCause {
 
 /** An interval whose length a setting decides. */
 export interface Delay extends Interval {
-  readonly type: Wait["type"]
+  /** "probeFailures" starts at the first failed probe, because no failed request shows when the Pod broke. */
+  readonly type: Wait["type"] | "probeFailures"
   readonly setting: string
 }
 
@@ -111,3 +114,6 @@ export interface PodStack {
     readonly counts: readonly { readonly state: string; readonly look: Look; readonly count: number }[]
   })[]
 }
+
+export const failedRequestCount = ({ traffic }: ClusterHistory): number =>
+  traffic.reduce((sum, { failed }) => sum + failed, 0)

@@ -8,7 +8,7 @@ import { groupBy } from "../../core/base/group.ts"
 export const laneLimits = {
   /** Unchanged Pods are drawn for comparison if their workload has at most this many. */
   unchanged: 6,
-  /** A workload with more changed Pods than this is drawn as a stacked count. */
+  /** A workload with more Pods than this is drawn as a stacked count. */
   workload: 14,
   total: 60,
 } as const

@@ -73,6 +73,7 @@ function laneOf(track: Track, sources: LaneSources, versions: ReadonlyMap<string
       ...historyCauseOf(entry),
       type: entry.mark,
       detail: entry.detail,
+      ...(entry.container && { container: entry.container }),
       ...(entry.failures && { failures: entry.failures }),
     })),
     delays: shownMarks.flatMap((mark) => delayBefore(mark, marks, failures, requests) ?? []),
@@ -96,7 +97,7 @@ function podFailures(statuses: readonly HeldStatus[], sources: LaneSources): rea
 
 /** The time until a fault is detected counts from its first sign: a machine's failure, or a failed request or probe. */
 function delayBefore(
-  { wait, at, mark: type }: MarkEntry,
+  { wait, at, mark, container }: MarkEntry,
   marks: readonly MarkEntry[],
   failures: readonly FailureSpan[],
   requests: readonly RequestCount[],
@@ -104,13 +105,17 @@ function delayBefore(
   if (!wait) return undefined
   const [since, until] = [toSeconds(wait.since), toSeconds(at)]
   let from = since
+  let type: Delay["type"] = wait.type
   if (wait.type === "heartbeat") from = failures.find((each) => includesTime(each, until))?.from ?? since
   if (wait.type === "probe") {
-    const firstProbe = marks.findLast((each) => each.at <= at && each.mark === type && each.failures?.[0] === 1)
+    const firstProbe = marks.findLast(
+      (each) => each.at <= at && each.mark === mark && each.container === container && each.failures?.[0] === 1,
+    )
     const firstRequest = requests.find((each) => each.failed > 0 && each.from >= since)
     from = Math.min(toSeconds(firstProbe?.at ?? at), firstRequest?.from ?? until)
+    if (!firstRequest || firstRequest.from > until) type = "probeFailures"
   }
-  return until - from < 0.5 ? undefined : { from, until, type: wait.type, setting: wait.setting }
+  return until - from < 0.5 ? undefined : { from, until, type, setting: wait.setting }
 }
 
 const templateKey = ({ group, template }: PodFacts): string => `${group} ${template}`

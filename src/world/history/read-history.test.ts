@@ -8,6 +8,7 @@ import type { ClusterHistory } from "./contract.ts"
 import { foldHistory } from "./fold.ts"
 import { toSeconds } from "./intervals.ts"
 import { findStory, readHistory } from "./read-history.ts"
+import type { FlowState } from "../traffic/types.ts"
 
 function clusterWith(replicas: number, container: object = {}, pod: object = {}) {
   const cluster = boot(defaultTopology)
@@ -80,7 +81,7 @@ test("a Pod that ignores SIGTERM shows its preStop hook and its grace period", (
   ])
 })
 
-test("failed requests keep their times and their total as the counts get coarser", () => {
+test("failed requests keep their times and their total as the counts get coarser, and when their stream restarts", () => {
   const cluster = clusterWith(1)
   cluster.enter("kubectl expose deployment web --port=80")
   cluster.run(seconds(2))
@@ -106,7 +107,10 @@ test("failed requests keep their times and their total as the counts get coarser
   })
   // More than are kept one by one.
   cluster.run(seconds(50))
-  expect(historyOf(cluster).traffic[0]?.failed).toBe(cluster.flows["a"]?.failed)
+  const { failed, spec } = cluster.flows["a"] as FlowState
+  cluster.sendTraffic({ type: "traffic/stop", id: "a" })
+  cluster.sendTraffic({ type: "traffic/start", ...spec })
+  expect(historyOf(cluster).traffic[0]?.failed).toBe(failed)
 })
 
 test("thirty Pods become a stacked count", () => {

@@ -7,7 +7,7 @@ import type { ClusterHistory, HistoryAction, Interval } from "./contract.ts"
 import { includesTime, toSeconds } from "./intervals.ts"
 import { readLanes } from "./lanes.ts"
 import { latestStory, storySecondsMax } from "./latest-story.ts"
-import { readBuckets, requestsByPod, trafficLane } from "./requests.ts"
+import { readBuckets, requestsByPod, trafficLanes } from "./requests.ts"
 import { readTracks, type TrackFilter } from "./tracks.ts"
 
 export interface HistoryOptions extends TrackFilter {
@@ -37,9 +37,7 @@ export function readHistory(
     actions: inOrder(actions)
       .filter(({ at }) => includesTime(window, at))
       .slice(-actionsMax),
-    traffic: [...streams]
-      .map(([name, buckets]) => trafficLane(name, buckets, window))
-      .filter(({ counts }) => counts.length > 0),
+    traffic: trafficLanes(streams, window),
     ...(keptSince > Math.max(0, requested.from) && { keptSince }),
   }
 }

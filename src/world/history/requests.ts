@@ -2,11 +2,12 @@
 import { bucketsOf, closeBucket, failuresOf, responsesOf, addTo, type Bucket, openBucket } from "../traffic/buckets.ts"
 import { seconds, micros } from "../../core/base/time.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
-import type { TrafficState, FailedRequest, FlowState } from "../traffic/types.ts"
+import type { TrafficState, FailedRequest } from "../traffic/types.ts"
 import type { Interval, RequestCount, TrafficLane } from "./contract.ts"
 import { clipTo, overlaps, toSeconds } from "./intervals.ts"
 import type { Track } from "./tracks.ts"
 import { groupBy } from "../../core/base/group.ts"
+import type { FlowRecord } from "../../core/sim/flows.ts"
 
 export interface TimedBucket extends Interval {
   readonly bucket: Bucket
@@ -22,7 +23,8 @@ export function readBuckets(kernel: Kernel, window: Interval): ReadonlyMap<strin
   return new Map(
     Object.entries(flows).map(([name, flow]) => [
       name,
-      bucketsSince(flow, seconds(window.from) - longestBucket)
+      [...Object.values(flow.earlier), flow]
+        .flatMap((record) => bucketsSince(record, seconds(window.from) - longestBucket))
         .map((bucket) => ({ from: toSeconds(bucket.at), until: toSeconds(bucket.at + bucket.span), bucket }))
         .filter((each) => overlaps(each, window)),
     ]),
@@ -30,7 +32,7 @@ export function readBuckets(kernel: Kernel, window: Interval): ReadonlyMap<strin
 }
 
 /** Each failure whose exact time is still known gets a bucket of its own. */
-function bucketsSince({ history, now, failures }: FlowState, from: number): readonly Bucket[] {
+function bucketsSince({ history, now, failures }: FlowRecord, from: number): readonly Bucket[] {
   const buckets = [...bucketsOf(history, from), closeBucket(now)]
   const [number = 1, oldest] = failures.first() ?? []
   const exactFrom = buckets.find(({ at }) => number === 1 || at > (oldest?.endedAt ?? 0))?.at ?? Infinity
@@ -51,7 +53,14 @@ const bucketOfFailure = ({ sentAt, endedAt, kind, endpoint }: FailedRequest): Bu
   failing: { [endpoint]: 1 },
 })
 
-export function trafficLane(name: string, buckets: readonly TimedBucket[], window: Interval): TrafficLane {
+/** A lane for each stream that has requests. */
+export const trafficLanes = (
+  streams: ReadonlyMap<string, readonly TimedBucket[]>,
+  window: Interval,
+): readonly TrafficLane[] =>
+  [...streams].map(([name, buckets]) => trafficLane(name, buckets, window)).filter(({ counts }) => counts.length > 0)
+
+function trafficLane(name: string, buckets: readonly TimedBucket[], window: Interval): TrafficLane {
   const errors: Record<string, number> = {}
   for (const { bucket } of buckets) for (const kind in bucket.errors) addTo(errors, kind, bucket.errors[kind])
   const counts = buckets.map(({ from, until, bucket }) => ({

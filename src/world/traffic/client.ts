@@ -67,6 +67,7 @@ const paceMin = 1_000
  * up.
  */
 const behindMax = 1_000_000
+const earlierMax = 5
 const failuresMax = 2_000
 const agent = "orrery-traffic/1.0"
 
@@ -149,8 +150,10 @@ function begin(
   const stopped = Object.entries(state.flows).find(([, each]) => each.stopped)?.[0]
   if (stopped !== undefined && !(spec.id in state.flows) && Object.keys(state.flows).length >= 20)
     delete state.flows[stopped]
+  const replaced = state.flows[spec.id]
   delete state.flows[spec.id]
   state.flows[spec.id] = {
+    earlier: replaced ? recordsOf(replaced) : {},
     spec,
     target: Object.freeze(target),
     startedAt: context.now,
@@ -177,6 +180,11 @@ function begin(
     failing: new Table(),
   }
 }
+
+const recordsOf = ({ earlier, startedAt, history, now, failures }: FlowState): FlowState["earlier"] => ({
+  ...Object.fromEntries(Object.entries(earlier).slice(1 - earlierMax)),
+  [`since ${startedAt}`]: { history, now, failures },
+})
 
 /** Schedules the next request at even intervals, with a jitter of up to a fifth of the interval. */
 function plan(flow: FlowState, context: Context): void {

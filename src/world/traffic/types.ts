@@ -33,7 +33,12 @@ export interface FailedRequest {
   readonly endpoint: string
 }
 
+/** What a flow has counted over time. */
+export type FlowRecord = Pick<FlowState, "history" | "now" | "failures">
+
 export interface FlowState {
+  /** The records of the latest flows that had its ID, for the History view. */
+  readonly earlier: Readonly<Record<string, FlowRecord>>
   spec: FlowSpec
   target: Target
   readonly startedAt: Micros

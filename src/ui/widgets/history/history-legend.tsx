@@ -1,8 +1,8 @@
 import { translateMessage as t } from "../../../messages/format.ts"
 import { useId, type ReactNode } from "react"
 import { groupBy } from "../../../core/base/group.ts"
-import { failedRequestCount, failedRequestsText, requestErrorsText } from "../../../messages/history-text.ts"
-import type { ClusterHistory, StateSpan } from "../../../world/history/contract.ts"
+import { failedRequestsText, requestErrorsText } from "../../../messages/history-text.ts"
+import { type ClusterHistory, type StateSpan, failedRequestCount } from "../../../world/history/contract.ts"
 import { Hatching } from "./history-chart.tsx"
 import { MarkGlyph } from "./mark-glyph.tsx"
 

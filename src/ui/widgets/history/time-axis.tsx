@@ -25,7 +25,12 @@ export function TimeAxis({
         ? `${Math.round((at - origin) / 60)} min`
         : `${Math.round(at - origin)} s`
   return (
-    <svg width="100%" height={16} aria-hidden="true" className="sticky bottom-0 bg-canvas fill-muted">
+    <svg
+      width="100%"
+      height={16}
+      aria-hidden="true"
+      className="sticky bottom-0 bg-(--backdrop,var(--canvas)) fill-muted"
+    >
       {ticks.map((at) => (
         <text key={at} x={Math.min(scale.x(at), scale.right - labelWidth(textOf(at)) / 2)} y={12} textAnchor="middle">
           {textOf(at)}

@@ -11,7 +11,7 @@ import { findStory, readHistory } from "../../../world/history/read-history.ts"
 import type { TrackFilter } from "../../../world/history/tracks.ts"
 import type { HistoryFacts, HistoryRange } from "../../protocol/history.ts"
 import { userActions } from "./user-actions.ts"
-import { readBuckets, trafficLane } from "../../../world/history/requests.ts"
+import { readBuckets, trafficLanes } from "../../../world/history/requests.ts"
 
 export interface HistorySource {
   readonly kernel: Kernel
@@ -27,7 +27,8 @@ export function viewHistory(
 ): HistoryFacts {
   const options = { ...filter, actions: [...userActions(kernel, inputs), ...actionsOfRun(kernel, run)] }
   // Neither the cluster's start nor a scenario's setup is part of a story.
-  const start = toSeconds(run?.startedAt ?? headStart)
+  // A fault that is injected by hand starts a scenario without any setup.
+  const start = toSeconds(run?.startedAt !== undefined && run.startedAt > run.begunAt ? run.startedAt : headStart)
   const now = toSeconds(kernel.now)
   const axis =
     range.type === "zoom"
@@ -46,9 +47,7 @@ export const viewTrafficHistory = (kernel: Kernel, inputs: readonly Input[], win
   ...window,
   lanes: [],
   actions: userActions(kernel, inputs).filter(({ at }) => at >= window.from),
-  traffic: [...readBuckets(kernel, window)]
-    .map(([name, buckets]) => trafficLane(name, buckets, window))
-    .filter(({ counts }) => counts.length > 0),
+  traffic: trafficLanes(readBuckets(kernel, window), window),
 })
 
 /** It moves in steps, and starts no earlier than `earliest`. */

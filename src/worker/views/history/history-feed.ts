@@ -6,12 +6,15 @@ import type { DiagramRequest } from "../../protocol/diagram.ts"
 import type { HistoryFacts } from "../../protocol/history.ts"
 import type { Branch } from "../../history/branches.ts"
 import type { BranchSource } from "./history-pair.ts"
+import { micros, seconds, type Micros } from "../../../core/base/time.ts"
+import { journalOf } from "../../../world/cluster/journal/journal.ts"
+import type { TrafficState } from "../../../world/traffic/types.ts"
 
 /** Computes the history of the current branch up to its end, so that a rewind does not shorten it. */
 export class HistoryFeed {
   #atEnd: { readonly position: string; readonly kernel: Kernel } | undefined
   #other: { readonly branch: Branch; readonly kernel: Kernel } | undefined
-  #last: { readonly key: string; readonly facts: HistoryFacts } | undefined
+  #last: { readonly key: string; readonly at: Micros; readonly facts: HistoryFacts } | undefined
 
   /** `viewRun` gives what the user may see of a cluster's scenario. */
   async view(
@@ -26,13 +29,18 @@ export class HistoryFeed {
     const kernel = "branch" in history ? await this.#latestKernel(history, turn) : history.local.kernel
     const run = viewRun(kernel)
     const other = "branch" in history ? await this.#otherBranch(history, request.otherBranch, turn) : undefined
-    const key = JSON.stringify([branch?.id, kernel.now, run?.curtain, historyRange, filter, other?.branch])
-    if (this.#last?.key === key) return this.#last.facts
+    const key = JSON.stringify([branch?.id, changeCounts(kernel), run?.curtain, historyRange, filter, other?.branch])
+    const last = this.#last
+    if (
+      last?.key === key &&
+      (last.at === kernel.now || (!other && isOver(last.facts, micros(Math.min(last.at, kernel.now)))))
+    )
+      return last.facts
     const source = { branch: branch?.id ?? 0, kernel, inputs: branch?.inputs ?? [], run }
     const facts = other
       ? viewHistoryPair(source, { ...other, run: viewRun(other.kernel) }, historyRange, filter)
       : viewHistory(source, historyRange, filter)
-    this.#last = { key, facts }
+    this.#last = { key, at: kernel.now, facts }
     return facts
   }
 
@@ -68,3 +76,12 @@ export class HistoryFeed {
     return this.#atEnd.kernel
   }
 }
+
+const changeCounts = (kernel: Kernel): readonly (number | undefined)[] => [
+  journalOf(kernel)?.count,
+  ...Object.values((kernel.inspect("traffic")[0] as TrafficState | undefined)?.flows ?? {}).map(({ failed }) => failed),
+]
+
+/** Time alone no longer changes a history whose axis has ended. */
+const isOver = (facts: HistoryFacts, now: Micros): boolean =>
+  facts.type === "kept" && now > seconds(facts.axis.until + 1)

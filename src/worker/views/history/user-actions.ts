@@ -19,4 +19,11 @@ export function userActions(kernel: Kernel, inputs: readonly Input[]): readonly 
   })
 }
 
-const isAction = derived((input: Input): boolean => isChange(input) || /^(topology|traffic)\//.test(input.body.type))
+const isAction = derived(({ body }: Input): boolean => {
+  const line = body.type === "terminal/line" ? body.line : body.type === "terminal/type" ? body.text : ""
+  return isChange({ body }) || /^(topology|traffic)\//.test(body.type) || mayDisrupt.test(line)
+})
+
+/** Signals and scripts. The coach does not count them as attempts at a task, but they can cause an outage. */
+const mayDisrupt =
+  /(^|[;&|'"]|--|sudo) *(p?kill(all)?|nginx -s|shutdown|poweroff|stress|dd|fallocate|(ba)?sh [\w./]+|\.\/\w+)\b/

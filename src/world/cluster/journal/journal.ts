@@ -17,6 +17,7 @@ export type Status = {
 }
 
 export type PodFacts = {
+  /** As its kubelet knows it, which differs for a static Pod. */
   readonly uid: string
   /** The key of its workload, or of its namespace if it has none. */
   readonly group: string
@@ -66,6 +67,8 @@ export interface MarkEntry extends EntryOrigin {
   readonly type: "mark"
   readonly key: string
   readonly mark: MarkType
+  /** Set in a Pod with several containers. */
+  readonly container?: string | undefined
   readonly detail: string
   /** For a probe: the failures in a row, and its `failureThreshold`. */
   readonly failures?: readonly [count: number, threshold: number]

@@ -12,7 +12,7 @@ import type { ProbeKind } from "../../../kubernetes/kubelet/prober/state.ts"
 import { objectAt } from "../observe.ts"
 import type { MarkEntry, StatusEntry, Wait } from "./journal.ts"
 
-export type NewMark = Pick<MarkEntry, "key" | "mark" | "detail" | "failures" | "wait">
+export type NewMark = Pick<MarkEntry, "key" | "mark" | "container" | "detail" | "failures" | "wait">
 
 const secondsAgo = ({ now }: KernelApi, count: number): Micros => micros(now - seconds(count))
 
@@ -21,16 +21,20 @@ const statusesOf = ({ status }: Pod): readonly ContainerStatus[] => [
   ...(status.containerStatuses ?? []),
 ]
 
+const ifSeveral = (pod: Pod | undefined, container: string): string | undefined =>
+  pod && everyContainer(pod.spec).length > 1 ? container : undefined
+
 const lastExit = (status: ContainerStatus | undefined): JsonObject | undefined =>
   status?.state?.terminated ?? status?.lastState?.terminated
 
 export function* marksOfPodChange(kernel: KernelApi, key: string, before: Pod, pod: Pod): Generator<NewMark> {
   for (const status of statusesOf(pod)) {
     const earlier = statusesOf(before).find(({ name }) => name === status.name)
+    const container = ifSeveral(pod, status.name)
     const exit = lastExit(status)
     const isNewExit = textAt(exit, "containerID") !== textAt(lastExit(earlier), "containerID")
-    if (isNewExit && textAt(exit, "reason") === "OOMKilled") yield { key, mark: "outOfMemory", detail: "" }
-    if ((status.restartCount ?? 0) > (earlier?.restartCount ?? 0)) yield { key, mark: "restart", detail: "" }
+    if (isNewExit && textAt(exit, "reason") === "OOMKilled") yield { key, mark: "outOfMemory", container, detail: "" }
+    if ((status.restartCount ?? 0) > (earlier?.restartCount ?? 0)) yield { key, mark: "restart", container, detail: "" }
   }
   const disruption = disruptionOf(pod)
   if (!disruption || disruptionOf(before)) return
@@ -70,13 +74,14 @@ function markOfProbe(kernel: KernelApi, about: JsonObject | undefined): NewMark 
   if (count > threshold) return undefined
   const key = `pods/${textAt(about, "namespace")}/${textAt(about, "name")}`
   const kind = textAt(about, "probe") as ProbeKind
+  const pod = objectAt(kernel, key) as Pod | undefined
   const mark: NewMark = {
     key,
     mark: kind,
+    container: ifSeveral(pod, textAt(about, "container")),
     detail: textAt(about, "message").slice(0, 200),
     failures: [count, threshold],
   }
-  const pod = objectAt(kernel, key) as Pod | undefined
   const probe = pod && everyContainer(pod.spec).find(({ name }) => name === about?.["container"])?.[`${kind}Probe`]
   if (!probe || count < threshold || (kind === "readiness" && !isReady(pod))) return mark
   const { periodSeconds = 10, timeoutSeconds = 1 } = probe
@@ -87,16 +92,30 @@ function markOfProbe(kernel: KernelApi, about: JsonObject | undefined): NewMark 
   }
 }
 
-/** `entry` has the Pod's current status. */
-export function markOfSignal(kernel: KernelApi, { key, status, at: since }: StatusEntry, isKill: boolean): NewMark {
-  const mark: NewMark = { key, mark: isKill ? "sigkill" : "sigterm", detail: "" }
+/** The entry is the Pod's current status, and `ids` are those of the containers. */
+export function markOfSignal(
+  kernel: KernelApi,
+  { key, status, at: since }: StatusEntry,
+  ids: readonly string[],
+  isKill: boolean,
+): NewMark {
   const pod = objectAt(kernel, key) as Pod | undefined
+  const names = (pod ? statusesOf(pod) : [])
+    .filter(({ containerID }) => ids.some((id) => containerID?.endsWith(id)))
+    .map(({ name }) => name)
+  const mark: NewMark = {
+    key,
+    mark: isKill ? "sigkill" : "sigterm",
+    container: ifSeveral(pod, names.join(", ")),
+    detail: "",
+  }
   if (!pod || status?.look !== "terminating") return mark
   const grace = pod.metadata.deletionGracePeriodSeconds
   const field = grace === pod.spec.terminationGracePeriodSeconds ? "terminationGracePeriodSeconds: " : "--grace-period="
   // A signal that comes much later has waited for something else, such as a kubelet that was down.
   if (since < secondsAgo(kernel, (grace ?? 0) + 3)) return mark
   if (isKill) return { ...mark, wait: { type: "gracePeriod", since, setting: `${field}${grace}` } }
-  const hasHook = pod.spec.containers.some(({ lifecycle }) => lifecycle?.preStop)
+  // A sidecar also waits for the other containers, so its hook alone does not explain the delay.
+  const hasHook = pod.spec.containers.some(({ name, lifecycle }) => names.includes(name) && lifecycle?.preStop)
   return hasHook ? { ...mark, wait: { type: "preStop", since, setting: "preStop" } } : mark
 }

@@ -35,7 +35,8 @@ export function objectStatus(kernel: KernelApi, object: JsonObject, before: Stat
 }
 
 function podStatus(kernel: KernelApi, pod: Pod, before: Status | undefined): Status {
-  const { uid = "", labels = {} } = pod.metadata
+  const { labels = {}, annotations = {} } = pod.metadata
+  const uid = annotations["kubernetes.io/config.mirror"] ?? pod.metadata.uid ?? ""
   const look = podLook(pod, false)
   const column = cellOf(podKind, "Status", pod)
   const detail = look === "terminating" ? "" : podProblem(pod)

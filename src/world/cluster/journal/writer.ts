@@ -18,7 +18,8 @@ export const journalWriter: JournalWriter = {
     else if (body.type === "play/turn") noteRepeatedSteps(kernel, journal, event)
     else if (body.type === "cri/StopContainer") {
       const pod = journal.latest.get(journal.podKeys.get(body.uid) ?? "")
-      if (pod) addEntry(journal, { type: "mark", ...markOfSignal(kernel, pod, body.force), ...originOf(event) })
+      if (pod)
+        addEntry(journal, { type: "mark", ...markOfSignal(kernel, pod, body.ids, body.force), ...originOf(event) })
     }
   },
   explained(kernel, cause, evidence) {

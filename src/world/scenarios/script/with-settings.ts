@@ -103,9 +103,9 @@ class Filler {
       const filled = this.#fillText(line, path, used)
       lines[i] = filled
       for (const name of used) this.used.add(name)
-      // Go templates, as in an alert or a ConfigMap, have a dot or a dollar sign before a name.
-      const [, unknown] = /\{\{ *(?!end\b|else\b)([a-z]\w*) *\}\}/.exec(filled) ?? []
-      if (unknown)
+      // Inside a text, it may belong to another template language, such as Grafana's.
+      const [, unknown] = /: +\{\{ *([a-z]\w*) *\}\}/.exec(filled) ?? []
+      if (unknown && !isInBlockText(lines, i))
         this.problems.push({ path, message: `line ${i + 1} uses {{ ${unknown} }}, but there is no such setting` })
       if (used.size > 0) this.lines.push({ settings: [...used], parent: parentOf(lines, i), text: filled.trim() })
     }
@@ -122,9 +122,18 @@ class Filler {
   }
 }
 
+const indentOf = (line = ""): number => line.search(/[^ ]|$/)
+
+const parentIndex = (lines: readonly string[], index: number): number =>
+  lines.slice(0, index).findLastIndex((line) => /\w/.test(line) && indentOf(line) < indentOf(lines[index]))
+
+function isInBlockText(lines: readonly string[], index: number): boolean {
+  const parent = parentIndex(lines, index)
+  return parent >= 0 && (/ [|>][-+]?\s*$/.test(lines[parent] ?? "") || isInBlockText(lines, parent))
+}
+
 function parentOf(lines: readonly string[], index: number): string {
-  const indentOf = (line = ""): number => line.search(/[^ ]|$/)
-  const parent = lines.slice(0, index).findLast((line) => /\w/.test(line) && indentOf(line) < indentOf(lines[index]))
+  const parent = lines[parentIndex(lines, index)]
   const isListItem = lines[index]?.trimStart().startsWith("- ")
   return parent === undefined || isListItem || parent.trim().length > 40 ? "" : parent.trim()
 }
