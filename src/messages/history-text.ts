@@ -110,8 +110,9 @@ const subjectOf = ({ type, name }: Lane): string => t(`history>subject>${type}`,
 function* describeStates(lane: Lane, window: Interval): Generator<HistorySentence> {
   const { spans, type } = lane
   for (const [i, { from, until, state, look, detail, version, cause }] of spans.entries()) {
+    const name = type === "pod" || type === "node" ? state : `"${state}"`
     const subject = version ? `${subjectOf(lane)} (${version})` : subjectOf(lane)
-    const values = { subject, state: detail ? `${state} (${detail.replace(/\.$/, "")})` : state }
+    const values = { subject, state: detail ? `${name} (${detail.replace(/\.$/, "")})` : name }
     const isNew = spans[i - 1]?.until !== from && type !== "value"
     const isBrief =
       type === "pod" &&
@@ -121,7 +122,8 @@ function* describeStates(lane: Lane, window: Interval): Generator<HistorySentenc
     if (from === window.from) yield { at: from, text: t("history>sentence>was", values) }
     else {
       if (isNew) yield { at: from, text: t("history>sentence>created", values), cause }
-      if (!isBrief) yield { at: from, text: t("history>sentence>changed", values), cause }
+      if (!isBrief && (isNew || detail || spans[i - 1]?.state !== state))
+        yield { at: from, text: t("history>sentence>changed", values), cause }
     }
     if (until < window.until && spans[i + 1]?.from !== until && type !== "value")
       yield { at: until, text: t("history>sentence>removed", values) }

@@ -77,7 +77,8 @@ const parseSettings = (pairs: readonly string[], { settings }: Experiment): Sett
   )
 
 function print(run: ExperimentRun, isJson: boolean): number {
-  const { history } = run
+  const { history, unmeasured = [] } = run
+  for (const warning of unmeasured) console.error(`warning: ${warning}`)
   if (isJson) console.log(JSON.stringify(run, null, 2))
   else if (history) {
     for (const { at, text } of describeHistory(history))

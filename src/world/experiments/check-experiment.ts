@@ -5,6 +5,8 @@ import { failedRun, meetsGoals, type ExperimentRun, type ExperimentSource } from
 import { runExperiment } from "./experiment-runner.ts"
 import { readExperiment, type ExperimentSetup } from "./read-experiment.ts"
 import { failedRequestCount } from "../history/contract.ts"
+import { parseDuration } from "../../core/base/duration.ts"
+import { listAt, textAt } from "../../core/base/json-path.ts"
 
 export interface CheckedValues {
   readonly values: SettingValues
@@ -57,7 +59,13 @@ export function checkExperiment(source: ExperimentSource, options: ExperimentChe
   return {
     checked: [...checked.values()],
     errors: errors.length > 0 ? errors : goalErrors(first, solved),
-    warnings: [...setup.warnings, ...unusedSettings(setup), ...warnings],
+    warnings: [
+      ...setup.warnings,
+      ...unusedSettings(setup),
+      ...lateSteps(setup),
+      ...mistakesInAll([...checked.values()].flatMap(({ runs }) => runs)),
+      ...warnings,
+    ],
   }
 }
 
@@ -105,3 +113,22 @@ const unusedSettings = ({ chosen, scenario: { script } }: ExperimentSetup): read
 
 /** An expression can use a setting without a placeholder. */
 const mentions = (fields: unknown, name: string): boolean => JSON.stringify(fields).split(/\W/).includes(name)
+
+const lateSteps = ({ scenario, plan }: ExperimentSetup): readonly string[] =>
+  listAt(scenario.script, "timeline")
+    .filter((step) => (parseDuration(textAt(step, "at")) ?? 0) >= plan.duration)
+    .map((step) => `the step ${textAt(step, "name")} comes too late: make experiment.duration longer`)
+
+/** In some runs, these may be the experiment's point. In all of them, they are likely a mistake. */
+function mistakesInAll(runs: readonly ExperimentRun[]): readonly string[] {
+  const [first = [], ...others] = runs.map(({ history, unmeasured = [] }) => {
+    const isBrokenAtStart = history?.lanes.some(
+      ({ type, spans: [span] }) =>
+        type === "pod" && span?.from === history.from && span.look !== "ready" && span.look !== "completed",
+    )
+    return isBrokenAtStart
+      ? [...unmeasured, "a Pod is not ready when the clock starts: `experiment run` shows its state"]
+      : unmeasured
+  })
+  return first.filter((text) => others.every((each) => each.includes(text)))
+}

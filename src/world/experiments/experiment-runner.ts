@@ -58,11 +58,14 @@ export class ExperimentRunner {
     const error = run?.status === "broken" ? run.why : this.#exceededLimit
     const status = error !== undefined ? "failed" : this.isOver ? "done" : "running"
     const warnings = status === "done" && runner?.runState ? warningsOf(runner.runState) : []
+    const texts = warnings.map(({ path, message }) => `${path}: ${message}`)
+    const unmeasured = texts.filter((text) => text.startsWith("experiment."))
     const result: ExperimentRun = {
       values: chosen.values,
       lines: chosen.lines,
       status,
-      problems: error === undefined ? warnings.map(({ path, message }) => `${path}: ${message}`) : [error],
+      problems: error === undefined ? texts.filter((text) => !unmeasured.includes(text)) : [error],
+      ...(unmeasured.length > 0 && { unmeasured }),
       readouts: [],
       goals: (run?.goals ?? []).map(({ name, title = name.replaceAll("-", " "), state }) => ({
         title,

@@ -105,6 +105,23 @@ describe("a run", () => {
     expect(result).toMatchObject({ status: "failed", problems: [expect.stringContaining("periodSeconds")] })
   })
 
+  test("accepts a fault that lasts no time", () => {
+    const timeline = [{ name: "break", at: "1s", fault: { kind: "RegistryOutage", duration: "0s" } }]
+    expect(run(sourceOf({ duration: "3s" }, { timeline }))).toMatchObject({ status: "done", problems: [] })
+  })
+
+  test("shows why a Deployment cannot create its Pods", () => {
+    const timeline = [
+      {
+        name: "scale",
+        at: "1s",
+        do: { run: "kubectl create quota a --hard=pods=3; sleep 1; kubectl scale deploy/web --replicas=4" },
+      },
+    ]
+    const workload = run(sourceOf({}, { timeline })).history?.lanes.find(({ type }) => type === "workload")
+    expect(workload?.spans.at(-1)?.detail).toContain("exceeded quota")
+  })
+
   test("stops when it has too many Pods @slow", () => {
     const result = run(sourceOf({}, {}, app.replace("replicas: 3", "replicas: 5000")))
     expect(result).toMatchObject({ status: "failed", problems: [expect.stringContaining("at most 200 Pods")] })
@@ -119,6 +136,15 @@ test.each([
 ])("the author's check judges the goal %s with the solution %j @slow", (condition, solution, errors) => {
   const source = sourceOf({ solution, duration: "6s" }, { goals: [{ name: "goal", expect: condition }] })
   expect(checkExperiment(source, { seeds: 1 }).errors).toEqual(errors)
+})
+
+test("the author's check warns of a late step, a plot without values and Pods that never start @slow", () => {
+  const source = sourceOf(
+    { duration: "1s", plots: [{ label: "a", value: "events('None')[0].message" }] },
+    { timeline: [{ name: "late", at: "5s", fault }], traffic: [] },
+    app.replace("orrery.dev/server:1", "nginx:missing"),
+  )
+  expect(checkExperiment(source, { seeds: 1 }).warnings.join()).toMatch(/too late.*plots\[0\].*not ready/)
 })
 
 test("a preview that was cut off or edited is ignored", () => {

@@ -55,7 +55,7 @@ function valueLane(index: number, name: string, held: readonly Held[]): Lane {
   const first = held.find(({ value }) => value !== null)?.value
   // A value is neither good nor bad, so its colour says only whether it is still the first one.
   const spans = held.flatMap(({ from, until, value }): StateSpan[] =>
-    value === null ? [] : [{ from, until, state: String(value), look: value === first ? "completed" : "starting" }],
+    value === null ? [] : [{ from, until, state: String(value), look: value === first ? "completed" : "unknown" }],
   )
   return {
     key: `values/${index}`,

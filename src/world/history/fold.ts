@@ -37,7 +37,9 @@ export function foldHistory(history: ClusterHistory): ClusterHistory {
       changed.length > 0 || podCount <= laneLimits.unchanged || pods.some(({ requests }) => requests.length > 0)
     lanes.push(
       ...members.filter((lane) =>
-        lane.type === "workload" ? lane.spans.length > 1 : lane.type !== "pod" && isEventful(lane, history),
+        lane.type === "workload"
+          ? lane.spans.length > 1 || lane.spans[0]?.look === "failed"
+          : lane.type !== "pod" && isEventful(lane, history),
       ),
     )
     if (!isOfInterest) unchanged += pods.length

@@ -17,6 +17,8 @@ import { byText } from "../../core/api/go-json.ts"
 const samplesMax = 300
 const textLengthMax = 100
 
+const shortened = (text: string): string => (text.length > textLengthMax ? `${text.slice(0, textLengthMax)}…` : text)
+
 export function takeMeasurements(ctx: RunContext, { duration, measures }: ExperimentPlan): void {
   const { runState, context, evalContext, scenario } = ctx
   const measurements = (runState.measurements ??= new Table<number, Measurement>())
@@ -30,7 +32,7 @@ export function takeMeasurements(ctx: RunContext, { duration, measures }: Experi
     if ("error" in result) return null
     const { value } = result
     if (typeof value === "boolean") return value
-    if (typeof value !== "number") return expression.text(value).trim().slice(0, textLengthMax)
+    if (typeof value !== "number") return shortened(expression.text(value).trim())
     return expression.type === "duration" ? value / seconds(1) : Number.isFinite(value) ? value : null
   })
   measurements.set(current, deepFreeze({ at: context.now, values }))

@@ -1,4 +1,4 @@
-import { plus, type Micros } from "../../core/base/time.ts"
+import { plus, type Micros, micros } from "../../core/base/time.ts"
 import { actorId, type HostId } from "../../core/sim/types.ts"
 import { callAgent } from "./agent-client.ts"
 import type { FaultInput, Machine, MachineFault, PodFault, FaultScope } from "./faults/fault.ts"
@@ -52,7 +52,7 @@ declare module "../../core/sim/types.ts" {
 /** Begins a fault: resolves its target and injects it. */
 export function beginFault(ctx: RunContext, name: string, action: FaultAction): void {
   const { runState, context } = ctx
-  const recoversAt = action.duration === undefined ? undefined : plus(context.now, action.duration)
+  const recoversAt = action.duration === undefined ? undefined : plus(context.now, micros(Math.max(1, action.duration)))
   const fault = faults[action.kind]
   if (fault.needsLimits && context.firstRelease)
     return failInjection(

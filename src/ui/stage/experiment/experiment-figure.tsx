@@ -122,8 +122,8 @@ function GoalLine({ title, isMet }: { readonly title: string; readonly isMet: bo
     >
       <Icon size={16} aria-hidden="true" className="mt-px shrink-0" />
       {t("experiment>goal", { title })}
-      <span className="ml-auto min-w-14 shrink-0 text-right">
-        {isMet !== undefined && t(isMet ? "experiment>met" : "experiment>unmet")}
+      <span className="ml-auto min-w-14 text-right">
+        {isMet !== undefined && t(isMet ? "experiment>currentMet" : "experiment>unmet")}
       </span>
     </p>
   )

@@ -1,7 +1,7 @@
 import { translateMessage as t } from "../../../messages/format.ts"
 import { memo, type ReactNode } from "react"
 import { measureText, readoutText } from "../../../messages/history-text.ts"
-import type { Experiment } from "../../../world/experiments/contract.ts"
+import { type Experiment, meetsGoals } from "../../../world/experiments/contract.ts"
 import type { ClusterHistory } from "../../../world/history/contract.ts"
 import type { SettingValues } from "../../../world/scenarios/script/experiment.ts"
 import { Button } from "../../widgets/button.tsx"
@@ -42,6 +42,11 @@ export function RunPanel({ experiment, values, run, place, peers, isText, waitin
             {status === "running" ? waitingText : t(`experiment>${place}`)}
           </span>
         </p>
+        {run?.status === "done" && run.goals.length > 0 && (
+          <span className={meetsGoals(run) ? "font-semibold text-ready" : "text-muted"}>
+            {t(meetsGoals(run) ? "experiment>allMet" : "experiment>notAllMet")}
+          </span>
+        )}
         {readouts.map((readout, i) => (
           <span key={i} className="text-muted">
             {readout.label}: <strong className="font-semibold text-text tabular-nums">{readoutText(readout)}</strong>

@@ -84,7 +84,7 @@ export function StackRow({
 
 interface PlotProps {
   readonly plot: HistoryPlot
-  /** The same plot in the runs that it is compared with. They share its vertical scale. */
+  /** The plots that share its vertical scale. */
   readonly peers: readonly HistoryPlot[]
   readonly until: number
   readonly scale: TimeScale

@@ -177,7 +177,9 @@ function Row({
     case "stack":
       return <StackRow stack={row.stack} scale={scale} height={row.height} />
     case "plot": {
-      const others = peers.flatMap(({ plots = [] }) => plots.filter(({ label }) => label === row.plot.label))
+      const others = [history, ...peers].flatMap(({ plots = [] }) =>
+        plots.filter(({ label, unit }) => label === row.plot.label || (unit !== "" && unit === row.plot.unit)),
+      )
       return <PlotRow plot={row.plot} peers={others} until={history.until} scale={scale} height={row.height} />
     }
   }

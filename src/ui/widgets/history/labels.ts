@@ -22,10 +22,10 @@ export function fitLabel(text: string, width: number): string {
 export function laneLabel({ name, type, group }: Lane, width: number): string {
   if (type === "service") return fitLabel(`svc/${name}`, width)
   const suffix = name.slice(name.lastIndexOf("-") + 1)
-  const prefix = group.startsWith("deployments/") && type === "pod" ? `${group.split("/").at(-1)}-…` : undefined
+  const prefix = /^(deployments|cronjobs)\//.test(group) && type === "pod" ? `${group.split("/").at(-1)}-…` : undefined
   const whole = prefix ? prefix + suffix : name
   if (labelWidth(whole) <= width || type === "value" || suffix === name) return fitLabel(whole, width)
-  return fitLabel(fitLabel(prefix ?? name, width - labelWidth(suffix)) + suffix, width)
+  return fitLabel(fitLabel(prefix ?? name, width - suffix.length * 8.8) + suffix, width)
 }
 
 export interface PlacedLabel {

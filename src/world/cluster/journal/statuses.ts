@@ -29,8 +29,14 @@ export function objectStatus(kernel: KernelApi, object: JsonObject, before: Stat
       const [holder] = textAt(object, "spec", "holderIdentity").split("_")
       return holder ? { state: `Leader: ${holder}`, look: "completed" } : { state: "No leader", look: "notReady" }
     }
-    default:
-      return { state: `replicas: ${numberAt(object, "spec", "replicas")}`, look: "completed" }
+    default: {
+      const state = `replicas: ${numberAt(object, "spec", "replicas")}`
+      // Each attempt names another Pod.
+      const refusal = textAt(conditionOf(object, "ReplicaFailure"), "message").replace(/^pods "[^"]*" is /, "")
+      return refusal === ""
+        ? { state, look: "completed" }
+        : { state, look: "failed", detail: `FailedCreate: ${refusal}`.slice(0, detailLengthMax) }
+    }
   }
 }
 
@@ -42,7 +48,7 @@ function podStatus(kernel: KernelApi, pod: Pod, before: Status | undefined): Sta
   const detail = look === "terminating" ? "" : podProblem(pod)
   return {
     state: column !== "Running" ? column : look === "ready" ? "Ready" : "Not ready",
-    look,
+    look: column === "Completed" && look === "notReady" ? "completed" : look,
     ...(detail !== "" && { detail }),
     pod: {
       uid,

@@ -106,7 +106,10 @@ class Filler {
       // Inside a text, it may belong to another template language, such as Grafana's.
       const [, unknown] = /: +\{\{ *([a-z]\w*) *\}\}/.exec(filled) ?? []
       if (unknown && !isInBlockText(lines, i))
-        this.problems.push({ path, message: `line ${i + 1} uses {{ ${unknown} }}, but there is no such setting` })
+        this.problems.push({
+          path,
+          message: `line ${i + 1} of this manifest uses {{ ${unknown} }}, but there is no such setting among [${Object.keys(this.#values).join(", ")}]`,
+        })
       if (used.size > 0) this.lines.push({ settings: [...used], parent: parentOf(lines, i), text: filled.trim() })
     }
     return lines.join("\n")
