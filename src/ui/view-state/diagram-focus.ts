@@ -6,6 +6,8 @@ interface Focus {
   readonly tabStop: string
   /** The id of the card under the pointer. */
   readonly hovered: string | undefined
+  /** The id of the card whose lane in the History strip is under the pointer. */
+  readonly hoveredLane: string | undefined
   /** The id of the card that has the keyboard's focus. */
   readonly focused: string | undefined
   /** Whether the user has panned or zoomed the view. */
@@ -19,6 +21,7 @@ interface Focus {
 export const focus = createStore<Focus>()(() => ({
   tabStop: "",
   hovered: undefined,
+  hoveredLane: undefined,
   focused: undefined,
   isCameraMoved: false,
   menu: undefined,
@@ -76,6 +79,8 @@ export const closeMenu = (): void => focus.setState({ menu: undefined })
 export const setTabStop = (tabStop: string): void => focus.setState({ tabStop })
 
 export const setHoveredCard = (hovered: string | undefined): void => focus.setState({ hovered })
+
+export const setHoveredLane = (hoveredLane: string | undefined): void => focus.setState({ hoveredLane })
 
 /** A card that has had the focus stays the tab stop. */
 export const setFocusedCard = (focused: string | undefined): void =>

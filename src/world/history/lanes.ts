@@ -32,7 +32,7 @@ export function readLanes(sources: LaneSources): readonly Lane[] {
   )
   const versions = versionNames(shown, window)
   const lanes = shown.map((track) => laneOf(track, sources, versions))
-  const startOf = ({ spans }: Lane): number => Math.round((spans[0]?.from ?? window.from) - window.from)
+  const startOf = ({ spans }: Lane): number => Math.ceil((spans[0]?.from ?? window.from) - window.from)
   const nodeOf = ({ spans, group }: Lane): string =>
     group.startsWith("statefulsets/") ? "" : (spans.at(-1)?.node ?? "~")
   return lanes.toSorted(

@@ -5,6 +5,7 @@ import { failedRequestsText, requestErrorsText } from "../../../messages/history
 import { type ClusterHistory, type StateSpan, failedRequestCount } from "../../../world/history/contract.ts"
 import { Hatching } from "./history-chart.tsx"
 import { MarkGlyph } from "./mark-glyph.tsx"
+import type { MarkType } from "../../../world/cluster/journal/journal.ts"
 
 const isStopped = ({ look, state }: Pick<StateSpan, "look" | "state">): boolean =>
   look === "terminating" && !state.startsWith("Terminating")
@@ -53,15 +54,23 @@ export function HistoryLegend({ histories }: { readonly histories: readonly Clus
         </Entry>
       )}
       {[...marks].map((type) => (
-        <Entry key={type} text={t(type === "readiness" ? "history>legend>readiness" : `history>mark>${type}`)}>
-          <g transform={type === "sigterm" ? "translate(0 8)" : undefined}>
-            <MarkGlyph type={type} />
-          </g>
-        </Entry>
+        <MarkLegend
+          key={type}
+          type={type}
+          text={t(type === "readiness" ? "history>legend>readiness" : `history>mark>${type}`)}
+        />
       ))}
     </ul>
   )
 }
+
+export const MarkLegend = ({ type, text }: { readonly type: MarkType; readonly text: string }): ReactNode => (
+  <Entry text={text}>
+    <g transform={type === "sigterm" ? "translate(0 8)" : undefined}>
+      <MarkGlyph type={type} />
+    </g>
+  </Entry>
+)
 
 const Entry = ({ text, children }: { readonly text: string; readonly children: ReactNode }): ReactNode => (
   <li className="flex items-center gap-1">

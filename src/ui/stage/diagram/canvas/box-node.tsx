@@ -87,11 +87,12 @@ export const BoxView = memo(function BoxView({ data: { box, button }, selected }
   const isOwnerHovered = useFocus(
     ({ hovered }) => object !== undefined && hovered === object.workload && hovered !== id,
   )
+  const isLaneHovered = useFocus(({ hoveredLane }) => hoveredLane === id)
   const classes = [
     "absolute inset-0",
     frames[frame],
     ...(box.marks ?? []).map((mark) => marks[mark]),
-    selected && "outline-2 outline-accent",
+    (selected || isLaneHovered) && "outline-2 outline-accent",
     isOwnerHovered && "ring-2 ring-identity",
   ]
   return (
