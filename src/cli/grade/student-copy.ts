@@ -2,9 +2,10 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "no
 import { basename, dirname, isAbsolute, join, normalize } from "node:path"
 import { decodeText } from "../../core/base/decode-text.ts"
 import { fileInZip, isZipName, writeZip } from "../../core/base/zip.ts"
-import { mappingIn, scenarioReferences } from "../../teaching/lessons/read/references.ts"
+import { mappingIn } from "../../teaching/lessons/read/references.ts"
 import { studentCopy } from "../../world/scenarios/student-copy.ts"
 import { CliError } from "../errors.ts"
+import { scenarioReferences } from "../../world/cluster/scenario-references.ts"
 
 const header = "# The students' copy, written by orrery scenario copy.\n"
 

@@ -97,3 +97,12 @@ test("a SCORM package lists its files, is reproducible and overwrites only an ea
   expect(readFileSync(zip)).toEqual(first)
   expect(() => writePackage(files, join(directory, "intro/lesson.md"))).toThrow("refusing to overwrite")
 })
+
+test("an experiment in a syllabus is warned about, with the directive to use instead", () => {
+  const directory = newCourse()
+  writeFileSync(join(directory, "index.yaml"), "tracks: [{title: Week 1, items: [period.yaml]}]")
+  const spec = { cluster: { profile: 3 }, experiment: { duration: "10s" } }
+  const file = { apiVersion: "orrery.dev/v1alpha1", kind: "Scenario", metadata: { name: "period" }, spec }
+  writeFileSync(join(directory, "period.yaml"), JSON.stringify(file))
+  expect(courseWarnings(readCourse(directory), "course").join()).toMatch(/earns no points.*:::experiment/)
+})

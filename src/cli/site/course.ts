@@ -112,7 +112,13 @@ export function warningsBesideLessons(course: Library, directory: string): reado
     .filter(({ path }) => !isBuiltinKey(path))
     .flatMap(({ path, file }) => {
       const read = readDrill(bundles[path], file)
-      return "problems" in read ? [] : read.warnings.map((warning) => problemText(join(directory, path), warning))
+      if ("problems" in read) return []
+      const warnings = read.warnings.map((warning) => problemText(join(directory, path), warning))
+      if (!syllabus || !("experiment" in read.scenario.script)) return warnings
+      return [
+        ...warnings,
+        `${join(directory, path)}: an experiment listed in ${indexFile} opens as a figure and earns no points. Put it in a lesson with :::experiment{#ID file="${file}"}, and list that lesson`,
+      ]
     })
   const ordered = syllabus ? courses.flatMap(({ lessons }) => lessons) : []
   const ofOrder = ordered.flatMap(({ id, needs }, i) =>

@@ -44,6 +44,8 @@ export interface GoalQuestion {
   readonly after?: readonly string[]
   /** The commands and manifests in the lesson's text. Entering them unchanged is no attempt either. */
   readonly given?: readonly string[]
+  /** Whether a lesson's direction hides causes in drawings. Default: what the scenario's direction says. */
+  readonly withoutCauses?: boolean | undefined
 }
 
 export interface GoalDiagnosis {

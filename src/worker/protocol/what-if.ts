@@ -5,6 +5,8 @@ export type WhatIfRequest =
   | { readonly type: "what-if/list"; readonly id: number }
   /** Replays the current branch as a new one, in which the setup with that key has this text. */
   | { readonly type: "what-if/run"; readonly id: number; readonly key: string; readonly text: string }
+  /** Stops preparing the `what-if/run` with that ID. It has no effect once the branch exists. */
+  | { readonly type: "what-if/cancel"; readonly id: number }
 
 /** A recorded manifest or command that "What if?" can change. */
 export interface WhatIfSetup {
@@ -38,5 +40,6 @@ export interface WhatIfBranch {
 export interface WhatIfStarted {
   readonly type: "what-if/started"
   readonly id: number
-  readonly result: WhatIfBranch | { readonly refused: RefusalReason }
+  /** Undefined if the request was cancelled. */
+  readonly result: WhatIfBranch | { readonly refused: RefusalReason } | undefined
 }

@@ -44,6 +44,7 @@ export class Dispatcher {
       if (request.type === "open") return this.#open(request, session)
       if (request.type === "save" && !session)
         this.#env.respond({ type: "refused", id: request.id, why: because("world/over"), unopened: true })
+      else if (request.type === "what-if/cancel") session?.cancelWhatIf(request.id)
       else if (request.type !== "preload") session?.handle(request)
       else if (!this.#preload?.isFor(request)) this.#setPreload(new Preload(request, this.#env))
       return session

@@ -28,6 +28,7 @@ export class Session {
   readonly #saving: Saving
   readonly #queries: Queries
   readonly #queue: RequestQueue
+  readonly #cancelledWhatIfs = new Set<number>()
 
   private constructor(state: SessionState) {
     this.#state = state
@@ -79,6 +80,11 @@ export class Session {
     // A sleeping world first catches up with the wall clock, so that the request finds it at the current time.
     this.#loop.wake()
     this.#queue.enqueue(request)
+  }
+
+  /** Takes effect at once. In the queue, it would wait for the work that it cancels. */
+  cancelWhatIf(id: number): void {
+    this.#cancelledWhatIfs.add(id)
   }
 
   /** Stops this world silently, because another one replaces it. */
@@ -136,7 +142,7 @@ export class Session {
       case "fork":
         return state.observed.fork(request.name)
       case "what-if/run":
-        return runWhatIf(state, request).then(() => this.#loop.start())
+        return runWhatIf(state, request, () => this.#cancelledWhatIfs.has(request.id)).then(() => this.#loop.start())
       case "branch/name":
         return state.history.rename(request.branch, request.name)
       case "branch/delete":

@@ -60,4 +60,5 @@ test.each([
   expect(diagram.pod?.containers[0]?.probes[0]?.streak).toEqual({ times: 3, threshold: 3 })
   await look({ withoutCauses: true })
   expect(problems()).toEqual([undefined, undefined, undefined])
+  expect(diagram.pod?.containers[0]?.probes[0]?.streak).toBeUndefined()
 })

@@ -6,6 +6,9 @@ import { toSeconds } from "../history/intervals.ts"
 import type { ExperimentPlan, SettingValues } from "../scenarios/script/experiment.ts"
 import type { ChosenSettings } from "../scenarios/script/with-settings.ts"
 import type { Experiment, ExperimentSource } from "./contract.ts"
+import { readDocuments } from "../../core/api/yaml.ts"
+import { isObject } from "../../core/base/json.ts"
+import { scenarioReferences } from "../cluster/scenario-references.ts"
 
 /** An experiment with a value for each setting. */
 export interface ExperimentSetup {
@@ -23,7 +26,7 @@ export interface InvalidExperiment {
   readonly missingFiles: readonly string[]
 }
 
-/** An experiment's file, with the manifests that it names for any choice of one setting. */
+/** An experiment's file, with the manifests that it names for any values of its settings. */
 export function loadExperimentSource(file: string, read: (name: string) => string | undefined): ExperimentSource {
   const files = new Map<string, string>()
   const load = (name: string): string | undefined => {
@@ -31,10 +34,8 @@ export function loadExperimentSource(file: string, read: (name: string) => strin
     if (text !== undefined) files.set(name, text)
     return text
   }
-  const text = load(file) ?? ""
-  const first = readScenarioFile(text, load)
-  for (const { name, control, values } of ("scenario" in first && first.scenario.chosen?.settings) || [])
-    if (control === "choices") for (const value of values) readScenarioFile(text, load, { [name]: value })
+  const scenario = readDocuments(load(file) ?? "").documents[0]?.value
+  if (isObject(scenario)) for (const name of scenarioReferences(scenario)) load(name)
   return { file, files: Object.fromEntries(files) }
 }
 

@@ -5,7 +5,8 @@ import { readScenarioFile } from "../../../world/cluster/scenario-file.ts"
 import type { ExperimentSource } from "../../../world/experiments/contract.ts"
 import type { SettingValues } from "../../../world/scenarios/script/experiment.ts"
 import type { ExperimentStep, Files, Problem, Step } from "../contract.ts"
-import { mappingIn, scenarioReferences } from "./references.ts"
+import { mappingIn } from "./references.ts"
+import { scenarioReferences } from "../../../world/cluster/scenario-references.ts"
 
 /** The file and its manifests, as far as the lesson's folder has them. */
 export function experimentSourceIn(folder: Files, file: string): ExperimentSource {

@@ -3,7 +3,7 @@ import type { Catalog, DrillTitle, Files, LessonTitle, Library } from "../contra
 import { indexFile, locateInIndex, pathsOf, readIndex } from "./course-index.ts"
 import { goalsOf } from "./front-matter.ts"
 import { frontMatterOf } from "./split.ts"
-import { lessonReferences, mappingIn, scenarioReferences, experimentFilesIn } from "./references.ts"
+import { lessonReferences, mappingIn, experimentFilesIn } from "./references.ts"
 import { resolveSyllabus, type Sources } from "./syllabus.ts"
 import { idOf, isLab, isLabIndex, labIndexFile, structureFile, withFolderName } from "../labs/folder.ts"
 import { readLabIndex } from "../labs/index-file.ts"
@@ -13,6 +13,7 @@ import { directoryOf, filesBelow, resolve } from "../paths.ts"
 import { canonicalTag } from "../../../core/base/language.ts"
 import { messagesFile } from "../content.ts"
 import { translatedTitles } from "../translation/files.ts"
+import { scenarioReferences } from "../../../world/cluster/scenario-references.ts"
 
 /**
  * Finds the lessons and drills (standalone scenarios) in a directory, and bundles each with the files that it refers

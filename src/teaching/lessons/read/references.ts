@@ -1,29 +1,15 @@
 import { readDocuments } from "../../../core/api/yaml.ts"
 import { isObject, type JsonObject } from "../../../core/base/json.ts"
-import { withFiles } from "../../../world/scenarios/script/files.ts"
 import type { Files } from "../contract.ts"
 import { readMarkdown, type Node } from "./markdown.ts"
 import { frontMatterOf, splitLesson } from "./split.ts"
 import { imagePathOf } from "./blocks.ts"
-import { withSettings } from "../../../world/scenarios/script/with-settings.ts"
+import { scenarioReferences } from "../../../world/cluster/scenario-references.ts"
 
 /** The first document of a YAML text, or an empty mapping. */
 export function mappingIn(text: string): JsonObject {
   const value = readDocuments(text).documents[0]?.value
   return isObject(value) ? value : {}
-}
-
-/** The manifests that a scenario names. */
-export function scenarioReferences({ spec }: JsonObject): readonly string[] {
-  const names: string[] = []
-  const note = (name: string): undefined => void names.push(name)
-  if (!isObject(spec)) return []
-  if (spec["experiment"] === undefined) withFiles(spec, note)
-  // A setting of an experiment may choose a file.
-  const filled = withSettings(spec, note, {})
-  for (const { name, control, values } of ("chosen" in filled && filled.chosen?.settings) || [])
-    if (control === "choices") for (const value of values) withSettings(spec, note, { [name]: value })
-  return [...new Set(names)]
 }
 
 /** The scenario files that the `experiment` directives of a lesson.md name. */

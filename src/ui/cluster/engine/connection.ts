@@ -201,8 +201,16 @@ export const listWhatIfSetups = async (): Promise<WhatIfListed | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "what-if/list", id }))
 
 /** Replays the current branch as a new one, with another text for one of its setups. */
-export const requestWhatIf = async (key: string, text: string): Promise<WhatIfStarted | undefined> =>
-  handle && pendingRequests.request(handle, (id) => ({ type: "what-if/run", id, key, text }))
+export const requestWhatIf = async (
+  key: string,
+  text: string,
+  signal: AbortSignal,
+): Promise<WhatIfStarted | undefined> =>
+  handle &&
+  pendingRequests.request(handle, (id) => {
+    signal.addEventListener("abort", () => handle?.send({ type: "what-if/cancel", id }))
+    return { type: "what-if/run", id, key, text }
+  })
 
 /** Compares the current branch with another at the current time. Undefined if the world closes first. */
 export const compare = async (branch: number): Promise<Compared | undefined> =>

@@ -10,6 +10,7 @@ import { scrollIntoView } from "../../platform/scroll.ts"
 import { useText } from "../../widgets/text.ts"
 import { FeedbackText } from "../../tools/why/goal-feedback.tsx"
 import { useGoalReport } from "../../tools/why/use-goal-report.ts"
+import { useDirection } from "../../stage/diagram/direction.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -32,7 +33,8 @@ export function TaskFeedback({ lesson, step, goal: name, isAsked, onStage }: Pro
   const { state = "waiting", why = "", holdsSince } = goal ?? {}
   const isUnmet = state === "failed" || (state === "open" && holdsSince === undefined)
   const isNeeded = isUnmet && (isAsked || state === "failed" || (hasActed && !isPast))
-  const report = useGoalReport(questionAt(lesson, step, name, values), isNeeded)
+  const withoutCauses = useDirection(({ display }) => !display.showsCauses)
+  const report = useGoalReport({ ...questionAt(lesson, step, name, values), withoutCauses }, isNeeded)
   const stage = report?.stage
   useEffect(() => onStage?.(stage), [onStage, stage])
   if (state === "waiting") return isAsked && <Note>{t(isPast ? "lesson>check>rewound" : "lesson>check>early")}</Note>

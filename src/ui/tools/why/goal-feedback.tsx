@@ -1,7 +1,7 @@
 import { ChevronRight } from "lucide-react"
 import { useState, type ReactNode } from "react"
 import { causesText } from "../../../messages/explanation-text.ts"
-import type { GoalReport } from "../../../worker/protocol/scenario.ts"
+import type { GoalQuestion, GoalReport } from "../../../worker/protocol/scenario.ts"
 import { useText } from "../../widgets/text.ts"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { useGoalReport } from "./use-goal-report.ts"
@@ -19,8 +19,12 @@ interface Messages {
 }
 
 /** Why the goal of that name has failed, or is not met yet. */
-export function GoalFeedback({ goal, ...messages }: Messages & { readonly goal: string }): ReactNode {
-  return <FeedbackText report={useGoalReport({ goal }, true)} {...messages} />
+export function GoalFeedback({
+  goal,
+  withoutCauses,
+  ...messages
+}: Messages & Pick<GoalQuestion, "goal" | "withoutCauses">): ReactNode {
+  return <FeedbackText report={useGoalReport({ goal, withoutCauses }, true)} {...messages} />
 }
 
 /** The author's message, what the check found, and what "Why?" adds. */

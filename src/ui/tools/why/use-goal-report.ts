@@ -12,7 +12,7 @@ export function useGoalReport(question: GoalQuestion, isNeeded: boolean): GoalRe
   const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find(({ name }) => name === question.goal))
   const run = useWorld(({ branch, scenarioRun }) => `${branch} ${scenarioRun?.number} ${scenarioRun?.status}`)
   // A report is void once any of these changes.
-  const subject = [run, question.goal, goal?.state, goal?.decidedAt, goal?.holdsSince].join(" ")
+  const subject = [run, question.goal, question.withoutCauses, goal?.state, goal?.decidedAt, goal?.holdsSince].join(" ")
   const isOpen = goal?.state === "open"
   const ask = useEffectEvent(() => diagnoseGoal(question))
   useEffect(() => {

@@ -18,6 +18,8 @@ export type Forecast =
       readonly diagnosis: GoalDiagnosis
       readonly retest: TestRecord | undefined
       readonly trial: ClusterHistory | undefined
+      /** A forecast is cached, and a lesson can hide or show causes in the meantime. */
+      readonly trialWithoutCauses: ClusterHistory | undefined
     }
 
 /** A busy cluster is not followed to the horizon. */
@@ -51,5 +53,10 @@ export async function forecast(
     if (state !== "open") break
     await pause()
   }
-  return { diagnosis: diagnoseGoal(copy, goal), retest, trial: tested && viewTestHistory(tested) }
+  return {
+    diagnosis: diagnoseGoal(copy, goal),
+    retest,
+    trial: tested && viewTestHistory(tested, false),
+    trialWithoutCauses: tested && viewTestHistory(tested, true),
+  }
 }

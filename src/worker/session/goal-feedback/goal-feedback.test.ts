@@ -110,3 +110,19 @@ test.each(["Everything", "API"])("shows a failed test's history only if nothing 
   expect(stage).toBe("settled")
   expect(trial?.lanes.map(({ name }) => name)).toEqual(knowledge === "API" ? undefined : ["web"])
 })
+
+test("a failed test's history hides causes as the scenario says, unless a lesson says otherwise", async () => {
+  const steps = [
+    { run: "kubectl set image pod/web web=nginx:typo" },
+    { expect: "!exists('Pod', 'web')", within: "20s" },
+  ]
+  const goals = [{ name: "goal", expect: "exists('Pod', 'web')", test: steps }]
+  const page = await started({ diagram: { causes: "hidden" }, goals })
+  const { trial } = await reportAfter(page, run("kubectl run web --image=nginx:1.27"), until(130))
+  expect(JSON.stringify(trial)).not.toContain('"detail"')
+  for (const withoutCauses of [false, true]) {
+    page.send({ type: "diagnose", id: 2, goal: "goal", withoutCauses })
+    await page.advance()
+    expect(JSON.stringify(page.last("diagnosed")?.trial).includes('"detail"')).toBe(!withoutCauses)
+  }
+})

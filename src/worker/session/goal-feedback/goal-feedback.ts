@@ -52,10 +52,11 @@ export class GoalFeedback {
     // An incident asks for its cause even after it has ended.
     if (run.asksCause || (goal.stage && this.#state.knowledge.level === "Commands")) return symptom()
     const isOver = goal.state === "failed" && (run.isOfLesson || run.endedAt !== undefined)
+    const withoutCauses = question.withoutCauses ?? run.diagram?.causes === "hidden"
     const settled = (retested?: string): GoalReport => ({
       stage: "settled",
       ...this.#diagnose(run, goal, question, retested),
-      ...(retested === undefined && this.#latestTrial(goal.name)),
+      ...(retested === undefined && this.#latestTrial(goal.name, withoutCauses)),
     })
     if (isOver) return settled()
     const start = taskStart(run, question)
@@ -66,12 +67,12 @@ export class GoalFeedback {
     if (change && history.now < change.at + settlingMin) return checking
     if (!attempt && (await this.#isTakingEffect(change, goal))) return this.#settling(goal.name)
     if (!attempt) return goal.why === "" ? symptom() : silence
-    return this.#onceSettled(attempt, goal, settled)
+    return this.#onceSettled(attempt, goal, settled, withoutCauses)
   }
 
-  #latestTrial(goal: string): Pick<GoalReport, "trial"> {
+  #latestTrial(goal: string, withoutCauses: boolean): Pick<GoalReport, "trial"> {
     const copy = failedTestCopy(this.#state.history.local.kernel, goal)
-    return this.#ifAllowed(copy && viewTestHistory(copy))
+    return this.#ifAllowed(copy && viewTestHistory(copy, withoutCauses))
   }
 
   /** A history shows the machines' real state, and so the effects of hidden faults. */
@@ -117,6 +118,7 @@ export class GoalFeedback {
     attempt: Input,
     { name, holdsSince }: GoalView,
     settled: (retested?: string) => GoalReport,
+    withoutCauses: boolean,
   ): Promise<GoalReport> {
     const { history } = this.#state
     if (holdsSince !== undefined) return checking
@@ -126,8 +128,9 @@ export class GoalFeedback {
     if ((latestTest(local.kernel, name)?.at ?? Infinity) < attempt.at) {
       // After a change of a file, the runner's next test can be minutes away. The copy has already run it.
       const result = outcome?.retest?.result
+      const trial = withoutCauses ? outcome?.trialWithoutCauses : outcome?.trial
       return result
-        ? { ...settled(result.finding?.text ?? ""), why: result.feedback, ...this.#ifAllowed(outcome?.trial) }
+        ? { ...settled(result.finding?.text ?? ""), why: result.feedback, ...this.#ifAllowed(trial) }
         : checking
     }
     const isLate = now >= attempt.at + settlingMax

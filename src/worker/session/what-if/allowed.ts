@@ -1,5 +1,6 @@
-import { listAt } from "../../../core/base/json-path.ts"
+import { listAt, textAt } from "../../../core/base/json-path.ts"
 import type { Input } from "../../../core/sim/recording.ts"
+import { hasVerdict } from "../../../world/cluster/has-verdict.ts"
 
 /** A replay with another setup would reveal a scenario's secrets, and pass its goals after the fact. */
 export const allowsWhatIf = (inputs: readonly Input[]): boolean => !inputs.some(startsAssessment)
@@ -9,5 +10,6 @@ function startsAssessment({ body }: Input): boolean {
   if (body.type === "play/start" && (body.hides || body.student !== undefined)) return true
   const { script } = body
   if (["lesson", "tasks", "past", "diagnosis"].some((field) => field in script)) return true
-  return !("experiment" in script) && listAt(script, "goals").length > 0
+  const hasHiddenStep = listAt(script, "timeline").some((step) => (textAt(step, "reveal") || "Always") !== "Always")
+  return !("experiment" in script) && (hasVerdict(script) || hasHiddenStep)
 }

@@ -22,6 +22,7 @@ export class Rehearsal {
   readonly #history: History
   readonly #turn: () => Promise<void>
 
+  /** `turn` lets other work run. It stops the rehearsal by throwing. */
   constructor(history: History, turn: () => Promise<void>) {
     this.#history = history
     this.#turn = turn
@@ -68,9 +69,10 @@ export class Rehearsal {
    * Makes inputs name the Pods of their own run. They replace the current branch's from the first one's number on.
    * The copy runs only as far as the last input that names a Pod.
    */
-  withOwnPods(
+  async withOwnPods(
     planned: readonly Input[],
   ): Promise<{ readonly inputs: readonly Input[]; readonly warnings: readonly ReplayWarning[] }> {
+    const named = await this.#podsNamedBy(planned.slice(1))
     return this.#inCopyBefore(planned[0]?.at ?? this.#history.now, async (world, kernel) => {
       const pairs = new ReplicaPairs()
       const inputs = planned.slice(0, 1)
@@ -78,7 +80,7 @@ export class Rehearsal {
       let submitted = 0
       for (const input of planned.slice(1)) {
         const replacements = new Map<string, string>()
-        for (const pod of await this.#podsNamedBy(input)) {
+        for (const pod of named.get(input) ?? []) {
           for (const { at, to, body } of inputs.slice(submitted)) {
             await this.#run(world, at - 1)
             world.input(to, body)
@@ -97,13 +99,26 @@ export class Rehearsal {
     })
   }
 
-  /** The Pods that an input named in the first run. */
-  async #podsNamedBy({ number, body }: Input): Promise<readonly Replica[]> {
-    const words = podWordsIn(body)
-    const original = this.#history.branch.inputs[number - 1]
-    if (words.size === 0 || !original) return []
-    const pods = await this.#inCopyBefore(original.at, async (_, kernel) => replicasIn(kernel))
-    return pods.filter(({ name, ip }) => words.has(name) || words.has(ip))
+  /** The Pods that each input named in the first run. */
+  async #podsNamedBy(inputs: readonly Input[]): Promise<ReadonlyMap<Input, readonly Replica[]>> {
+    const { branch } = this.#history
+    const mentions = inputs.flatMap((input) => {
+      const words = podWordsIn(input.body)
+      const original = branch.inputs[input.number - 1]
+      return words.size > 0 && original ? [{ input, words, at: original.at }] : []
+    })
+    const named = new Map<Input, readonly Replica[]>()
+    if (!mentions[0]) return named
+    return this.#inCopyBefore(mentions[0].at, async (world, kernel) => {
+      for (const { input, words, at } of mentions) {
+        await this.#run(world, at - 1)
+        named.set(
+          input,
+          replicasIn(kernel).filter(({ name, ip }) => words.has(name) || words.has(ip)),
+        )
+      }
+      return named
+    })
   }
 
   async #inCopyBefore<T>(at: Micros, read: (world: ShardedWorld, kernel: Kernel) => Promise<T>): Promise<T> {
@@ -116,6 +131,8 @@ export class Rehearsal {
   }
 
   async #run(world: ShardedWorld, until: number): Promise<void> {
-    while (await world.advance(micros(until), eventsPerPoll)) await this.#turn()
+    // Many short runs in a row must be cancellable too.
+    do await this.#turn()
+    while (await world.advance(micros(until), eventsPerPoll))
   }
 }

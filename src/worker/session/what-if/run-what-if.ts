@@ -14,6 +14,8 @@ import { sizeOfInput } from "../terminal-input.ts"
 import { Rehearsal } from "./rehearsal.ts"
 import { manifestError, objectsNamedIn, setupsOf, type RecordedSetup } from "./setups.ts"
 import { carryChange, changeName } from "./text-change.ts"
+import { SetupTargets } from "./targets.ts"
+import { resourcesIn } from "../../../world/cluster/served.ts"
 
 const replayMinutesMax = 60
 
@@ -33,10 +35,32 @@ interface Refusal {
 const problemOf = (problem: string): Refusal => ({ refused: because("problem", { problem }) })
 const sizeOf = (inputs: readonly Input[]): number => inputs.reduce((sum, input) => sum + sizeOfInput(input), 0)
 
-/** Adds a branch with a changed setup, and fast-forwards it as far as the current one has run. A refusal changes nothing. */
-export async function runWhatIf(state: SessionState, { id, key, text }: RequestOf<"what-if/run">): Promise<void> {
-  const replay = await planReplay(state, key, text)
-  if (state.isStopped) return
+/** Unwinds a rehearsal, which closes its copies on the way. */
+class Cancelled extends Error {}
+
+/**
+ * Adds a branch with a changed setup, and fast-forwards it as far as the current one has run. A refused or cancelled
+ * request changes nothing.
+ */
+export async function runWhatIf(
+  state: SessionState,
+  { id, key, text }: RequestOf<"what-if/run">,
+  isCancelled: () => boolean,
+): Promise<void> {
+  const turn = async (): Promise<void> => {
+    await state.soon()
+    if (state.isStopped || isCancelled()) throw new Cancelled()
+  }
+  let replay: Replay | Refusal
+  try {
+    replay = await planReplay(state, new Rehearsal(state.history, turn), key, text)
+    // A cancellation may still wait in the worker's message queue.
+    await turn()
+  } catch (error) {
+    if (!(error instanceof Cancelled)) throw error
+    if (!state.isStopped) state.env.respond({ type: "what-if/started", id, result: undefined })
+    return
+  }
   state.env.respond({ type: "what-if/started", id, result: "refused" in replay ? replay : await start(state, replay) })
 }
 
@@ -54,7 +78,12 @@ async function start(state: SessionState, { name, setup, inputs, until, warnings
   return { branch: id, parent: parent.id, warnings }
 }
 
-async function planReplay(state: SessionState, key: string, text: string): Promise<Replay | Refusal> {
+async function planReplay(
+  state: SessionState,
+  rehearsal: Rehearsal,
+  key: string,
+  text: string,
+): Promise<Replay | Refusal> {
   const { branch } = state.history
   const setups = setupsOf(branch)
   const setup = setups.find((each) => each.key === key)
@@ -64,14 +93,14 @@ async function planReplay(state: SessionState, key: string, text: string): Promi
   const name = changeName(setup, text)
   if (name === "") return { refused: because("what-if/same") }
 
-  const rehearsal = new Rehearsal(state.history, state.soon)
   const changed = deepFreeze({ ...setup.input, body: setup.bodyWith(text) })
   const error = await rehearsal.commandError(changed)
   if (error !== undefined && error !== (await rehearsal.commandError(setup.input))) return problemOf(error)
   const delay = await delayOfClock(rehearsal, setup.input, changed)
   if (typeof delay !== "number") return delay
 
-  const carried = carryToLaterVersions(setup, text, setups)
+  const targets = new SetupTargets(branch.inputs, resourcesIn(state.history.local.kernel).registry.kinds)
+  const carried = carryToLaterVersions(setup, text, setups, targets)
   const planned: Input[] = [changed]
   let at = changed.at
   for (const input of branch.inputs.slice(changed.number)) {
@@ -128,12 +157,13 @@ function carryToLaterVersions(
   setup: RecordedSetup,
   text: string,
   setups: readonly RecordedSetup[],
+  targets: SetupTargets,
 ): { readonly bodies: ReadonlyMap<Input, Input["body"]>; readonly warnings: readonly ReplayWarning[] } {
   const bodies = new Map<Input, Input["body"]>()
   const warnings: ReplayWarning[] = []
-  const objects = new Set(objectsNamedIn(setup.text))
+  const objects = new Set(targets.of(setup))
   for (const later of setups.filter(({ at }) => at > setup.at)) {
-    if (later.text !== setup.text && !objectsNamedIn(later.text).some((name) => objects.has(name))) continue
+    if (!targets.of(later).some((key) => objects.has(key))) continue
     const merged = carryChange(setup.text, text, later.text)
     // Lines that merge can still end up in another object, or break the YAML.
     if (merged !== undefined && (merged === text || changeName(later, merged) === changeName(setup, text)))

@@ -1,9 +1,10 @@
 // @slow
-import { assert, expect, test } from "vitest"
+import { assert, expect, onTestFinished, test, vi } from "vitest"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { seconds } from "../../../core/base/time.ts"
 import { branchesMax } from "../../../world/cluster/recording/limits.ts"
 import { FakePage } from "../../fixtures/page.ts"
+import { History } from "../../history/history.ts"
 import type { BranchHistory } from "../../protocol/history.ts"
 import type { WorkerRequest } from "../../protocol/protocol.ts"
 import type { WhatIfStarted } from "../../protocol/what-if.ts"
@@ -186,4 +187,32 @@ test("is refused in a graded scenario, even after a rewind to before its start",
   expect(await whatIf(page, quicker)).toBeUndefined()
   expect(page.last("refused")?.why.say).toBe("what-if/off")
   expect((await page.frame()).timeline?.allowsWhatIf).toBe(false)
+})
+
+test("leaves the same manifest in another namespace alone", async () => {
+  const inProd = run("kubectl create ns prod; kubectl apply -n prod -f -", manifest)
+  const page = await clusterAfter(run("kubectl apply -f -", manifest), until(62), inProd, until(65))
+  expect(await whatIf(page, quicker)).toMatchObject({ warnings: [] })
+  await send(page, { type: "peek", id: 3, line: "kubectl get deploy -n prod -o yaml" })
+  expect(page.last("peeked")?.text).toContain("periodSeconds: 10")
+})
+
+test("can be cancelled while it prepares, and finds all named Pods in one copy", async () => {
+  const page = await clusterAfter(run("kubectl apply -f -", manifest), until(70))
+  for (const [i, pod] of (await podsOf(page)).entries())
+    await send(page, run(`kubectl delete pod ${pod}`), until(75 + 5 * i))
+  const before = await page.record()
+  const scratch = vi.spyOn(History.prototype, "scratch")
+  onTestFinished(() => scratch.mockRestore())
+  page.send({ type: "what-if/run", id: 9, key: "1/1/0", text: quicker })
+  await vi.waitUntil(() => scratch.mock.calls.length > 0)
+  await send(page, { type: "what-if/cancel", id: 9 })
+  expect(page.last("what-if/started")).toEqual({ type: "what-if/started", id: 9, result: undefined })
+  expect(scratch).toHaveBeenCalledTimes(1)
+  expect(await page.record()).toEqual(before)
+
+  scratch.mockClear()
+  expect(await whatIf(page, quicker)).toEqual({ branch: 2, parent: 1, warnings: [] })
+  // One tries the command, one repeats the first run, and one rehearses the new run.
+  expect(scratch).toHaveBeenCalledTimes(3)
 })

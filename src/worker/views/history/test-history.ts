@@ -10,13 +10,13 @@ import { viewScenarioRun } from "../../../world/scenarios/view.ts"
  * What happened in the copy in which a goal was tested. Undefined if nothing changed or failed. The test's own steps and
  * Pods are left out, because they can give the answer away.
  */
-export function viewTestHistory(copy: Kernel): ClusterHistory | undefined {
+export function viewTestHistory(copy: Kernel, withoutCauses: boolean): ClusterHistory | undefined {
   const runner = runnerStateIn(copy)
   const test = runner?.runState?.testRun
   if (!runner || !test) return undefined
   const { include, exclude = [] } = viewScenarioRun(runner, copy.now)?.diagram ?? {}
   const window = { from: toSeconds(test.begunAt), until: toSeconds(copy.now) }
-  const history = readHistory(copy, window, { include, hiddenNamespaces: ["kube-system", ...exclude] })
+  const history = readHistory(copy, window, { include, withoutCauses, hiddenNamespaces: ["kube-system", ...exclude] })
   const lanes = history?.lanes.filter(({ name }) => !name.startsWith("orrery-test-")) ?? []
   const hasChanged = lanes.some(({ spans, failures }) => [...spans, ...failures].some(({ from }) => from > window.from))
   return history && (hasChanged || history.traffic.some(({ failed }) => failed > 0))

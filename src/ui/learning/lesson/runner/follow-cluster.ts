@@ -19,6 +19,7 @@ import type { Lesson, Step } from "../../../../teaching/lessons/contract.ts"
 import type { EventLogLine } from "../../../../worker/protocol/protocol.ts"
 import type { ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
 import { coachLesson } from "../../../tools/coach/ask.ts"
+import { unrecordedAnswers } from "./unrecorded-answers.ts"
 import { coachedLesson } from "./coaching.ts"
 
 let stopFollowing = (): void => undefined
@@ -82,10 +83,8 @@ function restoreMarks(lesson: Lesson, scenarioRun: ScenarioRunView): void {
   const known = new Set([...scenarioRun.marks.map(({ name }) => name), ...heldMarks(lesson)])
   for (const step of lesson.steps.slice(0, lessonRecordOf(lesson).walk.open))
     if (step.type === "mark" && !known.has(step.id)) sendToScenario({ type: "play/mark", name: step.id })
-  // Progress is stored before the cluster is, and an experiment earns its point only with the answer in the recording.
-  for (const [id, answer] of Object.entries(lessonRecordOf(lesson).walk.guesses))
-    if (lesson.steps.some((step) => step.type === "experiment" && step.id === id))
-      sendToScenario({ type: "play/answer", id, answer })
+  for (const [id, answer] of unrecordedAnswers(lesson.steps, lessonRecordOf(lesson).walk.guesses, scenarioRun.answers))
+    sendToScenario({ type: "play/answer", id, answer })
   const [walk, effects] = resume(lesson, lessonRecordOf(lesson).walk)
   if (effects.length > 0 || walk.open > lessonRecordOf(lesson).walk.open) void advance(lesson, [walk, effects])
 }

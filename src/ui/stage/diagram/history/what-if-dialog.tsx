@@ -1,4 +1,4 @@
-import { useEffect, useId, useState, type ReactNode } from "react"
+import { useEffect, useId, useRef, useState, type ReactNode } from "react"
 import type { WhatIfListed } from "../../../../worker/protocol/what-if.ts"
 import { listWhatIfSetups, requestWhatIf } from "../../../cluster/engine/connection.ts"
 import { whyRefused } from "../../../cluster/engine/refusal.ts"
@@ -33,6 +33,8 @@ function SetupForm({ listed: { setups, suggested } }: { readonly listed: WhatIfL
   const [key, setKey] = useState(suggested)
   const [error, setError] = useState("")
   const [isBusy, setIsBusy] = useState(false)
+  const preparation = useRef<AbortController>(undefined)
+  useEffect(() => () => preparation.current?.abort(), [])
   const setup = setups.find((each) => each.key === key)
   const text = useEditedText(setup)
   const cancel = <Button onClick={closeDialog}>{t("whatIf>cancel")}</Button>
@@ -47,10 +49,14 @@ function SetupForm({ listed: { setups, suggested } }: { readonly listed: WhatIfL
     if (isBusy) return
     setIsBusy(true)
     setError("")
-    const result = (await requestWhatIf(setup.key, text))?.result
+    preparation.current = new AbortController()
+    const { signal } = preparation.current
+    const result = (await requestWhatIf(setup.key, text, signal))?.result
+    preparation.current = undefined
     setIsBusy(false)
     if (result && "refused" in result) return setError(t("whatIf>refused", { reason: whyRefused(result.refused) }))
-    closeDialog()
+    // After a cancellation, another dialog may be open. A branch that was already added is still shown.
+    if (!signal.aborted) closeDialog()
     if (result) showReplay(result)
   }
   return (
@@ -87,7 +93,7 @@ function SetupForm({ listed: { setups, suggested } }: { readonly listed: WhatIfL
         <Button variant="primary" aria-disabled={isBusy} data-testid="what-if-run" onClick={() => void replay()}>
           {t(isBusy ? "whatIf>preparing" : "whatIf>run")}
         </Button>
-        {!isBusy && cancel}
+        {cancel}
       </ButtonRow>
     </>
   )
