@@ -49,7 +49,7 @@ test("a reader of the guide's figure shortens the period, loses fewer requests a
   await expect(sandbox.getByText(/reached its failure threshold/).first()).toBeVisible()
   await expectAccessible(sandbox)
   await sandbox.getByTestId("view-cluster").click()
-  await expect(sandbox.getByTestId("history-strip")).toContainText(`${after} of`)
+  await expect(sandbox.getByTestId("history-strip")).toContainText(`${after} requests failed`)
 
   await figure.getByRole("button", { name: "Reset" }).click()
   await expect(figure.getByRole("slider")).toHaveValue("10")

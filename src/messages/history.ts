@@ -30,6 +30,9 @@ export const historyMessages = {
   failed_zero: "No requests failed",
   failed_one: "1 of {{total}} requests failed",
   failed_other: "{{count}} of {{total}} requests failed",
+  lost_zero: "No requests failed",
+  lost_one: "1 request failed",
+  lost_other: "{{count}} requests failed",
   error: {
     refused: "connection refused",
     timeout: "timed out",
@@ -69,6 +72,7 @@ export const historyMessages = {
     gracePeriod: "{{time}} until SIGKILL",
   },
   fromHeartbeat: "{{setting}}, from the last heartbeat",
+  ended: "Ended",
   recovery: "Ended: {{fault}}",
   edited: "You saved an edit",
   subject: {

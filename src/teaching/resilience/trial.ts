@@ -12,7 +12,7 @@ import type { Loss } from "./report.ts"
 import type { ClusterHistory, TrafficLane } from "../../world/history/contract.ts"
 import { foldHistory } from "../../world/history/fold.ts"
 import { toSeconds } from "../../world/history/intervals.ts"
-import { readHistory } from "../../world/history/read-history.ts"
+import { readHistory, findStory } from "../../world/history/read-history.ts"
 
 /** One plan of a disruption on one seed. */
 export interface Trial {
@@ -103,7 +103,9 @@ export function runTrial(serving: Serving, disruption: Disruption, plan: Plan): 
 
   const from = toSeconds(start)
   const actions = [{ type: "step", at: from, text: disruption.title } as const]
-  const history = readHistory(cluster.kernel, { from, until: toSeconds(cluster.now) }, { actions })
+  // A rollout can be over in seconds, and would be hard to see on an axis of minutes.
+  const until = findStory(cluster.kernel, from, { actions })?.until ?? toSeconds(cluster.now)
+  const history = readHistory(cluster.kernel, { from, until }, { actions })
   return {
     history:
       history &&

@@ -23,10 +23,9 @@ export function actionsOfRun(
   })
 }
 
-function actionOfStep({ name, title, act, line }: StepView, at: number): HistoryAction | undefined {
+function actionOfStep({ title, act, line }: StepView, at: number): HistoryAction | undefined {
   if (title !== undefined) return { at, type: "step", text: title }
   if (line !== "") return commandAction(at, line)
-  if (act === "traffic") return { at, type: "step", text: name }
   return faultKinds.some((kind) => kind === act) ? { at, type: "fault", kind: act } : undefined
 }
 

@@ -37,7 +37,10 @@ export function HistoryChart(props: HistoryChartProps): ReactNode {
   const { x, right } = scale
   const { selection, handlers } = useTimePointer(scale, props)
   const actions = placeActionLabels(
-    history.actions.map((each) => ({ x: x(each.at), text: historyActionText(each) })),
+    history.actions.map((each) => ({
+      x: x(each.at),
+      text: isCompact && each.type === "recovery" ? t("history>ended") : historyActionText(each),
+    })),
     right,
     isCompact ? 1 : 3,
   )

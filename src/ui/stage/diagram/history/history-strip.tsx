@@ -1,6 +1,5 @@
 import { ChartGantt, X } from "lucide-react"
 import { type ReactNode, useEffect } from "react"
-import { failedRequestsText } from "../../../../messages/history-text.ts"
 import { type Lane, failedRequestCount } from "../../../../world/history/contract.ts"
 import { useWorld } from "../../../cluster/engine/world.ts"
 import { showView } from "../../../view-state/diagram-view.ts"
@@ -49,7 +48,7 @@ export function HistoryStrip({ isInteractive }: { readonly isInteractive: boolea
           )}
         </div>
         <p className={`font-semibold ${failedRequestCount(history) > 0 ? "text-failed" : "text-muted"}`}>
-          {failedRequestsText(history)}
+          {history.traffic.length > 0 && t("history>lost", { count: failedRequestCount(history) })}
         </p>
         {mark && (
           <ul className="hidden text-muted @min-[600px]/diagram:block">
