@@ -2,8 +2,7 @@
 import { useEffect } from "react"
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import type { ExperimentSource } from "../../world/experiments/contract.ts"
-import type { SettingValues } from "../../world/scenarios/script/experiment.ts"
+import type { ExperimentSource, SettingValues } from "../../worker/protocol/experiment.ts"
 import type { PaneName } from "./panes.ts"
 import { hidePanes } from "./settings.ts"
 

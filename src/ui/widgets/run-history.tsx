@@ -1,6 +1,6 @@
 import { List } from "lucide-react"
 import { useState, type ReactNode } from "react"
-import type { ClusterHistory } from "../../world/history/contract.ts"
+import type { ClusterHistory } from "../../worker/protocol/history.ts"
 import { Button } from "./button.tsx"
 import { HistoryChart } from "./history/history-chart.tsx"
 import { FailedRequests, HistoryLegend } from "./history/history-legend.tsx"

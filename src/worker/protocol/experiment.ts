@@ -4,6 +4,18 @@ import type { InvalidExperiment } from "../../world/experiments/read-experiment.
 import type { SettingValues } from "../../world/scenarios/script/experiment.ts"
 import type { SnapshotBytes } from "./snapshot.ts"
 
+export type { Topology } from "../../world/cluster/topology.ts"
+export {
+  failedRun,
+  meetsGoals,
+  type Experiment,
+  type ExperimentRun,
+  type ExperimentSource,
+} from "../../world/experiments/contract.ts"
+export { readPreview, type ExperimentPreview } from "../../world/experiments/preview.ts"
+export type { Setting, SettingValue, SettingValues } from "../../world/scenarios/script/experiment.ts"
+export type { SettingLine } from "../../world/scenarios/script/with-settings.ts"
+
 /** Experiments run beside the open cluster, and need none. */
 export type ExperimentRequest =
   | { readonly type: "experiment/read"; readonly id: string; readonly source: ExperimentSource }

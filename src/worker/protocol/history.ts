@@ -1,5 +1,21 @@
 import type { ClusterHistory, HistoryAction, Interval } from "../../world/history/contract.ts"
 
+export type { MarkType } from "../../world/cluster/journal/journal.ts"
+export {
+  failedRequestCount,
+  type ClusterHistory,
+  type Delay,
+  type HistoryCause,
+  type HistoryMark,
+  type HistoryPlot,
+  type Interval,
+  type Lane,
+  type PodStack,
+  type RequestCount,
+  type StateSpan,
+  type TrafficLane,
+} from "../../world/history/contract.ts"
+
 export type HistoryRange =
   /** The latest changes, with the action that led to them. */
   | { readonly type: "story" }

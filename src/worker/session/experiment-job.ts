@@ -22,13 +22,13 @@ const boots = new Map<string, Promise<WorldCheckpoint>>()
 export async function answerExperimentRequest(
   request: Exclude<ExperimentRequest, { readonly type: "experiment/cancel" }>,
   env: Pick<WorkerEnvironment, "respond" | "soon" | "wallMillis">,
-  isWanted: () => boolean,
+  isRequested: () => boolean,
 ): Promise<void> {
   const { id } = request
   const turn = (): Promise<void> => new Promise((resolve) => env.soon(resolve))
   // While a slider is dragged, the cancellation is often the next message.
   await turn()
-  if (!isWanted()) return
+  if (!isRequested()) return
   const setup = readExperiment(request.source, "values" in request ? request.values : {})
   if ("problems" in setup) return env.respond({ type: "experiment/refused", id, ...setup })
   const { topology } = setup.scenario
@@ -45,7 +45,7 @@ export async function answerExperimentRequest(
       reportAt = env.wallMillis() + reportMillis
     }
     await turn()
-    if (!isWanted()) return
+    if (!isRequested()) return
     const sliceEnd = env.wallMillis() + sliceMillis
     do runner.advance()
     while (!runner.isOver && env.wallMillis() < sliceEnd)

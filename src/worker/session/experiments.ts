@@ -5,7 +5,7 @@ import type { WorkerEnvironment } from "./environment.ts"
 /** The experiments that one page is running. */
 export class Experiments {
   readonly #env: WorkerEnvironment
-  readonly #wanted = new Set<string>()
+  readonly #requested = new Set<string>()
 
   constructor(env: WorkerEnvironment) {
     this.#env = env
@@ -13,18 +13,18 @@ export class Experiments {
 
   async handle(request: ExperimentRequest): Promise<void> {
     const { id } = request
-    if (request.type === "experiment/cancel") return void this.#wanted.delete(id)
-    this.#wanted.add(id)
+    if (request.type === "experiment/cancel") return void this.#requested.delete(id)
+    this.#requested.add(id)
     try {
-      await answerExperimentRequest(request, this.#env, () => this.#wanted.has(id))
+      await answerExperimentRequest(request, this.#env, () => this.#requested.has(id))
     } catch (error) {
       this.#env.respond({ type: "experiment/refused", id, problems: [String(error)], missingFiles: [] })
     } finally {
-      this.#wanted.delete(id)
+      this.#requested.delete(id)
     }
   }
 
   cancelAll(): void {
-    this.#wanted.clear()
+    this.#requested.clear()
   }
 }

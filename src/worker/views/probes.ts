@@ -1,8 +1,7 @@
 // What probes found and did. A Pod's status records neither single results nor why a container was stopped.
 import type { Container, Pod, Probe } from "../../core/api/kinds/core/pod/types.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
-import type { KubeletState } from "../../kubernetes/kubelet/kubelet-state.ts"
-import type { ProbeWorker } from "../../kubernetes/kubelet/prober/state.ts"
+import { type ProbeWorker, probeWorkersOf } from "../../kubernetes/kubelet/prober/observe.ts"
 import type { Fact, GraphObject, ProbeDetail } from "../protocol/diagram.ts"
 import { statusOf } from "./graph/kinds/pod.ts"
 import type { ProbeKill } from "./object-changes.ts"
@@ -18,9 +17,7 @@ export const probeReader =
     const kubelet = host.actors.find((actor) => actor?.program === "kubelet" && actor.condition === "running")
     // The kubelet knows a static Pod by another UID than its mirror Pod has.
     const uid = metadata.annotations?.["kubernetes.io/config.mirror"] ?? metadata.uid
-    return (
-      (kubelet?.state as Partial<KubeletState> | undefined)?.pods?.probes.workers.values(`${uid}/`, `${uid}0`) ?? []
-    )
+    return kubelet && uid ? probeWorkersOf(kubelet.state, uid) : []
   }
 
 export function lastResult(

@@ -1,16 +1,10 @@
 import { isObject, type JsonObject } from "../../core/base/json.ts"
 import { evaluatePlaceholder, placeholders } from "../scenarios/param-text.ts"
-import {
-  experimentLimits,
-  experimentShape,
-  readSettings,
-  type Setting,
-  type SettingValues,
-} from "../scenarios/script/experiment.ts"
+import { experimentShape, readSettings, type Setting, type SettingValues } from "../scenarios/script/experiment.ts"
 import { withFiles } from "../scenarios/script/files.ts"
 
 /** Enough for every combination of choices. Only sliders can exceed it. */
-const combinationsMax = experimentLimits.choices ** experimentLimits.settings
+const combinationsMax = 4_096
 /** Placeholders evaluated for one scenario. After that, a name gets only the initial values. */
 const evaluationsMax = 20_000
 

@@ -17,7 +17,7 @@ import type { ExperimentRun } from "./contract.ts"
 import { readMeasures } from "./measures.ts"
 import type { ExperimentSetup } from "./read-experiment.ts"
 
-export const runLimits = { events: 500_000, pods: 200 } as const
+const runLimits = { events: 500_000, pods: 200 } as const
 
 /** Simulates one run of an experiment in a cluster of its own, a slice at a time. */
 export class ExperimentRunner {

@@ -2,8 +2,9 @@
 import type { Measurement } from "../scenarios/run-state.ts"
 import type { HistoryPlot, Interval, Lane, StateSpan } from "../history/contract.ts"
 import { joinAdjacent, toSeconds } from "../history/intervals.ts"
-import type { Measure, SettingValue } from "../scenarios/script/experiment.ts"
+import type { SettingValue } from "../scenarios/script/experiment.ts"
 import type { Readout } from "./contract.ts"
+import type { Measure } from "../scenarios/script/experiment-plan.ts"
 
 interface Held extends Interval {
   readonly value: SettingValue | null

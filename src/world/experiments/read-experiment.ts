@@ -3,12 +3,13 @@ import { readScenario } from "../scenarios/script/scenario.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
 import { textAt } from "../../core/base/json-path.ts"
 import { toSeconds } from "../history/intervals.ts"
-import type { ExperimentPlan, SettingValues } from "../scenarios/script/experiment.ts"
+import type { SettingValues } from "../scenarios/script/experiment.ts"
 import type { ChosenSettings } from "../scenarios/script/with-settings.ts"
 import type { Experiment, ExperimentSource } from "./contract.ts"
 import { readDocuments } from "../../core/api/yaml.ts"
 import { isObject } from "../../core/base/json.ts"
 import { scenarioReferences } from "../cluster/scenario-references.ts"
+import type { ExperimentPlan } from "../scenarios/script/experiment-plan.ts"
 
 /** An experiment with a value for each setting. */
 export interface ExperimentSetup {

@@ -5,7 +5,7 @@ import type { ClusterHistory, Interval, Lane, PodStack } from "./contract.ts"
 import { joinAdjacent } from "./intervals.ts"
 import { groupBy } from "../../core/base/group.ts"
 
-export const laneLimits = {
+const laneLimits = {
   /** Unchanged Pods are drawn for comparison if their workload has at most this many. */
   unchanged: 6,
   /** A workload with more Pods than this is drawn as a stacked count. */
@@ -17,7 +17,7 @@ const stackSteps = 200
 const stackOrder: readonly Look[] = ["ready", "notReady", "starting", "failed", "unknown", "terminating", "completed"]
 
 /** Whether anything changed or was wrong in a lane. */
-export const isEventful = ({ spans, failures, marks, requests }: Lane, window: Interval): boolean =>
+const isEventful = ({ spans, failures, marks, requests }: Lane, window: Interval): boolean =>
   failures.length > 0 ||
   marks.length > 0 ||
   requests.some(({ failed }) => failed > 0) ||

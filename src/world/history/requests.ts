@@ -2,12 +2,11 @@
 import { bucketsOf, closeBucket, failuresOf, responsesOf, addTo, type Bucket, openBucket } from "../traffic/buckets.ts"
 import { seconds, micros } from "../../core/base/time.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
-import type { TrafficState, FailedRequest } from "../traffic/types.ts"
+import type { TrafficState, FailedRequest, FlowRecord } from "../traffic/types.ts"
 import type { Interval, RequestCount, TrafficLane } from "./contract.ts"
 import { clipTo, overlaps, toSeconds } from "./intervals.ts"
 import type { Track } from "./tracks.ts"
 import { groupBy } from "../../core/base/group.ts"
-import type { FlowRecord } from "../../core/sim/flows.ts"
 
 export interface TimedBucket extends Interval {
   readonly bucket: Bucket

@@ -9,9 +9,9 @@ import type { ClusterReader, EtcdReader } from "./conditions/cluster-reader.ts"
 import { samplePending } from "./conditions/sampled.ts"
 import { valueIn } from "./conditions/vocabulary.ts"
 import type { RunContext } from "./run-context.ts"
-import type { ExperimentPlan } from "./script/experiment.ts"
 import { noteResult } from "./warnings.ts"
 import { byText } from "../../core/api/go-json.ts"
+import type { ExperimentPlan } from "./script/experiment-plan.ts"
 
 /** A long run is sampled less often than at every tick. */
 const samplesMax = 300

@@ -12,7 +12,7 @@ import { trendText } from "./trend-text.ts"
 import { pointsSince, trendOf } from "./curves.ts"
 import { Differences } from "./differences.tsx"
 import { seconds } from "../../../core/base/time.ts"
-import type { ClusterHistory } from "../../../world/history/contract.ts"
+import type { ClusterHistory } from "../../../worker/protocol/history.ts"
 import { HistoryChart } from "../../widgets/history/history-chart.tsx"
 import { FailedRequests } from "../../widgets/history/history-legend.tsx"
 

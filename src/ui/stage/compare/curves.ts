@@ -1,6 +1,6 @@
 import { micros, type Micros } from "../../../core/base/time.ts"
 import type { Curve } from "../../../worker/protocol/time.ts"
-import type { HistoryPlot } from "../../../world/history/contract.ts"
+import type { HistoryPlot } from "../../../worker/protocol/history.ts"
 
 /** The value of a curve at a time; undefined before its first point. */
 export function valueAt({ at, values }: Curve, time: Micros): number | undefined {

@@ -3,15 +3,16 @@ import { createStore, type StoreApi } from "zustand"
 import { translateMessage } from "../../../messages/format.ts"
 import type { EngineHandle, WorkerResponse } from "../../../worker/protocol/protocol.ts"
 import type { SnapshotBytes } from "../../../worker/protocol/snapshot.ts"
-import type { Topology } from "../../../world/cluster/topology.ts"
 import {
+  failedRun,
   type Experiment,
+  type ExperimentPreview,
   type ExperimentRun,
   type ExperimentSource,
-  failedRun,
-} from "../../../world/experiments/contract.ts"
-import type { ExperimentPreview } from "../../../world/experiments/preview.ts"
-import type { SettingValue, SettingValues } from "../../../world/scenarios/script/experiment.ts"
+  type SettingValue,
+  type SettingValues,
+  type Topology,
+} from "../../../worker/protocol/experiment.ts"
 import { randomId } from "../../platform/random-id.ts"
 
 export interface ExperimentServices {

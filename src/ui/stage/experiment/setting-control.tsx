@@ -1,8 +1,7 @@
 import { useId, useRef, type ReactNode } from "react"
 import { measureText } from "../../../messages/history-text.ts"
-import type { Setting, SettingValue } from "../../../world/scenarios/script/experiment.ts"
-import type { SettingLine } from "../../../world/scenarios/script/with-settings.ts"
-import { ExperimentController } from "./experiment-store.ts"
+import type { Setting, SettingLine, SettingValue } from "../../../worker/protocol/experiment.ts"
+import type { ExperimentController } from "./experiment-store.ts"
 
 interface Props {
   readonly setting: Setting

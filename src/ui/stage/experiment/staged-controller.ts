@@ -1,4 +1,4 @@
-import { meetsGoals, type ExperimentSource } from "../../../world/experiments/contract.ts"
+import { meetsGoals, type ExperimentSource } from "../../../worker/protocol/experiment.ts"
 import type { StagedExperiment } from "../../view-state/staged-experiment.ts"
 import { ExperimentController, runKey, type ExperimentServices, type ExperimentState } from "./experiment-store.ts"
 

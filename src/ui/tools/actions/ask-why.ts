@@ -6,7 +6,7 @@ import { settings, showWhy } from "../../view-state/settings.ts"
 import type { Question } from "../../../teaching/why/contract.ts"
 import type { WhyQuestion } from "../../view-state/why-question.ts"
 import { seconds } from "../../../core/base/time.ts"
-import type { HistoryCause } from "../../../world/history/contract.ts"
+import type { HistoryCause } from "../../../worker/protocol/history.ts"
 
 /** Opens the explanation for a "Why?" question in place of the inspector. */
 function ask(whyQuestion: WhyQuestion): void {

@@ -2,7 +2,7 @@ import { micros, type Micros } from "../../../core/base/time.ts"
 import { lineText, type Text } from "../../../messages/format.ts"
 import type { EventLogLine } from "../../../worker/protocol/protocol.ts"
 import type { FlowView } from "../../../worker/protocol/traffic.ts"
-import type { ClusterHistory, HistoryPlot } from "../../../world/history/contract.ts"
+import type { ClusterHistory, HistoryPlot } from "../../../worker/protocol/history.ts"
 import { aggregate, seriesOf, type Stats } from "./stats.ts"
 
 const actionsMax = 100

@@ -1,7 +1,7 @@
 import { translateMessage as t } from "../../../messages/format.ts"
 import type { ReactNode } from "react"
 import { measureText, stackCountsText } from "../../../messages/history-text.ts"
-import type { HistoryPlot, PodStack, RequestCount } from "../../../world/history/contract.ts"
+import type { HistoryPlot, PodStack, RequestCount } from "../../../worker/protocol/history.ts"
 import { fitLabel, placeLabel } from "./labels.ts"
 import { RowLabel } from "./lane-rows.tsx"
 import { requestTicks } from "./request-ticks.ts"

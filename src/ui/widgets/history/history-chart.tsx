@@ -1,7 +1,7 @@
 import { translateMessage as t } from "../../../messages/format.ts"
 import { useId, type ReactNode } from "react"
 import { historyActionText } from "../../../messages/history-text.ts"
-import type { ClusterHistory, HistoryMark, Interval, Lane } from "../../../world/history/contract.ts"
+import type { ClusterHistory, HistoryMark, Interval, Lane } from "../../../worker/protocol/history.ts"
 import { PlotRow, RequestTicks, StackRow } from "./count-rows.tsx"
 import { fitLabel, placeActionLabels, type ActionLabel } from "./labels.ts"
 import { DelayRow, LaneRow, MachineRow, RowLabel } from "./lane-rows.tsx"
@@ -50,7 +50,6 @@ export function HistoryChart(props: HistoryChartProps): ReactNode {
   const height = topOf(rows.length)
   return (
     <div ref={ref} className="history" data-testid="history-chart" translate="no" dir="ltr">
-      {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- the drawing uses the page's colours, which an img cannot */}
       <svg
         role="img"
         aria-label={t("history>drawing")}

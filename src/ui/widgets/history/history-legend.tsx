@@ -2,10 +2,14 @@ import { translateMessage as t } from "../../../messages/format.ts"
 import { useId, type ReactNode } from "react"
 import { groupBy } from "../../../core/base/group.ts"
 import { failedRequestsText, requestErrorsText } from "../../../messages/history-text.ts"
-import { type ClusterHistory, type StateSpan, failedRequestCount } from "../../../world/history/contract.ts"
+import {
+  failedRequestCount,
+  type ClusterHistory,
+  type MarkType,
+  type StateSpan,
+} from "../../../worker/protocol/history.ts"
 import { Hatching } from "./history-chart.tsx"
 import { MarkGlyph } from "./mark-glyph.tsx"
-import type { MarkType } from "../../../world/cluster/journal/journal.ts"
 
 const isStopped = ({ look, state }: Pick<StateSpan, "look" | "state">): boolean =>
   look === "terminating" && !state.startsWith("Terminating")

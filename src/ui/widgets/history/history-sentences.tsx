@@ -1,7 +1,7 @@
 import { translateMessage as t } from "../../../messages/format.ts"
 import type { ReactNode } from "react"
 import { describeHistory } from "../../../messages/history-text.ts"
-import type { ClusterHistory, HistoryCause } from "../../../world/history/contract.ts"
+import type { ClusterHistory, HistoryCause } from "../../../worker/protocol/history.ts"
 import { Button } from "../button.tsx"
 import { historyTimeText } from "./time-axis.tsx"
 

@@ -1,6 +1,5 @@
 // Fits the chart's texts into the room that they have.
-import type { Lane, HistoryMark } from "../../../world/history/contract.ts"
-import type { MarkType } from "../../../world/cluster/journal/journal.ts"
+import type { HistoryMark, Lane, MarkType } from "../../../worker/protocol/history.ts"
 
 /** An estimate for Inter at 12 px, so that the layout needs no browser. */
 export const labelWidth = (text: string): number =>

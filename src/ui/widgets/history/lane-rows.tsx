@@ -1,7 +1,7 @@
 import { translateMessage as t } from "../../../messages/format.ts"
 import type { ReactNode } from "react"
 import { delayText, historyMarkText, secondsText, delaySettingText } from "../../../messages/history-text.ts"
-import type { Delay, HistoryMark, Interval, Lane, StateSpan } from "../../../world/history/contract.ts"
+import type { Delay, HistoryMark, Interval, Lane, StateSpan } from "../../../worker/protocol/history.ts"
 import { fitLabel, labelWidth, laneLabel, placeLabel, markPositions } from "./labels.ts"
 import { MarkGlyph } from "./mark-glyph.tsx"
 import { barHeight } from "./rows.ts"

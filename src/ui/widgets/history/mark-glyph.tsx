@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import type { MarkType } from "../../../world/cluster/journal/journal.ts"
+import type { MarkType } from "../../../worker/protocol/history.ts"
 
 const cross = "M-3.5-3.5l7 7m0-7l-7 7"
 const smallCross = "M-2.2-2.2l4.4 4.4m0-4.4l-4.4 4.4"

@@ -1,4 +1,4 @@
-import type { RequestCount } from "../../../world/history/contract.ts"
+import type { RequestCount } from "../../../worker/protocol/history.ts"
 import type { TimeScale } from "./scale.ts"
 
 /** The distance between two ticks, in pixels. Requests that are closer together share one. */

@@ -6,7 +6,7 @@ import type {
   Lane,
   PodStack,
   TrafficLane,
-} from "../../../world/history/contract.ts"
+} from "../../../worker/protocol/history.ts"
 
 type RowContent =
   | { readonly type: "traffic"; readonly traffic: TrafficLane }
@@ -56,6 +56,7 @@ export function highlightsOf(history: ClusterHistory, rowsMax: number): ClusterH
   const weightOf = ({ type, spans, marks, failures, requests }: Lane): number =>
     (failures.length > 0 && type === "node" ? 50 : 0) +
     (requests.some(({ failed }) => failed > 0) ? 100 : 0) +
+    (spans.some(({ until, look }) => until === history.until && look !== "ready" && look !== "completed") ? 20 : 0) +
     marks.length +
     spans.length
   const count = Math.max(0, rowsMax - traffic.length - 2 * stacks.length)

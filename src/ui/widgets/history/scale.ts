@@ -1,4 +1,4 @@
-import type { Interval } from "../../../world/history/contract.ts"
+import type { Interval } from "../../../worker/protocol/history.ts"
 
 /** Maps simulated seconds to pixels. The labels of the lanes are to the left of `left`. */
 export interface TimeScale {

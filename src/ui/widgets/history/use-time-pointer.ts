@@ -1,5 +1,5 @@
 import { useState, type PointerEvent } from "react"
-import type { Interval } from "../../../world/history/contract.ts"
+import type { Interval } from "../../../worker/protocol/history.ts"
 import type { TimeScale } from "./scale.ts"
 
 export interface TimeHandlers {

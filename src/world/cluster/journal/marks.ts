@@ -8,7 +8,6 @@ import type { KernelApi } from "../../../core/sim/kernel-api.ts"
 import type { Evidence } from "../../../core/sim/types.ts"
 import { noExecuteTaints, tolerationSeconds } from "../../../kubernetes/controllers/taint-eviction.ts"
 import { everyContainer } from "../../../kubernetes/kubelet/kuberuntime/restart-policy.ts"
-import type { ProbeKind } from "../../../kubernetes/kubelet/prober/state.ts"
 import { objectAt } from "../observe.ts"
 import type { MarkEntry, StatusEntry, Wait } from "./journal.ts"
 
@@ -73,7 +72,7 @@ function markOfProbe(kernel: KernelApi, about: JsonObject | undefined): NewMark 
   const [count, threshold] = [numberAt(about, "times"), numberAt(about, "threshold")]
   if (count > threshold) return undefined
   const key = `pods/${textAt(about, "namespace")}/${textAt(about, "name")}`
-  const kind = textAt(about, "probe") as ProbeKind
+  const kind = textAt(about, "probe") as "readiness" | "liveness" | "startup"
   const pod = objectAt(kernel, key) as Pod | undefined
   const mark: NewMark = {
     key,

@@ -1,9 +1,7 @@
 // The field `experiment` of a scenario: the settings that a reader can change, and what is measured.
-import type { Condition, ScriptReader } from "./reader.ts"
 import { duration, text } from "../../../core/base/shape/scalars.ts"
 import { described, dictionary, list, scalar, type Problem, type Shaped } from "../../../core/base/shape/shape.ts"
 import { optional, record } from "../../../core/base/shape/record.ts"
-import { minutes, seconds, type Micros } from "../../../core/base/time.ts"
 
 export const experimentLimits = { settings: 4, choices: 8, steps: 1_000, measures: 4, minutes: 15, nodes: 10 } as const
 
@@ -126,38 +124,3 @@ export function allowedValues({ control, values }: Setting): string {
 
 /** Without the error of binary fractions, as in 0.1 + 0.2. */
 const rounded = (value: number): number => Number(value.toPrecision(12))
-
-export interface Measure {
-  readonly type: "plot" | "value" | "max" | "min" | "while"
-  readonly label: string
-  readonly unit: string
-  readonly expression: Condition
-}
-
-export interface ExperimentPlan {
-  readonly duration: Micros
-  readonly measures: readonly Measure[]
-  readonly solution: SettingValues | undefined
-}
-
-export function readExperimentPlan(reader: ScriptReader, spec: ExperimentSpec): ExperimentPlan {
-  if (spec.duration < seconds(1) || spec.duration > minutes(experimentLimits.minutes))
-    reader.problem("experiment.duration", `must be from 1s to ${experimentLimits.minutes}m`)
-  const readouts = (spec.readouts ?? []).map((readout, i): Measure => {
-    const type = (["max", "min", "while"] as const).find((each) => readout[each] !== undefined) ?? "value"
-    const path = `experiment.readouts[${i}].${type}`
-    return {
-      type,
-      label: readout.label,
-      unit: type === "while" ? "s" : (readout.unit ?? ""),
-      expression: reader.expression(readout[type] ?? "", path, type === "while" ? "bool" : "dyn"),
-    }
-  })
-  const plots = (spec.plots ?? []).map((plot, i): Measure => ({
-    type: "plot",
-    label: plot.label,
-    unit: plot.unit ?? "",
-    expression: reader.expression(plot.value, `experiment.plots[${i}].value`, "dyn"),
-  }))
-  return { duration: spec.duration, measures: [...readouts, ...plots], solution: spec.solution }
-}

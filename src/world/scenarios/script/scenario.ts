@@ -17,7 +17,7 @@ import { readExpectation } from "./test.ts"
 import { withErrata } from "./errata.ts"
 import { readTraffic, type TrafficAction } from "./traffic.ts"
 import { alertManifests, checkIncident } from "./incident.ts"
-import { readExperimentPlan, type ExperimentPlan } from "./experiment.ts"
+import { readExperimentPlan, type ExperimentPlan } from "./experiment-plan.ts"
 
 /** A parsed scenario script, ready to run. All its expressions are compiled and valid. */
 export interface Scenario {

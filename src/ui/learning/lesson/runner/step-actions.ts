@@ -13,7 +13,7 @@ import { advance, resendAnswers } from "./advance.ts"
 import { currentStep, isTimed, lessonRecordOf, isHere } from "./position.ts"
 import type { Attack, Lesson } from "../../../../teaching/lessons/contract.ts"
 import { writeAnswer } from "../../../../teaching/lessons/experiment-answer.ts"
-import type { SettingValues } from "../../../../world/scenarios/script/experiment.ts"
+import type { SettingValues } from "../../../../worker/protocol/experiment.ts"
 
 /** Submits the learner's prediction. */
 export function submitPrediction(lesson: Lesson, step: number, answer: string): void {

@@ -1,6 +1,6 @@
 import { ChartGantt, X } from "lucide-react"
 import { type ReactNode, useEffect } from "react"
-import { type Lane, failedRequestCount } from "../../../../world/history/contract.ts"
+import { failedRequestCount, type Lane } from "../../../../worker/protocol/history.ts"
 import { useWorld } from "../../../cluster/engine/world.ts"
 import { showView } from "../../../view-state/diagram-view.ts"
 import { HistoryChart } from "../../../widgets/history/history-chart.tsx"

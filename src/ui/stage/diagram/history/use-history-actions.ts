@@ -1,6 +1,6 @@
 import { micros, seconds } from "../../../../core/base/time.ts"
 import { historyMarkText } from "../../../../messages/history-text.ts"
-import type { HistoryCause } from "../../../../world/history/contract.ts"
+import type { HistoryCause } from "../../../../worker/protocol/history.ts"
 import { useWorld, world } from "../../../cluster/engine/world.ts"
 import { askCause } from "../../../tools/actions/ask-why.ts"
 import { rewindTo, scrubTo } from "../../../tools/actions/scrub.ts"

@@ -10,12 +10,12 @@ export function useShowsStrip(): boolean {
   const mode = useDirection(({ display }) => display.history)
   const view = useDiagramView((state) => state.view)
   const isAllowed = useIsHistoryAllowed()
-  const isWanted = useWorld(({ knowledge, scenarioRun, traffic }) => {
+  const isRequested = useWorld(({ knowledge, scenarioRun, traffic }) => {
     if (knowledge === "Commands") return false
     const isAuto = (mode === "auto" || (mode === undefined && !scenarioRun?.isOfLesson)) && cardViews.includes(view)
     return mode === "shown" || (isAuto && [...traffic.values()].some(({ failed }) => failed > 0))
   })
-  return isWanted && isAllowed && view !== "history"
+  return isRequested && isAllowed && view !== "history"
 }
 
 /** The other views need all their height. */

@@ -79,14 +79,14 @@ export function OptionsMenu(props: MenuProps): ReactNode {
         <NamespaceItems />
       </Submenu>
       <KnowledgeChoice />
-      {view !== "history" && (
-        <Choice on={showsStrip} change={(isOn) => chooseDisplay({ history: isOn ? "shown" : "hidden" })}>
-          {t("history>strip")}
-        </Choice>
-      )}
       {isPartial && (
         <Choice on={isWhole} change={showWholeCluster}>
           {t("views>tools>whole")}
+        </Choice>
+      )}
+      {view !== "history" && (
+        <Choice on={showsStrip} change={(isOn) => chooseDisplay({ history: isOn ? "shown" : "hidden" })}>
+          {t("history>strip")}
         </Choice>
       )}
       <MenuSeparator />
