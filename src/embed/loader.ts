@@ -80,8 +80,7 @@ class Cluster extends HTMLElement {
     })
     const load = this.getAttribute("load") ?? (this.matches("[loop],[experiment]") ? "visible" : "click")
     if (load === "eager") this.start()
-    if (load === "visible")
-      this.#observe(this.hasAttribute("experiment") ? "50%" : "0px", (isVisible) => isVisible && this.start())
+    if (load === "visible") this.#observe("0px", (isVisible) => isVisible && this.start())
     if (this.matches("[run],[shell],[dock],[persist],[bare],[label],[poster],[files],[url-map]"))
       this.#extend((extension) => extension.connect(signal))
   }

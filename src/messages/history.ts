@@ -44,7 +44,7 @@ export const historyMessages = {
   },
   failure: { off: "Powered off", frozen: "Frozen", disconnected: "Disconnected", kubeletStopped: "kubelet stopped" },
   legend: {
-    readiness: "Readiness probe failed (up to its threshold)",
+    readiness: "Readiness probe failed (first failures only)",
     succeeded: "Request succeeded",
     failed: "Request failed",
     stopped: "Stopped",
@@ -59,7 +59,7 @@ export const historyMessages = {
     sigkill: "SIGKILL",
     eviction: "Evicted",
     preemption: "Preempted",
-    heartbeat: "No heartbeat",
+    heartbeat: "Heartbeat overdue",
   },
   inContainer: "{{mark}} in {{container}}",
   failures: "{{mark}} ({{times}} of {{threshold}})",

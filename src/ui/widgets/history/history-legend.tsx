@@ -22,6 +22,9 @@ export function HistoryLegend({ histories }: { readonly histories: readonly Clus
   const marks = new Set(lanes.flatMap((lane) => lane.marks.map(({ type }) => type)))
   const states = [
     ...lanes.flatMap(({ type, spans }) => (type === "pod" ? spans : [])),
+    ...lanes.flatMap(({ type, spans }) =>
+      type === "node" || type === "service" ? spans.filter(({ look }) => look !== "ready") : [],
+    ),
     ...histories.flatMap(({ stacks = [] }) => stacks.flatMap(({ steps }) => steps.flatMap(({ counts }) => counts))),
   ].filter((each) => !isStopped(each))
   const failures = new Set(lanes.flatMap((lane) => lane.failures.map(({ failure }) => t(`history>failure>${failure}`))))
@@ -31,7 +34,7 @@ export function HistoryLegend({ histories }: { readonly histories: readonly Clus
       {[...groupBy(states, ({ look }) => look)].map(([look, own]) => (
         <Entry
           key={look}
-          text={[...new Set(own.map(({ state }) => state.replace(/ \(.*/, "")))].slice(0, 3).join(", ")}
+          text={[...new Set(own.map(({ state }) => state.replace(/^Ready, | \(.*/, "")))].slice(0, 3).join(", ")}
         >
           <rect {...swatch} className="history-span" data-look={look} />
         </Entry>

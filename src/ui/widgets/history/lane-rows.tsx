@@ -95,7 +95,7 @@ function labelsOf(span: StateSpan, { marks }: Lane, showsNodes: boolean, width: 
   const probe =
     look === "notReady" && marks.findLast(({ type, at }) => type === "readiness" && at > from - 1 && at < until)
   const join = (...parts: readonly (string | false | undefined)[]): string => parts.filter(Boolean).join(" · ")
-  const explained = detail && width > 160 ? [fitLabel(join(state, detail), width - 14)] : []
+  const explained = detail && width > 160 ? [fitLabel(join(state, version, detail), width - 14)] : []
   return [
     ...explained,
     ...(probe ? [join(state, version, probe.detail.replace(/^Get "[^"]*": /, ""))] : []),

@@ -17,7 +17,7 @@ const glyphs: Readonly<
   restart: { lines: "M4 1.5a4.2 4.2 0 1 1-.4-3.8m.8-2.6v3.2h-3.2" },
   sigterm: { fill: "M-4.5-11h9l-4.5 7z" },
   sigkill: { fill: "M-4-4h8v8h-8z", isFailure: true },
-  eviction: { fill: "M0-5l5 6h-10zM-5 3h10v2h-10z" },
+  eviction: { lines: "M-4 2h10m-4-4l4 4l-4 4" },
   preemption: { fill: diamond, lines: "M0 3v-6m-2.5 2.5l2.5-2.5l2.5 2.5" },
   heartbeat: { fill: disc, lines: "M-3 0h6" },
 }

@@ -1,8 +1,12 @@
 import type { RequestCount } from "../../../worker/protocol/history.ts"
 import type { TimeScale } from "./scale.ts"
 
-/** The distance between two ticks, in pixels. Requests that are closer together share one. */
-const pitch = 3
+/** The distance between ticks, in pixels. Dense requests share ticks, which are wide enough apart to leave none empty. */
+function pitchOf(counts: readonly RequestCount[], { x }: TimeScale): number {
+  const total = counts.reduce((sum, { succeeded, failed }) => sum + succeeded + failed, 0)
+  const spacing = (x(counts.at(-1)?.until ?? 0) - x(counts[0]?.from ?? 0)) / Math.max(1, total)
+  return spacing >= 4 ? 1 : Math.max(3, Math.ceil(spacing * 1.4))
+}
 
 export interface RequestTick {
   readonly x: number
@@ -12,13 +16,14 @@ export interface RequestTick {
 
 /** Spreads the requests of each count evenly over its interval. Every failed request is in exactly one tick. */
 export function requestTicks(counts: readonly RequestCount[], scale: TimeScale): readonly RequestTick[] {
+  const pitch = pitchOf(counts, scale)
   const ticks = new Map<number, RequestTick>()
   for (const { from, until, succeeded, failed } of counts) {
     const [start, width] = [scale.x(from), scale.x(until) - scale.x(from)]
     const slots = Math.max(1, Math.min(succeeded + failed, Math.ceil(width / pitch)))
     for (let i = 0; i < slots; i++) {
       const shareOf = (count: number): number => Math.round((count * (i + 1)) / slots) - Math.round((count * i) / slots)
-      const x = Math.floor((start + (width * (i + 0.5)) / slots) / pitch) * pitch + 1
+      const x = Math.floor((start + (width * (i + 0.5)) / slots) / pitch) * pitch + Math.floor(pitch / 2)
       const tick = ticks.get(x) ?? { x, total: 0, failed: 0 }
       ticks.set(x, { x, total: tick.total + shareOf(succeeded + failed), failed: tick.failed + shareOf(failed) })
     }
