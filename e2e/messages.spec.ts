@@ -1,4 +1,4 @@
-// @slow
+// @long
 import { globSync, readFileSync } from "node:fs"
 import { expect, test, type Page } from "@playwright/test"
 import { dismiss } from "./support/keyboard.ts"

@@ -1,4 +1,4 @@
-// @slow
+// @long
 // Git, Argo CD and monitoring together, in the page.
 import { readFileSync } from "node:fs"
 import { application } from "../src/dev/testing/argocd.ts"

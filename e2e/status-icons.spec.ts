@@ -12,7 +12,7 @@ for (const [name, media] of sample(
     contrast: { colorScheme: "dark", forcedColors: "active" },
   } as const),
 ))
-  test(`every status icon is visible, and the menus and dialogs are accessible: ${name}`, async ({ page }) => {
+  test(`every status icon is visible, and the menus and dialogs are accessible: ${name} @long`, async ({ page }) => {
     await page.emulateMedia({ ...media, reducedMotion: "no-preference" })
     await openMockEngine(page)
     await waitForStableRendering(page)

@@ -82,7 +82,7 @@ test("the grading window grades a result of a built-in drill, and only then load
 })
 
 if (isSampled(1, 2))
-  test("a page written for the embed API gets its events, buttons and views", async ({ page, context }) => {
+  test("a page written for the embed API gets its events, buttons and views @long", async ({ page, context }) => {
     await context.route("**/released/**", (route) => {
       const name = route
         .request()

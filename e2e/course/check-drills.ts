@@ -71,15 +71,12 @@ export function expectDrillSolved(name: string): void {
   expect(untouched.scenarioRun?.status, "doing nothing").not.toBe("passed")
 }
 
-/** Declares tests of all solutions and mistakes of these drills. Failing attempts are cut short unless `toDeadline` is set. */
-export function testDrills(
-  names: readonly string[],
-  { seeds, toDeadline }: { readonly seeds: number; readonly toDeadline: boolean },
-): void {
+/** Declares tests of all solutions and mistakes of these drills. */
+export function testDrills(names: readonly string[], seeds: number): void {
   function expectNoPass(cluster: HeadlessCluster, shortRun: Micros): void {
-    cluster.runUntil(() => cluster.hasEnded, toDeadline ? wholeRun : shortRun, seconds(2))
+    cluster.runUntil(() => cluster.hasEnded, wholeRun, seconds(2))
     expect(cluster.scenarioRun?.steps.filter(({ problem }) => problem !== "")).toEqual([])
-    expect(toDeadline ? ["failed"] : ["failed", "playing"]).toContain(cluster.scenarioRun?.status)
+    expect(cluster.scenarioRun?.status).toBe("failed")
   }
 
   const runs = names.flatMap((name) => Array.from({ length: seeds }, (_, i) => [name, i + 1] as const))

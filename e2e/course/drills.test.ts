@@ -1,5 +1,8 @@
 // @slow
 import { test } from "vitest"
 import { drills, expectDrillSolved } from "./check-drills.ts"
+import { sampleContent } from "./sample-content.ts"
 
-test.each(drills)("drill %s", (name) => expectDrillSolved(name))
+const sampled = sampleContent(drills, 3, (name) => `scenarios/${name}.`)
+
+test.each(sampled)("drill %s", (name) => expectDrillSolved(name))

@@ -7,11 +7,11 @@ import type { Level } from "../../src/teaching/practice/incidents/code.ts"
 import { generateIncident } from "../../src/teaching/practice/incidents/generate.ts"
 import { planIncident } from "../../src/teaching/practice/incidents/plan.ts"
 import { seed } from "../support/sample.ts"
-import { samplePractice } from "./sample-practice.ts"
+import { sampleContent } from "./sample-content.ts"
 
 const catalogue = loadCatalogue()
 
-for (const cause of samplePractice(catalogue.causes, "incidents"))
+for (const cause of sampleContent(catalogue.causes, 10, ({ path }) => `practice/incidents/${path}`))
   test(`cause ${cause.id}`, () => {
     const plan = planIncident(catalogue, { edition, level: cause.level as Level, seed }, cause)
     const generated = generateIncident(catalogue, plan)

@@ -5,10 +5,10 @@ import { loadBank } from "../../src/cli/tasks/bank.ts"
 import { latestEdition as edition } from "../../src/teaching/practice/editions.ts"
 import { generateTaskSet } from "../../src/teaching/practice/tasks/generate.ts"
 import { seed } from "../support/sample.ts"
-import { samplePractice } from "./sample-practice.ts"
+import { sampleContent } from "./sample-content.ts"
 
 const bank = loadBank()
 
-test.each(samplePractice(bank, "tasks").map(({ id }) => id))("task %s", (id) => {
+test.each(sampleContent(bank, 10, ({ path }) => `practice/tasks/${path}`).map(({ id }) => id))("task %s", (id) => {
   expect(auditSolutions(generateTaskSet(bank, { kind: "practice", ids: [id], edition, seed }))).toEqual([])
 })
