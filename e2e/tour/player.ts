@@ -1,7 +1,8 @@
 // Plays a lesson's solve.txt in the page, as src/teaching/lessons/check/learner.ts does without one.
 import { seconds } from "../../src/core/base/time.ts"
 import type { Action } from "../../src/teaching/lessons/check/actions.ts"
-import { buttonCommand, codeIn, shownCommands } from "../../src/teaching/lessons/check/shown-code.ts"
+import { buttonCommand, shownCommands } from "../../src/teaching/lessons/check/shown-code.ts"
+import { codeIn } from "../../src/teaching/lessons/code-blocks.ts"
 import type { CodeBlock, Lesson, Prediction, Step } from "../../src/teaching/lessons/contract.ts"
 import { goalsIn, groupAt, waits } from "../../src/teaching/lessons/lesson-state.ts"
 import type { Controls } from "./controls.ts"

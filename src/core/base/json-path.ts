@@ -31,4 +31,11 @@ export const conditionOf = (object: JsonObject | undefined, type: string): JsonO
 export const valueAt = (object: Json | undefined, path: readonly string[]): Json | undefined =>
   path.reduce<Json | undefined>((value, key) => (isObject(value) ? value[key] : undefined), object)
 
+/** Like `valueAt`, but the path may also have indexes of lists. */
+export const fieldAt = (object: Json | undefined, path: readonly string[]): Json | undefined =>
+  path.reduce<Json | undefined>(
+    (value, key) => (Array.isArray(value) ? (value as readonly Json[])[Number(key)] : valueAt(value, [key])),
+    object,
+  )
+
 export const text = (value: Json | undefined): string => (typeof value === "string" ? value : "")

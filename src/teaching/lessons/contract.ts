@@ -98,6 +98,19 @@ export interface CodeBlock {
    */
   readonly expects?: "fails" | "example"
   readonly action?: CodeAction
+  /** Whether it shows fields of the mapping that its task edits, as they should become. */
+  readonly isChange?: true
+  /** The path of the field at which a long block opens. */
+  readonly at?: readonly string[]
+}
+
+/** The object that a task shows in an editor. */
+export interface EditedObject {
+  /** As kubectl takes it: "deployment/web". */
+  readonly object: string
+  readonly namespace?: string
+  /** The path of the mapping at which the editor opens. Empty for the whole object. */
+  readonly at: readonly string[]
 }
 
 export type Block =
@@ -166,6 +179,7 @@ export type Step = {
       readonly goal: string
       /** Set for a requirement. Consecutive requirements form a checklist, and are met in any order. */
       readonly title?: string
+      readonly edit?: EditedObject
       readonly blocks: readonly Block[]
       readonly hints: readonly (readonly Block[])[]
     }

@@ -1,5 +1,9 @@
 import { deployOperatorCommand, isOperatorFile } from "../../../core/base/operator-file.ts"
-import type { Block, CodeBlock, Lesson, Step } from "../contract.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { singleQuoted } from "../../../machine/shell/quote.ts"
+import { codeOf, targetOf } from "../code-blocks.ts"
+import type { Lesson, Step } from "../contract.ts"
+import { readChange } from "../read/edit.ts"
 import { filledIn, isManifest } from "../expressions.ts"
 
 /** A command that a lesson shows, or the command that applies a manifest that it shows. */
@@ -17,11 +21,16 @@ export function shownCommands(
   step: Step,
   values: ReadonlyMap<string, string>,
 ): readonly ShownCommand[] {
-  return codeOf(step).flatMap(({ language, text: template, host, file, expects }): readonly ShownCommand[] => {
+  return codeOf(step).flatMap((block): readonly ShownCommand[] => {
+    const { language, text: template, host, file, expects, isChange } = block
     const text = filledIn(template, values)
     const fails = expects === "fails"
     if (language === "console") return commandsIn(text).map((line) => ({ line, host, fails }))
     const dryRun = expects === "example" ? " --dry-run=server" : ""
+    if (isChange && step.type === "check" && step.edit) {
+      const patch = singleQuoted(JSON.stringify(changePatch(step.edit.at, text)))
+      return [{ line: `kubectl patch ${targetOf(step.edit)} --type=json -p ${patch}${dryRun}`, fails }]
+    }
     if (file !== undefined && isOperatorFile(file, text))
       return [{ line: `cat > ${file} && ${deployOperatorCommand(file)}${dryRun}`, stdin: `${text}\n`, fails }]
     const apply = { line: `kubectl apply -f -${dryRun}`, stdin: text, fails }
@@ -45,20 +54,20 @@ export function buttonCommand(
     : []
 }
 
-const codeOf = (step: Step): readonly CodeBlock[] =>
-  codeIn([...step.blocks, ...("hints" in step ? step.hints.flat() : [])])
+/** The JSON patch that makes the change of a `change` block to the mapping at a path. */
+export function changePatch(at: readonly string[], text: string): readonly JsonObject[] {
+  const fields = readChange(text)
+  return Object.entries(typeof fields === "string" ? {} : fields).flatMap(([name, value]): readonly JsonObject[] => {
+    const path = ["", ...at, name.replaceAll("~", "~0").replaceAll("/", "~1")].join("/")
+    const add = { op: "add", path, value }
+    // Removing an absent field is an error, so it is added first.
+    return value === null ? [add, { op: "remove", path }] : [add]
+  })
+}
 
 /** Whether the lesson has a command of its own that uses the file. */
 const isNamedInCommand = ({ steps }: Pick<Lesson, "steps">, file: string): boolean =>
   steps.flatMap(codeOf).some(({ language, text }) => language === "console" && filledIn(text, new Map()).includes(file))
-
-/** The code blocks among these blocks, in reading order. */
-export const codeIn = (blocks: readonly Block[]): readonly CodeBlock[] =>
-  blocks.flatMap((block) => {
-    if (block.type === "list") return codeIn(block.items.flat())
-    if (block.type === "quote") return codeIn(block.blocks)
-    return block.type === "code" ? [block] : []
-  })
 
 /** One command a line, except for continued lines. A block with a heredoc runs as a whole. */
 const commandsIn = (text: string): readonly string[] =>

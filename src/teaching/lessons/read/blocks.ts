@@ -1,4 +1,5 @@
 import { diagramViews, views, type Block, type CodeBlock, type Inline } from "../contract.ts"
+import { withFieldOptions } from "./edit.ts"
 import { templateOf, type Markdown, type Node, type NodeOf } from "./markdown.ts"
 
 /**
@@ -36,15 +37,15 @@ export function blocksOf(nodes: readonly Node[], source: Markdown, report: Repor
         ]
       case "blockquote":
         return [{ type: "quote", blocks: blocksOf(node.children, source, report, depth + 1) }]
-      case "code":
-        return [
-          {
-            type: "code",
-            language: node.lang ?? "",
-            text: templateOf(node.value, source),
-            ...codeOptions(node.meta ?? ""),
-          },
-        ]
+      case "code": {
+        const block: CodeBlock = {
+          type: "code",
+          language: node.lang ?? "",
+          text: templateOf(node.value, source),
+          ...codeOptions(node.meta ?? ""),
+        }
+        return [withFieldOptions(block, node.meta ?? "", (message, field) => report(lineOf(node), message, field))]
+      }
       case "table":
         return [
           {

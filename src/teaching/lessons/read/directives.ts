@@ -4,6 +4,7 @@ import { isDirection, withDirective } from "./direction.ts"
 import { templateOf, type Markdown, type Node, type NodeOf } from "./markdown.ts"
 import { blocksOf, lineOf, inlinesOf, type ReportProblem } from "./blocks.ts"
 import { isPanelsDirective, readPanelIds } from "./panels.ts"
+import { readEditedObject } from "./edit.ts"
 import { experimentSourceIn, readExperimentFile } from "./experiment.ts"
 
 /** A step with its starting line in the file. */
@@ -53,16 +54,8 @@ const directives: Readonly<Record<string, DirectiveSpec>> = {
   run: { needs: ["until"], takes: ["speed", "id", "expect"], read: readRun },
   explain: { needs: ["for"], takes: [], read: ({ text, blocks }) => ({ type: "explain", for: text("for"), blocks }) },
   spotlight: { needs: ["on"], takes: ["asks", "line"], read: readSpotlight },
-  check: {
-    needs: ["goal"],
-    takes: [],
-    read: ({ text, blocks }) => ({ type: "check", goal: text("goal"), blocks, hints: [] }),
-  },
-  requirement: {
-    needs: ["goal", "title"],
-    takes: [],
-    read: ({ text, blocks }) => ({ type: "check", goal: text("goal"), title: text("title"), blocks, hints: [] }),
-  },
+  check: { needs: ["goal"], takes: ["edit", "at", "namespace"], read: readTask },
+  requirement: { needs: ["goal", "title"], takes: ["edit", "at", "namespace"], read: readTask },
   attack: { needs: ["id"], takes: ["speed"], hasList: true, read: readAttack },
   experiment: { needs: ["id", "file"], takes: [], read: readExperimentStep },
   hint: { needs: [], takes: ["for"], read: ({ text, blocks }) => ({ type: "hint", for: text("for"), blocks }) },
@@ -143,6 +136,12 @@ function readSpotlight({ text, template, blocks, report, line }: DirectiveContex
     wish: words === "" ? undefined : { words, line: text("line") === "" ? undefined : template("line") },
     blocks,
   }
+}
+
+function readTask({ text, blocks, report, line }: DirectiveContext): Step {
+  const title = text("title")
+  const edit = readEditedObject(text, (message, field) => report(line, message, field))
+  return { type: "check", goal: text("goal"), ...(title && { title }), ...(edit && { edit }), blocks, hints: [] }
 }
 
 function readExperimentStep({ text, blocks, report, line, source: { files } }: DirectiveContext): Step {

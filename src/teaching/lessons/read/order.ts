@@ -1,4 +1,5 @@
 import { unreachable } from "../../../core/base/assert.ts"
+import { codeOf } from "../code-blocks.ts"
 import type { Block, Lesson } from "../contract.ts"
 import { inlinesIn } from "../expressions.ts"
 import { goalsIn, waits } from "../lesson-state.ts"
@@ -31,7 +32,7 @@ export function assembleSteps(
       if (!Object.hasOwn(head.panels ?? {}, id)) report(line, `${id} is not a panel in the front matter`, "show")
   steps.forEach((step, i) => checkStep(step, steps.slice(0, i), steps.slice(i + 1), goals, report))
   const lastHints = (head.hints ?? []).map((hint): readonly Block[] => [{ type: "paragraph", words: [hint] }])
-  return steps.map(({ line, ...step }) =>
+  const assembled: Lesson["steps"] = steps.map(({ line, ...step }) =>
     step.type === "check"
       ? {
           ...step,
@@ -41,6 +42,10 @@ export function assembleSteps(
         ? { ...step, hints: hintsAfter(line, undefined, found) }
         : step,
   )
+  for (const [i, step] of assembled.entries())
+    if (!("edit" in step) && codeOf(step).some(({ isChange }) => isChange))
+      report(steps[i]?.line ?? 1, 'a yaml change block must be in a task that has edit="TYPE/NAME", or in its hints')
+  return assembled
 }
 
 /**
