@@ -1,6 +1,6 @@
 import { advise } from "../../src/teaching/coach/coach.ts"
 import { commandSituation, objectFacts } from "../../src/teaching/coach/facts.ts"
-import type { RanCommand } from "../../src/teaching/lessons/check/learner.ts"
+import type { RanCommand } from "../../src/teaching/lessons/check/observer.ts"
 import { reportLesson } from "../../src/ui/learning/lesson/runner/lesson-report.ts"
 import type { HeadlessCluster } from "../../src/world/cluster/headless-cluster.ts"
 

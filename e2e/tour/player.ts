@@ -1,4 +1,4 @@
-// Plays a lesson's solve.txt in the page, as src/teaching/lessons/check/learner.ts does without one.
+// Plays a lesson's solve.txt in the page, as src/teaching/lessons/check/perform.ts does without one.
 import { seconds } from "../../src/core/base/time.ts"
 import type { Action } from "../../src/teaching/lessons/check/actions.ts"
 import { buttonCommand, shownCommands } from "../../src/teaching/lessons/check/shown-code.ts"

@@ -3,7 +3,7 @@ import { basename, dirname, join } from "node:path"
 import type { Problem as FieldProblem } from "../core/base/shape/shape.ts"
 import { attemptsIn, isSolution, runAttempts, type Attempt } from "../teaching/lessons/check/attempts.ts"
 import { checkEvidence, evidenceFile, readEvidence } from "../teaching/lessons/check/evidence.ts"
-import type { Observer } from "../teaching/lessons/check/learner.ts"
+import type { Observer } from "../teaching/lessons/check/observer.ts"
 import type { ExperimentStep, Lesson } from "../teaching/lessons/contract.ts"
 import { goalsIn } from "../teaching/lessons/lesson-state.ts"
 import { readLesson, readTranslations } from "../teaching/lessons/read/lesson.ts"
@@ -17,13 +17,14 @@ import { manifestProblems } from "./manifests.ts"
 import { lessonProblemText } from "./site/course.ts"
 import { seconds } from "../core/base/time.ts"
 import { isLab } from "../teaching/lessons/labs/folder.ts"
+import { checkLiterally, literalName } from "./check-literally.ts"
 import { checkLab } from "./check-lab.ts"
 import { checkExperiment } from "../world/experiments/check-experiment.ts"
 import { problemInExperiment } from "../teaching/lessons/read/experiment.ts"
 
 export interface CheckOptions extends Pick<Observer, "onCommand"> {
   readonly seeds: number
-  /** The attempt files to run; all of them by default. */
+  /** The attempt files to run, and "literal" for the literal learner; all of them by default. */
   readonly only?: readonly string[] | undefined
   readonly pauseSeconds?: number | undefined
   readonly verbose?: boolean | undefined
@@ -49,7 +50,7 @@ export function checkLesson(
   ]
   for (const error of errors) console.error(error)
   if ("problems" in lesson || errors.length > 0) return 2
-  const unknown = only?.find((name) => !all.some(({ file }) => file === name))
+  const unknown = only?.find((name) => name !== literalName && !all.some(({ file }) => file === name))
   if (unknown !== undefined) throw new CliError(`--only ${unknown}: ${folder} has no such attempt`)
 
   const text = files["lesson.md"] ?? ""
@@ -76,7 +77,7 @@ export function checkLesson(
   const attempts = all
     .filter(({ file }) => only?.includes(file) ?? true)
     .map((attempt) => ({ ...attempt, pause: seconds(pauseSeconds) }))
-  const seedList = Array.from({ length: seeds }, (_, i) => i + 1)
+  const seedList = Array.from({ length: attempts.length > 0 ? seeds : 0 }, (_, i) => i + 1)
   const bySeed = [
     ...runAttempts(lesson, attempts, seedList, { warn, warnOfScript, onCommand, ...(verbose && { log: console.log }) }),
   ]
@@ -93,7 +94,13 @@ export function checkLesson(
   const experimentErrors = lesson.steps.flatMap((step) =>
     step.type === "experiment" && only === undefined ? checkExperimentStep(folder, step, seeds) : [],
   )
+  const isLiteralAsked = only?.includes(literalName) ?? false
+  // After a failed attempt, the literal learner would mostly repeat its error.
+  const playsLiterally = isLiteralAsked || (only === undefined && bySeed.flat().every((failure) => failure === ""))
+  const traps = playsLiterally ? checkLiterally(lesson, text, all, verbose) : []
+  for (const trap of traps) warnings.add(lessonProblemText(folder, trap))
   for (const warning of warnings) console.error(warning)
+  if (isLiteralAsked && traps.length > 0) return 1
   return [...bySeed.flat(), ...(staleClaims ?? []), ...experimentErrors].some((failure) => failure !== "") ? 1 : 0
 }
 

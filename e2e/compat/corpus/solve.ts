@@ -10,6 +10,7 @@ import { boot, type HeadlessCluster } from "../../../src/world/cluster/headless-
 import { readTopology } from "../../../src/world/cluster/topology.ts"
 import { readActions } from "../../../src/teaching/lessons/check/actions.ts"
 import { Learner } from "../../../src/teaching/lessons/check/learner.ts"
+import { perform } from "../../../src/teaching/lessons/check/perform.ts"
 import { readLesson } from "../../../src/teaching/lessons/read/lesson.ts"
 import { studentSeed } from "../../../src/world/scenarios/exam.ts"
 import { readScenario } from "../../../src/world/scenarios/script/scenario.ts"
@@ -28,9 +29,9 @@ export function solveLesson(folder: string): readonly HeadlessCluster[] {
   first.runUntil(() => first.scenarioRun?.status !== "setting", minutes(5))
   const branches = new Set<HeadlessCluster>()
   const { actions } = readActions(files, "solve.txt")
-  const learner = new Learner(lesson, first, actions, {})
+  const learner = Learner.begin(lesson, first, { actions })
   for (const action of actions) {
-    learner.do(action)
+    perform(learner, action)
     branches.add(learner.stage)
   }
   learner.wait(minutes(20))

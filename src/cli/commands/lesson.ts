@@ -34,9 +34,11 @@ export const lessonCommand: Command = {
   --port PORT  Port of the preview (default: ${previewPort}, or the next free port)
   translate    Create lesson.LANGUAGE.md with the lesson's text, for a translator
   check [DIR]  Check a lesson or a directory of lessons (default: the built-in lessons). The solution
-               must pass, doing nothing must not, and each wrong answer must get its feedback
+               must pass, doing nothing must not, and each wrong answer must get its feedback.
+               A literal learner then does only what the tasks say, and warns where it gets stuck
   --seeds N    Number of seeds to check (default: 5)
-  --only FILE  Run only this attempt, such as solve.txt; can be repeated
+  --only FILE  Run only this attempt, such as solve.txt; can be repeated. "--only literal" runs the
+               literal learner, and fails if it warns
   --pause N    Let N simulated seconds pass before each question and task, as a slow reader would
   --verbose    Print each command, its output, the values in the text and the panels
 

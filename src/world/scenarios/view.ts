@@ -9,6 +9,7 @@ import { touchesCluster, type Action } from "./script/actions.ts"
 import type { Goal } from "./script/goal.ts"
 import { readScenario, type TimelineStep, type Scenario } from "./script/scenario.ts"
 import { viewTaskList, type TaskListView } from "./task-view.ts"
+import { viewCue, viewMarks, type GoalCue, type MarkView } from "./schedule.ts"
 import { withParams } from "./param-text.ts"
 import { highestLevel, type Knowledge } from "./knowledge.ts"
 import type { LabRun } from "./lab/runs.ts"
@@ -58,7 +59,7 @@ export type ScenarioRunView = StageTimes & {
   readonly openedAt?: Micros
   readonly endedAt: Micros | undefined
   readonly params: Readonly<Record<string, Json>>
-  readonly marks: readonly { readonly name: string; readonly at: Micros }[]
+  readonly marks: readonly MarkView[]
   readonly answers: Readonly<Record<string, string>>
   readonly goals: readonly GoalView[]
   /** Only in a timed scenario, whose `goals` are the checks of these tasks. */
@@ -95,6 +96,8 @@ export type GoalView = Pick<Goal, "name" | "title" | "stage" | "mode" | "text" |
   readonly evidence: string
   /** Whether its feedback is withheld until the stage Mitigation is decided. */
   readonly awaitsMitigation?: boolean
+  /** Set in a lesson, if the goal opens at a step of the timeline. */
+  readonly cue?: GoalCue
   readonly remarks?: GoalState["remarks"]
 }
 
@@ -199,10 +202,14 @@ function viewOf(
   now: Micros,
   revealLevel: RevealLevel,
 ): ScenarioRunView {
-  const { number, why, begunAt, startedAt, endedAt, marks, answers, messages, focus, pausedAt, params } = runState
+  const { number, why, begunAt, startedAt, endedAt, answers, messages, focus, pausedAt, params } = runState
   const visible = scenario.steps.filter((step) => isVisible(runState, revealLevel, step))
   const goals = scenario.goals.map((goal) => ({
-    ...viewGoal(runState, goal),
+    ...viewGoal(
+      runState,
+      goal,
+      "lesson" in runState.script ? viewCue(runState, scenario.steps, visible, goal.since) : undefined,
+    ),
     ...(awaitsMitigation(runState, scenario.goals, goal) && { awaitsMitigation: true, why: "", evidence: "" }),
   }))
   const taken = scenario.hints.filter((_, i) => runState.hints.includes(i))
@@ -234,7 +241,7 @@ function viewOf(
         ([name]) => !scenario.steps.some((step) => mentions(step, name) && !visible.includes(step)),
       ),
     ),
-    marks: [...marks.entries()].map(([name, at]) => ({ name, at })),
+    marks: viewMarks(runState, scenario),
     answers: Object.fromEntries(answers.entries()),
     goals,
     ...(scenario.taskList && { taskList: viewTaskList(runState, scenario.taskList) }),
@@ -266,6 +273,7 @@ function viewOf(
 function viewGoal(
   { goals, tests }: RunState,
   { name, title, stage, mode, text, within, stable, points }: Goal,
+  cue: GoalCue | undefined,
 ): GoalView {
   const { state, openedAt, holdsSince: since, decidedAt, why, evidence, remarks } = goals.get(name) ?? initialGoalState
   // To the learner, a goal whose test fails does not hold.
@@ -274,6 +282,7 @@ function viewGoal(
     name,
     ...(title && { title }),
     ...(stage && { stage }),
+    ...(cue && { cue }),
     mode,
     text,
     within,

@@ -4,7 +4,10 @@ import { boot, type HeadlessCluster } from "../../../world/cluster/headless-clus
 import { readTopology } from "../../../world/cluster/topology.ts"
 import type { Files, Lesson, Problem } from "../contract.ts"
 import { readActions, type Action } from "./actions.ts"
-import { CheckFailure, Learner, type Observer } from "./learner.ts"
+import { CheckFailure, orFailure } from "./failure.ts"
+import { Learner } from "./learner.ts"
+import type { Observer } from "./observer.ts"
+import { perform } from "./perform.ts"
 
 const setupTimeout = minutes(5)
 const solutionTimeout = minutes(20)
@@ -72,8 +75,9 @@ function setUp(booted: HeadlessCluster, script: JsonObject, seed: number): Headl
 function run(lesson: Lesson, cluster: HeadlessCluster, attempt: Attempt, observer: Observer): string {
   observer.log?.(`--- ${attempt.file || "doing nothing"}`)
   const onCommand = isSolution(attempt) ? observer.onCommand : undefined
-  const learner = new Learner(lesson, cluster, attempt.actions, { ...observer, onCommand }, attempt.pause)
-  for (const action of attempt.actions) learner.do(action)
+  const habits = { ...attempt, isIdle: attempt.actions.length === 0 }
+  const learner = Learner.begin(lesson, cluster, habits, { ...observer, onCommand })
+  for (const action of attempt.actions) perform(learner, action)
   if (isSolution(attempt)) learner.wait(solutionTimeout)
   // Waiting cannot complete the lesson after a mistake in an earlier task.
   else if (attempt.file === "" || learner.isAtLastTask) learner.wait()
@@ -85,13 +89,4 @@ function run(lesson: Lesson, cluster: HeadlessCluster, attempt: Attempt, observe
   for (const key of learner.unseenHighlights)
     observer.warn?.(`focus or spotlight names ${JSON.stringify(key)}, which is not in the cluster`, key)
   return ""
-}
-
-function orFailure<T>(action: () => T): T | string {
-  try {
-    return action()
-  } catch (error) {
-    if (error instanceof CheckFailure) return error.message
-    throw error
-  }
 }

@@ -1,11 +1,14 @@
 // What the learner can do in a step.
 import { micros } from "../../../../core/base/time.ts"
 import { translateMessage } from "../../../../messages/format.ts"
-import { finishStep, guess } from "../../../../teaching/lessons/lesson-state.ts"
+import { finishStep, guess, waiting } from "../../../../teaching/lessons/lesson-state.ts"
+import { landingAt, ownMarks, restartMark } from "../../../../teaching/lessons/rewind.ts"
+import { currentScreen } from "../../../navigation/navigate.ts"
+import { lessonOn } from "../../../navigation/screen.ts"
 import { scrubTo } from "../../../tools/actions/scrub.ts"
 import { setLessonRecord } from "../../course/progress.ts"
 import { keepOpenFiles } from "../../../tools/editor/files/actions.ts"
-import { fork, pace, seek, sendToScenario } from "../../../cluster/engine/connection.ts"
+import { fork, pace, runTo, seek, sendToScenario, until } from "../../../cluster/engine/connection.ts"
 import { world } from "../../../cluster/engine/world.ts"
 import { emitHostEvent } from "../../../platform/host-events.ts"
 import { countRestart, setWatched } from "../lesson-store.ts"
@@ -73,18 +76,33 @@ export function restartStep(lesson: Lesson): void {
   if (!checkpoint || !step) return
   const branch = world.getState().timeline?.branches.find(({ id }) => id === checkpoint.branch)
   keepOpenFiles()
-  seek(micros(checkpoint.at), branch?.id)
+  const { scenarioRun } = world.getState()
+  const landing = landingAt(lesson, scenarioRun, restartMark(lesson, scenarioRun, waiting(lesson, walk) ?? -1))
+  if (landing) seek(landing.from)
+  else seek(micros(checkpoint.at), branch?.id)
   fork(translateMessage("course>restartBranch"))
   // Send the learner's predictions again. The one that opened this step reached the cluster just after the checkpoint,
   // so the new branch lacks it. `restoreMarks` restores the step's marks for the same reason.
   resendAnswers(walk)
-  pace(step.type === "read" || (step.type === "check" && !isTimed(step)), 1)
+  const plays = step.type === "read" || (step.type === "check" && !isTimed(step))
+  if (landing && landing.to > landing.from)
+    void until("false", micros(landing.to - landing.from)).then((reached) => reached && plays && pace(true, 1))
+  else pace(plays, 1)
   if (step.type === "check" && hints[step.goal]) setLessonRecord(lesson.id, { hints: { ...hints, [step.goal]: 0 } })
   countRestart()
 }
 
 /** Rewinds to a mark (a named point in time that a lesson's `mark` step recorded), and pauses. */
 export function rewind(mark: string): void {
-  const at = world.getState().scenarioRun?.marks.find(({ name }) => name === mark)?.at
-  if (at !== undefined) scrubTo(at)
+  const lesson = lessonOn(currentScreen())
+  const landing = lesson && landingAt(lesson, world.getState().scenarioRun, mark)
+  if (!lesson || !landing) return
+  const task = waiting(lesson, lessonRecordOf(lesson).walk)
+  const isOfOpenTask = task !== undefined && ownMarks(lesson, task).includes(mark)
+  if (landing.to === landing.from || !isOfOpenTask) return scrubTo(landing.to)
+  // The learner may have acted during the set-up, so it runs again on a new branch.
+  keepOpenFiles()
+  seek(landing.from)
+  fork(translateMessage("course>restartBranch"))
+  runTo(landing.to)
 }
