@@ -73,7 +73,7 @@ export function expectDrillSolved(name: string): void {
 
 /** Declares tests of all solutions and mistakes of these drills. */
 export function testDrills(names: readonly string[], seeds: number): void {
-  function expectNoPass(cluster: HeadlessCluster, shortRun: Micros): void {
+  function expectNoPass(cluster: HeadlessCluster): void {
     cluster.runUntil(() => cluster.hasEnded, wholeRun, seconds(2))
     expect(cluster.scenarioRun?.steps.filter(({ problem }) => problem !== "")).toEqual([])
     expect(cluster.scenarioRun?.status).toBe("failed")
@@ -96,7 +96,7 @@ export function testDrills(names: readonly string[], seeds: number): void {
 
     test("doing nothing does not pass", () => {
       const cluster = start.fork()
-      expectNoPass(cluster, minutes(2))
+      expectNoPass(cluster)
       expect(feedback(cluster).trim()).not.toBe("")
       for (const file of mistakes) expect(feedback(cluster)).not.toContain(expectedMessage(file))
     })
@@ -110,7 +110,7 @@ export function testDrills(names: readonly string[], seeds: number): void {
       const message = expectedMessage(file)
       cluster.runUntil(() => cluster.hasEnded || feedback(cluster).includes(message), minutes(2), seconds(2))
       const early = feedback(cluster)
-      expectNoPass(cluster, seconds(30))
+      expectNoPass(cluster)
       expect(`${early}\n${feedback(cluster)}`).toContain(message)
     })
   })

@@ -1,4 +1,4 @@
 // @long
 import { drills, testDrills } from "./check-drills.ts"
 
-testDrills(drills, { seeds: 5, toDeadline: true })
+testDrills(drills, 5)
