@@ -1,6 +1,36 @@
 # The course: paths by goal, then tracks with the folders of their lessons in order.
 # A path also holds every lesson that its lessons need.
 paths:
+- id: core
+  title: Core course
+  summary: Deploy, expose, configure, debug and safely release an application. It ends with a project.
+  default: true
+  lessons:
+  - 01-start
+  - 05-orchestration
+  - 11-containers
+  - 12-pods
+  - 15-desired-state
+  - 43-kubectl
+  - 17-controllers
+  - 32-services
+  - 51-debugging
+  - 50-probes
+  - 38-rollouts
+  - 33-namespaces
+  - 35-config
+  - 34-ingress
+  - 36-volumes
+  - 20-who-lands-where
+  - 30-silent-node
+  - 16-api
+  - 54-limits
+  - 53-autoscaling
+  - 71-rbac
+  - 44-images
+  - 45-registries
+  - 46-shutdown
+  - 97-ship-it
 - id: understand
   title: Understand Kubernetes
   summary: What each component does, and what happens when it stops.
@@ -40,39 +70,46 @@ tracks:
   - 11-containers
   - 12-pods
   - 15-desired-state
-  - 16-api
+  - 43-kubectl
   - 17-controllers
+  - 32-services
+  - 51-debugging
+  - 50-probes
+  - 38-rollouts
+  - 33-namespaces
+  - 35-config
+  - 34-ingress
+  - 36-volumes
   - 20-who-lands-where
   - 30-silent-node
-  - 32-services
-  - 33-namespaces
-  - 34-ingress
-  - 35-config
-  - 36-volumes
-  - 37-workloads
-  - 38-rollouts
+  - 16-api
   - 10-first-minutes
+  - 37-workloads
   - 39-zones
   - 40-control-plane
   - 41-quorum
-- title: Ship an application
-  lessons:
-  - 44-images
-  - 45-registries
-  - 46-shutdown
 - title: Running applications
   lessons:
-  - 43-kubectl
-  - 50-probes
-  - 51-debugging
-  - 52-statefulsets
-  - 53-autoscaling
   - 54-limits
+  - 53-autoscaling
+  - 52-statefulsets
   - 55-helm
   - 56-kustomize
   - 57-init-containers
   - 58-jobs
   - 59-priority
+- title: Access and policy
+  lessons:
+  - 70-quotas
+  - 71-rbac
+  - 74-users
+  - 72-admission
+  - 73-field-owners
+- title: Ship an application
+  lessons:
+  - 44-images
+  - 45-registries
+  - 46-shutdown
 - title: Delivery and monitoring
   lessons:
   - 67-gitops
@@ -90,13 +127,6 @@ tracks:
   - 64-csi
   - 65-coredns
   - 66-static-volumes
-- title: Access and policy
-  lessons:
-  - 70-quotas
-  - 71-rbac
-  - 74-users
-  - 72-admission
-  - 73-field-owners
 - title: Running a cluster
   lessons:
   - 80-drain

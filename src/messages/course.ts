@@ -30,6 +30,8 @@ export const course = {
     title: "Choose a goal",
     hint: "A path picks the lessons that you need, in order.",
     count: "{{done}} of {{all}} lessons",
+    hours_one: "{{count}} hour",
+    hours_other: "{{count}} hours",
     all: "Show the whole course",
   },
   syllabus: {

@@ -25,6 +25,7 @@ export const diagram = {
     address: "endpoint {{address}}",
     apiServer: "API server {{address}}",
     rate: "{{rate}} req/s",
+    failedEarlier: "{{number}} failed earlier",
     rateAndSuccess: "{{rate}} req/s, {{share}}% success",
   },
   hint: {

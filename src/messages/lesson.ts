@@ -26,7 +26,6 @@ export const lesson = {
   outcome: {
     done: "Task completed",
     unaided: "Task completed without help",
-    predicted: "Your prediction:",
   },
   ending: {
     completed: "Lesson completed",
@@ -38,6 +37,8 @@ export const lesson = {
     predictions: "Predictions right",
     mastery: "Your unaided tasks count towards mastery of {{names}}.",
     noMastery: "A task counts towards mastery of {{names}} if you solve it without hints or a given command.",
+    recall: "Answer from memory",
+    showAnswer: "Show answer",
     incident: "Try an incident on this topic",
     earlierIncident: "Try an incident on an earlier topic",
   },
@@ -77,6 +78,8 @@ export const lesson = {
     wrong: "Not what you predicted",
   },
   experiment: {
+    reopen: "Open this experiment again",
+    close: "Close this experiment",
     title: "Experiment",
     open: "Change the settings until a run meets every goal.",
     separate: "The experiment does not change your cluster.",

@@ -7,6 +7,7 @@ export const retiredKeys: ReadonlySet<string> = new Set([
   "course>nothingOpen",
   "lesson>back",
   "lesson>elsewhere",
+  "lesson>outcome>predicted",
   "share>busy",
   "traffic>chart>ok",
   "traffic>chart>other",

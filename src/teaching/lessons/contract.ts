@@ -322,6 +322,7 @@ export interface LearningPath {
   readonly id: string
   readonly title: string
   readonly summary?: string | undefined
+  readonly default?: boolean | undefined
   /** An exam such as "CKA". */
   readonly exam?: string | undefined
   /** Lesson ids. */

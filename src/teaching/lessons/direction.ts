@@ -1,7 +1,7 @@
 import { mapDirection, type Direction } from "../../world/scenarios/direction.ts"
 import type { Lesson } from "./contract.ts"
 import { filledIn } from "./expressions.ts"
-import type { LessonState } from "./lesson-state.ts"
+import type { Expression, LessonState } from "./lesson-state.ts"
 import type { Panel } from "./panels/contract.ts"
 
 /** The index of the first step of the current part: the steps after the last completed or skipped one. */
@@ -28,6 +28,29 @@ export function directionAt(
   }
   return current
 }
+
+/**
+ * The diagram beside a task's explanation. The explanation may add to the task's picture, but what it would take away
+ * stays until the learner continues. If it counts requests, the failed ones are drawn too.
+ */
+export function directionOfOutcome(
+  ofTask: Direction,
+  ofExplanation: Direction,
+  expressions: readonly Expression[],
+): Direction {
+  const countsRequests = expressions.some((each) => each.includes("traffic("))
+  return {
+    ...ofExplanation,
+    show: ofTask.show && union(ofTask.show, ofExplanation.show),
+    facts: union(ofTask.facts, ofExplanation.facts),
+    include: union(ofTask.include, ofExplanation.include),
+    camera: ofExplanation.camera ?? ofTask.camera,
+    history: ofTask.history === "shown" ? "shown" : (ofExplanation.history ?? (countsRequests ? "auto" : undefined)),
+  }
+}
+
+const union = <T>(a: readonly T[] | undefined, b: readonly T[] | undefined): readonly T[] | undefined =>
+  a && b ? [...new Set([...a, ...b])] : (a ?? b)
 
 /** The panels that are shown at the learner's position. */
 export function panelsAt({ panels, steps }: Pick<Lesson, "panels" | "steps">, { open }: LessonState): readonly Panel[] {

@@ -133,19 +133,30 @@ export const withValues = (
 })
 
 function advance(lesson: Lesson, state: LessonState): Transition {
-  const effects: Effect[] = []
+  const opened: number[] = []
   let open = state.open
-  while (open < lesson.steps.length && waiting(lesson, { ...state, open }) === undefined) {
-    const step = lesson.steps[open] as Step
+  while (open < lesson.steps.length && waiting(lesson, { ...state, open }) === undefined) opened.push(open++)
+  return [{ ...state, open }, effectsOf(lesson, state, opened)]
+}
+
+/** What the cluster must do when the steps with these indexes open. */
+export function effectsOf(lesson: Lesson, state: LessonState, indexes: readonly number[]): readonly Effect[] {
+  const effects: Effect[] = []
+  for (const index of indexes) {
+    const step = lesson.steps[index] as Step
     if (step.type === "mark") effects.push({ type: "mark", id: step.id })
     // A step opens twice if a task was added before it. Its text keeps the values that the learner saw.
-    const known = state.values[open]
+    const known = state.values[index]
     const expressions = expressionsOf(step, lesson).filter((each) => known?.[each] === undefined)
-    if (expressions.length > 0) effects.push({ type: "ask", step: open, expressions })
-    open++
+    const position = step.type === "explain" ? beforeUnusedMarks(effects, expressions) : effects.length
+    if (expressions.length > 0) effects.splice(position, 0, { type: "ask", step: index, expressions })
   }
-  return [{ ...state, open }, effects]
+  return effects
 }
+
+/** An explanation describes what has happened, and a mark resets the counts of requests. So its values come first. */
+const beforeUnusedMarks = (effects: readonly Effect[], expressions: readonly Expression[]): number =>
+  effects.findLastIndex((effect) => effect.type !== "mark" || expressions.some((each) => each.includes(effect.id))) + 1
 
 /** Whether a step is hidden because it explains a goal, an experiment or a run that the learner skipped. */
 export function isHidden({ steps }: Lesson, { past }: LessonState, step: Step): boolean {

@@ -1,36 +1,48 @@
 const marginPixels = 12
 const settlingMillis = 400
 
+/** What each scroller was last asked to show. Only that element still moves it. */
+const targets = new WeakMap<Element, HTMLElement>()
+
 /**
  * A ref for feedback that appears in a `[data-scroller]`. It scrolls as little as it can, and shows the start of an
  * element that does not fit. The element's own `scrollIntoView` would also scroll the page around an embed.
  */
 export function scrollIntoView(element: HTMLElement | null): void {
+  const scroller = element?.closest("[data-scroller]")
+  // Hints and notes of an earlier step are not news.
+  if (!element || !scroller || element.parentElement?.closest(".earlier-part")) return
+  targets.set(scroller, element)
+  scrollToTarget(element)
+}
+
+function scrollToTarget(element: HTMLElement | null): void {
   const scroll = (): void => {
     const scroller = element?.closest("[data-scroller]")
-    if (!element || !scroller) return
+    if (!element || !scroller || targets.get(scroller) !== element) return
     const [inner, outer] = [element.getBoundingClientRect(), scroller.getBoundingClientRect()]
-    const below = Math.max(0, inner.bottom + marginPixels - outer.bottom)
-    scroller.scrollBy({ top: Math.min(below, inner.top - marginPixels - outer.top) })
+    const margin = "part" in element.dataset ? 0 : marginPixels
+    const below = Math.max(0, inner.bottom + margin - outer.bottom)
+    scroller.scrollBy({ top: Math.min(below, inner.top - margin - outer.top) })
   }
   // The buttons below the scroller change in the same render, and an editor above it a little later.
   requestAnimationFrame(scroll)
   if (element) setTimeout(scroll, settlingMillis)
 }
 
-/** Like `scrollIntoView`, and again whenever its siblings grow, until the reader uses the scroller. */
+/** Like `scrollIntoView`, and again whenever the text or the scroller changes size, until the reader uses the scroller. */
 export function holdInView(element: HTMLElement | null): () => void {
-  const observer = new ResizeObserver(() => scrollIntoView(element))
+  scrollIntoView(element)
+  const observer = new ResizeObserver(() => scrollToTarget(element))
   const holding = new AbortController()
   const release = (): void => {
     observer.disconnect()
     holding.abort()
   }
-  if (element?.parentElement) observer.observe(element.parentElement)
+  const scroller = element?.closest("[data-scroller]")
+  if (scroller) for (const each of [scroller, ...scroller.children]) observer.observe(each)
   for (const type of ["wheel", "pointerdown", "keydown"])
-    element
-      ?.closest("[data-scroller]")
-      ?.addEventListener(type, release, { signal: holding.signal, passive: true, capture: true })
+    scroller?.addEventListener(type, release, { signal: holding.signal, passive: true, capture: true })
   return release
 }
 

@@ -34,6 +34,9 @@ const path = record({
   id: described("Its link is `?page=course&topic=ID`", idShape),
   title: described("Shown on the course home", title),
   summary: optional(described("One sentence below the title", text({ max: 200 }))),
+  default: optional(
+    described("Whether the home leads with it, and learners follow it until they choose another", booleanShape),
+  ),
   tracks: optional(described("Tracks to include, by title", list(title, { max: 50 }))),
   lessons: optional(described("Lessons to include, by folder", folders)),
   exam: optional(described("Includes the lessons that practise this exam, such as CKA", text({ max: 20 }))),
@@ -102,6 +105,9 @@ function unknownNames(index: CourseIndex): readonly FieldProblem[] {
   return (index.paths ?? []).flatMap((each, i, all) => [
     ...(all.findIndex(({ id }) => id === each.id) < i
       ? [{ path: `paths[${i}].id`, message: `another path has the id ${each.id}` }]
+      : []),
+    ...(each.default && all.findIndex((other) => other.default) < i
+      ? [{ path: `paths[${i}].default`, message: "another path is the default" }]
       : []),
     ...(each.tracks ?? [])
       .filter((name) => !titles.includes(name))

@@ -4,7 +4,7 @@ import { Editor } from "../dock/editor-pane.tsx"
 import { useDiagramView } from "../../view-state/diagram-view.ts"
 import { useSettings } from "../../view-state/settings.ts"
 import { useIsPhone, useIsWide } from "../../platform/use-compact.ts"
-import { NoticesSlot } from "../../widgets/slot.tsx"
+import { NoticesSlot, SummarySlot } from "../../widgets/slot.tsx"
 import { DiagramArea } from "./diagram-area.tsx"
 import { useText } from "../../widgets/text.ts"
 import { Pane, TabbedPane, useIsOpen } from "./pane.tsx"
@@ -68,6 +68,10 @@ function ThreeRegions(): ReactNode {
                 <Stage />
               </Split>
             </div>
+            <SummarySlot.Place
+              className="grid max-h-[46%] shrink-0 grid-cols-1 grid-rows-1 border-t border-line empty:hidden"
+              data-region="summary"
+            />
             <TimeBar />
           </div>
         </Split>

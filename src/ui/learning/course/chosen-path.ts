@@ -19,10 +19,23 @@ export interface ChosenPath {
 
 /** Undefined for the whole course, and for a path that this site does not have. */
 export function useChosenPath(): ChosenPath | undefined {
-  const library = useLibrary()
   const id = useStore(chosenPath)
-  const path = library.catalog?.paths?.find((each) => each.id === id)
+  return usePath((path) => path.id === id)
+}
+
+/** The path that comes first for a learner who has chosen none. */
+export const useDefaultPath = (): ChosenPath | undefined => usePath((path) => path.default === true)
+
+function usePath(matches: (path: LearningPath) => boolean): ChosenPath | undefined {
+  const library = useLibrary()
+  const path = library.catalog?.paths?.find(matches)
   return path && { path, lessons: lessonsOnPath(path, lessonsIn(library)) }
+}
+
+/** The lessons to offer, in order: those of the chosen path, or else the default path and then the rest. */
+export function useLessonOrder(): readonly LessonTitle[] {
+  const [chosen, first, all] = [useChosenPath(), useDefaultPath(), lessonsIn(useLibrary())]
+  return chosen?.lessons ?? [...new Set([...(first?.lessons ?? []), ...all])]
 }
 
 export const followPath = (id = ""): void => chosenPath.setState(id)

@@ -96,3 +96,9 @@ export function pickDrill(
   const candidates = unpassed.length > 0 ? unpassed : drills
   return candidates[Math.floor(random * candidates.length)]
 }
+
+/** The stated time of these lessons, rounded up to half an hour. */
+export function hoursOf(lessons: readonly LessonTitle[]): number {
+  const total = lessons.reduce((sum, { minutes }) => sum + minutes, 0)
+  return Math.ceil(total / 30) / 2
+}

@@ -9,7 +9,7 @@ import { PracticeCard } from "./practice-card.tsx"
 import { QuizOffer } from "../quiz/quiz-offer.tsx"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { useText } from "../../widgets/text.ts"
-import { useChosenPath, followPath } from "../course/chosen-path.ts"
+import { useChosenPath, followPath, useDefaultPath, useLessonOrder } from "../course/chosen-path.ts"
 import { assignmentsIn, lessonsIn, loadLibrary, removeCourse, removeImports, useLibrary } from "../course/library.ts"
 import { lessonToContinue, pickDrill } from "../course/overview.ts"
 import { ImportForm } from "./import-form.tsx"
@@ -27,6 +27,7 @@ import { openGrading, openScenario, openSitePage } from "../../navigation/links.
 import { useScreen } from "../../navigation/navigate.ts"
 import { pageOn } from "../../navigation/screen.ts"
 import { newSeed } from "../scenario/runner/actions.ts"
+import { PathOutline } from "./path-outline.tsx"
 
 const isDrill = ({ tasks }: DrillTitle): boolean => tasks === undefined
 
@@ -101,8 +102,10 @@ function Sections({
   const [query, setQuery] = useState("")
   usePathInAddress()
   const chosen = useChosenPath()
-  const lessons = chosen?.lessons ?? lessonsIn(library)
+  const lessons = useLessonOrder()
   const next = lessonToContinue(lessons, journeys)
+  const defaultPath = useDefaultPath()
+  const followed = chosen ?? (next && defaultPath?.lessons.includes(next) ? defaultPath : undefined)
   const projects = courses.flatMap((track) => (track.projects ? track.lessons : []))
   const assigned = new Set(assignmentsIn(library).map((each) => "key" in each && each.key))
   const imported = library.imported
@@ -115,7 +118,9 @@ function Sections({
       <ImportedSyllabuses />
       {syllabus && <SyllabusSection syllabus={syllabus} />}
       <div className="grid grid-cols-1 gap-3 empty:hidden">
-        {!syllabus && <UpNext tracks={courses} lessons={lessons} path={chosen?.path.title} next={next} />}
+        {!syllabus && (
+          <UpNext tracks={courses} lessons={followed?.lessons ?? lessons} path={followed?.path.title} next={next} />
+        )}
         <RecapCard />
         <Group
           title={t("course>own>imported")}
@@ -123,6 +128,7 @@ function Sections({
           controls={<Button onClick={() => void removeImports()}>{t("course>own>remove")}</Button>}
         />
       </div>
+      {!syllabus && defaultPath && (!chosen || chosen.path.default) && <PathOutline {...defaultPath} next={next} />}
       <Paths paths={paths} chosen={chosen?.path.id} onChoose={choosePath} />
       {(!syllabus || chosen) && (
         <Lessons tracks={tracks} chosen={chosen} next={next} query={query} onQuery={setQuery} />

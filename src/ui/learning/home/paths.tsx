@@ -4,7 +4,7 @@ import type { LearningPath } from "../../../teaching/lessons/contract.ts"
 import { useProgress } from "../course/progress.ts"
 import { useText } from "../../widgets/text.ts"
 import { lessonsIn, useLibrary } from "../course/library.ts"
-import { lessonsOnPath, remaining } from "../course/overview.ts"
+import { lessonsOnPath, remaining, hoursOf } from "../course/overview.ts"
 import { Bar, clickableCard, Section } from "./parts.tsx"
 
 const icons: ReadonlyMap<string, LucideIcon> = new Map([
@@ -50,7 +50,7 @@ export function Paths({ paths, chosen, onChoose }: Props): ReactNode {
           const isChosen = path.id === chosen
           const Icon = isChosen ? Check : (icons.get(path.id) ?? (path.exam === undefined ? Route : GraduationCap))
           return (
-            <li key={path.id}>
+            <li key={path.id} className={path.default ? "@4xl:col-span-2" : ""}>
               <button
                 type="button"
                 aria-pressed={isChosen}
@@ -69,6 +69,7 @@ export function Paths({ paths, chosen, onChoose }: Props): ReactNode {
                   <span className="mt-2 grid grid-cols-[1fr_auto] items-center gap-3 text-small text-muted">
                     <Bar done={done} all={lessons.length} />
                     {t("course>paths>count", { done, all: lessons.length })}
+                    {hoursOf(lessons) > 0 && ` · ${t("course>paths>hours", { count: hoursOf(lessons) })}`}
                   </span>
                 </span>
               </button>

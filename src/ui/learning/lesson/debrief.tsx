@@ -2,6 +2,7 @@ import type { ReactNode } from "react"
 import type { Lesson, Step } from "../../../teaching/lessons/contract.ts"
 import { useText } from "../../widgets/text.ts"
 import { Blocks, type Values } from "./words.tsx"
+import { Summary } from "./summary.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -13,21 +14,17 @@ interface Props {
 export function Debrief({ lesson, debrief, values }: Props): ReactNode {
   const t = useText()
   const fidelity = Object.entries(lesson.fidelity)
-  return (
+  const content = (
     <>
       <Blocks blocks={debrief.blocks} values={values} />
       {fidelity.length > 0 && (
-        <div className="text-small text-muted">
-          <h3 className="font-medium">{t("lesson>debrief>fidelity")}</h3>
-          <ul>
-            {fidelity.map(([subject, how]) => (
-              <li key={subject}>
-                {subject}: {t(`lesson>debrief>${how}`)}
-              </li>
-            ))}
-          </ul>
-        </div>
+        <p className="text-small text-muted">
+          <span className="font-medium">{t("lesson>debrief>fidelity")}</span>
+          {fidelity.map(([subject, how]) => ` · ${subject}: ${t(`lesson>debrief>${how}`)}`).join("")}
+        </p>
       )}
     </>
   )
+  const isEnding = lesson.steps.at(-1) === debrief && !lesson.lab
+  return isEnding ? <Summary lesson={lesson}>{content}</Summary> : content
 }

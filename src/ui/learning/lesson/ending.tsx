@@ -7,12 +7,12 @@ import { verdictIn, isTask } from "../../../teaching/lessons/lesson-state.ts"
 import { isGuided, isUnaided } from "../../../teaching/lessons/unaided.ts"
 import { assignmentsIn, lessonsIn, useLibrary } from "../course/library.ts"
 import { competencyNames, lessonAfter } from "../course/overview.ts"
-import { useChosenPath } from "../course/chosen-path.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { useText } from "../../widgets/text.ts"
 import { useProgress, type LessonRecord } from "../course/progress.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { openAssignment, openScenario, restartLesson } from "../../navigation/links.ts"
+import { useLessonOrder } from "../course/chosen-path.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -106,7 +106,7 @@ export function NextSteps({ lesson, record }: Props): ReactNode {
 function useNext({ id }: Lesson): Assignment | undefined {
   const library = useLibrary()
   const journeys = useProgress((state) => state.journeys)
-  const path = useChosenPath()?.lessons ?? []
+  const path = useLessonOrder()
   const assignments = assignmentsIn(library)
   const at = assignments.findLastIndex((each) => each.kind === "lesson" && each.name === id)
   if (at >= 0) return assignments[at + 1]

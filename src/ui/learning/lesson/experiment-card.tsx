@@ -27,7 +27,7 @@ export function ExperimentCard({ lesson, step, experiment, values, waits, opened
   const { id, blocks, hints } = experiment
   const finish = (): void => {
     finishReading(lesson, step)
-    if (lesson.steps[step + 1]?.type !== "explain") resumeForTask(lesson)
+    resumeForTask(lesson)
   }
   return (
     <Card icon={FlaskConical} title={t("lesson>experiment>title")} waits={waits}>

@@ -10,6 +10,8 @@ export interface LessonState {
    * form.
    */
   readonly restarts: number
+  /** The last part that the learner has continued to. */
+  readonly continuedTo: number
   /** Whether the lesson was opened automatically for a newcomer, who is offered a way to skip it. */
   readonly isWelcome: boolean
   /** Whether a goal was reached while a small screen showed a tab other than the lesson. */
@@ -23,6 +25,7 @@ export interface LessonState {
 
 export const lessonStore = createStore<LessonState>()(() => ({
   restarts: 0,
+  continuedTo: 0,
   isWelcome: false,
   hasUnseenGoal: false,
   watched: undefined,
@@ -31,6 +34,8 @@ export const lessonStore = createStore<LessonState>()(() => ({
 export const useLessonStore = <T>(select: (state: LessonState) => T): T => useStore(lessonStore, select)
 
 export const setWelcome = (isWelcome: boolean): void => lessonStore.setState({ isWelcome })
+
+export const setContinuedTo = (continuedTo: number): void => lessonStore.setState({ continuedTo })
 
 export const setUnseenGoal = (hasUnseenGoal: boolean): void => lessonStore.setState({ hasUnseenGoal })
 

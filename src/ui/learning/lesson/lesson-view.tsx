@@ -1,61 +1,95 @@
-import { useMemo, useState, type ReactNode } from "react"
+import { useMemo, useRef, useState, type ReactNode } from "react"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
 import type { LessonRecord } from "../course/progress.ts"
 import { PartView } from "./part-view.tsx"
-import { currentPart, hasOutcome, partsOf, statusOf, walkThrough, type Part } from "./parts.ts"
+import { currentPart, partsOf, statusOf, walkThrough, type Part, areSolved, stagedPart } from "./parts.ts"
 import { Stepper } from "./stepper.tsx"
-import { useContinuedTo } from "./use-continued-to.ts"
 import { useLessonDiagram } from "./use-lesson-diagram.ts"
 import { useStepPage } from "./use-step-page.ts"
 import { useStepTools } from "./use-step-tools.ts"
 import { resumeForTask } from "./runner/watch.ts"
 import { useStepExperiment } from "./use-step-experiment.ts"
+import { languageAttributes } from "../../../core/base/language.ts"
+import { scrollIntoView } from "../../platform/scroll.ts"
+import { EarlierPart } from "./earlier-part.tsx"
+import { useLessonStore } from "./lesson-store.ts"
+import { PartActions } from "./part-actions.tsx"
+import { ReadingArea } from "./reading-area.tsx"
+import { continueTo } from "./runner/advance.ts"
 
 interface Props {
   readonly lesson: Lesson
   readonly journey: LessonRecord
 }
 
-/** The lesson reader. It shows one part at a time, and stays with a solved one until the learner continues. */
+/** The lesson reader. Its parts follow each other in one scroll, and a solved one stays until the learner continues. */
 export function LessonView({ lesson, journey: record }: Props): ReactNode {
+  const reader = useRef<HTMLElement>(null)
   const parts = useMemo(() => partsOf(lesson), [lesson])
-  const current = currentPart(parts, record.walk)
-  const [continuedTo, continueTo] = useContinuedTo(lesson, current)
-  const [earlier, showEarlier] = useState<number>()
-  const reached = parts.findIndex(
-    (part, i) => i === current || (i >= continuedTo && hasOutcome(lesson, part, record.walk)),
-  )
-  const shown = earlier ?? reached
-  const onStage = parts[reached] as Part
-  const walk = useMemo(() => walkThrough(onStage, record.walk), [onStage, record.walk])
-  useLessonDiagram(lesson, { ...record, walk }, onStage)
+  const staged = useLessonStore(({ continuedTo }) => stagedPart(lesson, parts, record.walk, continuedTo))
+  const part = parts[staged] as Part
+  const isFinished = staged < currentPart(parts, record.walk)
+  const walk = useMemo(() => walkThrough(part, record.walk), [part, record.walk])
+  useLessonDiagram(lesson, walk, part)
   useStepPage(lesson, walk)
-  useStepTools(lesson, onStage, reached < current)
-  useStepExperiment(lesson, parts[shown] as Part, record.attempts)
+  useStepTools(lesson, part, isFinished)
+  const [revisit, setRevisit] = useState<{ readonly from: Part; readonly to: Part }>()
+  const revisited = revisit?.from === part ? revisit.to : undefined
+  useStepExperiment(lesson, revisited ?? part, record.attempts)
 
-  const show = (index: number): void => {
-    showEarlier(index < reached ? index : undefined)
-    if (index <= reached) return
-    continueTo(index)
-    if (index === current) resumeForTask(lesson)
+  const scrollTo = (index: number): void => {
+    const element = reader.current?.querySelector<HTMLElement>(`[data-part="${index}"]`) ?? null
+    element?.focus({ preventScroll: true })
+    scrollIntoView(element)
   }
+  const goOn = (): void => {
+    continueTo(lesson, staged + 1)
+    resumeForTask(lesson)
+  }
+  const isSolved = isFinished && areSolved(lesson, part, record.walk)
   return (
     <>
       <Stepper
-        statuses={parts.map((_, i) => (i > reached ? "ahead" : statusOf(parts, i, record.walk)))}
+        statuses={parts.map((_, i) => (i > staged ? "ahead" : statusOf(parts, i, record.walk)))}
         hasIntro={lesson.lab?.hasIntro ?? false}
-        shown={shown}
-        onShow={show}
+        shown={staged}
+        onShow={scrollTo}
       />
-      <PartView
-        key={shown}
-        lesson={lesson}
-        record={record}
-        part={parts[shown] as Part}
-        previous={parts[shown - 1]}
-        isFinished={shown < current}
-        onMove={(by) => show(shown + by)}
-      />
+      <section
+        ref={reader}
+        tabIndex={-1}
+        aria-label={lesson.title}
+        {...languageAttributes(lesson.language)}
+        className={`lesson-text flex min-h-0 flex-col outline-none ${isSolved ? "[--tint:var(--ready)]" : ""}`}
+        data-lesson
+        data-here
+        data-testid="lesson-text"
+      >
+        <ReadingArea>
+          <div>
+            {parts.slice(0, staged).map((earlier, index) => (
+              <EarlierPart
+                key={index}
+                lesson={lesson}
+                record={record}
+                part={earlier}
+                index={index}
+                isRevisited={earlier === revisited}
+                onRevisit={() => setRevisit(earlier === revisited ? undefined : { from: part, to: earlier })}
+              />
+            ))}
+            <PartView key={staged} lesson={lesson} record={record} part={part} index={staged} isFinished={isFinished} />
+          </div>
+        </ReadingArea>
+        <PartActions
+          key={staged}
+          lesson={lesson}
+          record={record}
+          isEnding={part.tasks.length === 0}
+          onContinue={isFinished ? goOn : undefined}
+          onPrevious={staged > 0 ? () => scrollTo(staged - 1) : undefined}
+        />
+      </section>
     </>
   )
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import type { Lesson, Step } from "../../../teaching/lessons/contract.ts"
 import { splitArguments } from "./arguments.ts"
-import { currentPart, partsOf, hasOutcome, statusOf, walkThrough, type Part } from "./parts.ts"
+import { currentPart, partsOf, stagedPart, statusOf, walkThrough, type Part } from "./parts.ts"
 
 const words: Step = { type: "words", blocks: [] }
 const check: Step = { type: "check", goal: "a", blocks: [], hints: [] }
@@ -29,9 +29,9 @@ test.each([
   ["skipped", false],
 ] as const)("a task that is %s waits for Continue: %s", (how, stays) => {
   const lesson: Pick<Lesson, "steps"> = { steps }
-  expect(hasOutcome(lesson as Lesson, parts[0] as Part, { open: 6, past: { 1: how }, guesses: {}, values: {} })).toBe(
-    stays,
-  )
+  const walk = { open: 6, past: { 1: how }, guesses: {}, values: {} }
+  expect(stagedPart(lesson as Lesson, parts, walk, 0)).toBe(stays ? 0 : 1)
+  expect(stagedPart(lesson as Lesson, parts, walk, 1)).toBe(1)
 })
 
 test("the stage stays with a solved task, even if later tasks were solved too", () => {

@@ -1,4 +1,4 @@
-// The reader shows one part of a lesson at a time. The interface calls a part a step.
+// The reader adds one part of a lesson at a time. The interface calls a part a step.
 import type { Lesson, Step } from "../../../teaching/lessons/contract.ts"
 import { isTask, groupAt, isHidden, waits, type LessonState } from "../../../teaching/lessons/lesson-state.ts"
 
@@ -44,11 +44,21 @@ export function statusOf(parts: readonly Part[], index: number, walk: LessonStat
   return parts[index]?.tasks.every((task) => walk.past[task] === "done") ? "done" : "skipped"
 }
 
-/** Whether a finished part stays on screen until the learner continues, because it has a success or an explanation. */
-export function hasOutcome(lesson: Lesson, { tasks, results }: Part, walk: LessonState): boolean {
-  const isSolved = tasks.every((task) => isTask(lesson.steps[task] as Step) && walk.past[task] === "done")
-  return isSolved || results.some((index) => !isHidden(lesson, walk, lesson.steps[index] as Step))
+export const areSolved = ({ steps }: Lesson, { tasks }: Part, { past }: LessonState): boolean =>
+  tasks.every((task) => isTask(steps[task] as Step) && past[task] === "done")
+
+/** Whether a finished part stays on the stage until the learner continues, because it has a success or an explanation. */
+const hasOutcome = (lesson: Lesson, part: Part, walk: LessonState): boolean =>
+  areSolved(lesson, part, walk) || part.results.some((index) => !isHidden(lesson, walk, lesson.steps[index] as Step))
+
+/** The part on the stage: the first one with an outcome from which the learner has not continued, or the current one. */
+export function stagedPart(lesson: Lesson, parts: readonly Part[], walk: LessonState, continuedTo: number): number {
+  const current = currentPart(parts, walk)
+  return parts.findIndex((part, i) => i === current || (i >= continuedTo && hasOutcome(lesson, part, walk)))
 }
+
+/** Undefined for an ending without text. */
+export const firstStepOf = ({ text, tasks }: Part): number | undefined => text[0] ?? tasks[0]
 
 /** The learner's position as it was at the end of a part. */
 export function walkThrough({ text, tasks, results }: Part, walk: LessonState): LessonState {

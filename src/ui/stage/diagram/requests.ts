@@ -12,6 +12,8 @@ export interface Requests {
   readonly total: ServiceRate | undefined
   /** Whether some ended at the DNS lookup. Those reach no Service, so no wire shows why they failed. */
   readonly hasFailedLookups: boolean
+  /** The requests that have failed since the traffic started. */
+  readonly failedCount?: number
   /** By the object that users address: a Service, an Ingress or a Gateway. */
   readonly byService: ReadonlyMap<string, ServiceRate>
   readonly along: (edge: Pick<GraphEdge, "from" | "to" | "state">) => Wire["requests"]
@@ -61,6 +63,7 @@ export function useRequests(graph: ObjectGraph): Requests {
     const recent = rateOf(flows, secondOf(now))
     const total = recent && { ...recent, rate: flows.reduce((sum, { rate }) => sum + rate, 0) }
     const hasFailedLookups = flows.some((flow) => (recentStatsOf(flow, secondOf(now)).errors["dns"] ?? 0) > 0)
-    return { total, hasFailedLookups, byService, along }
+    const failedCount = flows.reduce((sum, { failed }) => sum + failed, 0)
+    return { total, failedCount, hasFailedLookups, byService, along }
   }, [graph, isOther, version])
 }

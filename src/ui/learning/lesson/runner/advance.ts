@@ -10,6 +10,7 @@ import {
   withValues,
   type Effect,
   type Transition,
+  effectsOf,
 } from "../../../../teaching/lessons/lesson-state.ts"
 import { firstRecap, wholeLesson } from "../../../../teaching/lessons/recap.ts"
 import { knownValues, type ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
@@ -18,9 +19,9 @@ import { addRecaps, setLessonRecord, type LessonRecord } from "../../course/prog
 import { evaluate, pace, seek, sendToScenario } from "../../../cluster/engine/connection.ts"
 import { inHistory, world, type World } from "../../../cluster/engine/world.ts"
 import { emitHostEvent } from "../../../platform/host-events.ts"
-import { setUnseenGoal, setWelcome } from "../lesson-store.ts"
+import { setUnseenGoal, setWelcome, setContinuedTo } from "../lesson-store.ts"
 import { settings } from "../../../view-state/settings.ts"
-import { checkpointNow, currentStep, heldMarks, isHere, lessonRecordOf } from "./position.ts"
+import { checkpointNow, currentStep, heldMarks, isHere, lessonRecordOf, heldSteps } from "./position.ts"
 import type { Lesson } from "../../../../teaching/lessons/contract.ts"
 
 /** The speed for fast-forwarding while waiting for a goal. */
@@ -33,6 +34,8 @@ export const goalWaitSpeed = 30
 export async function advance(lesson: Lesson, [walk, effects]: Transition): Promise<void> {
   if (Object.keys(walk.past).length > 0) setWelcome(false)
   const isNewStep = walk.open > lessonRecordOf(lesson).walk.open
+  // The learner may solve a task before continuing to it.
+  const overdue = heldEffects(lesson)
   const endsPrediction = isNewStep && currentStep(lesson)?.type === "predict"
   // A run that went wrong is retried from before its prediction, which undoes what the learner changed meanwhile.
   const testsPrediction = endsPrediction && lesson.steps[walk.open - 1]?.type === "run"
@@ -42,15 +45,31 @@ export async function advance(lesson: Lesson, [walk, effects]: Transition): Prom
   creditUnaidedTasks(lesson)
   // What the learner is asked to watch must not happen while they are still reading.
   if (isNewStep && Object.keys(walk.past).length > 0 && currentStep(lesson)?.type === "run") pace(false, 1)
+  if (!(await applyEffects(lesson, [...overdue, ...effects]))) return
+  if (isAtEnd(lesson, walk)) finish(lesson)
+  else checkGoal(lesson, world.getState())
+}
+
+/** Leaves an outcome. What the next part sets up begins only now, so that it does not disturb the outcome's picture. */
+export function continueTo(lesson: Lesson, part: number): void {
+  const effects = heldEffects(lesson)
+  setContinuedTo(part)
+  if (heldSteps(lesson).length > 0) return
+  setLessonRecord(lesson.id, { checkpoint: leaveHistory() })
+  void applyEffects(lesson, effects)
+}
+
+const heldEffects = (lesson: Lesson): readonly Effect[] =>
+  effectsOf(lesson, lessonRecordOf(lesson).walk, heldSteps(lesson))
+
+/** Returns false if another cluster was opened meanwhile. The remaining effects were meant for the old one. */
+async function applyEffects(lesson: Lesson, effects: readonly Effect[]): Promise<boolean> {
   const { attempts } = lessonRecordOf(lesson)
   for (const effect of effects) {
     await applyEffect(lesson, effect)
-    // Stop if another cluster was opened or the lesson was restarted in the meantime. The remaining effects were meant
-    // for the old cluster.
-    if (!isHere(lesson) || lessonRecordOf(lesson).attempts !== attempts) return
+    if (!isHere(lesson) || lessonRecordOf(lesson).attempts !== attempts) return false
   }
-  if (isAtEnd(lesson, walk)) finish(lesson)
-  else checkGoal(lesson, world.getState())
+  return true
 }
 
 /** Checks the current step's goals, which may have been reached before the step opened. */
@@ -115,6 +134,7 @@ async function applyEffect(lesson: Lesson, effect: Effect): Promise<void> {
     case "answer":
       return sendToScenario({ type: "play/answer", id: effect.id, answer: effect.guess })
     case "ask": {
+      if (heldSteps(lesson).includes(effect.step)) return
       const evaluated = await evaluate(effect.expressions)
       if (!evaluated) return
       return setLessonRecord(lesson.id, {

@@ -5,6 +5,8 @@ import { notStarted, progressStore, type LessonRecord } from "../../course/progr
 import { world } from "../../../cluster/engine/world.ts"
 import { isRunningCluster } from "../../../cluster/saving/current-cluster.ts"
 import type { Lesson, Step } from "../../../../teaching/lessons/contract.ts"
+import { lessonStore } from "../lesson-store.ts"
+import { currentPart, partsOf, stagedPart } from "../parts.ts"
 
 export const lessonRecordOf = (lesson: Lesson): LessonRecord =>
   progressStore.getState().journeys[lesson.id] ?? notStarted
@@ -16,8 +18,19 @@ export const isTimed = (step: Step | undefined): boolean =>
   step?.type === "check" &&
   world.getState().scenarioRun?.goals.find(({ name }) => name === step.goal)?.within !== undefined
 
-export const heldMarks = (lesson: Lesson): readonly string[] =>
-  startMarks(lesson, waiting(lesson, lessonRecordOf(lesson).walk))
+/** The steps of the current part, while the learner still looks at the outcome of an earlier one. */
+export function heldSteps(lesson: Lesson): readonly number[] {
+  const [parts, { walk }] = [partsOf(lesson), lessonRecordOf(lesson)]
+  const current = currentPart(parts, walk)
+  const { text = [], tasks = [] } = parts[current] ?? {}
+  return stagedPart(lesson, parts, walk, lessonStore.getState().continuedTo) < current ? [...text, ...tasks] : []
+}
+
+/** The marks of open steps that wait for the learner to continue, or to start a run. */
+export const heldMarks = (lesson: Lesson): readonly string[] => [
+  ...heldSteps(lesson).flatMap((index) => (lesson.steps[index]?.type === "mark" ? [lesson.steps[index].id] : [])),
+  ...startMarks(lesson, waiting(lesson, lessonRecordOf(lesson).walk)),
+]
 
 export function checkpointNow(): NonNullable<LessonRecord["checkpoint"]> {
   const { now, branch } = world.getState()

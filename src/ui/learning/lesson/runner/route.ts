@@ -22,7 +22,7 @@ import { showNotice } from "../../../cluster/saving/notices.ts"
 import { openSavedCluster } from "../../../cluster/opening/open-cluster.ts"
 import { startScenario, type StartOptions } from "../../../cluster/opening/start-scenario.ts"
 import { isEmbedded } from "../../../platform/is-embedded.ts"
-import { setWatched } from "../lesson-store.ts"
+import { setWatched, setContinuedTo } from "../lesson-store.ts"
 import { packageHost } from "../../../platform/package-host.ts"
 import { advance, resendAnswers } from "./advance.ts"
 import { followCluster } from "./follow-cluster.ts"
@@ -32,6 +32,7 @@ import type { LessonOpening, PreparedStart } from "../../../../worker/protocol/l
 import type { LessonRead } from "../../../../worker/protocol/lesson.ts"
 import type { RouteContext } from "../../../navigation/navigate.ts"
 import { waitUntil } from "../../../platform/wait-until.ts"
+import { currentPart, partsOf } from "../parts.ts"
 
 export async function routeLesson(
   { id, restart }: DestinationOf<"lesson">,
@@ -103,6 +104,7 @@ function isHalfDone(lesson: Lesson): boolean {
 }
 
 function opened(lesson: Lesson, isResumed: boolean): SettledScreen {
+  setContinuedTo(currentPart(partsOf(lesson), lessonRecordOf(lesson).walk))
   followCluster(lesson, isResumed)
   return { type: "lesson", status: "open", lesson, cluster: lessonRecordOf(lesson).cluster }
 }

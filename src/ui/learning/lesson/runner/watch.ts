@@ -9,7 +9,7 @@ import { currentScreen } from "../../../navigation/navigate.ts"
 import { lessonOn } from "../../../navigation/screen.ts"
 import { lessonStore, setWatched } from "../lesson-store.ts"
 import { advance } from "./advance.ts"
-import { currentStep, heldMarks, isHere, isTimed, lessonRecordOf } from "./position.ts"
+import { currentStep, heldMarks, isHere, isTimed, lessonRecordOf, heldSteps } from "./position.ts"
 import type { Lesson } from "../../../../teaching/lessons/contract.ts"
 
 /** The most simulated time that a `run` step waits for its condition to become true. */
@@ -34,8 +34,7 @@ export async function watch(lesson: Lesson, step: number, speed?: number): Promi
   setWatched(undefined)
   setLessonRecord(lesson.id, { lasted: { ...lessonRecordOf(lesson).lasted, [step]: world.getState().now - from } })
   await advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "done"))
-  const opened = lesson.steps.slice(step, lessonRecordOf(lesson).walk.open)
-  if (isHere(lesson) && !opened.some(({ type }) => type === "explain")) resumeForTask(lesson)
+  if (isHere(lesson)) resumeForTask(lesson)
 }
 
 function setStartMarks(lesson: Lesson): void {
@@ -47,5 +46,6 @@ function setStartMarks(lesson: Lesson): void {
 /** A run ends with the clock paused, for its explanation. The task after it needs a live cluster, unless it is timed. */
 export function resumeForTask(lesson: Lesson): void {
   const [step, state] = [currentStep(lesson), world.getState()]
-  if (step?.type === "check" && !isTimed(step) && !state.playing && !inHistory(state)) pace(true, 1)
+  if (heldSteps(lesson).length === 0 && step?.type === "check" && !isTimed(step) && !state.playing && !inHistory(state))
+    pace(true, 1)
 }

@@ -56,10 +56,11 @@ export function placeServices(sheet: Sheet, facts: ClusterFacts, area: Area): nu
 
 function usersCards(sheet: Sheet, { hosts, requests, named }: ClusterFacts): readonly Card[] {
   const { t, display } = sheet
-  const { total, hasFailedLookups } = requests
+  const { total, hasFailedLookups, failedCount = 0 } = requests
   if (!total && !sheet.isPicked("users") && !isNamed(named, "users")) return []
   const notes = present(
     ...(total ? serviceRateText(t, total) : t("views>cluster>noTraffic")).split(", "),
+    total?.failed === 0 && failedCount > 0 && t("service>failedEarlier", { number: failedCount }),
     hasFailedLookups && display.showsCauses && t("traffic>kind>dns"),
   )
   const users = hosts.find(({ role }) => role === "users")

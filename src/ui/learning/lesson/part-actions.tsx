@@ -1,0 +1,65 @@
+import { ArrowRight } from "lucide-react"
+import type { ReactNode } from "react"
+import type { Lesson } from "../../../teaching/lessons/contract.ts"
+import { CoachNote } from "../../tools/advice/coach-note.tsx"
+import type { LessonRecord } from "../course/progress.ts"
+import { useText } from "../../widgets/text.ts"
+import { Button } from "../../widgets/button.tsx"
+import { TaskActionsSlot, TaskStatusSlot } from "../../widgets/slot.tsx"
+import { NextSteps } from "./ending.tsx"
+import { IconMenu } from "../../widgets/bar-button.tsx"
+import { lazyComponent } from "../../widgets/lazy.tsx"
+
+const StepMenu = lazyComponent(async () => (await import("./step-menu.tsx")).StepMenu)
+
+interface Props {
+  readonly lesson: Lesson
+  readonly record: LessonRecord
+  readonly isEnding: boolean
+  /** Undefined until the part is finished. */
+  readonly onContinue: (() => void) | undefined
+  readonly onPrevious: (() => void) | undefined
+}
+
+/** The task's status and buttons, which stay in view below the text. */
+export function PartActions({ lesson, record, isEnding, onContinue, onPrevious }: Props): ReactNode {
+  const t = useText()
+  const isFinished = onContinue !== undefined
+  return (
+    <div
+      className="task-band grid shrink-0 grid-cols-[minmax(0,1fr)_auto] items-end gap-x-1 gap-y-2 py-3 compact:gap-y-1 compact:py-2"
+      data-task-actions
+    >
+      <TaskStatusSlot.Place className="col-span-2 min-h-4 text-body text-muted empty:hidden [[data-has-more]+*>&]:block pr-22" />
+      {/* A lab's page is long, and scrolling to advice at its end would lose the reader's place. */}
+      {lesson.lab && !isFinished && (
+        <div className="col-span-2 has-[>:empty]:sr-only">
+          <CoachNote place="task" />
+        </div>
+      )}
+      <fieldset className="flex min-w-0 flex-wrap items-center gap-1.5">
+        <TaskActionsSlot.Place className="contents" />
+        {isFinished && (
+          <Button variant="primary" onClick={onContinue} data-testid="continue">
+            {t("lesson>continue")}
+            <ArrowRight size={14} aria-hidden="true" />
+          </Button>
+        )}
+        {isEnding && <NextSteps lesson={lesson} record={record} />}
+      </fieldset>
+      <IconMenu
+        label={t("lesson>options")}
+        data-testid="step-menu"
+        menu={(props) => (
+          <StepMenu
+            {...props}
+            lesson={lesson}
+            record={record}
+            isOpenTask={!isFinished && !isEnding}
+            onPrevious={onPrevious}
+          />
+        )}
+      />
+    </div>
+  )
+}

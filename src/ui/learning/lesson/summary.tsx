@@ -1,0 +1,34 @@
+import { useEffect, type ReactNode } from "react"
+import { languageAttributes } from "../../../core/base/language.ts"
+import type { Lesson } from "../../../teaching/lessons/contract.ts"
+import { isGuided } from "../../view-state/panes.ts"
+import { closePane, settings } from "../../view-state/settings.ts"
+import { SummarySlot } from "../../widgets/slot.tsx"
+import { useText } from "../../widgets/text.ts"
+
+interface Props {
+  readonly lesson: Lesson
+  readonly children: ReactNode
+}
+
+/** A lesson's summary takes the terminal's place under the picture, so that the ending fits on one screen. */
+export function Summary({ lesson, children }: Props): ReactNode {
+  const t = useText()
+  useEffect(() => {
+    if (isGuided(settings.getState())) closePane("dock")
+  }, [])
+  return (
+    <SummarySlot.Content>
+      <section
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
+        tabIndex={0}
+        aria-label={t("lesson>debrief>title")}
+        {...languageAttributes(lesson.language)}
+        className="lesson-summary -outline-offset-2"
+        data-testid="summary"
+      >
+        <div>{children}</div>
+      </section>
+    </SummarySlot.Content>
+  )
+}
