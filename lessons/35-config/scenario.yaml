@@ -5,5 +5,5 @@ metadata:
 spec:
   timeline:
   - name: winter
-    when: "since('asked') > duration('1s')"
+    when: "since('asked') > duration('0s')"
     do: {patch: {object: configmap/shop, with: {data: {banner: Winter sale}}}}

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import type { Lesson } from "./contract.ts"
-import { directionAt } from "./direction.ts"
+import { directionAt, directionOfOutcome } from "./direction.ts"
 import { expressionsOf } from "./expressions.ts"
 import { readLesson } from "./read/lesson.ts"
 import { stepIds } from "./step-ids.ts"
@@ -76,4 +76,18 @@ test.each([
   [`::callout{card="node-1"}`, "text", /^is missing$/],
 ])("reports the mistake in %s", (directive, field, message) => {
   expect(read(directive)).toMatchObject({ problems: [{ line: 8, field, message: expect.stringMatching(message) }] })
+})
+
+test("an explanation adds to its task's picture, and takes nothing away", () => {
+  const ofTask = { show: ["nodes", "services"], facts: ["ips"], camera: ["node-1"] } as const
+  expect(directionOfOutcome(ofTask, { show: ["nodes", "agents"], facts: [] }, [])).toEqual({
+    ...ofTask,
+    show: ["nodes", "services", "agents"],
+  })
+})
+
+test("an explanation that counts requests gets the history, unless the author hides it", () => {
+  const counts = ["traffic('users').failed"]
+  expect(directionOfOutcome({}, {}, counts).history).toBe("auto")
+  expect(directionOfOutcome({}, { history: "hidden" }, counts).history).toBe("hidden")
 })

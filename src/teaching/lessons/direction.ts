@@ -1,7 +1,7 @@
 import { mapDirection, type Direction } from "../../world/scenarios/direction.ts"
-import type { Lesson } from "./contract.ts"
+import type { Expression, Lesson } from "./contract.ts"
 import { filledIn } from "./expressions.ts"
-import type { Expression, LessonState } from "./lesson-state.ts"
+import type { LessonState } from "./lesson-state.ts"
 import type { Panel } from "./panels/contract.ts"
 
 /** The index of the first step of the current part: the steps after the last completed or skipped one. */

@@ -92,3 +92,14 @@ test("grades a number by its distance from the answer, and a choice by equality"
   const choices = [{ id: "a", words: [] }]
   expect([verdictOf({ choices }, "a", "a"), verdictOf({ choices }, "a", "b")]).toEqual(["right", "wrong"])
 })
+
+test.each([
+  ["traffic('users').failed", ["ask", "mark"]],
+  ["since('after')", ["mark", "ask"]],
+])("an explanation's value %s and the mark before it take effect in the order %j", (value, order) => {
+  const steps = [
+    { type: "mark", id: "after", blocks: [] },
+    { type: "explain", for: "a", blocks: [{ type: "paragraph", words: [{ value }] }] },
+  ]
+  expect(begin({ ...lesson, steps } as Lesson)[1].map(({ type }) => type)).toEqual(order)
+})

@@ -1,0 +1,27 @@
+apiVersion: orrery.dev/v1alpha1
+kind: Scenario
+metadata: {name: toleration}
+spec:
+  title: When the Pod of a silent node is replaced
+  cluster: {profile: 4}
+  manifests: [toleration-app.yaml]
+  traffic: [{name: users, to: svc/web, rps: 1}]
+  timeline:
+  - {name: crash, title: node-1 crashes, at: 5s, fault: {kind: NodeCrash, target: {names: [node-1]}}}
+  - {name: freeze, title: node-2 freezes, at: 20s, fault: {kind: KernelHang, target: {names: [node-2]}, duration: 60s}}
+  experiment:
+    duration: 170s
+    settings:
+      seconds: {label: tolerationSeconds, value: 300, max: 300, step: 10}
+    solution: {seconds: 40}
+  goals:
+  - name: replaced
+    title: Evict the Pod of node-1 within two minutes
+    mode: Eventually
+    since: crash
+    within: 2m
+    expect: pods().exists(p, p.node == 'node-1' && p.terminating)
+  - name: kept
+    title: Keep the Pod of node-2
+    mode: Never
+    expect: pods().exists(p, p.node == 'node-2' && p.terminating)

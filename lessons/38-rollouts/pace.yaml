@@ -1,0 +1,26 @@
+apiVersion: orrery.dev/v1alpha1
+kind: Scenario
+metadata: {name: pace}
+spec:
+  title: How fast a rollout may go
+  cluster: {profile: 4}
+  manifests: [pace-app.yaml]
+  traffic: [{name: users, to: svc/web, rps: 4}]
+  timeline:
+  - {name: release, title: The release starts, at: 2s, do: {kubectl: set env deployment/web VERSION=2}}
+  experiment:
+    duration: 35s
+    settings:
+      unavailable: {label: maxUnavailable, value: 3, max: 3}
+    solution: {unavailable: 1}
+    readouts:
+    - {label: Rollout, while: "!deployment('web').rolledOut"}
+    - {label: Fewest ready Pods, min: endpoints('web').ready}
+  goals:
+  - {name: capacity, title: Keep at least two Pods ready, mode: Always, expect: endpoints('web').ready >= 2}
+  - name: quick
+    title: Finish within 22 seconds
+    mode: Eventually
+    since: release
+    within: 22s
+    expect: since('release') > duration('1s') && deployment('web').rolledOut
