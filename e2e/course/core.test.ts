@@ -3,7 +3,7 @@ import { builtinLessons, filesIn } from "../../src/cli/lesson-folders.ts"
 import { readLibrary } from "../../src/teaching/lessons/read/library.ts"
 
 const files = filesIn(builtinLessons)
-const { courses, paths } = readLibrary(files).catalog
+const { courses, paths } = readLibrary(files)
 const path = paths!.find((each) => each.default)!
 const course = courses.flatMap(({ lessons }) => lessons)
 const core = course.filter(({ id }) => path.lessons.includes(id))
