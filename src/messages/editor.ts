@@ -31,6 +31,11 @@ export const editor = {
   line: "line {{line}}",
   places: "{{count}} places",
   severity: { error: "Error", warning: "Warning", info: "Note" },
+  object: {
+    applyHint: "Send your changes to the API server (Ctrl+Enter)",
+    missing: "{{target}} does not exist at the moment. It appears here when it is created.",
+    deleted: "{{target}} does not exist at the moment. Apply creates it from your text.",
+  },
   tooMuch: {
     title: "Input too large",
     bytes: "The input is {{size}}, and the limit is {{most}}. Your text is unchanged.",

@@ -11,6 +11,8 @@ export const terminal = {
     cancel: "Cancel",
     cancelHint: "Discard changes and return to the command",
     unwritable: "This file cannot be saved: its folder does not exist, or you may not write to it.",
+    discarded: "Rewinding undid your last edit of this object.",
+    restore: "Restore my edit",
     loadingVim: "Loading Vim…",
     vimKeys: "This is Vim. Press i to type and Esc to stop. Then :wq and Enter saves and quits; :q! discards.",
     useOrdinaryKeys: "Use ordinary keys",

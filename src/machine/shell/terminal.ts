@@ -44,6 +44,8 @@ export const isTerminalInput = (body: Body): body is TerminalInput => body.type.
 export type EditorChoice = {
   /** Without it, the page's editor has its ordinary keys. */
   readonly program?: "vim" | "nano"
+  /** Set if the user named no editor, so that kubectl fell back to vi. */
+  readonly isDefault?: true
   /** The text of ~/.vimrc. */
   readonly vimrc?: string
   /** Set if the text is a file's. Otherwise the command reads it when the editor closes. */

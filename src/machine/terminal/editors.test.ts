@@ -18,7 +18,8 @@ const editMap = "kubectl edit configmap kube-root-ca.crt"
 it.each([
   ["echo 'set nu' > ~/.vimrc; vi a", { program: "vim", vimrc: "set nu\n", file: "writable" }],
   ["nano missing/a", { program: "nano", file: "unwritable" }],
-  [editMap, { program: "vim", vimrc: "set nu\n" }],
+  [editMap, { program: "vim", vimrc: "set nu\n", isDefault: true }],
+  [`KUBE_EDITOR=vim ${editMap}`, { program: "vim", vimrc: "set nu\n" }],
   [`EDITOR=/bin/nano ${editMap}`, { program: "nano" }],
   [`KUBE_EDITOR=nano EDITOR=vim ${editMap}`, { program: "nano" }],
   ["ssh -t node-1 vim /etc/a", { program: "vim", file: "writable" }],

@@ -18,8 +18,10 @@ export function editorNamed(command: string, { env, files }: Environment): Edito
 }
 
 /** The editor of `kubectl edit`. */
-export const kubectlEditor = (environment: Environment): EditorChoice =>
-  editorNamed(environment.env["KUBE_EDITOR"] || environment.env["EDITOR"] || "vi", environment)
+export function kubectlEditor(environment: Environment): EditorChoice {
+  const chosen = environment.env["KUBE_EDITOR"] || environment.env["EDITOR"]
+  return chosen ? editorNamed(chosen, environment) : { ...editorNamed("vi", environment), isDefault: true }
+}
 
 /** The editor that `command` opens on a file. */
 export function fileEditor(command: string, path: string, environment: Environment): EditorChoice {

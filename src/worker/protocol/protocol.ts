@@ -20,6 +20,7 @@ import type {
 import type { ExamView, ResultResponse } from "./grading.ts"
 import type { SnapshotBytes, SnapshotWritten } from "./snapshot.ts"
 import type { RequestsListed, RequestsQuery, RequestsStatus } from "./request-path.ts"
+import type { ObjectEditRequest, ObjectEditResponse } from "./object-edit.ts"
 import type { Refused } from "./refusal.ts"
 import type { FailureImpactResponse, FailureImpactRequest } from "./failure-impact.ts"
 import type { TrafficInput, TrafficView } from "./traffic.ts"
@@ -142,6 +143,7 @@ export type WorkerRequest =
       readonly text: string
       readonly files?: Readonly<Record<string, string>>
     }
+  | ObjectEditRequest
   /** Runs a read-only kubectl command directly against etcd's contents. It is not recorded. */
   | { readonly type: "peek"; readonly id: number; readonly line: string }
   /** Requests the recording so far, with the hash of its history. */
@@ -651,6 +653,7 @@ export type WorkerResponse =
   | Checked
   | Coached
   | Peeked
+  | ObjectEditResponse
   | Completed
   | Explained
   | RequestsListed

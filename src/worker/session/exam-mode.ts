@@ -52,6 +52,7 @@ const requiredFeature: Readonly<Record<Exclude<WorldRequest["type"], "play" | "a
   step: "none",
   // Reads etcd directly, so it would work while the API server is down.
   peek: "diagram",
+  "object-edit": "diagram",
   follow: "diagram",
   // Stops at the next narrated event.
   skip: "narration",

@@ -8,6 +8,7 @@ import { checkText } from "./check-manifest.ts"
 import { coach, isAssessed } from "./coaching.ts"
 import { completeAt } from "./completion.ts"
 import { GoalFeedback } from "./goal-feedback/goal-feedback.ts"
+import { answerObjectEdit } from "./object-edit/object-edit.on-demand.ts"
 import { peekAt } from "./read-only-command.ts"
 import type { RequestOf } from "./request-categories.ts"
 import type { SessionState } from "./session-state.ts"
@@ -23,6 +24,7 @@ type Query = RequestOf<
   | "check"
   | "coach"
   | "peek"
+  | "object-edit"
   | "compare"
   | "requests"
   | "replay"
@@ -84,6 +86,8 @@ export class Queries {
       }
       case "peek":
         return env.respond({ type: "peeked", id, ...peekAt(kernel, request.line) })
+      case "object-edit":
+        return env.respond({ type: "object-edit", id, ...answerObjectEdit(kernel, request.query) })
       case "compare":
         return observed.compare(request.branch).then((compared) => env.respond({ type: "compared", id, ...compared }))
       case "what-if/list":

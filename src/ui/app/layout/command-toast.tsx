@@ -1,7 +1,6 @@
 import { Check, X } from "lucide-react"
 import { useEffect, useState } from "react"
 import { useCommands, type LoggedCommand } from "../../cluster/engine/command-log.ts"
-import { applyCommand } from "../../tools/editor/apply-draft.ts"
 import { useCompact } from "../../platform/use-compact.ts"
 import { useText } from "../../widgets/text.ts"
 import { UndoCommand } from "../../stage/timeline/undo-toast.tsx"
@@ -19,7 +18,7 @@ export function CommandToast() {
   const t = useText()
   const compact = useCompact()
   const isLesson = useSettings(isGuided)
-  const last = useCommands().findLast(({ line }) => !line.startsWith(applyCommand))
+  const last = useCommands().findLast(({ hasToast }) => hasToast)
   // A change of layout mounts the toast again, which must not bring back an old command.
   const [dismissedId, setDismissedId] = useState(last?.finished ? last.id : 0)
   const id = last?.id ?? 0

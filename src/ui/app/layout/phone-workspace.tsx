@@ -17,7 +17,7 @@ import { useIsExperimentShown } from "../../view-state/staged-experiment.ts"
 /** The maximum height of the task pane. A lesson gets more of the screen until the learner uses the tool below it. */
 function taskHeight(shown: Tab | "diagram", isSheetInUse: boolean): string {
   if (shown === "diagram")
-    return "max-h-[54%] has-data-[testid=manifest]:max-h-[68%] has-data-[testid=guess]:max-h-[76%]"
+    return "max-h-[54%] has-data-[testid=manifest]:max-h-[68%] has-data-[testid=object-editor]:max-h-[68%] has-data-[testid=guess]:max-h-[76%]"
   return isSheetInUse ? "max-h-[50%]" : "max-h-[50%] has-data-lesson:max-h-[76%]"
 }
 

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react"
 import { BrowserTab } from "../../tools/browser/index.tsx"
 import { Editor } from "../dock/editor-pane.tsx"
+import { useDraft } from "../../tools/editor/draft.ts"
 import { useDiagramView } from "../../view-state/diagram-view.ts"
 import { useSettings } from "../../view-state/settings.ts"
 import { useIsPhone, useIsWide } from "../../platform/use-compact.ts"
@@ -35,8 +36,11 @@ function ThreeRegions(): ReactNode {
   )
   // A project needs the full height both for its requirements and for its files.
   const isEditorBeside = useIsWide() && arrangement === "project"
+  // A command's editor takes the stage's room, so that the task stays readable beside it.
+  const isCommandWaiting = useDraft((state) => state.task !== undefined)
+  const isEditorOnStage = isCommandWaiting && !isEditorBeside && arrangement !== "sandbox"
   const task = arrangement !== "sandbox" && (
-    <Split size="editor" at="bottom" side={!isEditorBeside && editor}>
+    <Split size="editor" at="bottom" side={!isEditorBeside && !isEditorOnStage && editor}>
       <TaskPane />
     </Split>
   )
@@ -65,7 +69,9 @@ function ThreeRegions(): ReactNode {
           <div className="flex h-full flex-col">
             <div className="relative min-h-0 flex-1">
               <Split size="dock" at="bottom" side={dock}>
-                <Stage />
+                <Covered by={isEditorOnStage && editor}>
+                  <Stage />
+                </Covered>
               </Split>
             </div>
             <SummarySlot.Place
@@ -79,6 +85,16 @@ function ThreeRegions(): ReactNode {
     </main>
   )
 }
+
+/** What is covered stays mounted and keeps its size. */
+const Covered = ({ by, children }: { readonly by: ReactNode; readonly children: ReactNode }): ReactNode => (
+  <div className="relative h-full">
+    <div inert={Boolean(by)} className={`h-full ${by ? "opacity-0" : ""}`}>
+      {children}
+    </div>
+    {by && <div className="absolute inset-0">{by}</div>}
+  </div>
+)
 
 function Stage(): ReactNode {
   const browser = useIsOpen("browser") && (

@@ -10,6 +10,8 @@ export interface LoggedCommand {
   readonly line: string
   /** The number of lines passed on standard input. */
   readonly stdinLines: number
+  /** False if whatever ran it shows the result. */
+  readonly hasToast: boolean
   /** Undefined while it is running. */
   readonly finished: CommandResult | undefined
 }
@@ -30,11 +32,15 @@ export const allowSlowMotion = (isAllowed: boolean): void => void (usesSlowMotio
  * Runs a command on the simulated laptop, shows its effects in slow motion and logs its output. Undefined if the
  * cluster is closed first.
  */
-export async function runLine(line: string, stdin?: string): Promise<CommandResult | undefined> {
+export async function runLine(
+  line: string,
+  stdin?: string,
+  { hasToast = true } = {},
+): Promise<CommandResult | undefined> {
   const id = ++count
   const stdinLines = stdin === undefined ? 0 : stdin.replace(/\n$/, "").split("\n").length
   log.setState(({ commands }) => ({
-    commands: [...commands, { id, line, stdinLines, finished: undefined }].slice(-commandsMax),
+    commands: [...commands, { id, line, stdinLines, hasToast, finished: undefined }].slice(-commandsMax),
   }))
   if (!world.getState().booted) await worldOpens()
   const finished = await run(line, stdin, { follow: usesSlowMotion })

@@ -1,6 +1,7 @@
 import { unreachable } from "../../../core/base/assert.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import type { Micros } from "../../../core/base/time.ts"
+import type { ObjectEditAnswer, ObjectEditQuery } from "../../../worker/protocol/object-edit.ts"
 import type {
   Debriefed,
   FaultsListed,
@@ -309,6 +310,9 @@ export const diagnoseGoal = async (question: GoalQuestion): Promise<Diagnosed | 
 export const peek = async (line: string): Promise<Peeked | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "peek", id, line }))
 
+export const askObjectEdit = async (query: ObjectEditQuery): Promise<ObjectEditAnswer | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "object-edit", id, query }))
+
 /** Returns what a lesson's panels show now, without affecting the world. */
 export const readPanels = async (panels: readonly Panel[]): Promise<PanelsRead | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "panels", id, panels }))
@@ -424,6 +428,7 @@ function onMessage(response: WorkerResponse): void {
     case "checked":
     case "coached":
     case "diagnosed":
+    case "object-edit":
     case "peeked":
     case "completed":
     case "compared":

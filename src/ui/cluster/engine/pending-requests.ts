@@ -9,6 +9,7 @@ import type {
   ScenarioRead,
   ScenarioWritten,
 } from "../../../worker/protocol/lesson.ts"
+import type { ObjectEditResponse } from "../../../worker/protocol/object-edit.ts"
 import type { Replayed } from "../../../worker/protocol/lecture.ts"
 import type { Diagnosed, Evaluated, PanelsRead, Reached } from "../../../worker/protocol/scenario.ts"
 import type {
@@ -54,6 +55,7 @@ const outputMax = 1_000_000
 interface Replies {
   readonly check: Checked
   readonly coach: Coached
+  readonly "object-edit": ObjectEditResponse
   readonly peek: Peeked
   readonly complete: Completed
   readonly compare: Compared

@@ -1,6 +1,8 @@
 import { Check, Copy, Play, SquareTerminal } from "lucide-react"
-import { useEffect, useState, type CSSProperties, type ReactNode } from "react"
+import { useEffect, useRef, useState, type CSSProperties, type ReactNode } from "react"
 import { isManifest } from "../../../teaching/lessons/expressions.ts"
+import { excerptPixels, isAmong, tintClass, useFieldLines, useScrollToLine } from "../../tools/editor/field-lines.ts"
+import type { LineRange } from "../../tools/editor/field-locator.ts"
 import { InlineEditor } from "../../tools/editor/inline-editor.tsx"
 import { showNumberedShell, showShellOn } from "../../cluster/engine/terminal-tabs.ts"
 import { copyText } from "../../platform/clipboard.ts"
@@ -23,6 +25,8 @@ interface Props {
   readonly source?: string
   readonly host: string | undefined
   readonly file: string | undefined
+  /** The field at which long YAML opens. */
+  readonly at?: readonly string[] | undefined
   /** Whether the lines are inserted as one command, so that none runs before Enter. */
   readonly isScript?: boolean
   /** Whether a value in the text is not known, so that the command would not work. */
@@ -40,6 +44,7 @@ export function Code({
   source = text,
   host,
   file,
+  at,
   isScript = false,
   hasGaps = false,
   action,
@@ -50,16 +55,20 @@ export function Code({
   const isCommand = language === "console"
   useEffect(() => void (isCommand && loadTerminal()), [isCommand])
   if (hasCluster && !isCommand && (file !== undefined || isManifest(language, text)))
-    return <InlineEditor original={file === undefined ? text : `${text}\n`} source={source} file={file} />
+    return <InlineEditor original={file === undefined ? text : `${text}\n`} source={source} file={file} at={at} />
   const insert = (): void => {
     showShellOn(host)
     void loadTerminal().then(({ typeInTerminal }) => typeInTerminal(text, isScript))
   }
   return (
     <div className="flex flex-wrap items-center justify-end rounded-lg border border-line bg-canvas p-1">
-      <pre translate="no" className="min-w-0 grow px-2 py-1 leading-normal whitespace-pre-wrap">
-        <WrappedLines text={text} isDiff={language === "diff"} />
-      </pre>
+      {at ? (
+        <Excerpt text={text} at={at} />
+      ) : (
+        <pre translate="no" className="min-w-0 grow px-2 py-1 leading-normal whitespace-pre-wrap">
+          <WrappedLines text={text} isDiff={language === "diff"} />
+        </pre>
+      )}
       {hasCluster && isCommand ? (
         <Button
           icon={SquareTerminal}
@@ -76,6 +85,26 @@ export function Code({
         <CopyButton text={text} />
       )}
     </div>
+  )
+}
+
+/** Long YAML, limited in height and scrolled to a field. */
+function Excerpt({ text, at }: Pick<Props, "text" | "at">): ReactNode {
+  const pane = useRef<HTMLPreElement>(null)
+  const lines = useFieldLines(text, at)
+  useScrollToLine(pane, lines?.[0])
+  return (
+    <pre
+      ref={pane}
+      translate="no"
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
+      tabIndex={0}
+      className="relative w-full overflow-y-auto px-2 py-1 leading-normal whitespace-pre-wrap"
+      style={{ maxHeight: excerptPixels }}
+      data-testid="excerpt"
+    >
+      <WrappedLines text={text} tinted={lines} />
+    </pre>
   )
 }
 
@@ -166,9 +195,15 @@ function hangOf(line: string): CSSProperties {
 export const WrappedLines = ({
   text,
   isDiff = false,
-}: Pick<Props, "text"> & { readonly isDiff?: boolean }): ReactNode =>
+  tinted,
+}: Pick<Props, "text"> & { readonly isDiff?: boolean; readonly tinted?: LineRange | undefined }): ReactNode =>
   text.split(/(?<=\n)/).map((line, i) => (
-    <span key={i} className={`block ${(isDiff && diffStyles[line.charAt(0)]) || ""}`} style={hangOf(line)}>
+    <span
+      key={i}
+      data-code-line
+      className={`block ${isAmong(i + 1, tinted) ? tintClass : ""} ${(isDiff && diffStyles[line.charAt(0)]) || ""}`}
+      style={hangOf(line)}
+    >
       {splitArguments(line).map((part, j) =>
         j % 2 === 0 ? (
           part

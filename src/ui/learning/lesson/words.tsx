@@ -75,6 +75,7 @@ function OneBlock({ block, values }: { readonly block: Block; readonly values: V
           hasGaps={block.text.some((part) => typeof part !== "string" && !values.has(part.value))}
           host={block.host}
           file={block.file}
+          at={block.at}
         />
       )
     case "table":

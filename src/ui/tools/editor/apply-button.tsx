@@ -14,7 +14,12 @@ export function actionOf(state: Draft): keyof typeof icons {
   return isOnlySaved(state) ? "save" : "apply"
 }
 
-export function ApplyButton({ onClick }: { readonly onClick: () => void }): ReactNode {
+interface Props {
+  readonly onClick: () => void
+  readonly title?: string | undefined
+}
+
+export function ApplyButton({ onClick, title }: Props): ReactNode {
   const t = useText()
   const action = useDraft(actionOf)
   const isApplying = useDraft(({ applying }) => applying)
@@ -25,7 +30,7 @@ export function ApplyButton({ onClick }: { readonly onClick: () => void }): Reac
       variant="primary"
       icon={icons[action]}
       disabled={isApplying || isEmpty}
-      title={t(action === "apply" && isFile ? "files>applyHint" : `editor>${action}Hint`)}
+      title={title ?? t(action === "apply" && isFile ? "files>applyHint" : `editor>${action}Hint`)}
       className="shrink-0"
       onClick={onClick}
       data-testid={action === "play" ? "play-draft" : "apply"}

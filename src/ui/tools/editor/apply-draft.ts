@@ -20,12 +20,18 @@ import { validate } from "./validate-draft.ts"
 /** The prefix of the Apply button's commands. */
 export const applyCommand = "kubectl apply -f"
 
+/** Runs a command whose result the editor shows. */
+export const runForEditor = (line: string, stdin?: string): Promise<CommandResult | undefined> =>
+  runLine(line, stdin, { hasToast: false })
+
+export const applyText = (text: string): Promise<CommandResult | undefined> => runForEditor(`${applyCommand} -`, text)
+
 /**
  * Applies the text with kubectl on the simulated laptop. A file's tab is saved first, and an operator's JavaScript is
  * deployed. Any other file that is no manifest is only saved. Does nothing during another Apply, while a terminal command waits for an edit, or if the text has no
- * objects.
+ * objects. `send` applies a text that has no file.
  */
-export async function applyDraft(store = draft): Promise<void> {
+export async function applyDraft(store = draft, send = applyText): Promise<void> {
   const { text, applying, task, path } = store.getState()
   if (applying || task || hasNoObjects(store.getState())) return
   if (path !== undefined && isOnlySaved(store.getState())) {
@@ -34,7 +40,7 @@ export async function applyDraft(store = draft): Promise<void> {
   }
   activateDraft(store)
   startApply(store)
-  const finished = await (path === undefined ? runLine(`${applyCommand} -`, text) : applyFile(path, text))
+  const finished = await (path === undefined ? send(text) : applyFile(path, text))
   showApplied(finished && { text, finished, isListed: listsErrorOf(finished, store.getState()) }, store)
   world.subscribe(forgetApplied)
   // The Apply ends once its errors are marked, so that what is shown next is not pushed out of view by them.
@@ -47,10 +53,10 @@ const listsErrorOf = ({ documents, stderr }: CommandResult, state: Draft): boole
   state.marks.some(({ severity, message }) => severity === "error" && stderr.includes(message))
 
 async function applyFile(path: string, text: string): Promise<CommandResult | undefined> {
-  const line = isOperatorFile(path, text)
-    ? deployOperatorCommand(shellPath(path))
-    : `${applyCommand} ${shellPath(path)}`
-  return (await writeFile(path, text)) ? runLine(line) : undefined
+  if (!(await writeFile(path, text))) return undefined
+  return isOperatorFile(path, text)
+    ? runLine(deployOperatorCommand(shellPath(path)))
+    : runForEditor(`${applyCommand} ${shellPath(path)}`)
 }
 
 /**

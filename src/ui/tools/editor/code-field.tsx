@@ -1,4 +1,5 @@
-import { memo, useEffect, useRef, type ReactNode, type Ref } from "react"
+import { memo, useRef, type ClipboardEventHandler, type KeyboardEventHandler, type ReactNode, type Ref } from "react"
+import { isAmong, tintClass, useScrollToLine } from "./field-lines.ts"
 import { highlight, type Token } from "./highlight.ts"
 import type { Mark } from "./marks.ts"
 import { groupBy } from "../../../core/base/group.ts"
@@ -28,6 +29,10 @@ interface Props {
   readonly describedBy: string
   /** Whether long lines wrap and the field is as high as its text, so that nothing scrolls. */
   readonly fits?: boolean
+  /** In pixels. A longer text scrolls. */
+  readonly maxHeight?: number | undefined
+  readonly onPaste?: ClipboardEventHandler<HTMLTextAreaElement>
+  readonly onKeyDown?: KeyboardEventHandler<HTMLTextAreaElement> | undefined
   readonly onChange: (text: string) => void
 }
 
@@ -41,24 +46,30 @@ export function CodeField({
   placeholder,
   describedBy,
   fits = false,
+  maxHeight,
+  onPaste,
+  onKeyDown,
   onChange,
 }: Props): ReactNode {
+  const pane = useRef<HTMLDivElement>(null)
+  useScrollToLine(pane, lines?.[0])
   // Wrapping at spaces would move a long key to the margin, and so misstate its indentation.
   const wrapping = fits ? "whitespace-pre-wrap break-all" : "whitespace-pre"
   return (
     <div
       className="h-full overflow-auto bg-canvas font-mono text-small leading-[18px] [font-variant-ligatures:none]"
+      ref={pane}
+      style={{ maxHeight }}
       data-testid="plain-editor"
     >
       <div className={`min-h-full min-w-full pl-10 ${fits ? "" : "grid w-max"}`}>
         <div className="relative py-2 pr-2">
-          {lines && <Tint first={lines[0]} last={lines[1]} />}
           <div
             aria-hidden="true"
             translate="no"
             className={`pointer-events-none relative [counter-reset:line] ${wrapping}`}
           >
-            {text.length <= colouredCharactersMax ? <Lines text={text} marks={marks} /> : `${text}\n`}
+            {text.length <= colouredCharactersMax ? <Lines text={text} marks={marks} lines={lines} /> : `${text}\n`}
           </div>
           <textarea
             ref={ref}
@@ -72,6 +83,8 @@ export function CodeField({
             wrap={fits ? "soft" : "off"}
             data-testid="editor-field"
             className={`absolute inset-0 size-full resize-none overflow-hidden bg-transparent py-2 pr-2 text-transparent caret-text outline-none [font-variant-ligatures:none] placeholder:text-muted ${wrapping}`}
+            onPaste={onPaste}
+            onKeyDown={onKeyDown}
             onChange={(event) => onChange(event.currentTarget.value)}
           />
         </div>
@@ -80,25 +93,13 @@ export function CodeField({
   )
 }
 
-function Tint({ first, last }: { readonly first: number; readonly last: number }): ReactNode {
-  const tint = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    const pane = tint.current?.closest("[data-testid=plain-editor]")
-    // Nothing moves under someone who is typing here.
-    if (!pane || pane.contains(document.activeElement)) return
-    const [top, bottom] = [(first - 2) * rowPixels, (last + 2) * rowPixels]
-    pane.scrollTo({ top: Math.min(top, Math.max(pane.scrollTop, bottom - pane.clientHeight)) })
-  }, [first, last])
-  const style = { top: 8 + (first - 1) * rowPixels, height: (last - first + 1) * rowPixels }
-  return <div ref={tint} className="absolute inset-x-0 bg-accent/8 forced-colors:hidden" style={style} />
-}
-
-const Lines = memo(function Lines({ text, marks }: Pick<Props, "text" | "marks">) {
+const Lines = memo(function Lines({ text, marks, lines }: Pick<Props, "text" | "marks" | "lines">) {
   const marksByLine = groupBy(marks, ({ line }) => String(line))
   return highlight(text).map((pieces, row) => (
     <code
       key={row}
-      className="relative block min-h-[18px] [counter-increment:line] before:absolute before:right-full before:pr-3 before:whitespace-pre before:text-muted before:content-[counter(line)]"
+      data-code-line
+      className={`relative block min-h-[18px] [counter-increment:line] before:absolute before:right-full before:pr-3 before:whitespace-pre before:text-muted before:content-[counter(line)] ${isAmong(row + 1, lines) ? tintClass : ""}`}
     >
       {marksByLine.get(String(row + 1))?.map((mark) => (
         <Underline key={`${mark.column} ${mark.message}`} mark={mark} />

@@ -21,6 +21,8 @@ export interface Draft {
   readonly tabs: readonly FileTab[]
   /** The active tab's file; undefined for the scratch tab. */
   readonly path: string | undefined
+  /** The path of the field that is tinted and scrolled to. An inline editor that has one is limited in height. */
+  readonly at: readonly string[] | undefined
   /**
    * The scratch tab's previous text, after an example or a loaded object replaced it. It can be restored until the tab
    * is edited, and stays in a copy after that.
@@ -66,13 +68,14 @@ export interface Task {
 
 export type DraftStore = StoreApi<Draft>
 
-export const createDraft = (text = "", path?: string): DraftStore =>
+export const createDraft = (text = "", path?: string, at?: Draft["at"]): DraftStore =>
   createStore<Draft>()(() => ({
     text,
     scratch: "",
     tabs: [],
     loaded: undefined,
     path,
+    at,
     before: undefined,
     refused: undefined,
     checked: undefined,
@@ -202,10 +205,11 @@ export const resetDraft = (texts: Texts): void =>
 
 export const restoreTexts = (texts: Texts & Partial<Pick<Draft, "text" | "path">>): void => draft.setState(texts)
 
-export const showTask = (task: Task): void => draft.setState({ ...noFeedback, task, text: task.saved })
+export const showTask = (task: Task, at?: Draft["at"]): void =>
+  draft.setState({ ...noFeedback, task, at, text: task.saved })
 
 export const hideTask = (): void =>
-  draft.setState({ ...noFeedback, task: undefined, text: bufferText(draft.getState()) })
+  draft.setState({ ...noFeedback, task: undefined, at: undefined, text: bufferText(draft.getState()) })
 
 export const updateTask = (change: Partial<Pick<Task, "prompt" | "saved" | "wasWritten">>): void =>
   draft.setState(({ task }) => ({ task: task && { ...task, ...change } }))

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { createFieldLocator } from "./field-locator.ts"
+import { linesOfField, createFieldLocator } from "./field-locator.ts"
 
 const text = `# a comment above
 apiVersion: apps/v1
@@ -69,4 +69,11 @@ test("finds a later document by its first line, and supports keys with dots", ()
 test("returns a position even for invalid YAML", () => {
   expect(createFieldLocator("\n  {{{")(1, "spec")).toMatchObject({ line: 2 })
   expect(createFieldLocator("")(1, "spec")).toEqual({ line: 1, column: 1, endColumn: 2 })
+})
+
+test("finds the lines of a field in the document that has it", () => {
+  const text = "kind: A\n---\nspec:\n  items:\n  - name: a\n    port: 1\n  - name: b\nother: 1\n"
+  expect(linesOfField(text, ["spec"])).toEqual([3, 7])
+  expect(linesOfField(text, ["spec", "items", "0"])).toEqual([5, 6])
+  expect(linesOfField(text, ["absent"])).toBeUndefined()
 })

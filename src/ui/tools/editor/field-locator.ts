@@ -1,4 +1,4 @@
-import { isMap, isScalar, isSeq, parseDocument, type Node, type Pair } from "yaml"
+import { isMap, isNode, isScalar, isSeq, parseDocument, type Node, type Pair } from "yaml"
 import { normalizeYaml } from "../../../core/base/yaml-normalize.ts"
 import { splitDocuments } from "../../../core/base/yaml-split.ts"
 
@@ -27,17 +27,28 @@ export function createFieldLocator(text: string): FieldLocator {
   }
 }
 
+/** Line numbers, which start at 1. */
+export type LineRange = readonly [first: number, last: number]
+
+/** The lines of a field, in the first document that has it. */
+export function linesOfField(text: string, path: readonly string[]): LineRange | undefined {
+  for (const { line, text: source } of splitDocuments(text)) {
+    const node = parseDocument(source, parseOptions).getIn(path, true)
+    if (!isNode(node)) continue
+    const lineCount = source.slice(0, rangeOf(node)[1]).trimEnd().split("\n").length
+    return [findIn(source, line)(line, path.join("."), true).line, line + lineCount - 1]
+  }
+  return undefined
+}
+
+const parseOptions = { version: "1.1", strict: false, uniqueKeys: false, logLevel: "silent" } as const
+
 function findIn(source: string, first: number): FieldLocator {
   const own = source.split("\n")
   const { text, sourceOffset } = normalizeYaml(source)
   const starts = [0]
   for (const line of own) starts.push((starts.at(-1) ?? 0) + line.length + 1)
-  const { contents } = parseDocument(text, {
-    version: "1.1",
-    strict: false,
-    uniqueKeys: false,
-    logLevel: "silent",
-  })
+  const { contents } = parseDocument(text, parseOptions)
   const placeAt = (from: number, to: number): TextRange => {
     const index = Math.max(
       0,

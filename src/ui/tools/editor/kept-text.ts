@@ -28,6 +28,10 @@ function write(name: string, text: string | undefined): void {
   reportSave("editorUnsaved", isSaved, name)
 }
 
+export const keptText = (key: string): string | undefined => read(`${openActivity.getState()}/${key}`)
+
+export const keepText = (key: string, text: string): void => write(`${openActivity.getState()}/${key}`, text)
+
 /** A text that belongs to the open activity, and survives a change of step and a reload. Undefined removes it. */
 export function useKeptText(key: string): readonly [string | undefined, (text: string | undefined) => void] {
   const name = `${useStore(openActivity)}/${key}`

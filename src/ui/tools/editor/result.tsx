@@ -6,11 +6,16 @@ import { useText } from "../../widgets/text.ts"
 import { Press, Strip } from "../../widgets/strip.tsx"
 import { DraftContext, useDraft, dismissApplied } from "./draft.ts"
 
+interface Props {
+  readonly hasProblemList: boolean
+  readonly showsCommand?: boolean
+}
+
 /**
  * Shows the output of the last Apply. If an Apply is waiting because the simulation is paused, says so and offers a
  * Play button. Output that only repeats the list of problems above it is shown on request.
  */
-export function Result({ hasProblemList }: { readonly hasProblemList: boolean }): ReactNode {
+export function Result({ hasProblemList, showsCommand = true }: Props): ReactNode {
   const t = useText()
   const store = use(DraftContext)
   const applied = useDraft((state) => state.applied)
@@ -33,7 +38,7 @@ export function Result({ hasProblemList }: { readonly hasProblemList: boolean })
           {t(exit === 0 ? "editor>result>done" : "editor>result>failed")}
         </span>
         <code translate="no" className="min-w-0 flex-1 wrap-anywhere text-tiny text-muted">
-          {(!isRepeat || wantsOutput) && line}
+          {showsCommand && (!isRepeat || wantsOutput) && line}
         </code>
         {isRepeat && (
           <Press

@@ -1,4 +1,5 @@
 import { draft, type DraftStore } from "./draft.ts"
+import { findLines } from "./field-lines.ts"
 
 type Reveal = (line: number, column: number) => void
 
@@ -16,9 +17,11 @@ export function reveal(line: number, column: number, store = draft): void {
 }
 
 /**
- * Focuses the editor once it has rendered, with the cursor at the start. Does nothing on touch screens, where a
- * keyboard would cover the text.
+ * Focuses the editor once it has rendered, with the cursor at the start or at the draft's field. Does nothing on
+ * touch screens, where a keyboard would cover the text.
  */
 export function focusEditor(): void {
-  if (matchMedia("(pointer: fine)").matches) requestAnimationFrame(() => reveal(1, 1))
+  if (!matchMedia("(pointer: fine)").matches) return
+  const { text, at } = draft.getState()
+  void findLines(text, at).then((lines) => requestAnimationFrame(() => reveal(lines?.[0] ?? 1, 1)))
 }

@@ -7,9 +7,10 @@ import { FileInput } from "../../widgets/file-input.tsx"
 import { draft, useDraft, setDraftText, setFileTabs } from "./draft.ts"
 import { reportFileError } from "./files/write-file.ts"
 import { isEditable, megabytes, uploadLimits } from "./limits.ts"
+import { RestoreEdit } from "./objects/restore-edit.tsx"
 import { focusEditor } from "./reveal.ts"
 import { cancelTask, finishTask, saveTask, tabsWithTask } from "./task.ts"
-import { toggleVimKeys, useOffersVim, useVimKeys } from "./vim/preference.ts"
+import { setVimKeys, useOffersVim, useVimKeys } from "./vim/preference.ts"
 import { Button } from "../../widgets/button.tsx"
 import { PaneButtons } from "../../widgets/pane-bar.tsx"
 import { IconButton } from "../../widgets/icon-button.tsx"
@@ -63,6 +64,7 @@ export function TaskBar() {
         </output>
       )}
       <VimHint />
+      {!task.editor.file && <RestoreEdit key={task.id} opened={task.saved} />}
     </section>
   )
 }
@@ -73,7 +75,7 @@ function VimHint() {
   const hasVimKeys = useVimKeys()
   if (!useOffersVim()) return null
   const toggle = (): void => {
-    toggleVimKeys()
+    setVimKeys(!hasVimKeys)
     focusEditor()
   }
   return (

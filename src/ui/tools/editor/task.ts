@@ -7,6 +7,8 @@ import { baseName } from "../../../core/base/base-name.ts"
 import { scratchPath, withCopy } from "./files/copies.ts"
 import { resolvePath } from "./files/paths.ts"
 import { isTabShown } from "../../view-state/panes.ts"
+import { world } from "../../cluster/engine/world.ts"
+import { fieldToOpen, rememberEdit } from "./objects/kubectl-edits.ts"
 
 let latestId = 0
 
@@ -25,20 +27,24 @@ export function editText(
   const result = new Promise<string | null>((resolve) => (end = resolve))
   draft.getState().task?.interrupt()
   const wasOpen = isTabShown(settings.getState(), "editor")
+  const openedOn = world.getState().branch
   const done = (edited: string | null): void => {
     if (draft.getState().task?.done !== done) return
+    if (edited !== null && !editor.file) rememberEdit(text, edited, world.getState().branch)
     hideTask()
     if (!wasOpen) closePane("editor")
     end(edited)
   }
   const interrupt = (): void => {
-    if (draft.getState().task?.done === done) setFileTabs(tabsWithTask(draft.getState()))
+    if (draft.getState().task?.done !== done) return
+    setFileTabs(tabsWithTask(draft.getState()))
+    if (!editor.file) rememberEdit(text, draft.getState().text, openedOn)
     done(null)
   }
   // In Vim, a file's final newline ends the last line and does not start another.
   const shown = editor.program === "vim" ? text.replace(/\r?\n$/, "") : text
   const task: Task = { id: ++latestId, name, editor, saved: shown, wasWritten: false, write, done, interrupt }
-  showTask(task)
+  showTask(task, editor.file ? undefined : fieldToOpen(text))
   showTab("editor")
   focusEditor()
   return { text: result, close: interrupt }

@@ -2,10 +2,12 @@ import * as monaco from "monaco-editor/editor"
 // oxlint-disable-next-line import/default -- Vite generates the default export
 import EditorWorker from "monaco-editor/editor/editor.worker.js?worker"
 import { settings } from "../../../view-state/settings.ts"
-import { use, useEffect, useLayoutEffect, useRef } from "react"
+import { use, useEffect, useLayoutEffect, useRef, type ClipboardEvent } from "react"
 import { useText } from "../../../widgets/text.ts"
 import { DraftContext, useDraft, setDraftText, type Draft } from "../draft.ts"
 import { isJavaScript, isManifest } from "../draft-kind.ts"
+import { excerptPixels, tintClass, useFieldLines } from "../field-lines.ts"
+import { indentPaste, indentsPastes } from "../indent-paste.ts"
 import { isDockerfile } from "../files/paths.ts"
 import type { Mark } from "../marks.ts"
 import { onReveal } from "../reveal.ts"
@@ -53,6 +55,11 @@ export function MonacoEditor({ cursor, extension, fits = false }: Props) {
   const label = t("editor>label")
   const placeholder = t("editor>empty")
   const firstCursor = useRef(cursor)
+  const at = useDraft((state) => state.at)
+  const text = useDraft((state) => state.text)
+  const lines = useFieldLines(text, at)
+  const firstLine = lines?.[0]
+  const scrolledTo = useRef<Draft["at"]>(undefined)
 
   // A layout effect, so that the editor exists before the next key event arrives.
   useLayoutEffect(() => {
@@ -65,15 +72,15 @@ export function MonacoEditor({ cursor, extension, fits = false }: Props) {
         )
       : undefined
     const instance = open(box.current, label, placeholder)
-    const sync = (state: Draft): void => syncText(instance, ownModel ?? modelOf(state), state.text)
+    const sync = (state: Draft): void => syncText(instance, ownModel ?? modelOf(state), state)
     sync(store.getState())
     instance.onDidChangeModelContent(() => setDraftText(instance.getValue(), store))
-    if (fits) growWithText(instance, box.current)
+    if (fits) growWithText(instance, box.current, store.getState().at !== undefined)
     editor.current = instance
     if (firstCursor.current !== undefined) {
       instance.focus()
       const position = instance.getModel()?.getPositionAt(firstCursor.current)
-      if (position) instance.setPosition(position)
+      if (position) show(instance, position.lineNumber, position.column)
     }
     const stops = [
       onReveal((lineNumber, column) => show(instance, lineNumber, column), store),
@@ -92,7 +99,30 @@ export function MonacoEditor({ cursor, extension, fits = false }: Props) {
     if (model) monaco.editor.setModelMarkers(model, "orrery", marks.map(marker))
   }, [marks])
 
-  return <div ref={box} className="size-full" translate="no" data-testid="monaco" />
+  useEffect(() => {
+    if (!lines) return undefined
+    const range = new monaco.Range(lines[0], 1, lines[1], 1)
+    const tint = editor.current?.createDecorationsCollection([
+      { range, options: { isWholeLine: true, className: tintClass } },
+    ])
+    return () => tint?.clear()
+  }, [lines])
+
+  useEffect(() => {
+    const instance = editor.current
+    if (!instance || firstLine === undefined) return
+    // Nothing moves under someone who is typing here.
+    if (scrolledTo.current !== at || !instance.hasTextFocus()) openAt(instance, firstLine)
+    scrolledTo.current = at
+  }, [at, firstLine])
+
+  // Vim has its own rules for pasting.
+  const paste = (event: ClipboardEvent): void => {
+    if (editor.current?.hasTextFocus() && !extension && indentsPastes(store.getState()))
+      pasteIndented(editor.current, event)
+  }
+
+  return <div ref={box} onPasteCapture={paste} className="size-full" translate="no" data-testid="monaco" />
 }
 
 /**
@@ -166,15 +196,15 @@ function open(element: HTMLElement, ariaLabel: string, placeholder: string): mon
   })
 }
 
-function growWithText(editor: monaco.editor.IStandaloneCodeEditor, element: HTMLElement): void {
+function growWithText(editor: monaco.editor.IStandaloneCodeEditor, element: HTMLElement, isExcerpt: boolean): void {
   editor.updateOptions({
     folding: false,
     lineNumbersMinChars: 4,
     lineDecorationsWidth: 11,
-    scrollbar: { handleMouseWheel: false, verticalScrollbarSize: 0 },
+    scrollbar: isExcerpt ? { vertical: "visible" } : { handleMouseWheel: false, verticalScrollbarSize: 0 },
   })
   const resize = (): void => {
-    element.style.height = `${editor.getContentHeight()}px`
+    element.style.height = `${Math.min(editor.getContentHeight(), isExcerpt ? excerptPixels : Infinity)}px`
     editor.layout()
   }
   editor.onDidContentSizeChange(resize)
@@ -182,12 +212,38 @@ function growWithText(editor: monaco.editor.IStandaloneCodeEditor, element: HTML
 }
 
 /** Syncs external text (an example, an object to edit) into the editor as a single undoable edit. */
-function syncText(editor: monaco.editor.IStandaloneCodeEditor, model: monaco.editor.ITextModel, text: string): void {
+function syncText(
+  editor: monaco.editor.IStandaloneCodeEditor,
+  model: monaco.editor.ITextModel,
+  { text, at }: Draft,
+): void {
   if (editor.getModel() !== model) editor.setModel(model)
   if (model.getValue() === text) return
   model.pushEditOperations([], [{ range: model.getFullModelRange(), text }], () => null)
   editor.setPosition({ lineNumber: 1, column: 1 })
-  editor.setScrollTop(0)
+  if (!at) editor.setScrollTop(0)
+}
+
+/** Scrolls to a line, with one line of context. A cursor that the user has placed stays in view. */
+function openAt(editor: monaco.editor.IStandaloneCodeEditor, lineNumber: number): void {
+  editor.setScrollTop(editor.getTopForLineNumber(Math.max(1, lineNumber - 1)))
+  const cursorLine = editor.getPosition()?.lineNumber ?? 1
+  if (cursorLine === 1) editor.setPosition({ lineNumber, column: 1 })
+  else if (editor.hasTextFocus()) editor.revealLineInCenterIfOutsideViewport(cursorLine)
+}
+
+function pasteIndented(editor: monaco.editor.IStandaloneCodeEditor, event: ClipboardEvent): void {
+  const [model, selection] = [editor.getModel(), editor.getSelection()]
+  if (!model || !selection) return
+  const text = indentPaste(
+    event.clipboardData.getData("text/plain"),
+    model.getLineContent(selection.startLineNumber).slice(0, selection.startColumn - 1),
+    model.getLineContent(selection.endLineNumber).slice(selection.endColumn - 1),
+  )
+  if (text === undefined) return
+  event.preventDefault()
+  event.stopPropagation()
+  editor.trigger("keyboard", "paste", { text })
 }
 
 function show(editor: monaco.editor.IStandaloneCodeEditor, lineNumber: number, column: number): void {

@@ -1,0 +1,94 @@
+import { useEffect, type ReactNode } from "react"
+import { hashString } from "../../../../core/base/hash.ts"
+import type { ObjectEdit } from "../../../../worker/protocol/object-edit.ts"
+import { askObjectEdit } from "../../../cluster/engine/connection.ts"
+import type { CommandResult } from "../../../cluster/engine/pending-requests.ts"
+import { useText } from "../../../widgets/text.ts"
+import { applyDraft, applyText, runForEditor } from "../apply-draft.ts"
+import { excerptPixels } from "../field-lines.ts"
+import { InlineFrame, useOwnDraft } from "../inline-frame.tsx"
+import { useKeptText } from "../kept-text.ts"
+import { openEditsAt } from "./kubectl-edits.ts"
+import { useLiveManifest } from "./use-live-manifest.ts"
+import { readVersions, withVersion } from "./versions.ts"
+
+interface Props {
+  /** Tells this editor from the activity's others for the same object. */
+  readonly id: string
+  /** kubectl's arguments for the object. */
+  readonly target: string
+  readonly at: readonly string[]
+  /** YAML with fields of `at` that are shown even if they have their default. */
+  readonly changes: readonly string[]
+  /** Called when the learner enters or changes the text. */
+  readonly onEditing: () => void
+}
+
+const buttonRowPixels = 39
+
+/** Edits an object of the cluster. It follows the object until the learner types, and keeps their text until Reset. */
+export function ObjectEditor({ id, target, at, changes, onEditing }: Props): ReactNode {
+  const t = useText()
+  const key = `manifest/${hashString(`${id} ${target}`)}`
+  const live = useLiveManifest(target, at, changes)
+  const [kept, keep] = useKeptText(key)
+  const [versions, keepVersions] = useKeptText(`${key}/versions`)
+  const text = kept ?? live?.text
+  const store = useOwnDraft({ text: text ?? "", path: undefined, at }, (edited) => {
+    if (kept === undefined) keepVersions(JSON.stringify([text]))
+    keep(edited)
+    reportEditing()
+  })
+  useEffect(() => openEditsAt(live?.text ?? "", at), [live, at])
+
+  function reportEditing(): void {
+    if (!store.getState().applying) onEditing()
+  }
+  const apply = (): void =>
+    void applyDraft(store, (edited) => {
+      const earlier = kept === undefined ? [] : readVersions(versions)
+      if (kept !== undefined) keepVersions(JSON.stringify(withVersion(earlier, edited)))
+      return send(target, { text: edited, earlier })
+    })
+
+  if (!live && text === undefined)
+    return (
+      <div
+        aria-busy
+        className="rounded-lg border border-line bg-canvas"
+        style={{ height: excerptPixels + buttonRowPixels }}
+      />
+    )
+  return (
+    <>
+      {text !== undefined && (
+        <InlineFrame
+          store={store}
+          textKey={key}
+          isEdited={kept !== undefined}
+          isObject
+          onApply={apply}
+          onSave={apply}
+          onFocusText={reportEditing}
+        >
+          <code translate="no" className="min-w-0 text-small wrap-anywhere text-muted">
+            {target}
+          </code>
+        </InlineFrame>
+      )}
+      {live && live.text === undefined && (
+        <output className="text-body text-muted" data-testid="object-missing">
+          {t(text === undefined ? "editor>object>missing" : "editor>object>deleted", { target })}
+        </output>
+      )}
+    </>
+  )
+}
+
+/** Patches the object, or creates it if it does not exist. */
+async function send(target: string, edit: ObjectEdit): Promise<CommandResult | undefined> {
+  const answer = await askObjectEdit({ wants: "command", target, edit })
+  if (!answer) return undefined
+  if (answer.problem !== undefined) return { line: "", stdout: "", stderr: answer.problem, documents: [], exit: 1 }
+  return answer.text === undefined ? applyText(edit.text) : runForEditor(answer.text)
+}

@@ -1,0 +1,1 @@
+export { answerObjectEdit } from "./object-edit.ts"
