@@ -37,7 +37,7 @@ test("vi is Vim: it reads ~/.vimrc, writes, refuses to lose changes and returns 
   await terminal.run("tr ' \\n' '_/' < notes")
   await terminal.expectText("______two/___three!/")
 
-  await edit("kubectl edit namespace default")
+  await edit("KUBE_EDITOR=vim kubectl edit namespace default")
   await keys(page, ":set paste<Enter>:set nopaste<Enter>/labels:<Enter>A<Enter>  team: shop<Escape>:wq<Enter>")
   await terminal.waitForOutput(/namespace\/default edited/)
 })

@@ -6,6 +6,7 @@ import type { Action } from "../../src/teaching/lessons/check/actions.ts"
 import type { ExperimentStep, Lesson, Prediction } from "../../src/teaching/lessons/contract.ts"
 import type { Progress } from "../../src/teaching/lessons/progress.ts"
 import { flushFocusChanges, press } from "../support/keyboard.ts"
+import { makeChange } from "../support/object-editor.ts"
 import { chooseAction, pressIfOffered } from "../support/page.ts"
 import { timeout } from "../support/timeout.ts"
 import { observeClock, readClock } from "./clock.ts"
@@ -15,7 +16,7 @@ export const selectors = {
   lesson: "[data-region=task]",
   taskStatement: "[data-task] :is(p, li > button)",
   taskControl: "[data-task-actions] :is(button, a, output:not(:empty)), [data-testid=standing], [data-testid=outcome]",
-  code: "pre, code, textarea, .view-line > span",
+  code: "pre:not([data-testid=excerpt]), code, textarea, .view-line > span",
   stage: "[data-region=stage]",
   site: "[data-testid=browser]",
   diagram: "[data-testid=diagram-view]",
@@ -28,7 +29,7 @@ export const selectors = {
   control: "button, a[href], input, select, textarea, summary, [role=button], [role=tab], [role=slider]",
 }
 
-const codeBlock = "[data-testid=manifest], div:has(> pre):not([data-testid=manifest] *)"
+const codeBlock = "[data-testid=manifest], div:has(> pre):not([data-testid=manifest] *, [data-testid=object-editor] *)"
 
 export class Controls {
   readonly #page: Page
@@ -117,6 +118,21 @@ export class Controls {
       save: block.getByLabel("Saved"),
     }[use]
     await this.#runUntil("the command ends", async () => (await end.count()) > 0)
+  }
+
+  /** Makes the change that a step's code block shows in the task's editor, and applies it. */
+  async applyChange(step: number, index: number): Promise<void> {
+    await this.#expand(step)
+    const task = this.#lesson.steps[step]
+    const editor = this.#step(step).getByTestId("object-editor")
+    const change = await this.#step(step).locator(codeBlock).nth(index).locator("pre").textContent()
+    await this.#runUntil("the object exists", () => editor.isVisible())
+    await makeChange(editor, (task?.type === "check" && task.edit?.at) || [], change ?? "")
+    await editor.getByTestId("apply").click()
+    await flushFocusChanges(this.#page)
+    // The editor goes when the task passes.
+    const withoutResult = editor.filter({ hasNot: this.#page.getByTestId("result") })
+    await this.#runUntil("the change is applied", async () => (await withoutResult.count()) === 0)
   }
 
   async now(): Promise<number> {

@@ -80,13 +80,15 @@ export class Player {
       if (!use) continue
       // After a rewind, the time of the previous block is in the future.
       if (this.#nextCodeAt <= (await this.#controls.now()) + readingTime) await this.#controls.runTo(this.#nextCodeAt)
-      await this.#controls.useCode(this.#position, index, use)
+      if (use === "change") await this.#controls.applyChange(this.#position, index)
+      else await this.#controls.useCode(this.#position, index, use)
       this.#usedTerminal ||= use === "run"
       this.#nextCodeAt = (await this.#controls.now()) + readingTime
     }
   }
 
-  #useOf(block: CodeBlock): "run" | "apply" | "save" | undefined {
+  #useOf(block: CodeBlock): "run" | "apply" | "save" | "change" | undefined {
+    if (block.isChange) return block.expects === "example" ? undefined : "change"
     if (block.language === "console") return "run"
     const last = shownCommands(this.#lesson, { type: "words", blocks: [block] }, new Map()).at(-1)
     if (last?.line.includes("kubectl ") && block.expects !== "example") return "apply"

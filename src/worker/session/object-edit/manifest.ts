@@ -1,4 +1,4 @@
-import { stringify } from "yaml"
+import { Document } from "yaml"
 import { equalJson, isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { fieldAt } from "../../../core/base/json-path.ts"
 import { manifestStyle, portable } from "../../../core/base/portable-object.ts"
@@ -26,7 +26,10 @@ const rankOf = (key: unknown): number =>
 export function manifestOf(live: JsonObject, at: readonly string[], changes: readonly JsonObject[]): string {
   const named = [{}, ...changes].map((fields) => at.reduceRight<Json>((inner, key) => ({ [key]: inner }), fields))
   const shown = named.reduce<Json>((result, fields) => withNamed(result, live, fields), portable(live, usualValues))
-  return stringify(shown, { ...manifestStyle, sortMapEntries: (a, b) => rankOf(a.key) - rankOf(b.key) })
+  const manifest = new Document(shown, { ...manifestStyle, sortMapEntries: (a, b) => rankOf(a.key) - rankOf(b.key) })
+  // Fields can be added under `resources:`, but not under `resources: {}`.
+  if (equalJson(fieldAt(shown, at), {})) manifest.setIn(at, null)
+  return manifest.toString({ ...manifestStyle, nullStr: "" })
 }
 
 /** Puts back the fields of `live` that `named` has. */

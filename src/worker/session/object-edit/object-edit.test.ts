@@ -1,3 +1,4 @@
+// @slow
 import { beforeEach, expect, test } from "vitest"
 import { LaptopScript } from "../../../dev/testing/laptop-script.ts"
 import type { ObjectEditAnswer, ObjectEditQuery } from "../../protocol/object-edit.ts"
@@ -54,6 +55,12 @@ test("shows the defaults that the task names", () => {
   const container = show(web, "spec.template.spec.containers.0".split("."), "imagePullPolicy: Never\nresources: {a: 1}")
   expect(container).toContain("imagePullPolicy: IfNotPresent")
   expect(container).not.toContain("resources")
+})
+
+test("opens an empty mapping so that fields can be added under it", () => {
+  const before = show(web, "spec.template.spec.containers.0.resources".split("."))
+  expect(apply(before, [before])).toContain("no change")
+  expect(apply(`${before}          limits: {cpu: 1}\n`, [before])).toContain("patched\n")
 })
 
 test("removes a field, keeps what others changed meanwhile, and can undo an applied change", () => {
