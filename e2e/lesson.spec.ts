@@ -52,11 +52,15 @@ test("a lesson by keyboard: open it, predict, run, read the measured explanation
   await expect(await reachInStep(page.getByTestId("guess"))).toBeEnabled()
 })
 
-test("a missed goal is explained, and a timed goal pauses while the learner edits", async ({ page }) => {
+test("a timed goal shows no failure on arrival, counts down to its fault, and pauses while the learner edits", async ({
+  page,
+}) => {
   await page.goto("/?lesson=silent-node")
   for (let step = 0; step < 4; step++) await skipStep(page)
-  await expect(await reachInStep(page.getByTestId("why-not"))).toContainText("A Pod is still bound")
+  await expect(await reachInStep(page.getByTestId("standing"))).toHaveText("Rewind to begin this task")
+  await expect(page.getByTestId("why-not")).toBeHidden()
   await page.getByTestId("try-again").click()
+  await expect(page.getByTestId("standing").getByRole("timer")).toBeVisible()
   await expect(page.getByTestId("history")).toBeVisible()
   const terminal = await new Terminal(page).open()
   await terminal.expectPrompt()

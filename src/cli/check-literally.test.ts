@@ -7,6 +7,7 @@ import { checkLesson, type CheckOptions } from "./check-lesson.ts"
 
 const code = (line: string) => `~~~console\n${line}\n~~~\n`
 const task = (text: string) => `::mark{#start}\n:::check{goal="labelled"}\n${text}:::\n`
+const requirement = (text: string) => task(text).replace("check{", 'requirement{title="Label" ')
 const create = code("kubectl create configmap a")
 const label = code("kubectl label configmap a done=yes")
 const link = "You can [rewind](#start).\n"
@@ -71,13 +72,14 @@ test("a link to before what the task needs is reported", () => {
 })
 
 test.each([
-  ["nothing", "", "Gone.", "", 1],
-  ["a link", link, "Gone.", "", 0],
-  ["a restart", "", "Gone. Restart this step.", "", 0],
-  ["a repair", "", "Gone. Create it.", "$ kubectl create configmap a", 0],
+  ["a button", task(label), "Gone.", "", 0],
+  ["nothing", requirement(label), "Gone.", "", 1],
+  ["a link", requirement(link + label), "Gone.", "", 0],
+  ["a restart", requirement(label), "Gone. Restart this step.", "", 0],
+  ["a repair", requirement(label), "Gone. Create it.", "repair\n$ kubectl create configmap a", 0],
 ])("a destructive mistake, when the lesson offers %s", (_, text, feedback, repair, exit) => {
   const result = check({
-    "lesson.md": lesson(task(text + label), feedback),
+    "lesson.md": lesson(text, feedback),
     "scenario.yaml": setup,
     "wrong-delete.txt": `run 5s\n$ kubectl delete configmap a\nexpect-message Gone\n${repair}`,
   })
@@ -86,5 +88,5 @@ test.each([
 
 test("after a mistake, the coach's correction is used", () => {
   const mistake = "$ kubectl create configmap a\n$ kubectl label configmap a done=no\nexpect-message Not yet"
-  expect(check({ "lesson.md": lesson(task(create + label)), "wrong-value.txt": mistake })).toEqual(clean)
+  expect(check({ "lesson.md": lesson(requirement(create + label)), "wrong-value.txt": mistake })).toEqual(clean)
 })

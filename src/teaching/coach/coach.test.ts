@@ -102,6 +102,11 @@ test.each([
   ["kubectl label pod client run=a", "kubectl label pod client run=a --overwrite"],
   ["kubectl label pod client a:b", "kubectl label pod client a=b"],
   ["kubectl create cm a b=c", "kubectl create cm a --from-literal=b=c"],
+  [
+    "kubectl set image deploy/web orrery.dev/shop/web:3.0",
+    "kubectl set image deploy/web nginx=orrery.dev/shop/web:3.0",
+  ],
+  ["kubectl set image deploy web nginx:1.28", "kubectl set image deploy web nginx=nginx:1.28"],
   ["kubectl set image deploy/web web=nginx:1.28", "kubectl set image deploy/web nginx=nginx:1.28"],
   ["kubectl diff web.yaml", "kubectl diff -f web.yaml"],
   ["kubectl get -f wbe.yaml", "kubectl get -f web.yaml"],

@@ -3,7 +3,7 @@ import type { Micros } from "../../core/base/time.ts"
 import type { ScenarioRunView } from "../../world/scenarios/view.ts"
 import type { Lesson, Step } from "./contract.ts"
 import { inlinesIn } from "./expressions.ts"
-import { goalsAt, groupAt, waits } from "./lesson-state.ts"
+import { goalsAt, groupAt, isRequirement, waits } from "./lesson-state.ts"
 
 type Steps = Pick<Lesson, "steps">
 type Run = Pick<ScenarioRunView, "marks" | "goals">
@@ -64,3 +64,6 @@ export function restartMark(lesson: Steps, run: Run | undefined, index: number):
 /** Where "Rewind and retry" leads after a task has failed. */
 export const retryMark = (lesson: Steps, run: Run | undefined, index: number): string | undefined =>
   faultMark(lesson, run, index) ?? lesson.steps.slice(0, index).findLast((step) => step.type === "mark")?.id
+
+/** Whether the feedback on a failed attempt offers "Restart this step". In a checklist, that would undo too much. */
+export const offersRestart = (step: Step | undefined): boolean => step?.type === "check" && !isRequirement(step)

@@ -46,6 +46,8 @@ export interface GoalQuestion {
   readonly given?: readonly string[]
   /** Whether a lesson's direction hides causes in drawings. Default: what the scenario's direction says. */
   readonly withoutCauses?: boolean | undefined
+  /** Asks only for the `trial` of a goal that has passed. */
+  readonly wantsTrial?: true
 }
 
 export interface GoalDiagnosis {
@@ -61,7 +63,7 @@ export interface GoalReport extends GoalDiagnosis {
   readonly stage: "unattempted" | "checking" | "settling" | "settled"
   /** The author's message, if the goal's own is from before the attempt. */
   readonly why?: string
-  /** What happened in the copy in which the goal's test failed. */
+  /** What happened in the copy in which the goal's test ran. */
   readonly trial?: ClusterHistory
 }
 

@@ -1,6 +1,6 @@
 import type { Json } from "../../core/base/json.ts"
 import type { Direction } from "./direction.ts"
-import { plus, type Micros } from "../../core/base/time.ts"
+import { plus, seconds, type Micros } from "../../core/base/time.ts"
 import { viewDiagnosis, type DiagnosisView } from "./diagnosis-view.ts"
 import type { RunnerState } from "./run-state.ts"
 import { isDecided, initialGoalState, type GoalState } from "./goals.ts"
@@ -98,6 +98,8 @@ export type GoalView = Pick<Goal, "name" | "title" | "stage" | "mode" | "text" |
   readonly awaitsMitigation?: boolean
   /** Set in a lesson, if the goal opens at a step of the timeline. */
   readonly cue?: GoalCue
+  /** Whether it has passed a test that did something to its copy of the cluster. */
+  readonly hasTrial?: true
   readonly remarks?: GoalState["remarks"]
 }
 
@@ -272,7 +274,7 @@ function viewOf(
 
 function viewGoal(
   { goals, tests }: RunState,
-  { name, title, stage, mode, text, within, stable, points }: Goal,
+  { name, title, stage, mode, text, within, stable, points, test }: Goal,
   cue: GoalCue | undefined,
 ): GoalView {
   const { state, openedAt, holdsSince: since, decidedAt, why, evidence, remarks } = goals.get(name) ?? initialGoalState
@@ -283,6 +285,7 @@ function viewGoal(
     ...(title && { title }),
     ...(stage && { stage }),
     ...(cue && { cue }),
+    ...(state === "passed" && isWorthWatching(test, tests.get(name)?.result?.duration) && { hasTrial: true }),
     mode,
     text,
     within,
@@ -297,6 +300,12 @@ function viewGoal(
     remarks,
   }
 }
+
+/** A shorter test only reads the cluster. */
+const trialMin = seconds(3)
+
+const isWorthWatching = (test: Goal["test"] = [], duration = 0): boolean =>
+  duration >= trialMin && test.some(({ type }) => ["fault", "traffic", "survives", "run"].includes(type))
 
 /** The view of a step; empty if it has not run yet. */
 function viewStep({ steps }: RunState, { name, title, action }: TimelineStep): readonly StepView[] {

@@ -40,6 +40,7 @@ import { readsKeyboard } from "./reads-keyboard.ts"
 import { replacedPod } from "./replaced-pod.ts"
 import { rewound } from "./rewound.ts"
 import { selectsNothing } from "./selects-nothing.ts"
+import { setImageUsage } from "./set-image-usage.ts"
 import { shortenedName } from "./shortened-name.ts"
 import { silentConnection } from "./silent-connection.ts"
 import { singularPath } from "./singular-path.ts"
@@ -137,7 +138,13 @@ export const aboutTheCluster: readonly Rule[] = [
 ]
 
 /** Last, the advice that a rule about the cluster could have made more specific. */
-export const lastResorts: readonly CommandRule[] = [misspeltType, missingRepository, toolUsage, missingArgument]
+export const lastResorts: readonly CommandRule[] = [
+  setImageUsage,
+  misspeltType,
+  missingRepository,
+  toolUsage,
+  missingArgument,
+]
 
 /** Some seconds after a command of the learner's own has ended. */
 export const aboutEffects: readonly Rule[] = [misspeltImage, selectsNothing, stuckPod, replacedPod, pausedClock]

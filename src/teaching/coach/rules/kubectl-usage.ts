@@ -61,12 +61,8 @@ const usages: readonly Usage[] = [
     correct: (line) => withFlags(line, "--port="),
   },
   {
-    error: /no need to specify a resource type|at least one image update/,
-    line: /\bset image\b/,
-    say: "`kubectl set image` takes `CONTAINER=IMAGE`: the container's name, then the new image.",
-  },
-  {
     error: /no need to specify a resource type/,
+    line: /^(?![^]*\bset image\b)/,
     say: "Name an object either as `TYPE NAME` or as `TYPE/NAME`, not both.",
     correct: (line) => line.replace(/\s[a-z]+(?=\s+[a-z.]+\/)(?<!\b(get|describe|delete|edit))/, ""),
   },

@@ -10,6 +10,7 @@ export type Action = { readonly line: number; readonly text: string } & (
   | { readonly type: "follow"; readonly until: string | undefined }
   | { readonly type: "wait" }
   | { readonly type: "attack" }
+  | { readonly type: "repair" }
   | { readonly type: "apply"; readonly manifest: string }
   | { readonly type: "answer"; readonly id: string; readonly choice: string }
   | { readonly type: "run"; readonly time: Micros }
@@ -51,6 +52,7 @@ const parsers: Readonly<Record<string, ActionParser>> = {
   },
   wait: (rest) => (rest === "" ? { type: "wait" } : { error: "takes no arguments; to wait for a time, write run 30s" }),
   attack: (rest) => (rest === "" ? { type: "attack" } : { error: "takes no arguments" }),
+  repair: (rest) => (rest === "" ? { type: "repair" } : { error: "takes no arguments" }),
   answer: (rest) => {
     const [id = "", choice = ""] = rest.split(/\s+/)
     return choice === "" ? needs("a prediction and an answer") : { type: "answer", id, choice }
@@ -85,6 +87,14 @@ const parsers: Readonly<Record<string, ActionParser>> = {
       },
     ]),
   ),
+}
+
+/** The lines of an attempt before and after `repair`. Only the literal learner plays the latter. */
+export function splitAtRepair(
+  actions: readonly Action[],
+): readonly [attempt: readonly Action[], repair: readonly Action[]] {
+  const index = actions.findIndex(({ type }) => type === "repair")
+  return index < 0 ? [actions, []] : [actions.slice(0, index), actions.slice(index + 1)]
 }
 
 /** Parses a learner script into actions and problems. Empty lines and lines that begin with # are skipped. */

@@ -3,7 +3,7 @@ import { minutes, type Micros } from "../../../core/base/time.ts"
 import { boot, type HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
 import { readTopology } from "../../../world/cluster/topology.ts"
 import type { Files, Lesson, Problem } from "../contract.ts"
-import { readActions, type Action } from "./actions.ts"
+import { readActions, splitAtRepair, type Action } from "./actions.ts"
 import { CheckFailure, orFailure } from "./failure.ts"
 import { Learner } from "./learner.ts"
 import type { Observer } from "./observer.ts"
@@ -77,7 +77,8 @@ function run(lesson: Lesson, cluster: HeadlessCluster, attempt: Attempt, observe
   const onCommand = isSolution(attempt) ? observer.onCommand : undefined
   const habits = { ...attempt, isIdle: attempt.actions.length === 0 }
   const learner = Learner.begin(lesson, cluster, habits, { ...observer, onCommand })
-  for (const action of attempt.actions) perform(learner, action)
+  const actions = isSolution(attempt) ? attempt.actions : splitAtRepair(attempt.actions)[0]
+  for (const action of actions) perform(learner, action)
   if (isSolution(attempt)) learner.wait(solutionTimeout)
   // Waiting cannot complete the lesson after a mistake in an earlier task.
   else if (attempt.file === "" || learner.isAtLastTask) learner.wait()

@@ -3,6 +3,7 @@ import { codeOf } from "../code-blocks.ts"
 import type { Lesson, Step } from "../contract.ts"
 import { goalsAt, goalsIn, groupAt } from "../lesson-state.ts"
 import { linkedMarks, ownMarks } from "../rewind.ts"
+import { splitAtRepair, type Action } from "./actions.ts"
 import { inStartingCluster, isSolution, type Attempt } from "./attempts.ts"
 import { orFailure } from "./failure.ts"
 import { Learner } from "./learner.ts"
@@ -56,9 +57,12 @@ export function findTraps(lesson: Lesson, attempts: readonly Attempt[], options:
       ...[...arrivals.values()].flatMap((learner) => tryLinks(learner, { ownActions }, log)),
       ...mistakes.flatMap((mistake) => {
         log?.(`--- solving after ${mistake.file}`)
-        const learner = orFailure(() => makeMistake(start, arrivals, mistake))
-        if (typeof learner === "string") return [{ position: undefined, message: `${mistake.file}: ${learner}` }]
-        return solveAfter(learner, mistake.file, { ownActions, coach })
+        const { file } = mistake
+        const [wrong, repair] = splitAtRepair(mistake.actions)
+        const found = orFailure(() =>
+          solveAfter(makeMistake(start, arrivals, wrong), file, repair, { ownActions, coach }),
+        )
+        return typeof found === "string" ? [{ position: undefined, message: `${file}: ${found}` }] : found
       }),
     ]
   })
@@ -117,7 +121,7 @@ function tryLinks(arrived: Learner, approach: Approach, log: Observer["log"]): r
 }
 
 /** A mistake that begins with `follow until` starts from a copy of the learner who has already got there. */
-function makeMistake(start: Learner, arrivals: ReadonlyMap<number, Learner>, { actions }: Attempt): Learner {
+function makeMistake(start: Learner, arrivals: ReadonlyMap<number, Learner>, actions: readonly Action[]): Learner {
   const play = (from: Learner, skipped: number): Learner => {
     const learner = from.fork({ actions })
     for (const action of actions.slice(skipped)) perform(learner, action)
@@ -132,15 +136,15 @@ function makeMistake(start: Learner, arrivals: ReadonlyMap<number, Learner>, { a
   return resumed instanceof Learner ? resumed : play(start, 0)
 }
 
-function solveAfter(learner: Learner, file: string, approach: Approach): readonly Trap[] {
-  if (learner.goals.length === 0) return []
-  const { wayBack, ...outcome } = recover(learner, approach)
+function solveAfter(learner: Learner, file: string, repair: readonly Action[], approach: Approach): readonly Trap[] {
+  const { position, goals } = learner
+  if (goals.length === 0) return []
+  const { wayBack, ...outcome } = recover(learner, repair, approach)
   const who = `after ${file}${wayBack === undefined ? "" : ` and ${wayBack}`}, a learner`
-  const remedy = `Add a rewind link to the task, say "Restart this step" in the feedback, or end ${file} with the commands that the feedback advises.`
+  const remedy = `End ${file} with the line "repair" and the commands that the feedback advises, or offer a rewind.`
   if (!outcome.passed) return [stuck(who, learner, outcome, wayBack === undefined ? remedy : "")]
   // Going back leaves nothing of the mistake that could break a later task.
   if (wayBack !== undefined) return []
-  const failure = orFailure(() => learner.leaveStep())
-  if (typeof failure === "string") return [{ position: learner.position, message: `${who} cannot go on: ${failure}` }]
+  if (learner.position === position) learner.leaveStep()
   return takeRest(learner, { ...approach, who, runsText: true, isStrict: false })
 }

@@ -65,6 +65,8 @@ export function tryAction(learner: Learner, action: Action): string {
           : { type: `process/${action.action}`, process }) as HostInput,
       )
     }
+    case "repair":
+      return "can stand only once, in a wrong-*.txt"
     case "fault":
       return startFault(learner, action.fault)
     case "expect":

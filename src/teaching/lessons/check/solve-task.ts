@@ -1,5 +1,5 @@
 // How the literal learner does one task.
-import { minutes } from "../../../core/base/time.ts"
+import { minutes, type Micros } from "../../../core/base/time.ts"
 import { groupAt } from "../lesson-state.ts"
 import type { Action } from "./actions.ts"
 import type { Learner } from "./learner.ts"
@@ -39,7 +39,7 @@ export const runSteps = (learner: Learner, positions: readonly number[], coach?:
     .filter((problem) => problem !== "")
 
 /** Runs the commands of the open task and its hints. The solution stands in for what the task says only in words. */
-export function solveTask(learner: Learner, { ownActions, coach }: Approach): Outcome {
+export function solveTask(learner: Learner, { ownActions, coach }: Approach, timeout?: Micros): Outcome {
   const position = learner.position ?? -1
   const own = ownActions.get(position) ?? []
   const act = (): void => {
@@ -53,5 +53,5 @@ export function solveTask(learner: Learner, { ownActions, coach }: Approach): Ou
   const problems = runSteps(learner, group, coach)
   const canWait = learner.step?.type === "check" && group.some((each) => learner.commandsAt(each).length > 0)
   if (isAlternative && !(canWait && learner.awaitGoal(minutes(1)))) act()
-  return { passed: learner.awaitGoal(), problems }
+  return { passed: learner.awaitGoal(timeout), problems }
 }

@@ -2,12 +2,15 @@ import { Flag, RotateCcw } from "lucide-react"
 import { useState, type ReactNode } from "react"
 import type { GoalReport, ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import type { Lesson, Step } from "../../../teaching/lessons/contract.ts"
+import { retryMark } from "../../../teaching/lessons/rewind.ts"
 import { follow } from "../../cluster/engine/connection.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { emitHostEvent } from "../../platform/host-events.ts"
 import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
 import { Card } from "../../widgets/card.tsx"
+import { Countdown } from "./countdown.tsx"
+import { PassedTrial } from "./passed-trial.tsx"
 import { Blocks, type Values } from "./words.tsx"
 import { Button } from "../../widgets/button.tsx"
 import { useSuggestedAction } from "../../stage/diagram/suggested-action.ts"
@@ -41,7 +44,7 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
   const isOneClick = useSuggestedAction() !== undefined && goal?.holdsSince === undefined
   const isSlowMotion = useWorld(({ following, playing }) => following.on && playing)
   const failed = goal?.state === "failed"
-  const mark = lesson.steps.slice(0, step).findLast((each) => each.type === "mark")?.id
+  const mark = useWorld(({ scenarioRun }) => (failed ? retryMark(lesson, scenarioRun, step) : undefined))
   const ask = (): void => {
     if (isSlowMotion) follow(false)
     setShowsReason(true)
@@ -55,6 +58,7 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
       </div>
       <Hints hints={check.hints} opened={hints} values={values} />
       {skipped && <p className="text-body text-muted">{t("lesson>run>passed")}</p>}
+      {!waits && goal?.hasTrial && <PassedTrial key={goal.decidedAt} goal={check.goal} />}
       {/* In slow motion, the reason is from before the learner's change: goals are evaluated on the cluster's clock. */}
       {waits && (
         <TaskFeedback
@@ -80,7 +84,7 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
                 onClick={() => rewind(mark)}
                 data-testid="try-again"
               >
-                {t("lesson>check>back")}
+                {t(stage === "settled" ? "lesson>check>back" : "lesson>check>rewind")}
               </Button>
             )}
             {!failed && !isOneClick && (
@@ -105,7 +109,7 @@ interface StatusProps {
 
 /** The goal's status, updated with the cluster's clock. */
 function GoalStatus({ goal, isSlowMotion, stage }: StatusProps): ReactNode {
-  const { state, openedAt, holdsSince, decidedAt, within, stable } = goal
+  const { state, openedAt, holdsSince, decidedAt, within, stable, cue } = goal
   const t = useText()
   const now = useWorld((world) => Math.floor(world.now / 1_000_000) * 1_000_000)
   const text = (): string => {
@@ -113,7 +117,7 @@ function GoalStatus({ goal, isSlowMotion, stage }: StatusProps): ReactNode {
       return within === undefined
         ? t("lesson>done")
         : t("lesson>check>passed", { time: spanText(t, (holdsSince ?? decidedAt ?? 0) - (openedAt ?? 0)) })
-    if (state === "failed") return t("lesson>check>failed")
+    if (state === "failed") return t(stage === "settled" ? "lesson>check>failed" : "lesson>check>unattempted")
     if (isSlowMotion) return t("lesson>check>slowMotion")
     if (openedAt === undefined) return t(within === undefined ? "lesson>check>open" : "lesson>check>waits")
     const left =
@@ -128,7 +132,7 @@ function GoalStatus({ goal, isSlowMotion, stage }: StatusProps): ReactNode {
   }
   return (
     <span className="tabular-nums" data-testid="standing" data-state={state}>
-      {text()}
+      {state === "waiting" && cue?.dueAt !== undefined ? <Countdown dueAt={cue.dueAt} title={cue.title} /> : text()}
     </span>
   )
 }

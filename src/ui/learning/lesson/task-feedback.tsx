@@ -1,7 +1,9 @@
+import { Undo2 } from "lucide-react"
 import { useEffect, useState, type ReactNode } from "react"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
 import { filledIn, inlinesIn } from "../../../teaching/lessons/expressions.ts"
 import { goalsIn, groupAt, type LessonState } from "../../../teaching/lessons/lesson-state.ts"
+import { offersRestart } from "../../../teaching/lessons/rewind.ts"
 import type { GoalQuestion, GoalReport } from "../../../worker/protocol/scenario.ts"
 import { useProgress } from "../course/progress.ts"
 import { onInput } from "../../cluster/engine/connection.ts"
@@ -11,6 +13,9 @@ import { useText } from "../../widgets/text.ts"
 import { FeedbackText } from "../../tools/why/goal-feedback.tsx"
 import { useGoalReport } from "../../tools/why/use-goal-report.ts"
 import { useDirection } from "../../stage/diagram/direction.ts"
+import { Button } from "../../widgets/button.tsx"
+import { Countdown } from "./countdown.tsx"
+import { restartStep } from "./runner/step-actions.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -30,20 +35,42 @@ export function TaskFeedback({ lesson, step, goal: name, isAsked, onStage }: Pro
   const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find((each) => each.name === name))
   const values = useProgress(({ journeys }) => journeys[lesson.id]?.walk.values)
   const isPast = useWorld(inHistory)
-  const { state = "waiting", why = "", holdsSince } = goal ?? {}
+  const { state = "waiting", why = "", holdsSince, cue } = goal ?? {}
   const isUnmet = state === "failed" || (state === "open" && holdsSince === undefined)
   const isNeeded = isUnmet && (isAsked || state === "failed" || (hasActed && !isPast))
   const withoutCauses = useDirection(({ display }) => !display.showsCauses)
   const report = useGoalReport({ ...questionAt(lesson, step, name, values), withoutCauses }, isNeeded)
   const stage = report?.stage
   useEffect(() => onStage?.(stage), [onStage, stage])
+  if (state === "waiting" && cue?.dueAt !== undefined)
+    return (
+      isAsked && (
+        <Note>
+          <Countdown dueAt={cue.dueAt} title={cue.title} />. {t("lesson>check>beforeCue")}
+        </Note>
+      )
+    )
   if (state === "waiting") return isAsked && <Note>{t(isPast ? "lesson>check>rewound" : "lesson>check>early")}</Note>
+  if (state === "failed" && stage !== "settled") return null
+  const hasTried = stage === "settled" || (stage === "unattempted" && hasActed)
   const hasNews = report?.stage === "settled" && (why !== "" || report.text !== "" || report.causes.length > 0)
   if (!isUnmet || !(isAsked || hasNews)) return null
   return (
     // The note grows when the attempt has settled, and is then scrolled into view again.
     <Note key={String(hasNews)}>
       <FeedbackText why={why} report={report} otherwise={t("lesson>check>whyUnknown")} />
+      {state === "open" && hasTried && offersRestart(lesson.steps[step]) && (
+        <Button
+          icon={Undo2}
+          disappears
+          className="mt-1"
+          title={t("course>restartStepHint")}
+          onClick={() => restartStep(lesson)}
+          data-testid="feedback-restart"
+        >
+          {t("course>restartStep")}
+        </Button>
+      )}
     </Note>
   )
 }

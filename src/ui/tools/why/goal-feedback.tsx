@@ -72,7 +72,12 @@ export function FeedbackText({
         </button>
       )}
       {isFolded && isOpen && evidence}
-      {report?.trial && <RunHistory title={t("why>goal>trial")} history={report.trial} />}
+      {report?.trial && <TrialHistory trial={report.trial} />}
     </div>
   )
+}
+
+export function TrialHistory({ trial }: Required<Pick<GoalReport, "trial">>): ReactNode {
+  const t = useText()
+  return <RunHistory title={t("why>goal>trial")} history={trial} />
 }

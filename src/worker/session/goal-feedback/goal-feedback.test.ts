@@ -5,7 +5,7 @@ import { seconds } from "../../../core/base/time.ts"
 import { application, web } from "../../../dev/testing/argocd.ts"
 import { FakePage } from "../../fixtures/page.ts"
 import type { WorkerRequest } from "../../protocol/protocol.ts"
-import type { GoalReport } from "../../protocol/scenario.ts"
+import type { GoalQuestion, GoalReport } from "../../protocol/scenario.ts"
 
 const broken: JsonObject = {
   timeline: [{ name: "deploy", at: "0s", do: { kubectl: "create deployment web --image=nginx:typo" } }],
@@ -125,4 +125,48 @@ test("a failed test's history hides causes as the scenario says, unless a lesson
     await page.advance()
     expect(JSON.stringify(page.last("diagnosed")?.trial).includes('"detail"')).toBe(!withoutCauses)
   }
+})
+
+async function ask(page: FakePage, question: Partial<GoalQuestion>): Promise<GoalReport | undefined> {
+  page.send({ type: "diagnose", id: 2, goal: "goal", ...question })
+  await page.advance()
+  return page.last("diagnosed")
+}
+
+const mark: WorkerRequest = { type: "play", input: { type: "play/mark", name: "before" } }
+const freezing = (reveal: string): JsonObject => ({
+  lesson: "demo",
+  marks: ["before"],
+  timeline: [
+    { name: "deploy", at: "0s", do: { kubectl: "create deployment web --image=nginx:1.27" } },
+    {
+      name: "freeze",
+      when: "since('before') > duration('10s')",
+      fault: { kind: "KernelHang", target: { names: ["node-1"] } },
+      reveal,
+    },
+  ],
+  goals: [{ name: "goal", since: "freeze", within: "70s", expect: "deployment('web').ready == 1" }],
+})
+
+test("a lesson's task shows no failure before the first attempt", async () => {
+  const page = await started(freezing("Always"))
+  await reportAfter(page, mark, until(165))
+  expect(await ask(page, { given: [] })).toMatchObject({ stage: "unattempted", text: "" })
+})
+
+test.each(["Always", "Never"])("a lesson's fault is blamed only if it is hidden: reveal %s", async (reveal) => {
+  const page = await started(freezing(reveal))
+  await reportAfter(page, mark, until(82))
+  await reportAfter(page, run("kubectl create namespace other"), until(165))
+  const report = await ask(page, { given: [] })
+  expect(report?.stage).toBe("settled")
+  expect(report?.causes.map(({ say }) => say)).toEqual(reveal === "Never" ? ["not/node-silent"] : [])
+})
+
+test("a lesson's test that has passed can be watched later", async () => {
+  const steps = [{ run: "kubectl delete pod web", wait: "5s" }]
+  const page = await started({ lesson: "demo", goals: [{ name: "goal", expect: "pod('web').ready", test: steps }] })
+  expect((await reportAfter(page, run("kubectl run web --image=nginx:1.27"), until(130))).trial).toBeUndefined()
+  expect((await ask(page, { wantsTrial: true }))?.trial?.lanes.map(({ name }) => name)).toEqual(["web"])
 })

@@ -7,6 +7,8 @@ import type { SessionState } from "../session-state.ts"
 import { hasAnswered, latestAttempt } from "../../../teaching/coach/attempts.ts"
 import { diagnoseGoal, findingIn } from "./diagnose-goal.ts"
 import { forecast, latestTest, type Forecast } from "./forecast.ts"
+import { replayPassedTest } from "./passed-trial.ts"
+import { isScripted } from "./scripted-faults.ts"
 import { taskStart } from "./task-start.ts"
 import { withReview } from "./review-attempt.on-demand.ts"
 import { viewTestHistory } from "../../views/history/history-facts.on-demand.ts"
@@ -42,6 +44,7 @@ export class GoalFeedback {
     const { observed, history, exam } = this.#state
     const run = observed.scenarioRuns.view
     const goal = run?.goals.find(({ name }) => name === question.goal)
+    if (question.wantsTrial) return this.#passedTrial(question)
     if (!run || (goal?.state !== "open" && goal?.state !== "failed")) return silence
     if (exam && (run.endedAt === undefined || !exam.allowed.includes(run.taskList ? "solutions" : "why")))
       return silence
@@ -58,9 +61,10 @@ export class GoalFeedback {
       ...this.#diagnose(run, goal, question, retested),
       ...(retested === undefined && this.#latestTrial(goal.name, withoutCauses)),
     })
-    if (isOver) return settled()
     const start = taskStart(run, question)
     const inputs = history.receivedInputs.filter(({ at }) => at >= start)
+    // A task's time limit can pass before the learner gets to it. An attack, which has no `given`, is itself the attempt.
+    if (isOver) return question.given && !hasAnswered(inputs) ? silence : settled()
     if (goal.state === "failed") return hasAnswered(inputs) ? settled() : symptom()
     const attempt = latestAttempt(inputs, question.given ?? [])
     const change = attempt ?? latestAttempt(inputs, [])
@@ -68,6 +72,15 @@ export class GoalFeedback {
     if (!attempt && (await this.#isTakingEffect(change, goal))) return this.#settling(goal.name)
     if (!attempt) return goal.why === "" ? symptom() : silence
     return this.#onceSettled(attempt, goal, settled, withoutCauses)
+  }
+
+  /** A finished task of a lesson has nothing left to give away. */
+  async #passedTrial({ goal, withoutCauses = false }: GoalQuestion): Promise<GoalReport> {
+    const { observed, knowledge, exam } = this.#state
+    if (exam || !observed.scenarioRuns.view?.isOfLesson || knowledge.level !== "Everything") return silence
+    const copy = await replayPassedTest(this.#state, goal)
+    const trial = copy && viewTestHistory(copy, withoutCauses)
+    return { ...silence, stage: "settled", ...(trial && { trial }) }
   }
 
   #latestTrial(goal: string, withoutCauses: boolean): Pick<GoalReport, "trial"> {
@@ -98,7 +111,10 @@ export class GoalFeedback {
     if (!run.taskList && history.now - decidedAt > causeAgeMax) return { ...diagnoseGoal(kernel, name), causes: [] }
     const allowed = run.hides && knowledge.level === "Everything" ? "API" : knowledge.level
     const level = run.taskList ? "Everything" : allowed
-    const diagnosis = retested === undefined ? diagnoseGoal(kernel, name, level) : { text: retested, causes: [] }
+    const found: GoalDiagnosis =
+      retested === undefined ? diagnoseGoal(kernel, name, level) : { text: retested, causes: [] }
+    const shown = run.isOfLesson ? run.steps : []
+    const diagnosis = { ...found, causes: found.causes.filter((cause) => !isScripted(cause, shown)) }
     // The review cannot tell the learner's changes from those of a hidden fault.
     return level === "Everything"
       ? withReview(diagnosis, { kernel, inputs: history.receivedInputs, run, question })

@@ -4,6 +4,10 @@ import type { GoalQuestion, ScenarioRunView } from "../../protocol/scenario.ts"
 
 /** A lesson's goal can be open long before its task is shown. */
 export function taskStart(run: ScenarioRunView, { goal, after = [] }: GoalQuestion): Micros {
+  // The learner prepares for a fault before its goal opens.
+  const cue = run.goals.find(({ name, within }) => name === goal && within !== undefined)?.cue
+  const before = run.marks.find(({ name }) => name === cue?.mark)
+  if (before) return before.at
   const timeOf = ({ name, openedAt = run.begunAt, decidedAt = run.begunAt }: GoalView): number =>
     name === goal ? openedAt : after.includes(name) ? decidedAt : 0
   return Math.max(run.openedAt ?? run.begunAt, ...run.goals.map(timeOf), ...run.marks.map(({ at }) => at)) as Micros

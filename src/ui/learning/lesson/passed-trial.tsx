@@ -1,0 +1,26 @@
+import { useState, type ReactNode } from "react"
+import type { GoalReport } from "../../../worker/protocol/scenario.ts"
+import { diagnoseGoal } from "../../cluster/engine/connection.ts"
+import { useDirection } from "../../stage/diagram/direction.ts"
+import { TrialHistory } from "../../tools/why/goal-feedback.tsx"
+import { useText } from "../../widgets/text.ts"
+import { Disclosure } from "./disclosure.tsx"
+
+/** The test that a finished task has passed. The worker runs it again when the learner opens this. */
+export function PassedTrial({ goal }: { readonly goal: string }): ReactNode {
+  const t = useText()
+  const [report, setReport] = useState<GoalReport>()
+  const withoutCauses = useDirection(({ display }) => !display.showsCauses)
+  const load = (): void => {
+    if (!report) void diagnoseGoal({ goal, withoutCauses, wantsTrial: true }).then(setReport)
+  }
+  return (
+    <Disclosure summary={t("lesson>check>trial")} onOpen={load}>
+      {report?.trial ? (
+        <TrialHistory trial={report.trial} />
+      ) : (
+        <p className="text-muted">{t(report ? "lesson>check>trialEmpty" : "lesson>check>trialLoading")}</p>
+      )}
+    </Disclosure>
+  )
+}
