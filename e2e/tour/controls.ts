@@ -62,9 +62,9 @@ export class Controls {
   }
 
   /** Whether a finished step stays on screen. */
-  async waitsForContinue(step: number): Promise<boolean> {
+  async waitsForContinue(): Promise<boolean> {
     await flushFocusChanges(this.#page)
-    return this.#step(step).isVisible()
+    return this.#control("continue").isVisible()
   }
 
   async predict({ choices }: Prediction, answer: string): Promise<void> {
@@ -78,7 +78,7 @@ export class Controls {
   }
 
   rewind(mark: string): Promise<void> {
-    return this.#control(`rewind-${mark}`).or(this.#control("try-again")).first().click()
+    return this.#control(`rewind-${mark}`).or(this.#control("try-again")).last().click()
   }
 
   async actOnMachine({ host, process, action }: Extract<Action, { type: "machine" }>): Promise<void> {

@@ -13,6 +13,7 @@ const { values: options, positionals: names } = parseArgs({
   options: {
     size: { type: "string", default: "laptop" },
     dark: { type: "boolean", default: false },
+    animated: { type: "boolean", default: false },
     translated: { type: "boolean", default: false },
     url: { type: "string" },
   },

@@ -108,7 +108,7 @@ export class Player {
       if (this.#usedTerminal) await this.#look(this.moment("started"))
       await this.#controls.predict(step, this.#answerTo(step))
     } else await this.#controls.runUntilDone(this.#position)
-    const staysOnScreen = await this.#controls.waitsForContinue(this.#position)
+    const staysOnScreen = await this.#controls.waitsForContinue()
     if (staysOnScreen) await this.#look(this.moment("done"))
     this.#position++
     if (!staysOnScreen) await this.#lookAtNewStep()

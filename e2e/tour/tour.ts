@@ -25,6 +25,7 @@ export interface TourOptions {
   readonly baseURL: string
   readonly size: (typeof sizes)[number]
   readonly dark?: boolean
+  readonly animated?: boolean
   readonly translated?: boolean
 }
 
@@ -80,12 +81,12 @@ function emptyFolderFor({ id }: CourseEntry, { size, dark, translated }: TourOpt
   return folder
 }
 
-async function newPage(browser: Browser, { baseURL, size, dark, translated }: TourOptions): Promise<Page> {
+async function newPage(browser: Browser, { baseURL, size, dark, animated, translated }: TourOptions): Promise<Page> {
   const page = await browser.newPage({
     ...devices[size],
     baseURL,
     colorScheme: dark ? "dark" : "light",
-    reducedMotion: "reduce",
+    reducedMotion: animated ? "no-preference" : "reduce",
     serviceWorkers: "block",
     storageState: { cookies: [], origins: [] },
   })

@@ -9,6 +9,7 @@ export const browser = {
   reload: "Reload",
   options: "Browser options",
   visits: "Recent visits, and which server answered",
+  visitsOfStep: "Visits during this step (paused)",
   noAnswer: "No answer",
   autoRefresh: "Auto-refresh",
   autoRefreshHint: "Reload the page every second, and show which Pod answered each time",

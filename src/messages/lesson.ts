@@ -79,7 +79,6 @@ export const lesson = {
   },
   experiment: {
     reopen: "Open this experiment again",
-    close: "Close this experiment",
     title: "Experiment",
     open: "Change the settings until a run meets every goal.",
     separate: "The experiment does not change your cluster.",

@@ -12,6 +12,7 @@ import { CheckFailure } from "./failure.ts"
 import type { Learner } from "./learner.ts"
 import type { RanCommand } from "./observer.ts"
 import type { ShownCommand } from "./shown-code.ts"
+import { ownMarks } from "../rewind.ts"
 
 /** The pause after each command that is copied from the text. */
 const readingTime = seconds(5)
@@ -86,6 +87,9 @@ function follow(learner: Learner, until: string | undefined): string {
     if ((step.type === "check" && step.goal === until) || (step.type === "attack" && step.id === until)) return ""
     const opensTask = step.type === "check" && groupAt(learner.lesson, position)[0] === position
     if (opensTask) learner.pause()
+    // The editor has nothing to show until the set-up has created its object.
+    if (step.type === "check" && step.edit)
+      for (const mark of ownMarks(learner.lesson, position)) learner.awaitSetup(mark)
     if (opensTask && learner.hasPassed) return `goal ${step.goal} passes before its task is done`
     for (const shown of learner.commandsAt(position)) {
       const problem = runShown(learner, shown)

@@ -16,6 +16,7 @@ import { useLessonStore } from "./lesson-store.ts"
 import { PartActions } from "./part-actions.tsx"
 import { ReadingArea } from "./reading-area.tsx"
 import { continueTo } from "./runner/advance.ts"
+import { useHoldEvidence } from "../../view-state/evidence.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -31,6 +32,7 @@ export function LessonView({ lesson, journey: record }: Props): ReactNode {
   const isFinished = staged < currentPart(parts, record.walk)
   const walk = useMemo(() => walkThrough(part, record.walk), [part, record.walk])
   useLessonDiagram(lesson, walk, part)
+  useHoldEvidence(isFinished)
   useStepPage(lesson, walk)
   useStepTools(lesson, part, isFinished)
   const [revisit, setRevisit] = useState<{ readonly from: Part; readonly to: Part }>()

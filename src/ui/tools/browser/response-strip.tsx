@@ -1,13 +1,16 @@
-import type { ReactNode } from "react"
+import { useState, type ReactNode } from "react"
 import { groupBy } from "../../../core/base/group.ts"
 import { hashString } from "../../../core/base/hash.ts"
 import type { Visit } from "../../../worker/protocol/browser.ts"
 import { useText } from "../../widgets/text.ts"
 import { hasFailed, resultText, serverOf, versionOf } from "./visit-text.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { useIsEvidenceHeld } from "../../view-state/evidence.ts"
 
 const columns = 30
 const lanesMax = 7
+/** The visits that are still added after a step has ended, to show its result. */
+const visitsAfterStep = 5
 
 /** None is red, which marks a failure. */
 const versionColors = ["#3b82f6", "#10b981", "#8b5cf6", "#06b6d4", "#84a31c", "#d19a0b", "#64748b"]
@@ -32,6 +35,20 @@ function fitting(visits: readonly Visit[]): readonly Visit[] {
   return shown
 }
 
+/** The visits of a finished step, if they show a failure or a release that newer visits would push out. */
+function useHeldVisits(recent: readonly Visit[]): readonly Visit[] | undefined {
+  const isHeld = useIsEvidenceHeld()
+  const [hold, setHold] = useState<{ readonly from: number; readonly visits?: readonly Visit[] }>()
+  const latest = recent.at(-1)?.number ?? 0
+  const isEventful = recent.some(hasFailed) || new Set(recent.map(versionOf)).size > 1
+  if (isHeld !== (hold !== undefined)) setHold(isHeld ? { from: latest } : undefined)
+  else if (hold && !hold.visits && isEventful && latest >= hold.from + visitsAfterStep)
+    setHold({ ...hold, visits: recent })
+  const last = hold?.visits?.at(-1)
+  // A rewind, or another site, has visits of its own.
+  return last && last.number <= latest && siteOf(last) === siteOf(recent.at(-1)) ? hold?.visits : undefined
+}
+
 /** Recent responses from left to right, with a lane for each Pod and a colour for each version. */
 export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] }): ReactNode {
   const t = useText()
@@ -40,11 +57,13 @@ export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] })
   const knowsAll = useWorld(({ knowledge, exam }) => knowledge !== "Commands" && !exam)
   const isGone = ({ origin }: Visit): boolean =>
     knowsAll && origin?.machine !== "laptop" && origin?.pod?.includes("/") === true && !pods.has(`pods/${origin.pod}`)
-  const shown = fitting(visits)
+  const recent = fitting(visits)
+  const held = useHeldVisits(recent)
+  const shown = held ?? recent
   const lanes = [...groupBy(shown, laneOf)].toSorted(([a], [b]) => a.localeCompare(b))
   return (
     <div className="max-h-2/5 shrink-0 overflow-y-auto border-t border-line bg-surface px-3 py-1.5 text-small">
-      <p className="mb-0.5 font-medium compact:hidden">{t("browser>visits")}</p>
+      <p className="mb-0.5 font-medium compact:hidden">{t(held ? "browser>visitsOfStep" : "browser>visits")}</p>
       <ul aria-label={t("browser>responses")} data-testid="browser-responses">
         {lanes.map(([lane, own]) => {
           const first = own[0] as Visit

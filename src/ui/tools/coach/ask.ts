@@ -142,6 +142,8 @@ function watchApply({ applied, applying, path }: Draft, before: Draft): void {
   if (applying && !before.applying) forget()
   if (!applied || applying || !before.applying) return
   const { line, stdout, stderr, exit } = applied.finished
+  // The editor itself refused the text, and has said why.
+  if (line === "") return
   const stdin = path === undefined ? applied.text : undefined
   commandEnded("editor", { line, output: stdout + stderr, exit, stdin, phase: "ended", directory: "/home/learner" })
 }
