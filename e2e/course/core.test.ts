@@ -26,6 +26,6 @@ test.each([
 })
 
 test("the core shows YAML to edit, not patch commands", () => {
-  const textOf = (folder) => files[`${folder}/lesson.md`]!.split("\n---\n").slice(1).join("")
+  const textOf = (folder: string) => files[`${folder}/lesson.md`]!.split("\n---\n").slice(1).join("")
   expect(core.filter(({ folder }) => textOf(folder).includes("kubectl patch")).map(({ id }) => id)).toEqual([])
 })

@@ -17,6 +17,9 @@ export const selectors = {
   taskStatement: "[data-task] :is(p, li > button)",
   taskControl: "[data-task-actions] :is(button, a, output:not(:empty)), [data-testid=standing], [data-testid=outcome]",
   code: "pre:not([data-testid=excerpt]), code, textarea, .view-line > span",
+  /** Long YAML scrolls by itself, so that it opens at the lines that matter. */
+  excerpt: "[data-testid=excerpt], [data-testid=object-editor], [data-testid=manifest]",
+  summary: "[data-testid=summary]",
   stage: "[data-region=stage]",
   site: "[data-testid=browser]",
   diagram: "[data-testid=diagram-view]",

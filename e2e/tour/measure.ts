@@ -22,6 +22,7 @@ export interface Measurements {
   readonly taskStatement: readonly Sighting[]
   readonly taskControls: readonly Sighting[]
   readonly scrollAreas: number
+  readonly isSummaryCutOff: boolean
   readonly cutOffCode: readonly string[]
   /** The panels that are still empty, or wider than their place. */
   readonly unreadablePanels: readonly string[]
@@ -153,7 +154,11 @@ export function measure(page: typeof selectors): Measurements {
     terminalRows: all(page.terminalRow).filter((row) => obstacleTo(row) === "").length,
     taskStatement: all(page.taskStatement).slice(0, 1).map(sight),
     taskControls: all(page.taskControl).map(sight),
-    scrollAreas: all(`${page.lesson}, ${page.lesson} *`).filter(isOnScreen).filter(scrolls).length,
+    scrollAreas: all(`${page.lesson}, ${page.lesson} *`)
+      .filter((each) => !each.closest(page.excerpt))
+      .filter(isOnScreen)
+      .filter(scrolls).length,
+    isSummaryCutOff: all(page.summary).some(scrolls),
     cutOffCode: all(`${page.lesson} :is(${page.code})`).filter(isCutOff).map(nameOf),
     unreadablePanels: all(page.panel)
       .filter((panel) => panel.ariaBusy === "true" || panel.scrollWidth > panel.clientWidth)

@@ -31,6 +31,7 @@ const rules: Readonly<Record<string, Rule>> = {
       diagramTexts.filter(({ isNamed }) => isNamed),
     ),
   "named card": ({ namedCards }) => obstructed(namedCards),
+  summary: ({ isSummaryCutOff }) => when(isSummaryCutOff, "does not fit on the screen"),
   panel: ({ unreadablePanels }) => unreadablePanels.map((panel) => `"${panel}" is empty or cut off`),
   terminal: ({ terminalRows }, { usedTerminal, isPhone, phase }) => {
     const hasMadeWayForResult = isPhone && phase === "done" && terminalRows === 0

@@ -7,21 +7,21 @@ spec:
   manifests: [toleration-app.yaml]
   traffic: [{name: users, to: svc/web, rps: 1}]
   timeline:
-  - {name: crash, title: node-1 crashes, at: 5s, fault: {kind: NodeCrash, target: {names: [node-1]}}}
-  - {name: freeze, title: node-2 freezes, at: 20s, fault: {kind: KernelHang, target: {names: [node-2]}, duration: 60s}}
+  - {name: crash, title: node-2 crashes, at: 5s, fault: {kind: NodeCrash, target: {names: [node-2]}}}
   experiment:
-    duration: 170s
+    duration: 140s
     settings:
       seconds: {label: tolerationSeconds, value: 300, max: 300, step: 10}
     solution: {seconds: 40}
   goals:
   - name: replaced
-    title: Evict the Pod of node-1 within two minutes
+    title: Evict the Pod of node-2 within two minutes
     mode: Eventually
     since: crash
     within: 2m
-    expect: pods().exists(p, p.node == 'node-1' && p.terminating)
-  - name: kept
-    title: Keep the Pod of node-2
-    mode: Never
     expect: pods().exists(p, p.node == 'node-2' && p.terminating)
+  - name: kept
+    title: Keep it for 75 seconds, as long as a reboot takes
+    mode: Never
+    since: crash
+    expect: since('crash') < duration('75s') && pods().exists(p, p.node == 'node-2' && p.terminating)

@@ -14,6 +14,8 @@ export const taskIdOf = (step: Step): string | undefined =>
 export function isGuided({ steps, lab }: Steps, task: number): boolean {
   // A lab has its solutions in its text, and nothing records whether they were read.
   if (lab) return true
+  // Trying every value solves an experiment.
+  if (steps[task]?.type === "experiment") return true
   const part = steps.slice(steps.slice(0, task).findLastIndex(waits) + 1, task)
   const hasButton = part.some((step) => step.type === "spotlight" && step.wish !== undefined)
   return hasButton || (steps[task] as Step).blocks.some(({ type }) => type === "code")

@@ -60,5 +60,12 @@ export function ExperimentStage({ staged }: Props): ReactNode {
   useEffect(() => {
     if (solving) staged.onGoalsMet?.(solving)
   }, [solving, staged])
-  return <ExperimentFigure controller={controller} />
+  return (
+    <div
+      className="relative h-full overflow-y-auto [container:experiment-stage/size] motion-safe:scroll-smooth"
+      data-scroller=""
+    >
+      <ExperimentFigure controller={controller} />
+    </div>
+  )
 }

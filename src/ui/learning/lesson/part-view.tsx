@@ -40,7 +40,7 @@ export function PartView({ lesson, record, part, index, isFinished }: Props): Re
     <div
       ref={arrive}
       tabIndex={-1}
-      className="appear bg-canvas outline-none"
+      className={`appear bg-canvas outline-none ${isEnding ? "lesson-ending" : ""}`}
       data-part={index}
       data-testid="current-step"
     >

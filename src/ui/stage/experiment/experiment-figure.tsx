@@ -1,6 +1,6 @@
 import { CircleCheck, ExternalLink, List, RotateCcw, Target } from "lucide-react"
 import { translateMessage as t } from "../../../messages/format.ts"
-import { useState, type ReactNode } from "react"
+import { useEffect, useRef, useState, type ReactNode } from "react"
 import { useStore } from "zustand"
 import { useShallow } from "zustand/react/shallow"
 import { runResultsText } from "../../../messages/history-text.ts"
@@ -31,6 +31,9 @@ export function ExperimentFigure({ controller }: { readonly controller: Experime
   // A run's lines arrive a moment after its value was chosen.
   const [lines, setLines] = useState<readonly SettingLine[]>([])
   if (current && current.lines.length > 0 && current.lines !== lines) setLines(current.lines)
+  const controls = useRef<HTMLDivElement>(null)
+  const finished = current?.status === "done" ? current : undefined
+  useEffect(() => void (finished && revealRun(controls.current, currentIndex)), [finished, currentIndex])
   const retry = (): void => controller.retry()
   if (problems.length > 0)
     return (
@@ -44,7 +47,10 @@ export function ExperimentFigure({ controller }: { readonly controller: Experime
   const histories = runs.flatMap((run) => run?.history ?? [])
   return (
     <figure aria-label={experiment.title} className="@container bg-canvas text-body" data-testid="experiment">
-      <div className="flex flex-wrap gap-x-6 gap-y-2.5 bg-surface px-3 py-2.5 empty:hidden">
+      <div
+        ref={controls}
+        className="top-0 z-10 flex flex-wrap gap-x-6 gap-y-1.5 bg-surface px-3 py-2.5 empty:hidden [@container_experiment-stage_(height>460px)]:sticky"
+      >
         {experiment.settings.map((setting) => (
           <SettingControl
             key={setting.name}
@@ -109,6 +115,15 @@ export function ExperimentFigure({ controller }: { readonly controller: Experime
       </output>
     </figure>
   )
+}
+
+/** Scrolls a run into view, but only where the controls stay in place meanwhile. */
+function revealRun(controls: HTMLElement | null, index: number): void {
+  const scroller = controls?.closest("[data-scroller]")
+  const run = controls?.nextElementSibling?.children[index]?.getBoundingClientRect()
+  if (!controls || !scroller || !run || getComputedStyle(controls).position !== "sticky") return
+  const below = Math.max(0, run.bottom - scroller.getBoundingClientRect().bottom)
+  scroller.scrollBy({ top: Math.min(below, run.top - controls.getBoundingClientRect().bottom) })
 }
 
 function GoalLine({ title, isMet }: { readonly title: string; readonly isMet: boolean | undefined }): ReactNode {
