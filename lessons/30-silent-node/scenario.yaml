@@ -8,6 +8,7 @@ spec:
   timeline:
   # The delay leaves time to change the Deployment after a rewind.
   - name: silence
+    title: The machine freezes
     when: "since('before') > duration('60s')"
     fault: {kind: KernelHang, target: {names: ["{{ victim }}"]}}
   - name: kubelet-stops

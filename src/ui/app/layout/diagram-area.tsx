@@ -47,7 +47,7 @@ export function DiagramArea({ hasNotice = true }: { readonly hasNotice?: boolean
           </div>
         </div>
         {staged && showsExperiment && (
-          <div className="absolute inset-0 overflow-y-auto bg-canvas">
+          <div className="absolute inset-0 bg-canvas">
             <ExperimentStage staged={staged} />
           </div>
         )}
