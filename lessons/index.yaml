@@ -124,6 +124,7 @@ tracks:
   - 61-network-policy
   - 62-cloud
   - 63-gateway
+  - 63-ingress-to-gateway
   - 64-csi
   - 65-coredns
   - 66-static-volumes
