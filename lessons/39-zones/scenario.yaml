@@ -5,7 +5,3 @@ metadata:
 spec:
   params:
     zoneLabel: {value: topology.kubernetes.io/zone}
-  timeline:
-  - name: power
-    when: "since('asked') > duration('1s')"
-    fault: {kind: ZoneOutage, target: {zones: [zone-c]}, duration: 90s}

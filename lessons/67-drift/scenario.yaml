@@ -11,17 +11,6 @@ spec:
       run: >-
         argocd login argocd-server.argocd --insecure --username admin
         --password "$(argocd admin initial-password -n argocd | head -n 1)"
-  - name: label
-    when: "since('colleague') > duration('3s')"
-    fault:
-      kind: GitPush
-      with:
-        repository: shop
-        author: Dana Lee <dana@example.com>
-        message: Label the Service with its team
-        file: service.yaml
-        find: "metadata:\n"
-        replacement: "metadata:\n  labels: {team: catalog}\n"
   - name: users
     when: "since('rush') > duration('0s')"
     do: {traffic: {name: users, to: svc/search, rps: 2}}

@@ -6,9 +6,6 @@ spec:
   traffic:
   - {name: users, to: svc/web, rps: 3}
   timeline:
-  - name: one-pod
-    when: "since('stumbling') > duration('0s')"
-    fault: {kind: ReadinessFail, target: {selector: app=web, count: 1}, duration: 65s}
   - name: two-pods
     when: "since('failing') > duration('0s')"
     fault: {kind: ReadinessFail, target: {selector: app=web, count: 2}, until: "happened('releasing')"}

@@ -4,6 +4,7 @@
     kubectl delete service search
 - goal: healed
   wrong: |
+    kubectl scale deployment search --replicas=2; sleep 5
     argocd app set shop --self-heal; kubectl delete pods --all
     kubectl annotate deployment search a=b; kubectl set env deployment/search A=b
   says: nothing to repair
