@@ -67,9 +67,7 @@ test("skipping everything completes nothing, and Back and reload continue the in
   await expect(await reachInStep(page.getByTestId("earned"))).toContainText("not completed")
   await expectAccessibleWithForcedColors(page)
   await page.getByTestId("step-1").click()
-  await expect(page.getByTestId("lesson-text")).toContainText("You skipped this question.")
-  await steps.last().click()
-  await page.getByTestId("continue").click()
+  await expect(page.getByText("You skipped this question.").first()).toBeInViewport()
 
   await page.getByTestId("matching-incident").click()
   await expect(page).toHaveURL(/\?scenario=incident-\w+-\d+$/)

@@ -39,7 +39,7 @@ test("meeting an experiment's goals passes the step, and a reload keeps the valu
   await page.reload()
   await expect(page.getByTestId("earned")).toContainText("1 of 1")
   await expect(page.getByTestId("experiment")).toBeHidden()
-  await page.getByTestId("step-1").click()
+  await page.getByTestId("revisit-experiment").click()
   await expectRun(page, "current")
   await expect(slider).toHaveValue("4")
 })

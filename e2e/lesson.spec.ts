@@ -42,6 +42,7 @@ test("a lesson by keyboard: open it, predict, run, read the measured explanation
   await savePicture(page, "lesson-phone")
   await page.goto("/?lesson=silent-node")
   await clickControl(page, "previous-step")
+  await expect(page.getByTestId("verdict-first")).toBeInViewport()
   await expect(page.getByTestId("verdict-first")).toHaveAttribute("data-verdict", "right")
   // A new cluster opens in the sandbox, and Back returns to the lesson with its own.
   await expect(await reachInStep(page.getByTestId("guess"))).toBeEnabled()
@@ -56,7 +57,7 @@ test("a timed goal shows no failure on arrival, counts down to its fault, and pa
   page,
 }) => {
   await page.goto("/?lesson=silent-node")
-  for (let step = 0; step < 4; step++) await skipStep(page)
+  for (let step = 0; step < 6; step++) await skipStep(page)
   await expect(await reachInStep(page.getByTestId("standing"))).toHaveText("Rewind to begin this task")
   await expect(page.getByTestId("why-not")).toBeHidden()
   await page.getByTestId("try-again").click()
@@ -70,12 +71,29 @@ test("a timed goal shows no failure on arrival, counts down to its fault, and pa
   await expect(page.getByTestId("go-on")).toBeVisible()
   await save.click()
   await expect(page.getByTestId("play")).toHaveAccessibleName("Pause")
-  await terminal.open()
+})
+
+test("a solved step keeps its picture until Continue, and then stays above the next task", async ({ page }) => {
+  await page.goto("/?lesson=services")
+  await page.getByTestId("apply").click()
+  await page.getByTestId("continue").click()
+  await expect(page.getByTestId("earlier-step").getByTestId("manifest")).toBeVisible()
+  await page.getByTestId("take-hint").click()
+  const terminal = await new Terminal(page).open()
   await terminal.expectPrompt()
   // Clicking twice inserts the command only once.
-  for (let i = 0; i < 2; i++) await page.getByRole("button", { name: "Insert in terminal" }).click()
+  for (let i = 0; i < 2; i++) await page.getByTestId("insert").click()
   await terminal.press("Enter")
-  await terminal.expectText("op=Exists")
+  const explanation = page.getByTestId("current-step").locator("[data-step=explain]")
+  await expect(explanation).toContainText("10.244.")
+  for (const address of (await explanation.innerText()).match(/10\.244\.\d+\.\d+/g)!)
+    await expect(page.getByTestId("diagram-view")).toContainText(address)
+  for (let step = 0; step < 2; step++) await skipStep(page)
+  await expect(explanation).toContainText(/\d\d requests succeeded and 0 failed/)
+  await skipStep(page)
+  await expect(page.getByTestId("summary")).toBeInViewport()
+  await page.getByTestId("recall").click()
+  await expect(page.getByTestId("recalled")).toHaveText("They reach the Pods as before")
 })
 
 test("a run whose event does not happen says so, and a rewind undoes the change that prevented it", async ({

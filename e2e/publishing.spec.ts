@@ -206,7 +206,7 @@ test("a SCORM package reports partial and final scores, and resumes with its clu
   await runInPackage(page, "kubectl get configmap kept -o name", "configmap/kept")
   const skip = async (...steps: string[]): Promise<void> => {
     for (const step of steps) {
-      await expect(frame.locator(`[data-step=${step}]`)).toBeVisible()
+      await expect(frame.locator(`[data-here] [data-step=${step}]`)).toBeVisible()
       await clickControl(frame, step === "run" ? "ahead" : "leave-out")
     }
   }

@@ -26,7 +26,7 @@ export async function clickInStep(page: Page, testId: string): Promise<void> {
 export async function skipStep(page: Page): Promise<void> {
   const current = await reachInStep(page.getByTestId("way").locator("[data-status=current]"))
   const step = page.getByTestId((await current.getAttribute("data-testid")) ?? "")
-  await clickControl(page, (await page.locator("[data-step=run]").isVisible()) ? "ahead" : "leave-out")
+  await clickControl(page, (await page.locator("[data-here] [data-step=run]").isVisible()) ? "ahead" : "leave-out")
   await expect(step).not.toHaveAttribute("data-status", "current")
 }
 
@@ -34,7 +34,7 @@ export async function skipStep(page: Page): Promise<void> {
 export async function expectHalfDone(page: Page): Promise<void> {
   await expect(await reachInStep(page.getByTestId("standing"))).toHaveAttribute("data-state", "open")
   await page.getByTestId("step-2").click()
-  await expect(page.getByTestId("outcome")).toBeVisible()
+  await expect(page.getByTestId("step-2")).toHaveAttribute("data-status", "done")
   await expect(page.getByTestId("verdict-deleted")).toHaveAttribute("data-verdict", "right")
   await expect(page.getByTestId("hint-text")).toHaveCount(1)
 }

@@ -20,4 +20,4 @@ spec:
     plots:
     - {label: etcd, value: "hasLeader ? 'Has a leader' : 'No leader'"}
   goals:
-  - {name: available, title: Have a leader after both failures, expect: "since('second') > duration('5s') && hasLeader"}
+  - {name: available, title: Have a leader after both failures, expect: hasLeader}

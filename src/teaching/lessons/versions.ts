@@ -3,6 +3,7 @@ import { fingerprint } from "../../core/base/hash.ts"
 import type { Files, Lesson } from "./contract.ts"
 import type { LessonRecord } from "./progress.ts"
 import { stepIds } from "./step-ids.ts"
+import { isTask } from "./lesson-state.ts"
 
 /** A lesson's files as a release had them. */
 export interface ReleasedFiles {
@@ -39,6 +40,8 @@ const answerKeys = ({ steps }: Lesson): readonly string[] =>
 const canContinue = (earlier: Lesson, latest: Lesson): boolean =>
   setupId(earlier) === setupId(latest) &&
   hasSteps(latest, stepIds(earlier)) &&
+  // An added task would lower the share that the learner has earned.
+  latest.steps.filter(isTask).length === earlier.steps.filter(isTask).length &&
   answerKeys(earlier).every((key) => answerKeys(latest).includes(key))
 
 /** Whether the progress was made on this very version, so that no earlier one needs to be loaded. */

@@ -10,8 +10,7 @@ const targets = new WeakMap<Element, HTMLElement>()
  */
 export function scrollIntoView(element: HTMLElement | null): void {
   const scroller = element?.closest("[data-scroller]")
-  // Hints and notes of an earlier step are not news.
-  if (!element || !scroller || element.parentElement?.closest(".earlier-part")) return
+  if (!element || !scroller || element.parentElement?.closest("[data-no-autoscroll]")) return
   targets.set(scroller, element)
   scrollToTarget(element)
 }

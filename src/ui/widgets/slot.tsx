@@ -1,4 +1,4 @@
-import type { ComponentProps, ComponentType, ReactNode } from "react"
+import { createContext, use, type ComponentProps, type ComponentType, type ReactNode } from "react"
 import { createPortal } from "react-dom"
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
@@ -10,6 +10,9 @@ interface Slot {
   readonly Content: ComponentType<{ readonly fallbackClassName?: string; readonly children: ReactNode }>
 }
 
+/** Inside this context, the content of every slot renders where it stands. */
+export const RendersInPlace = createContext(false)
+
 function createSlot(): Slot {
   const store = createStore<{ readonly place: HTMLElement | null }>()(() => ({ place: null }))
   const register = (place: HTMLElement | null): void => store.setState({ place })
@@ -17,7 +20,8 @@ function createSlot(): Slot {
     Place: (props) => <div ref={register} {...props} />,
     Content: function Content({ fallbackClassName, children }) {
       const { place } = useStore(store)
-      return place ? createPortal(children, place) : <div className={fallbackClassName}>{children}</div>
+      const isInPlace = use(RendersInPlace)
+      return place && !isInPlace ? createPortal(children, place) : <div className={fallbackClassName}>{children}</div>
     },
   }
 }

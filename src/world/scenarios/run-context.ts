@@ -112,6 +112,7 @@ const timeDependent: readonly string[] = [
   "since",
   "happened",
   "lease",
+  "etcd",
   "events",
   "traffic",
   "promql",

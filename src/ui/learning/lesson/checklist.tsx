@@ -10,7 +10,7 @@ import { HintButton, Hints } from "./hints.tsx"
 import type { LessonRecord } from "../course/progress.ts"
 import { Blocks } from "./words.tsx"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
-import { TaskEditor } from "./task-editor.tsx"
+import { TaskEditor, WrittenYaml } from "./task-editor.tsx"
 import { TaskFeedback } from "./task-feedback.tsx"
 import { PaceButton, TaskActions } from "./task-actions.tsx"
 import { TaskStatusSlot } from "../../widgets/slot.tsx"
@@ -52,7 +52,7 @@ export function Checklist({ lesson, step, record, waits }: Props): ReactNode {
               isFirst={index === group[0]}
             >
               <Blocks blocks={check.blocks} values={values} />
-              {waits && !isMet && <TaskEditor check={check} />}
+              {waits && !isMet ? <TaskEditor check={check} /> : <WrittenYaml check={check} />}
               <Hints hints={check.hints} opened={opened} values={values} />
               {waits && !isMet && (
                 <Feedback lesson={lesson} step={index} goal={check.goal}>

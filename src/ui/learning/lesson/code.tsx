@@ -89,7 +89,7 @@ export function Code({
 }
 
 /** Long YAML, limited in height and scrolled to a field. */
-function Excerpt({ text, at }: Pick<Props, "text" | "at">): ReactNode {
+export function Excerpt({ text, at }: Pick<Props, "text" | "at">): ReactNode {
   const pane = useRef<HTMLPreElement>(null)
   const lines = useFieldLines(text, at)
   useScrollToLine(pane, lines?.[0])

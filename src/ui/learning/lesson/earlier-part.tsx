@@ -6,6 +6,7 @@ import { useText } from "../../widgets/text.ts"
 import { Button } from "../../widgets/button.tsx"
 import type { Part } from "./parts.ts"
 import { column, StepList } from "./step-list.tsx"
+import { RendersInPlace } from "../../widgets/slot.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -26,9 +27,12 @@ export function EarlierPart({ lesson, record, part, index, isRevisited, onRevisi
       tabIndex={-1}
       className={`earlier-part ${column} py-4 outline-none compact:py-2`}
       data-part={index}
+      data-no-autoscroll
       data-testid="earlier-step"
     >
-      <StepList lesson={lesson} record={record} indexes={[...text, ...tasks, ...results]} />
+      <RendersInPlace value>
+        <StepList lesson={lesson} record={record} indexes={[...text, ...tasks, ...results]} />
+      </RendersInPlace>
       {tasks.some((task) => lesson.steps[task]?.type === "experiment") && (
         <Button
           icon={FlaskConical}

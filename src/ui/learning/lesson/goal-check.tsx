@@ -17,7 +17,7 @@ import { useSuggestedAction } from "../../stage/diagram/suggested-action.ts"
 import { TaskStatusSlot } from "../../widgets/slot.tsx"
 import { HintButton, Hints } from "./hints.tsx"
 import { PaceButton, TaskActions } from "./task-actions.tsx"
-import { TaskEditor } from "./task-editor.tsx"
+import { TaskEditor, WrittenYaml } from "./task-editor.tsx"
 import { TaskFeedback } from "./task-feedback.tsx"
 import { rewind } from "./runner/step-actions.ts"
 
@@ -54,7 +54,7 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
     <Card icon={Flag} title={t("lesson>check>title")} waits={waits}>
       <div className="task-statement flex flex-col gap-2.5">
         <Blocks blocks={check.blocks} values={values} />
-        {waits && <TaskEditor check={check} />}
+        {waits ? <TaskEditor check={check} /> : <WrittenYaml check={check} />}
       </div>
       <Hints hints={check.hints} opened={hints} values={values} />
       {skipped && <p className="text-body text-muted">{t("lesson>run>passed")}</p>}

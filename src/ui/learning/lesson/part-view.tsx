@@ -41,6 +41,7 @@ export function PartView({ lesson, record, part, index, isFinished }: Props): Re
       ref={arrive}
       tabIndex={-1}
       className={`appear bg-canvas outline-none ${isEnding ? "lesson-ending" : ""}`}
+      data-here
       data-part={index}
       data-testid="current-step"
     >

@@ -1,20 +1,21 @@
 import { FastForward, Play } from "lucide-react"
-import type { ReactNode } from "react"
+import { use, type ReactNode } from "react"
 import { highlight } from "../../stage/diagram/highlight.ts"
 import { runSuggestedAction, useSuggestedAction } from "../../stage/diagram/suggested-action.ts"
 import { pace } from "../../cluster/engine/connection.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
 import { Button } from "../../widgets/button.tsx"
-import { TaskActionsSlot } from "../../widgets/slot.tsx"
+import { TaskActionsSlot, RendersInPlace } from "../../widgets/slot.tsx"
 import { goalWaitSpeed } from "./runner/advance.ts"
 
 /** The open task's buttons. The action that the diagram suggests comes first, as an alternative to its button there. */
 export function TaskActions({ children }: { readonly children: ReactNode }): ReactNode {
   const suggestion = useSuggestedAction()
+  const isOfEarlierStep = use(RendersInPlace)
   return (
     <TaskActionsSlot.Content fallbackClassName="flex flex-wrap gap-1.5">
-      {suggestion && (
+      {suggestion && !isOfEarlierStep && (
         <Button
           variant="primary"
           disappears

@@ -6,6 +6,9 @@ import { pace } from "../../cluster/engine/connection.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { ObjectEditor } from "../../tools/editor/objects/object-editor.tsx"
 import { isTimed } from "./runner/position.ts"
+import { useKeptText } from "../../tools/editor/kept-text.ts"
+import { objectTextKey } from "../../tools/editor/objects/text-key.ts"
+import { Excerpt } from "./code.tsx"
 
 /** The editor of an open task that names an object. */
 export function TaskEditor({ check }: { readonly check: Extract<Step, { type: "check" }> }): ReactNode {
@@ -23,5 +26,20 @@ export function TaskEditor({ check }: { readonly check: Extract<Step, { type: "c
     edit && (
       <ObjectEditor key={goal} id={goal} target={targetOf(edit)} at={edit.at} changes={changes} onEditing={pause} />
     )
+  )
+}
+
+/** What the learner wrote in a finished task, as an example for later ones. */
+export function WrittenYaml({
+  check: { goal, edit },
+}: {
+  readonly check: Extract<Step, { type: "check" }>
+}): ReactNode {
+  const [text] = useKeptText(objectTextKey(goal, edit ? targetOf(edit) : ""))
+  if (!edit || text === undefined) return null
+  return (
+    <div className="rounded-lg border border-line bg-canvas p-1">
+      <Excerpt text={text} at={edit.at} />
+    </div>
   )
 }

@@ -20,9 +20,11 @@ export function needsOf(steps: readonly Step[]): Needs {
   const blocks = steps.flatMap((step) => step.blocks)
   const links = inlinesIn(blocks).flatMap((inline) => (typeof inline === "object" && "to" in inline ? [inline.to] : []))
   const code = blocks.filter((block) => block.type === "code")
-  const hasManifest = code.some(({ language, text }) => isManifest(language, filledIn(text, new Map())))
+  const hasManifest =
+    steps.some((step) => "edit" in step) ||
+    code.some(({ language, text }) => isManifest(language, filledIn(text, new Map())))
   const hasButton = steps.some((step) => step.type === "spotlight" && step.wish !== undefined)
-  const isTyped = steps.some((step) => (step.type === "check" && !step.edit) || step.type === "read") && !hasButton
+  const isTyped = steps.some(({ type }) => type === "check" || type === "read") && !hasButton
   // The editor takes half of the column. With text to read before the task, it waits for a click on its link.
   const editor = links.includes("view:editor") && !steps.some(({ type }) => type === "words")
   const surfaces = [

@@ -9,6 +9,9 @@ export const indentsPastes = (state: Draft): boolean => isManifest(state) && !is
 export const indentAfter = (line: string): string =>
   " ".repeat(line.search(/[^ -]|$/) + (line.trimEnd().endsWith(":") ? 2 : 0))
 
+/** The indentation of a list item after this line. As in kubectl's output, a dash stands directly under its key. */
+const itemIndentAfter = (line: string): string => indentAfter(line).slice(2)
+
 /**
  * What to insert for unindented YAML fields that are pasted between `before` and `after` on a line. Undefined if the
  * text is to be pasted as it is.
@@ -23,6 +26,6 @@ export function indentPaste(pasted: string, before: string, after: string): stri
   const endsLine = after.trim() === ""
   const isWithinLine = rest.length === 0 && (!endsLine || /[:,{] *$/.test(before))
   if (isWithinLine || !(startsLine || endsLine)) return undefined
-  const lineBreak = `\n${indentAfter(before)}`
+  const lineBreak = `\n${first.startsWith("- ") && !startsLine ? itemIndentAfter(before) : indentAfter(before)}`
   return (startsLine ? "" : lineBreak) + [first, ...rest].join(lineBreak) + (endsLine ? "" : lineBreak)
 }

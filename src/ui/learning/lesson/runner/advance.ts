@@ -21,7 +21,7 @@ import { inHistory, world, type World } from "../../../cluster/engine/world.ts"
 import { emitHostEvent } from "../../../platform/host-events.ts"
 import { setUnseenGoal, setWelcome, setContinuedTo } from "../lesson-store.ts"
 import { settings } from "../../../view-state/settings.ts"
-import { checkpointNow, currentStep, heldMarks, isHere, lessonRecordOf, heldSteps } from "./position.ts"
+import { checkpointNow, currentStep, heldMarks, isHere, lessonRecordOf, heldSteps, isAtOutcome } from "./position.ts"
 import type { Lesson } from "../../../../teaching/lessons/contract.ts"
 
 /** The speed for fast-forwarding while waiting for a goal. */
@@ -54,8 +54,8 @@ export async function advance(lesson: Lesson, [walk, effects]: Transition): Prom
 export function continueTo(lesson: Lesson, part: number): void {
   const effects = heldEffects(lesson)
   setContinuedTo(part)
-  if (heldSteps(lesson).length > 0) return
-  setLessonRecord(lesson.id, { checkpoint: leaveHistory() })
+  if (isAtOutcome(lesson)) return
+  setLessonRecord(lesson.id, { checkpoint: returnToPresent() })
   void applyEffects(lesson, effects)
 }
 
@@ -117,7 +117,12 @@ export function resendAnswers(walk: LessonRecord["walk"]): void {
 function leaveHistory(): NonNullable<LessonRecord["checkpoint"]> {
   const state = world.getState()
   const isAtMark = state.scenarioRun?.marks.some(({ at }) => at === state.now)
-  if (!inHistory(state) || isAtMark) return checkpointNow()
+  return isAtMark ? checkpointNow() : returnToPresent()
+}
+
+function returnToPresent(): NonNullable<LessonRecord["checkpoint"]> {
+  const state = world.getState()
+  if (!inHistory(state)) return checkpointNow()
   seek(state.end)
   return { at: state.end, branch: state.branch }
 }

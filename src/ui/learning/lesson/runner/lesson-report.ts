@@ -5,13 +5,7 @@ import { isObject, type JsonObject } from "../../../../core/base/json.ts"
 import { listAt, textAt } from "../../../../core/base/json-path.ts"
 import type { LessonReport, Snippet } from "../../../../worker/protocol/coach.ts"
 import type { LessonRecord } from "../../../../teaching/lessons/progress.ts"
-
-const codeIn = (blocks: readonly Block[]): readonly Extract<Block, { readonly type: "code" }>[] =>
-  blocks.flatMap((block) => {
-    if (block.type === "list") return block.items.flatMap(codeIn)
-    if (block.type === "quote") return codeIn(block.blocks)
-    return block.type === "code" ? [block] : []
-  })
+import { codeIn } from "../../../../teaching/lessons/code-blocks.ts"
 
 const hintsOf = (step: Step): readonly (readonly Block[])[] => ("hints" in step ? step.hints : [])
 

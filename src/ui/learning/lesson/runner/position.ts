@@ -7,6 +7,7 @@ import { isRunningCluster } from "../../../cluster/saving/current-cluster.ts"
 import type { Lesson, Step } from "../../../../teaching/lessons/contract.ts"
 import { lessonStore } from "../lesson-store.ts"
 import { currentPart, partsOf, stagedPart } from "../parts.ts"
+import { isEmbedded } from "../../../platform/is-embedded.ts"
 
 export const lessonRecordOf = (lesson: Lesson): LessonRecord =>
   progressStore.getState().journeys[lesson.id] ?? notStarted
@@ -18,12 +19,18 @@ export const isTimed = (step: Step | undefined): boolean =>
   step?.type === "check" &&
   world.getState().scenarioRun?.goals.find(({ name }) => name === step.goal)?.within !== undefined
 
-/** The steps of the current part, while the learner still looks at the outcome of an earlier one. */
-export function heldSteps(lesson: Lesson): readonly number[] {
+/** Whether the learner still looks at the outcome of an earlier part. */
+export function isAtOutcome(lesson: Lesson): boolean {
   const [parts, { walk }] = [partsOf(lesson), lessonRecordOf(lesson)]
-  const current = currentPart(parts, walk)
-  const { text = [], tasks = [] } = parts[current] ?? {}
-  return stagedPart(lesson, parts, walk, lessonStore.getState().continuedTo) < current ? [...text, ...tasks] : []
+  return stagedPart(lesson, parts, walk, lessonStore.getState().continuedTo) < currentPart(parts, walk)
+}
+
+/** The steps that wait for Continue. None do in an embed, whose host page may run the next task's commands at once. */
+export function heldSteps(lesson: Lesson): readonly number[] {
+  if (isEmbedded || !isAtOutcome(lesson)) return []
+  const parts = partsOf(lesson)
+  const { text = [], tasks = [] } = parts[currentPart(parts, lessonRecordOf(lesson).walk)] ?? {}
+  return [...text, ...tasks]
 }
 
 /** The marks of open steps that wait for the learner to continue, or to start a run. */

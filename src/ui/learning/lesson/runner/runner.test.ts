@@ -26,6 +26,8 @@ import { waitUntil } from "../../../platform/wait-until.ts"
 import { routes } from "../../../app/routes/routes.ts"
 import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
 import { setPreference } from "../../../view-state/settings.ts"
+import { finishStep } from "../../../../teaching/lessons/lesson-state.ts"
+import { advance, continueTo } from "./advance.ts"
 
 const firstLessons = Object.entries(readArchive("lessons")[0]!.content).flatMap(([id, files]) =>
   Object.entries(files).map(([name, text]) => [`10-${id}/${name}`, text]),
@@ -213,4 +215,18 @@ test("an open lesson follows its place to another cluster, as after restoring a 
   setLessonRecord("first-minutes", { cluster: "restored" })
   await answered(waitUntil([navigation], () => !isNavigating()))
   expect(currentScreen()).toMatchObject({ cluster: "restored" })
+})
+
+test("the step after a solved task is set up only when the learner continues, and in the present", async () => {
+  await open()
+  const opened = lessonOn(currentScreen())!
+  const check = opened.steps[2]!
+  const mark = { type: "mark", id: "next", blocks: [] } as const
+  const lesson = { ...opened, steps: [...opened.steps.slice(0, 3), mark, check] }
+  await advance(lesson, finishStep(lesson, toFirstCheck, 2, "done"))
+  expect(requests).toEqual([])
+  const scenarioRun = { ...runWith("replaced", "open"), marks: [{ name: "start", at: minutes(1) }] }
+  world.setState({ now: minutes(1), end: minutes(5), scenarioRun })
+  continueTo(lesson, 1)
+  expect(requests).toMatchObject([{ type: "seek" }, { input: { type: "play/mark", name: "next" } }])
 })

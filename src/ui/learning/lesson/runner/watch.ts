@@ -9,7 +9,7 @@ import { currentScreen } from "../../../navigation/navigate.ts"
 import { lessonOn } from "../../../navigation/screen.ts"
 import { lessonStore, setWatched } from "../lesson-store.ts"
 import { advance } from "./advance.ts"
-import { currentStep, heldMarks, isHere, isTimed, lessonRecordOf, heldSteps } from "./position.ts"
+import { currentStep, heldMarks, isHere, isTimed, lessonRecordOf, isAtOutcome } from "./position.ts"
 import type { Lesson } from "../../../../teaching/lessons/contract.ts"
 
 /** The most simulated time that a `run` step waits for its condition to become true. */
@@ -46,6 +46,6 @@ function setStartMarks(lesson: Lesson): void {
 /** A run ends with the clock paused, for its explanation. The task after it needs a live cluster, unless it is timed. */
 export function resumeForTask(lesson: Lesson): void {
   const [step, state] = [currentStep(lesson), world.getState()]
-  if (heldSteps(lesson).length === 0 && step?.type === "check" && !isTimed(step) && !state.playing && !inHistory(state))
+  if (!isAtOutcome(lesson) && step?.type === "check" && !isTimed(step) && !state.playing && !inHistory(state))
     pace(true, 1)
 }

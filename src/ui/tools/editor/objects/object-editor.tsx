@@ -1,5 +1,4 @@
 import { useEffect, type ReactNode } from "react"
-import { hashString } from "../../../../core/base/hash.ts"
 import type { ObjectEdit } from "../../../../worker/protocol/object-edit.ts"
 import { askObjectEdit } from "../../../cluster/engine/connection.ts"
 import type { CommandResult } from "../../../cluster/engine/pending-requests.ts"
@@ -11,6 +10,7 @@ import { useKeptText } from "../kept-text.ts"
 import { openEditsAt } from "./kubectl-edits.ts"
 import { useLiveManifest } from "./use-live-manifest.ts"
 import { readVersions, withVersion } from "./versions.ts"
+import { objectTextKey } from "./text-key.ts"
 
 interface Props {
   /** Tells this editor from the activity's others for the same object. */
@@ -29,7 +29,7 @@ const buttonRowPixels = 39
 /** Edits an object of the cluster. It follows the object until the learner types, and keeps their text until Reset. */
 export function ObjectEditor({ id, target, at, changes, onEditing }: Props): ReactNode {
   const t = useText()
-  const key = `manifest/${hashString(`${id} ${target}`)}`
+  const key = objectTextKey(id, target)
   const live = useLiveManifest(target, at, changes)
   const [kept, keep] = useKeptText(key)
   const [versions, keepVersions] = useKeptText(`${key}/versions`)
@@ -45,10 +45,12 @@ export function ObjectEditor({ id, target, at, changes, onEditing }: Props): Rea
     if (!store.getState().applying) onEditing()
   }
   const apply = (): void =>
-    void applyDraft(store, (edited) => {
+    void applyDraft(store, async (edited) => {
       const earlier = kept === undefined ? [] : readVersions(versions)
-      if (kept !== undefined) keepVersions(JSON.stringify(withVersion(earlier, edited)))
-      return send(target, { text: edited, earlier })
+      const result = await send(target, { text: edited, earlier })
+      // A refused text has changed nothing that a later Apply would have to undo.
+      if (kept !== undefined && result?.exit === 0) keepVersions(JSON.stringify(withVersion(earlier, edited)))
+      return result
     })
 
   if (!live && text === undefined)
