@@ -15,8 +15,6 @@ spec:
     settings:
       window: {label: stabilizationWindowSeconds, value: 300, max: 300, step: 30}
     solution: {window: 60}
-    plots:
-    - {label: Replicas, value: deployment('web').replicas}
     readouts:
     - {label: Idle Pods kept for, while: "happened('end') && deployment('web').replicas > 1"}
   goals:
