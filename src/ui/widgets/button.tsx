@@ -1,5 +1,6 @@
 import type { LucideIcon } from "lucide-react"
 import type { ComponentProps, MouseEvent, ReactNode } from "react"
+import { focusFallbackOf } from "../platform/focus-fallback.ts"
 
 const variants = {
   /** The next thing to do. A region has at most one. */
@@ -26,7 +27,7 @@ export function Button({
   ...rest
 }: Props): ReactNode {
   const press = (event: MouseEvent<HTMLButtonElement>): void => {
-    if (disappears) event.currentTarget.closest<HTMLElement>("section[tabindex]")?.focus({ preventScroll: true })
+    if (disappears) focusFallbackOf(event.currentTarget)?.focus({ preventScroll: true })
     onClick?.(event)
   }
   return (

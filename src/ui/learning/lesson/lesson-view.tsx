@@ -1,4 +1,4 @@
-import { useMemo, useRef, useState, type FocusEvent, type ReactNode } from "react"
+import { useMemo, useRef, useState, type ReactNode } from "react"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
 import type { LessonRecord } from "../course/progress.ts"
 import { PartView } from "./part-view.tsx"
@@ -21,11 +21,6 @@ import { useHoldEvidence } from "../../view-state/evidence.ts"
 interface Props {
   readonly lesson: Lesson
   readonly journey: LessonRecord
-}
-
-/** A button that disappears focuses the reader. Tab should then go on from the current step, not from the first. */
-function passFocusOn({ target, currentTarget }: FocusEvent<HTMLElement>): void {
-  if (target === currentTarget) currentTarget.querySelector<HTMLElement>("[data-here]")?.focus({ preventScroll: true })
 }
 
 /** The lesson reader. Its parts follow each other in one scroll, and a solved one stays until the learner continues. */
@@ -69,7 +64,6 @@ export function LessonView({ lesson, journey: record }: Props): ReactNode {
         {...languageAttributes(lesson.language)}
         className={`lesson-text flex min-h-0 flex-col outline-none ${isSolved ? "[--tint:var(--ready)]" : ""}`}
         data-lesson
-        onFocus={passFocusOn}
         data-testid="lesson-text"
       >
         <ReadingArea>

@@ -8,6 +8,7 @@ import { useText } from "../../widgets/text.ts"
 import { Button } from "../../widgets/button.tsx"
 import { TaskActionsSlot, RendersInPlace } from "../../widgets/slot.tsx"
 import { goalWaitSpeed } from "./runner/advance.ts"
+import { focusFallbackOf } from "../../platform/focus-fallback.ts"
 
 /** The open task's buttons. The action that the diagram suggests comes first, as an alternative to its button there. */
 export function TaskActions({ children }: { readonly children: ReactNode }): ReactNode {
@@ -19,12 +20,7 @@ export function TaskActions({ children }: { readonly children: ReactNode }): Rea
         <Button
           variant="primary"
           disappears
-          onClick={({ currentTarget }) =>
-            runSuggestedAction(
-              highlight.getState(),
-              currentTarget.closest<HTMLElement>("section[tabindex]") ?? undefined,
-            )
-          }
+          onClick={({ currentTarget }) => runSuggestedAction(highlight.getState(), focusFallbackOf(currentTarget))}
           data-testid="lesson-action"
         >
           {suggestion.label}
