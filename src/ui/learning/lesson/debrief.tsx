@@ -14,17 +14,23 @@ interface Props {
 export function Debrief({ lesson, debrief, values }: Props): ReactNode {
   const t = useText()
   const fidelity = Object.entries(lesson.fidelity)
-  const content = (
+  const text = <Blocks blocks={debrief.blocks} values={values} />
+  const isEnding = lesson.steps.at(-1) === debrief && !lesson.lab
+  return (
     <>
-      <Blocks blocks={debrief.blocks} values={values} />
+      {isEnding ? <Summary lesson={lesson}>{text}</Summary> : text}
       {fidelity.length > 0 && (
-        <p className="text-small text-muted">
-          <span className="font-medium">{t("lesson>debrief>fidelity")}</span>
-          {fidelity.map(([subject, how]) => ` · ${subject}: ${t(`lesson>debrief>${how}`)}`).join("")}
-        </p>
+        <div className="text-small text-muted">
+          <h3 className="font-medium">{t("lesson>debrief>fidelity")}</h3>
+          <ul>
+            {fidelity.map(([subject, how]) => (
+              <li key={subject}>
+                {subject}: {t(`lesson>debrief>${how}`)}
+              </li>
+            ))}
+          </ul>
+        </div>
       )}
     </>
   )
-  const isEnding = lesson.steps.at(-1) === debrief && !lesson.lab
-  return isEnding ? <Summary lesson={lesson}>{content}</Summary> : content
 }

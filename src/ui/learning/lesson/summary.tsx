@@ -27,7 +27,10 @@ export function Summary({ lesson, children }: Props): ReactNode {
         className="lesson-summary -outline-offset-2"
         data-testid="summary"
       >
-        <div>{children}</div>
+        <div>
+          <h3 className="mb-1! break-after-avoid font-semibold text-accent">{t("lesson>debrief>title")}</h3>
+          {children}
+        </div>
       </section>
     </SummarySlot.Content>
   )
