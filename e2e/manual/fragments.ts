@@ -73,7 +73,8 @@ function lessonFiles(body: string, fields: JsonObject = {}): Files {
 }
 
 export function lessonWith(body: string, fields?: JsonObject): Lesson {
-  const lesson = readLesson(lessonFiles(`${body}\n:::check{goal="last"}\nThe last step.\n:::\n`, fields))
+  const files = lessonFiles(`${body}\n:::check{goal="last"}\nThe last step.\n:::\n`, fields)
+  const lesson = readLesson({ ...files, "period.yaml": readText("lessons/50-probes/period.yaml") })
   if ("problems" in lesson) throw new Error(stringify(lesson.problems))
   return lesson
 }

@@ -16,7 +16,6 @@ spec:
         image: orrery.dev/server:1
         env: [{name: START_SECONDS, value: "8"}]
         readinessProbe: {httpGet: {port: 8080}, periodSeconds: 1}
-        lifecycle: {preStop: {sleep: {seconds: 2}}}
 ---
 apiVersion: v1
 kind: Service

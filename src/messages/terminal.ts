@@ -69,7 +69,8 @@ export const terminal = {
   pasteTooLong:
     "(Paste too large: the limit is {{characters}} characters and {{lines}} lines. Save the text to a file with vi, or apply it from the editor.)",
   tooLong: "(Command too long: the limit is 200,000 characters.)",
-  editInterrupted: "The edit of {{name}} was interrupted. Any unsaved text is in a tab of the editor.",
+  editInterrupted:
+    "The edit of {{name}} was interrupted. Any unsaved text is in a tab of the editor. If the editor is closed, open it from Menu.",
   lost: "(Connection closed: {{name}} lost power. The next command opens a new shell.)",
   hung: "{{name}} is frozen. Resume the machine to continue.",
   ctrlW: "Ctrl+W closes the browser tab. Use Alt+Backspace to delete a word.",

@@ -61,10 +61,7 @@ export function ExperimentStage({ staged }: Props): ReactNode {
     if (solving) staged.onGoalsMet?.(solving)
   }, [solving, staged])
   return (
-    <div
-      className="relative h-full overflow-y-auto [container:experiment-stage/size] motion-safe:scroll-smooth"
-      data-scroller=""
-    >
+    <div className="relative h-full overflow-y-auto [container:experiment-stage/size]">
       <ExperimentFigure controller={controller} />
     </div>
   )

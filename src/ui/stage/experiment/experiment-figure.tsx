@@ -12,6 +12,7 @@ import { HistoryLegend } from "../../widgets/history/history-legend.tsx"
 import { initialValues, runKey, type ExperimentController } from "./experiment-store.ts"
 import { ExperimentProblems, RunPanel, settingsText } from "./run-panel.tsx"
 import { SettingControl } from "./setting-control.tsx"
+import { scrollIntoView } from "../../platform/scroll.ts"
 
 /** An experiment's settings, and its first and latest runs on one time axis. The caller starts the controller. */
 export function ExperimentFigure({ controller }: { readonly controller: ExperimentController }): ReactNode {
@@ -31,9 +32,11 @@ export function ExperimentFigure({ controller }: { readonly controller: Experime
   // A run's lines arrive a moment after its value was chosen.
   const [lines, setLines] = useState<readonly SettingLine[]>([])
   if (current && current.lines.length > 0 && current.lines !== lines) setLines(current.lines)
-  const controls = useRef<HTMLDivElement>(null)
+  const list = useRef<HTMLOListElement>(null)
   const finished = current?.status === "done" ? current : undefined
-  useEffect(() => void (finished && revealRun(controls.current, currentIndex)), [finished, currentIndex])
+  useEffect(() => {
+    if (finished) scrollIntoView(list.current?.children.item(currentIndex) as HTMLElement | null)
+  }, [finished, currentIndex])
   const retry = (): void => controller.retry()
   if (problems.length > 0)
     return (
@@ -46,11 +49,12 @@ export function ExperimentFigure({ controller }: { readonly controller: Experime
   const waitingText = t(isEngineReady ? "experiment>running" : "experiment>loading")
   const histories = runs.flatMap((run) => run?.history ?? [])
   return (
-    <figure aria-label={experiment.title} className="@container bg-canvas text-body" data-testid="experiment">
-      <div
-        ref={controls}
-        className="top-0 z-10 flex flex-wrap gap-x-6 gap-y-1.5 bg-surface px-3 py-2.5 empty:hidden [@container_experiment-stage_(height>460px)]:sticky"
-      >
+    <figure
+      aria-label={experiment.title}
+      className="@container flex flex-col bg-canvas text-body [@container_experiment-stage_(height>460px)]:h-full"
+      data-testid="experiment"
+    >
+      <div className="flex flex-wrap gap-x-6 gap-y-1.5 bg-surface px-3 py-2.5 empty:hidden">
         {experiment.settings.map((setting) => (
           <SettingControl
             key={setting.name}
@@ -70,60 +74,54 @@ export function ExperimentFigure({ controller }: { readonly controller: Experime
           <GoalLine key={i} title={title} isMet={current?.status === "done" ? current.goals[i]?.isMet : undefined} />
         ))}
       </div>
-      <ol>
-        {shown.map((each, i) => (
-          <RunPanel
-            key={i}
-            experiment={experiment}
-            values={each}
-            run={runs[i]}
-            place={i === 0 ? "first" : i === currentIndex ? "current" : "previous"}
-            peers={histories}
-            isText={isText}
-            waitingText={waitingText}
-            onRetry={retry}
-          />
-        ))}
-      </ol>
-      <div className="px-3 pb-2 empty:hidden">{!isText && <HistoryLegend histories={histories} />}</div>
-      <div className="flex flex-wrap items-center border-t border-line px-1 py-0.5">
-        <Button
-          icon={List}
-          aria-pressed={isText}
-          className="aria-pressed:text-accent"
-          onClick={() => setIsText(!isText)}
-        >
-          {t("history>asText")}
-        </Button>
-        <Button icon={RotateCcw} onClick={() => controller.reset()}>
-          {t("experiment>reset")}
-        </Button>
-        {current?.link && !isSandboxed() && (
-          <a
-            href={siteUrl(`./?view=history#${current.link}`)}
-            target="_blank"
-            rel="noreferrer"
-            className="ml-auto inline-flex min-h-7 items-center gap-1.5 px-2 text-accent hover:underline"
+      {/* On a tall stage, the runs scroll under the settings. */}
+      <div className="relative overflow-y-auto motion-safe:scroll-smooth" data-scroller="">
+        <ol ref={list}>
+          {shown.map((each, i) => (
+            <RunPanel
+              key={i}
+              experiment={experiment}
+              values={each}
+              run={runs[i]}
+              place={i === 0 ? "first" : i === currentIndex ? "current" : "previous"}
+              peers={histories}
+              isText={isText}
+              waitingText={waitingText}
+              onRetry={retry}
+            />
+          ))}
+        </ol>
+        <div className="px-3 pb-2 empty:hidden">{!isText && <HistoryLegend histories={histories} />}</div>
+        <div className="flex flex-wrap items-center border-t border-line px-1 py-0.5">
+          <Button
+            icon={List}
+            aria-pressed={isText}
+            className="aria-pressed:text-accent"
+            onClick={() => setIsText(!isText)}
           >
-            {t("experiment>open")}
-            <ExternalLink size={14} aria-hidden="true" />
-          </a>
-        )}
+            {t("history>asText")}
+          </Button>
+          <Button icon={RotateCcw} onClick={() => controller.reset()}>
+            {t("experiment>reset")}
+          </Button>
+          {current?.link && !isSandboxed() && (
+            <a
+              href={siteUrl(`./?view=history#${current.link}`)}
+              target="_blank"
+              rel="noreferrer"
+              className="ml-auto inline-flex min-h-7 items-center gap-1.5 px-2 text-accent hover:underline"
+            >
+              {t("experiment>open")}
+              <ExternalLink size={14} aria-hidden="true" />
+            </a>
+          )}
+        </div>
       </div>
       <output className="sr-only">
         {tried.length > 0 && current?.status === "done" && announcementOf(experiment, current)}
       </output>
     </figure>
   )
-}
-
-/** Scrolls a run into view, but only where the controls stay in place meanwhile. */
-function revealRun(controls: HTMLElement | null, index: number): void {
-  const scroller = controls?.closest("[data-scroller]")
-  const run = controls?.nextElementSibling?.children[index]?.getBoundingClientRect()
-  if (!controls || !scroller || !run || getComputedStyle(controls).position !== "sticky") return
-  const below = Math.max(0, run.bottom - scroller.getBoundingClientRect().bottom)
-  scroller.scrollBy({ top: Math.min(below, run.top - controls.getBoundingClientRect().bottom) })
 }
 
 function GoalLine({ title, isMet }: { readonly title: string; readonly isMet: boolean | undefined }): ReactNode {

@@ -34,7 +34,7 @@ export function RunPanel({ experiment, values, run, place, peers, isText, waitin
       data-testid={`run-${place}`}
       data-status={run?.isPreview ? "preview" : status}
     >
-      <div className="mb-1 flex flex-wrap items-baseline gap-x-4">
+      <div className="sticky top-0 z-10 flex flex-wrap items-baseline gap-x-4 bg-canvas pb-1">
         <p className="mr-auto">
           <strong className="mr-2 font-semibold">{settingsText(experiment, values)}</strong>{" "}
           <span className="text-small whitespace-nowrap text-muted">
