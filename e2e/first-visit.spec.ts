@@ -107,7 +107,7 @@ test("an undo does not cancel a lesson's crash, and a rewind pauses until the ne
   await skipStep(page)
   await expect(page.getByTestId("rewind-before")).toBeDisabled()
   await focusAndPress(page.getByTestId("play"), "z")
-  await expect(page.getByTestId("fork-toast")).toContainText("New branch: before delete pod")
+  await expect(page.getByTestId("fork-toast")).toContainText("New branch: “before delete pod")
   await clickInStep(page, "ahead")
   await expect(page.getByTestId("lesson-text")).toContainText(/[1-9]\d* requests failed/)
   await expectCheckpoint(page, "before")

@@ -31,6 +31,8 @@ test("What if? replays an outage with a shorter probe period under the first run
   const [first, second] = [page.getByTestId("branch-other"), page.getByTestId("branch-current")]
   await expect(second).toContainText("periodSeconds: 2", { timeout: timeout(30) })
   await expect(second).toHaveAttribute("aria-busy", "false", { timeout: timeout(30) })
+  await expect(second.getByTestId("failed-requests")).toBeInViewport()
+  await expect(page.getByTestId("undo-toast")).toBeHidden()
   await expect(first).toContainText("main")
   const [before = 0, after] = await Promise.all(
     [first, second].map(async (run) => Number(await run.getByTestId("failed-requests").getAttribute("data-count"))),

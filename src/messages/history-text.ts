@@ -26,6 +26,8 @@ export function secondsText(seconds: number): string {
 export function measureText(value: SettingValue | null, unit: string): string {
   if (value === null) return t("experiment>noValue")
   if (typeof value === "boolean") return t(value ? "experiment>yes" : "experiment>no")
+  if (unit === "s" && typeof value === "number" && value > 0 && value < 0.1)
+    return `${Number((value * 1_000).toPrecision(2))} ms`
   const text = typeof value === "number" && !Number.isInteger(value) ? Number(value.toPrecision(4)) : value
   return unit === "" || unit === "%" ? `${text}${unit}` : `${text} ${unit}`
 }
@@ -36,7 +38,7 @@ export const readoutText = ({ value, unit, isAtLeast }: Readout): string =>
 export function historyActionText(action: HistoryAction): string {
   if ("text" in action) return action.text
   if (action.type !== "input") {
-    const fault = textOf(`scenario>fault>${action.kind}`)
+    const fault = action.title ?? textOf(`scenario>fault>${action.kind}`)
     return action.type === "fault" ? fault : t("history>recovery", { fault })
   }
   if (action.kind === "terminal/edited") return t("history>edited")
@@ -74,11 +76,18 @@ export const runResultsText = ({ history, readouts, goals }: ExperimentRun): str
     .filter(Boolean)
     .join("; ")
 
-/** "timed out, HTTP 5xx". */
-export const requestErrorsText = ({ traffic }: ClusterHistory): string =>
-  [...new Set(traffic.flatMap(({ errors }) => Object.keys(errors)))]
-    .map((kind) => textOf(`history>error>${kind}`))
+/** "timed out: 96, HTTP 5xx: 4", the most frequent first. A single cause needs no count. */
+export function requestErrorsText({ traffic }: Pick<ClusterHistory, "traffic">): string {
+  const kinds = [...new Set(traffic.flatMap(({ errors }) => Object.keys(errors)))]
+  return kinds
+    .map((kind) => ({
+      error: textOf(`history>error>${kind}`),
+      times: traffic.reduce((sum, { errors }) => sum + (errors[kind] ?? 0), 0),
+    }))
+    .toSorted((a, b) => b.times - a.times)
+    .map((cause) => (kinds.length > 1 ? t("history>errorCount", cause) : cause.error))
     .join(", ")
+}
 
 export const stackCountsText = ({ counts }: PodStack["steps"][number]): string =>
   counts.map(({ count, state }) => `${count} ${state}`).join(", ") || "0"

@@ -33,6 +33,8 @@ export const historyMessages = {
   lost_zero: "No requests failed",
   lost_one: "1 request failed",
   lost_other: "{{count}} requests failed",
+  period: "from {{from}} to {{until}}",
+  errorCount: "{{error}}: {{times}}",
   error: {
     refused: "connection refused",
     timeout: "timed out",
@@ -47,6 +49,7 @@ export const historyMessages = {
     readiness: "Readiness probe failed (first failures only)",
     succeeded: "Request succeeded",
     failed: "Request failed",
+    waiting: "Waiting for responses",
     stopped: "Stopped",
   },
   mark: {

@@ -61,9 +61,9 @@ export const branches = {
   deleteSure: "Delete branch?",
   close: "Close",
   tree: "Branch timeline",
-  began: "New branch: {{name}}.",
-  stays: "{{name}} is unchanged.",
-  back: "Back to {{name}}",
+  began: "New branch: “{{name}}”.",
+  stays: "“{{name}}” is unchanged.",
+  back: "Back to “{{name}}”",
   dismiss: "Dismiss",
 } as const
 

@@ -34,6 +34,8 @@ export type ReplayWarning =
 export interface WhatIfBranch {
   readonly branch: number
   readonly parent: number
+  /** When the replay ends. */
+  readonly until: Micros
   readonly warnings: readonly ReplayWarning[]
 }
 

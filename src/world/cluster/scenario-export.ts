@@ -422,8 +422,18 @@ function replacement(line: string, saved: string): Pick<Entry, "line" | "stdin">
 /** Converts a traffic input to a script's `traffic` action. */
 function trafficActionOf(input: TrafficInput): JsonObject {
   if (input.type !== "traffic/start") return { name: input.id, rps: input.type === "traffic/rate" ? input.rate : 0 }
-  const { id: name, target: to, rate: rps, path, from, keepAlive, failOn4xx, timeoutMillis } = input
-  return { name, to, rps, path, from, keepAlive, ...(failOn4xx && { failOn4xx }), timeout: `${timeoutMillis}ms` }
+  const { id: name, target: to, rate: rps, path, from, keepAlive, failOn4xx, retryDns, timeoutMillis } = input
+  return {
+    name,
+    to,
+    rps,
+    path,
+    from,
+    keepAlive,
+    ...(failOn4xx && { failOn4xx }),
+    ...(retryDns && { retryDns }),
+    timeout: `${timeoutMillis}ms`,
+  }
 }
 
 const recoveryInputs: readonly string[] = ["host/restart", "host/resume", "process/start", "process/resume"]

@@ -10,6 +10,7 @@ import { readExperiment, type ExperimentSetup } from "./read-experiment.ts"
 const app = readFileSync("public/rollout/period-app.yaml", "utf8")
 const period = { value: 10, min: 1, max: 15 }
 const fault = { kind: "ReadinessFail", target: { selector: "app=web", count: 1 } }
+const crash = { kind: "NodeCrash", target: { names: ["node-2"] } }
 
 function sourceOf(experiment: object = {}, more: object = {}, manifest = app) {
   const spec = {
@@ -98,6 +99,41 @@ describe("a run", () => {
     ])
     expect(history?.plots?.[0]?.points.map(([, value]) => value)).toEqual([3, 2])
     expect(history?.lanes.at(-1)?.spans.map(({ state }) => state)).toEqual(["true", "false"])
+  })
+
+  test("loses hardly any request to one dead CoreDNS Pod, unless retryDns is off @slow", () => {
+    const lostToDns = (fields: object): number => {
+      const traffic = [{ name: "users", to: "svc/web", rps: 10, ...fields }]
+      const timeline = [{ name: "crash", at: "20s", fault: crash }]
+      const setup = readExperiment(sourceOf({ duration: "65s" }, { traffic, timeline })) as ExperimentSetup
+      return Math.max(...[1, 2, 3].map((seed) => runExperiment(setup, seed).history?.traffic[0]?.errors["dns"] ?? 0))
+    }
+    expect(lostToDns({})).toBeLessThan(3)
+    expect(lostToDns({ retryDns: false })).toBeGreaterThan(20)
+  })
+
+  test("says since when requests have been waiting at its end", () => {
+    const traffic = [{ name: "users", to: "svc/web", rps: 20 }]
+    const timeline = [{ name: "crash", at: "1s", fault: crash }]
+    const history = run(sourceOf({}, { traffic, timeline })).history as ClusterHistory
+    expect(history.traffic[0]?.waitingSince).toBeCloseTo(history.until - 1.6, 0)
+    expect(run(sourceOf()).history?.traffic[0]).not.toHaveProperty("waitingSince")
+  })
+
+  test("leaves a gap in a latency plot while no request succeeds, although a condition reads 0", () => {
+    const p99 = "traffic('users', duration('1s')).p99"
+    const outage = { ...fault, target: { selector: "app=web", count: 3 }, duration: "4s" }
+    const timeline = [
+      { name: "break", title: "Outage", at: "2s", fault: outage },
+      { name: "zero", title: "Zero", when: `${p99} == duration('0s')`, do: { say: "Zero" } },
+    ]
+    const { plots, actions } = run(sourceOf({ plots: [{ label: "p99", value: p99 }] }, { timeline }))
+      .history as ClusterHistory
+    const values = plots?.[0]?.points.map(([, value]) => value)
+    expect(plots?.[0]?.unit).toBe("s")
+    expect(values?.slice(1, -1)).toContain(null)
+    expect(values).not.toContain(0)
+    expect(actions).toMatchObject([{ text: "Outage" }, { text: "Zero" }, { type: "recovery", title: "Outage" }])
   })
 
   test("fails with the API server's error if a value makes the manifest invalid", () => {

@@ -16,10 +16,12 @@ export function actionsOfRun(
       ?.entries.values()
       .filter(({ type, at }) => type === "step" && at >= run.begunAt) ?? []
   return run.steps.flatMap((step) => {
-    const { name, act: kind, recoveredAt = step.at } = step
+    const { name, title, act: kind, recoveredAt = step.at } = step
     const times = new Set([...repeats.filter(({ key }) => key === name).map(({ at }) => at), step.at])
     const actions = [...times].flatMap((at) => actionOfStep(step, toSeconds(at)) ?? [])
-    return recoveredAt > step.at ? [...actions, { at: toSeconds(recoveredAt), type: "recovery", kind }] : actions
+    return recoveredAt > step.at
+      ? [...actions, { at: toSeconds(recoveredAt), type: "recovery", kind, ...(title !== undefined && { title }) }]
+      : actions
   })
 }
 

@@ -90,12 +90,14 @@ export interface TrafficLane {
   /** The failures by kind, such as "refused" or "5xx". */
   readonly errors: Readonly<Record<string, number>>
   readonly counts: readonly RequestCount[]
+  /** Set if requests from this time on still wait for a response, so that more of them may yet fail. */
+  readonly waitingSince?: number
 }
 
 /** Something that the user or a scenario did. */
 export type HistoryAction = { readonly at: number } & (
   | { readonly type: "command" | "step"; readonly text: string }
-  | { readonly type: "fault" | "recovery"; readonly kind: string }
+  | { readonly type: "fault" | "recovery"; readonly kind: string; readonly title?: string }
   /** An action in the page, such as "host/crash". */
   | { readonly type: "input"; readonly kind: string; readonly about: Readonly<Record<string, string | number>> }
 )

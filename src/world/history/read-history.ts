@@ -7,7 +7,7 @@ import type { ClusterHistory, HistoryAction, Interval } from "./contract.ts"
 import { includesTime, toSeconds } from "./intervals.ts"
 import { readLanes } from "./lanes.ts"
 import { latestStory, storySecondsMax } from "./latest-story.ts"
-import { readBuckets, requestsByPod, trafficLanes } from "./requests.ts"
+import { readBuckets, requestsByPod, trafficLanes, withWaiting } from "./requests.ts"
 import { readTracks, type TrackFilter } from "./tracks.ts"
 
 export interface HistoryOptions extends TrackFilter {
@@ -37,7 +37,7 @@ export function readHistory(
     actions: inOrder(actions)
       .filter(({ at }) => includesTime(window, at))
       .slice(-actionsMax),
-    traffic: trafficLanes(streams, window),
+    traffic: trafficLanes(streams, window).map((lane) => withWaiting(kernel, lane, window)),
     ...(keptSince > Math.max(0, requested.from) && { keptSince }),
   }
 }

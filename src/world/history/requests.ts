@@ -1,6 +1,6 @@
 // Reads the users' requests from the counts that the traffic client keeps.
 import { bucketsOf, closeBucket, failuresOf, responsesOf, addTo, type Bucket, openBucket } from "../traffic/buckets.ts"
-import { seconds, micros } from "../../core/base/time.ts"
+import { seconds, micros, millis } from "../../core/base/time.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import type { TrafficState, FailedRequest, FlowRecord } from "../traffic/types.ts"
 import type { Interval, RequestCount, TrafficLane } from "./contract.ts"
@@ -14,13 +14,17 @@ export interface TimedBucket extends Interval {
 
 /** The most counts of each outcome in a lane. A longer window gets coarser ones. */
 const countsMax = 600
+/** Healthy traffic has requests in flight too, so a shorter wait is not reported. */
+const waitSecondsMin = 0.5
+
+const flowsIn = (kernel: Kernel): TrafficState["flows"] =>
+  (kernel.inspect("traffic")[0] as TrafficState | undefined)?.flows ?? {}
 
 /** The buckets of each stream of requests that overlap the window. */
 export function readBuckets(kernel: Kernel, window: Interval): ReadonlyMap<string, readonly TimedBucket[]> {
-  const flows = (kernel.inspect("traffic")[0] as TrafficState | undefined)?.flows ?? {}
   const longestBucket = seconds(10)
   return new Map(
-    Object.entries(flows).map(([name, flow]) => [
+    Object.entries(flowsIn(kernel)).map(([name, flow]) => [
       name,
       [...Object.values(flow.earlier), flow]
         .flatMap((record) => bucketsSince(record, seconds(window.from) - longestBucket))
@@ -75,6 +79,15 @@ function trafficLane(name: string, buckets: readonly TimedBucket[], window: Inte
     errors,
     counts: coarsen(counts, window),
   }
+}
+
+/** Adds `waitingSince` to the lane of a stream that has just had failures, and still waits for responses. */
+export function withWaiting(kernel: Kernel, lane: TrafficLane, window: Interval): TrafficLane {
+  const flow = flowsIn(kernel)[lane.name]
+  const failedAt = flow?.failures.last()?.[1].endedAt ?? -Infinity
+  if (!flow || kernel.now - failedAt > 2 * millis(flow.spec.timeoutMillis)) return lane
+  const sentAt = toSeconds(flow.open.first()?.[1].at ?? kernel.now)
+  return sentAt < window.until - waitSecondsMin ? { ...lane, waitingSince: Math.max(window.from, sentAt) } : lane
 }
 
 /** The requests to each Pod, by its key. A request belongs to the Pod that last had its address. */

@@ -26,7 +26,7 @@ export function takeMeasurements(ctx: RunContext, { duration, measures }: Experi
   const current = Math.floor(((context.now - (runState.startedAt ?? 0)) * samplesMax) / duration)
   if (current === slot || measures.length === 0) return
   const values = measures.map(({ expression }, i) => {
-    const result = expression.run(evalContext, valueIn(evalContext), scenario.fuel)
+    const result = expression.run({ ...evalContext, omitsEmptyPercentiles: true }, valueIn(evalContext), scenario.fuel)
     if ("error" in result && result.error === samplePending) return last?.values[i] ?? null
     noteResult(runState, expression.path, "error" in result ? result.error : undefined)
     if ("error" in result) return null

@@ -130,7 +130,7 @@ function onEntranceChanged({ flows }: TrafficState, { id, entrance }: EntranceCh
 function begin(
   state: TrafficState,
   context: Context,
-  { id, target: targetText, rate, path, timeoutMillis, from, keepAlive, failOn4xx, entrance }: FlowSpec,
+  { id, target: targetText, rate, path, timeoutMillis, from, keepAlive, failOn4xx, retryDns, entrance }: FlowSpec,
 ): void {
   const spec: FlowSpec = Object.freeze({
     id,
@@ -141,6 +141,7 @@ function begin(
     from,
     keepAlive,
     ...(failOn4xx && { failOn4xx }),
+    ...(retryDns && { retryDns }),
     ...(entrance && { entrance }),
   })
   const target = targetOf(spec)
@@ -325,7 +326,7 @@ function addressOf(
       addresses.length > 0 ? addresses[flow.nextNode++ % addresses.length] : nodeAddress(context, flow, undefined)
     return { address, name: undefined }
   }
-  const known = lookUp(names, context, target.name)
+  const known = lookUp(names, context, target.name, flow.spec.retryDns)
   return known ? { address: known.addresses[0], name: nameOf(target.name, known) } : "asked"
 }
 

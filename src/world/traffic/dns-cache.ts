@@ -1,6 +1,6 @@
 import type { Json } from "../../core/base/json.ts"
 import { Table } from "../../core/base/table.ts"
-import { seconds, type Micros } from "../../core/base/time.ts"
+import { millis, seconds, type Micros } from "../../core/base/time.ts"
 import { sendDatagram } from "../../machine/net/datagram.ts"
 import { clusterDns, isDnsResponse, isDnsQuery, timeoutSeconds, type DnsQuery } from "../../machine/net/resolver.ts"
 import type { Context } from "../../core/sim/types.ts"
@@ -27,27 +27,35 @@ export interface DnsEntry {
 interface PendingQuery {
   readonly id: number
   readonly at: Micros
+  readonly repeatedAt?: Micros
 }
 
 export const emptyDnsCache = (): DnsCache => ({ known: new Table(), pending: new Table(), next: 1 })
 
 const missingSeconds = 5
 const namesMax = 1_000
+const repeatIntervalMin = millis(50)
 
 /**
  * Returns the cached entry for a name, if it has not expired. Otherwise returns undefined, and sends a query unless an
- * earlier one is pending and has not timed out.
+ * earlier one is pending and has not timed out. With `retry`, a pending query is sent again, and may reach another
+ * server. It keeps its ID, so that a slow response still counts.
  */
-export function lookUp(names: DnsCache, context: Context, name: string): DnsEntry | undefined {
+export function lookUp(names: DnsCache, context: Context, name: string, retry = false): DnsEntry | undefined {
   const known = names.known.get(name)
   if (known && known.until > context.now) return known
   const pending = names.pending.get(name)
-  if (pending && context.now - pending.at < seconds(timeoutSeconds)) return undefined
-  const id = (names.next++ % 65_535) + 1
-  names.pending.set(name, Object.freeze({ id, at: context.now }))
-  const query: DnsQuery = { id, name, type: "A" }
-  sendDatagram(context, clusterDns.address, 53, Object.freeze(query))
+  if (!pending || context.now - pending.at >= seconds(timeoutSeconds))
+    sendQuery(names, context, name, { id: (names.next++ % 65_535) + 1, at: context.now })
+  else if (retry && context.now - (pending.repeatedAt ?? pending.at) >= repeatIntervalMin)
+    sendQuery(names, context, name, { ...pending, repeatedAt: context.now })
   return undefined
+}
+
+function sendQuery(names: DnsCache, context: Context, name: string, pending: PendingQuery): void {
+  names.pending.set(name, Object.freeze(pending))
+  const query: DnsQuery = { id: pending.id, name, type: "A" }
+  sendDatagram(context, clusterDns.address, 53, Object.freeze(query))
 }
 
 /** Caches a DNS response and returns its name. Returns undefined if it matches no pending query. */

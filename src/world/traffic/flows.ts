@@ -25,6 +25,8 @@ export interface FlowSpec {
   readonly keepAlive: boolean
   /** Whether a 4xx response is a failure, as it is for users who ask for a page that should exist. */
   readonly failOn4xx?: true
+  /** Whether each new request repeats an unanswered DNS query. Otherwise all wait until that query times out. */
+  readonly retryDns?: true
   /** Set if `target` names an object, such as "ingress/shop", whose addresses a scenario has looked up. */
   readonly entrance?: Entrance
 }

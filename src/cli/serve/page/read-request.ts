@@ -6,6 +6,7 @@ import type { Action, WorkerRequest, TerminalRequest } from "../../../worker/pro
 
 const string = scalar({}, (value) => (typeof value === "string" ? value : undefined), "a string")
 const none = scalar({}, (value) => (value === null ? true : undefined), "null")
+const flag = optional(scalar({}, (value) => (value === true ? true : undefined), "true"))
 const count = integerShape(0, Number.MAX_SAFE_INTEGER)
 
 const onHost = record({ type: string, host: string })
@@ -49,6 +50,8 @@ const actions: Readonly<Record<Action["type"], Shape<unknown>>> = {
     timeoutMillis: count,
     from: oneOf("inside", "outside"),
     keepAlive: booleanShape,
+    failOn4xx: flag,
+    retryDns: flag,
   }),
 }
 

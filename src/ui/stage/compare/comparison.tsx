@@ -115,7 +115,7 @@ function Histories({
             <span data-testid={`course-${i}`}>
               {trendText(t, names[i], trendOf(ready[i], forkedAt, seconds(drawn[i].until)))}
             </span>
-            <FailedRequests history={drawn[i]} />
+            <FailedRequests history={drawn[i]} showsPeriod />
           </figcaption>
           <HistoryChart history={drawn[i]} peers={drawn} axis={axis} isCompact />
         </figure>

@@ -18,19 +18,19 @@ test.each([
   [
     "an outage that is over",
     curve([10, 3], [100, 2], [110, 1], [440, 3]),
-    "main: 3 → 1 ready for 5 minutes 40 seconds.",
+    "“main”: 3 → 1 ready for 5 minutes 40 seconds.",
   ],
   [
     "two short ones",
     curve([10, 3], [100, 2], [120, 3], [200, 1], [255, 3]),
-    "main: 3 → 1 ready for 1 minute 15 seconds.",
+    "“main”: 3 → 1 ready for 1 minute 15 seconds.",
   ],
-  ["one that lasts", curve([10, 3], [430, 1]), "main: 3 → 1 ready for 1 minute 10 seconds, not yet recovered."],
-  ["nothing", curve([10, 3]), "main: 3 ready Pods throughout."],
-  ["one Pod alone", curve([10, 1]), "main: 1 ready Pod throughout."],
-  ["more than before", curve([10, 3], [100, 5]), "main: 3 → 5 ready."],
-  ["a dip before the fork", curve([10, 3], [20, 0], [50, 3]), "main: 3 ready Pods throughout."],
-  ["nothing at first", curve(), "main: 0 ready Pods throughout."],
+  ["one that lasts", curve([10, 3], [430, 1]), "“main”: 3 → 1 ready for 1 minute 10 seconds, not yet recovered."],
+  ["nothing", curve([10, 3]), "“main”: 3 ready Pods throughout."],
+  ["one Pod alone", curve([10, 1]), "“main”: 1 ready Pod throughout."],
+  ["more than before", curve([10, 3], [100, 5]), "“main”: 3 → 5 ready."],
+  ["a dip before the fork", curve([10, 3], [20, 0], [50, 3]), "“main”: 3 ready Pods throughout."],
+  ["nothing at first", curve(), "“main”: 0 ready Pods throughout."],
 ])("describes a curve with %s", (_, of, expected) => {
   expect(describeCurve(of, seconds(60), seconds(500))).toBe(expected)
 })

@@ -26,7 +26,7 @@ function idFor(target: string): string {
 /** Starts a traffic flow and returns its ID. */
 export function start(spec: Omit<FlowSpec, "id" | "timeoutMillis">): string {
   const id = idFor(spec.target)
-  act({ type: "traffic/start", id, timeoutMillis, ...spec })
+  act({ type: "traffic/start", id, timeoutMillis, retryDns: true, ...spec })
   return id
 }
 
@@ -50,6 +50,7 @@ export function startAgain({
     timeoutMillis: timeout,
     from,
     keepAlive,
+    retryDns: true,
     ...(failOn4xx && { failOn4xx }),
   })
 }

@@ -2,6 +2,7 @@ import { micros, type Micros } from "../../../core/base/time.ts"
 import type { EventLogLine } from "../../../worker/protocol/protocol.ts"
 import type { Text } from "../../../messages/format.ts"
 import { fork, pace, seek } from "../../cluster/engine/connection.ts"
+import { replayOf } from "../../cluster/engine/replays.ts"
 import { linesUpToNow, world, type World } from "../../cluster/engine/world.ts"
 
 /** The message keys (`say`) of the event log lines that report the user's destructive actions on machines. */
@@ -62,13 +63,14 @@ export function isUndoable({ tone, say, about }: Pick<EventLogLine, "tone" | "sa
 /**
  * The last undoable action among lines that have just arrived. Opening a saved cluster sends its whole event log, so
  * the actions from before it was saved are left out. On another branch, a new action can have an earlier time.
+ * The actions that "What if?" replays are left out too.
  */
 export function newUndoable(
   arrived: readonly EventLogLine[],
   { booted, branch, openedBranch }: Pick<World, "booted" | "branch" | "openedBranch">,
 ): EventLogLine | undefined {
-  const savedAt = branch === openedBranch ? booted?.until : undefined
-  return arrived.findLast((line) => isUndoable(line) && (savedAt === undefined || line.at > savedAt))
+  const recordedUntil = branch === openedBranch ? booted?.until : replayOf({ booted, branch })?.until
+  return arrived.findLast((line) => isUndoable(line) && (recordedUntil === undefined || line.at > recordedUntil))
 }
 
 /** The last undoable action up to the current time. */

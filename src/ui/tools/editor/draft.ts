@@ -137,6 +137,14 @@ export function replaceText(text: string): void {
   setDraftText(text)
 }
 
+/** Changes the active tab's text, but only if it is exactly `expected`. */
+export function replaceMatchingText(expected: string, text: string): void {
+  const { text: current, task } = draft.getState()
+  if (task || current !== expected) return
+  setDraftText(text)
+  dismissApplied()
+}
+
 /** Shows a text in the scratch tab, whose previous text can be restored. */
 export function replaceDraft(text: string): void {
   draft.getState().task?.interrupt()

@@ -25,7 +25,7 @@ export function LastOutage({ flow }: { readonly flow: FlowView }) {
   const pods = useWorld((state) => state.pods)
   const outage = lastOutage(flow, now)
   if (!outage) return null
-  const { from, until, isOngoing, failed, onlyTimeouts, endpoints } = outage
+  const { from, until, isOngoing, failed, failedInDns, failedAtEndpoints, onlyTimeouts, endpoints } = outage
   const end = service && endOf(outage, flow, service.key, lines)
   const drop = flow.paths.find((path) => path.drop && path.at + path.micros >= from)?.drop
   return (
@@ -38,9 +38,16 @@ export function LastOutage({ flow }: { readonly flow: FlowView }) {
         })}
       </span>
       {onlyTimeouts && <span>{t("traffic>outage>silent", { waited: latencyText(flow.timeoutMillis * 1_000) })}</span>}
+      {failedInDns > 0 && <span>{t("traffic>outage>dns", { count: failedInDns })}</span>}
       {drop && <span>{t("traffic>drop>short")}</span>}
       {drop && <PolicyLinks drop={drop} />}
-      {endpoints.length > 0 && <span>{t("traffic>outage>at")}</span>}
+      {endpoints.length > 0 && (
+        <span>
+          {failedAtEndpoints < failed
+            ? t("traffic>outage>someAt", { count: failedAtEndpoints })
+            : t("traffic>outage>at")}
+        </span>
+      )}
       {endpoints.slice(0, placesMax).map((place) => (
         <Place key={place} place={place} pod={podAt(pods, place)} />
       ))}

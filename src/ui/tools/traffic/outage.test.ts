@@ -44,6 +44,8 @@ it("reports the last outage, its endpoints, and whether it is ongoing", () => {
     until: seconds(16),
     isOngoing: true,
     failed: 9,
+    failedInDns: 0,
+    failedAtEndpoints: 9,
     onlyTimeouts: true,
     endpoints: ["10.244.2.2:80"],
   })
@@ -68,4 +70,15 @@ it("finds the endpoint change that ended an outage, although pending requests ti
   expect(
     outage && endOf({ ...outage, isOngoing: true }, { timeoutMillis: 2_000 }, "services/default/web", lines),
   ).toBeUndefined()
+})
+
+it("does not attribute failed DNS lookups to a Pod or its Service", () => {
+  const lookups = { ...span(13), errors: { dns: 10 } }
+  expect(lastOutage({ spans: [span(12, 3), lookups] }, seconds(30))).toMatchObject({
+    failed: 13,
+    failedInDns: 10,
+    failedAtEndpoints: 3,
+  })
+  const outage = lastOutage({ spans: [lookups] }, seconds(30))
+  expect(outage && endOf(outage, { timeoutMillis: 2_000 }, "web", [line(13, "web")])).toBeUndefined()
 })

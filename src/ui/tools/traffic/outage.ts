@@ -9,6 +9,9 @@ export interface Outage {
   readonly until: Micros
   readonly isOngoing: boolean
   readonly failed: number
+  /** How many of them failed in the DNS lookup, and how many at `endpoints`. */
+  readonly failedInDns: number
+  readonly failedAtEndpoints: number
   /** Whether all of the failures were timeouts. */
   readonly onlyTimeouts: boolean
   /** The endpoints that the failed requests were sent to, where known, as address and port. */
@@ -18,7 +21,8 @@ export interface Outage {
 /** Failures at most this far apart belong to one outage. */
 const gapMicros = seconds(5)
 
-const failedIn = ({ errors }: SpanView): number => Object.values(errors).reduce((sum, count) => sum + count, 0)
+const sumOf = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0)
+const failedIn = ({ errors }: SpanView): number => sumOf(Object.values(errors))
 
 /** The last outage up to `now`; undefined if no request has failed. */
 export function lastOutage({ spans }: Pick<FlowView, "spans">, now: Micros): Outage | undefined {
@@ -33,6 +37,8 @@ export function lastOutage({ spans }: Pick<FlowView, "spans">, now: Micros): Out
       until,
       isOngoing: now - until < gapMicros,
       failed: (outage?.failed ?? 0) + failedIn(span),
+      failedInDns: (outage?.failedInDns ?? 0) + (span.errors["dns"] ?? 0),
+      failedAtEndpoints: (outage?.failedAtEndpoints ?? 0) + sumOf(Object.values(span.failing)),
       onlyTimeouts: (outage?.onlyTimeouts ?? true) && Object.keys(span.errors).every((kind) => kind === "timeout"),
       endpoints: [...new Set([...(outage?.endpoints ?? []), ...Object.keys(span.failing)])].toSorted(),
     }
@@ -45,12 +51,12 @@ export function lastOutage({ spans }: Pick<FlowView, "spans">, now: Micros): Out
  * precede the last failures, because requests that were already pending still had to time out.
  */
 export function endOf(
-  { until, isOngoing }: Outage,
+  { until, isOngoing, failed, failedInDns }: Outage,
   { timeoutMillis }: Pick<FlowView, "timeoutMillis">,
   service: string,
   lines: readonly EventLogLine[],
 ): EventLogLine | undefined {
-  if (isOngoing) return undefined
+  if (isOngoing || failedInDns === failed) return undefined
   const since = until - timeoutMillis * 1_000 - gapMicros
   return lines.findLast(
     ({ at, say, subject }) => say === "service/endpoints" && subject === service && at >= since && at <= until,

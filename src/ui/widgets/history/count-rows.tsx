@@ -4,27 +4,25 @@ import { measureText, stackCountsText } from "../../../messages/history-text.ts"
 import type { HistoryPlot, PodStack, RequestCount } from "../../../worker/protocol/history.ts"
 import { fitLabel, placeLabel } from "./labels.ts"
 import { RowLabel } from "./lane-rows.tsx"
-import { requestTicks } from "./request-ticks.ts"
+import { requestTicks, tickLengths } from "./request-ticks.ts"
 import type { TimeScale } from "./scale.ts"
 
 interface TicksProps {
   readonly counts: readonly RequestCount[]
   readonly scale: TimeScale
   readonly y: number
-  /** The length of a tick whose requests have all failed. It points up if this is negative. */
+  /** The length of a tick with failed requests. It points up if this is negative. */
   readonly length: number
 }
 
 /** A tick for each request. A failed one is longer, so that colour is not the only difference. */
 export function RequestTicks({ counts, scale, y, length }: TicksProps): ReactNode {
-  const ticks = requestTicks(counts, scale)
-  const succeeded = ticks.filter(({ failed }) => failed === 0).map(({ x }) => `M${x} ${y}v${Math.round(length * 0.38)}`)
-  const failures = ticks
-    .filter(({ failed }) => failed > 0)
-    .map(({ x, failed, total }) => `M${x} ${y}v${Math.round(length * (0.7 + 0.3 * Math.min(1, failed / total)))}`)
+  const ticks = requestTicks(counts, scale).map((tick) => ({ x: tick.x, ...tickLengths(tick, length) }))
+  const successes = ticks.map(({ x, succeeded }) => (succeeded === 0 ? "" : `M${x} ${y}v${succeeded}`))
+  const failures = ticks.map(({ x, succeeded, failed }) => (failed === 0 ? "" : `M${x} ${y + succeeded}v${failed}`))
   return (
     <g strokeWidth={2}>
-      <path d={succeeded.join("")} className="history-succeeded" />
+      <path d={successes.join("")} className="history-succeeded" />
       <path d={failures.join("")} className="stroke-failed" />
     </g>
   )
@@ -93,6 +91,8 @@ interface PlotProps {
 
 export function PlotRow({ plot, peers, until, scale: { x, left, right }, height }: PlotProps): ReactNode {
   const { label, unit, points } = plot
+  // A short duration is given in milliseconds, so its unit belongs on the axis.
+  const axisUnit = unit === "s" ? unit : ""
   const values = [plot, ...peers].flatMap((each) => each.points.flatMap(([, value]) => value ?? []))
   const low = Math.min(0, ...values)
   const high = Math.max(0, ...values) || 1
@@ -114,14 +114,14 @@ export function PlotRow({ plot, peers, until, scale: { x, left, right }, height 
   return (
     <>
       <text y={12} className="history-halo">
-        {fitLabel(unit ? `${label} (${unit})` : label, right)}
+        {fitLabel(unit === axisUnit ? label : `${label} (${unit})`, right)}
       </text>
       <g textAnchor="end" className="fill-muted">
         <text x={left - 6} y={top + 8}>
-          {measureText(high, "")}
+          {measureText(high, axisUnit)}
         </text>
         <text x={left - 6} y={bottom}>
-          {measureText(low, "")}
+          {measureText(low, axisUnit)}
         </text>
       </g>
       <path d={`M${left} ${y(0)}H${right}`} className="stroke-line" />

@@ -5,6 +5,7 @@ import type { ClusterHistory, HistoryMark, Interval, Lane } from "../../../worke
 import { PlotRow, RequestTicks, StackRow } from "./count-rows.tsx"
 import { fitLabel, placeActionLabels, type ActionLabel } from "./labels.ts"
 import { DelayRow, LaneRow, MachineRow, RowLabel } from "./lane-rows.tsx"
+import { settledCounts } from "./request-ticks.ts"
 import { barHeight, historyRows, type HistoryRow } from "./rows.ts"
 import { timeScale, timeTicks, type TimeScale } from "./scale.ts"
 import { TimeAxis } from "./time-axis.tsx"
@@ -142,14 +143,24 @@ function Row({
 }: HistoryChartProps & { readonly row: HistoryRow; readonly scale: TimeScale; readonly hatching: string }): ReactNode {
   switch (row.type) {
     case "traffic": {
-      const { name, counts } = row.traffic
+      const { name, waitingSince } = row.traffic
       return (
         <>
           <RowLabel
             text={fitLabel(history.traffic.length > 1 ? name : t("history>requests"), scale.left - 6)}
             fullText={name}
           />
-          <RequestTicks counts={counts} scale={scale} y={barHeight} length={-barHeight} />
+          {waitingSince !== undefined && (
+            <rect
+              x={scale.x(waitingSince)}
+              width={Math.max(0, scale.x(history.until) - scale.x(waitingSince))}
+              height={barHeight}
+              className="history-waiting"
+            >
+              <title>{t("history>legend>waiting")}</title>
+            </rect>
+          )}
+          <RequestTicks counts={settledCounts(row.traffic)} scale={scale} y={barHeight} length={-barHeight} />
         </>
       )
     }

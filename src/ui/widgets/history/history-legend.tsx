@@ -10,6 +10,7 @@ import {
 } from "../../../worker/protocol/history.ts"
 import { Hatching } from "./history-chart.tsx"
 import { MarkGlyph } from "./mark-glyph.tsx"
+import { historyTimeText } from "./time-axis.tsx"
 
 const isStopped = ({ look, state }: Pick<StateSpan, "look" | "state">): boolean =>
   look === "terminating" && !state.startsWith("Terminating")
@@ -60,6 +61,11 @@ export function HistoryLegend({ histories }: { readonly histories: readonly Clus
           <path d="M-3 5v-12m3 0v12m3 0v-12" strokeWidth={2} className="stroke-failed" />
         </Entry>
       )}
+      {traffic.some(({ waitingSince }) => waitingSince !== undefined) && (
+        <Entry text={t("history>legend>waiting")}>
+          <rect {...swatch} className="history-waiting" />
+        </Entry>
+      )}
       {[...marks].map((type) => (
         <MarkLegend
           key={type}
@@ -89,7 +95,13 @@ const Entry = ({ text, children }: { readonly text: string; readonly children: R
 )
 
 /** How many requests failed, and how. */
-export function FailedRequests({ history }: { readonly history: ClusterHistory }): ReactNode {
+export function FailedRequests({
+  history,
+  showsPeriod = false,
+}: {
+  readonly history: ClusterHistory
+  readonly showsPeriod?: boolean
+}): ReactNode {
   if (history.traffic.length === 0) return null
   const errors = requestErrorsText(history)
   return (
@@ -97,6 +109,8 @@ export function FailedRequests({ history }: { readonly history: ClusterHistory }
       <strong className={`font-semibold tabular-nums ${errors ? "text-failed" : "text-ready"}`}>
         {failedRequestsText(history)}
       </strong>
+      {showsPeriod &&
+        ` ${t("history>period", { from: historyTimeText(history.from, undefined), until: historyTimeText(history.until, undefined) })}`}
       {errors && <span className="text-small text-muted"> ({errors})</span>}
     </span>
   )

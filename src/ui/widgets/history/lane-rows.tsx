@@ -65,7 +65,14 @@ export function LaneRow({
           const label = placeLabel(labelsOf(span, lane, showsNodes, end - start), start, end, marks)
           return (
             label && (
-              <text key={i} x={label.x} y={13} className="history-span-label" data-look={span.look}>
+              <text
+                key={i}
+                x={label.x}
+                y={13}
+                className="history-span-label"
+                data-look={span.look}
+                data-state={span.state}
+              >
                 {label.text}
               </text>
             )

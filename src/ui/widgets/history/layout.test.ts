@@ -1,7 +1,7 @@
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { placeActionLabels, placeLabel } from "./labels.ts"
-import { requestTicks } from "./request-ticks.ts"
+import { requestTicks, settledCounts, tickLengths } from "./request-ticks.ts"
 import { timeScale, timeTicks } from "./scale.ts"
 
 test("every failed request is in a tick, at any width", () => {
@@ -40,4 +40,15 @@ test("an action's label moves up a row instead of crossing the next action's lin
     [1, "kubectl apply -f web.yaml"],
     [0, "Machine crash"],
   ])
+})
+
+test("a tick is red by the share of its requests that failed, and one failure stays visible", () => {
+  expect(tickLengths({ x: 0, total: 3, failed: 2 }, -18)).toEqual({ succeeded: -6, failed: -12 })
+  expect(tickLengths({ x: 0, total: 500, failed: 1 }, 18)).toEqual({ succeeded: 15, failed: 3 })
+})
+
+test("successes are not drawn while earlier requests may still time out", () => {
+  const counts = [0, 0, 1].map((failed, i) => ({ from: i, until: i + 1, succeeded: 1 - failed, failed }))
+  expect(settledCounts({ counts, waitingSince: 1 })).toEqual([counts[0], counts[2]])
+  expect(settledCounts({ counts })).toEqual(counts)
 })

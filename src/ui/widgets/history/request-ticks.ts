@@ -1,4 +1,4 @@
-import type { RequestCount } from "../../../worker/protocol/history.ts"
+import type { RequestCount, TrafficLane } from "../../../worker/protocol/history.ts"
 import type { TimeScale } from "./scale.ts"
 
 /** The distance between ticks, in pixels. Dense requests share ticks, which are wide enough apart to leave none empty. */
@@ -29,4 +29,25 @@ export function requestTicks(counts: readonly RequestCount[], scale: TimeScale):
     }
   }
   return [...ticks.values()]
+}
+
+/** Successes are known before timeouts. Drawn alone, the latest ones would look like a recovery. */
+export const settledCounts = ({
+  counts,
+  waitingSince = Infinity,
+}: Pick<TrafficLane, "counts" | "waitingSince">): readonly RequestCount[] =>
+  counts.filter(({ from, failed }) => failed > 0 || from < waitingSince)
+
+/** Keeps one failure among many requests visible. */
+const failedPixelsMin = 3
+
+/** The lengths of a tick's two parts. A tick with failures has the full length, divided by their share. */
+export function tickLengths(
+  { failed, total }: RequestTick,
+  length: number,
+): { readonly succeeded: number; readonly failed: number } {
+  if (failed === 0) return { succeeded: Math.round(length * 0.38), failed: 0 }
+  const pixels =
+    Math.sign(length) * Math.max(failedPixelsMin, Math.round(Math.abs(length) * Math.min(1, failed / total)))
+  return { succeeded: length - pixels, failed: pixels }
 }

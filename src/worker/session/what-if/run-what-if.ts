@@ -75,7 +75,7 @@ async function start(state: SessionState, { name, setup, inputs, until, warnings
   outbox.abandon()
   timing.halt(history.now)
   timing.runTo(until)
-  return { branch: id, parent: parent.id, warnings }
+  return { branch: id, parent: parent.id, until, warnings }
 }
 
 async function planReplay(

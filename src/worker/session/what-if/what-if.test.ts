@@ -94,7 +94,7 @@ test("repeats an outage on the corresponding replica, as a branch that survives 
   const [, pod] = await podsOf(page)
   await send(page, run(`kubectl exec ${pod} -- ${breakNginx}`), until(135))
   const { hash } = await page.record()
-  expect(await whatIf(page, quicker)).toEqual({ branch: 2, parent: 1, warnings: [] })
+  expect(await whatIf(page, quicker)).toEqual({ branch: 2, parent: 1, until: expect.any(Number), warnings: [] })
   const pair = await pairOf(page)
   const [before, after] = pair.map(({ history }) => history.lanes.find(({ marks }) => marks.length > 0))
   expect(before?.name).toBe(pod)
@@ -212,7 +212,7 @@ test("can be cancelled while it prepares, and finds all named Pods in one copy",
   expect(await page.record()).toEqual(before)
 
   scratch.mockClear()
-  expect(await whatIf(page, quicker)).toEqual({ branch: 2, parent: 1, warnings: [] })
+  expect(await whatIf(page, quicker)).toEqual({ branch: 2, parent: 1, until: expect.any(Number), warnings: [] })
   // One tries the command, one repeats the first run, and one rehearses the new run.
   expect(scratch).toHaveBeenCalledTimes(3)
 })

@@ -205,7 +205,7 @@ const fieldsOf = {
   "terminal/downloaded": ["run", "text"],
   "net/rule": ["rule"],
   "net/unrule": ["id"],
-  "traffic/start": ["id", "target", "rate", "path", "timeoutMillis", "from", "keepAlive", "failOn4xx"],
+  "traffic/start": ["id", "target", "rate", "path", "timeoutMillis", "from", "keepAlive", "failOn4xx", "retryDns"],
   "traffic/stop": ["id"],
   "traffic/rate": ["id", "rate"],
   "topology/add-node": ["zone"],
@@ -244,9 +244,11 @@ function readTraffic(fields: FieldReader, type: TrafficInput["type"], tracker: I
             from: fields.oneOf("from", ["inside", "outside"]),
             keepAlive: fields.get("keepAlive") === true,
             ...(fields.get("failOn4xx") === true && { failOn4xx: true }),
+            ...(fields.get("retryDns") === true && { retryDns: true }),
           }
-  if (type === "traffic/start" && (fields.get("failOn4xx") ?? true) !== true)
-    throw new RecordingError(`${fields.pathOf("failOn4xx")}: must be true or absent`)
+  for (const flag of ["failOn4xx", "retryDns"])
+    if (type === "traffic/start" && (fields.get(flag) ?? true) !== true)
+      throw new RecordingError(`${fields.pathOf(flag)}: must be true or absent`)
   if (type === "traffic/start" && typeof fields.get("keepAlive") !== "boolean")
     throw new RecordingError(`${fields.pathOf("keepAlive")}: must be true or false`)
   const problem = tracker.refusalOfTraffic(input)

@@ -20,6 +20,8 @@ export interface EvalContext {
   readonly traffic: (flow: string) => TrafficStats | undefined
   /** A success rate is 1 until this many requests have finished. The default is 1. */
   readonly sampleSizeMin?: number
+  /** Whether percentiles have no value while no request has succeeded. Otherwise they are 0, which goals rely on. */
+  readonly omitsEmptyPercentiles?: boolean
   /** Called with a description of each selector, and whether it matched anything. */
   readonly onSelect?: (sought: string, found: boolean) => void
   /**

@@ -244,7 +244,7 @@ const functions: Vocabulary<EvalContext>["functions"] = {
     takes: ["string", "duration"],
     optional: 1,
     gives: trafficType,
-    run: ({ traffic, reader, sampleSizeMin = 1 }, flowName = "", window) => {
+    run: ({ traffic, reader, sampleSizeMin = 1, omitsEmptyPercentiles }, flowName = "", window): Json | NoValue => {
       const name = asText(flowName)
       const flow = window === undefined ? traffic(name) : recentTraffic(reader, name, window)
       if (!flow) return new NoValue(`no traffic named ${name} has started`)
@@ -252,6 +252,7 @@ const functions: Vocabulary<EvalContext>["functions"] = {
       const finished = succeeded + failed
       if (finished === 0 && window !== undefined) return new NoValue(`no request of ${name} ended in that time`)
       const success = finished < sampleSizeMin ? 1 : succeeded / finished
+      if (succeeded === 0 && omitsEmptyPercentiles) return { sent, succeeded, failed, success }
       // Getters, so that percentiles are computed only when they are read.
       return {
         sent,

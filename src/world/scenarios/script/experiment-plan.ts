@@ -21,18 +21,19 @@ export function readExperimentPlan(reader: ScriptReader, spec: ExperimentSpec): 
   const readouts = (spec.readouts ?? []).map((readout, i): Measure => {
     const type = (["max", "min", "while"] as const).find((each) => readout[each] !== undefined) ?? "value"
     const path = `experiment.readouts[${i}].${type}`
+    const expression = reader.expression(readout[type] ?? "", path, type === "while" ? "bool" : "dyn")
     return {
       type,
       label: readout.label,
-      unit: type === "while" ? "s" : (readout.unit ?? ""),
-      expression: reader.expression(readout[type] ?? "", path, type === "while" ? "bool" : "dyn"),
+      unit: type === "while" ? "s" : (readout.unit ?? unitOf(expression)),
+      expression,
     }
   })
-  const plots = (spec.plots ?? []).map((plot, i): Measure => ({
-    type: "plot",
-    label: plot.label,
-    unit: plot.unit ?? "",
-    expression: reader.expression(plot.value, `experiment.plots[${i}].value`, "dyn"),
-  }))
+  const plots = (spec.plots ?? []).map(({ label, unit, value }, i): Measure => {
+    const expression = reader.expression(value, `experiment.plots[${i}].value`, "dyn")
+    return { type: "plot", label, unit: unit ?? unitOf(expression), expression }
+  })
   return { duration: spec.duration, measures: [...readouts, ...plots], solution: spec.solution }
 }
+
+const unitOf = ({ type }: Condition): string => (type === "duration" ? "s" : "")

@@ -119,6 +119,9 @@ const requestFields = {
   failOn4xx: optional(
     described("Count a 4xx response as a failed request. Default: only through an Ingress or a Gateway", booleanShape),
   ),
+  retryDns: optional(
+    described("Each new request repeats an unanswered DNS query. Default: only in an experiment", booleanShape),
+  ),
   timeout: optional(described("From 100ms to 30s. Default: 2s", duration)),
 }
 

@@ -19,6 +19,11 @@ export class ScriptReader {
   /** The number of conditions read so far. */
   conditions = 0
   vocabulary = vocabularyOf({}, [])
+  readonly isExperiment: boolean
+
+  constructor({ isExperiment = false }: { readonly isExperiment?: boolean } = {}) {
+    this.isExperiment = isExperiment
+  }
 
   /** Declares the names that later expressions may use. */
   declare(params: Readonly<Record<string, Type>>, marks: readonly string[]): void {

@@ -107,8 +107,9 @@ export function readScenario(script: Json): ParseResult {
 function parse(value: Json): ParseResult {
   const problems = scriptShape.problems(value, "")
   if (problems.length > 0) return { problems }
-  const reader = new ScriptReader()
-  const scenario = scenarioOf(reader, scriptShape.parse(withErrata(value)))
+  const script = scriptShape.parse(withErrata(value))
+  const reader = new ScriptReader({ isExperiment: script.experiment !== undefined })
+  const scenario = scenarioOf(reader, script)
   return reader.problems.length > 0 ? { problems: reader.problems } : { play: scenario }
 }
 

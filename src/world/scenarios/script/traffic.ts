@@ -44,7 +44,7 @@ const mistakes: Partial<Record<TrafficReason["say"], readonly [field: string, me
 }
 
 export function readTraffic(reader: ScriptReader, spec: TrafficSpec, path: string): TrafficAction {
-  const { name: id, to, rps: rate, keepAlive = false, timeout = defaultTimeout } = spec
+  const { name: id, to, rps: rate, keepAlive = false, retryDns = reader.isExperiment, timeout = defaultTimeout } = spec
   if (to === undefined)
     return { type: "traffic", input: rate === 0 ? { type: "traffic/stop", id } : { type: "traffic/rate", id, rate } }
   const through = entranceIn(to, spec)
@@ -60,6 +60,7 @@ export function readTraffic(reader: ScriptReader, spec: TrafficSpec, path: strin
     from,
     keepAlive,
     ...(failOn4xx && { failOn4xx }),
+    ...(retryDns && { retryDns }),
   }
   const input: TrafficInput = { type: "traffic/start", ...flow }
   const refusal = refusalOf(noFlows, input)

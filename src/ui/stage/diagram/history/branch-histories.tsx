@@ -2,7 +2,9 @@ import { GitBranch, TriangleAlert } from "lucide-react"
 import type { ReactNode } from "react"
 import { historyActionText } from "../../../../messages/history-text.ts"
 import type { BranchHistory } from "../../../../worker/protocol/history.ts"
+import { useReplay } from "../../../cluster/engine/replays.ts"
 import { useWorld } from "../../../cluster/engine/world.ts"
+import { holdInView } from "../../../platform/scroll.ts"
 import { setHistoryRange } from "../../../view-state/diagram-view.ts"
 import { HistoryChart } from "../../../widgets/history/history-chart.tsx"
 import { FailedRequests, HistoryLegend } from "../../../widgets/history/history-legend.tsx"
@@ -11,7 +13,6 @@ import { historyTimeText } from "../../../widgets/history/time-axis.tsx"
 import { useText } from "../../../widgets/text.ts"
 import { OtherBranchChoice } from "../side-by-side.tsx"
 import { useHistoryActions } from "./use-history-actions.ts"
-import { useReplayWarnings } from "./what-if.ts"
 
 interface Props {
   readonly pair: readonly [BranchHistory, BranchHistory]
@@ -40,8 +41,15 @@ function BranchRun({ own, pair, isText }: Props & { readonly own: BranchHistory 
   const title = isCurrent ? t("views>pair>current", { name }) : name
   const shown = { history, ...(origin !== undefined && { origin }) }
   const delay = axis.from - pair[0].axis.from
+  const replay = useReplay(branch)
+  const isNew = useWorld(({ end }) => isCurrent && replay !== undefined && end <= replay.until)
   return (
-    <section aria-label={title} aria-busy={isReplaying} data-testid={isCurrent ? "branch-current" : "branch-other"}>
+    <section
+      ref={isNew ? holdInView : undefined}
+      aria-label={title}
+      aria-busy={isReplaying}
+      data-testid={isCurrent ? "branch-current" : "branch-other"}
+    >
       <div className="flex flex-wrap items-center gap-x-1.5 pb-1">
         <GitBranch size={13} aria-hidden="true" />
         <strong className="font-semibold wrap-anywhere">{title}</strong>
@@ -68,7 +76,7 @@ function BranchRun({ own, pair, isText }: Props & { readonly own: BranchHistory 
 
 function Warnings({ own: { branch, origin, failedCommands } }: { readonly own: BranchHistory }): ReactNode {
   const t = useText()
-  const warnings = useReplayWarnings(branch).map((each) => ({ ...each, at: each.at / 1e6 }))
+  const warnings = (useReplay(branch)?.warnings ?? []).map((each) => ({ ...each, at: each.at / 1e6 }))
   const texts = [
     ...warnings.map((each) => t(`whatIf>warning>${each.type}`, { ...each, time: historyTimeText(each.at, origin) })),
     ...failedCommands

@@ -66,6 +66,7 @@ export function HistoryView(): ReactNode {
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={t("views>hint>history")}
+        data-scroller=""
         className="min-h-0 flex-1 overflow-y-auto -outline-offset-2 [scrollbar-width:thin]"
       >
         <div data-export className="flex flex-col gap-2 px-3 py-2">

@@ -57,7 +57,7 @@ function SetupForm({ listed: { setups, suggested } }: { readonly listed: WhatIfL
     if (result && "refused" in result) return setError(t("whatIf>refused", { reason: whyRefused(result.refused) }))
     // After a cancellation, another dialog may be open. A branch that was already added is still shown.
     if (!signal.aborted) closeDialog()
-    if (result) showReplay(result)
+    if (result) showReplay(result, setup, text)
   }
   return (
     <>
