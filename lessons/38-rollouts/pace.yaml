@@ -5,7 +5,6 @@ spec:
   title: How fast a rollout may go
   cluster: {profile: 4}
   manifests: [pace-app.yaml]
-  traffic: [{name: users, to: svc/web, rps: 4}]
   timeline:
   - {name: release, title: The release starts, at: 2s, do: {kubectl: set env deployment/web VERSION=2}}
   experiment:
