@@ -48,7 +48,7 @@ export const whyNotLines = {
   "not/claim-classless":
     "{{name}} is Pending: it has no storage class, so nothing provisions a volume, and no volume without a class matches.",
   "not/claim-no-class":
-    "{{name}} is Pending: the StorageClass {{className}} does not exist, and no volume of that class matches.",
+    "{{name}} is Pending: no free volume of the class {{className}} has its size and access mode. None is created, because the StorageClass {{className}} does not exist.",
   "not/claim-no-consumer":
     "{{name}} is Pending until a Pod uses it, because {{className}} has the binding mode WaitForFirstConsumer. This is normal.",
   "not/claim-unscheduled":

@@ -422,7 +422,7 @@ export type NodeView = {
   readonly unschedulable: boolean
   /** The kubelet's version, if its minor release is older than the simulated one. */
   readonly olderKubelet?: string
-  readonly taints: readonly { readonly key: string; readonly effect: string }[]
+  readonly taints: readonly { readonly key: string; readonly value?: string; readonly effect: string }[]
   /**
    * In simulated time, `lastHeartbeatAt` is the kubelet's last Lease renewal or status update, and `renewedAt` is its
    * last Lease renewal. `graceMicros` is the node monitor grace period.

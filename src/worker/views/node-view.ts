@@ -30,6 +30,7 @@ export function viewNode(node: JsonObject, lease: JsonObject | undefined, epochM
     ...(isOlder && { olderKubelet: kubelet }),
     taints: listAt(node, "spec", "taints").map((taint) => ({
       key: textAt(taint, "key"),
+      ...(textAt(taint, "value") !== "" && { value: textAt(taint, "value") }),
       effect: textAt(taint, "effect"),
     })),
     lastHeartbeatAt: lastHeartbeat === 0 ? undefined : (Math.max(0, lastHeartbeat - epochMicros) as Micros),

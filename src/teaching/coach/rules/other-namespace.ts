@@ -1,6 +1,7 @@
 import { inNamespace } from "../command-line.ts"
 import { missingObject, named, namespaceOf } from "../objects.ts"
 import { advice, insert, listed, type Rule } from "../situation.ts"
+import { byText } from "../../../core/api/go-json.ts"
 
 /** The object exists, but in another namespace. */
 export const otherNamespace: Rule = (situation) => {
@@ -9,6 +10,8 @@ export const otherNamespace: Rule = (situation) => {
   const homes = situation.cluster
     .objects(ref.type)
     .filter(({ metadata }) => metadata.name === ref.name)
+    // The newest is most likely the one that the user is working on.
+    .toSorted((a, b) => byText(b.metadata.creationTimestamp ?? "", a.metadata.creationTimestamp ?? ""))
     .map(namespaceOf)
   if (homes.length === 0) return undefined
   return advice(

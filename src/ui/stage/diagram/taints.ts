@@ -1,7 +1,8 @@
 import type { NodeView } from "../../../worker/protocol/protocol.ts"
 
 /** As kubectl writes a taint: "node.kubernetes.io/unreachable:NoExecute". */
-export const taintText = ({ key, effect }: NodeView["taints"][number]): string => `${key}:${effect}`
+export const taintText = ({ key, value, effect }: NodeView["taints"][number]): string =>
+  `${key}${value ? `=${value}` : ""}:${effect}`
 
 /** Without the prefix of Kubernetes' own node taints: "unreachable:NoExecute". */
 export const shortTaintText = (taint: NodeView["taints"][number]): string =>

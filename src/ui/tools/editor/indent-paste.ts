@@ -13,10 +13,11 @@ export const indentAfter = (line: string): string =>
 const itemIndentAfter = (line: string): string => indentAfter(line).slice(2)
 
 /**
- * What to insert for unindented YAML fields that are pasted between `before` and `after` on a line. Undefined if the
+ * What to insert for unindented YAML fields that are pasted between the `preceding` text and the rest of the line. Undefined if the
  * text is to be pasted as it is.
  */
-export function indentPaste(pasted: string, before: string, after: string): string | undefined {
+export function indentPaste(pasted: string, preceding: string, after: string): string | undefined {
+  const [before = "", above = ""] = preceding.split(/\r?\n/).slice(-2).toReversed()
   const [first = "", ...rest] = pasted.trimEnd().split(/\r?\n/)
   if (!/^(- )?[\w./-]+:( |$)/.test(first) || before === "" || /^apiVersion:/m.test(pasted)) return undefined
   // Text that was copied from the middle of a line has its indentation on the other lines.
@@ -26,6 +27,10 @@ export function indentPaste(pasted: string, before: string, after: string): stri
   const endsLine = after.trim() === ""
   const isWithinLine = rest.length === 0 && (!endsLine || /[:,{] *$/.test(before))
   if (isWithinLine || !(startsLine || endsLine)) return undefined
-  const lineBreak = `\n${first.startsWith("- ") && !startsLine ? itemIndentAfter(before) : indentAfter(before)}`
-  return (startsLine ? "" : lineBreak) + [first, ...rest].join(lineBreak) + (endsLine ? "" : lineBreak)
+  const isItem = first.startsWith("- ")
+  // Enter keeps the indentation of an item's last field, which is too deep for the next item.
+  const isTooDeep = isItem && before === indentAfter(above) && /: \S/.test(above)
+  const staysOnLine = startsLine && !isTooDeep
+  const lineBreak = `\n${isItem && !staysOnLine ? itemIndentAfter(before) : indentAfter(before)}`
+  return (staysOnLine ? "" : lineBreak) + [first, ...rest].join(lineBreak) + (endsLine ? "" : lineBreak)
 }

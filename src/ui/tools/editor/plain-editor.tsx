@@ -31,11 +31,10 @@ export function PlainEditor({
   const at = useDraft((state) => state.at)
   const lines = useFieldLines(text, at)
   const paste = (event: ClipboardEvent<HTMLTextAreaElement>): void => {
-    if (indentsPastes(store.getState()))
-      insertInstead(
-        event,
-        indentPaste(event.clipboardData.getData("text/plain"), ...aroundSelection(event.currentTarget)),
-      )
+    if (!indentsPastes(store.getState())) return
+    const { value, selectionStart } = event.currentTarget
+    const [, after] = aroundSelection(event.currentTarget)
+    insertInstead(event, indentPaste(event.clipboardData.getData("text/plain"), value.slice(0, selectionStart), after))
   }
   return (
     <CodeField

@@ -237,7 +237,7 @@ function pasteIndented(editor: monaco.editor.IStandaloneCodeEditor, event: Clipb
   if (!model || !selection) return
   const text = indentPaste(
     event.clipboardData.getData("text/plain"),
-    model.getLineContent(selection.startLineNumber).slice(0, selection.startColumn - 1),
+    model.getValue().slice(0, model.getOffsetAt(selection.getStartPosition())),
     model.getLineContent(selection.endLineNumber).slice(selection.endColumn - 1),
   )
   if (text === undefined) return
