@@ -16,13 +16,14 @@ import { firstRecap, wholeLesson } from "../../../../teaching/lessons/recap.ts"
 import { knownValues, type ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
 import { creditUnaidedTasks } from "../../course/credit.ts"
 import { addRecaps, setLessonRecord, type LessonRecord } from "../../course/progress.ts"
-import { evaluate, pace, seek, sendToScenario } from "../../../cluster/engine/connection.ts"
+import { evaluate, pace, seek, sendToScenario, until } from "../../../cluster/engine/connection.ts"
 import { inHistory, world, type World } from "../../../cluster/engine/world.ts"
 import { emitHostEvent } from "../../../platform/host-events.ts"
 import { setUnseenGoal, setWelcome, setContinuedTo } from "../lesson-store.ts"
 import { settings } from "../../../view-state/settings.ts"
 import { checkpointNow, currentStep, heldMarks, isHere, lessonRecordOf, heldSteps, isAtOutcome } from "./position.ts"
 import type { Lesson } from "../../../../teaching/lessons/contract.ts"
+import { millis } from "../../../../core/base/time.ts"
 
 /** The speed for fast-forwarding while waiting for a goal. */
 export const goalWaitSpeed = 30
@@ -44,10 +45,16 @@ export async function advance(lesson: Lesson, [walk, effects]: Transition): Prom
   setLessonRecord(lesson.id, isNewStep && !testsPrediction ? { walk, checkpoint } : { walk })
   creditUnaidedTasks(lesson)
   // What the learner is asked to watch must not happen while they are still reading.
-  if (isNewStep && Object.keys(walk.past).length > 0 && currentStep(lesson)?.type === "run") pace(false, 1)
+  if (isNewStep && Object.keys(walk.past).length > 0 && currentStep(lesson)?.type === "run") pauseBeforeRun(lesson)
   if (!(await applyEffects(lesson, [...overdue, ...effects]))) return
   if (isAtEnd(lesson, walk)) finish(lesson)
   else checkGoal(lesson, world.getState())
+}
+
+/** The first of a task's commands may have solved it. The others get a moment to finish. */
+function pauseBeforeRun(lesson: Lesson): void {
+  if (isAtOutcome(lesson) && world.getState().playing) void until("false", millis(500), 1)
+  else pace(false, 1)
 }
 
 /** Leaves an outcome. What the next part sets up begins only now, so that it does not disturb the outcome's picture. */
