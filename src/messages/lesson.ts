@@ -37,6 +37,7 @@ export const lesson = {
     predictions: "Predictions right",
     mastery: "Your unaided tasks count towards mastery of {{names}}.",
     noMastery: "A task counts towards mastery of {{names}} if you solve it without hints or a given command.",
+    pathCompleted: 'You have completed every lesson of "{{title}}".',
     recall: "Answer from memory",
     showAnswer: "Show answer",
     incident: "Try an incident on this topic",

@@ -89,7 +89,7 @@ function unknownFieldHint(root: Level, path: string): string | undefined {
   if (above !== undefined) return `Indent \`${key}\` under ${above}.`
   if (outer) {
     const sibling = levels[levels.indexOf(outer) + 1]?.name
-    return `\`${key}\` is not a field of \`${level.name}\`. Indent it less, to line up with \`${sibling}\`.`
+    return `\`${key}\` is not a field of \`${level.name}\`. Indent it less, to line up with \`${sibling}\`, and move it above that line if more fields follow.`
   }
   if (meant) return `\`${key}\` is not a field here. Did you mean \`${meant}\`?`
   const home = homeOf(level.definition, key)

@@ -39,7 +39,11 @@ test.each([
   ["containerPort", "containerport", "Did you mean `containerPort`?"],
   ["  name: web", "name: web", "Indent `name` under `metadata`."],
   ["        app: web", "      app: web", "Indent `app` under `labels`."],
-  ["      dnsPolicy", "        dnsPolicy", "Indent it less, to line up with `containers`."],
+  [
+    "      dnsPolicy",
+    "        dnsPolicy",
+    "Indent it less, to line up with `containers`, and move it above that line if more fields follow.",
+  ],
   ["      dnsPolicy: Default", "      env: []", "Indent `env` under the item of `containers`."],
   ["  replicas: 2", "  containers: []", "It belongs under `template.spec`."],
   ["- containerPort", "  containerPort", "`ports` is a list."],

@@ -6,13 +6,13 @@ import type { Assignment, Lesson } from "../../../teaching/lessons/contract.ts"
 import { verdictIn, isTask } from "../../../teaching/lessons/lesson-state.ts"
 import { isGuided, isUnaided } from "../../../teaching/lessons/unaided.ts"
 import { assignmentsIn, lessonsIn, useLibrary } from "../course/library.ts"
-import { competencyNames, lessonAfter } from "../course/overview.ts"
+import { competencyNames, lessonAfter, remaining } from "../course/overview.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { useText } from "../../widgets/text.ts"
 import { useProgress, type LessonRecord } from "../course/progress.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { openAssignment, openScenario, restartLesson } from "../../navigation/links.ts"
-import { useLessonOrder } from "../course/chosen-path.ts"
+import { useLessonOrder, useChosenPath, useDefaultPath } from "../course/chosen-path.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -45,6 +45,7 @@ export function Earned({ lesson, record }: Props): ReactNode {
         <Icon size={20} aria-hidden="true" className={completed ? "text-ready" : "text-muted"} />
         {t(completed ? "lesson>ending>completed" : "lesson>ending>skimmed")}
       </h3>
+      <PathProgress lesson={lesson} />
       <dl className="flex gap-6 empty:hidden">
         {figures.map(({ label, count, all }) => (
           <div key={label} className="flex flex-col-reverse justify-end">
@@ -67,6 +68,23 @@ export function Earned({ lesson, record }: Props): ReactNode {
         </p>
       )}
     </div>
+  )
+}
+
+/** How far the learner is on their path, if this lesson is part of it. */
+function PathProgress({ lesson }: Pick<Props, "lesson">): ReactNode {
+  const t = useText()
+  const journeys = useProgress((state) => state.journeys)
+  const [chosen, byDefault] = [useChosenPath(), useDefaultPath()]
+  const { path, lessons = [] } = chosen ?? byDefault ?? {}
+  if (!path || isEmbedded || !lessons.some(({ id }) => id === lesson.id)) return null
+  const [all, left] = [lessons.length, remaining(lessons, journeys).length]
+  return (
+    <p className={left === 0 ? "font-semibold text-ready" : "-mt-1.5 text-small text-muted"}>
+      {left === 0
+        ? t("lesson>ending>pathCompleted", { title: path.title })
+        : `${path.title} · ${t("course>progress", { done: all - left, all })}`}
+    </p>
   )
 }
 
