@@ -19,6 +19,10 @@ const secondOf = ({ at }: Milestone): number => Math.floor(at / seconds(1))
 const commandAround = (changes: readonly TypedCommand[], from: Micros): Micros | undefined =>
   changes.find(({ at }) => at > from && at < from + outageInterval)?.at
 
+/** Where only some requests fail, the last failure can come a few seconds before the repair. */
+const afterFirstChange = ([first]: readonly TypedCommand[], at: Micros): Micros =>
+  first && first.at > at && first.at < at + seconds(30) ? first.at : at
+
 export function milestonesOf(
   run: ScenarioRunView,
   record: IncidentRecord | undefined,
@@ -34,7 +38,8 @@ export function milestonesOf(
     milestones.push({ type: "alert", at: firedAt, name })
   for (const { from, lostRequests } of run.ownOutages?.outages ?? [])
     milestones.push({ type: "outage", at: commandAround(changes, from) ?? from, count: lostRequests })
-  if (timeToMitigate !== undefined) milestones.push({ type: "mitigated", at: plus(openedAt, timeToMitigate) })
+  if (timeToMitigate !== undefined)
+    milestones.push({ type: "mitigated", at: afterFirstChange(changes, plus(openedAt, timeToMitigate)) })
   if (timeToFix !== undefined) milestones.push({ type: "fixed", at: plus(openedAt, timeToFix) })
   return milestones.filter(({ at }) => at >= startedAt && at <= endedAt).toSorted((a, b) => secondOf(a) - secondOf(b))
 }
