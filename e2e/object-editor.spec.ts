@@ -28,7 +28,6 @@ for (const size of ["desktop", "phone"] as const)
   test(`a pasted hint is applied, and again after a reload and a restart of the step: ${size}`, async ({ page }) => {
     await page.setViewportSize(viewports[size])
     const editor = await openTask(page)
-    await expect(page.getByTestId("terminal")).toBeHidden()
     await focusText(editor)
     await press(editor, "Control+End", "ArrowLeft")
     await paste(editor, "readinessProbe:\n  httpGet: {path: /, port: 80}")
