@@ -44,5 +44,5 @@ Prepare.
   const task = lesson.steps.length - 1
   expect(landingAt(lesson, run, "before")).toEqual({ from, to: from + seconds(delay) })
   expect([restartMark(lesson, run, task), retryMark(lesson, run, task)]).toEqual(["before", "before"])
-  expect(run.goals[0]?.cue).toEqual({ mark: "before", title: "The crash", dueAt: from + seconds(5) })
+  expect(run.goals[0]?.openingStep).toEqual({ mark: "before", title: "The crash", dueAt: from + seconds(5) })
 })

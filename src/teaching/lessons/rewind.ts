@@ -50,7 +50,7 @@ export function linkedMarks(lesson: Steps, index: number): readonly string[] {
 /** The mark before the fault that starts a task's time limit. */
 function faultMark(lesson: Steps, run: Run | undefined, index: number): string | undefined {
   const goals = goalsAt(lesson, index)
-  return run?.goals.find(({ name, within }) => goals.includes(name) && within !== undefined)?.cue?.mark
+  return run?.goals.find(({ name, within }) => goals.includes(name) && within !== undefined)?.openingStep?.mark
 }
 
 /** Where "Restart this step" leads. Undefined if that is simply the moment at which the step opened. */

@@ -84,7 +84,7 @@ export function viewMarks({ marks, startedAt }: RunState, timeline: Timeline): r
 }
 
 /** The step of the timeline at which a goal opens. */
-export type GoalCue = {
+export type OpeningStep = {
   /** The mark from which the step is scheduled. */
   readonly mark?: string
   /** The earliest time of the step, once that is known. */
@@ -93,12 +93,12 @@ export type GoalCue = {
 }
 
 /** Undefined unless `name` is a step. Only a `visible` one has a time and a title. */
-export function viewCue(
+export function viewOpeningStep(
   runState: RunState,
   steps: Timeline["steps"],
   visible: Timeline["steps"],
   name: string | undefined,
-): GoalCue | undefined {
+): OpeningStep | undefined {
   const step = steps.find((each) => each.name === name)
   if (!step) return undefined
   const delays = delaysOf(steps)

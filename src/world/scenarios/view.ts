@@ -9,7 +9,7 @@ import { touchesCluster, type Action } from "./script/actions.ts"
 import type { Goal } from "./script/goal.ts"
 import { readScenario, type TimelineStep, type Scenario } from "./script/scenario.ts"
 import { viewTaskList, type TaskListView } from "./task-view.ts"
-import { viewCue, viewMarks, type GoalCue, type MarkView } from "./schedule.ts"
+import { viewOpeningStep, viewMarks, type OpeningStep, type MarkView } from "./schedule.ts"
 import { withParams } from "./param-text.ts"
 import { highestLevel, type Knowledge } from "./knowledge.ts"
 import type { LabRun } from "./lab/runs.ts"
@@ -97,7 +97,7 @@ export type GoalView = Pick<Goal, "name" | "title" | "stage" | "mode" | "text" |
   /** Whether its feedback is withheld until the stage Mitigation is decided. */
   readonly awaitsMitigation?: boolean
   /** Set in a lesson, if the goal opens at a step of the timeline. */
-  readonly cue?: GoalCue
+  readonly openingStep?: OpeningStep
   /** Whether it has passed a test that did something to its copy of the cluster. */
   readonly hasTrial?: true
   readonly remarks?: GoalState["remarks"]
@@ -210,7 +210,7 @@ function viewOf(
     ...viewGoal(
       runState,
       goal,
-      "lesson" in runState.script ? viewCue(runState, scenario.steps, visible, goal.since) : undefined,
+      "lesson" in runState.script ? viewOpeningStep(runState, scenario.steps, visible, goal.since) : undefined,
     ),
     ...(awaitsMitigation(runState, scenario.goals, goal) && { awaitsMitigation: true, why: "", evidence: "" }),
   }))
@@ -275,7 +275,7 @@ function viewOf(
 function viewGoal(
   { goals, tests }: RunState,
   { name, title, stage, mode, text, within, stable, points, test }: Goal,
-  cue: GoalCue | undefined,
+  openingStep: OpeningStep | undefined,
 ): GoalView {
   const { state, openedAt, holdsSince: since, decidedAt, why, evidence, remarks } = goals.get(name) ?? initialGoalState
   // To the learner, a goal whose test fails does not hold.
@@ -284,7 +284,7 @@ function viewGoal(
     name,
     ...(title && { title }),
     ...(stage && { stage }),
-    ...(cue && { cue }),
+    ...(openingStep && { openingStep }),
     ...(state === "passed" && isWorthWatching(test, tests.get(name)?.result?.duration) && { hasTrial: true }),
     mode,
     text,

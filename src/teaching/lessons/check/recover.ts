@@ -9,7 +9,7 @@ import { solveTask, type Approach, type Outcome } from "./solve-task.ts"
 const restartAdvice = /\brestart (this|the) step\b/i
 const rewindAdvice = /\brewind\b/i
 /** How long a learner waits for a task to pass, with a button to restart it in front of them. */
-const patience = minutes(2)
+const attemptTimeout = minutes(2)
 
 export interface Recovery extends Outcome {
   /** The way back that the learner took, in words for the author. */
@@ -26,23 +26,23 @@ export function recover(learner: Learner, repair: readonly Action[], approach: A
   if (learner.step !== step) return { passed: true, problems: [] }
   if (repair.length > 0 || step?.type === "attack") return solveTask(learner, approach)
   const direct =
-    isToldToGoBack(learner) || hasFailed(learner)
+    isAdvisedToGoBack(learner) || hasFailed(learner)
       ? { passed: false, problems: [] }
-      : solveTask(learner, approach, offersRestart(step) ? patience : undefined)
+      : solveTask(learner, approach, offersRestart(step) ? attemptTimeout : undefined)
   const wayBack = direct.passed ? undefined : goBack(learner)
   return wayBack === undefined ? direct : { ...solveTask(learner, approach), wayBack }
 }
 
 const hasFailed = ({ goals }: Learner): boolean => goals.some(({ state }) => state === "failed")
 
-const isToldToGoBack = ({ status }: Learner): boolean => restartAdvice.test(status) || rewindAdvice.test(status)
+const isAdvisedToGoBack = ({ status }: Learner): boolean => restartAdvice.test(status) || rewindAdvice.test(status)
 
 function goBack(learner: Learner): string | undefined {
   const { lesson, position = -1, status, stage, step } = learner
   const mark = hasFailed(learner) ? retryMark(lesson, stage.scenarioRun, position) : linkedMarks(lesson, position)[0]
   if (!restartAdvice.test(status) && mark !== undefined && learner.rewind(mark)) return `a rewind to #${mark}`
   // The step's menu can always restart it, but a learner looks there only when told to.
-  if (!offersRestart(step) && !isToldToGoBack(learner)) return undefined
+  if (!offersRestart(step) && !isAdvisedToGoBack(learner)) return undefined
   learner.restartStep()
   return "a restart of the step"
 }

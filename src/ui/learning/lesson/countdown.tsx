@@ -12,7 +12,7 @@ interface Props {
 export function Countdown({ dueAt, title }: Props): ReactNode {
   const t = useText()
   const left = useWorld(({ now }) => Math.ceil((dueAt - now) / 1_000_000) * 1_000_000)
-  const event = title ?? t("lesson>check>cue")
+  const event = title ?? t("lesson>check>openingStep")
   return (
     <span role="timer" aria-live="off" className="tabular-nums">
       {left > 0

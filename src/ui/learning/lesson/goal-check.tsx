@@ -109,7 +109,7 @@ interface StatusProps {
 
 /** The goal's status, updated with the cluster's clock. */
 function GoalStatus({ goal, isSlowMotion, stage }: StatusProps): ReactNode {
-  const { state, openedAt, holdsSince, decidedAt, within, stable, cue } = goal
+  const { state, openedAt, holdsSince, decidedAt, within, stable, openingStep } = goal
   const t = useText()
   const now = useWorld((world) => Math.floor(world.now / 1_000_000) * 1_000_000)
   const text = (): string => {
@@ -132,7 +132,11 @@ function GoalStatus({ goal, isSlowMotion, stage }: StatusProps): ReactNode {
   }
   return (
     <span className="tabular-nums" data-testid="standing" data-state={state}>
-      {state === "waiting" && cue?.dueAt !== undefined ? <Countdown dueAt={cue.dueAt} title={cue.title} /> : text()}
+      {state === "waiting" && openingStep?.dueAt !== undefined ? (
+        <Countdown dueAt={openingStep.dueAt} title={openingStep.title} />
+      ) : (
+        text()
+      )}
     </span>
   )
 }

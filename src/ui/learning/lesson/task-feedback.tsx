@@ -35,18 +35,18 @@ export function TaskFeedback({ lesson, step, goal: name, isAsked, onStage }: Pro
   const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find((each) => each.name === name))
   const values = useProgress(({ journeys }) => journeys[lesson.id]?.walk.values)
   const isPast = useWorld(inHistory)
-  const { state = "waiting", why = "", holdsSince, cue } = goal ?? {}
+  const { state = "waiting", why = "", holdsSince, openingStep } = goal ?? {}
   const isUnmet = state === "failed" || (state === "open" && holdsSince === undefined)
   const isNeeded = isUnmet && (isAsked || state === "failed" || (hasActed && !isPast))
   const withoutCauses = useDirection(({ display }) => !display.showsCauses)
   const report = useGoalReport({ ...questionAt(lesson, step, name, values), withoutCauses }, isNeeded)
   const stage = report?.stage
   useEffect(() => onStage?.(stage), [onStage, stage])
-  if (state === "waiting" && cue?.dueAt !== undefined)
+  if (state === "waiting" && openingStep?.dueAt !== undefined)
     return (
       isAsked && (
         <Note>
-          <Countdown dueAt={cue.dueAt} title={cue.title} />. {t("lesson>check>beforeCue")}
+          <Countdown dueAt={openingStep.dueAt} title={openingStep.title} />. {t("lesson>check>beforeOpeningStep")}
         </Note>
       )
     )

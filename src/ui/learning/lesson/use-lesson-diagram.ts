@@ -54,10 +54,10 @@ function useSpotlight(lesson: Lesson, walk: LessonState, start: number): string 
     if (step?.type !== "spotlight" || step.on.some((part) => typeof part === "object" && !values.has(part.value)))
       return { on: lesson.focus, action: undefined }
     // The highlight stays with a finished task, but its button does not.
-    const wish = at >= partStart(walk) ? step.wish : undefined
+    const button = at >= partStart(walk) ? step.wish : undefined
     return {
       on: [filledIn(step.on, values)],
-      action: wish && { label: wish.words, line: wish.line && filledIn(wish.line, values) },
+      action: button && { label: button.words, line: button.line && filledIn(button.line, values) },
     }
   }, [lesson, walk, start])
   useEffect(() => {

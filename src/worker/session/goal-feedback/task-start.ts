@@ -5,8 +5,8 @@ import type { GoalQuestion, ScenarioRunView } from "../../protocol/scenario.ts"
 /** A lesson's goal can be open long before its task is shown. */
 export function taskStart(run: ScenarioRunView, { goal, after = [] }: GoalQuestion): Micros {
   // The learner prepares for a fault before its goal opens.
-  const cue = run.goals.find(({ name, within }) => name === goal && within !== undefined)?.cue
-  const before = run.marks.find(({ name }) => name === cue?.mark)
+  const openingStep = run.goals.find(({ name, within }) => name === goal && within !== undefined)?.openingStep
+  const before = run.marks.find(({ name }) => name === openingStep?.mark)
   if (before) return before.at
   const timeOf = ({ name, openedAt = run.begunAt, decidedAt = run.begunAt }: GoalView): number =>
     name === goal ? openedAt : after.includes(name) ? decidedAt : 0
