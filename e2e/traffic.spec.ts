@@ -82,7 +82,7 @@ test("the Users card says when requests fail at the DNS lookup", async ({ page }
   await cluster.run("kubectl -n kube-system scale deployment coredns --replicas=0", 60)
   await expect(users).toHaveAccessibleName(/ 0% success\. DNS failure\.$/)
   await cluster.run("kubectl -n kube-system scale deployment coredns --replicas=2", 60)
-  await expect(users).toHaveAccessibleName(/100% success\.$/)
+  await expect(users).toHaveAccessibleName(/100% success\. \d+ failed earlier\.$/)
   await cluster.run("kubectl delete service nginx", 60)
   await expect(users).toHaveAccessibleName(/ 0% success\. DNS failure\.$/)
 })
