@@ -1,11 +1,11 @@
 apiVersion: orrery.dev/v1alpha1
 kind: Scenario
-metadata: {name: patience}
+metadata: {name: threshold}
 spec:
   title: How long a server may take to start
   cluster: {profile: 4}
   timeline:
-  - {name: start, title: Both servers start, at: 1s, do: {apply: patience-app.yaml}}
+  - {name: start, title: Both servers start, at: 1s, do: {apply: threshold-app.yaml}}
   experiment:
     duration: 65s
     settings:
