@@ -218,6 +218,7 @@ export const views = {
     notSimulated: "not simulated",
     addressUnpublished: "address not published yet",
     noAddress: "no address assigned",
+    noSuchPort: "Service {{service}} has no port {{port}}",
     noIngressClass: "Names no IngressClass",
     noController: "waiting for a controller",
     anyHost: "any host",
@@ -328,6 +329,7 @@ export const views = {
     kubeletVersion: "kubelet {{version}}",
     disk: "disk: {{claim}}",
     moreDisks: "+{{beyond}} disks",
+    label: "label {{label}}",
     taint: "taint {{taint}}",
   },
   meter: {

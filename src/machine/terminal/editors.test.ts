@@ -22,6 +22,7 @@ it.each([
   [`KUBE_EDITOR=vim ${editMap}`, { program: "vim", vimrc: "set nu\n" }],
   [`EDITOR=/bin/nano ${editMap}`, { program: "nano" }],
   [`KUBE_EDITOR=nano EDITOR=vim ${editMap}`, { program: "nano" }],
+  [`ssh -t control-plane ${editMap}`, { program: "vim", isDefault: true }],
   ["ssh -t node-1 vim /etc/a", { program: "vim", file: "writable" }],
 ])("chooses the editor of %s", (line, expected) => {
   const { run, editor } = open(line)

@@ -28,11 +28,9 @@ export function emit({ state, context }: Terminal, output: TerminalOutput): void
   if (output.type === "terminal/out")
     send({ type: "out", text: output.text, ...(output.stream === "stderr" && !session.tty ? { stderr: true } : {}) })
   else if (output.type === "terminal/clear") send({ type: "out", text: clearScreen })
-  else if (output.type === "terminal/edit") {
-    // Messages are hashed, so sending `isDefault` would change the history of released recordings.
-    const { isDefault: _isDefault, ...editor } = output.editor ?? {}
-    send({ type: "edit", name: output.name, text: output.text, editor })
-  } else if (output.type === "terminal/end") {
+  else if (output.type === "terminal/edit")
+    send({ type: "edit", name: output.name, text: output.text, editor: output.editor ?? {} })
+  else if (output.type === "terminal/end") {
     const ended: SessionLineEnded = { type: "ssh/line ended", session: output.run, code: output.exit }
     context.timer(`ssh/${output.run}`, (context.now + 1) as Micros, ended)
   }

@@ -422,6 +422,8 @@ export type NodeView = {
   readonly unschedulable: boolean
   /** The kubelet's version, if its minor release is older than the simulated one. */
   readonly olderKubelet?: string
+  /** The labels that Kubernetes did not set itself, as "key=value". Absent if there are none. */
+  readonly customLabels?: readonly string[]
   readonly taints: readonly { readonly key: string; readonly value?: string; readonly effect: string }[]
   /**
    * In simulated time, `lastHeartbeatAt` is the kubelet's last Lease renewal or status update, and `renewedAt` is its

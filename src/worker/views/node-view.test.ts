@@ -18,3 +18,8 @@ test("a node's last heartbeat is the later of its status update and its Lease re
   ])
   expect(viewNode({ metadata: { name: "node-1" } }, undefined, 0).lastHeartbeatAt).toBeUndefined()
 })
+
+test("a node's custom labels leave out those of Kubernetes", () => {
+  const labels = { "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": "a", disk: "fast" }
+  expect(viewNode({ metadata: { name: "node-1", labels } }, undefined, 0).customLabels).toEqual(["disk=fast"])
+})

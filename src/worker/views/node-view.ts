@@ -1,9 +1,9 @@
 import { simulatedRelease } from "../../core/base/release.ts"
 import { parseInstant } from "../../core/base/instant.ts"
-import type { JsonObject } from "../../core/base/json.ts"
+import { isObject, type JsonObject } from "../../core/base/json.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { monitorGrace } from "../../kubernetes/controllers/node-lifecycle/health.ts"
-import { conditionOf, listAt, nameOf, textAt } from "../../core/base/json-path.ts"
+import { conditionOf, listAt, nameOf, textAt, valueAt } from "../../core/base/json-path.ts"
 import type { ConditionView, NodeView } from "../protocol/protocol.ts"
 
 /** A Node and its Lease, as the API reports them. */
@@ -21,6 +21,7 @@ export function viewNode(node: JsonObject, lease: JsonObject | undefined, epochM
   const lastHeartbeat = Math.max(renewed ?? 0, reported ?? 0)
   const kubelet = textAt(node, "status", "nodeInfo", "kubeletVersion")
   const isOlder = Number(kubelet.split(".")[1]) < simulatedRelease.minor
+  const customLabels = customLabelsOf(node)
   return {
     name: nameOf(node),
     host: nameOf(node),
@@ -28,6 +29,7 @@ export function viewNode(node: JsonObject, lease: JsonObject | undefined, epochM
     status: nodeStatus(node),
     unschedulable: (node["spec"] as JsonObject | undefined)?.["unschedulable"] === true,
     ...(isOlder && { olderKubelet: kubelet }),
+    ...(customLabels.length > 0 && { customLabels }),
     taints: listAt(node, "spec", "taints").map((taint) => ({
       key: textAt(taint, "key"),
       ...(textAt(taint, "value") !== "" && { value: textAt(taint, "value") }),
@@ -38,6 +40,14 @@ export function viewNode(node: JsonObject, lease: JsonObject | undefined, epochM
     graceMicros: monitorGrace,
     conditions: conditions.map(viewCondition),
   }
+}
+
+/** Every node has many labels in these domains, which would fill its card. */
+function customLabelsOf(node: JsonObject): readonly string[] {
+  const labels = valueAt(node, ["metadata", "labels"])
+  return Object.keys(isObject(labels) ? labels : {})
+    .filter((key) => !/(kubernetes\.io|k8s\.io|orrery\.dev)\//.test(key))
+    .map((key) => `${key}=${textAt(labels, key)}`)
 }
 
 /** A Node's status according to its Ready condition. */

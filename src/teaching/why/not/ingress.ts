@@ -6,7 +6,7 @@ import { nameOf, textAt } from "../../../core/base/json-path.ts"
 import type { Reason } from "../contract.ts"
 import { unready } from "./controlled-pods.ts"
 import { isDeleting, reason, type Diagnosis, type DiagnosisContext, type Subject } from "./diagnosis.ts"
-import { backendsOf, isLive, isServing, podsIn, serviceAt, serviceKey, servicesOf } from "./pods.ts"
+import { backendsOf, isLive, isServing, missingPort, podsIn, serviceAt, serviceKey, servicesOf } from "./pods.ts"
 
 const nginxController = "k8s.io/ingress-nginx"
 
@@ -49,16 +49,9 @@ function backendProblems({ object, key, name, namespace }: Subject, ctx: Diagnos
     const service = serviceAt(ctx, `services/${namespace}/${backend.name}`)
     const about = { name, service: backend.name, namespace }
     if (!service) return [reason("not/ingress-no-service", about, key)]
-    const requested = backend.port?.number ?? backend.port?.name ?? ""
-    const ports = service.spec?.ports ?? []
-    if (
-      service.spec?.type === "ExternalName" ||
-      ports.some((each) => each.port === requested || each.name === requested)
-    )
-      return []
-    return [
-      reason("not/ingress-port", { ...about, port: requested, ports: ports.map(({ port }) => port).join(", ") }, key),
-    ]
+    const port = missingPort(backend, service)
+    const ports = (service.spec?.ports ?? []).map((each) => each.port).join(", ")
+    return port === undefined ? [] : [reason("not/ingress-port", { ...about, port, ports }, key)]
   })
 }
 

@@ -12,6 +12,7 @@ import type { ClusterSnapshot } from "./snapshot.ts"
 
 export type Service = Served<IService>
 export type ServicePort = NonNullable<NonNullable<IService["spec"]>["ports"]>[number]
+type Backend = NonNullable<NonNullable<NonNullable<Ingress["spec"]>["defaultBackend"]>["service"]>
 
 export const podKey = ({ metadata }: Pod): string => `pods/${metadata.namespace}/${metadata.name}`
 export const serviceKey = ({ metadata }: Service): string => `services/${metadata.namespace}/${metadata.name}`
@@ -38,11 +39,18 @@ export function targetPortOn({ spec }: Pod, { port, targetPort = port }: Service
   return ports.find(({ name }) => name === targetPort)?.containerPort
 }
 
-export const backendsOf = ({ spec }: Ingress) =>
+export const backendsOf = ({ spec }: Ingress): readonly Backend[] =>
   [
     spec?.defaultBackend,
     ...(spec?.rules ?? []).flatMap(({ http }) => http?.paths ?? []).map(({ backend }) => backend),
   ].flatMap((backend) => backend?.service ?? [])
+
+/** The port that a backend asks for, if its Service lacks it. */
+export function missingPort({ port }: Backend, { spec }: Service): string | number | undefined {
+  const requested = port?.number ?? port?.name ?? ""
+  const isOffered = (spec?.ports ?? []).some((each) => each.port === requested || each.name === requested)
+  return isOffered || spec?.type === "ExternalName" ? undefined : requested
+}
 
 /** The subject if it is a Service, and the existing backends if it is an Ingress or HTTPRoute. */
 export function servicesOf({ kind, key, object, namespace }: Subject, ctx: ClusterSnapshot): readonly Service[] {

@@ -101,7 +101,7 @@ for (const [place, enter] of Object.entries(places))
     },
   )
 
-test("a reload in vi leaves a copy, but saving or quitting does not", async () => {
+test("a reload in vi shows a copy of the text, but saving or quitting leaves none", async () => {
   const page = await loadPage()
   for (const end of [page.saveTask, page.quitTask, undefined]) {
     page.editText("/tmp/a.yaml", "given\n", { program: "vim" })
@@ -109,9 +109,8 @@ test("a reload in vi leaves a copy, but saving or quitting does not", async () =
     vi.runOnlyPendingTimers()
     end?.()
   }
-  expect((await loadPage()).draft.getState().tabs).toEqual([
-    { path: "/home/learner/a-copy-1.yaml", text: "mine\n", base: "" },
-  ])
+  const copy = { path: "/home/learner/a-copy-1.yaml", text: "mine\n" }
+  expect((await loadPage()).draft.getState()).toMatchObject({ ...copy, tabs: [{ ...copy, base: "" }] })
 })
 
 test("text that the user did not type gets no copy", async () => {

@@ -42,8 +42,10 @@ export function saveEditorText(): void {
   if (!shown) return
   const state = draft.getState()
   shown.text = { scratch: state.scratch, tabs: tabsWithTask(state) }
-  if (state.path !== shown.path) shown.stored.savePath(state.path)
-  shown.path = state.path
+  // A reload ends a command's edit, and then shows the copy of its text.
+  const path = shown.text.tabs.find((tab) => !state.tabs.includes(tab))?.path ?? state.path
+  if (path !== shown.path) shown.stored.savePath(path)
+  shown.path = path
   save(shown)
 }
 

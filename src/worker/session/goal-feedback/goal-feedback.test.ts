@@ -92,6 +92,17 @@ test("asks to apply a changed manifest, unless it is in a Git repository", async
   expect(await reportAfter(page, commit, until(140))).toMatchObject({ stage: "settled", causes: [] })
 })
 
+test("does not ask to apply a manifest that was saved after it was applied", async () => {
+  const page = await started({ goals: [{ name: "goal", expect: "exists('ConfigMap', 'b')" }] })
+  const manifest = "printf 'apiVersion: v1\\nkind: ConfigMap\\nmetadata:\\n  name: a\\n'"
+  const apply = run(`${manifest} | kubectl apply -f -`)
+  expect(await reportAfter(page, apply, until(90), run(`${manifest} > a.yaml`), until(110))).toMatchObject({
+    causes: [],
+  })
+  const change = run("echo 'immutable: true' >> a.yaml")
+  expect(await reportAfter(page, change, until(140))).toMatchObject({ causes: [{ say: "review/not-applied" }] })
+})
+
 test('leaves "Why?" out where the learner sees only what commands print', async () => {
   const page = await started({ ...broken, knowledge: "Commands" })
   expect(await reportAfter(page, mistake, until(110))).toMatchObject({ stage: "settled", causes: [] })

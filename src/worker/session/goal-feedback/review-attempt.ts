@@ -41,7 +41,7 @@ export function withReview(diagnosis: GoalDiagnosis, { kernel, inputs, run, ques
   const remarks = onePerKind([
     ...failedChange(kernel, commands, question.given ?? []),
     // A check that names a file reads the file itself.
-    ...unusedFiles(kernel, commands).filter(({ about }) => !feedback.includes(textAt(about, "path"))),
+    ...unusedFiles(kernel, commands, ctx).filter(({ about }) => !feedback.includes(textAt(about, "path"))),
     ...hosts
       .flatMap((host) => reviewMachine(host, since, ctx.epochMicros))
       .filter(({ say }) => !(isUpgrading && say === "review/not-restarted")),

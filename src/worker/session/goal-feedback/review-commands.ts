@@ -5,6 +5,8 @@ import type { Input } from "../../../core/sim/recording.ts"
 import { modifiedKey } from "../../../machine/terminal/permissions.ts"
 import type { Reason } from "../../../teaching/why/contract.ts"
 import { reason } from "../../../teaching/why/not/diagnosis.ts"
+import type { ClusterSnapshot } from "../../../teaching/why/not/snapshot.ts"
+import { isApplied } from "../../../teaching/why/review/applied.ts"
 import { errorOf } from "../../../world/cluster/outcomes.ts"
 import { changes, isChange, isGiven } from "../../../teaching/coach/attempts.ts"
 import { commandsIn } from "../../../teaching/coach/command-line.ts"
@@ -35,7 +37,7 @@ export function failedChange(kernel: Kernel, inputs: readonly Input[], given: re
 }
 
 /** The manifests and Dockerfiles on the laptop that were written after the last command that could have used them. */
-export function unusedFiles(kernel: Kernel, inputs: readonly Input[]): readonly Reason[] {
+export function unusedFiles(kernel: Kernel, inputs: readonly Input[], cluster: ClusterSnapshot): readonly Reason[] {
   const usesFiles = (input: Input): boolean =>
     (isChange(input) && /\b(k|kubectl|helm|docker|podman|scp|ssh) /.test(lineOf(input))) ||
     /\.sh\b|^(ba)?sh |^\.\//.test(lineOf(input))
@@ -52,7 +54,8 @@ export function unusedFiles(kernel: Kernel, inputs: readonly Input[]): readonly 
       const path = key.slice(prefix.length)
       if (isInRepository(home + path)) return []
       if (path.endsWith("Dockerfile")) return [reason("review/not-built", { path }, "")]
-      return isToBeApplied(path, String(disk.get(home + path))) ? [reason("review/not-applied", { path }, "")] : []
+      const text = String(disk.get(home + path))
+      return isToBeApplied(path, text) && !isApplied(text, cluster) ? [reason("review/not-applied", { path }, "")] : []
     })
 }
 

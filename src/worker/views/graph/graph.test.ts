@@ -144,3 +144,18 @@ test("a claim that names its class in the legacy annotation waits for a Pod", ()
   }
   expect(detailOf(claim, ["storageclasses/late", late])).toMatchObject({ say: "awaitsConsumer" })
 })
+
+test.each([
+  [{ number: 80 }, undefined],
+  [{ name: "http" }, undefined],
+  [{ number: 8080 }, { say: "noSuchPort", about: { service: "web", port: 8080 } }],
+])("an Ingress that asks for the port %j has the problem %j", (port, problem) => {
+  const [, object] = entry("Ingress", "shop", {
+    spec: { ingressClassName: "nginx", defaultBackend: { service: { name: "web", port } } },
+  })
+  const service = entry("Service", "web", { spec: { ports: [{ name: "http", port: 80, targetPort: 8080 }] } })
+  const key = "ingresses/default/shop"
+  const described = describeObject(key, new ObjectTracker(0), new ObjectIndex(new Map([[key, object], service])))
+  expect(described?.object.problem).toEqual(problem)
+  expect(described?.references).toMatchObject([{ key: service[0], inactive: problem !== undefined }])
+})

@@ -126,6 +126,7 @@ export function nodeMeters(sheet: Sheet, { host, allocation }: Worker, width: nu
 }
 
 const disksShownMax = 2
+const labelsShownMax = 3
 
 /** Kubernetes adds these taints for a state that the card already shows. */
 const statusTaint = /^node\.(cloudprovider\.)?kubernetes\.io\/(unreachable|not-ready|unschedulable|shutdown)$/
@@ -138,9 +139,12 @@ export function nodeFooter(sheet: Sheet, { host, node, allocation, images, isRem
   const taints = (node?.taints ?? []).filter(
     ({ key, effect }) => !statusTaint.test(key) || (showsEvicting && effect === "NoExecute"),
   )
+  // Labels decide where Pods may run.
+  const labels = sheet.isPicked("scheduling") ? (node?.customLabels ?? []).slice(0, labelsShownMax) : []
   const flags = present(
     node?.olderKubelet && t("views>cluster>kubeletVersion", { version: node.olderKubelet }),
     node?.unschedulable && t("diagram>cordoned"),
+    ...labels.map((label) => t("views>cluster>label", { label })),
     ...taints.map((taint) => t("views>cluster>taint", { taint: shortTaintText(taint) })),
     ...new Set(disks.slice(0, disksShownMax).map((claim) => t("views>cluster>disk", { claim }))),
     disks.length > disksShownMax && t("views>cluster>moreDisks", { beyond: disks.length - disksShownMax }),

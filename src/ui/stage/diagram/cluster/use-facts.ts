@@ -29,6 +29,7 @@ export function useClusterFacts(): ClusterFacts {
           node.status,
           node.unschedulable,
           node.olderKubelet,
+          node.customLabels,
           node.taints,
           node.seen,
         ]),

@@ -1,26 +1,37 @@
 import type { IIngress } from "kubernetes-models/networking.k8s.io/v1"
+import type { IService } from "kubernetes-models/v1"
 import type { Served } from "../../../../core/api/meta.ts"
+import { backendsOf, missingPort } from "../../../../teaching/why/not/pods.ts"
+import type { Fact } from "../../../protocol/diagram.ts"
 import type { GraphKind } from "../contract.ts"
 
 export const ingress: GraphKind<Served<IIngress>> = {
   kind: "Ingress",
   plural: "ingresses",
   role: "route",
-  describe({ metadata, spec, status }) {
-    const paths = (spec?.rules ?? []).flatMap(({ host = "*", http }) =>
-      (http?.paths ?? []).map(({ path = "/", backend }) => ({ url: host + path, backend })),
+  describe(object, index) {
+    const { metadata, spec, status } = object
+    const urls = (spec?.rules ?? []).flatMap(({ host = "*", http }) =>
+      (http?.paths ?? []).map(({ path = "/" }) => host + path),
     )
-    const services = [spec?.defaultBackend, ...paths.map(({ backend }) => backend)].flatMap(
-      (backend) => backend?.service?.name ?? [],
+    const backends = backendsOf(object).map((backend) => {
+      const key = `services/${metadata.namespace}/${backend.name}`
+      const service = index.all.get(key) as Served<IService> | undefined
+      return { key, name: backend.name, wrongPort: service && missingPort(backend, service) }
+    })
+    const isReached = (key: string): boolean =>
+      backends.some((backend) => backend.key === key && backend.wrongPort === undefined)
+    const [portFault] = backends.flatMap(({ name, wrongPort }): readonly Fact[] =>
+      wrongPort === undefined ? [] : [{ say: "noSuchPort", about: { service: name, port: wrongPort } }],
     )
     const hasAddress = Boolean(status?.loadBalancer?.ingress?.length)
     const className = spec?.ingressClassName ?? metadata.annotations?.["kubernetes.io/ingress.class"]
     return {
-      status: paths.map(({ url }) => url).join(", ") || "*",
+      status: urls.join(", ") || "*",
       // A controller serves an Ingress for up to a minute before it publishes the address.
       detail: hasAddress ? undefined : { say: className ? "addressUnpublished" : "noAddress" },
-      problem: hasAddress || className ? undefined : { say: "noIngressClass" },
-      references: services.map((name) => ({ key: `services/${metadata.namespace}/${name}`, type: "routes" })),
+      problem: hasAddress || className ? portFault : { say: "noIngressClass" },
+      references: backends.map(({ key }) => ({ key, type: "routes", inactive: !isReached(key) })),
     }
   },
 }
