@@ -133,6 +133,7 @@ type FactName =
   | "notSimulated"
   | "noAddress"
   | "addressUnpublished"
+  | "noSuchPort"
   | "noIngressClass"
   | "noController"
   | "anyHost"

@@ -29,7 +29,9 @@ export const ingress: GraphKind<Served<IIngress>> = {
     return {
       status: urls.join(", ") || "*",
       // A controller serves an Ingress for up to a minute before it publishes the address.
-      detail: hasAddress ? undefined : { say: className ? "addressUnpublished" : "noAddress" },
+      detail: hasAddress
+        ? undefined
+        : { say: index.all.has(`ingressclasses/${className}`) ? "addressUnpublished" : "noAddress" },
       problem: hasAddress || className ? portFault : { say: "noIngressClass" },
       references: backends.map(({ key }) => ({ key, type: "routes", inactive: !isReached(key) })),
     }
