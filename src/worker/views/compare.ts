@@ -1,9 +1,8 @@
-import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import type { Json } from "../../core/base/json.ts"
 import { textAt } from "../../core/base/json-path.ts"
 import type { Micros } from "../../core/base/time.ts"
-import { etcdSnapshot } from "../../world/cluster/observe.ts"
-import { pageKey } from "../../world/cluster/etcd-keys.ts"
-import type { Kernel } from "../../core/sim/kernel.ts"
+import { differingFields, type FieldDifference } from "../../world/changes/fields.ts"
+import { storedObjects, type StoredObjects } from "../../world/changes/objects.ts"
 import type { EventLog } from "../history/event-log.ts"
 import { localOf, type History } from "../history/history.ts"
 import type { ShardedWorld } from "../shards/sharded-world.ts"
@@ -22,7 +21,6 @@ const valueMax = 120
 /** How much of the time before the fork is shown, as a share of the time after it. */
 const leadShare = 0.25
 
-type Objects = ReadonlyMap<string, JsonObject>
 type Field = Difference["fields"][number]
 
 /** While the other branch is replayed, the number of events between two readings of its ready Pods. */
@@ -61,7 +59,7 @@ export async function compareAt(
         viewTrafficHistory(history.local.kernel, history.receivedInputs, { from, until: ends[0] / 1e6 }),
         viewTrafficHistory(localOf(other).kernel, other.inputs, { from, until: ends[1] / 1e6 }),
       ],
-      ...differencesOf(objectsIn(history.local.kernel), objectsIn(localOf(other).kernel)),
+      ...differencesOf(storedObjects(history.local.kernel), storedObjects(localOf(other).kernel)),
     }
   } finally {
     other.close()
@@ -105,19 +103,10 @@ function forkOf({ branch: shown, branches, now }: History, other: number): Micro
   return Math.min(next, now) as Micros
 }
 
-function objectsIn(kernel: Kernel): Objects {
-  const { changes = [] } = etcdSnapshot(kernel) ?? {}
-  return new Map(
-    changes.flatMap(({ key, object }) =>
-      object && object["kind"] !== "Event" ? [[pageKey(key), object] as const] : [],
-    ),
-  )
-}
-
 /** The objects that differ. Those in both branches come first, starting with those whose spec differs. */
 export function differencesOf(
-  first: Objects,
-  second: Objects,
+  first: StoredObjects,
+  second: StoredObjects,
 ): { readonly differences: readonly Difference[]; readonly more: number } {
   const all: Difference[] = []
   for (const key of [...new Set([...first.keys(), ...second.keys()])].sort()) {
@@ -125,7 +114,7 @@ export function differencesOf(
     const kind = textAt(a ?? b, "kind")
     if (!a || !b) all.push({ key, kind, only: a ? "first" : "second", fields: [] })
     else {
-      const fields = [...fieldsThatDiffer("", a, b)].slice(0, fieldsMax)
+      const fields = [...differingFields(a, b)].slice(0, fieldsMax).map(fieldOf)
       if (fields.length > 0) all.push({ key, kind, fields })
     }
   }
@@ -136,65 +125,11 @@ export function differencesOf(
 const rankOf = ({ only, fields }: Difference): number =>
   only ? 2 : fields.some(({ path }) => path.startsWith("spec.")) ? 0 : 1
 
-/**
- * Fields that are not compared, because a difference in them is not informative: UIDs, versions, timestamps and copies
- * of other fields.
- */
-const ignoredFields: ReadonlySet<string> = new Set([
-  "uid",
-  "resourceVersion",
-  "managedFields",
-  "generation",
-  "observedGeneration",
-  "creationTimestamp",
-  "renewTime",
-  "acquireTime",
-  "lastHeartbeatTime",
-  "lastProbeTime",
-  "lastTransitionTime",
-  "lastUpdateTime",
-  "kubectl.kubernetes.io/last-applied-configuration",
-])
-
-function* fieldsThatDiffer(path: string, first: Json | undefined, second: Json | undefined): Iterable<Field> {
-  if (first === second) return
-  if (isObject(first) && isObject(second)) {
-    for (const key of [...new Set([...Object.keys(first), ...Object.keys(second)])].sort())
-      if (!ignoredFields.has(key)) yield* fieldsThatDiffer(joined(path, key), first[key], second[key])
-    return
-  }
-  if (Array.isArray(first) && Array.isArray(second)) {
-    const [a, b] = [byName(first), byName(second)]
-    const named = a && b ? [a, b] : [byIndex(first), byIndex(second)]
-    for (const key of new Set(named.flatMap((items) => [...(items?.keys() ?? [])])))
-      yield* fieldsThatDiffer(`${path}[${key}]`, named[0]?.get(key), named[1]?.get(key))
-    return
-  }
-  yield {
-    path,
-    ...(first === undefined ? {} : { first: textOf(first) }),
-    ...(second === undefined ? {} : { second: textOf(second) }),
-  }
-}
-
-const joined = (path: string, key: string): string =>
-  /^[\w-]+$/.test(key) ? (path === "" ? key : `${path}.${key}`) : `${path}[${key}]`
-
-/**
- * Indexes list items by an identifying field: a container's name, a condition's type or a toleration's key. Undefined
- * if no such field is present and unique in every item.
- */
-function byName(items: readonly Json[]): ReadonlyMap<string, Json> | undefined {
-  for (const field of ["name", "type", "key"]) {
-    const names = items.map((item) => (isObject(item) ? item[field] : undefined))
-    if (names.every((name) => typeof name === "string") && new Set(names).size === items.length)
-      return new Map(items.map((item, i) => [String(names[i]), item]))
-  }
-  return undefined
-}
-
-const byIndex = (items: readonly Json[]): ReadonlyMap<string, Json> =>
-  new Map(items.map((item, i) => [String(i), item]))
+const fieldOf = ({ path, before, after }: FieldDifference): Field => ({
+  path,
+  ...(before !== undefined && { first: textOf(before) }),
+  ...(after !== undefined && { second: textOf(after) }),
+})
 
 function textOf(value: Json): string {
   const text = typeof value === "string" ? value : JSON.stringify(value)
