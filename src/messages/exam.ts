@@ -132,6 +132,8 @@ export const classSheet = {
   total: "Total",
   saw: "saw {{points}}/{{pointsMax}}",
   late: "late",
+  diagnosed: "diagnosed",
+  notDiagnosed: "not diagnosed",
   hasNote: "Has a note",
   columnPassed: "{{part}} of {{total}} passed",
   share: "{{part}} of {{total}}",

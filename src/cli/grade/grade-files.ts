@@ -2,6 +2,7 @@ import { availableParallelism } from "node:os"
 import { formatDuration } from "../../core/base/duration.ts"
 import { seconds } from "../../core/base/time.ts"
 import {
+  diagnosedText,
   goalCells,
   goalColumns,
   gradeAll,
@@ -49,8 +50,9 @@ function table(grades: readonly Grade[]): string {
   const lines = alignedLines([header, ...grades.map((grade) => cellsOf(grade, columns))])
   const notes = grades.flatMap((grade) => {
     const reported = grade.status === "error" ? undefined : grade.selfReported
-    const own = [...notesOf(grade), ...(reported ? [`self-reported: ${selfReportedText(reported)}`] : [])]
-    return own.map((note) => `${grade.file}: ${note}`)
+    const diagnosed = grade.status === "error" ? "" : diagnosedText(grade)
+    const own = [diagnosed, ...notesOf(grade), reported ? `self-reported: ${selfReportedText(reported)}` : ""]
+    return own.filter((note) => note !== "").map((note) => `${grade.file}: ${note}`)
   })
   return printableLines([...lines, ...(notes.length > 0 ? ["", ...notes] : [])])
 }

@@ -4,6 +4,7 @@ import { engineId } from "../../world/cluster/engine-id.ts"
 import { commitsOf, inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
 import { writeSaved } from "../../world/cluster/recording/write.ts"
 import type { ScenarioFile } from "../../world/cluster/scenario-file.ts"
+import { answersThatCount, isDiagnosed } from "../../world/scenarios/diagnosed.ts"
 import { allowsPausing, studentSeed } from "../../world/scenarios/exam.ts"
 import { clockStartOf, type ScenarioRunView } from "../../world/scenarios/view.ts"
 import type { Input, Saved, Sitting } from "../../core/sim/recording.ts"
@@ -98,6 +99,7 @@ export function gradeRun(
     seconds: secondsAt(final, final.endedAt ?? saved.now),
     ...scored,
     ...incidentReport(final),
+    ...(student === undefined && diagnosedIn(saved, start.at, final)),
     forbidden,
     warnings,
     ...(differences.length > 0 && { differences }),
@@ -116,6 +118,17 @@ export function gradeRun(
     ...(sitting && { selfReported: selfReportedIn(sitting) }),
     run: withoutExamMode(saved),
   }
+}
+
+/** The answer comes after the end of the run, so it is read from the recording instead of being replayed. */
+function diagnosedIn(
+  saved: Saved<string>,
+  begunAt: Micros,
+  { diagnosis }: ScenarioRunView,
+): Pick<GradedRun, "diagnosed"> {
+  const branches = saved.branches.map(({ id }) => inputsOf(saved, id))
+  const diagnosed = diagnosis && isDiagnosed(diagnosis, answersThatCount(diagnosis, branches, begunAt))
+  return diagnosed === undefined ? {} : { diagnosed }
 }
 
 /** Grades a run against the version in its own recording. Undefined if that does not run, as before a correction. */

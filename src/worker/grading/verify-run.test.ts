@@ -308,3 +308,35 @@ test("a malformed command in the instructor's drill does not flag the student", 
     ignored: expect.stringContaining("until you correct it"),
   })
 })
+
+describe("a drill with a diagnosis", () => {
+  const asking = `${drill}  timeline: [{name: cause, at: 0s, do: {say: Hello}}]
+  diagnosis:
+    began: cause
+    choices: [{text: DNS, correct: false}, {text: A flag, correct: true}]
+    causes: [{evidence: [{run: ls, shows: flags}]}]
+    culprits: [{type: commit, subject: ${"long ".repeat(40)}subject}, {type: machine, name: node-1}]
+`
+  const answer = (id: string, given: string): Action => send({ type: "play/answer", id, answer: given })
+  const answered = (...answers: readonly Action[]) =>
+    recorded(start(asking), ...solve, (cluster) => cluster.run(seconds(6)), ...answers)
+
+  test.each([
+    [[], undefined],
+    [[answer("culprit", `commit/${"long ".repeat(40)}subject`)], true],
+    [[answer("culprit", "hosts/node-2"), answer("culprit", "hosts/node-1")], false],
+    [[answer("culprit", "hosts/node-2"), answer("cause", "1")], false],
+    [[answer("cause", "1")], true],
+    [[answer("cause", "0"), answer("culprit", "hosts/node-1")], false],
+  ])("is judged by its first answer, and keeps its points (%#)", (answers, diagnosed) => {
+    const work = verified(answered(...answers), [candidate(asking)])
+    expect(work).toMatchObject({ points: 5, flags: [] })
+    expect("diagnosed" in work ? work.diagnosed : undefined).toBe(diagnosed)
+  })
+
+  test("is not diagnosed by a second answer on another branch", () => {
+    const [wrong, right] = [answered(answer("culprit", "hosts/node-2")), answered(answer("culprit", "hosts/node-1"))]
+    const branches = [...wrong.branches, ...right.branches.map((main) => ({ ...main, id: 2 }))]
+    expect(verified({ ...right, branch: 2, branches }, [candidate(asking)])).toMatchObject({ diagnosed: false })
+  })
+})

@@ -48,6 +48,7 @@ export function verifyRun({ student, cluster, candidates }: RunWork): Verificati
     points: graded.points,
     pointsMax: graded.pointsMax,
     passed: graded.verdict === "passed",
+    ...(graded.diagnosed !== undefined && { diagnosed: graded.diagnosed }),
     flags: [
       ...(takenAs === undefined ? [] : [`it was taken under the name "${takenAs}"`]),
       ...(gaveUp ? [] : forbidden),

@@ -125,3 +125,35 @@ it.each<readonly [who: string, start: Extract<ScenarioInput, { type: "play/start
     expect(await why()).toContain("fault/NodeCrash")
   },
 )
+
+it("the answer to a diagnosis survives a rewind, and cannot be replaced", async () => {
+  const script = {
+    timeline: [{ name: "cause", at: "0s", fault: { kind: "KubeletDown", target: { names: ["node-1"] } } }],
+    goals: [{ name: "late", expect: "elapsed > duration('2s')" }],
+    diagnosis: {
+      began: "cause",
+      choices: [true, false].map((correct) => ({ text: "A cause", correct })),
+      causes: [{ evidence: [{ run: "ls", shows: "x" }] }],
+      culprits: [{ type: "fault", step: "cause" }],
+    },
+  }
+  const page = await new FakePage(1).boot(1)
+  const answer = async (given: string): Promise<void> => {
+    page.send({ type: "play", input: { type: "play/answer", id: "culprit", answer: given } })
+    await page.frame()
+  }
+  page.send({ type: "play", input: { type: "play/start", script } })
+  await until(page, "elapsed > duration('4s')")
+  expect(scenarioRunOf(page)?.diagnosis?.culprits).toContainEqual({ type: "machine", name: "node-1" })
+  expect(scenarioRunOf(page)?.diagnosed).toBeUndefined()
+  const wrong = { diagnosed: false, answers: { culprit: "hosts/node-2" } }
+  await answer("hosts/node-2")
+  await answer("hosts/node-1")
+  expect(scenarioRunOf(page)).toMatchObject(wrong)
+
+  page.send({ type: "seek", at: scenarioRunOf(page)?.endedAt ?? seconds(0) })
+  await page.frame()
+  expect(scenarioRunOf(page)).toMatchObject(wrong)
+  await answer("hosts/node-1")
+  expect(scenarioRunOf(page)).toMatchObject(wrong)
+})

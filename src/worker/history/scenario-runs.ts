@@ -4,12 +4,14 @@ import { scenarioRunnerOf } from "../../world/cluster/hosts.ts"
 import { readerOfKernel } from "../../world/cluster/cluster-reader.ts"
 import type { Topology } from "../../world/cluster/topology.ts"
 import { evaluateExpression, type ExpressionResult } from "../../world/scenarios/evaluate-expression.ts"
+import { answersThatCount, isDiagnosed } from "../../world/scenarios/diagnosed.ts"
 import { studentSeed } from "../../world/scenarios/exam.ts"
 import { isSimulatingPast, type RunnerState } from "../../world/scenarios/run-state.ts"
 import { readScenario } from "../../world/scenarios/script/scenario.ts"
 import { studentScript } from "../../world/scenarios/student-copy.ts"
 import { viewScenarioRun, type RevealLevel, type ScenarioRunView } from "../../world/scenarios/view.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
+import type { Input } from "../../core/sim/recording.ts"
 import type { ActorId, Body } from "../../core/sim/types.ts"
 import { linesOfScenarioRun, type TimedMessage } from "../../teaching/why/lines/scenarios.ts"
 import type { Evaluated, ScenarioInput, ScenarioRequest, Reached } from "../protocol/scenario.ts"
@@ -34,6 +36,7 @@ type Awaited = Omit<Reached, "holds"> & { holds: boolean }
  */
 export class ScenarioRuns {
   readonly #kernel: () => Kernel
+  readonly #branches: () => readonly { readonly inputs: readonly Input[] }[]
   #reported: ScenarioRunView | undefined
   /** How much of each run has been revealed to the user, keyed by the run's number and start time. */
   readonly #revealed = new Map<string, RevealLevel>()
@@ -43,8 +46,9 @@ export class ScenarioRuns {
   #paused = ""
   #isRevealedWithoutInput = false
 
-  constructor(kernel: () => Kernel) {
+  constructor(kernel: () => Kernel, branches: () => readonly { readonly inputs: readonly Input[] }[]) {
     this.#kernel = kernel
+    this.#branches = branches
   }
 
   evaluate({ id, expressions }: Extract<ScenarioRequest, { readonly type: "evaluate" }>): Evaluated {
@@ -87,7 +91,17 @@ export class ScenarioRuns {
     const name = runKeyOf(state)
     const view = state && viewScenarioRun(state, kernel.now, this.#revealed.get(name))
     if (view && view.curtain !== "down") this.#revealed.set(name, view.curtain)
-    return view
+    return view && this.#withAnswersThatCount(view)
+  }
+
+  /** A learner who has answered the debrief's question keeps that answer at every time and on every branch. */
+  #withAnswersThatCount(view: ScenarioRunView): ScenarioRunView {
+    const { diagnosis, begunAt } = view
+    if (!diagnosis) return view
+    const branches = this.#branches().map(({ inputs }) => inputs)
+    const answers = answersThatCount(diagnosis, branches, begunAt)
+    const diagnosed = isDiagnosed(diagnosis, answers)
+    return diagnosed === undefined ? view : { ...view, answers: { ...view.answers, ...answers }, diagnosed }
   }
 
   /**

@@ -48,7 +48,10 @@ export class ObservedHistory {
     this.#yieldToTasks = yieldToTasks
     history.local.recordWrites()
     keepTestCopies(history.local.kernel)
-    this.scenarioRuns = new ScenarioRuns(() => history.local.kernel)
+    this.scenarioRuns = new ScenarioRuns(
+      () => history.local.kernel,
+      () => history.branches,
+    )
     this.causalQuery = new CausalQuery(history, this.scenarioRuns, yieldToTasks)
     this.impactAnalyzer = new FailureImpactAnalyzer(history, yieldToTasks)
     this.requestLog = new RequestLog(history, yieldToTasks)

@@ -8,10 +8,13 @@ export type Culprit =
 /** The id of the answer in which the learner names a culprit. */
 export const culpritAnswerId = "culprit"
 
-/** A culprit as it is stored in that answer. */
+/** The most characters that a recording accepts in an answer. */
+export const answerMax = 600
+
+/** A culprit as it is stored in that answer. The subject of a learner's own commit can have any length. */
 export const culpritKey = (culprit: Culprit): string =>
   culprit.type === "commit"
-    ? `commit/${culprit.subject}`
+    ? `commit/${culprit.subject}`.slice(0, answerMax)
     : culprit.type === "machine"
       ? `hosts/${culprit.name}`
       : culprit.key

@@ -1,8 +1,49 @@
+import { textAt } from "../../core/base/json-path.ts"
+import type { Json } from "../../core/base/json.ts"
 import { optional, record } from "../../core/base/shape/record.ts"
-import { booleanShape, text } from "../../core/base/shape/scalars.ts"
-import { described, list, type Shaped } from "../../core/base/shape/shape.ts"
+import { booleanShape, oneOf, text } from "../../core/base/shape/scalars.ts"
+import { described, fieldAt, list, type Shape, type Shaped } from "../../core/base/shape/shape.ts"
+import type { Culprit } from "./culprit.ts"
 
 const name = text({ max: 60 })
+
+/** A culprit in a script. "fault" stands for the machines that a step's fault hits, which only the run decides. */
+export type DeclaredCulprit = Culprit | { readonly type: "fault"; readonly step: string }
+
+const culpritShapes = new Map<string, Shape<DeclaredCulprit>>([
+  ["commit", record({ type: oneOf("commit"), subject: text({ max: 500 }) })],
+  [
+    "object",
+    record({
+      type: oneOf("object"),
+      key: text({ max: 500, pattern: /^[a-z0-9.-]+(\/[^/\s]+){1,2}$/, like: "a key such as configmaps/shop/features" }),
+    }),
+  ],
+  ["machine", record({ type: oneOf("machine"), name })],
+  ["fault", record({ type: oneOf("fault"), step: name })],
+])
+
+const culpritShapeOf = (value: Json): Shape<DeclaredCulprit> | undefined => culpritShapes.get(textAt(value, "type"))
+
+const culprit: Shape<DeclaredCulprit> = {
+  schema: { anyOf: [...culpritShapes.values()].map(({ schema }) => schema) },
+  problems: (value, path) =>
+    culpritShapeOf(value)?.problems(value, path) ?? [
+      { path: fieldAt(path, "type"), message: `must be one of ${[...culpritShapes.keys()].join(", ")}` },
+    ],
+  parse: (value) => culpritShapeOf(value)?.parse(value) as DeclaredCulprit,
+}
+
+export const culpritsShape = described(
+  "The commits, objects and machines that count as at fault, the most direct first",
+  list(culprit, { min: 1, max: 20 }),
+)
+
+/** What a cause adds to the post-mortem. */
+export const postMortemFields = {
+  change: optional(described("What happened when the cause began, as a short sentence", text({ max: 200 }))),
+  prevention: optional(described("How to prevent it, in one or two sentences", text({ max: 500 }))),
+}
 
 const cause = record({
   evidence: described(
@@ -10,6 +51,7 @@ const cause = record({
     list(record({ run: text({ max: 2_000 }), shows: text({ max: 200 }) }), { min: 1, max: 10 }),
   ),
   lesson: optional(described("The id of the lesson that teaches it", name)),
+  ...postMortemFields,
 })
 
 /** The schema of a scenario's `diagnosis`: what the page asks and shows once the run has ended. */
@@ -21,6 +63,7 @@ export const diagnosisShape = record({
     list(record({ text: text({ max: 200 }), correct: booleanShape }), { min: 2, max: 10 }),
   ),
   causes: list(cause, { min: 1, max: 3 }),
+  culprits: optional(culpritsShape),
 })
 
 export type Diagnosis = Shaped<typeof diagnosisShape>

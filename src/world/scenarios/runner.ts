@@ -12,6 +12,7 @@ import { expireSamples, receiveReply } from "./agent-client.ts"
 import type { AgentReply } from "./agent-protocol.ts"
 import type { ClusterReader } from "./conditions/cluster-reader.ts"
 import { valueIn } from "./conditions/vocabulary.ts"
+import { isTooLate } from "./diagnosed.ts"
 import { withFinding } from "./findings/goal-finding.ts"
 import { dueSteps, onStepCommandEnded, runStep } from "./timeline.ts"
 import { isDecided, isSameState, finalizeGoal, advanceGoal, opened, initialGoalState, type GoalState } from "./goals.ts"
@@ -189,6 +190,7 @@ function onInput(ctx: RunContext, input: ScenarioInput): void {
     case "play/check":
       return requestCheck(ctx, input.goal)
     case "play/answer":
+      if (ctx.scenario.diagnosis && isTooLate(input.id, (id) => runState.answers.has(id))) return
       return runState.answers.set(input.id, input.answer)
     case "play/hint":
       if (!runState.hints.includes(input.hint)) runState.hints = Object.freeze([...runState.hints, input.hint])

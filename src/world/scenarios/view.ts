@@ -1,6 +1,7 @@
 import type { Json } from "../../core/base/json.ts"
 import type { Direction } from "./direction.ts"
 import { plus, seconds, type Micros } from "../../core/base/time.ts"
+import { isDiagnosed } from "./diagnosed.ts"
 import { viewDiagnosis, type DiagnosisView } from "./diagnosis-view.ts"
 import type { RunnerState } from "./run-state.ts"
 import { isDecided, initialGoalState, type GoalState } from "./goals.ts"
@@ -35,6 +36,8 @@ export type ScenarioRunView = StageTimes & {
   readonly debrief?: string
   /** Absent until then too. */
   readonly diagnosis?: DiagnosisView
+  /** Whether the learner named what was at fault. Absent until they have answered. It changes no points. */
+  readonly diagnosed?: boolean
   /** Whether there will be a diagnosis. The page then offers to give up, instead of to reveal the cause. */
   readonly asksCause?: true
   /** The code of a generated incident. */
@@ -216,6 +219,10 @@ function viewOf(
   }))
   const taken = scenario.hints.filter((_, i) => runState.hints.includes(i))
   const ownOutages = viewOwnOutages(runState.outageWatch, scenario.outageCost)
+  const given = Object.fromEntries(answers.entries())
+  const diagnosis =
+    revealLevel === "down" ? undefined : scenario.diagnosis && viewDiagnosis(scenario.diagnosis, runState)
+  const diagnosed = diagnosis && isDiagnosed(diagnosis, given)
   const passed = goals.filter(({ state }) => state === "passed")
   const sum = (list: readonly { readonly points: number }[]): number =>
     list.reduce((total, { points }) => total + points, 0)
@@ -225,7 +232,8 @@ function viewOf(
     title: scenario.title,
     description: scenario.description,
     ...(revealLevel === "down" || scenario.debrief === "" ? {} : { debrief: scenario.debrief }),
-    ...(revealLevel !== "down" && scenario.diagnosis && { diagnosis: viewDiagnosis(scenario.diagnosis, runState) }),
+    ...(diagnosis && { diagnosis }),
+    ...(diagnosed !== undefined && { diagnosed }),
     ...(scenario.diagnosis && { asksCause: true, incident: scenario.diagnosis.incident }),
     status: statusOf(runState),
     why,
@@ -244,7 +252,7 @@ function viewOf(
       ),
     ),
     marks: viewMarks(runState, scenario),
-    answers: Object.fromEntries(answers.entries()),
+    answers: given,
     goals,
     ...(scenario.taskList && { taskList: viewTaskList(runState, scenario.taskList) }),
     ...(runState.labRuns && { labRuns: Object.values(runState.labRuns) }),

@@ -2,6 +2,7 @@
 import { optional, record } from "../../../core/base/shape/record.ts"
 import { booleanShape, duration, integerShape, oneOf, text } from "../../../core/base/shape/scalars.ts"
 import { dictionary, list, type Shaped } from "../../../core/base/shape/shape.ts"
+import { culpritsShape, postMortemFields } from "../../../world/scenarios/diagnosis.ts"
 import { allowShape } from "../../../world/scenarios/preserve/rules.ts"
 import { mappingShape, variablesShape } from "../template.ts"
 
@@ -101,6 +102,8 @@ export const causeShape = record({
   why: optional(prose),
   hints: list(prose, { min: 2, max: 2 }),
   explanation: prose,
+  culprits: optional(culpritsShape),
+  ...postMortemFields,
   docs: prose,
   postMortem: optional(
     record({ title: text({ max: 200 }), url: text({ max: 500, pattern: /^https:\/\/\S+$/, like: "an https:// URL" }) }),

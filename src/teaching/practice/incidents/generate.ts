@@ -1,6 +1,7 @@
 // Writes an incident as an ordinary scenario.
 import { textAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
+import type { DeclaredCulprit } from "../../../world/scenarios/diagnosis.ts"
 import { profileOfEdition } from "../editions.ts"
 import { Picker } from "../picker.ts"
 import type { Catalogue } from "./catalogue.ts"
@@ -17,7 +18,7 @@ import {
 } from "./incident.ts"
 import { fillIncident } from "./fill.ts"
 import { goalsOf, objectiveOf } from "./goal.ts"
-import { declared, filesOf, historyOf, type History } from "./history.ts"
+import { declared, filesOf, historyOf, subjectOf, type History } from "./history.ts"
 import { fileChanges, merged, yamlOf } from "./manifests.ts"
 import type { IncidentPlan } from "./plan.ts"
 import { solutionOf } from "./solution.ts"
@@ -58,6 +59,7 @@ export function generateIncident(catalogue: Catalogue, plan: IncidentPlan): Gene
 function scenarioOf(catalogue: Catalogue, incident: Incident, history: History | undefined): JsonObject {
   const { plan, application, symptom, causes } = incident
   const code = formatCode(plan.code)
+  const culprits = causes.flatMap((cause) => cause.culprits ?? []).map((each) => withWholeSubject(each, history))
   const controlPlanes = causes.find((cause) => cause.controlPlanes)?.controlPlanes
   return {
     apiVersion: "orrery.dev/v1alpha1",
@@ -88,11 +90,26 @@ function scenarioOf(catalogue: Catalogue, incident: Incident, history: History |
         incident: code,
         began: "healthy",
         choices: choicesOf(catalogue, plan),
-        causes: causes.map(({ evidence, lesson }) => ({ evidence, lesson })),
+        causes: causes.map(({ evidence, lesson, change, prevention }) => ({
+          evidence,
+          lesson,
+          ...(change && { change }),
+          ...(prevention && { prevention }),
+        })),
+        ...(culprits.length > 0 && { culprits }),
       },
       debrief: debriefOf(incident, history),
     },
   }
+}
+
+/** A cause gives only the start of a commit's subject, because the seed may pick the rest. */
+function withWholeSubject(culprit: DeclaredCulprit, history: History | undefined): DeclaredCulprit {
+  if (culprit.type !== "commit") return culprit
+  const commit = history?.commits.findLast(
+    ({ message, isRoutine }) => !isRoutine && message.startsWith(culprit.subject),
+  )
+  return commit ? { type: "commit", subject: subjectOf(commit.message) } : culprit
 }
 
 function repositoryOf({ product }: Incident, { team, initial, commits }: History): JsonObject {

@@ -9,6 +9,7 @@ import { Button } from "../../widgets/button.tsx"
 import { dueText } from "../../../worker/grading/sheets/due.ts"
 import { sawMore } from "../../../worker/grading/sheets/earlier-versions.ts"
 import { openRun } from "./viewed-run.ts"
+import { Diagnosed } from "./diagnosed.tsx"
 
 /** A cell, or without a column a whole student. */
 interface Selection {
@@ -142,6 +143,7 @@ function Score({ work, isSelected, onSelect }: ScoreProps): ReactNode {
         work.passed && <Check size={13} className="text-ready" aria-label={t("classSheet>passed")} />
       )}
       {work.notes.length > 0 && <NoteIcon />}
+      <Diagnosed diagnosed={work.diagnosed} />
       {sawMore(work) && <span className="text-muted">{t("classSheet>saw", { ...work.earlier })}</span>}
       {work.isLate && <span className="text-muted">{t("classSheet>late")}</span>}
       {attempt > 1 && <span className="text-muted">{t("classSheet>attempt", { attempt })}</span>}

@@ -9,6 +9,7 @@ import { Button } from "../../widgets/button.tsx"
 import { listAt, textAt } from "../../../core/base/json-path.ts"
 import { grading } from "./actions.ts"
 import { openRun } from "./viewed-run.ts"
+import { Diagnosed } from "./diagnosed.tsx"
 
 /** One row per file, and one column per goal. */
 export function GradeTable({ grades }: { readonly grades: readonly Grade[] }): ReactNode {
@@ -66,7 +67,10 @@ function Row({ grade, goals, scoreColumns }: RowProps): ReactNode {
       </th>
       {run ? (
         <>
-          <td className="font-semibold">{`${run.points}/${run.pointsMax}`}</td>
+          <td className="font-semibold">
+            {`${run.points}/${run.pointsMax}`}
+            <Diagnosed diagnosed={run.diagnosed} />
+          </td>
           {goalCells(run, goals).map((goal, column) => (
             <td key={column}>{goal ? `${goal.points}/${goal.pointsMax}` : "–"}</td>
           ))}

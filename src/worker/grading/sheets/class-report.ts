@@ -1,7 +1,7 @@
 // A class sheet as CSV and JSON.
 import type { ClassSheet, Column, StudentRow, VerifiedWork } from "../../protocol/class-sheet.ts"
 import { toCsv, type Cell } from "./csv.ts"
-import { selfReportedCells, selfReportedColumns } from "./result-sheet.ts"
+import { diagnosedCell, selfReportedCells, selfReportedColumns } from "./result-sheet.ts"
 
 export const workOf = ({ work }: StudentRow, { id }: Column): VerifiedWork | undefined =>
   work.find(({ assignment }) => assignment === id)
@@ -23,6 +23,7 @@ export function classCsv({ assignments, students, unreadable }: ClassSheet): str
     fields: ["points", "pointsMax", "status", ...(column.kind === "exam" ? selfReportedColumns : [])],
   }))
   const workColumns = groups.flatMap(({ column, fields }) => fields.map((field) => `${column.id}:${field}`))
+  const answered = assignments.filter((column) => students.some((row) => diagnosedCell(workOf(row, column)) !== ""))
   const rows = students.map((row): readonly Cell[] => [
     row.student,
     row.account?.name ?? "",
@@ -33,12 +34,23 @@ export function classCsv({ assignments, students, unreadable }: ClassSheet): str
     remarksOf(row, "flags").join("; "),
     remarksOf(row, "notes").join("; "),
     row.total,
+    ...answered.map((column) => diagnosedCell(workOf(row, column))),
   ])
   const blank = ["passed", ...workColumns].map(() => "")
-  const errors = unreadable.map(({ file, error }) => ["", "", "", "error", ...blank, `${file}: ${error}`, "", ""])
+  const errors = unreadable.map(({ file, error }) => [
+    "",
+    "",
+    "",
+    "error",
+    ...blank,
+    `${file}: ${error}`,
+    "",
+    "",
+    ...answered.map(() => ""),
+  ])
   // Programs read the released columns, so later ones follow them.
   const header = ["student", "account", "accountId", "status", "passed", ...workColumns, "flags", "notes", "total"]
-  return toCsv([header, ...rows, ...errors])
+  return toCsv([[...header, ...answered.map(({ id }) => `${id}:diagnosed`)], ...rows, ...errors])
 }
 
 function cellsOf(work: VerifiedWork | undefined): readonly Cell[] {

@@ -219,3 +219,14 @@ test.each([
     { candidates: [{ assignment: "quiz" }, ...(assignment === "quiz" ? [] : [{ assignment, isUnassigned: true }])] },
   ])
 })
+
+test("an incident counts as diagnosed unless one of its runs has a wrong answer", async () => {
+  const sheet = await sheetOf({
+    Ann: [work({ points: 4 }), work({ diagnosed: true })],
+    Bob: [work({ diagnosed: false }), work({ points: 4, diagnosed: true })],
+    Cy: [work()],
+  })
+  // The last row is that of an unreadable file.
+  const lines = classCsv(sheet).trim().split(/\r?\n/)
+  expect(lines.map((line) => line.split(",").at(-1))).toEqual(["quiz:diagnosed", "yes", "no", "", ""])
+})

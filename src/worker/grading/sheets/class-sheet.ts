@@ -140,8 +140,11 @@ function bestOf(attempts: readonly VerifiedWork[]): VerifiedWork | undefined {
   const otherFlags = new Set(others.flatMap(({ flags }) => flags).filter((flag) => !best.flags.includes(flag)))
   const sawMore = others.filter(({ recordedPoints = 0 }) => recordedPoints > best.points)
   const otherNotes = sawMore.flatMap(replayNotes).map((note) => `in another run, ${note}`)
+  // Each answer is followed by the debrief, so a wrong one cannot be made up for in another run.
+  const answers = attempts.flatMap(({ diagnosed }) => diagnosed ?? [])
   return {
     ...best,
+    ...(answers.length > 0 && { diagnosed: answers.every(Boolean) }),
     flags: [...best.flags, ...[...otherFlags].map((flag) => `in a run that does not count, ${flag}`)],
     notes: [...best.notes, `the best of ${attempts.length} runs, of which ${passed} passed`, ...otherNotes],
   }

@@ -124,3 +124,18 @@ test("a result file reaches the grader as it is, and a damaged hand-in file as a
   await gradedBy(grade, [result, { file: "b", text: '{"kind": "OrreryHandIn"' }])
   expect(grade.mock.calls).toEqual([[result], [{ file: "b", error: "the file is damaged or incomplete" }]])
 })
+
+test("the CSV ends with the column diagnosed only if a student has answered", () => {
+  const lastCells = (...grades: readonly Grade[]) =>
+    sheetCsv(grades)
+      .trim()
+      .split(/\r?\n/)
+      .map((line) => line.split(",").at(-1))
+  expect(lastCells(row({ diagnosed: true }), row({ diagnosed: false }), row({}))).toEqual([
+    "diagnosed",
+    "yes",
+    "no",
+    "",
+  ])
+  expect(lastCells(row({}))[0]).toBe("notes")
+})

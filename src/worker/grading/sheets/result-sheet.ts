@@ -79,6 +79,14 @@ export const selfReportedColumns = ["attempt", "realSeconds", "pauses", "pausedS
 export const selfReportedCells = (reported: SelfReported | undefined): readonly Cell[] =>
   selfReportedColumns.map((field) => reported?.[field] ?? "")
 
+/** Empty if the student was not asked what was at fault, or did not answer. */
+export const diagnosedCell = ({ diagnosed }: Pick<GradedRun, "diagnosed"> = {}): string =>
+  diagnosed === undefined ? "" : diagnosed ? "yes" : "no"
+
+/** The same, as words beside the points. */
+export const diagnosedText = ({ diagnosed }: Pick<GradedRun, "diagnosed">): string =>
+  diagnosed === undefined ? "" : diagnosed ? "diagnosed" : "not diagnosed"
+
 /** "attempt 2, 25m3s of real time, 1 pause (5m)" */
 export function selfReportedText({ attempt, realSeconds, pauses, pausedSeconds }: SelfReported): string {
   const paused = `${pauses} ${pauses === 1 ? "pause" : "pauses"} (${formatDuration(seconds(pausedSeconds))})`
@@ -140,12 +148,20 @@ export function sheetCsv(grades: readonly Grade[]): string {
   const hasReports = reported.some(Boolean)
   const outageCosts = grades.map((grade) => (grade.status === "error" ? "" : (grade.outageCost ?? "")))
   const hasOutageCosts = outageCosts.some((cost) => cost !== "")
+  const diagnoses = grades.map((grade) => diagnosedCell(grade.status === "error" ? undefined : grade))
+  const hasDiagnoses = diagnoses.some((cell) => cell !== "")
   return toCsv([
-    [...header, ...(hasReports ? selfReportedColumns : []), ...(hasOutageCosts ? ["outageCost"] : [])],
+    [
+      ...header,
+      ...(hasReports ? selfReportedColumns : []),
+      ...(hasOutageCosts ? ["outageCost"] : []),
+      ...(hasDiagnoses ? ["diagnosed"] : []),
+    ],
     ...rows.map((row, i) => [
       ...row,
       ...(hasReports ? selfReportedCells(reported[i]) : []),
       ...(hasOutageCosts ? [outageCosts[i] ?? ""] : []),
+      ...(hasDiagnoses ? [diagnoses[i] ?? ""] : []),
     ]),
   ])
 }

@@ -1,5 +1,6 @@
 import { isObject, whyNotJson, type JsonObject } from "../../../core/base/json.ts"
 import { yamlCharactersMax } from "../../../core/api/yaml-limits.ts"
+import { answerMax } from "../../scenarios/culprit.ts"
 import type { ScenarioInput } from "../../scenarios/inputs.ts"
 import { readScenario } from "../../scenarios/script/scenario.ts"
 import { RecordingError, type FieldReader } from "./fields.ts"
@@ -38,7 +39,7 @@ export function readScenarioInput(fields: FieldReader, type: ScenarioInput["type
     case "play/mark":
       return { type, name: fields.text("name", nameMax) }
     case "play/answer":
-      return { type, id: fields.text("id", nameMax), answer: fields.text("answer", nameMax) }
+      return { type, id: fields.text("id", nameMax), answer: fields.text("answer", answerMax) }
     case "play/check":
       return { type, goal: fields.text("goal", nameMax) }
     case "play/hint":

@@ -9,14 +9,19 @@ export interface IncidentReport {
   /** The requests that the learner's own commands lost, and the points that this cost. */
   readonly ownLostRequests?: number
   readonly outageCost?: number
+  /** Whether the learner named what was at fault, if they answered that question. */
+  readonly diagnosed?: boolean
 }
 
-export function incidentReport(run: StageTimes & { readonly ownOutages?: OwnOutagesView }): IncidentReport {
-  const { timeToMitigate, timeToFix, ownOutages } = run
+export function incidentReport(
+  run: StageTimes & { readonly ownOutages?: OwnOutagesView; readonly diagnosed?: boolean },
+): IncidentReport {
+  const { timeToMitigate, timeToFix, ownOutages, diagnosed } = run
   return {
     ...(timeToMitigate !== undefined && { secondsToMitigate: Math.round(timeToMitigate / seconds(1)) }),
     ...(timeToFix !== undefined && { secondsToFix: Math.round(timeToFix / seconds(1)) }),
     ...(ownOutages && { ownLostRequests: ownOutages.lostRequests, outageCost: ownOutages.cost }),
+    ...(diagnosed !== undefined && { diagnosed }),
   }
 }
 

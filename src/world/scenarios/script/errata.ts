@@ -1,7 +1,8 @@
-// Corrections of edition 1 of the tasks and incidents. Its scripts cannot change, because recordings and results are
-// matched by them, so they are corrected when they are read.
+// Corrections of the released editions of the tasks and incidents. Their scripts cannot change, because recordings and
+// results are matched by them, so they are corrected when they are read.
 import { listAt, textAt } from "../../../core/base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { diagnosisNotes } from "./causes/causes.on-demand.ts"
 
 /** One variant of this task asks for the opposite of its title. */
 const retitled = {
@@ -39,7 +40,13 @@ export function withErrata(script: Json): Json {
   if (!isObject(script)) return script
   if ("tasks" in script) return { ...script, tasks: listAt(script, "tasks").map(withRightTitle) }
   if (!isIncident(script)) return script
-  return { ...script, goals: listAt(script, "goals").map(amended) }
+  return withDiagnosisNotes({ ...script, goals: listAt(script, "goals").map(amended) })
+}
+
+function withDiagnosisNotes(script: JsonObject): JsonObject {
+  const { diagnosis } = script
+  const isOfEdition2 = isObject(diagnosis) && textAt(diagnosis, "incident").startsWith("B")
+  return isOfEdition2 ? { ...script, diagnosis: { ...diagnosis, ...diagnosisNotes(script) } } : script
 }
 
 /** A requirement is a step of the test, or a term of `expect` that an entry of `unless` negates. */
