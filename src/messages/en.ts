@@ -1,5 +1,6 @@
 import { surveyed } from "./failure-impact.ts"
 import { browser } from "./browser.ts"
+import { changes } from "./changes.ts"
 import { coach } from "./coach.ts"
 import { comparison } from "./comparison.ts"
 import { course } from "./course.ts"
@@ -47,6 +48,7 @@ import { whatIfMessages } from "./what-if.ts"
 export const en = {
   addons,
   browser,
+  changes,
   coach,
   editor,
   files,

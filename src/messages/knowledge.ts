@@ -11,6 +11,8 @@ export const knowledge = {
     Commands: "Objects appear when you list them, as kubectl showed them.",
   },
   reveal: { API: "Show what the API reports", Everything: "Show everything" },
+  unfold_one: "Show 1 healthy system object",
+  unfold_other: "Show {{count}} healthy system objects",
   hiddenView: "This view shows the inside of the cluster, which is hidden at this level.",
   hiddenPod: "Run kubectl describe pod NAME to see a Pod's containers.",
   hiddenWhy: "Explanations are hidden while the page shows only what your commands have shown.",

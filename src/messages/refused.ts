@@ -35,7 +35,7 @@ export const refused = {
     problem: "{{problem}}",
     "world/over": "the simulation has stopped",
     "world/opening": "the saved cluster is still loading",
-    "scenario/past": "this moment is before you were called in, so you can look at it but not run commands in it",
+    "scenario/past": "this moment is before you were called in, so you can read it but not change it",
     "scenario/preparing": "the scenario is still loading",
     "world/full": "the recording has reached its limit of {{inputs}} actions or {{characters}} characters",
     "knowledge/hidden": "this shows more of the cluster than the current level does; reveal more above the diagram",

@@ -61,6 +61,8 @@ export const terminal = {
   enter: "Enter",
   slow: "The simulation is running at {{speed}}, so this command will take longer.",
   realTime: "Real time",
+  past: "You are viewing the past. Commands read this moment, and one that writes creates a branch.",
+  inCopy: "As of {{time}}",
   history: "You are viewing history. Running a command here creates a new branch.",
   editing: "Waiting for you to finish editing {{name}}.",
   openAddress: "Open in the simulated browser",
@@ -69,8 +71,7 @@ export const terminal = {
   pasteTooLong:
     "(Paste too large: the limit is {{characters}} characters and {{lines}} lines. Save the text to a file with vi, or apply it from the editor.)",
   tooLong: "(Command too long: the limit is 200,000 characters.)",
-  editInterrupted:
-    "The edit of {{name}} was interrupted. Any unsaved text is in a tab of the editor. If the editor is closed, open it from Menu.",
+  editInterrupted: "The edit of {{name}} was interrupted. Any unsaved text is in a copy, in a tab of the editor.",
   lost: "(Connection closed: {{name}} lost power. The next command opens a new shell.)",
   hung: "{{name}} is frozen. Resume the machine to continue.",
   ctrlW: "Ctrl+W closes the browser tab. Use Alt+Backspace to delete a word.",

@@ -218,6 +218,8 @@ export const views = {
     notSimulated: "not simulated",
     addressUnpublished: "address not published yet",
     noAddress: "no address assigned",
+    failsRequests: "Fails {{percent}}% of its requests",
+    isSlow: "Slow: responses take up to {{seconds}} s",
     noSuchPort: "Service {{service}} has no port {{port}}",
     noIngressClass: "Names no IngressClass",
     noController: "waiting for a controller",

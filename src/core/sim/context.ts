@@ -51,6 +51,7 @@ export class ActorContext implements Context {
     this.disk = diskOf(
       () => this.owner,
       () => this,
+      (key) => kernel.observer?.wrote?.(key, this.#actor),
     )
   }
 

@@ -93,9 +93,11 @@ export function makeDurable(disk: DiskState, sync: number): void {
 export function diskOf(
   host: () => { readonly disk: DiskState; readonly spec: Pick<HostSpec, "fsyncMicros"> },
   context: () => Context,
+  onWrite?: (key: string) => void,
 ): Disk {
   const put = (key: string, value: unknown): void => {
     const { disk } = host()
+    onWrite?.(key)
     if (value === undefined) disk.view.delete(key)
     else disk.view.set(key, deepFreeze(value))
   }

@@ -75,6 +75,8 @@ export interface Observer {
   /** Called when the network drops a message. */
   lost?(from: ActorId, to: ActorId, body: Body, now: Micros): void
   handled?(event: Event, actor: string): void
+  /** Called when a process writes or removes a key of its machine's disk. */
+  wrote?(key: string, writer: Actor | undefined): void
   dropped?(event: Event, why: "host down" | "no such process"): void
   /**
    * Called when `event` leads to a decision. `sent` is the number of events that the deciding host has sent so far. Its

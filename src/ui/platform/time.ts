@@ -1,6 +1,8 @@
 import type { Micros } from "../../core/base/time.ts"
 import type { Text } from "../../messages/format.ts"
 
+export type TimeText = (at: Micros) => string
+
 const daySeconds = 86_400
 
 const two = (value: number): string => String(value).padStart(2, "0")

@@ -1,9 +1,15 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
+import type { Micros } from "../../core/base/time.ts"
 import { diagramViews, type DiagramView } from "../../teaching/lessons/contract.ts"
 import { isLive } from "../platform/is-live.ts"
 import type { TypedQuery } from "../../worker/protocol/metrics.ts"
 import type { HistoryRange } from "../../worker/protocol/history.ts"
+
+export interface ComparedMoments {
+  readonly from: Micros
+  readonly to: Micros
+}
 
 interface ViewState {
   readonly view: DiagramView
@@ -18,6 +24,8 @@ interface ViewState {
   /** When it changes, the diagram is laid out afresh, and cards do not keep their places. */
   readonly layoutGeneration: number
   readonly historyRange: HistoryRange
+  /** While it is set, the History view lists what changed between these moments. */
+  readonly comparedMoments: ComparedMoments | undefined
   /** How far back the graphs of the Metrics view go. */
   readonly rangeMinutes: number
   /** Whether it splits a workload's requests by Pod. */
@@ -35,6 +43,7 @@ export const diagramView = createStore<ViewState>()(() => ({
   action: undefined,
   layoutGeneration: 0,
   historyRange: { type: "story" },
+  comparedMoments: undefined,
   rangeMinutes: 15,
   byPod: false,
   typedQuery: undefined,
@@ -69,5 +78,8 @@ export const setGraphOptions = (options: Partial<Pick<ViewState, "rangeMinutes" 
   diagramView.setState(options)
 
 export const setHistoryRange = (historyRange: HistoryRange): void => diagramView.setState({ historyRange })
+
+export const compareMoments = (comparedMoments: ComparedMoments | undefined): void =>
+  diagramView.setState({ comparedMoments })
 
 export const setTypedQuery = (typedQuery: TypedQuery | undefined): void => diagramView.setState({ typedQuery })

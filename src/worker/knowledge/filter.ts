@@ -7,6 +7,8 @@ import type { ScenarioRunView } from "../protocol/scenario.ts"
 import type { TrafficView } from "../protocol/traffic.ts"
 import { highestLevel, type Knowledge } from "../../world/scenarios/knowledge.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
+import type { TimedListing } from "../../machine/terminal/listings.ts"
+import { keysIn } from "./sightings.ts"
 import { SeenFeed } from "./seen-feed.ts"
 import { optionalAddonNames } from "../../core/base/addons.ts"
 
@@ -41,6 +43,23 @@ export class KnowledgeFilter {
   /** The real state of every machine, to send again when the level changes. */
   readonly #hosts = new Map<string, HostView>()
   #seen = new SeenFeed()
+  /** Whether each object that a command has shown was printed in full. A rewind does not undo that either. */
+  readonly #shownObjects = new Map<string, boolean>()
+  readonly #notedListings = new WeakSet<TimedListing>()
+
+  get shownObjects(): ReadonlyMap<string, boolean> {
+    return this.#shownObjects
+  }
+
+  /** Notes what commands have shown. */
+  note(listings: readonly TimedListing[]): void {
+    for (const listing of listings) {
+      if (this.#notedListings.has(listing)) continue
+      this.#notedListings.add(listing)
+      for (const key of keysIn(listing))
+        this.#shownObjects.set(key, listing.format === "object" || this.#shownObjects.get(key) === true)
+    }
+  }
 
   get level(): Knowledge {
     return this.#level
@@ -79,14 +98,22 @@ export class KnowledgeFilter {
     // An engineer on call has dashboards. At this level the page cannot tell that add-ons are installed, to hide them.
     if (this.#level === "Commands")
       return {
-        parts: request.parts.filter((part) => part === "metrics"),
+        parts: request.parts.filter((part) => part === "metrics" || part === "history"),
+        historyRange: request.historyRange,
+        only: [...this.#shownObjects.keys()],
         hiddenNamespaces: [...request.hiddenNamespaces, ...optionalAddonNames],
         metrics: request.metrics,
       }
     return { ...request, parts: request.parts.filter((part) => apiParts.includes(part)), otherBranch: undefined }
   }
 
-  filter(frame: Frame, kernel: Kernel, request: DiagramRequest | undefined): Frame {
+  /** `unrecorded` is what commands in copies of the cluster have shown. */
+  filter(
+    frame: Frame,
+    kernel: Kernel,
+    request: DiagramRequest | undefined,
+    unrecorded: readonly TimedListing[] = [],
+  ): Frame {
     const level = this.#level
     const hasChanged = level !== this.#sentLevel
     this.#sentLevel = level
@@ -97,7 +124,7 @@ export class KnowledgeFilter {
     if (level === "Everything") return whole
     const reported = asReportedByApi(whole, level)
     if (level === "API") return reported
-    const seen = this.#seen.take(kernel, this.#begunAt ?? (0 as Micros), request)
+    const seen = this.#seen.take(kernel, this.#begunAt ?? (0 as Micros), request, unrecorded)
     const { diagram: real = {}, ...withoutDiagram } = reported
     const diagram = { ...seen.diagram, ...dashboardsIn(real) }
     return {
@@ -116,7 +143,8 @@ export class KnowledgeFilter {
   }
 }
 
-const dashboardsIn = ({ metrics, firingAlerts, incidentAlerts }: DiagramData): DiagramData => ({
+const dashboardsIn = ({ metrics, firingAlerts, incidentAlerts, history }: DiagramData): DiagramData => ({
+  ...(history && { history }),
   ...(metrics && { metrics: metrics.type === "not running" ? { ...metrics, pod: undefined } : metrics }),
   ...(firingAlerts && { firingAlerts }),
   ...(incidentAlerts !== undefined && { incidentAlerts }),

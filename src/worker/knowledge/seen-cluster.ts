@@ -1,4 +1,5 @@
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
+import { optionalAddonNames } from "../../core/base/addons.ts"
 import { fromMap, matches, type Labels } from "../../core/api/selectors.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"
@@ -42,6 +43,8 @@ const ownFacts: ReadonlySet<string> = new Set([
 ])
 const ownFact = (fact: Fact | undefined): Fact | undefined =>
   typeof fact === "object" && !ownFacts.has(fact.say) ? undefined : fact
+
+const isSystem = (namespace = ""): boolean => ["kube-system", ...optionalAddonNames].includes(namespace)
 
 /** Whether the whole object is the latest that the user has seen of it. */
 const isCurrent = ({ isWhole, columns }: Sighting): boolean => isWhole && Object.keys(columns).length === 0
@@ -106,12 +109,15 @@ export class SeenCluster {
 
   graph(hiddenNamespaces: readonly string[]): ObjectGraph {
     // The page's filter offers only the namespaces that have been listed, so no other can be hidden.
-    const hidden = hiddenNamespaces.filter((name) => this.#sightings.has(`namespaces/${name}`))
+    const hidden = hiddenNamespaces.filter((name) => this.#sightings.has(`namespaces/${name}`) && !isSystem(name))
+    const isFolded = ({ key, object }: Sighting): boolean =>
+      hiddenNamespaces.includes("kube-system") && isSystem(object.metadata.namespace) && !this.#hasProblem(key)
     const all = new ObjectIndex(new Map([...this.#sightings].map(([key, { object }]) => [key, object])))
     const whole = new ObjectIndex(this.#whole.all)
-    const visible = [...this.#sightings.values()].filter(
+    const listed = [...this.#sightings.values()].filter(
       ({ key, object }) => drawnKindOf(key) && !hidden.includes(object.metadata.namespace ?? ""),
     )
+    const visible = listed.filter((sighting) => !isFolded(sighting))
     const drawn = [
       ...visible.filter(({ key }) => !this.pods.has(key)).slice(0, othersMax),
       ...visible.filter(({ key }) => this.pods.has(key)).slice(0, podsMax),
@@ -123,8 +129,14 @@ export class SeenCluster {
       edges: cards.flatMap(({ edges }) => edges.filter(({ from, to }) => keys.has(from) && keys.has(to))),
       allocation: {},
       omitted: visible.length - drawn.length,
+      folded: listed.length - visible.length,
       unscheduled: cards.filter(({ object }) => object.pod?.node === "").length,
     }
+  }
+
+  #hasProblem(key: string): boolean {
+    const { look = "none" } = this.pods.get(key) ?? this.resources.get(key) ?? {}
+    return !["ready", "completed", "none"].includes(look)
   }
 
   #card(

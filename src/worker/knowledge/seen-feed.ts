@@ -16,10 +16,13 @@ export class SeenFeed {
   #keys: readonly string[] = []
 
   /** Listings from before `since` are left out. */
-  take(kernel: Kernel, since: Micros, request: DiagramRequest | undefined): SeenUpdates {
-    const listings = listingsIn(kernel)
-      .flat()
-      .filter(({ at }) => at >= since)
+  take(
+    kernel: Kernel,
+    since: Micros,
+    request: DiagramRequest | undefined,
+    unrecorded: readonly TimedListing[],
+  ): SeenUpdates {
+    const listings = [...listingsIn(kernel).flat(), ...unrecorded].filter(({ at }) => at >= since && at <= kernel.now)
     const staleCount = listings.filter(({ at }) => kernel.now - at >= staleAfter).length
     const before = this.#sent
     this.#sent = { listings, staleCount, request: JSON.stringify(request ?? null) }

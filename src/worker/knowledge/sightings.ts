@@ -41,6 +41,10 @@ export function sightingsOf(listings: readonly TimedListing[]): ReadonlyMap<stri
   return sightings
 }
 
+/** The keys of the objects in a listing. */
+export const keysIn = (listing: TimedListing): readonly string[] =>
+  listing.items.map((item) => keyIn(collectionOf(listing), item))
+
 const collectionOf = ({ apiVersion, kind, plural }: TimedListing): string =>
   builtinRegistry.byKind(apiVersion, kind) ? plural : `${plural}.${apiVersion.split("/")[0]}`
 

@@ -29,6 +29,8 @@ export interface DiagramRequest {
   readonly otherBranch?: number | undefined
   readonly metrics?: MetricsRequest | undefined
   readonly historyRange?: HistoryRange | undefined
+  /** The only objects that History draws. The worker sets it for the level of knowledge "Commands". */
+  readonly only?: readonly string[] | undefined
 }
 
 /** The parts that each view draws. */
@@ -134,6 +136,8 @@ type FactName =
   | "noAddress"
   | "addressUnpublished"
   | "noSuchPort"
+  | "failsRequests"
+  | "isSlow"
   | "noIngressClass"
   | "noController"
   | "anyHost"
@@ -279,6 +283,8 @@ export interface ObjectGraph {
   >
   /** How many objects were left out because there are too many to draw. */
   readonly omitted: number
+  /** How many healthy objects of the cluster's own components were listed, but are not drawn. */
+  readonly folded?: number
   /** The number of Pods without a node, including those in hidden namespaces. */
   readonly unscheduled: number
 }

@@ -1,10 +1,11 @@
 import type { JsonObject } from "../../core/base/json.ts"
 import type { HaproxyView } from "../../kubernetes/haproxy/observe.ts"
 import type { Micros } from "../../core/base/time.ts"
-import type { TerminalOutput } from "../../machine/shell/terminal.ts"
+import type { TerminalOutput as MachineOutput } from "../../machine/shell/terminal.ts"
 import type { Question } from "../../teaching/why/contract.ts"
 import type { Message } from "../../teaching/why/message.ts"
 import type { BrowserInput, BrowserTab, WebAddress } from "./browser.ts"
+import type { ChangesListed, ChangesRequest, IncidentStory, SuspectsListed } from "./changes.ts"
 import type { Coached, CoachRequest } from "./coach.ts"
 import type { LectureRequest, Moment, Replayed } from "./lecture.ts"
 import type { LessonResponse, LessonRequest } from "./lesson.ts"
@@ -42,7 +43,10 @@ import type { ExperimentRequest, ExperimentResponse } from "./experiment.ts"
 import type { WhatIfListed, WhatIfRequest, WhatIfStarted } from "./what-if.ts"
 
 export type { Look } from "./diagram.ts"
-export type { EditorChoice, TerminalOutput } from "../../machine/shell/terminal.ts"
+export type { EditorChoice } from "../../machine/shell/terminal.ts"
+
+/** `copiedAt` is set if the command runs in a copy of the cluster as it was then, and is not recorded. */
+export type TerminalOutput = MachineOutput & { readonly copiedAt?: Micros }
 
 /**
  * A request from the page to the engine. The page polls with `frame` requests, at most one per animation frame and one
@@ -124,6 +128,7 @@ export type WorkerRequest =
   | LessonRequest
   | ExperimentRequest
   | WhatIfRequest
+  | ChangesRequest
   /** Completes the word before the cursor in a shell. It reads the current state and is not recorded. */
   | {
       readonly type: "complete"
@@ -150,7 +155,7 @@ export type WorkerRequest =
   | { readonly type: "record" }
   | { readonly type: "frame"; readonly watch: readonly string[]; readonly diagram?: DiagramRequest | undefined }
 
-/** Terminal actions, which are recorded as inputs. `run` identifies a command line in the output. */
+/** Terminal actions, which are recorded as inputs unless they only read the past. `run` identifies a command line in the output. */
 export type TerminalRequest =
   /**
    * Runs a command line on the user's simulated laptop, or on the console of `host`. `shell` names a shell that keeps
@@ -661,6 +666,9 @@ export type WorkerResponse =
   | RequestsListed
   | Replayed
   | Compared
+  | ChangesListed
+  | SuspectsListed
+  | IncidentStory
   | WhatIfListed
   | WhatIfStarted
   | FailureImpactResponse

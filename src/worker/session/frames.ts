@@ -1,10 +1,12 @@
 import { laptopOf } from "../../world/cluster/hosts.ts"
 import { isInScenarioPast } from "../history/scenario-runs.ts"
+import { listingsIn } from "../knowledge/sightings.ts"
 import type { Frame } from "../protocol/protocol.ts"
 import { BrowserFeed } from "../views/browser-feed.ts"
 import { DiagramFeed } from "../views/diagram-feed.ts"
 import { FileFeed } from "../views/file-feed.ts"
 import { redactFrame, allowedInExam } from "./exam-mode.ts"
+import type { PastCommands } from "./past-commands/past-commands.ts"
 import type { RequestOf } from "./request-categories.ts"
 import type { SessionState } from "./session-state.ts"
 import { ChangeAnnouncer } from "./change-announcer.ts"
@@ -13,11 +15,13 @@ import { ChangeAnnouncer } from "./change-announcer.ts"
 export class Frames {
   readonly announcer: ChangeAnnouncer
   readonly #state: SessionState
+  readonly #pastCommands: PastCommands
   readonly #diagram: DiagramFeed
   readonly #browser = new BrowserFeed()
   readonly #files = new FileFeed()
 
-  constructor(state: SessionState) {
+  constructor(state: SessionState, pastCommands: PastCommands) {
+    this.#pastCommands = pastCommands
     this.announcer = new ChangeAnnouncer(state)
     this.#state = state
     this.#diagram = new DiagramFeed(
@@ -35,10 +39,13 @@ export class Frames {
 
   async send({ watch, diagram }: RequestOf<"frame">): Promise<void> {
     const { env, topology, history, observed, timing, knowledge, outbox } = this.#state
+    if (!this.#state.isStopped) await this.#pastCommands.catchUp()
     if (knowledge.update(observed.scenarioRuns.view, history.isInPast)) {
       observed.resendAll()
       this.#diagram.resendAll(knowledge.level === "Everything")
     }
+    if (knowledge.level === "Commands")
+      knowledge.note([...listingsIn(history.local.kernel).flat(), ...this.#pastCommands.listings])
     // Views are computed at intervals, so one from a scenario's past would still show when it opens.
     const skipsPast = timing.isAwaitingCondition && timing.isSkipping && isInScenarioPast(history.local.kernel)
     // An exam can have alerts without a diagram.
@@ -87,7 +94,12 @@ export class Frames {
       requests: this.#state.requestsStatus,
       ...observed.eventFeed.take(),
     }
-    const known = knowledge.filter(frame, history.local.kernel, diagram)
+    const known = knowledge.filter(
+      frame,
+      history.local.kernel,
+      diagram,
+      history.isInPast ? this.#pastCommands.listings : [],
+    )
     const showsPods = knowledge.level === "Everything" && this.#state.exam?.allowed.includes("diagram") !== false
     const browser = this.#browser.take(history.local.kernel, showsPods)
     const isIdle = this.announcer.watchAfter(frame, watch)

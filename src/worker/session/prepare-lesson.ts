@@ -17,6 +17,7 @@ import type { SnapshotBytes } from "../protocol/snapshot.ts"
 import { kindFacts } from "../views/kind-facts.ts"
 import type { WorkerEnvironment } from "./environment.ts"
 import { Frames } from "./frames.ts"
+import { PastCommands } from "./past-commands/past-commands.ts"
 import { act, sendToScenario } from "./inputs.ts"
 import { ObservedHistory } from "./observed-history.ts"
 import { newWorldOptions, openWorld } from "./open-world.ts"
@@ -98,7 +99,11 @@ async function openFirstSteps({ lesson, state, responses }: Run): Promise<Lesson
     if (effect.type === "mark")
       await sendToScenario(state, { type: "play", input: { type: "play/mark", name: effect.id } })
     if (effect.type !== "ask") continue
-    await new Queries(state).answer({ type: "evaluate", id: 0, expressions: effect.expressions })
+    await new Queries(state, new PastCommands(state)).answer({
+      type: "evaluate",
+      id: 0,
+      expressions: effect.expressions,
+    })
     const evaluated = responses.at(-1)
     assert(evaluated?.type === "evaluated", "expressions are evaluated at once")
     walk = withValues(walk, effect.step, knownValues(effect.expressions, evaluated))
@@ -125,7 +130,7 @@ async function firstFrame({ lesson, state, responses }: Run, walk: LessonState):
     hiddenNamespaces: ["kube-system", ...(state.topology.addons ?? []), ...exclude],
     include,
   }
-  await new Frames(state).send({ type: "frame", watch: [], diagram })
+  await new Frames(state, new PastCommands(state)).send({ type: "frame", watch: [], diagram })
   const frame = responses.at(-1)
   assert(frame?.type === "frame", "a frame is sent at once")
   const updates = [frame, ...remainingObjects(state)]

@@ -4,6 +4,9 @@ import { resourcesIn } from "../../world/cluster/served.ts"
 import { replayBranch } from "../history/branch-replay.ts"
 import { explainFromApi } from "../knowledge/explain-from-api.ts"
 import type { RequestsQuery } from "../protocol/request-path.ts"
+import type { ChangesRequest } from "../protocol/changes.ts"
+import { answerChanges } from "./changes/changes.on-demand.ts"
+import type { PastCommands } from "./past-commands/past-commands.ts"
 import { checkText } from "./check-manifest.ts"
 import { coach, isAssessed } from "./coaching.ts"
 import { completeAt } from "./completion.ts"
@@ -31,15 +34,18 @@ type Query = RequestOf<
   | "why"
   | "survey"
   | "what-if/list"
+  | ChangesRequest["type"]
 >
 
 /** Answers questions about a session's world without changing it. */
 export class Queries {
   readonly #state: SessionState
+  readonly #pastCommands: PastCommands
   readonly #goalFeedback: GoalFeedback
   #queue: Promise<unknown> = Promise.resolve()
 
-  constructor(state: SessionState) {
+  constructor(state: SessionState, pastCommands: PastCommands) {
+    this.#pastCommands = pastCommands
     this.#state = state
     this.#goalFeedback = new GoalFeedback(state)
   }
@@ -98,6 +104,10 @@ export class Queries {
         return this.#inBackground(request, async () =>
           env.respond({ type: "replayed", id, ...(await replayBranch(history, request.branch, request.until, soon)) }),
         )
+      case "changes/list":
+      case "changes/suspects":
+      case "changes/story":
+        return this.#inBackground(request, () => answerChanges(this.#state, request, this.#pastCommands.lines))
       case "diagnose":
         return this.#inBackground(request, async () =>
           env.respond({ type: "diagnosed", id, ...(await this.#goalFeedback.report(request)) }),

@@ -1,5 +1,5 @@
 import type { LessonRequest } from "../protocol/lesson.ts"
-import type { WorkerRequest } from "../protocol/protocol.ts"
+import type { TerminalRequest, WorkerRequest } from "../protocol/protocol.ts"
 import type { ExperimentRequest } from "../protocol/experiment.ts"
 
 /** A request that needs an open simulated cluster (a world). */
@@ -18,6 +18,7 @@ export const readOnlyRequests: readonly WorkerRequest["type"][] = [
   "frame",
   "peek",
   "object-edit",
+  "changes/list",
   "check",
   "coach",
   "complete",
@@ -35,6 +36,9 @@ export const terminalRequests: readonly WorkerRequest["type"][] = [
   "edited",
   "downloaded",
 ]
+export const isFromTerminal = (request: WorkerRequest): request is TerminalRequest =>
+  terminalRequests.includes(request.type)
+
 /** Requests that change the world, and so are refused while a saved one is still being replayed. */
 export const mutatingRequests: readonly WorkerRequest["type"][] = [
   "act",

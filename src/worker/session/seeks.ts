@@ -1,3 +1,4 @@
+import type { PastCommands } from "./past-commands/past-commands.ts"
 import { readOnlyRequests, type RequestOf, type WorldRequest } from "./request-categories.ts"
 import type { RunLoop } from "./run-loop.ts"
 import type { SessionState } from "./session-state.ts"
@@ -11,11 +12,13 @@ interface Seek {
 export class Seeks {
   readonly #state: SessionState
   readonly #loop: RunLoop
+  readonly #pastCommands: PastCommands
   /** The most recently requested seek, as long as only read-only requests have followed it. */
   #latest: Seek | undefined
   #started: Seek | undefined
 
-  constructor(state: SessionState, loop: RunLoop) {
+  constructor(state: SessionState, loop: RunLoop, pastCommands: PastCommands) {
+    this.#pastCommands = pastCommands
     this.#state = state
     this.#loop = loop
   }
@@ -58,6 +61,7 @@ export class Seeks {
     timing.halt(history.now)
     if (reached === undefined) return
     outbox.abandon()
+    this.#pastCommands.abandon()
     const goal = beyond ? at : reached
     if (goal <= history.now) return
     timing.runTo(goal)

@@ -9,8 +9,9 @@ import { hangUp } from "./hang-up.ts"
 import { act, enter, sendToScenario } from "./inputs.ts"
 import { openObservedWorld, type ObservedWorld } from "./observed-world.ts"
 import type { WorldOptions } from "./open-world.ts"
+import { PastCommands } from "./past-commands/past-commands.ts"
 import { Queries } from "./queries.ts"
-import type { WorldRequest } from "./request-categories.ts"
+import { isFromTerminal, type WorldRequest } from "./request-categories.ts"
 import { RequestQueue } from "./request-queue.ts"
 import { RunLoop } from "./run-loop.ts"
 import { Saving } from "./saving.ts"
@@ -27,16 +28,18 @@ export class Session {
   readonly #frames: Frames
   readonly #saving: Saving
   readonly #queries: Queries
+  readonly #pastCommands: PastCommands
   readonly #queue: RequestQueue
   readonly #cancelledWhatIfs = new Set<number>()
 
   private constructor(state: SessionState) {
     this.#state = state
-    this.#frames = new Frames(state)
+    this.#pastCommands = new PastCommands(state)
+    this.#frames = new Frames(state, this.#pastCommands)
     this.#loop = new RunLoop(state, () => this.#frames.announcer.check())
-    this.#seeks = new Seeks(state, this.#loop)
+    this.#seeks = new Seeks(state, this.#loop, this.#pastCommands)
     this.#saving = new Saving(state, this.#loop)
-    this.#queries = new Queries(state)
+    this.#queries = new Queries(state, this.#pastCommands)
     this.#queue = new RequestQueue({
       isFastForwarding: () => !state.isStopped && (state.timing.isFastForwarding || state.isOpening),
       soon: state.soon,
@@ -105,6 +108,7 @@ export class Session {
 
   #execute(request: WorldRequest): void | Promise<void> {
     const state = this.#state
+    if (isFromTerminal(request) && this.#pastCommands.takes(request)) return this.#pastCommands.enter(request)
     const why = state.whyNot(request)
     if (why) return state.refuse(why, request)
     switch (request.type) {
@@ -127,6 +131,7 @@ export class Session {
       case "act":
         return act(state, request)
       case "run":
+        return this.#pastCommands.sendInterrupts().then(() => enter(state, request))
       case "type":
       case "interrupt":
       case "eof":

@@ -56,6 +56,11 @@ export class Outbox {
     this.#open.set(run, { terminal, after })
   }
 
+  /** Drops a command's further output, without ending it. */
+  forget(run: string): void {
+    this.#open.delete(run)
+  }
+
   /**
    * The terminal of an unfinished command. This includes abandoned ones, which may still be running after a seek and
    * can be interrupted.

@@ -17,6 +17,8 @@ import { viewDockerContainers, viewImages } from "./images.ts"
 import { runtimeFacts } from "../../teaching/why/not/runtime-facts.ts"
 import { seconds } from "../../core/base/time.ts"
 import type { EventFeed } from "../history/event-feed.ts"
+import { readerOfKernel } from "../../world/cluster/cluster-reader.ts"
+import { viewPodStrain } from "./metrics/metrics-view.on-demand.ts"
 import { MetricsFeed } from "./metrics/metrics-feed.ts"
 import { failedDownloadIn } from "../protocol/downloads.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
@@ -30,6 +32,8 @@ const intervalMillis = 90
 const intervalMillisPerObject = 0.1
 /** A server can open its port without any object changing. */
 const portsInterval = seconds(3)
+
+type Strain = ReturnType<typeof viewPodStrain>
 
 /** A served cluster has no history, and so no Sequence view and no other branches. */
 type Source = History | Pick<History, "local">
@@ -51,6 +55,7 @@ export class DiagramFeed {
   ])
   #metrics = new MetricsFeed()
   #showsMachines = true
+  #strain: { readonly period: number; readonly byPod: Strain } = { period: -1, byPod: {} }
   /** The key of the Pod in the Pod view. */
   #shownPod = ""
   #last = { request: "", version: -1, wallMillis: -Infinity }
@@ -135,6 +140,7 @@ export class DiagramFeed {
     const portsAge = graphOptions.withoutPods ? 0 : Math.floor(kernel.now / portsInterval)
     const changed = this.#isNew("machines", [degradations, machines, delivery, portsAge]) || objectsChanged
     const runtime = changed && this.#showsMachines && !graphOptions.withoutPods ? runtimeFacts(kernel) : undefined
+    const strain = runtime && parts.includes("graph") ? this.#strainAt(kernel, portsAge) : undefined
     const probes = this.#showsMachines ? probeReader(kernel) : undefined
     const pod =
       parts.includes("pod") && (this.#hasNewProbeResults(probes) || changed)
@@ -146,7 +152,13 @@ export class DiagramFeed {
       ...(parts.includes("graph") &&
         changed && {
           graph: {
-            ...viewGraph(this.#objects, hiddenNamespaces, degradations, { ...graphOptions, runtime, probes, delivery }),
+            ...viewGraph(this.#objects, hiddenNamespaces, degradations, {
+              ...graphOptions,
+              runtime,
+              probes,
+              delivery,
+              strain,
+            }),
             ...machines,
           },
         }),
@@ -157,6 +169,15 @@ export class DiagramFeed {
       ...(parts.includes("sequence") &&
         "branch" in history && { sequence: await this.#sequence.view(history, action, this.#turn) }),
     }
+  }
+
+  /** Prometheus is asked once in each `period`. */
+  #strainAt(kernel: Kernel, period: number): Strain {
+    if (this.#strain.period !== period) {
+      const prometheus = readerOfKernel(kernel).monitoring()
+      this.#strain = { period, byPod: prometheus.type === "running" ? viewPodStrain(prometheus) : {} }
+    }
+    return this.#strain.byPod
   }
 
   #viewHistory(request: DiagramRequest): Promise<HistoryFacts> {

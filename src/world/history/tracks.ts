@@ -18,6 +18,8 @@ export interface TrackFilter {
   readonly hiddenNamespaces?: readonly string[] | undefined
   /** Prefixes of the keys that are shown although their namespace is hidden. */
   readonly include?: readonly string[] | undefined
+  /** If set, only these keys are shown, in whichever namespace they are. */
+  readonly only?: readonly string[] | undefined
   /** Leaves out the machines' real state, the marks and every other explanation. */
   readonly withoutCauses?: boolean | undefined
 }
@@ -49,8 +51,9 @@ function addStatus(statuses: HeldStatus[], entry: StatusEntry): void {
 
 function isShown(
   key: string,
-  { hiddenNamespaces = ["kube-system"], include = [], withoutCauses }: TrackFilter,
+  { hiddenNamespaces = ["kube-system"], include = [], only, withoutCauses }: TrackFilter,
 ): boolean {
+  if (only) return only.includes(key)
   const [plural, namespace = ""] = key.split("/")
   if (plural === "hosts") return !withoutCauses
   if (plural === "nodes" || plural === "leases") return true

@@ -24,6 +24,21 @@ export function viewDiagnosis({ began, choices, causes, culprits = [] }: Diagnos
   }
 }
 
+/** What happened at the moment when the cause began. Empty if the scenario does not say. */
+export const changeText = ({ causes }: DiagnosisView): string =>
+  causes.flatMap(({ change }) => change?.replace(/\.$/, "") ?? []).join(". ")
+
+/** The change at fault and its time, once the learner has answered the question about it. */
+export function revealedChange(run: {
+  readonly diagnosis?: DiagnosisView
+  readonly diagnosed?: boolean
+}): { readonly at: Micros; readonly text: string } | undefined {
+  const { diagnosis, diagnosed } = run
+  if (diagnosis?.beganAt === undefined || diagnosed === undefined) return undefined
+  const text = changeText(diagnosis)
+  return text === "" ? undefined : { at: diagnosis.beganAt, text }
+}
+
 function culpritsIn({ steps }: RunState, declared: DeclaredCulprit): readonly Culprit[] {
   if (declared.type !== "fault") return [declared]
   return (steps.get(declared.step)?.machines ?? []).flatMap((name): readonly Culprit[] => [

@@ -1,4 +1,5 @@
 import type { Micros } from "../../../core/base/time.ts"
+import { revealedChange } from "../../../world/scenarios/diagnosis-view.ts"
 import { faultKinds } from "../../../world/scenarios/faults/index.ts"
 import type { StepView, GoalView, ScenarioRunView } from "../../../world/scenarios/view.ts"
 import type { Message } from "../message.ts"
@@ -13,12 +14,17 @@ export interface TimedMessage {
  * The event log lines for a scenario run's steps, messages and goal verdicts. Steps that are hidden from the learner
  * are left out.
  */
-export const linesOfScenarioRun = ({ steps, said, goals }: ScenarioRunView): readonly TimedMessage[] =>
-  [
-    ...steps.flatMap(linesOfStep),
-    ...said.map(({ at, text }) => ({ at, line: scenarioLine("play/said", { text }) })),
-    ...goals.flatMap(linesOfGoal),
+export function linesOfScenarioRun(run: ScenarioRunView): readonly TimedMessage[] {
+  const change = revealedChange(run)
+  return [
+    ...run.steps.flatMap(linesOfStep),
+    ...[...run.said, ...(change ? [change] : [])].map(({ at, text }) => ({
+      at,
+      line: scenarioLine("play/said", { text }),
+    })),
+    ...run.goals.flatMap(linesOfGoal),
   ].toSorted((a, b) => a.at - b.at)
+}
 
 function linesOfStep(step: StepView): readonly TimedMessage[] {
   const began = lineOfStep(step)

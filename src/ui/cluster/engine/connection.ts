@@ -1,4 +1,5 @@
 import { unreachable } from "../../../core/base/assert.ts"
+import type { ChangesListed, IncidentStory, SuspectsListed } from "../../../worker/protocol/changes.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { ObjectEditAnswer, ObjectEditQuery } from "../../../worker/protocol/object-edit.ts"
@@ -217,6 +218,17 @@ export const requestWhatIf = async (
 export const compare = async (branch: number): Promise<Compared | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "compare", id, branch }))
 
+/** Lists what changed between two moments of the current branch. */
+export const listChanges = async (from: Micros, to: Micros): Promise<ChangesListed | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "changes/list", id, from, to }))
+
+/** Lists what may have been at fault in the incident that has ended. */
+export const listSuspects = async (): Promise<SuspectsListed | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "changes/suspects", id }))
+
+export const readIncidentStory = async (): Promise<IncidentStory | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "changes/story", id }))
+
 /**
  * Tests what still works, now or while a component is down, in a copy of the current state. Undefined if the world
  * closes first.
@@ -432,6 +444,9 @@ function onMessage(response: WorkerResponse): void {
     case "peeked":
     case "completed":
     case "compared":
+    case "changes/listed":
+    case "changes/suspects":
+    case "changes/story":
     case "what-if/listed":
     case "what-if/started":
     case "surveyed":

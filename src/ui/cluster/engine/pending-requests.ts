@@ -1,4 +1,5 @@
 import type { DraftInspected, SolutionWritten } from "../../../worker/protocol/builder.ts"
+import type { ChangesListed, IncidentStory, SuspectsListed } from "../../../worker/protocol/changes.ts"
 import type { Coached } from "../../../worker/protocol/coach.ts"
 import type { RequestsListed } from "../../../worker/protocol/request-path.ts"
 import type {
@@ -59,6 +60,9 @@ interface Replies {
   readonly peek: Peeked
   readonly complete: Completed
   readonly compare: Compared
+  readonly "changes/list": ChangesListed
+  readonly "changes/suspects": SuspectsListed
+  readonly "changes/story": IncidentStory
   readonly "what-if/list": WhatIfListed
   readonly "what-if/run": WhatIfStarted
   readonly survey: FailureImpactResponse

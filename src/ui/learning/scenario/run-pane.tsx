@@ -117,8 +117,10 @@ function Clock({
   const running = useWorld(({ playing, skipping }) => playing || skipping)
   const isPast = useWorld(inHistory)
   const isReadOnly = useWorld(isBeforeOpening)
+  const isExam = useWorld(({ exam }) => exam !== undefined)
   const time = useWorld(({ now }) => spanText(t, Math.max(0, Math.floor((now - openedAt) / 1_000_000) * 1_000_000)))
-  if (isReadOnly) return <p className="text-small text-muted">{t("incident>readOnly")}</p>
+  if (isReadOnly)
+    return <p className="text-small text-muted">{t(isExam ? "incident>readOnly" : "incident>beforeCall")}</p>
   return (
     <div className="grid gap-2">
       <p className="text-small text-muted tabular-nums" data-testid="play-clock">

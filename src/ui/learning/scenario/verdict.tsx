@@ -28,6 +28,7 @@ export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
     openedAt = startedAt,
     endedAt,
     asksCause,
+    diagnosed,
   } = scenarioRun
   const t = useText()
   const isPast = useWorld(inHistory)
@@ -56,6 +57,7 @@ export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
       <p className="text-small text-muted tabular-nums">
         {[
           ...(pointsMax > 0 ? [t("scenario>points", { points, of: pointsMax })] : []),
+          ...(diagnosed === undefined ? [] : [t(diagnosed ? "incident>diagnosed" : "incident>notDiagnosed")]),
           ...(openedAt !== undefined && endedAt !== undefined ? [spanText(t, endedAt - openedAt)] : []),
         ].join(" · ")}
       </p>

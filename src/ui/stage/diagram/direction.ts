@@ -14,7 +14,7 @@ import {
 } from "../../../world/scenarios/direction.ts"
 
 /** Later sources override earlier ones, field by field. The user's choices come from the diagram's menu, which a lecture hides. */
-const sources = ["commands", "embed", "scenario", "lesson", "user", "moment"] as const
+const sources = ["commands", "embed", "scenario", "lesson", "replay", "user", "moment"] as const
 type Source = (typeof sources)[number]
 
 /** What the diagram draws, with every default filled in. */

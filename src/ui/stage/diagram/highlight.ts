@@ -1,5 +1,6 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
+import type { Box } from "./layout/sheet.ts"
 
 /** What a lesson or scenario points at. */
 export interface Highlight {
@@ -7,6 +8,8 @@ export interface Highlight {
   readonly on: readonly string[]
   /** A button on the first of them. Without a kubectl command (`line`), it opens "Why?" or the card's menu. */
   readonly action: { readonly label: string; readonly line: string | undefined } | undefined
+  /** The keys of objects to draw faintly, with their Pods. */
+  readonly dimmed?: readonly string[] | undefined
   /** When its command last succeeded. */
   readonly ranAt?: number | undefined
 }
@@ -22,3 +25,6 @@ export const showHighlight = (shown: Highlight): void => highlight.setState(show
 export const clearHighlight = (): void => highlight.setState(noHighlight, true)
 
 export const noteHighlightRan = (ranAt: number): void => highlight.setState({ ranAt })
+
+export const isDimmed = ({ dimmed = [] }: Pick<Highlight, "dimmed">, { id, object }: Box): boolean =>
+  dimmed.some((key) => key === id || key === object?.workload)

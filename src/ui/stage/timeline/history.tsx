@@ -1,8 +1,9 @@
-import { GitBranchPlus, History as HistoryIcon, SkipForward } from "lucide-react"
+import { Diff, GitBranchPlus, History as HistoryIcon, SkipForward } from "lucide-react"
 import { isBeforeOpening, useWorld } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
 import { clockText, spanText } from "../../platform/time.ts"
 import { continueHere, toPresent } from "../../tools/actions/scrub.ts"
+import { offersChanges, showChanges } from "../../tools/actions/show-changes.ts"
 import { useScreen } from "../../navigation/navigate.ts"
 import { lessonOn } from "../../navigation/screen.ts"
 import { useHistory } from "../../tools/actions/use-history.ts"
@@ -27,13 +28,14 @@ export function HistoryBanner() {
   // button.
   const isInLesson = useScreen(lessonOn) !== undefined
   const isReadOnly = useWorld(isBeforeOpening)
+  const hasChanges = useWorld(offersChanges)
   if (!useHistory()) return null
   const quiet = "border border-on-accent hover:bg-on-accent hover:text-accent"
   return (
     <section
       aria-label={t("time>history")}
       className="@container flex shrink-0 items-center justify-center gap-2 bg-accent px-2 py-1 text-on-accent compact:gap-1.5 compact:py-0.5 compact:text-small"
-      title={t(isReadOnly ? "incident>readOnly" : "time>lookHint")}
+      title={isReadOnly ? undefined : t("time>lookHint")}
       data-testid="history"
     >
       <HistoryIcon size={15} aria-hidden="true" className="shrink-0" />
@@ -50,6 +52,16 @@ export function HistoryBanner() {
         <SkipForward size={14} aria-hidden="true" className="max-[760px]:hidden" />
         <span className="max-[760px]:hidden">{t("time>backToPresent")}</span>
         <span className="min-[761px]:hidden">{t("time>backShort")}</span>
+      </button>
+      <button
+        type="button"
+        hidden={!hasChanges || isInLesson}
+        className={`inline-flex shrink-0 items-center gap-1.5 rounded px-2.5 py-[3px] font-medium @max-[760px]:hidden compact:px-2 compact:py-px ${quiet}`}
+        onClick={() => showChanges()}
+        data-testid="changes-since"
+      >
+        <Diff size={14} aria-hidden="true" />
+        {t("changes>title")}
       </button>
       <button
         type="button"

@@ -8,9 +8,10 @@ import {
   type RefObject,
 } from "react"
 import type { Micros } from "../../../core/base/time.ts"
+import { useTimeText } from "../../cluster/engine/use-time-text.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
-import { clockText, elapsedText, spanText } from "../../platform/time.ts"
+import { clockText, spanText } from "../../platform/time.ts"
 import { densityOf } from "./density.ts"
 import { MarkIcon } from "./mark-icon.tsx"
 import { MomentFlags } from "./moment-flags.tsx"
@@ -199,8 +200,7 @@ function nearestMark(places: readonly MarkGroup[], place: number, pixels: number
 function Background({ span, pixels }: { readonly span: Micros; readonly pixels: number }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
-  // Alerts, graphs and commits all have the time of day.
-  const showsClock = useWorld(({ scenarioRun }) => scenarioRun?.hasPast)
+  const timeText = useTimeText()
   const dropped = useWorld(({ timeline }) => timeline?.dropped)
   const forkedAt = useWorld(
     ({ timeline, branch }) =>
@@ -238,7 +238,7 @@ function Background({ span, pixels }: { readonly span: Micros; readonly pixels: 
           style={{ left: `${positionOf(at, span) * 100}%` }}
           hidden={positionOf(at, span) > 0.97}
         >
-          {showsClock ? clockText(epoch, at) : elapsedText(at)}
+          {timeText(at)}
         </span>
       ))}
     </div>

@@ -4,7 +4,7 @@ import { openTerminal } from "../../cluster/engine/terminal-tabs.ts"
 import { draft, type Draft, type Task, hideTask, setFileTabs, showTask, updateTask } from "./draft.ts"
 import { focusEditor } from "./reveal.ts"
 import { baseName } from "../../../core/base/base-name.ts"
-import { scratchPath, withCopy } from "./files/copies.ts"
+import { isCopy, scratchPath, withCopy } from "./files/copies.ts"
 import { resolvePath } from "./files/paths.ts"
 import { isTabShown } from "../../view-state/panes.ts"
 import { world } from "../../cluster/engine/world.ts"
@@ -58,6 +58,12 @@ export function tabsWithTask({ tabs, task, text }: Draft): Draft["tabs"] {
   // kubectl reads its temporary file only when the editor quits.
   const isUnsaved = task && (text !== task.saved || (task.wasWritten && !task.editor.file))
   return isUnsaved ? withCopy(tabs, resolvePath(baseName(task.name)) ?? scratchPath, fileText(task, text)) : tabs
+}
+
+/** After a reload, the copy of an interrupted edit is the active tab. This opens the editor on it. */
+export function showUnsavedEdit(): void {
+  const { tabs, path } = draft.getState()
+  if (tabs.some((tab) => tab.path === path && isCopy(tab))) showTab("editor")
 }
 
 /** Whether the text has changed since it was opened or last written. */

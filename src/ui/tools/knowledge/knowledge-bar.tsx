@@ -2,6 +2,7 @@ import { EyeOff } from "lucide-react"
 import { useEffect, type ReactNode } from "react"
 import { useDiagramView } from "../../view-state/diagram-view.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { hideNamespaces } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
 import { chooseKnowledge, restoreKnowledge, useKnowledge } from "./level.ts"
 
@@ -14,7 +15,8 @@ export function KnowledgeBar(): ReactNode {
     ({ exam, scenarioRun }) => !scenarioRun?.asksCause && (!exam || exam.allowed.includes("instructor")),
   )
   useEffect(restoreKnowledge, [booted])
-  const hasObjects = useDiagramView(({ view }) => view !== "metrics")
+  const hasObjects = useDiagramView(({ view }) => view !== "metrics" && view !== "history")
+  const folded = useWorld(({ diagram }) => diagram.graph?.folded ?? 0)
   if (level === "Everything" || !hasObjects) return null
   const next = level === "Commands" ? "API" : "Everything"
   return (
@@ -25,6 +27,16 @@ export function KnowledgeBar(): ReactNode {
     >
       <EyeOff size={14} aria-hidden="true" className="shrink-0" />
       <span className="min-w-0">{t(`knowledge>showing>${level}`)}</span>
+      {folded > 0 && (
+        <button
+          type="button"
+          className="shrink-0 rounded px-1.5 py-0.5 text-accent hover:bg-hover"
+          onClick={() => hideNamespaces([])}
+          data-testid="unfold"
+        >
+          {t("knowledge>unfold", { count: folded })}
+        </button>
+      )}
       {canReveal && (
         <button
           type="button"
@@ -46,8 +58,8 @@ export function KnowledgeGate({ children }: { readonly children: ReactNode }): R
   const view = useDiagramView((state) => state.view)
   const isShown =
     level === "Everything" ||
-    ["cluster", "application", "metrics"].includes(view) ||
-    ((view === "pod" || view === "history") && level === "API")
+    ["cluster", "application", "history", "metrics"].includes(view) ||
+    (view === "pod" && level === "API")
   if (isShown) return children
   return (
     <p className="flex size-full items-center justify-center px-8 text-center text-muted" data-testid="hidden-view">

@@ -43,8 +43,15 @@ export interface SessionEnvironment {
     editor: EditorChoice | undefined,
     write: (text: string) => void,
   ): { readonly text: Promise<string | null>; readonly close: () => void }
-  /** The world's current branch and time. */
-  position(): { readonly branch: number; readonly now: Micros; readonly branches: readonly BranchView[] }
+  /** Shows the text of an edit that a reload has interrupted, if it had changes. */
+  showUnsavedEdit?(): void
+  /** The world's current branch and time, and how far that branch has run. */
+  position(): {
+    readonly branch: number
+    readonly now: Micros
+    readonly end: Micros
+    readonly branches: readonly BranchView[]
+  }
   /** A new, unique shell name. */
   newShell(): string
   /**
@@ -56,6 +63,7 @@ export interface SessionEnvironment {
     readonly pasteTooLong: (most: { readonly characters: number; readonly lines: number }) => string
     readonly tooLong: () => string
     readonly editInterrupted: (name: string) => string
+    readonly inCopy: (at: Micros) => string
     readonly lost: () => string
     /** The message for a URL that was not downloaded. `problem` is undefined if the download was not attempted. */
     readonly notDownloaded: (url: string, problem?: string) => string

@@ -26,6 +26,7 @@ class TestTerminal implements SessionEnvironment {
   candidates: readonly Candidate[] = []
   branch = 1
   now = 100
+  present = 0
   branches = [branchOf(1)]
   last = true
   isReady = true
@@ -68,7 +69,12 @@ class TestTerminal implements SessionEnvironment {
     text: new Promise<string | null>((resolve) => (this.finishEdit = resolve)),
     close: () => this.calls.push("closed the editor"),
   })
-  position = () => ({ branch: this.branch, now: micros(this.now), branches: this.branches })
+  position = () => ({
+    branch: this.branch,
+    now: micros(this.now),
+    end: micros(Math.max(this.now, this.present)),
+    branches: this.branches,
+  })
   #shells = 0
   newShell = () => `shell-${++this.#shells}`
   close = () => !this.last
@@ -76,6 +82,7 @@ class TestTerminal implements SessionEnvironment {
     pasteTooLong: ({ lines }: { readonly lines: number }) => `(only ${lines} lines)`,
     tooLong: () => "(too long)",
     editInterrupted: (name: string) => `${name} was closed`,
+    inCopy: (at: number) => `As of ${at}`,
     lost: () => "(no power)",
     notDownloaded: (_url: string, problem = "not typed") => `(${problem})`,
   }
@@ -402,3 +409,22 @@ test.each(["reload", "visit to another cluster"])(
     expect([after.calls[0], after.calls.at(-1)]).toEqual(["hang up run-1", "run pwd in kept"])
   },
 )
+
+test("output from the past stays at other times, and its change of directory ends in the present", async () => {
+  const terminal = new TestTerminal()
+  const read = (line: string, directory: string) => {
+    const copiedAt = micros(terminal.now)
+    terminal.session.press(`${line}\r`)
+    terminal.emit({ type: "terminal/out", run: "", stream: "stdout", text: `was ${copiedAt}\n`, copiedAt })
+    terminal.emit({ type: "terminal/end", run: "", exit: 0, directory, copiedAt })
+  }
+  terminal.present = 100
+  terminal.at(50)
+  read("cd web", "/home/learner/web")
+  terminal.at(20)
+  read("ls", "/home/learner/web")
+  const shown = "learner@laptop:~$ cd web\n# As of 50\nwas 50\nlearner@laptop:~/web$ ls\n# As of 20\nwas 20"
+  expect(await terminal.screen()).toBe(`${shown}\nlearner@laptop:~/web$`)
+  terminal.at(100)
+  expect(await terminal.screen()).toBe(`${shown}\nlearner@laptop:~$`)
+})

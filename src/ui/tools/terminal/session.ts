@@ -41,6 +41,7 @@ interface UnfinishedCommand {
   readonly run: string
   /** What to print when it is interrupted. */
   readonly note: string
+  readonly wasEditing?: boolean
 }
 
 /** What a reloaded page needs to show a session again. */
@@ -83,6 +84,7 @@ export class Session {
   #shown: number[] = []
   /** The simulation's branch of history and its time, at the last call of `moved`. */
   #lastPosition: { readonly branch: number; readonly now: Micros }
+  #wasInPast = false
   /** Whether this branch has transcript entries after the current time. */
   #hasFutureEntries = false
   /** Pasted lines that have not been entered yet. */
@@ -96,6 +98,8 @@ export class Session {
    * running at the new time, and occupy the shell.
    */
   #abandonedRun: string | undefined
+  /** The transcript entry of the latest command line, and whether that command runs in a copy of the past. */
+  #latestLine = { id: 0, isInCopy: false }
   /** It is interrupted as soon as its cluster accepts commands again. */
   #unfinished: UnfinishedCommand | undefined
 
@@ -161,18 +165,20 @@ export class Session {
   #unfinishedCommand(): UnfinishedCommand | undefined {
     const mode = this.#mode
     if (mode.type === "running") return { run: mode.run, note: "^C\n" }
-    if (mode.type === "editing") return { run: mode.run, note: `${this.#env.messages.editInterrupted(mode.name)}\n` }
+    if (mode.type === "editing")
+      return { run: mode.run, note: `${this.#env.messages.editInterrupted(mode.name)}\n`, wasEditing: true }
     return this.#unfinished ?? (this.#abandonedRun === undefined ? undefined : { run: this.#abandonedRun, note: "" })
   }
 
   /** Interrupts the command from before a reload, which lets its shell keep what the line had changed. */
   #endUnfinished(): void {
     if (!this.#unfinished) return
-    const { run, note } = this.#unfinished
+    const { run, note, wasEditing } = this.#unfinished
     this.#unfinished = undefined
     // In the past, it runs on until the next command starts a branch.
     this.#abandonedRun = run
     if (note !== "") this.#append(note)
+    if (wasEditing) this.#env.showUnsavedEdit?.()
     this.#env.hangUp(run, (output) => {
       if (output?.type !== "terminal/end") return
       this.#changeDirectory(output.directory)
@@ -312,7 +318,10 @@ export class Session {
 
   /** Updates the screen after the simulation has advanced, or has moved to another time or branch. */
   moved(): void {
-    const { branch, now, branches } = this.#env.position()
+    const { branch, now, end, branches } = this.#env.position()
+    if (this.#wasInPast && now >= end && this.#transcript.dropUnrecordedDirectories())
+      this.#drawAll(this.#visibleEntries())
+    this.#wasInPast = now < end
     const on = branch === this.#lastPosition.branch && now >= this.#lastPosition.now
     // Timestamp the new output. If time has jumped back, the output was printed before the jump, so it gets the
     // previous time.
@@ -473,6 +482,7 @@ export class Session {
     if (this.#abandonedRun !== undefined) this.#hangUp(this.#abandonedRun)
     this.#abandonedRun = undefined
     this.#stopping = false
+    this.#latestLine = { id: this.#shown.at(-1) ?? 0, isInCopy: false }
     for (const [origin] of line.matchAll(/https?:\/\/[\w.:-]+/g)) this.#typedHosts.add(URL.parse(origin)?.host ?? "")
     const run = this.#env.run(line, this.#shell, (output) => this.#onOutput(run, line, output))
     this.status.setState({ mode: { type: "running", run, line } })
@@ -484,6 +494,17 @@ export class Session {
       this.#waiting = []
       return this.#finish(undefined)
     }
+    const { id, isInCopy } = this.#latestLine
+    const { copiedAt } = output
+    const isAbandoned = output.type === "terminal/end" && output.exit === interruptedExit
+    if (copiedAt !== undefined && !isInCopy) this.printNote(this.#env.messages.inCopy(copiedAt))
+    if (copiedAt === undefined && isInCopy && !isAbandoned) this.#transcript.markRecorded(id)
+    this.#latestLine.isInCopy = copiedAt !== undefined
+    this.#show(run, line, output)
+    if (copiedAt !== undefined) this.#transcript.markUnrecorded(id, this.#env.position().end)
+  }
+
+  #show(run: string, line: string, output: TerminalOutput): void {
     switch (output.type) {
       case "terminal/out":
         return this.#append(output.text)

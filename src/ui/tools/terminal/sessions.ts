@@ -1,7 +1,8 @@
 import type { OutputListener } from "../../cluster/engine/pending-requests.ts"
 import { translateMessage } from "../../../messages/format.ts"
+import { clockText } from "../../platform/time.ts"
 import { commandEnded, commandStarted, lineTyped } from "../coach/ask.ts"
-import { editText } from "../editor/task.ts"
+import { editText, showUnsavedEdit } from "../editor/task.ts"
 import { complete, newName, onFrame, startLine, sendToCommand, hangUp } from "../../cluster/engine/connection.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
@@ -108,9 +109,10 @@ const environmentOf = (id: string, host: string | undefined, tracker: CommandTra
   downloaded: (run, text) => sendToCommand({ type: "downloaded", run, text }),
   complete: (shell, line, cursor) => complete({ shell, line, cursor, ...(host === undefined ? {} : { host }) }),
   edit: editText,
+  showUnsavedEdit,
   position() {
-    const { branch, now, timeline } = world.getState()
-    return { branch, now, branches: timeline?.branches ?? [] }
+    const { branch, now, end, timeline } = world.getState()
+    return { branch, now, end, branches: timeline?.branches ?? [] }
   },
   newShell: newName,
   close: () => closeShell(id),
@@ -127,6 +129,8 @@ const environmentOf = (id: string, host: string | undefined, tracker: CommandTra
       ),
     tooLong: () => translateMessage("terminal>tooLong"),
     editInterrupted: (name) => translateMessage("terminal>editInterrupted", { name }),
+    inCopy: (at) =>
+      translateMessage("terminal>inCopy", { time: clockText(world.getState().booted?.epochMicros ?? 0, at) }),
     lost: () => translateMessage("terminal>lost", { name: host ?? "laptop" }),
   },
 })

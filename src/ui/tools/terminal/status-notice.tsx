@@ -1,8 +1,9 @@
 import { GitBranch, PenLine } from "lucide-react"
 import { useStore } from "zustand"
+import type { MessageKey } from "../../../messages/format.ts"
 import { reveal } from "../editor/reveal.ts"
 import { pace } from "../../cluster/engine/connection.ts"
-import { isBeforeOpening, useWorld } from "../../cluster/engine/world.ts"
+import { isBeforeOpening, useWorld, type World } from "../../cluster/engine/world.ts"
 import { showTab } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
 import { toPresent } from "../actions/scrub.ts"
@@ -15,6 +16,13 @@ import { useHistory } from "../actions/use-history.ts"
 /** The notice that a command is waiting on a paused or slow simulation appears only after this delay. */
 const delayMillis = 400
 
+/** A lesson and an exam record every command. */
+function pastNoticeOf(world: World): MessageKey {
+  const isRecorded = world.exam !== undefined || world.scenarioRun?.isOfLesson === true
+  if (isBeforeOpening(world)) return isRecorded ? "incident>readOnly" : "incident>beforeCall"
+  return isRecorded ? "terminal>history" : "terminal>past"
+}
+
 /** Shows the editor and focuses it, since it may already be visible. */
 function toEditor(): void {
   showTab("editor")
@@ -23,7 +31,7 @@ function toEditor(): void {
 
 /**
  * The notice below the terminal. It says why a command is stalled, or that it waits for the editor. While the page
- * shows the past, it warns that a command would start a new branch of the history.
+ * shows the past, it says what a command would do there.
  */
 export function StatusNotice({ session }: { readonly session: Session }) {
   const t = useText()
@@ -33,7 +41,7 @@ export function StatusNotice({ session }: { readonly session: Session }) {
   const slow = useWorld(({ playing, speed }) => playing && speed < traceSpeedMin)
   const speed = useWorld((state) => state.speed)
   const history = useHistory()
-  const isReadOnly = useWorld(isBeforeOpening)
+  const pastNotice = useWorld(pastNoticeOf)
   const hung = useWorld(({ hosts }) => session.host !== undefined && hosts.get(session.host)?.condition === "hung")
   const waits = useDelayedFlag(mode.type === "running" && (isPaused || slow), delayMillis)
   if (isHeld) return <Strip data-testid="terminal-edge" text={t("terminal>held")} />
@@ -65,11 +73,7 @@ export function StatusNotice({ session }: { readonly session: Session }) {
     )
   if (history && mode.type === "ready")
     return (
-      <Strip
-        data-testid="terminal-edge"
-        sign={<GitBranch size={13} aria-hidden="true" />}
-        text={t(isReadOnly ? "incident>readOnly" : "terminal>history")}
-      >
+      <Strip data-testid="terminal-edge" sign={<GitBranch size={13} aria-hidden="true" />} text={t(pastNotice)}>
         <Press text={t("coach>fix>present")} press={toPresent} />
       </Strip>
     )

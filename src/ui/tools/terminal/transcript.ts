@@ -16,6 +16,11 @@ export interface Entry {
    * only then.
    */
   readonly after: Micros
+  /**
+   * Set for a command that ran in a copy of the past. Its time is the end of its branch, and it stays visible at
+   * earlier times, so that the outputs of two moments can be compared.
+   */
+  readonly isUnrecorded?: true | undefined
 }
 
 /** The most characters retained per session. The oldest are dropped first. */
@@ -56,6 +61,30 @@ export class Transcript {
     return this.#next++
   }
 
+  /** Marks the entries from `firstId` on as those of a command in a copy. `end` is the end of their branch. */
+  markUnrecorded(firstId: number, end: Micros): void {
+    // Lines that were refused at the same moment have no time yet either.
+    const from = Math.min(firstId, this.#entries.find(({ at }) => at === undefined)?.id ?? firstId)
+    this.#update(from, (entry) => (entry.isUnrecorded ? entry : { ...entry, at: end, isUnrecorded: true }))
+  }
+
+  /** Takes that mark back, because the command has started a branch after all. */
+  markRecorded(firstId: number): void {
+    this.#update(firstId, (entry) => ({ ...entry, at: undefined, isUnrecorded: undefined }))
+  }
+
+  /** A change of directory in a copy ends when the user leaves the past. Returns whether there was one. */
+  dropUnrecordedDirectories(): boolean {
+    const { length } = this.#entries
+    this.#entries = this.#entries.filter(({ isUnrecorded, directory }) => !isUnrecorded || directory === undefined)
+    return this.#entries.length < length
+  }
+
+  #update(firstId: number, change: (entry: Entry) => Entry): void {
+    for (let i = this.#entries.length - 1; (this.#entries[i]?.id ?? 0) >= firstId; i--)
+      this.#entries[i] = change(this.#entries[i] as Entry)
+  }
+
   /**
    * Gives the entries that have no time yet the simulation's current branch and time. A command entered in the past
    * thus belongs to the new branch that it started.
@@ -80,7 +109,9 @@ export class Transcript {
       limit = Math.min(limit, view?.forkedAt ?? limit)
       id = view?.parent
     }
-    const seen = this.#entries.filter((entry) => entry.at === undefined || entry.at <= (until.get(entry.branch) ?? -1))
+    const isVisible = ({ at, branch: own, isUnrecorded }: Entry): boolean =>
+      at === undefined || at <= (until.get(own) ?? -1) || (isUnrecorded === true && own === branch)
+    const seen = this.#entries.filter(isVisible)
     return seen.toSorted((a, b) => (a.at ?? Infinity) - (b.at ?? Infinity) || a.id - b.id)
   }
 }

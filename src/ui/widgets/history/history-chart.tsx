@@ -2,6 +2,7 @@ import { translateMessage as t } from "../../../messages/format.ts"
 import { useId, type ReactNode } from "react"
 import { historyActionText } from "../../../messages/history-text.ts"
 import type { ClusterHistory, HistoryMark, Interval, Lane } from "../../../worker/protocol/history.ts"
+import type { TimeText } from "../../platform/time.ts"
 import { PlotRow, RequestTicks, StackRow } from "./count-rows.tsx"
 import { fitLabel, placeActionLabels, type ActionLabel } from "./labels.ts"
 import { DelayRow, LaneRow, MachineRow, RowLabel } from "./lane-rows.tsx"
@@ -18,6 +19,7 @@ export interface HistoryChartProps extends TimeHandlers {
   readonly axis?: Interval
   /** The time that the axis calls 0. Without it, the axis has the cluster's time. */
   readonly origin?: number
+  readonly timeText?: TimeText
   /** The histories that it is compared with. */
   readonly peers?: readonly ClusterHistory[]
   /** The time to which the cluster is rewound. */
@@ -99,7 +101,7 @@ export function HistoryChart(props: HistoryChartProps): ReactNode {
         )}
         {selection && <rect {...selection} height={height} className="fill-accent/20" />}
       </svg>
-      <TimeAxis scale={scale} origin={origin} />
+      <TimeAxis scale={scale} origin={origin} timeText={props.timeText} />
     </div>
   )
 }

@@ -1,26 +1,28 @@
 import type { ReactNode } from "react"
 import { seconds } from "../../../core/base/time.ts"
 import { secondsText } from "../../../messages/history-text.ts"
-import { elapsedText } from "../../platform/time.ts"
+import { elapsedText, type TimeText } from "../../platform/time.ts"
 import { labelWidth } from "./labels.ts"
 import { timeTicks, type TimeScale } from "./scale.ts"
 
 /** The time since `origin` or, without one, as the page's clock shows it. */
-export const historyTimeText = (at: number, origin: number | undefined): string =>
-  origin === undefined ? elapsedText(seconds(at)) : secondsText(at - origin)
+export const historyTimeText = (at: number, origin: number | undefined, timeText: TimeText = elapsedText): string =>
+  origin === undefined ? timeText(seconds(at)) : secondsText(at - origin)
 
 export function TimeAxis({
   scale,
   origin,
+  timeText,
 }: {
   readonly scale: TimeScale
   readonly origin: number | undefined
+  readonly timeText: TimeText | undefined
 }): ReactNode {
   const ticks = timeTicks(scale, origin ?? 0)
   const isInMinutes = (ticks[1] ?? 0) - (ticks[0] ?? 0) > 59
   const textOf = (at: number): string =>
     origin === undefined
-      ? historyTimeText(at, origin)
+      ? historyTimeText(at, origin, timeText)
       : isInMinutes
         ? `${Math.round((at - origin) / 60)} min`
         : `${Math.round(at - origin)} s`

@@ -3,7 +3,7 @@ import type { IService } from "kubernetes-models/v1"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { ApiObject, Served } from "../../../core/api/meta.ts"
 import { isCustom } from "../../../world/cluster/etcd-keys.ts"
-import type { DiagramRequest, GraphEdge, GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
+import type { DiagramRequest, Fact, GraphEdge, GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
 import type { ObjectTracker } from "../object-changes.ts"
 import { allocationOf } from "./allocation.ts"
 import type { GraphKind, Reference } from "./contract.ts"
@@ -31,6 +31,8 @@ interface GraphOptions extends Pick<DiagramRequest, "include" | "withoutPods" | 
   readonly runtime?: RuntimeFacts | undefined
   readonly probes?: ProbeReader | undefined
   readonly delivery?: DeliveryFacts | undefined
+  /** The Pods that fail requests or are slow, by key. */
+  readonly strain?: Readonly<Record<string, Fact>> | undefined
 }
 
 /** The objects of the visible namespaces, and the references between them. */
@@ -38,7 +40,7 @@ export function viewGraph(
   objects: ObjectTracker,
   hiddenNamespaces: readonly string[],
   degradations: Degradations = {},
-  { include = [], withoutPods = false, withoutCauses = false, runtime, probes, delivery }: GraphOptions = {},
+  { include = [], withoutPods = false, withoutCauses = false, runtime, probes, delivery, strain }: GraphOptions = {},
 ): ObjectGraph {
   const index = new ObjectIndex(objects.all)
   const hiddenKeys = hiddenAddonPermissions(index, hiddenNamespaces)
@@ -63,7 +65,11 @@ export function viewGraph(
       const pod = index.all.get(each.object.key) as Pod
       const card = withProbeStop(each.object, pod, { kills: objects.probeKillsOf(pod), workers: probes?.(pod) ?? [] })
       const [first] = degradations[pod.metadata.uid ?? ""] ?? []
-      return { ...each, object: first ? { ...card, detail: { say: first.kind } } : card }
+      const problem = card.problem ?? (card.look === "ready" ? strain?.[card.key] : undefined)
+      return {
+        ...each,
+        object: { ...card, ...(problem && { problem }), ...(first && { detail: { say: first.kind } }) },
+      }
     })
   // A DNS outage breaks every application, so it shows even while kube-system is hidden.
   const dns = keys.includes(clusterDns) ? undefined : describeObject(clusterDns, objects, index)

@@ -23,8 +23,8 @@ export class HistoryFeed {
     viewRun: (kernel: Kernel) => ScenarioRunView | undefined,
     turn: () => Promise<void>,
   ): Promise<HistoryFacts> {
-    const { historyRange = { type: "story" }, hiddenNamespaces, include, withoutCauses } = request
-    const filter = { hiddenNamespaces, include, withoutCauses }
+    const { historyRange = { type: "story" }, hiddenNamespaces, include, only, withoutCauses } = request
+    const filter = { hiddenNamespaces, include, only, withoutCauses }
     const branch = "branch" in history ? history.branch : undefined
     const kernel = "branch" in history ? await this.#latestKernel(history, turn) : history.local.kernel
     const run = viewRun(kernel)

@@ -10,6 +10,8 @@ import type {
 } from "../../protocol/metrics.ts"
 import { firingAlertNames, viewAlerts } from "./alerts.ts"
 import { timeAxis } from "./axis.ts"
+import type { Fact } from "../../protocol/diagram.ts"
+import { podStrain } from "./pod-strain.ts"
 import { viewQuery } from "./query.ts"
 import type { IncidentRun, MetricsSource, ObservedCluster } from "./source.ts"
 import { viewTargets } from "./targets.ts"
@@ -50,6 +52,10 @@ export function viewCompletions(prometheus: RunningPrometheus, typed: TypedQuery
 
 export function viewFiringAlerts(prometheus: RunningPrometheus): readonly string[] {
   return firingAlertNames(prometheus)
+}
+
+export function viewPodStrain(prometheus: RunningPrometheus): Readonly<Record<string, Fact>> {
+  return podStrain(prometheus)
 }
 
 export function viewReleases(cluster: ObservedCluster): readonly Release[] {

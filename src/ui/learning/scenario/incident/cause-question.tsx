@@ -8,15 +8,12 @@ import { Button, ButtonRow } from "../../../widgets/button.tsx"
 /** An answer as the scenario runner stores it: the positions of the chosen causes. */
 const answerOf = (chosen: readonly number[]): string => chosen.toSorted((a, b) => a - b).join(",")
 
-export const correctAnswer = ({ choices }: DiagnosisView): string =>
-  answerOf(choices.flatMap(({ correct }, index) => (correct ? [index] : [])))
-
 interface Props {
   readonly diagnosis: DiagnosisView
   readonly onAnswer: (answer: string) => void
 }
 
-/** Asks the learner to name the cause, before the debrief does. */
+/** Asks the learner to choose the cause, in a scenario that names no culprit. */
 export function CauseQuestion({ diagnosis: { choices }, onAnswer }: Props): ReactNode {
   const t = useText()
   const count = choices.filter(({ correct }) => correct).length

@@ -1,6 +1,6 @@
 import { BookOpen, Check, ClipboardCopy, RotateCcw, Siren } from "lucide-react"
-import { useEffect, useRef, useState, type ReactNode } from "react"
-import { micros, type Micros } from "../../../../core/base/time.ts"
+import { useEffect, useState, type ReactNode } from "react"
+import { micros } from "../../../../core/base/time.ts"
 import {
   formatCode,
   parseCode,
@@ -10,8 +10,8 @@ import {
 import type { DiagnosisView, ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
 import { lessonsIn, useLibrary } from "../../course/library.ts"
 import { pageLink } from "../../course/page-link.ts"
-import { pace, seek, sendToScenario } from "../../../cluster/engine/connection.ts"
-import { refuse } from "../../../cluster/engine/world.ts"
+import { seek, sendToScenario } from "../../../cluster/engine/connection.ts"
+import { refuse, world } from "../../../cluster/engine/world.ts"
 import { copyText } from "../../../platform/clipboard.ts"
 import { startNewIncident, usePreloadedIncident } from "../runner/next-incident.ts"
 import { Debrief } from "../debrief.tsx"
@@ -19,15 +19,15 @@ import { TextWithCode } from "../../../widgets/text-with-code.tsx"
 import { TimeLink } from "../time-link.tsx"
 import { useText } from "../../../widgets/text.ts"
 import { spanText } from "../../../platform/time.ts"
-import { CauseQuestion, correctAnswer } from "./cause-question.tsx"
+import { CauseQuestion } from "./cause-question.tsx"
 import { firstCommandShowing, type Sighting } from "./evidence.ts"
 import { Button, ButtonRow } from "../../../widgets/button.tsx"
-import { diagramView, showView } from "../../../view-state/diagram-view.ts"
 import { openLesson } from "../../../navigation/links.ts"
-import { showOnlyTabs } from "../../../view-state/settings.ts"
-
-const answerId = "cause"
-const replaySpeed = 2
+import { culpritAnswerId } from "../../../../world/scenarios/culprit.ts"
+import { causeAnswerId } from "../../../../world/scenarios/diagnosed.ts"
+import { healthyTimeOf } from "../../../tools/actions/show-changes.ts"
+import { CulpritQuestion } from "./culprit-question.tsx"
+import { Replay } from "./replay.tsx"
 
 interface Props {
   readonly scenarioRun: ScenarioRunView
@@ -37,32 +37,28 @@ interface Props {
 /** The end of a scenario with a diagnosis: the question of its cause, and then the debrief. */
 export function IncidentDebrief({ scenarioRun, diagnosis }: Props): ReactNode {
   const t = useText()
-  const answer = scenarioRun.answers[answerId]
-  const { beganAt, requests, causes, choices } = diagnosis
+  const { diagnosed, begunAt, endedAt = begunAt, openedAt = endedAt } = scenarioRun
+  const { beganAt, requests, causes, choices, culprits } = diagnosis
   const code = parseCode(scenarioRun.incident ?? "")
-  usePreloadedIncident(answer === undefined ? undefined : code?.level)
-  // The replay starts once the answer is recorded. An input in the past would fork the history.
-  const isAnswering = useRef(false)
-  useEffect(() => {
-    if (answer !== undefined && isAnswering.current) replayFrom(beganAt)
-    isAnswering.current = false
-  }, [answer, beganAt])
-  if (answer === undefined)
-    return (
-      <CauseQuestion
-        diagnosis={diagnosis}
-        onAnswer={(given) => {
-          // A post-mortem shows the same at a glance.
-          isAnswering.current = !scenarioRun.hasPast
-          sendToScenario({ type: "play/answer", id: answerId, answer: given })
-        }}
+  usePreloadedIncident(diagnosed === undefined ? undefined : code?.level)
+  // The replay starts once the answer is recorded. After a reload it waits for its button.
+  const [playCount, setPlayCount] = useState(diagnosed === undefined ? 1 : 0)
+  if (diagnosed === undefined)
+    return culprits.length > 0 ? (
+      <CulpritQuestion
+        past={{ from: healthyTimeOf(scenarioRun), to: openedAt }}
+        causeCount={causes.length}
+        onAnswer={(answer) => sendAnswer(culpritAnswerId, answer)}
       />
+    ) : (
+      <CauseQuestion diagnosis={diagnosis} onAnswer={(answer) => sendAnswer(causeAnswerId, answer)} />
     )
   const named = choices.flatMap(({ text, correct }) => (correct ? [`${text}.`] : [])).join(" ")
+  const prevention = causes.flatMap((cause) => cause.prevention ?? []).join(" ")
   return (
     <div className="grid grid-cols-1 gap-3" data-testid="incident-debrief">
       <output>
-        <strong>{t(answer === correctAnswer(diagnosis) ? "incident>right" : "incident>wrong")}</strong> {named}{" "}
+        <strong>{t(diagnosed ? "incident>right" : "incident>wrong")}</strong> {named}{" "}
         {t("incident>lost", { count: requests.failed, all: requests.answered + requests.failed })}
       </output>
       <ButtonRow>
@@ -73,12 +69,25 @@ export function IncidentDebrief({ scenarioRun, diagnosis }: Props): ReactNode {
         )}
         {code && <ShareResult code={code} scenarioRun={scenarioRun} />}
         {beganAt !== undefined && (
-          <Button icon={RotateCcw} onClick={() => replayFrom(beganAt)}>
+          <Button icon={RotateCcw} onClick={() => setPlayCount(playCount + 1)}>
             {t("incident>replay")}
           </Button>
         )}
       </ButtonRow>
+      {beganAt !== undefined && (
+        <Replay
+          diagnosis={diagnosis}
+          beganAt={beganAt}
+          openedAt={openedAt > beganAt ? openedAt : endedAt}
+          playCount={playCount}
+        />
+      )}
       <Debrief scenarioRun={scenarioRun}>
+        {prevention !== "" && (
+          <p data-testid="prevention">
+            <strong>{t("incident>prevention")}</strong> <TextWithCode text={prevention} />
+          </p>
+        )}
         <h3 className="text-small font-semibold text-muted">{t("incident>path")}</h3>
         {causes.map((cause, index) => (
           <DiagnosticPath key={index} cause={cause} scenarioRun={scenarioRun} />
@@ -88,13 +97,10 @@ export function IncidentDebrief({ scenarioRun, diagnosis }: Props): ReactNode {
   )
 }
 
-function replayFrom(time: Micros | undefined): void {
-  if (time === undefined) return
-  // The diagram needs the room now.
-  showOnlyTabs([])
-  if (diagramView.getState().view === "metrics") showView("cluster")
-  seek(time)
-  pace(true, replaySpeed)
+/** An answer in the past would start a branch, or be refused. */
+function sendAnswer(id: string, answer: string): void {
+  seek(world.getState().end)
+  sendToScenario({ type: "play/answer", id, answer })
 }
 
 function DiagnosticPath({

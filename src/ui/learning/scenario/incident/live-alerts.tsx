@@ -1,8 +1,9 @@
-import { BellRing, ChartLine, CircleCheck } from "lucide-react"
+import { BellRing, ChartLine, CircleCheck, Diff } from "lucide-react"
 import type { ReactNode } from "react"
 import type { IncidentAlert } from "../../../../worker/protocol/metrics.ts"
 import { chooseDisplay } from "../../../stage/diagram/direction.ts"
 import { inHistory, useWorld } from "../../../cluster/engine/world.ts"
+import { offersChanges, showChanges } from "../../../tools/actions/show-changes.ts"
 import { showView } from "../../../view-state/diagram-view.ts"
 import { useText } from "../../../widgets/text.ts"
 import { clockText } from "../../../platform/time.ts"
@@ -20,6 +21,7 @@ function showGraphs(entry: string): void {
 export function LiveAlerts(): ReactNode {
   const t = useText()
   const alerts = useWorld(({ diagram }) => diagram.incidentAlerts)
+  const hasChanges = useWorld(offersChanges)
   const isRewound = useWorld(inHistory)
   const isJustMitigated = useWorld(({ now, scenarioRun }) =>
     scenarioRun?.goals.some(
@@ -37,6 +39,11 @@ export function LiveAlerts(): ReactNode {
       data-testid="live-alerts"
     >
       {first ? <Alert {...first} /> : <p className="text-muted">{t(`incident>alert>${absence}`)}</p>}
+      {first && hasChanges && (
+        <Button icon={Diff} className="-ml-2 justify-self-start text-accent!" onClick={() => showChanges()}>
+          {t("changes>title")}
+        </Button>
+      )}
       {isJustMitigated && first?.state === "firing" && (
         <p className="text-small text-muted">{t("incident>alert>lags")}</p>
       )}

@@ -3,9 +3,12 @@ import { plus, seconds, type Micros } from "../../../../core/base/time.ts"
 import type { TypedCommand } from "../../../../worker/protocol/lesson.ts"
 import type { IncidentRecord, Release } from "../../../../worker/protocol/metrics.ts"
 import { outageInterval, type ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
+import { changeText } from "../../../../world/scenarios/diagnosis-view.ts"
 
 export type Milestone = { readonly at: Micros } & (
-  | { readonly type: "began" | "mitigated" | "fixed" }
+  | { readonly type: "mitigated" | "fixed" }
+  /** `text` is empty if the scenario does not say what happened. */
+  | { readonly type: "began"; readonly text: string }
   | { readonly type: "alert"; readonly name: string }
   | { readonly type: "outage"; readonly count: number }
   | { readonly type: "release"; readonly release: Release }
@@ -31,7 +34,8 @@ export function milestonesOf(
   const { begunAt, startedAt = begunAt, openedAt = startedAt, endedAt = Infinity, timeToMitigate, timeToFix } = run
   const beganAt = run.diagnosis?.beganAt
   const milestones: Milestone[] = []
-  if (beganAt !== undefined) milestones.push({ type: "began", at: beganAt })
+  if (run.diagnosis && beganAt !== undefined)
+    milestones.push({ type: "began", at: beganAt, text: changeText(run.diagnosis) })
   for (const { at, line } of changes) milestones.push({ type: "command", at, line })
   for (const release of record?.axis.releases ?? []) milestones.push({ type: "release", at: release.at, release })
   for (const { name, firedAt } of record?.alerts.slice(0, 1) ?? [])

@@ -105,6 +105,8 @@ function Description(milestone: Milestone): ReactNode {
         $ {milestone.line}
       </code>
     )
+  if (milestone.type === "began" && milestone.text !== "")
+    return <strong className="font-semibold">{milestone.text}</strong>
   if (milestone.type !== "release")
     return <strong className="font-semibold">{t(`incident>milestone>${milestone.type}`, { ...milestone })}</strong>
   const { release } = milestone

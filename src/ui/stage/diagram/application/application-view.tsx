@@ -15,8 +15,11 @@ export function ApplicationView(): ReactNode {
   const t = useText()
   const whole = useGraph()
   const isSampled = useHasManyPods()
-  const { parts } = useDisplay()
-  const graph = useMemo(() => shownGraph(isSampled ? withSampledPods(whole) : whole, parts), [whole, isSampled, parts])
+  const display = useDisplay()
+  const graph = useMemo(
+    () => shownGraph(isSampled ? withSampledPods(whole) : whole, display),
+    [whole, isSampled, display],
+  )
   const appearances = useAppearances(whole)
   const requests = useRequests(whole)
   const subject = useMemo(

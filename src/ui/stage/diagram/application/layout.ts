@@ -1,6 +1,7 @@
 import { groupBy } from "../../../../core/base/group.ts"
 import type { GraphEdge, GraphObject, ObjectGraph, Role } from "../../../../worker/protocol/diagram.ts"
 import type { DiagramPart } from "../../../../world/scenarios/direction.ts"
+import type { Display } from "../direction.ts"
 import { serviceRateText } from "../../../tools/traffic/service-rate-text.ts"
 import type { Appearance } from "../cards/appearance.ts"
 import { detailRow, objectCard } from "../cards/object-card.ts"
@@ -54,9 +55,13 @@ const partsByRole: Readonly<Partial<Record<Role, DiagramPart>>> = {
 const partOf = ({ kind, role }: GraphObject): DiagramPart | undefined =>
   kind === "PersistentVolumeClaim" ? "storage" : kind === "ServiceAccount" ? "rbac" : partsByRole[role]
 
-/** The graph without the parts that are not shown. Without ReplicaSets, a workload points at its Pods. */
-export function shownGraph(graph: ObjectGraph, parts: readonly DiagramPart[]): ObjectGraph {
-  const isShown = (object: GraphObject): boolean => parts.some((part) => part === (partOf(object) ?? part))
+/**
+ * The graph without the parts that are not shown, except for the objects that `include` names. Without ReplicaSets, a
+ * workload points at its Pods.
+ */
+export function shownGraph(graph: ObjectGraph, { parts, include }: Pick<Display, "parts" | "include">): ObjectGraph {
+  const isShown = (object: GraphObject): boolean =>
+    include.includes(object.key) || parts.some((part) => part === (partOf(object) ?? part))
   const hiddenRevisions = new Map(
     graph.objects
       .filter((object) => object.role === "revision" && !isShown(object))

@@ -7,6 +7,7 @@ import { openMenu, useFocus } from "../../../view-state/diagram-focus.ts"
 import type { Frame, Mark } from "../layout/content.ts"
 import type { Box } from "../layout/sheet.ts"
 import { phraseGap, spanGap, type Line } from "../layout/typeset.ts"
+import { isDimmed, useHighlight } from "../highlight.ts"
 import { SpanView } from "./span.tsx"
 
 export type BoxNode = Node<
@@ -81,7 +82,8 @@ const marks: Readonly<Record<Mark, string>> = {
 /** Draws a card or a group. */
 export const BoxView = memo(function BoxView({ data: { box, button }, selected }: NodeProps<BoxNode>): ReactNode {
   const { id, frame, colour, object, lead, lines, padding, description, isCentred } = box
-  const isDimmed = useSettings(
+  const isDecoy = useHighlight((highlight) => isDimmed(highlight, box))
+  const isFiltered = useSettings(
     ({ search }) => object !== undefined && !object.name.includes(search.trim().toLowerCase()),
   )
   const isOwnerHovered = useFocus(
@@ -97,7 +99,7 @@ export const BoxView = memo(function BoxView({ data: { box, button }, selected }
   ]
   return (
     <div
-      className={`group/card size-full ${isDimmed ? "opacity-35" : ""}`}
+      className={`group/card size-full ${isFiltered || isDecoy ? "opacity-35" : ""} ${isDecoy ? "grayscale" : ""}`}
       style={{ "--identity": colour } as CSSProperties}
       data-look={object?.look}
     >

@@ -2,6 +2,7 @@ import { TriangleAlert } from "lucide-react"
 import type { ReactNode } from "react"
 import { useViewport } from "reactflow"
 import { useText } from "../../../widgets/text.ts"
+import { isDimmed, useHighlight } from "../highlight.ts"
 import type { Box } from "../layout/sheet.ts"
 import type { Rect, Size } from "../rect.ts"
 import { outOfView } from "./viewport.ts"
@@ -15,7 +16,10 @@ interface Props {
 /** A button that counts the red cards outside the pane, and pans to the next one. */
 export function HiddenProblems({ boxes, pane, reveal }: Props): ReactNode {
   const t = useText()
-  const problems = boxes.filter(({ marks }) => marks?.includes("problem")).map(({ rect }) => rect)
+  const dimmed = useHighlight((highlight) => highlight.dimmed)
+  const problems = boxes
+    .filter((box) => box.marks?.includes("problem") && !isDimmed({ dimmed }, box))
+    .map(({ rect }) => rect)
   const hidden = outOfView(useViewport(), problems, pane)
   const [next] = hidden
   if (!next) return null

@@ -23,7 +23,7 @@ const highlightCard = (lane: Lane | undefined): void => setHoveredLane(lane?.typ
 export function HistoryStrip({ isInteractive }: { readonly isInteractive: boolean }): ReactNode {
   const t = useText()
   const facts = useWorld(({ diagram }) => diagram.history)
-  const { playhead, onTime, onMark } = useHistoryActions()
+  const { playhead, timeText, onTime, onMark } = useHistoryActions()
   const [height, ref] = useSize("clientHeight")
   const rowsMax = Math.floor((height - marginsHeight) / rowHeight)
   useEffect(() => () => setHoveredLane(undefined), [])
@@ -62,6 +62,7 @@ export function HistoryStrip({ isInteractive }: { readonly isInteractive: boolea
           axis={axis}
           isCompact
           playhead={playhead}
+          timeText={timeText}
           onHover={highlightCard}
           {...(isInteractive && { onTime, onMark })}
         />

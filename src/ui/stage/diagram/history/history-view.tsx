@@ -1,42 +1,67 @@
-import { List, ZoomOut } from "lucide-react"
+import { Diff, List, ZoomOut } from "lucide-react"
 import { useEffect, useState, type ReactNode } from "react"
-import { useWorld } from "../../../cluster/engine/world.ts"
-import { setHistoryRange, useDiagramView } from "../../../view-state/diagram-view.ts"
+import { micros, seconds, type Micros } from "../../../../core/base/time.ts"
+import type { HistoryRange } from "../../../../worker/protocol/history.ts"
+import { useWorld, world } from "../../../cluster/engine/world.ts"
+import { offersChanges, showChanges } from "../../../tools/actions/show-changes.ts"
+import { compareMoments, setHistoryRange, useDiagramView } from "../../../view-state/diagram-view.ts"
 import { Button } from "../../../widgets/button.tsx"
 import { HistoryChart } from "../../../widgets/history/history-chart.tsx"
 import { FailedRequests, HistoryLegend } from "../../../widgets/history/history-legend.tsx"
 import { HistorySentences } from "../../../widgets/history/history-sentences.tsx"
-import { historyTimeText } from "../../../widgets/history/time-axis.tsx"
 import { useText } from "../../../widgets/text.ts"
 import { useHistoryActions } from "./use-history-actions.ts"
 import { useIsHistoryAllowed } from "./use-strip.ts"
 import { offersWhatIf, pageActions } from "../../../tools/actions/page-actions.ts"
+import { ChangesView } from "./changes-view.tsx"
 import { BranchHistories } from "./branch-histories.tsx"
 
 const rangeMinutes = [1, 5, 15, 60]
 
 const showLatest = (): void => setHistoryRange({ type: "story" })
 
+function reset(): void {
+  showLatest()
+  compareMoments(undefined)
+}
+
+/** Compares the ends of a zoomed interval, or else the usual moments. */
+function compareRange(range: HistoryRange): void {
+  if (range.type !== "zoom") return showChanges()
+  const timeOf = (at: number): Micros =>
+    micros(Math.round(Math.max(0, Math.min(seconds(1) * at, world.getState().end))))
+  showChanges({ from: timeOf(range.interval.from), to: timeOf(range.interval.until) })
+}
+
 /** What happened on the current branch, and when. */
 export function HistoryView(): ReactNode {
+  const moments = useDiagramView(({ comparedMoments }) => comparedMoments)
+  const booted = useWorld((state) => state.booted)
+  // A range means nothing in another cluster, and the strip always shows the latest changes.
+  useEffect(() => reset, [booted])
+  return moments ? <ChangesView moments={moments} /> : <Lanes />
+}
+
+function Lanes(): ReactNode {
   const t = useText()
   const facts = useWorld(({ diagram }) => diagram.history)
-  const booted = useWorld((state) => state.booted)
   const hasWhatIf = useWorld(offersWhatIf)
+  const hasChanges = useWorld(offersChanges)
+  const range = useDiagramView(({ historyRange }) => historyRange)
+  const isLimited = useWorld(({ knowledge }) => knowledge === "Commands")
   const isAllowed = useIsHistoryAllowed()
   const { onWhy, ...actions } = useHistoryActions()
   const [isText, setIsText] = useState(false)
-  // A range means nothing in another cluster, and the strip always shows the latest changes.
-  useEffect(() => showLatest, [booted])
   if (!isAllowed) return <Note text={t("history>notInExam")} />
   if (!facts) return <Note text={t("views>loading")} />
   if (facts.type === "too large") return <Note text={t("history>tooLarge", { count: facts.nodesMax })} />
   const { history, axis, pair } = facts
   const { lanes, traffic, stacks = [], unchanged = 0, omitted = 0, keptSince } = history
   const notes = [
+    isLimited && t("history>limited"),
     unchanged > 0 && t("history>unchanged", { count: unchanged }),
     omitted > 0 && t("history>omitted", { count: omitted }),
-    keptSince !== undefined && t("history>keptSince", { time: historyTimeText(keptSince, undefined) }),
+    keptSince !== undefined && t("history>keptSince", { time: actions.timeText(seconds(keptSince)) }),
   ]
   return (
     <div className="flex size-full flex-col" data-testid="history-view">
@@ -51,6 +76,11 @@ export function HistoryView(): ReactNode {
           {t("history>asText")}
         </Button>
         {!pair && <FailedRequests history={history} />}
+        {hasChanges && (
+          <Button variant="secondary" icon={Diff} data-testid="what-changed" onClick={() => compareRange(range)}>
+            {t("changes>title")}
+          </Button>
+        )}
         {hasWhatIf && (
           <Button
             variant="secondary"
@@ -75,7 +105,7 @@ export function HistoryView(): ReactNode {
           ) : lanes.length + traffic.length + stacks.length === 0 ? (
             <Note text={t(unchanged > 0 ? "history>noChange" : "history>empty")} />
           ) : isText ? (
-            <HistorySentences history={history} onTime={actions.onTime} onWhy={onWhy} />
+            <HistorySentences history={history} timeText={actions.timeText} onTime={actions.onTime} onWhy={onWhy} />
           ) : (
             <>
               <HistoryChart

@@ -1,13 +1,16 @@
 import { micros, seconds } from "../../../../core/base/time.ts"
 import { historyMarkText } from "../../../../messages/history-text.ts"
 import type { HistoryCause } from "../../../../worker/protocol/history.ts"
+import { useTimeText } from "../../../cluster/engine/use-time-text.ts"
 import { useWorld, world } from "../../../cluster/engine/world.ts"
+import type { TimeText } from "../../../platform/time.ts"
 import { askCause } from "../../../tools/actions/ask-why.ts"
 import { rewindTo, scrubTo } from "../../../tools/actions/scrub.ts"
 import type { HistoryChartProps } from "../../../widgets/history/history-chart.tsx"
 import { useCanRewind } from "../metrics/rewind.ts"
 
 interface HistoryActions extends Pick<HistoryChartProps, "playhead" | "onTime" | "onMark"> {
+  readonly timeText: TimeText
   readonly onWhy: ((cause: HistoryCause, text: string) => void) | undefined
 }
 
@@ -27,6 +30,7 @@ export function useHistoryActions(): HistoryActions {
   const canAsk = useWorld(({ exam }) => !exam || exam.allowed.includes("why"))
   return {
     playhead,
+    timeText: useTimeText(),
     onTime: useCanRewind() ? rewind : undefined,
     onWhy: canAsk ? explain : undefined,
     onMark: canAsk ? (lane, mark) => explain(mark, `${lane.name}: ${historyMarkText(mark)}`) : undefined,

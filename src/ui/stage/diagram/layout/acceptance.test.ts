@@ -112,7 +112,7 @@ function subjectsOf({ kernel }: HeadlessCluster, display: Display): Readonly<Rec
   const common = { appearances, requests: noRequests, named: [] }
   return {
     cluster: clusterSubject({ ...common, hosts, nodes, graph, etcd }),
-    application: applicationSubject({ ...common, graph: shownGraph(graph, display.parts), isSampled: false }),
+    application: applicationSubject({ ...common, graph: shownGraph(graph, display), isSampled: false }),
     ...(detail && { pod: podSubject({ detail, appearance: appearances.get(detail.object.key), services: ["web"] }) }),
     "control-plane": controlPlaneSubject({
       ...viewControlPlane(kernel, undefined),

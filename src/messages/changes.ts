@@ -1,0 +1,23 @@
+/** "What changed?" between two moments. */
+export const changes = {
+  title: "What changed?",
+  from: "From",
+  to: "To",
+  untilNow: "Now",
+  comparing: "Comparing the two moments…",
+  none: "No object, file or commit changed between these moments.",
+  noneSeen: "Nothing that you have looked at changed between these moments.",
+  limited: "Only what you have looked at is compared. Add an object with kubectl describe, or a file by printing it.",
+  lacksObjects: "etcd was down at one of these moments, so objects are not compared.",
+  omitted_one: "1 more change is not listed. Choose a shorter interval.",
+  omitted_other: "{{count}} more changes are not listed. Choose a shorter interval.",
+  lines_one: "1 line",
+  lines_other: "{{count}} lines",
+  verb: { created: "Created", changed: "Changed", deleted: "Deleted", committed: "Committed" },
+  by: "by {{by}}",
+  earlier: "earlier",
+  showCommit: "Read it with git show {{id}}",
+  statusOf: "Status of",
+  before: "Before",
+  after: "After",
+} as const

@@ -1,0 +1,35 @@
+import { micros, minutes, plus, seconds, type Micros } from "../../../core/base/time.ts"
+import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
+import { headStart } from "../../../worker/protocol/time.ts"
+import { inHistory, world, type World } from "../../cluster/engine/world.ts"
+import { isLive } from "../../platform/is-live.ts"
+import { compareMoments, showView, type ComparedMoments } from "../../view-state/diagram-view.ts"
+import { showSheet } from "../../view-state/settings.ts"
+
+const defaultSpan = minutes(5)
+/** A scenario's first steps prepare its cluster. */
+const preparation = seconds(15)
+
+/** A served cluster keeps no past. */
+export const offersChanges = ({ exam }: Pick<World, "exam">): boolean => !isLive && exam === undefined
+
+/** Neither a cluster's start nor a scenario's setup is a change of interest. */
+export const earliestComparedTime = ({ scenarioRun, end }: Pick<World, "scenarioRun" | "end">): Micros =>
+  micros(Math.min(end, scenarioRun?.hasPast ? (scenarioRun.startedAt ?? headStart) : headStart))
+
+/** A moment early in an incident's past, when it has been prepared and is still healthy. */
+export const healthyTimeOf = ({ begunAt, startedAt = begunAt }: ScenarioRunView): Micros => plus(startedAt, preparation)
+
+function defaultMoments(state: World): ComparedMoments {
+  const { now, end, scenarioRun } = state
+  if (inHistory(state)) return { from: now, to: end }
+  const from = scenarioRun?.hasPast ? healthyTimeOf(scenarioRun) : Math.max(headStart, end - defaultSpan)
+  return { from: micros(Math.min(from, end)), to: end }
+}
+
+/** Opens "What changed?". By default it compares the moment on the timeline, or else the recent past, with the present. */
+export function showChanges(moments: ComparedMoments = defaultMoments(world.getState())): void {
+  compareMoments(moments)
+  showView("history")
+  showSheet("diagram")
+}

@@ -1,0 +1,70 @@
+// "What changed?", and the changes of an incident.
+import type { Micros } from "../../core/base/time.ts"
+import type { Change, CommitChange, StatusChange } from "../../world/changes/contract.ts"
+
+export type {
+  Change,
+  CommitChange,
+  DiffLine,
+  Excerpt,
+  FileChange,
+  ObjectChange,
+  StatusChange,
+} from "../../world/changes/contract.ts"
+
+export type ChangesRequest =
+  /** Compares two moments of the current branch. */
+  | { readonly type: "changes/list"; readonly id: number; readonly from: Micros; readonly to: Micros }
+  /** Both are refused until the incident's diagnosis may be shown. */
+  | { readonly type: "changes/suspects"; readonly id: number }
+  | { readonly type: "changes/story"; readonly id: number }
+
+export interface ChangesListed {
+  readonly type: "changes/listed"
+  readonly id: number
+  readonly from: Micros
+  readonly to: Micros
+  readonly changes: readonly Change[]
+  readonly statuses: readonly StatusChange[]
+  /** How many of both were left out because there are too many. */
+  readonly omitted: number
+  /** Set if etcd was down at one of the moments, so that no objects could be compared. */
+  readonly lacksObjects?: true
+}
+
+export interface SuspectObject {
+  readonly key: string
+  readonly kind: string
+  readonly name: string
+}
+
+/** What a learner chooses from when asked what was at fault. */
+export interface SuspectsListed {
+  readonly type: "changes/suspects"
+  readonly id: number
+  /** Newest first. */
+  readonly commits: readonly Pick<CommitChange, "id" | "subject">[]
+  readonly objects: readonly SuspectObject[]
+  readonly machines: readonly string[]
+}
+
+/** The first time after the cause began that a workload's Pod, a Service or a Node was in some bad state. */
+export interface Effect {
+  readonly at: Micros
+  readonly key: string
+  readonly state: string
+  readonly detail: string
+}
+
+/** How an incident's cause became its outage. */
+export interface IncidentStory {
+  readonly type: "changes/story"
+  readonly id: number
+  /** The changes that were at fault, the most direct first. A failure that nobody caused has none. */
+  readonly causes: readonly Change[]
+  readonly effects: readonly Effect[]
+  /** When users' requests began to fail, if they did before the alert. */
+  readonly firstFailureAt: Micros | undefined
+  /** The workloads that were broken before, and have nothing to do with it. */
+  readonly decoys: readonly string[]
+}

@@ -1,0 +1,1 @@
+export { answerChanges } from "./answer.ts"

@@ -1,0 +1,120 @@
+// @slow
+import { expect, test } from "vitest"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { micros, seconds } from "../../../core/base/time.ts"
+import { stagedIncident } from "../../../dev/testing/scenario-fixtures.ts"
+import { openCluster, type DrawnCluster } from "../../fixtures/diagram.ts"
+import type { ChangesRequest } from "../../protocol/changes.ts"
+
+async function ask<Type extends "changes/listed" | "changes/suspects" | "changes/story">(
+  { page }: DrawnCluster,
+  request: ChangesRequest,
+  type: Type,
+) {
+  const { length } = page.responses
+  page.send(request)
+  while (!page.responses.slice(length).some((each) => each.type === type || each.type === "refused"))
+    await page.advance()
+  return page.responses.length > length ? page.last(type) : undefined
+}
+
+const between = (cluster: DrawnCluster, from: number, to: number) =>
+  ask(cluster, { type: "changes/list", id: 1, from: micros(from), to: micros(to) }, "changes/listed")
+
+test("lists commits, objects and files with their differences, and nothing for an idle minute", async () => {
+  const repository = { name: "site", clone: true, files: { "a.txt": "one\n" } }
+  const cluster = await openCluster({ profile: 4, nodes: 1, repositories: [repository] })
+  const { now: start } = await cluster.run("kubectl create deployment web --image=nginx:1.27")
+  const { now: changed } = await cluster.run(
+    "kubectl set image deployment/web nginx=nginx:typo; ssh node-1 'echo A=1 >> /etc/default/kubelet'; " +
+      "cd site; echo two >> a.txt; git commit -qam 'Add a line'; git push -q",
+  )
+  const listed = await between(cluster, start, changed)
+  expect(listed?.changes).toMatchObject([
+    {
+      type: "commit",
+      subject: "Add a line",
+      excerpts: [{ heading: "a.txt", lines: [{ sign: " " }, { sign: "+", text: "two" }] }],
+    },
+    {
+      key: "deployments/default/web",
+      verb: "changed",
+      writer: { manager: "kubectl-set" },
+      excerpts: [
+        {
+          heading: "spec.template.spec.containers[nginx].image",
+          lines: [
+            { sign: "-", text: "nginx:1.27" },
+            { sign: "+", text: "nginx:typo" },
+          ],
+        },
+      ],
+    },
+    { type: "file", machine: "node-1", path: "/etc/default/kubelet" },
+    { type: "file", machine: "laptop", path: "/home/learner/site/a.txt" },
+  ])
+  expect(listed?.statuses).toMatchObject([{ key: expect.stringMatching(/^pods\/default\/web-/), look: "failed" }])
+
+  const { now: settled } = await cluster.run("kubectl rollout undo deployment/web")
+  const { now: end } = await cluster.run("kubectl get pods", 60)
+  expect(await between(cluster, settled, end)).toMatchObject({ changes: [], statuses: [] })
+})
+
+const incident: JsonObject = {
+  ...stagedIncident,
+  knowledge: "Commands",
+  diagnosis: {
+    began: "cause",
+    choices: [
+      { text: "Scaled to zero", correct: true },
+      { text: "A crash", correct: false },
+    ],
+    causes: [{ evidence: [{ run: "kubectl get deployments", shows: "0/0" }] }],
+    culprits: [{ type: "object", key: "deployments/default/web" }],
+  },
+}
+
+test("an incident shows only what was looked at until it ends, and then tells its story", async () => {
+  const cluster = await openCluster({ nodes: 1 }, { parts: ["history"], hiddenNamespaces: ["kube-system"] })
+  const { scenarioRun } = await cluster.after({ type: "play", input: { type: "play/start", script: incident } }, 40)
+  const { startedAt = 0, openedAt = 0 } = scenarioRun ?? {}
+  const listedAfter = async (line: string) => {
+    await cluster.run(line, 1)
+    return between(cluster, startedAt + seconds(5), openedAt)
+  }
+  const lanes = async () => {
+    await cluster.look({ historyRange: { type: "last", seconds: 60 } })
+    return cluster.diagram.history?.type === "kept"
+      ? cluster.diagram.history.history.lanes.map(({ key }) => key)
+      : undefined
+  }
+  expect(await lanes()).toEqual([])
+  expect(await listedAfter("kubectl get deployments")).toMatchObject({ changes: [], statuses: [] })
+  expect(await lanes()).toEqual(["deployments/default/web"])
+  expect((await listedAfter("kubectl describe deployment web"))?.changes).toMatchObject([
+    { key: "deployments/default/web", excerpts: [{ heading: "spec.replicas" }] },
+  ])
+  expect(await ask(cluster, { type: "changes/story", id: 2 }, "changes/story")).toBeUndefined()
+
+  await cluster.after({ type: "play", input: { type: "play/end" } }, 1)
+  expect(await ask(cluster, { type: "changes/suspects", id: 3 }, "changes/suspects")).toMatchObject({
+    objects: [{ key: "deployments/default/web" }],
+    machines: ["control-plane", "node-1"],
+  })
+  expect(await ask(cluster, { type: "changes/story", id: 4 }, "changes/story")).toMatchObject({
+    causes: [{ key: "deployments/default/web" }],
+    effects: [{ key: "endpoints/default/web" }],
+    firstFailureAt: expect.any(Number),
+  })
+})
+
+test("healthy system Pods that a command has listed are folded away", async () => {
+  const cluster = await openCluster({ nodes: 1 })
+  await cluster.after({ type: "knowledge", level: "Commands", run: null }, 0)
+  await cluster.run("kubectl run broken -n kube-system --image=nginx:typo")
+  await cluster.run("kubectl get pods -A")
+  expect(cluster.diagram.graph?.objects.map(({ name }) => name)).toEqual(["broken"])
+  const folded = cluster.diagram.graph?.folded ?? 0
+  await cluster.look({ hiddenNamespaces: [] })
+  expect(cluster.diagram.graph?.objects).toHaveLength(folded + 1)
+})

@@ -1,0 +1,141 @@
+// Runs one command line in a copy of the cluster, which goes on as the recorded history did.
+import { micros, millis, plus, seconds, type Micros } from "../../../core/base/time.ts"
+import { Kernel } from "../../../core/sim/kernel.ts"
+import type { Input } from "../../../core/sim/recording.ts"
+import { hostOf, outside, slotOf, type ActorId } from "../../../core/sim/types.ts"
+import type { TerminalInput, TerminalOutput } from "../../../machine/shell/terminal.ts"
+import type { TimedListing } from "../../../machine/terminal/listings.ts"
+import type { Shell, TerminalState } from "../../../machine/terminal/types.ts"
+import { inputsMax } from "../../../world/cluster/recording/limits.ts"
+import { listingsIn } from "../../knowledge/sightings.ts"
+import { terminalActorOf, terminalStateOf } from "../terminal-state.ts"
+import { isKnownToWrite, WriteWatch } from "./writes.ts"
+
+export type EnteredLine = Extract<TerminalInput, { readonly type: "terminal/line" }>
+
+export interface CopyOptions {
+  readonly kernel: Kernel
+  /** The recorded inputs that the cluster has yet to receive. */
+  readonly laterInputs: readonly Input[]
+  readonly terminal: ActorId
+  /** The state in which the shell starts, if it has been used. */
+  readonly shell: Shell | undefined
+}
+
+/** A command may run this far ahead of a paused clock: without output, as it waits for a timeout, and with it. */
+const silenceMax = seconds(35)
+const pauseMax = millis(900)
+const stride = millis(50)
+
+/** The user's later commands still run in their own shell. */
+const shellName = "past"
+
+export class CopiedCommand {
+  /** The moment that the command is about. */
+  readonly startedAt: Micros
+  readonly terminal: ActorId
+  /** The shell before the line. Undefined if its machine is down. */
+  readonly initialShell: Shell | undefined
+  /** What the user has entered for it. */
+  readonly inputs: { readonly at: Micros; readonly body: TerminalInput }[] = []
+  /** The time up to which its output has been taken. */
+  shownUntil: Micros
+  hasEnded = false
+  readonly #kernel: Kernel
+  readonly #watch: WriteWatch
+  readonly #run: string
+  readonly #earlierListings: ReadonlySet<TimedListing>
+  #laterInputs: readonly Input[]
+  #outputs: TerminalOutput[] = []
+
+  constructor({ kernel, laterInputs, terminal, shell }: CopyOptions, line: EnteredLine) {
+    const checkpoint = kernel.checkpoint()
+    const events = checkpoint.events
+      .filter(({ from }) => from !== outside)
+      .map((event) => (event.followed ? { ...event, followed: false } : event))
+    this.#kernel = new Kernel({ ...kernel.setup, unhashed: true }, { ...checkpoint, events })
+    this.#watch = new WriteWatch(this.#kernel)
+    this.#laterInputs = laterInputs
+    this.#run = line.run
+    this.#earlierListings = new Set(listingsIn(kernel).flat())
+    this.terminal = terminal
+    this.startedAt = this.shownUntil = kernel.now
+    this.#openShell(shell)
+    this.initialShell = this.shell
+    this.send(line)
+  }
+
+  get hasWritten(): boolean {
+    return this.#watch.hasWritten
+  }
+
+  /** The shell as the line left it. */
+  get shell(): Shell | undefined {
+    return terminalStateOf(this.#kernel, this.terminal)?.shells.get(shellName)
+  }
+
+  /** The objects that it has printed. A recorded command that ran in the meantime adds its own. */
+  get listings(): readonly TimedListing[] {
+    return listingsIn(this.#kernel)
+      .flat()
+      .filter((listing) => !this.#earlierListings.has(listing))
+  }
+
+  send(body: TerminalInput): void {
+    const at = (Math.max(this.#kernel.now, this.inputs.at(-1)?.at ?? 0) + 1) as Micros
+    const number = inputsMax + this.inputs.push({ at, body })
+    const text = body.type === "terminal/line" ? body.line : body.type === "terminal/type" ? body.text : ""
+    this.#watch.hasWritten ||= isKnownToWrite(text)
+    this.#watch.follow(number)
+    this.#kernel.input(at, number, this.terminal, body.type === "terminal/line" ? { ...body, shell: shellName } : body)
+  }
+
+  /** Runs until the command has ended, or waits for the user or the clock. `turn` lets other work run. */
+  async respond(turn: () => Promise<void>): Promise<void> {
+    const { length } = this.#outputs
+    const start = this.#kernel.now
+    const limit = (): Micros =>
+      this.#outputs.length > length ? plus(this.#kernel.now, pauseMax) : plus(start, silenceMax)
+    while (this.#isRunning && this.#kernel.followedAt <= Math.min(limit(), start + silenceMax))
+      await this.runTo(this.#kernel.followedAt, turn)
+  }
+
+  async runTo(until: Micros, turn: () => Promise<void>): Promise<void> {
+    const kernel = this.#kernel
+    for (let strides = 1; this.#isRunning && kernel.now < until; strides++) {
+      const stop = Math.min(until, plus(kernel.now, stride)) as Micros
+      const due = this.#laterInputs.filter(({ at }) => at <= stop)
+      this.#laterInputs = this.#laterInputs.slice(due.length)
+      for (const { at, number, to, body } of due) kernel.input(Math.max(at, kernel.now + 1) as Micros, number, to, body)
+      kernel.run((stop + 1) as Micros)
+      const outputs = (kernel.takeOutputs() as readonly (TerminalOutput | null)[]).filter(
+        (output): output is TerminalOutput => output?.run === this.#run,
+      )
+      // What a write prints is shown when the command is repeated in the cluster itself, if it may be.
+      if (this.hasWritten) return
+      this.#outputs.push(...outputs)
+      if (outputs.length > 0) this.shownUntil = kernel.now
+      this.hasEnded = outputs.some(({ type }) => type === "terminal/end")
+      if (strides % 20 === 0) await turn()
+    }
+  }
+
+  takeOutputs(): readonly TerminalOutput[] {
+    return this.#outputs.splice(0)
+  }
+
+  get #isRunning(): boolean {
+    return !this.hasEnded && !this.hasWritten
+  }
+
+  /** An empty line starts a node's console, and gives a new shell its initial state. */
+  #openShell(shell: Shell | undefined): void {
+    const kernel = this.#kernel
+    const empty = { type: "terminal/line", run: shellName, line: "", shell: shellName } as const
+    kernel.input(plus(kernel.now, micros(1)), inputsMax, this.terminal, empty)
+    kernel.run(plus(kernel.now, micros(10)))
+    const actor = terminalActorOf(kernel, this.terminal)
+    const own = actor && kernel.ownActor(kernel.ownHost(hostOf(this.terminal)), slotOf(actor.id))
+    if (own && shell) (own.state as TerminalState).shells.set(shellName, shell)
+  }
+}

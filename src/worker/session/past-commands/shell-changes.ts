@@ -1,0 +1,18 @@
+import { singleQuoted } from "../../../machine/shell/quote.ts"
+import type { Shell } from "../../../machine/terminal/types.ts"
+
+/** The shell keeps these itself. */
+const automatic = /^(_|PWD|OLDPWD|PIPESTATUS|RANDOM|SECONDS|LINENO|BASH\w*)$|\W/
+
+/** The command line that gives a shell the directory, variables and aliases of another. Empty if it has them. */
+export function lineToMatch(shell: Shell, model: Shell): string {
+  const changed = (field: "variables" | "aliases"): readonly (readonly [string, string])[] =>
+    Object.entries(model[field]).filter(([name, value]) => shell[field][name] !== value)
+  return [
+    ...(shell.directory === model.directory ? [] : [`cd ${singleQuoted(model.directory)}`]),
+    ...changed("variables")
+      .filter(([name]) => !automatic.test(name))
+      .map(([name, value]) => `${model.exported?.includes(name) ? "export " : ""}${name}=${singleQuoted(value)}`),
+    ...changed("aliases").map(([name, value]) => `alias ${singleQuoted(`${name}=${value}`)}`),
+  ].join("; ")
+}
