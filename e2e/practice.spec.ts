@@ -64,4 +64,9 @@ test("daily practice says what is missing, helps, and lets the learner try again
   await page.getByTestId("check").click()
   await page.getByRole("button", { name: "Next task" }).click({ timeout: 60_000 })
   await expect(page.getByText("Task 2 of 2")).toBeVisible()
+
+  await page.getByTestId("task-menu").click({ timeout: 60_000 })
+  await page.getByRole("menuitem", { name: "Finish practice" }).click()
+  await expect(page.getByTestId("practice-summary").getByRole("listitem")).toHaveText([/Not solved/, /Skipped/])
+  await expectAccessible(page)
 })

@@ -1,12 +1,13 @@
 // @slow
-// Model-written ordinary mistakes for which 0.2.0 gave no reason, or a misleading one.
+// Model-written ordinary mistakes for which earlier releases gave no reason, or a misleading one.
 import { readFileSync } from "node:fs"
 import { assert, expect, test } from "vitest"
 import { goalFeedbackText } from "../../src/cli/diagnosis-text.ts"
 import { builtinScenario } from "../../src/cli/grade/builtin.ts"
-import { minutes, seconds } from "../../src/core/base/time.ts"
+import { minutes, seconds, type Micros } from "../../src/core/base/time.ts"
 import { boot } from "../../src/world/cluster/headless-cluster.ts"
 import { readSolution } from "../../src/world/cluster/scenario-file.ts"
+import { sample } from "../support/sample.ts"
 
 test.each([
   ["silent-selector", "canary", "Its selector is `app=gallery,track=stable`"],
@@ -20,16 +21,35 @@ test.each([
   ["misleading-request", "autoscaler", "the Pods have no cpu requests"],
   ["misleading-permission", "kubelet-monitoring-access", "should not include `get nodes/proxy`"],
 ])("the feedback on %s names the mistake", (answer, task, expected) => {
-  const scenario = builtinScenario(`practice-a771_${task}`)
+  expect(feedbackOn(answer, `practice-a771_${task}`, minutes(1))).toContain(expected)
+})
+
+// No message of these tasks foresees the mistake. The last column is a marker, an expected value or a valid choice.
+test.each(
+  sample([
+    ["copied-toleration", "daemonset", /`spec.template.spec.tolerations` of DaemonSet/, /labels|volumes|\.name/],
+    ["older-snapshot", "etcd-restore", /`etcdutl snapshot restore` with `.*etcd-c.db`/, /example\.com|etcd-a/],
+    ["two-rules", "gateway-split", /What you have in `spec.rules\[1\].backendRefs`/, /another value/],
+    ["image-not-rebuilt", "image-user", /`docker build`, but it has to run again/, /lacks/],
+    ["taint-removed-by-hand", "node-evictions", /`evictionHard\[nodefs.available\]` of .* is `100Gi`/, /4Gi/],
+  ] as const),
+)("a comparison with the model solution names the mistake %s", (answer, task, named, unsaid) => {
+  const feedback = feedbackOn(answer, `practice-b7091_${task}`, minutes(3))
+  expect(feedback).toMatch(named)
+  expect(feedback).not.toMatch(unsaid)
+})
+
+function feedbackOn(answer: string, code: string, workTime: Micros): string {
+  const scenario = builtinScenario(code)
   assert(scenario)
   const text = readFileSync(new URL(`../inputs/honest-mistakes/${answer}.yaml`, import.meta.url), "utf8")
   const answered = readSolution(text, () => undefined, scenario)
   assert("script" in answered)
   const cluster = boot(scenario.topology)
   cluster.sendToRunner({ type: "play/start", script: answered.script, seed: scenario.seed })
-  cluster.run(minutes(1))
+  cluster.run(workTime)
   cluster.sendToRunner({ type: "play/submit" })
   cluster.runUntil(() => cluster.hasEnded, minutes(2), seconds(2))
   const failed = cluster.scenarioRun?.goals.filter(({ state }) => state === "failed") ?? []
-  expect(failed.map(({ name }) => goalFeedbackText(cluster, name)).join("\n")).toContain(expected)
-})
+  return failed.map(({ name }) => goalFeedbackText(cluster, name)).join("\n")
+}

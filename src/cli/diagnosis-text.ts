@@ -6,6 +6,18 @@ import { causesText, findingsText } from "../messages/explanation-text.ts"
 import { diagnose } from "../teaching/why/not/diagnose.ts"
 import { clusterSnapshot } from "../teaching/why/not/snapshot.ts"
 import { withReview } from "../worker/session/goal-feedback/review-attempt.ts"
+import { listAt, textAt } from "../core/base/json-path.ts"
+import { micros } from "../core/base/time.ts"
+import type { Input } from "../core/sim/recording.ts"
+import { hasAnswered } from "../teaching/coach/attempts.ts"
+import type { Comparison } from "../teaching/why/solution/describe.ts"
+import { runnerStateIn } from "../worker/history/scenario-runs.ts"
+import { comparerOf, type CompareCheck } from "../worker/session/goal-feedback/solution-comparison.ts"
+import { isComparable, taskOf } from "../worker/session/goal-feedback/task-checks.ts"
+import { diagnoseCheck } from "../worker/session/goal-feedback/task-diagnosis.ts"
+import { replay } from "../world/cluster/cluster.ts"
+import { terminalAt } from "../world/cluster/hosts.ts"
+import type { ScenarioRunView } from "../world/scenarios/view.ts"
 
 /**
  * What "Why?" says about an object's current state, with nothing hidden. `key` is like "deployments/shop/web" or
@@ -16,14 +28,67 @@ export function diagnosisText({ kernel }: HeadlessCluster, key: string): string 
   return findingsText(diagnose(key, clusterSnapshot(kernel, viewHosts(kernel))))
 }
 
-/** Why a goal is not met: its author's message, what its evaluation finds, and what "Why?" adds. */
-export function goalFeedbackText(cluster: HeadlessCluster, goal: string): string {
+export interface GoalFeedback {
+  /** What a learner reads: the author's message, the finding and the diagnosis. */
+  readonly why: string
+  /** For a task's check, the expected values, which a learner gets on request. */
+  readonly expected?: string
+}
+
+export const goalFeedbackText = (cluster: HeadlessCluster, goal: string): string => goalFeedback(cluster, goal).why
+
+export function goalFeedback(cluster: HeadlessCluster, goal: string): GoalFeedback {
   const { kernel, scenarioRun: run, recording } = cluster
-  const diagnosis = diagnoseGoal(kernel, goal)
-  const { causes } = run
-    ? withReview(diagnosis, { kernel, inputs: recording.inputs, run, question: { goal } })
-    : diagnosis
-  if (causes.length === 0) return cluster.feedbackOn(goal)
+  if (!run) return { why: "" }
+  const attempt = { kernel, inputs: recording.inputs, run, question: { goal } }
+  const diagnosis = taskOf(run, goal)
+    ? diagnoseCheck(attempt, compareWithSolution(cluster, run, goal))
+    : withReview(diagnoseGoal(kernel, goal), attempt)
+  const { text, causes, answer = "", differences = [], expected = [] } = diagnosis
   openCatalogue()
-  return `${cluster.feedbackOn(goal)} ${causesText(causes)}`.trim()
+  const message = runnerStateIn(kernel)?.runState?.goals.get(goal)?.why ?? ""
+  const values = joined(answer, causesText(expected))
+  return {
+    why: joined(message, text, causesText([...causes, ...differences])),
+    ...(values !== "" && { expected: values }),
+  }
+}
+
+const joined = (...texts: readonly string[]): string => texts.filter((text) => text !== "").join(" ")
+
+/** For each cluster, the comparer of the task that was last asked about. */
+const comparers = new WeakMap<HeadlessCluster, { readonly submission: string; readonly compare: CompareCheck }>()
+
+function compareWithSolution(cluster: HeadlessCluster, run: ScenarioRunView, goal: string): Comparison | undefined {
+  const task = taskOf(run, goal)
+  const inputs = actionsIn(cluster, run)
+  if (!task || !inputs[0] || !hasAnswered(inputs) || !isComparable(run, goal)) return undefined
+  const submission = `${task.name} ${cluster.now}`
+  if (comparers.get(cluster)?.submission !== submission) {
+    const world = replay(cluster.recording, micros(inputs[0].at - 1))
+    const opening = "error" in world ? undefined : world.kernels[0]
+    if (!opening) return undefined
+    comparers.set(cluster, { submission, compare: comparerOf({ run, task, inputs, opening, kernel: cluster.kernel }) })
+  }
+  const work = comparers.get(cluster)?.compare(goal)
+  for (let step = work?.next(); step; step = work?.next()) if (step.done) return step.value
+  return undefined
+}
+
+/** The learner's commands. Those of a solution file are the last steps of the timeline, and may fail. */
+function actionsIn({ kernel, recording, topology }: HeadlessCluster, run: ScenarioRunView): readonly Input[] {
+  const { script, steps } = runnerStateIn(kernel)?.runState ?? {}
+  const timeline = listAt(script, "timeline")
+  const scripted = timeline.slice(timeline.findLastIndex(({ mayFail }) => mayFail !== true) + 1).flatMap((step) => {
+    const name = textAt(step, "name")
+    const { at, line = "" } = steps?.get(name) ?? {}
+    const [node, stdin, shell] = ["node", "stdin", "shell"].map((field) => textAt(step, "do", "run", field))
+    const to = terminalAt(node || undefined, kernel.hosts, topology)
+    if (at === undefined || line === "" || to === undefined) return []
+    const body = { type: "terminal/line", run: name, line, ...(stdin && { stdin }), ...(shell && { shell }) } as const
+    return [{ at, number: 0, to, body }]
+  })
+  return [...recording.inputs, ...scripted]
+    .filter(({ at, body }) => at >= (run.openedAt ?? run.begunAt) && !body.type.startsWith("play/"))
+    .toSorted((a, b) => a.at - b.at)
 }

@@ -20,7 +20,7 @@ import {
 import { runForAuthor } from "../../world/cluster/scenario-trial.ts"
 import { BatchRunner, type RunResult } from "../../world/cluster/batch-runner.ts"
 import type { HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
-import { goalFeedbackText } from "../diagnosis-text.ts"
+import { goalFeedback, type GoalFeedback } from "../diagnosis-text.ts"
 import { studentScript } from "../../world/scenarios/student-copy.ts"
 import type { Saved } from "../../core/sim/recording.ts"
 import type { Command } from "../command.ts"
@@ -193,6 +193,8 @@ interface Verdict extends IncidentReport {
     readonly atSeconds: number | undefined
     readonly evidence: string
     readonly why: string
+    /** For a task's check, the expected values, which a learner gets on request. */
+    readonly expected?: string
   }[]
   readonly why: string
   /** Changes that `preserve` noticed, and that cost nothing. */
@@ -259,17 +261,17 @@ async function runScenario(
 
 /** Runs a script, and gives each unmet goal its whole feedback. "Why?" is asked when the goal fails, while the cause is there. */
 function runExplained(runner: BatchRunner, script: Opened["script"], seed: number): RunResult {
-  const feedback = new Map<string, string>()
+  const feedback = new Map<string, GoalFeedback>()
   let last: HeadlessCluster | undefined
   const result = runForAuthor(runner, script, seed, (cluster) => {
     last = cluster
-    for (const { name, state } of cluster.scenarioRun?.goals ?? [])
-      if (state === "failed" && !feedback.has(name)) feedback.set(name, goalFeedbackText(cluster, name))
+    // The checks of tasks are explained together, once all are graded.
+    const { goals = [], taskList } = cluster.scenarioRun ?? {}
+    for (const { name, state } of taskList ? [] : goals)
+      if (state === "failed" && !feedback.has(name)) feedback.set(name, goalFeedback(cluster, name))
   })
   const goals = result.scenarioRun.goals.map((goal) =>
-    last && goal.state !== "passed"
-      ? { ...goal, why: feedback.get(goal.name) ?? goalFeedbackText(last, goal.name) }
-      : goal,
+    last && goal.state !== "passed" ? { ...goal, ...(feedback.get(goal.name) ?? goalFeedback(last, goal.name)) } : goal,
   )
   return { ...result, scenarioRun: { ...result.scenarioRun, goals } }
 }
@@ -293,12 +295,13 @@ const stepProblems = ({ scenarioRun: { steps } }: RunResult, files: readonly str
 function verdictOf(seed: number, { scenarioRun, until }: RunResult): Verdict {
   const { status, points, pointsMax, goals, why } = scenarioRun
   const began = clockStartOf(scenarioRun)
-  const goalResults = goals.map(({ name, state, decidedAt, evidence, why: reason }) => ({
+  const goalResults = goals.map(({ name, state, decidedAt, evidence, why: reason, ...goal }) => ({
     name,
     state,
     atSeconds: decidedAt === undefined ? undefined : (decidedAt - began) / 1e6,
     evidence,
     why: reason,
+    ...("expected" in goal && { expected: String(goal.expected) }),
   }))
   const failed = goalResults.find(({ state }) => state === "failed")
   const reason = failed

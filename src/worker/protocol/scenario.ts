@@ -48,6 +48,8 @@ export interface GoalQuestion {
   readonly withoutCauses?: boolean | undefined
   /** Asks only for the `trial` of a goal that has passed. */
   readonly wantsTrial?: true
+  /** Asks for the `differences` too, which can take seconds. */
+  readonly wantsComparison?: true
 }
 
 export interface GoalDiagnosis {
@@ -55,6 +57,12 @@ export interface GoalDiagnosis {
   readonly text: string
   /** What "Why?" finds about the objects and requests involved. */
   readonly causes: readonly Reason[]
+  /** For a task's check, `text` with the expected values that it leaves out. It is shown on request. */
+  readonly answer?: string
+  /** Where the work differs from the model solution in a way that the check depends on. */
+  readonly differences?: readonly Reason[]
+  /** What the model solution has there. It is shown on request. */
+  readonly expected?: readonly Reason[]
 }
 
 /** As much of a diagnosis as the learner may see. Until an attempt has settled, that is at most the symptom. */
@@ -63,6 +71,8 @@ export interface GoalReport extends GoalDiagnosis {
   readonly stage: "unattempted" | "checking" | "settling" | "settled"
   /** The author's message, if the goal's own is from before the attempt. */
   readonly why?: string
+  /** Set if a question with `wantsComparison` may get more. */
+  readonly canCompare?: true
   /** What happened in the copy in which the goal's test ran. */
   readonly trial?: ClusterHistory
 }

@@ -27,7 +27,7 @@ interface Memory {
   readonly lastFailed: boolean
 }
 
-function memoryOf(attempts: readonly Attempt[]): Memory | undefined {
+export function memoryOf(attempts: readonly Attempt[]): Memory | undefined {
   const ordered = attempts.toSorted((a, b) => a.endedAt - b.endedAt)
   const [first, last] = [ordered[0], ordered.at(-1)]
   if (!first || !last) return undefined

@@ -64,3 +64,20 @@ export function reviewObjects(objects: readonly ApiObject[], ctx: ReviewContext,
     .filter(({ kind }) => !new RegExp(`\\b${kind}s?\\b`).test(feedback))
     .flatMap((object) => unusedObject(object, ctx))
 }
+
+/** The fields that a remark is about, where its values do not name them. */
+const fields: Readonly<Record<string, readonly string[]>> = {
+  "review/pod-deadline": ["activeDeadlineSeconds"],
+  "review/unmounted": ["volumes", "volumeMounts", "file"],
+  "review/sub-path": ["volumeMounts", "file"],
+  "review/file-as-directory": ["volumeMounts", "file"],
+  "review/outer-label": ["labels"],
+  "review/overridden": ["env", "envFrom"],
+  "review/topology-key": ["affinity", "topologySpreadConstraints", "node"],
+  "review/pull-secret": ["imagePullSecrets"],
+  "review/account-as-user": ["subjects", "can"],
+  "review/dns-protocol": ["nslookup", "DNS"],
+  "review/dns-namespace": ["nslookup", "DNS"],
+}
+
+export const fieldsOf = ({ say }: Reason): readonly string[] => fields[say] ?? []

@@ -5,6 +5,7 @@ import { byEdition } from "./editions.ts"
 export { drawExam } from "../../../teaching/practice/tasks/assigned.ts"
 export { generateTaskSet } from "../../../teaching/practice/tasks/generate.ts"
 export { generateGuidedTask } from "../../../teaching/practice/tasks/guided.ts"
+export { summaryOf } from "../../../teaching/practice/tasks/summary.ts"
 export { chooseSession, leastFamiliar } from "../../../teaching/practice/tasks/schedule.ts"
 
 /** The latest edition. */

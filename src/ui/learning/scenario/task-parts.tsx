@@ -6,7 +6,7 @@ import type { TaskReview, TaskView } from "../../../worker/protocol/scenario.ts"
 import { Code } from "../lesson/code.tsx"
 import { useText } from "../../widgets/text.ts"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
-import { GoalFeedback } from "../../tools/why/goal-feedback.tsx"
+import { CheckFeedback } from "./check-feedback.tsx"
 import { Remarks } from "./remarks.tsx"
 
 /** Outside fenced code blocks, each line is a paragraph, or an item of a list if it starts with "- ". */
@@ -86,7 +86,7 @@ export function CheckResults({
             )}
             {!passed && !repeats && (
               <div className="mt-2 ml-1.5 border-l-2 border-not-ready pl-3.75" data-testid="why-not">
-                <GoalFeedback goal={goal} why={why} />
+                <CheckFeedback goal={goal} why={why} />
               </div>
             )}
           </li>

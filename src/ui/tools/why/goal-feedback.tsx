@@ -34,13 +34,13 @@ export function FeedbackText({
   report,
 }: Messages & { readonly report: GoalReport | undefined }): ReactNode {
   const t = useText()
-  const [isOpen, setIsOpen] = useState(false)
   const { stage, text: finding = "" } = report ?? {}
   // Until an attempt has settled, the author's message may describe the time before it.
   const message = stage === "checking" || stage === "settling" ? t(`why>goal>${stage}`) : (report?.why ?? why)
   const causes = causesText(report?.causes ?? [])
+  const differences = causesText(report?.differences ?? [])
   // Between a message and a diagnosis, a long finding is mostly repetition.
-  const isFolded = message !== "" && causes !== "" && finding.length > briefLength
+  const isFolded = message !== "" && causes + differences !== "" && finding.length > briefLength
   const evidence = (
     <span className={message === "" ? undefined : "text-muted"}>
       <TextWithCode text={finding} />
@@ -48,32 +48,45 @@ export function FeedbackText({
   )
   return (
     <div className="grid grid-cols-1 gap-1 wrap-anywhere" data-testid="goal-feedback" data-stage={stage}>
-      {report && message + finding + causes === "" && otherwise}
+      {report && message + finding + causes + differences === "" && otherwise}
       {message !== "" && (
         <span>
           <TextWithCode text={message} />
         </span>
       )}
       {finding !== "" && !isFolded && evidence}
-      {causes !== "" && (
+      {causes + differences !== "" && (
         <span>
-          <strong className="font-semibold">{t("why>goal>causes")}</strong> {causes}
+          <strong className="font-semibold">{t("why>goal>causes")}</strong> {causes}{" "}
+          {causes === "" && <TextWithCode text={differences} />}
         </span>
       )}
-      {isFolded && (
-        <button
-          type="button"
-          className="flex min-h-6 items-center gap-1 justify-self-start text-muted hover:underline"
-          aria-expanded={isOpen}
-          onClick={() => setIsOpen(!isOpen)}
-        >
-          <ChevronRight size={14} aria-hidden="true" className={isOpen ? "rotate-90" : undefined} />
-          {t("why>goal>finding")}
-        </button>
+      {causes !== "" && differences !== "" && (
+        <span>
+          <TextWithCode text={differences} />
+        </span>
       )}
-      {isFolded && isOpen && evidence}
+      {isFolded && <Folded title={t("why>goal>finding")}>{evidence}</Folded>}
       {report?.trial && <TrialHistory trial={report.trial} />}
     </div>
+  )
+}
+
+export function Folded({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {
+  const [isOpen, setIsOpen] = useState(false)
+  return (
+    <>
+      <button
+        type="button"
+        className="flex min-h-6 items-center gap-1 justify-self-start text-muted hover:underline"
+        aria-expanded={isOpen}
+        onClick={() => setIsOpen(!isOpen)}
+      >
+        <ChevronRight size={14} aria-hidden="true" className={isOpen ? "rotate-90" : undefined} />
+        {title}
+      </button>
+      {isOpen && children}
+    </>
   )
 }
 

@@ -10,7 +10,7 @@ import { forecast, latestTest, type Forecast } from "./forecast.ts"
 import { replayPassedTest } from "./passed-trial.ts"
 import { isScripted } from "./scripted-faults.ts"
 import { taskStart } from "./task-start.ts"
-import { withReview } from "./review-attempt.on-demand.ts"
+import { reportOnCheck, withReview } from "./review-attempt.on-demand.ts"
 import { viewTestHistory } from "../../views/history/history-facts.on-demand.ts"
 import { failedTestCopy } from "./test-copies.ts"
 
@@ -56,13 +56,19 @@ export class GoalFeedback {
     if (run.asksCause || (goal.stage && this.#state.knowledge.level === "Commands")) return symptom()
     const isOver = goal.state === "failed" && (run.isOfLesson || run.endedAt !== undefined)
     const withoutCauses = question.withoutCauses ?? run.diagram?.causes === "hidden"
+    const start = taskStart(run, question)
+    const inputs = history.receivedInputs.filter(({ at }) => at >= start)
+    if (run.taskList && goal.state === "failed" && (isOver || hasAnswered(inputs)))
+      return {
+        stage: "settled",
+        ...(await reportOnCheck(this.#state, run, question)),
+        ...this.#latestTrial(goal.name, withoutCauses),
+      }
     const settled = (retested?: string): GoalReport => ({
       stage: "settled",
       ...this.#diagnose(run, goal, question, retested),
       ...(retested === undefined && this.#latestTrial(goal.name, withoutCauses)),
     })
-    const start = taskStart(run, question)
-    const inputs = history.receivedInputs.filter(({ at }) => at >= start)
     // A task's time limit can pass before the learner gets to it. An attack, which has no `given`, is itself the attempt.
     if (isOver) return question.given && !hasAnswered(inputs) ? silence : settled()
     if (goal.state === "failed") return hasAnswered(inputs) ? settled() : symptom()
@@ -108,9 +114,8 @@ export class GoalFeedback {
   ): GoalDiagnosis {
     const { history, knowledge } = this.#state
     const { kernel } = history.local
-    if (!run.taskList && history.now - decidedAt > causeAgeMax) return { ...diagnoseGoal(kernel, name), causes: [] }
-    const allowed = run.hides && knowledge.level === "Everything" ? "API" : knowledge.level
-    const level = run.taskList ? "Everything" : allowed
+    if (history.now - decidedAt > causeAgeMax) return { ...diagnoseGoal(kernel, name), causes: [] }
+    const level = run.hides && knowledge.level === "Everything" ? "API" : knowledge.level
     const found: GoalDiagnosis =
       retested === undefined ? diagnoseGoal(kernel, name, level) : { text: retested, causes: [] }
     const shown = run.isOfLesson ? run.steps : []

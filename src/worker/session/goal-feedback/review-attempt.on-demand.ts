@@ -1,1 +1,2 @@
 export { withReview } from "./review-attempt.ts"
+export { reportOnCheck } from "./task-feedback.ts"

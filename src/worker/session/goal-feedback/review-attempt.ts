@@ -5,11 +5,13 @@ import type { Input } from "../../../core/sim/recording.ts"
 import type { Reason } from "../../../teaching/why/contract.ts"
 import { apiSnapshot } from "../../../teaching/why/not/snapshot.ts"
 import { reviewMachine } from "../../../teaching/why/review/machine-files.ts"
-import { reviewObjects } from "../../../teaching/why/review/review.ts"
+import { fieldsOf, reviewObjects } from "../../../teaching/why/review/review.ts"
 import { changedObjects } from "../../../teaching/why/review/work.ts"
+import type { TaskView } from "../../../world/scenarios/task-view.ts"
 import type { ScenarioRunView } from "../../../world/scenarios/view.ts"
 import type { GoalDiagnosis, GoalQuestion } from "../../protocol/scenario.ts"
 import { failedChange, unusedFiles } from "./review-commands.ts"
+import { scopeOf, taskOf, wordsOfCheck } from "./task-checks.ts"
 import { taskStart } from "./task-start.ts"
 
 export interface Attempt {
@@ -22,13 +24,15 @@ export interface Attempt {
 const remarksMax = 2
 const causesMax = 3
 
-export function withReview(diagnosis: GoalDiagnosis, { kernel, inputs, run, question }: Attempt): GoalDiagnosis {
+/** `differences` are those from the model solution that the check is known to depend on. */
+export function withReview<Diagnosis extends GoalDiagnosis>(
+  diagnosis: Diagnosis,
+  { kernel, inputs, run, question }: Attempt,
+  differences: readonly Reason[] = [],
+): Diagnosis {
   const tasks = run.taskList?.tasks ?? []
-  const task = tasks.find(({ review }) => review?.checks.some(({ goal }) => goal === question.goal))
-  // The checks of a task are shown together, so the first that has failed speaks for all.
-  if (task && task.review?.checks.find(({ passed }) => !passed)?.goal !== question.goal) return diagnosis
-  const words = new Set(task?.text.split(/[^\w-]+/))
-  const isOfTask = (name: string): boolean => tasks.length <= 1 || words.has(name)
+  const task = taskOf(run, question.goal)
+  const isOfTask = scopeOf(run, task)
 
   const since = taskStart(run, question)
   const ctx = { ...apiSnapshot(kernel), since }
@@ -46,8 +50,32 @@ export function withReview(diagnosis: GoalDiagnosis, { kernel, inputs, run, ques
       .flatMap((host) => reviewMachine(host, since, ctx.epochMicros))
       .filter(({ say }) => !(isUpgrading && say === "review/not-restarted")),
     ...reviewObjects(objects, ctx, feedback),
-  ]).slice(0, remarksMax)
+  ])
+    .filter((remark) => !task || checkFor(remark, task, kernel) === question.goal)
+    .filter((remark) => !pointsElsewhere(remark, differences))
+    .slice(0, remarksMax)
   return { ...diagnosis, causes: [...remarks, ...diagnosis.causes].slice(0, causesMax) }
+}
+
+/** The failed check that reads what a remark is about, or else the first. */
+function checkFor(remark: Reason, task: TaskView, kernel: Kernel): string | undefined {
+  const { kind = "", name = "", ...details } = remark.about
+  const scoreOf = (goal: string): number => {
+    const words = wordsOfCheck(kernel, goal)
+    const count = (names: readonly (string | number)[]): number =>
+      names.filter((each) => words.has(String(each))).length
+    return (
+      3 * count([...fieldsOf(remark), ...Object.values(details).filter(Boolean)]) + count([kind, name].filter(Boolean))
+    )
+  }
+  const failed = (task.review?.checks ?? []).filter(({ passed, repeats }) => !passed && !repeats)
+  return failed.map(({ goal }) => goal).toSorted((a, b) => scoreOf(b) - scoreOf(a))[0]
+}
+
+/** Whether the check passes once something else is changed than what the remark is about. */
+function pointsElsewhere({ subject }: Reason, differences: readonly Reason[]): boolean {
+  const subjects = differences.map((each) => each.subject).filter((each) => each !== "")
+  return subject !== "" && subjects.length > 0 && !subjects.includes(subject)
 }
 
 const onePerKind = (reasons: readonly Reason[]): readonly Reason[] =>

@@ -5,6 +5,8 @@ import type { EvalContext } from "../conditions/eval-context.ts"
 export type Finding = {
   /** What was tried, what was found and what was expected. */
   readonly text: string
+  /** The same without the values that are expected, if it names any. */
+  readonly observed?: string
   /** The part of that which anyone can see, and which gives no cause away. It may be "". */
   readonly symptom: string
   /** Why a correct change has no effect yet, if the learner can end the wait. */
@@ -37,6 +39,8 @@ export type Lead =
 export interface Statement {
   /** A sentence without its full stop. */
   readonly found: string
+  /** `found` without the values that are expected, if it names any. */
+  readonly observed?: string
   /** What follows "but should": "be 3". */
   readonly should?: string | undefined
   /** Set instead of `should` if what is expected cannot be put into words: the number of values that `found` names. */

@@ -1,4 +1,5 @@
 // Explains in plain English why a condition does not hold. It says nothing about a part that it cannot put into words.
+import { listAt, textAt } from "../../../core/base/json-path.ts"
 import { fuelMax } from "../../../core/cel/compile.ts"
 import { culpritsOf, culpritsOfFilter, originOfError, type Culprit } from "../../../core/cel/culprits.ts"
 import { Evaluation } from "../../../core/cel/program.ts"
@@ -23,7 +24,7 @@ import {
 } from "./places.ts"
 import { predicateStatement } from "./predicates.ts"
 import { syncStatement } from "./sync.ts"
-import { code, listed } from "./wording.ts"
+import { capitalized, code, listed } from "./wording.ts"
 import { metricStatement } from "./metrics.ts"
 import { DownloadError } from "../../../core/base/download-error.ts"
 
@@ -52,6 +53,10 @@ export function statementsOn(ctx: EvalContext, condition: Condition, desired = t
 }
 
 function statementsOf(ctx: EvalContext, culprit: Culprit<EvalContext>): readonly Statement[] {
+  if (readsMarker(ctx, culprit.term)) {
+    const lookups = culprit.term.operands.filter((each) => lookupOf(originOfError(each)))
+    return lookups.flatMap((each) => errorStatement(ctx, each) ?? [])
+  }
   if (readsHistory(culprit.term) && !lookupOf(originOfError(culprit.term))) return []
   const comparison = comparisonOf(culprit)
   const statement =
@@ -75,6 +80,17 @@ function tooShortList({ term }: Culprit<EvalContext>, comparison: Comparison | u
 /** A check reads these to learn how the cluster came to its state. They are nothing that a learner should set. */
 const historyFields =
   /managedFields|metadata\.(uid|generation|creationTimestamp|ownerReferences$)|renewTime|autoHealAttemptsCount/
+
+/** A task's setup can note a UID or a volume's handle on the Namespace, for its checks alone. No task's text names it. */
+function readsMarker({ script }: EvalContext, part: Part): boolean {
+  const texts = listAt(script, "tasks").map((task) => textAt(task, "text"))
+  return inputsOf(part).some((input) => {
+    const { object, path = "" } = placeOf(input) ?? {}
+    const key = /^metadata\.(?:labels|annotations)\.(.+\/.+)/.exec(path)?.[1]
+    if (object?.["kind"] !== "Namespace" || key === undefined || key.includes("kubernetes.io/")) return false
+    return texts.length > 0 && !texts.some((text) => text.includes(key))
+  })
+}
 
 const readsHistory = (part: Part): boolean =>
   inputsOf(part).some(
@@ -134,6 +150,7 @@ function noItemFits(ctx: EvalContext, { list, terms }: Candidates, comparison: C
   const values = terms.flatMap((term) => comparisonOf({ term, desired })?.actual ?? []).map(shown)
   return {
     found: `${demand}. Found: ${listed(values)}`,
+    observed: `None of ${items} is as required. Found: ${listed(values)}`,
     leads: comparisonStatement(ctx, comparison)?.leads ?? [],
   }
 }
@@ -156,7 +173,14 @@ const rejections = ["", ", which the check does not accept", ". The check does n
 
 function sentencesOf({ found, should, rejected = 0, details = [] }: Statement): readonly string[] {
   const verdict = should === undefined ? rejections[Math.min(rejected, 2)] : `, but should ${should}`
-  return [`${found}${verdict}.`, ...details]
+  return [`${found.replace(/^the check's/, capitalized)}${verdict}.`, ...details]
+}
+
+/** What must not be is no answer, so it stays. */
+function observationOf(statement: Statement): Statement {
+  const { found, observed = found, should = "" } = statement
+  const isAnswer = should.includes("`") && !should.startsWith("not")
+  return { ...statement, found: observed, ...(isAnswer && { should: undefined, rejected: 1 }) }
 }
 
 /** Joins the first few statements. Undefined without any. */
@@ -176,12 +200,17 @@ export function findingFrom(statements: readonly Statement[]): Finding | undefin
       return same.find(({ should }) => should !== undefined) ?? same.slice(0, 1)
     })
     .slice(0, statementsMax)
-  for (const statement of distinct)
-    if ([...sentences].join(" ").length < briefLength)
-      for (const sentence of sentencesOf(statement)) sentences.add(sentence)
+  const observations = new Set<string>()
+  for (const statement of distinct) {
+    if ([...sentences].join(" ").length >= briefLength) break
+    for (const sentence of sentencesOf(statement)) sentences.add(sentence)
+    for (const sentence of sentencesOf(observationOf(statement))) observations.add(sentence)
+  }
+  const [text, observed] = [[...sentences].join(" "), [...observations].join(" ")]
   const delay = statements.find(({ isDelay }) => isDelay)
   return {
-    text: [...sentences].join(" "),
+    text,
+    ...(observed !== text && { observed }),
     ...(delay && { delay: sentencesOf(delay).join(" ") }),
     symptom: first.isSymptom ? `${first.found}.` : "",
     leads: distinct.flatMap(({ leads = [] }) => leads),

@@ -21,7 +21,11 @@ export const nounOf = ({ owner, path }: Place): string => (path === "" ? owner :
 export const topicOf = ({ owner, path }: Place): string =>
   path === "" ? capitalized(owner) : `In ${owner}, ${code(path)}`
 
-export const titleOf = (object: JsonObject): string => `${textAt(object, "kind")} ${code(nameOf(object))}`
+/** An object that a test creates is only in its copy of the cluster, so a learner would look for its name in vain. */
+export function titleOf(object: JsonObject): string {
+  const [kind, name] = [textAt(object, "kind"), nameOf(object)]
+  return /^orrery-(trial|test|new|later)\b/.test(name) ? `the check's ${kind}` : `${kind} ${code(name)}`
+}
 
 export const kindName = (name: string): string => builtinRegistry.byName(name.toLowerCase())?.kind ?? name
 

@@ -160,10 +160,21 @@ function scheduleStatement(owner: Part, schedule: Part): Statement | undefined {
   if (!cronJob) return undefined
   if (valueAt(cronJob, ["spec", "suspend"]) === true) return { found: `${titleOf(cronJob)} is suspended` }
   const zone = textAt(cronJob, "spec", "timeZone")
+  const own = textAt(cronJob, "spec", "schedule")
   return {
-    found: `${titleOf(cronJob)} has the schedule ${code(textAt(cronJob, "spec", "schedule"))}${zone && ` in ${zone}`}`,
+    found: `${titleOf(cronJob)} has the schedule ${code(own)}${zone && ` in ${zone}`}`,
+    details: scheduleMeaning(own),
     should: `run at the same times as ${shown(schedule)} in UTC`,
   }
+}
+
+const scheduleFields = ["minute", "hour", "day of the month", "month", "day of the week"]
+
+function scheduleMeaning(schedule: string): readonly string[] {
+  const values = schedule.trim().split(/\s+/)
+  if (values.length !== scheduleFields.length) return []
+  const parts = scheduleFields.map((field, i) => (values[i] === "*" ? `every ${field}` : `${field} ${values[i]}`))
+  return [`Yours means: ${parts.join(", ")}.`]
 }
 
 function selectorStatement(selector: Part, labels: Part, desired: boolean): Statement | undefined {

@@ -34,7 +34,7 @@ export const itemsOf = (json: Json | undefined): readonly Json[] =>
   Array.isArray(json) ? (json as readonly Json[]) : []
 
 /** A value as a manifest would have it on one line. */
-function flowYaml(json: Json): string {
+export function flowYaml(json: Json): string {
   if (isObject(json))
     return `{${Object.entries(json)
       .map(([key, value]) => `${key}: ${flowYaml(value ?? null)}`)

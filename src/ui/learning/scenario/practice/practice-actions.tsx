@@ -4,7 +4,6 @@ import type { Text } from "../../../../messages/format.ts"
 import { solutionHint, type ScenarioRunView, type TaskListView } from "../../../../worker/protocol/scenario.ts"
 import { examClusterOf } from "../runner/reopen-task.ts"
 import { openTerminal } from "../../../cluster/engine/terminal-tabs.ts"
-import { todaysPractice } from "../../practice/task-sets.ts"
 import { showTab } from "../../../view-state/settings.ts"
 import { useText } from "../../../widgets/text.ts"
 import type { Action } from "../../../widgets/action.ts"
@@ -20,6 +19,8 @@ export interface PracticeProps {
   readonly run: ScenarioRunView
   readonly list: TaskListView
   readonly session: Session | undefined
+  /** Ends the session with its summary. */
+  readonly onFinish: () => void
 }
 
 const restart = (): void => runAgain()
@@ -30,7 +31,7 @@ export function PracticeActions({
   ...props
 }: PracticeProps & { readonly offersSolution: boolean }): ReactNode {
   const t = useText()
-  const { run, session } = props
+  const { run } = props
   const onward = onwardAction(t, props)
   const menuActions: readonly Action[] = [
     { id: "open-terminal", icon: SquareTerminal, name: t("lesson>check>terminal"), run: openTerminal },
@@ -47,15 +48,10 @@ export function PracticeActions({
         {run.status === "playing" ? (
           <OpenTaskButtons run={run} offersSolution={offersSolution} />
         ) : run.status === "passed" ? (
-          <>
-            <Button variant="primary" onClick={onward.run} data-testid="continue">
-              {onward.name}
-              <ArrowRight size={14} aria-hidden="true" />
-            </Button>
-            {session && !session.next && (
-              <Button onClick={() => openScenario({ name: todaysPractice })}>{t("practice>more")}</Button>
-            )}
-          </>
+          <Button variant="primary" onClick={onward.run} data-testid="continue">
+            {onward.name}
+            <ArrowRight size={14} aria-hidden="true" />
+          </Button>
         ) : (
           <Button variant="primary" icon={RotateCcw} onClick={restart}>
             {t("practice>restart")}
@@ -101,7 +97,7 @@ function OpenTaskButtons({
 }
 
 /** Where the learner goes after this task, whether it is solved or not. */
-function onwardAction(t: Text, { run, list, session }: PracticeProps): Action {
+function onwardAction(t: Text, { run, list, session, onFinish }: PracticeProps): Action {
   const action = (name: string, go: () => unknown): Action => ({
     id: "leave-task",
     icon: ArrowRight,
@@ -110,7 +106,7 @@ function onwardAction(t: Text, { run, list, session }: PracticeProps): Action {
   })
   const [exam, next] = [examClusterOf(list), session?.next]
   if (exam !== undefined) return action(t("practice>results"), () => openCluster(exam))
-  if (next === undefined) return action(t("practice>finish"), openCourseHome)
+  if (next === undefined) return action(t("practice>finish"), session ? onFinish : openCourseHome)
   return action(t(run.status === "passed" ? "practice>next" : "practice>skip"), () => openScenario({ name: next }))
 }
 

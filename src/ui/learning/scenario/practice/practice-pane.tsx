@@ -1,4 +1,4 @@
-import { useEffect, type ReactNode } from "react"
+import { useEffect, useState, type ReactNode } from "react"
 import { textAt } from "../../../../core/base/json-path.ts"
 import type { Direction } from "../../../../world/scenarios/direction.ts"
 import { PaneHeader } from "../../course/pane-header.tsx"
@@ -8,6 +8,7 @@ import { useText } from "../../../widgets/text.ts"
 import { Waiting } from "../../../widgets/waiting.tsx"
 import { PracticeTask } from "./practice-task.tsx"
 import { SessionProgress, useSession } from "./session.tsx"
+import { SessionSummary } from "./session-summary.tsx"
 import { useScreen } from "../../../navigation/navigate.ts"
 import { comingSetup } from "../../../navigation/screen.ts"
 import { watchRun } from "../runner/watch-run.ts"
@@ -21,6 +22,8 @@ export function PracticePane(): ReactNode {
   const session = useSession(coming ? textAt(coming, "taskSet") : (run?.taskList?.name ?? ""))
   useDirectionSource("scenario", coming ? (coming["diagram"] as Direction | undefined) : run?.diagram)
   useEffect(watchRun, [])
+  const [isFinished, setIsFinished] = useState(false)
+  if (coming && isFinished) setIsFinished(false)
   return (
     <div className="flex h-full flex-col bg-canvas" data-testid="practice-pane">
       <header className="shrink-0">
@@ -29,8 +32,10 @@ export function PracticePane(): ReactNode {
       </header>
       {coming || !run?.taskList || run.status === "setting" ? (
         <Waiting text={t("practice>preparing")} className="lesson-text px-(--gutter) py-4 text-muted" />
+      ) : session && isFinished ? (
+        <SessionSummary session={session} onClose={() => setIsFinished(false)} />
       ) : (
-        <PracticeTask run={run} list={run.taskList} session={session} />
+        <PracticeTask run={run} list={run.taskList} session={session} onFinish={() => setIsFinished(true)} />
       )}
     </div>
   )

@@ -1,12 +1,13 @@
 // The learner's place among the tasks of daily practice.
 import type { ReactNode } from "react"
 import { attemptName } from "../../../../teaching/practice/tasks/attempts.ts"
-import { guidedNameOf, parseGuidedName } from "../../../../teaching/practice/tasks/code.ts"
+import { guidedNameOf, parseGuidedName, type TaskSetCode } from "../../../../teaching/practice/tasks/code.ts"
 import { useProgress } from "../../course/progress.ts"
 import { useText } from "../../../widgets/text.ts"
 import { ProgressSlot } from "../../../widgets/slot.tsx"
 
 export interface Session {
+  readonly set: TaskSetCode
   /** Of the open task, from 1. */
   readonly number: number
   /** For each task, whether it was solved without its solution. */
@@ -21,6 +22,7 @@ export function useSession(name: string): Session | undefined {
   const { set, number = 1 } = parseGuidedName(name) ?? {}
   if (set?.kind !== "practice") return undefined
   return {
+    set,
     number,
     solved: set.ids.map((id) => results[attemptName(id, set.seed)]?.passed === true),
     next: number < set.ids.length ? guidedNameOf({ set, number: number + 1 }) : undefined,

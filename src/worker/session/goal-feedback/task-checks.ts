@@ -1,0 +1,47 @@
+// What a task and its checks are about.
+import { listAt, textAt, valueAt } from "../../../core/base/json-path.ts"
+import { isObject } from "../../../core/base/json.ts"
+import type { Kernel } from "../../../core/sim/kernel.ts"
+import type { TaskView } from "../../../world/scenarios/task-view.ts"
+import type { ScenarioRunView } from "../../../world/scenarios/view.ts"
+import { runnerStateIn } from "../../history/scenario-runs.ts"
+
+export const taskOf = ({ taskList }: ScenarioRunView, goal: string): TaskView | undefined =>
+  taskList?.tasks.find(({ review }) => review?.checks.some((check) => check.goal === goal))
+
+/** Whether a namespace or a machine is the task's, and not that of another task in the same cluster. */
+export function scopeOf({ taskList }: ScenarioRunView, task: TaskView | undefined): (name: string) => boolean {
+  const words = new Set(task?.text.split(/[^\w-]+/))
+  return (name) => (taskList?.tasks.length ?? 0) <= 1 || words.has(name)
+}
+
+/** The names, fields and values in a check, in the named values that it uses, and in its finding. */
+export function wordsOfCheck(kernel: Kernel, goal: string): ReadonlySet<string> {
+  const { script, goals } = runnerStateIn(kernel)?.runState ?? {}
+  const [, name, number] = /^(.*)-(\d+)$/.exec(goal) ?? []
+  const task = listAt(script, "tasks").find((each) => each["name"] === name)
+  const values = valueAt(task, ["let"])
+  const source = Object.keys(isObject(values) ? values : {}).reduceRight(
+    (text, value) => (text.split(/\W+/).includes(value) ? `${text} ${textAt(values, value)}` : text),
+    JSON.stringify(listAt(task, "checks")[Number(number) - 1] ?? ""),
+  )
+  const text = `${source} ${goals?.get(goal)?.finding?.text}`
+  return new Set([...text.split(/[^\w-]+/), ...text.split(/[^\w.-]+/)])
+}
+
+/** Whether there is a solution to compare with, and the check's own message does not already name a forbidden change. */
+export function isComparable(run: ScenarioRunView, goal: string): boolean {
+  const { state, evidence = "" } = run.goals.find(({ name }) => name === goal) ?? {}
+  return state === "failed" && !evidence.startsWith("preserve:") && Boolean(taskOf(run, goal)?.review?.solution.length)
+}
+
+/** A finding without the expected values that the task's text does not give. They are in `answer`. */
+export function withheld(
+  { text, observed = text }: { readonly text: string; readonly observed?: string | undefined },
+  task: TaskView | undefined,
+): { readonly text: string; readonly answer?: string } {
+  if (!task?.review) return { text }
+  const known = [observed, task.text, ...task.review.checks.map((check) => check.text)].join(" ")
+  const values = [...text.matchAll(/`([^`]+)`/g)].map(([, value = ""]) => value)
+  return values.every((value) => known.includes(value)) ? { text } : { text: observed, answer: text }
+}

@@ -1,0 +1,149 @@
+// A copy of a cluster, in which commands run and a task's check is tried. Nothing that happens in it is recorded.
+import { deepFreeze } from "../../../core/base/freeze.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { listAt, textAt } from "../../../core/base/json-path.ts"
+import { millis, minutes, plus, seconds, type Micros } from "../../../core/base/time.ts"
+import { Kernel } from "../../../core/sim/kernel.ts"
+import type { Input } from "../../../core/sim/recording.ts"
+import { actorId, outside, type ActorId, type Body, type HostId } from "../../../core/sim/types.ts"
+import type { TerminalOutput } from "../../../machine/shell/terminal.ts"
+import { adminConfigPath } from "../../../teaching/why/solution/adopt.ts"
+import type { Sliced } from "../../../teaching/why/solution/smallest.ts"
+import { servedUnder } from "../../../world/cluster/observe.ts"
+import { isDecided } from "../../../world/scenarios/goals.ts"
+import type { RunnerState, RunState } from "../../../world/scenarios/run-state.ts"
+import type { ShellCommand } from "../../../world/scenarios/script/fields.ts"
+import { runnerStateIn } from "../../history/scenario-runs.ts"
+
+/** How many events the copies may still handle. Unlike a time limit, it gives the same feedback on every computer. */
+export interface Budget {
+  events: number
+}
+
+const eventsPerSlice = 2_000
+const commandTimeout = minutes(2)
+/** Longer than the settling time of a submission, and than its wait for files and probes. */
+const gradingTimeout = minutes(1)
+/** In a replay, the learner's pauses are cut to this. */
+const pauseMax = seconds(20)
+const rolloutWaitsMax = 40
+const practiceMinutes = 600
+const runnerSlot = 2
+
+export class TrialCluster {
+  readonly kernel: Kernel
+  readonly #budget: Budget
+  /** The command lines that have not ended. */
+  readonly #running = new Set<string>()
+  #inputs = 0
+
+  constructor(original: Kernel, budget: Budget) {
+    const checkpoint = original.checkpoint()
+    // A replay has its later inputs queued already.
+    const events = checkpoint.events.filter(({ from }) => from !== outside)
+    this.kernel = new Kernel({ ...original.setup, unhashed: true }, { ...checkpoint, events })
+    this.#budget = budget
+    // The run is open again, also after an exam. No later step of its timeline runs, since it may be the learner's.
+    this.#changeRun((run) => {
+      const timeline = listAt(run.script, "timeline").filter((step) => run.steps.has(textAt(step, "name")))
+      run.script = deepFreeze({ ...run.script, minutes: practiceMinutes, timeline })
+      Object.assign(run, { phase: "playing", endedAt: undefined, isOpening: false })
+      run.openedAt ??= this.kernel.now
+      delete run.submittedAt
+    })
+  }
+
+  /** Runs the commands one after another, whether they fail or not. */
+  *run(commands: readonly ShellCommand[]): Sliced<void> {
+    const laptop = this.kernel.ownHost(this.#laptop)
+    laptop.disk.view.set(adminConfigPath, laptop.spec.disk?.["/home/learner/.kube/config"] ?? "")
+    for (const { node, line, stdin } of commands) {
+      const host = this.kernel.hosts.find(({ spec, removed }) => spec.name === node && !removed)
+      if (node !== undefined && !host) continue
+      const run = `trial-${this.kernel.now}`
+      const to = host ? actorId(host.id, 0) : actorId(this.#laptop, 1)
+      const input = stdin === undefined ? { shell: "trial" } : { stdin }
+      this.#send(to, { type: "terminal/line", run, line, ...input })
+      yield* this.#advance(commandTimeout, () => !this.#running.has(run))
+    }
+  }
+
+  /** Repeats the learner's actions, without their long pauses. */
+  *replay(inputs: readonly Input[]): Sliced<void> {
+    for (const [i, { at, to, body }] of inputs.entries()) {
+      this.#send(to, body)
+      const gap = (inputs[i + 1]?.at ?? at + commandTimeout) - at
+      const next = this.kernel.now + gap
+      yield* this.#advance(gap, () => this.#running.size === 0)
+      if (i + 1 < inputs.length) yield* this.#advance(Math.min(pauseMax, next - this.kernel.now))
+    }
+  }
+
+  *wait(time: Micros): Sliced<void> {
+    yield* this.#advance(time)
+  }
+
+  /** Submits the work for one check alone. */
+  *passes(goal: string): Sliced<boolean> {
+    yield* this.#waitForRollouts()
+    const onlyCheck = (task: JsonObject): JsonObject => ({
+      ...task,
+      checks: listAt(task, "checks").map((check, i) =>
+        `${textAt(task, "name")}-${i + 1}` === goal ? check : { text: "Not tried", expect: "true" },
+      ),
+    })
+    this.#changeRun((run) => {
+      run.script = deepFreeze({ ...run.script, tasks: listAt(run.script, "tasks").map(onlyCheck) })
+      // To adopt a field, an object may have been replaced, which `preserve` must not hold against the learner.
+      delete run.baselines
+      for (const table of [run.goals, run.tests, run.samples]) for (const key of table.keys()) table.delete(key)
+    })
+    this.#send(actorId(this.#laptop, runnerSlot), { type: "play/submit" })
+    const state = () => runnerStateIn(this.kernel)?.runState?.goals.get(goal)
+    yield* this.#advance(gradingTimeout, () => {
+      const current = state()
+      return current !== undefined && isDecided(current)
+    })
+    return state()?.state === "passed"
+  }
+
+  /** A rollout waits for the grace period of each old Pod, which can take longer than a submission does. */
+  *#waitForRollouts(): Sliced<void> {
+    for (let waits = 0, quiet = 0; waits < rolloutWaitsMax && quiet < 2; waits++) {
+      yield* this.#advance(seconds(4))
+      const pods = servedUnder(this.kernel, "/registry/pods/")
+      quiet = pods.some(({ metadata }) => metadata.deletionTimestamp) ? 0 : quiet + 1
+    }
+  }
+
+  get #laptop(): HostId {
+    return this.kernel.hosts.find(({ spec }) => spec.name === "laptop")?.id as HostId
+  }
+
+  #changeRun(change: (run: RunState) => void): void {
+    const runner = this.kernel.ownActor(this.kernel.ownHost(this.#laptop), runnerSlot)
+    const run = (runner?.state as RunnerState | undefined)?.runState
+    if (run) change(run)
+  }
+
+  #send(to: ActorId, body: Body): void {
+    if (body.type === "terminal/line") this.#running.add(body.run)
+    this.kernel.input(plus(this.kernel.now, 1 as Micros), ++this.#inputs, to, body)
+  }
+
+  *#advance(time: number, isDone = (): boolean => false): Sliced<void> {
+    const { kernel } = this
+    const end = kernel.now + time
+    let sinceYield = 0
+    while (kernel.now < end && this.#budget.events > 0 && !isDone()) {
+      const handled = kernel.run(Math.min(end + 1, kernel.now + millis(500)) as Micros, eventsPerSlice)
+      this.#budget.events -= handled
+      for (const output of kernel.takeOutputs() as readonly TerminalOutput[])
+        if (output.type === "terminal/end") this.#running.delete(output.run)
+      sinceYield += handled
+      if (sinceYield < eventsPerSlice) continue
+      sinceYield = 0
+      yield
+    }
+  }
+}
