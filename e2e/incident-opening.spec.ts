@@ -64,7 +64,7 @@ test("the course home and the debrief preload the incident that they open, and a
   const giveUp = pane.getByRole("button", { name: "Give up" })
   await giveUp.click()
   await giveUp.click()
-  await pane.getByRole("radio").first().check()
+  await pane.getByTestId("culprit").selectOption({ index: 1 })
   await pane.getByRole("button", { name: "Submit" }).click()
   const first = page.url()
   await expectOpensPreloaded(page, pane.getByRole("button", { name: "Next incident" }))

@@ -133,7 +133,7 @@ test("a command waits while the cluster is paused, until Ctrl-C or Play @long", 
   await terminal.expectText(/node-3 +Ready/)
 })
 
-test("after a rewind, the terminal hides later output, and a command creates a branch", async ({
+test("after a rewind, the terminal hides later output, and only a command that writes creates a branch", async ({
   page,
   cluster,
   terminal,
@@ -144,12 +144,16 @@ test("after a rewind, the terminal hides later output, and a command creates a b
   await terminal.run("kubectl create namespace second")
   await terminal.expectText("namespace/second created")
   await clickControl(page, "previous-interesting")
-  await expect(page.getByTestId("terminal-edge")).toContainText("You are viewing history")
+  await expect(page.getByTestId("terminal-edge")).toContainText("You are viewing the past")
   await expect.poll(() => terminal.text()).not.toContain("namespace/second created")
   await terminal.expectText("first")
   await terminal.focus()
+  await terminal.submit("kubectl get namespace second")
+  await terminal.expectText(/# As of .*\n.*namespaces "second" not found/)
+  await expect(page.getByTestId("fork-toast")).toBeHidden()
   await terminal.run("kubectl create namespace other")
   await terminal.expectText("namespace/other created")
+  await expect(page.getByTestId("fork-toast")).toBeVisible()
   expect(await terminal.text()).not.toContain("namespace/second created")
 })
 

@@ -563,6 +563,24 @@ const workloads: readonly Case[] = [
     ["No Pod in default matches the selector of web: app=web. The closest match is web-1 with app=wbe."],
   ],
   [
+    "a Service without a Pod: a name is a better clue than a shared key",
+    "services/default/web",
+    {
+      objects: [
+        service,
+        pod({ metadata: { name: "api-1", labels: { app: "api" } } }),
+        pod({ metadata: { labels: { component: "shop" } } }),
+      ],
+    },
+    ["No Pod in default matches the selector of web: app=web. The closest match is web-1 with component=shop."],
+  ],
+  [
+    "a Service without a Pod: no guess between unrelated Pods",
+    "services/default/web",
+    { objects: [service, ...["api", "db"].map((name) => pod({ metadata: { name, labels: { app: name } } }))] },
+    ["No Pod in default matches the selector of web: app=web."],
+  ],
+  [
     "a Service without any Pod",
     "services/default/web",
     { objects: [service] },

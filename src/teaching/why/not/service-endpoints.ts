@@ -1,6 +1,7 @@
 import { fromMap, matches, selectorText, type Labels } from "../../../core/api/selectors.ts"
 import { isObject, type JsonObject } from "../../../core/base/json.ts"
 import { conditionOf, listAt, nameOf, numberAt, textAt } from "../../../core/base/json-path.ts"
+import { isNear } from "../../../core/base/spelling.ts"
 import type { Reason } from "../contract.ts"
 import { unready } from "./controlled-pods.ts"
 import { componentOutage } from "./components.ts"
@@ -72,31 +73,35 @@ function unlisted(
   ]
 }
 
+/** How much a Pod looks like what one term of a selector was meant for. */
+function resemblance(pod: JsonObject, [label, value]: readonly [string, string]): number {
+  const labels = labelsAt(pod, "metadata", "labels")
+  const own = labels[label]
+  if (own === value) return 4
+  if ((own !== undefined && isNear(value, own)) || Object.values(labels).includes(value)) return 3
+  if (`-${nameOf(pod)}-`.includes(`-${value}-`)) return 2
+  return own === undefined ? 0 : 1
+}
+
 /**
- * The message values that name the Pod whose labels best match the selector. Empty if no Pod has any of the selector's
- * keys.
+ * The message values that name the Pod that the selector was most likely meant for. Empty if no Pod resembles it, or if
+ * several only share its keys.
  */
 function nearest(selector: Labels, pods: readonly JsonObject[]): Record<string, string> {
-  let best: { readonly pod: JsonObject; readonly score: number } | undefined
-  for (const pod of pods) {
-    const labels = labelsAt(pod, "metadata", "labels")
-    const score = Object.entries(selector).reduce(
-      (sum, [label, value]) => sum + (labels[label] === value ? 2 : label in labels ? 1 : 0),
-      0,
-    )
-    if (score > (best?.score ?? 0)) best = { pod, score }
-  }
-  if (!best) return {}
-  const labels = labelsAt(best.pod, "metadata", "labels")
-  return {
-    context: "nearest",
-    pod: nameOf(best.pod),
-    labels: Object.entries(labels)
-      .filter(([label]) => label in selector)
-      .map(([label, value]) => `${label}=${value}`)
-      .join(","),
-    nearest: keyOf(best.pod),
-  }
+  const scored = pods.map((pod) => {
+    const labels = Object.entries(labelsAt(pod, "metadata", "labels")).filter(([label]) => !label.endsWith("-hash"))
+    const shared = labels.filter(([label]) => label in selector)
+    return {
+      pod,
+      score: Object.entries(selector).reduce((sum, term) => sum + resemblance(pod, term), 0),
+      labels: (shared.length > 0 ? shared : labels).map((pair) => pair.join("=")).join(","),
+    }
+  })
+  const [best, ...others] = scored.toSorted((a, b) => b.score - a.score)
+  if (!best || best.score === 0 || best.labels === "") return {}
+  const isGuess = best.score <= Object.keys(selector).length
+  if (isGuess && others.some(({ score, labels }) => score === best.score && labels !== best.labels)) return {}
+  return { context: "nearest", pod: nameOf(best.pod), labels: best.labels, nearest: keyOf(best.pod) }
 }
 
 function labelsAt(object: JsonObject, ...path: readonly string[]): Labels {

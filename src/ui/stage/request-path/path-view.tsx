@@ -55,7 +55,7 @@ export function PathView({ path }: { readonly path: RequestPath }): ReactNode {
         <Result request={path} />
         <Sections path={path} index={index} onChoose={go} />
       </div>
-      <div className="flex min-h-0 flex-1 @max-[640px]:flex-col">
+      <div className="flex min-h-0 flex-1 @max-[520px]:flex-col">
         <div className="relative min-w-0 flex-1">
           {showsList ? (
             <HopList path={path} index={index} onChoose={go} />
@@ -63,7 +63,7 @@ export function PathView({ path }: { readonly path: RequestPath }): ReactNode {
             <Drawing path={path} index={index} onChoose={go} />
           )}
         </div>
-        <div className="flex w-[min(25rem,38%)] shrink-0 flex-col border-l border-line bg-surface @max-[640px]:h-[55%] @max-[640px]:border-t @max-[640px]:w-full @max-[640px]:border-l-0">
+        <div className="flex w-[clamp(15rem,38%,25rem)] shrink-0 flex-col border-l border-line bg-surface @max-[520px]:h-[55%] @max-[520px]:border-t @max-[520px]:w-full @max-[520px]:border-l-0">
           <div className="flex shrink-0 items-center px-1 text-small text-muted">
             <IconButton
               icon={ChevronLeft}

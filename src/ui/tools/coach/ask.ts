@@ -48,8 +48,10 @@ async function ask(place: string | undefined, command: CommandReport | undefined
   const [asked, endedBefore] = [action, endedAtMillis]
   const unsavedFiles = unsavedPaths(draft.getState().tabs)
   const edited = activeDraft.getState().store.getState()
-  const { path, text, task } = edited
-  const hasManifest = !task && isManifest(edited) && !isPlaceholder(text) && text.length < manifestMax
+  const { path, text, task, at, applied, isInCluster } = edited
+  // An object's editor sends a patch, in which the coach would not recognize this text.
+  const wasSent = isInCluster || (at !== undefined && applied?.text === text)
+  const hasManifest = !task && !wasSent && isManifest(edited) && !isPlaceholder(text) && text.length < manifestMax
   const editor = hasManifest ? { path, text } : undefined
   const advice = (await askCoach({ command, lesson: lesson?.report(), unsavedFiles, editor }))?.advice
   // Of several mistakes in a row, the first is usually the cause of the others. Advice on a Check still replaces it.

@@ -42,6 +42,8 @@ export interface Draft {
   readonly task: Task | undefined
   /** The result of the last Apply, and the text that it used. Shown until dismissed. */
   readonly applied: Applied | undefined
+  /** Whether the text is that of a live object, or an edit that has been applied to it. */
+  readonly isInCluster: boolean
 }
 
 interface Applied {
@@ -83,6 +85,7 @@ export const createDraft = (text = "", path?: string, at?: Draft["at"]): DraftSt
     applying: false,
     task: undefined,
     applied: undefined,
+    isInCluster: false,
   }))
 
 /** The text of the Editor pane. */
@@ -106,6 +109,8 @@ export function setDraftText(text: string, store = draft): void {
       : { tabs: tabs.map((tab) => (tab.path === path ? { ...tab, text } : tab)) }
   store.setState({ text, refused: undefined, checked: undefined, ...(!task && buffer) })
 }
+
+export const setDraftInCluster = (isInCluster: boolean, store: DraftStore): void => store.setState({ isInCluster })
 
 /** State to merge into the draft to clear the validation and Apply results of the previous text. */
 const noFeedback = { checked: undefined, applied: undefined, marks: [] } as const

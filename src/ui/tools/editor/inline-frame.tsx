@@ -62,7 +62,7 @@ export function InlineFrame({
           <LimitNotice />
           {/* The author's text may be wrong on purpose, or may be a patch. */}
           {isEdited && <Problems id={problemsId} hasSummary={false} />}
-          <Result hasProblemList={isEdited} showsCommand={!isObject} />
+          <Result hasProblemList={isEdited} showsCommand={!isObject} grows={isObject} />
           <div className="flex items-center gap-1.5 border-t border-line py-1 pr-1 pl-3">
             {children}
             <FocusEscapeHint isBrief />

@@ -9,13 +9,15 @@ import { DraftContext, useDraft, dismissApplied } from "./draft.ts"
 interface Props {
   readonly hasProblemList: boolean
   readonly showsCommand?: boolean
+  /** Whether long output takes the room that it needs, instead of scrolling. */
+  readonly grows?: boolean
 }
 
 /**
  * Shows the output of the last Apply. If an Apply is waiting because the simulation is paused, says so and offers a
  * Play button. Output that only repeats the list of problems above it is shown on request.
  */
-export function Result({ hasProblemList, showsCommand = true }: Props): ReactNode {
+export function Result({ hasProblemList, showsCommand = true, grows = false }: Props): ReactNode {
   const t = useText()
   const store = use(DraftContext)
   const applied = useDraft((state) => state.applied)
@@ -62,7 +64,7 @@ export function Result({ hasProblemList, showsCommand = true }: Props): ReactNod
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={t("editor>result>title")}
-        className="max-h-28 overflow-y-auto in-data-scroller:max-h-none px-3 pb-2 text-small leading-[17px] break-words whitespace-pre-wrap"
+        className={`overflow-y-auto px-3 pb-2 text-small leading-[17px] break-words whitespace-pre-wrap ${grows ? "" : "max-h-28"}`}
       >
         {stdout}
         {stderr !== "" && <span className="text-failed">{stderr}</span>}

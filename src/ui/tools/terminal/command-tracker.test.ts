@@ -50,3 +50,17 @@ test("does not report an interrupted command", () => {
   end(130)
   expect(reports).toEqual([])
 })
+
+test("reports the whole of a pasted command, and not the line whose quote was still open", () => {
+  const reporters: (() => CommandReport)[] = []
+  const tracker = new CommandTracker(undefined, {
+    started: () => {},
+    typed: (report) => void reporters.push(report),
+    ended: () => {},
+    activity: () => {},
+  })
+  tracker.edited("echo 'a\n", "echo 'a")
+  expect(reporters[0]?.().line).toBe("echo 'a")
+  tracker.edited("echo 'a\nb'", "echo 'a\n")
+  expect(reporters[0]?.().line).toBe("echo 'a\nb'")
+})

@@ -36,6 +36,8 @@ export class CommandTracker {
   #command: CommandReport | undefined
   /** Lines that were entered before the inner prompt that will read them. */
   #typedAhead: string[] = []
+  /** The text at the prompt. */
+  #text = ""
 
   constructor(host: string | undefined, listener: CommandListener) {
     this.#host = host
@@ -58,11 +60,14 @@ export class CommandTracker {
 
   /** The line at the prompt has changed. Enter on an incomplete command adds a newline to it instead of running it. */
   edited(text: string, before: string): void {
+    this.#text = text
     if (text === "" && before.includes("\n")) return this.#listener.ended(undefined)
     if (text !== `${before}\n`) return
     const typed = before.includes("\n") ? before.slice(before.lastIndexOf("\n") + 1) : undefined
     const place = { host: this.#host, directory: this.#directory }
-    this.#listener.typed(() => ({ line: before, output: "> ", phase: "running", typed, ...place }))
+    // The rest of a pasted command follows at once, and may close the quote.
+    const line = (): string => this.#text.replace(/\n$/, "")
+    this.#listener.typed(() => ({ line: line(), output: "> ", phase: "running", typed, ...place }))
   }
 
   interrupt(): void {

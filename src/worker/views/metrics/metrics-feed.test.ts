@@ -76,6 +76,15 @@ test("split by Pod, only the new Pods have errors", async () => {
   ])
 })
 
+test("a ready Pod that fails its requests says so on its card", async () => {
+  await cluster.look({ parts: ["graph"] })
+  const pods = cluster.diagram.graph?.objects.filter(({ key }) => key.startsWith("pods/default/shop-")) ?? []
+  expect(pods.filter(({ problem }) => problem).map(({ look, problem }) => [look, problem])).toEqual(
+    Array.from({ length: 3 }, () => ["ready", { say: "failsRequests", about: { percent: 100 } }]),
+  )
+  expect(pods.length).toBeGreaterThan(3)
+})
+
 test("a query lists its current series before those that have ended", async () => {
   const { rows, commonLabels, graph } = await show("query", {
     query: 'sum by (namespace, pod) (up{pod=~"shop-web.*"})',

@@ -4,6 +4,7 @@ import { askObjectEdit } from "../../../cluster/engine/connection.ts"
 import type { CommandResult } from "../../../cluster/engine/pending-requests.ts"
 import { useText } from "../../../widgets/text.ts"
 import { applyDraft, applyText, runForEditor } from "../apply-draft.ts"
+import { setDraftInCluster } from "../draft.ts"
 import { excerptPixels } from "../field-lines.ts"
 import { InlineFrame, useOwnDraft } from "../inline-frame.tsx"
 import { useKeptText } from "../kept-text.ts"
@@ -40,6 +41,8 @@ export function ObjectEditor({ id, target, at, changes, onEditing }: Props): Rea
     reportEditing()
   })
   useEffect(() => openEditsAt(live?.text ?? "", at), [live, at])
+  const isInCluster = live?.text !== undefined && (kept === undefined || readVersions(versions).includes(kept))
+  useEffect(() => setDraftInCluster(isInCluster, store), [isInCluster, store])
 
   function reportEditing(): void {
     if (!store.getState().applying) onEditing()
