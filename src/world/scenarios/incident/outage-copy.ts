@@ -2,9 +2,9 @@
 import { minutes, seconds } from "../../../core/base/time.ts"
 import type { ForkExit } from "../../../core/sim/fork.ts"
 import { actorId } from "../../../core/sim/types.ts"
-import type { TerminalState } from "../../../machine/terminal/types.ts"
 import { syncFaults } from "../fault-injection.ts"
 import { lineName, sendInput, type RunContext } from "../run-context.ts"
+import { terminalsOf } from "../terminals.ts"
 import { dueSteps, runStep } from "../timeline.ts"
 import { syncEntrances } from "../users/streams.ts"
 import type { OutageAnswer, OutageQuestion } from "./outage-state.ts"
@@ -15,9 +15,6 @@ import { outageInterval as interval } from "./contract.ts"
 const tolerance = seconds(35)
 /** One outage is counted for at most this long. */
 const horizon = minutes(3)
-
-export const terminalsOf = ({ context }: RunContext): readonly TerminalState[] =>
-  context.inspect("terminal") as readonly TerminalState[]
 
 /** A copy gets no new inputs, but a line such as `sleep 60; kubectl delete ...` would go on. */
 export function interruptLearner(ctx: RunContext): void {

@@ -6,7 +6,7 @@ import { forkTimer, savepointsMax, savepointTimer, type ForkEnded } from "../../
 import type { RunContext } from "../run-context.ts"
 import { touchesCluster } from "../script/actions.ts"
 import { outageInterval as interval, type OwnOutage } from "./contract.ts"
-import { terminalsOf } from "./outage-copy.ts"
+import { isCommandRunning, processCountOf } from "../terminals.ts"
 import type { OutageAnswer, OutageQuestion, OutageWatch, RequestCounts, Savepoint } from "./outage-state.ts"
 import { errorRateIn, errorRateOf, rateMargin, requestsBetween, totalOf } from "./request-counts.ts"
 import { timeOf } from "../run-state.ts"
@@ -60,14 +60,11 @@ function excuseManualLoad(ctx: RunContext): void {
   update(ctx, { load })
 }
 
-const processCountOf = (ctx: RunContext): number =>
-  terminalsOf(ctx).reduce((sum, { processes }) => sum + processes.next, 0)
-
 function save(ctx: RunContext): void {
   const savepoint: Savepoint = {
     at: micros(ctx.context.now + 1),
     processCount: processCountOf(ctx),
-    isBusy: terminalsOf(ctx).some(({ runs }) => runs.size > 0),
+    isBusy: isCommandRunning(ctx),
     explainedRate: errorRateIn(ctx, interval),
   }
   ctx.context.backgroundTimer(savepointTimer, savepoint.at, { type: "outage/saved" })

@@ -4,6 +4,7 @@ import { minutes, plus, seconds, type Micros } from "../../../core/base/time.ts"
 import { forkTimer, type ForkEnded } from "../../../core/sim/fork.ts"
 import { kinds } from "../conditions/objects.ts"
 import type { GoalState } from "../goals.ts"
+import { isCommandRunning, processCountOf } from "../terminals.ts"
 import type { RunContext } from "../run-context.ts"
 import type { Goal } from "../script/goal.ts"
 import { commandCountIn } from "../../../machine/containers/daemon/records.ts"
@@ -14,7 +15,8 @@ const idleRetryMin = seconds(10)
 const idleRetryMax = minutes(5)
 
 /** Asks for a goal's test, unless another has just been requested. {@link receiveResult} follows a microsecond later. */
-function requestTest({ context, runState, reader }: RunContext, { name }: Goal, isDecisive: boolean): void {
+function requestTest(ctx: RunContext, { name }: Goal, isDecisive: boolean): void {
+  const { context, runState, reader } = ctx
   if (context.armed(forkTimer) !== undefined) return
   const before = runState.tests.get(name)
   const record: TestRecord = {
@@ -26,6 +28,8 @@ function requestTest({ context, runState, reader }: RunContext, { name }: Goal, 
     hasChanged: false,
     revision: reader.store?.revision ?? 0,
     dockerCommands: commandCountIn(context.disk),
+    processCount: isCommandRunning(ctx) ? undefined : processCountOf(ctx),
+    unprompted: before && !hasCommandRunSince(ctx, before) ? before.unprompted + 1 : 0,
   }
   runState.tests.set(name, Object.freeze(record))
   const begin: BeginTest = { type: "test/begin", goal: name }
@@ -80,7 +84,8 @@ export function withTest(ctx: RunContext, goal: Goal, state: GoalState): GoalSta
   const failing: GoalState = { ...open, broken: true, why: result.feedback, evidence: result.evidence }
   const deadline = goal.within === undefined ? Infinity : plus(openedAt, goal.within)
   if (record.at >= deadline) return { ...failing, state: "failed", decidedAt: context.now }
-  if (context.now >= Math.min(deadline, retryTime(noteChanges(ctx, goal, record), result))) requestTest(ctx, goal, true)
+  const dueAt = Math.max(retryTime(noteChanges(ctx, goal, record), result), unpromptedRetryTime(ctx, record, result))
+  if (context.now >= Math.min(deadline, dueAt)) requestTest(ctx, goal, true)
   return failing
 }
 
@@ -92,6 +97,18 @@ function retryTime({ at, hasChanged, repeats }: TestRecord, { duration }: TestRe
   if (hasChanged) return at + Math.max(retryMin, duration / 4)
   return at + Math.min(idleRetryMax, Math.max(idleRetryMin, duration) * (1 << Math.min(repeats, 10)))
 }
+
+/**
+ * An autoscaler or a CronJob changes the cluster all the time. So while no command runs, a test that takes longer than
+ * the longest backoff waits four times as long each time, instead of using most of the CPU until the deadline.
+ */
+function unpromptedRetryTime(ctx: RunContext, record: TestRecord, { duration }: TestResult): number {
+  if (duration <= idleRetryMax || record.unprompted === 0 || hasCommandRunSince(ctx, record)) return record.at
+  return record.at + duration * (1 << (2 * Math.min(record.unprompted - 1, 5)))
+}
+
+const hasCommandRunSince = (ctx: RunContext, { processCount }: TestRecord): boolean =>
+  processCount !== processCountOf(ctx)
 
 function noteChanges(ctx: RunContext, { name }: Goal, record: TestRecord): TestRecord {
   const { runState, reader, context } = ctx

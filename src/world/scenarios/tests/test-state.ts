@@ -37,6 +37,10 @@ export interface TestRecord {
   readonly revision: number
   /** How many `docker` commands had run. They change images and containers, which are not in etcd. */
   readonly dockerCommands: number
+  /** How many processes the terminals had started; undefined if a command was still running. */
+  readonly processCount: number | undefined
+  /** How many tests in a row came before it while no command ran. */
+  readonly unprompted: number
 }
 
 /** A Ready node, or a workload whose Pods are all ready. Frozen. */
