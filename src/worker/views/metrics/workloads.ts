@@ -32,8 +32,9 @@ export function viewWorkloads(
   const ranked = workloads.toSorted(
     ({ rate: a = 0, errorRatio: ratioA }, { rate: b = 0, errorRatio: ratioB }) => b * ratioB - a * ratioA || b - a,
   )
-  const alerted = source.incident ? incidentAlerts(source, source.incident).map(({ entry }) => entry) : []
-  const preferred = [...requested, ...alerted]
+  const alerts = source.incident ? incidentAlerts(source, source.incident) : []
+  const pagedBy = alerts.find(({ entry }) => entry === usersEntry)?.name
+  const preferred = [...requested, ...alerts.map(({ entry }) => entry)]
   const alertEntries = new Set(alertingRules(source.prometheus).map(({ name }) => alertEntryPrefix + name))
   const overviews = [
     ...(userQueries(source) ? [usersEntry] : []),
@@ -48,7 +49,7 @@ export function viewWorkloads(
     workloads,
     overviews,
     overview: overviews.includes(chosen)
-      ? { id: chosen, graphs: overviewGraphs(source, axis, chosen), workloads: healthOf(source, known) }
+      ? { id: chosen, graphs: overviewGraphs(source, axis, chosen, pagedBy), workloads: healthOf(source, known) }
       : undefined,
     shown: shown && { id: chosen, graphs: graphsOf(source, axis, shown, byPod) },
   }
@@ -60,17 +61,27 @@ const requestUnits = [
   ["latency", "seconds"],
 ] as const
 
-function overviewGraphs(source: MetricsSource, axis: TimeAxis, id: string): Overview["graphs"] {
+/** `pagedBy` is an incident's alert about users. Its graph comes first, because the others have no threshold. */
+function overviewGraphs(
+  source: MetricsSource,
+  axis: TimeAxis,
+  id: string,
+  pagedBy: string | undefined,
+): Overview["graphs"] {
   const queries = id === usersEntry ? userQueries(source) : undefined
-  if (!queries) {
-    const graph = alertGraph(source, axis, id.slice(alertEntryPrefix.length))
-    return graph ? [{ signal: "alert", graph }] : []
-  }
+  const alert = id === usersEntry ? pagedBy : id.slice(alertEntryPrefix.length)
+  const measure = alert === undefined ? undefined : alertGraph(source, axis, alert)
+  const measured: Overview["graphs"] = measure ? [{ signal: "alert", graph: measure }] : []
+  if (!queries) return measured
   const graphOf = grapher(source, axis, id)
   const graphs = requestUnits.map(([signal, unit]) => ({ signal, graph: graphOf(queries[signal], unit) }))
-  if (graphs.every(({ graph }) => graph.series.length <= 1)) return graphs
+  if (graphs.every(({ graph }) => graph.series.length <= 1)) return [...measured, ...graphs]
   const withLegend = sharedLegend()
-  return graphs.map(({ signal, graph }) => ({ signal, graph: withLegend(graph) }))
+  const inLegend = (all: Overview["graphs"]): Overview["graphs"] =>
+    all.map(({ signal, graph }) => ({ signal, graph: withLegend(graph) }))
+  // The paths take the first colours, so that they keep them when an alert fires.
+  const byPath = inLegend(graphs)
+  return [...inLegend(measured), ...byPath]
 }
 
 function graphsOf(

@@ -3,6 +3,7 @@
 import { listAt, textAt } from "../../../core/base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { diagnosisNotes } from "./causes/causes.on-demand.ts"
+import { withAlertMeasure } from "./mitigation-errata.ts"
 
 /** One variant of this task asks for the opposite of its title. */
 const retitled = {
@@ -40,7 +41,8 @@ export function withErrata(script: Json): Json {
   if (!isObject(script)) return script
   if ("tasks" in script) return { ...script, tasks: listAt(script, "tasks").map(withRightTitle) }
   if (!isIncident(script)) return script
-  return withDiagnosisNotes({ ...script, goals: listAt(script, "goals").map(amended) })
+  const goals = listAt(script, "goals").map((goal) => withAlertMeasure(script, amended(goal)))
+  return withDiagnosisNotes({ ...script, goals })
 }
 
 function withDiagnosisNotes(script: JsonObject): JsonObject {
