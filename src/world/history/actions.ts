@@ -9,7 +9,7 @@ import { toSeconds } from "./intervals.ts"
 /** The steps of a run that acted on the cluster. The view has only those that its reader may see. */
 export function actionsOfRun(
   kernel: Kernel,
-  run: Pick<ScenarioRunView, "steps" | "begunAt" | "diagnosis" | "diagnosed"> | undefined,
+  run: Pick<ScenarioRunView, "steps" | "begunAt" | "openedAt" | "diagnosis" | "diagnosed"> | undefined,
 ): readonly HistoryAction[] {
   if (!run) return []
   const repeats =
@@ -17,16 +17,16 @@ export function actionsOfRun(
       ?.entries.values()
       .filter(({ type, at }) => type === "step" && at >= run.begunAt) ?? []
   const change = revealedChange(run)
-  const actions = run.steps.flatMap((step): readonly HistoryAction[] => {
+  // The sentence about the change at fault replaces the steps that led up to the alert, most of which were harmless.
+  const steps = run.steps.filter(({ at }) => !change || at > (run.openedAt ?? 0))
+  const actions = steps.flatMap((step): readonly HistoryAction[] => {
     const { name, title, act: kind, recoveredAt = step.at } = step
     const times = new Set([...repeats.filter(({ key }) => key === name).map(({ at }) => at), step.at])
-    if (change) times.delete(change.at)
     const own = [...times].flatMap((at) => actionOfStep(step, toSeconds(at)) ?? [])
     return recoveredAt > step.at
       ? [...own, { at: toSeconds(recoveredAt), type: "recovery", kind, ...(title !== undefined && { title }) }]
       : own
   })
-  // The sentence about the change stands for the steps that made it.
   return change ? [...actions, { at: toSeconds(change.at), type: "step", text: change.text }] : actions
 }
 

@@ -16,8 +16,11 @@ export interface TimedMessage {
  */
 export function linesOfScenarioRun(run: ScenarioRunView): readonly TimedMessage[] {
   const change = revealedChange(run)
+  // Beside the change at fault, the steps that led up to the alert get no caption.
+  const quieted = ({ at, line }: TimedMessage): TimedMessage =>
+    change && at <= (run.openedAt ?? 0) ? { at, line: { ...line, interesting: false } } : { at, line }
   return [
-    ...run.steps.flatMap(linesOfStep),
+    ...run.steps.flatMap(linesOfStep).map(quieted),
     ...[...run.said, ...(change ? [change] : [])].map(({ at, text }) => ({
       at,
       line: scenarioLine("play/said", { text }),

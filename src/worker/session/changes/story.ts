@@ -25,6 +25,12 @@ const keyOfChange = (change: Change): string =>
     ? change.key
     : culpritKey(change.type === "file" ? { type: "machine", name: change.machine } : change)
 
+/** The taints that a Node gets when its machine fails are an effect, and not the change at fault. */
+const isReaction = (change: Change): boolean =>
+  change.type === "object" &&
+  change.writer?.manager === "kube-controller-manager" &&
+  change.excerpts.map(({ heading }) => heading).join() === "spec.taints"
+
 export function storyOf(
   before: Kernel,
   opening: Kernel,
@@ -34,7 +40,7 @@ export function storyOf(
   // A commit at fault can be older than the incident.
   const changes = [
     ...newCommits(undefined, opening),
-    ...changesBetween(before, opening).filter(({ type }) => type !== "commit"),
+    ...changesBetween(before, opening).filter((change) => change.type !== "commit" && !isReaction(change)),
   ]
   const window = { from: toSeconds(before.now), until: toSeconds(opening.now) }
   const decoys = decoysIn(before).filter((key) => !keys.includes(key))

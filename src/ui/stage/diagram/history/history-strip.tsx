@@ -8,6 +8,7 @@ import { highlightsOf } from "../../../widgets/history/rows.ts"
 import { IconButton } from "../../../widgets/icon-button.tsx"
 import { useText } from "../../../widgets/text.ts"
 import { chooseDisplay } from "../direction.ts"
+import { useHighlight } from "../highlight.ts"
 import { useHistoryActions } from "./use-history-actions.ts"
 import { useSize } from "../../../widgets/use-size.ts"
 import { setHoveredLane } from "../../../view-state/diagram-focus.ts"
@@ -24,12 +25,14 @@ export function HistoryStrip({ isInteractive }: { readonly isInteractive: boolea
   const t = useText()
   const facts = useWorld(({ diagram }) => diagram.history)
   const { playhead, timeText, onTime, onMark } = useHistoryActions()
+  const dimmed = useHighlight((highlight) => highlight.dimmed)
   const [height, ref] = useSize("clientHeight")
   const rowsMax = Math.floor((height - marginsHeight) / rowHeight)
   useEffect(() => () => setHoveredLane(undefined), [])
   if (facts?.type !== "kept") return null
   const { history, axis } = facts
-  const shown = highlightsOf(history, rowsMax)
+  const lanes = history.lanes.filter(({ key, group }) => !dimmed?.includes(key) && !dimmed?.includes(group))
+  const shown = highlightsOf({ ...history, lanes }, rowsMax)
   const [mark] = shown.lanes.flatMap(({ marks }) => marks)
   return (
     <section
