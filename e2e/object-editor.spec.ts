@@ -77,4 +77,10 @@ test("kubectl edit opens beside the task with ordinary keys, and offers an edit 
   await page.getByTestId("restore-edit").click()
   await page.getByTestId("task-save").click()
   await expect(inline).toContainText("nginx:1.28")
+
+  await edit()
+  await paste(editor, (await copyAll(editor)).replace("image: nginx:1.28", "image: nginx:unsaved"))
+  await clickControl(page, "restart-step")
+  await expect(page.getByTestId("task-save")).toBeHidden()
+  expect(await copyAll(editor)).toContain("nginx:unsaved")
 })

@@ -382,6 +382,7 @@ test.each([
     "kubectl config set-context --current --user=kubernetes-admin",
   ],
   ["mkdir app", "docker build -t a app", "edit app/Dockerfile"],
+  ["true", "docker run -d busybox:1.36 -p 8080:80", "docker ps --all"],
   ["mkdir app; echo FROM nginx > app/Dockerfile", "docker build -t a .", "docker build -t a app"],
   ["echo FROM nginx > DockerFile", "docker build -t a .", "mv ./DockerFile ./Dockerfile"],
   [

@@ -34,6 +34,11 @@ const usages: readonly (readonly [error: RegExp, say: string, correct?: (line: s
     /the Dockerfile cannot be empty/,
     "The Dockerfile that this build read has no instructions. Check that you saved your text, and in which folder.",
   ],
+  [
+    /exec: "-[\w=-]+": executable file not found/,
+    "Docker's options go before the image's name. What follows the name is the container's command. Remove this container, and run it again.",
+    () => "docker ps --all",
+  ],
   [/port is already allocated/, "Another container already publishes that port.", () => "docker ps"],
   [
     /'docker (buildx )?build' requires 1 argument/,

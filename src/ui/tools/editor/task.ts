@@ -1,7 +1,7 @@
 import type { EditorChoice } from "../../../worker/protocol/protocol.ts"
 import { closePane, settings, showTab } from "../../view-state/settings.ts"
 import { openTerminal } from "../../cluster/engine/terminal-tabs.ts"
-import { draft, type Draft, type Task, hideTask, setFileTabs, showTask, updateTask } from "./draft.ts"
+import { draft, type Draft, type Task, hideTask, setFileTabs, showBuffer, showTask, updateTask } from "./draft.ts"
 import { focusEditor } from "./reveal.ts"
 import { baseName } from "../../../core/base/base-name.ts"
 import { isCopy, scratchPath, withCopy } from "./files/copies.ts"
@@ -37,7 +37,10 @@ export function editText(
   }
   const interrupt = (): void => {
     if (draft.getState().task?.done !== done) return
+    const { tabs } = draft.getState()
     setFileTabs(tabsWithTask(draft.getState()))
+    const copy = draft.getState().tabs[tabs.length]
+    if (copy) showBuffer(copy.path)
     if (!editor.file) rememberEdit(text, draft.getState().text, openedOn)
     done(null)
   }
@@ -60,7 +63,7 @@ export function tabsWithTask({ tabs, task, text }: Draft): Draft["tabs"] {
   return isUnsaved ? withCopy(tabs, resolvePath(baseName(task.name)) ?? scratchPath, fileText(task, text)) : tabs
 }
 
-/** After a reload, the copy of an interrupted edit is the active tab. This opens the editor on it. */
+/** The copy of an interrupted edit becomes the active tab. This opens the editor on it. */
 export function showUnsavedEdit(): void {
   const { tabs, path } = draft.getState()
   if (tabs.some((tab) => tab.path === path && isCopy(tab))) showTab("editor")

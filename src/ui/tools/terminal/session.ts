@@ -517,12 +517,16 @@ export class Session {
         return void this.#download(run, line, output.url)
       case "terminal/document":
         return
-      case "terminal/end":
+      case "terminal/end": {
+        const wasEditing = this.#mode.type === "editing"
         if (output.exit === interruptedExit && !this.#stopping) this.#abandonedRun = run
         if (output.lost) this.#append(`${this.#env.messages.lost()}\n`)
         if (output.unread !== undefined && !this.#stopping) this.#queueUnread(output.unread)
         this.#finish(output.lost ? homeOf(this.host) : output.directory)
+        // A rewind, or the loss of its machine, has ended the command under its editor.
+        if (wasEditing) this.#env.showUnsavedEdit?.()
         return /^\s*(exit|logout)(\s+\d+)?\s*$/.test(line) ? this.#onShellExit() : undefined
+      }
       default:
         return unreachable(output)
     }
