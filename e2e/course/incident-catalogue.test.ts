@@ -96,6 +96,12 @@ describe("a seed", () => {
     expect(new Set(positions).size).toBeGreaterThanOrEqual(3)
   })
 
+  test("gives a valid scenario for the pair of causes whose fix has the longest condition", () => {
+    const generated = generateIncident(catalogue, planIncident(catalogue, { edition: 2, level: 3, seed: 18_258 }))
+    const read = readScenarioFile(generated.files[scenarioFileName] ?? "", (name) => generated.files[name])
+    expect(read).not.toHaveProperty("problems")
+  })
+
   test("gives causes that suit the level, and distractors from level 2", () => {
     for (const { code, causes } of plans)
       if (causes.length === 2) expect(code.level).toBe(3)

@@ -56,9 +56,9 @@ function expectSoundDiagnosis(plan: IncidentPlan): void {
       expect.arrayContaining(culpritsOf(history).map(({ message }) => subjectOf(message))),
     )
 
-  const distractions = incident.distractors.map(({ prepare }) => prepare).join("\n")
-  const created = [...distractions.matchAll(/(?:metadata: \{name:|create \w+|run) ([\w-]+)/g)].map((match) => match[1])
-  for (const each of culprits) if (each.type === "object") expect(created, label).not.toContain(each.key.split("/")[2])
+  for (const [, namespace, name] of culprits.flatMap((each) => (each.type === "object" ? [each.key.split("/")] : [])))
+    for (const { prepare } of incident.distractors.filter((each) => each.prepare.includes(`-n ${namespace} `)))
+      expect(prepare, label).not.toMatch(new RegExp(`(metadata: \\{name:|create \\w+|run) ${name}[ ,}]`))
 }
 
 describe("the culprits @slow", () => {

@@ -38,7 +38,7 @@ const levels = [
   ["*", "/", "%"],
 ] as const
 
-const charactersMax = 2_000
+const charactersMax = 3_000
 export const nodesMax = 500
 const depthMax = 40
 
