@@ -27,9 +27,9 @@ test.each([
 // No message of these tasks foresees the mistake. The last column is a marker, an expected value or a valid choice.
 test.each(
   sample([
-    ["copied-toleration", "daemonset", /`spec.template.spec.tolerations` of DaemonSet/, /labels|volumes|\.name/],
+    ["copied-toleration", "daemonset", /`tolerations` of the Pod spec in DaemonSet/, /labels|volumes|\.name/],
     ["older-snapshot", "etcd-restore", /`etcdutl snapshot restore` with `.*etcd-c.db`/, /example\.com|etcd-a/],
-    ["two-rules", "gateway-split", /What you have in `spec.rules\[1\].backendRefs`/, /another value/],
+    ["two-rules", "gateway-split", /You set `spec.rules\[1\].backendRefs`/, /another value/],
     ["image-not-rebuilt", "image-user", /`docker build`, but it has to run again/, /lacks/],
     ["taint-removed-by-hand", "node-evictions", /`evictionHard\[nodefs.available\]` of .* is `100Gi`/, /4Gi/],
   ] as const),
@@ -51,5 +51,5 @@ function feedbackOn(answer: string, code: string, workTime: Micros): string {
   cluster.sendToRunner({ type: "play/submit" })
   cluster.runUntil(() => cluster.hasEnded, minutes(2), seconds(2))
   const failed = cluster.scenarioRun?.goals.filter(({ state }) => state === "failed") ?? []
-  return failed.map(({ name }) => goalFeedbackText(cluster, name)).join("\n")
+  return failed.flatMap(({ name, remarks = [] }) => [goalFeedbackText(cluster, name), ...remarks]).join("\n")
 }

@@ -49,7 +49,7 @@ export function goalFeedback(cluster: HeadlessCluster, goal: string): GoalFeedba
   const message = runnerStateIn(kernel)?.runState?.goals.get(goal)?.why ?? ""
   const values = joined(answer, causesText(expected))
   return {
-    why: joined(message, text, causesText([...causes, ...differences])),
+    why: joined(message, text, causesText([...differences, ...causes])),
     ...(values !== "" && { expected: values }),
   }
 }

@@ -1,5 +1,6 @@
 /** Where a learner's work differs from the model solution. `place` is a field of an object or a file, or all of it. */
 export const solutionLines = {
+  "solution/together": "The check depends on several differences together, and some of them may be fine by themselves.",
   "solution/value": "{{place}} is {{value}}, and the model solution has another value.",
   "solution/extra": "{{place}} is {{value}}, and the model solution does not set it.",
   "solution/unset": "{{place}} is not set, and the model solution sets it.",
@@ -12,7 +13,7 @@ export const solutionLines = {
   "solution/extra-line": "{{place}} has the line {{value}}, which the model solution does not have.",
   "solution/no-line": "{{place}} lacks a line that the model solution has.",
   "solution/no-line_named": "{{place}} lacks a line for {{topic}}, which the model solution has.",
-  "solution/misplaced": "What you have in {{other}}, the model solution has in {{place}}.",
+  "solution/misplaced": "You set {{other}}. The model solution has that value in {{place}}.",
   "solution/substitute": "{{place}} has {{value}}, which does not meet the check as it is.",
   "solution/substitute_object": "Your {{place}} does not meet the check.",
   "solution/deleted": "{{place}} is gone, and the model solution keeps it.",
@@ -20,11 +21,6 @@ export const solutionLines = {
   "solution/no-object": "The model solution creates one more object, of the kind {{kind}}.",
   "solution/extra-object": "You created {{place}}, which the model solution does not have.",
   "solution/not-deleted": "{{place}} still exists, and the model solution removes it.",
-  "solution/extra-lines_one": "{{place}} has a line that the model solution does not write: {{value}}.",
-  "solution/extra-lines_other":
-    "{{place}} has {{count}} lines that the model solution does not write, such as {{value}}.",
-  "solution/missing-lines_one": "{{place}} lacks a line that the model solution writes.",
-  "solution/missing-lines_other": "{{place}} lacks {{count}} lines that the model solution writes.",
   "solution/argument": "You ran {{command}} with {{value}}, and the model solution has another argument there.",
   "solution/flag": "You ran {{command}} with {{value}} after {{flag}}, and the model solution has another value there.",
   "solution/extra-argument": "You ran {{command}} with {{value}}, and the model solution runs it without.",
@@ -33,15 +29,19 @@ export const solutionLines = {
   "solution/step-same": "You ran {{command}}, but it has to run again.",
   "solution/step-similar": "You ran {{command}} with other arguments than the model solution, or at another point.",
   "solution/step-never": "The model solution also runs {{command}}, which is not among your commands.",
-  "solution/not-in-effect":
-    "The content of {{places}} is good enough, but is not in effect. A copy of your cluster passes this check once what reads it is restarted.",
+  "solution/extra-lines": "{{place}} has more than the check accepts, such as the line {{value}}.",
+  "solution/missing-lines": "{{place}} lacks one or more lines that the model solution writes.",
+  "solution/after-reboot":
+    "A copy of your cluster passes this check after a reboot of {{machines}}, with no other change.",
+  "solution/after-restart":
+    "A copy of your cluster passes this check once {{places}} is applied again and its Pods are replaced, with no other change.",
   "solution/passes-now": "A copy of your cluster passes this check a little later, without any change.",
   "solution/tried_one": "With that changed, a copy of your cluster passes this check.",
   "solution/tried_other": "With these changed, a copy of your cluster passes this check.",
   "solution/tried-steps_one": "After the model solution's command, a copy of your cluster passes this check.",
   "solution/tried-steps_other": "After the model solution's commands, a copy of your cluster passes this check.",
   "solution/other-way":
-    "The model solution does this with another field or object, and with that a copy of your cluster passes this check.",
+    "The model solution does this in another way, and with that a copy of your cluster passes this check.",
   "solution/expected": "For {{place}}, the model solution has {{value}}.",
   "solution/expected-argument": "The model solution runs {{command}} with {{value}}.",
   "solution/expected-steps": "The model solution runs {{commands}}.",

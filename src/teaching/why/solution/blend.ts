@@ -32,7 +32,7 @@ const isDivisible = (value: Json | undefined): boolean =>
   isObject(value) ? Object.keys(value).length > 0 : isList(value) && value.length > 0 && !isShortList(value)
 
 const isList = (value: Json | undefined): value is readonly Json[] => Array.isArray(value)
-const isText = (value: Json | undefined): value is string => typeof value === "string" && /\n./.test(value)
+const isText = (value: Json | undefined): value is string => typeof value === "string" && value.includes("\n")
 
 /** A command or a list of verbs is read as one value. */
 const isShortList = (list: readonly Json[]): boolean =>
@@ -100,6 +100,8 @@ export function partnersOf(own: readonly Json[], model: readonly Json[]): readon
     if (equalJson(a, b)) return 3
     const score = overlap(ownFacts[i] ?? [], modelFacts[j] ?? [])
     if (isObject(a) && isObject(b)) return labelOf(a) !== "" && labelOf(a) === labelOf(b) ? score + 1 : score
+    // A text of one line has an empty one after it.
+    if (i === 0 && j === 0 && own.length === 2 && model.length === 2 && own[1] === "") return 0.5
     return ownFacts[i]?.[0] === modelFacts[j]?.[0] || score >= 0.5 ? score : 0
   }
   const pairs = own

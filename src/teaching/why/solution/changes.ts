@@ -114,6 +114,8 @@ const equivalents: readonly (readonly string[])[] = [
   ["startupProbe", "livenessProbe"],
   ["httpGet", "tcpSocket", "exec"],
   ["namespaceSelector", "ipBlock"],
+  ["patches", "images"],
+  ["patches", "replicas"],
   ["configMap", "secret", "projected"],
 ]
 
@@ -135,7 +137,7 @@ export function substituteFor(missing: Change): Change | undefined {
 function newNameOf({ path, unit, own, model }: Change): string | undefined {
   if (typeof model !== "string") return undefined
   if (unit !== "line")
-    return /(^metadata|(volumes|[cC]ontainers|ports)\[.*\])\.name$|[lL]abels\b/.test(path) ? model : undefined
+    return /(^metadata|(volumes|[cC]ontainers|ports)\[[^\]]*\])\.name$|[lL]abels\b/.test(path) ? model : undefined
   const [before, after] = [text(own).split(/\s+/), model.split(/\s+/)]
   const [word, more] = after.filter((each, i) => each !== before[i])
   return before.length === after.length && after.length > 1 && more === undefined ? word : undefined
@@ -155,5 +157,9 @@ export function withoutRenamings(candidates: readonly Candidate[]): readonly Can
               .includes(name),
           ),
       )
-  return candidates.filter((candidate) => !isRenaming(candidate))
+  // A Role has a namespace, and a ClusterRole has none.
+  const followsKind = ([change]: Candidate): boolean =>
+    change?.path === "metadata.namespace" &&
+    candidates.flat().some(({ subject, path }) => subject === change.subject && path === "kind")
+  return candidates.filter((candidate) => !isRenaming(candidate) && !followsKind(candidate))
 }

@@ -1,7 +1,8 @@
 // Puts the differences that a check depends on into words. The model solution's values are kept apart.
 import { fromBase64 } from "../../../core/base/base64.ts"
 import { equalJson, isObject, type Json } from "../../../core/base/json.ts"
-import { textAt } from "../../../core/base/json-path.ts"
+import { text, textAt } from "../../../core/base/json-path.ts"
+import { isNear } from "../../../core/base/spelling.ts"
 import { titleOf } from "../../../world/scenarios/findings/places.ts"
 import { code, flowYaml, listed, valueText } from "../../../world/scenarios/findings/wording.ts"
 import type { Reason } from "../contract.ts"
@@ -35,12 +36,17 @@ const keyOf = (subject: Subject): string => (subject.type === "file" ? `hosts/${
 function placeOf({ subject, path }: Pick<Change, "subject" | "path">): string {
   const [, container, inner] = /[cC]ontainers\[(.+?)\]\.(.+)/.exec(path) ?? []
   if (container && inner) return `${code(inner)} of container ${code(container)} in ${ownerOf(subject)}`
+  const [, field] = /\btemplate\.spec\.(.+)/.exec(path) ?? []
+  if (field) return `${code(field)} of the Pod spec in ${ownerOf(subject)}`
   return path === "" ? ownerOf(subject) : `${code(path)} of ${ownerOf(subject)}`
 }
 
+const keyOrToken = /\beyJ[\w.-]+|[\w+]{60}[\w+/=]*/g
+
 function shown({ subject, path }: Change, value: Json | undefined): string {
   const isEncoded = textAt(subject.own ?? subject.model, "kind") === "Secret" && /^data\W/.test(path)
-  return valueText(isEncoded && typeof value === "string" ? fromBase64(value) : (value ?? null))
+  if (typeof value !== "string") return valueText(value ?? null)
+  return valueText((isEncoded ? fromBase64(value) : value).replaceAll(keyOrToken, "…"))
 }
 
 const isWhole = ({ path, unit }: Change): boolean => path === "" && unit === "field"
@@ -60,18 +66,29 @@ export function describeChanges(changes: readonly Change[], subjects: readonly S
       if (!move) return isSource ? [] : [differenceOf(change)]
       return [say("misplaced", { place: placeOf(change), other: move.place }, keyOf(change.subject))]
     })
-    return { differences: [...differences, say("tried", { count: differences.length })], expected }
+    const count = differences.length
+    return { differences: [...cautionFor(differences), ...differences, say("tried", { count })], expected }
   }
   // The learner's field may be as good as the model's, with a mistake somewhere in it.
   const replaced = missing.length > 0 ? changes.filter((change) => isExtra(change) && !isUntouched(change)) : []
   const substitutes = replaced.length > 0 ? replaced : missing.flatMap((change) => substituteFor(change) ?? [])
   if (substitutes.length > 0) {
     const others = changes.filter((change) => !isMissing(change) && !substitutes.includes(change))
-    return { differences: [...others.map(differenceOf), ...substitutes.map(substituteOf), say("other-way")], expected }
+    const differences = [...others.map(differenceOf), ...substitutes.map(substituteOf)]
+    return { differences: [...cautionFor(differences), ...differences, say("other-way")], expected }
   }
+  // The model's one rule can do the work of the learner's two, of which only the one that goes is wrong.
+  const [entry, more] = changes.filter((change) => isExtra(change) && change.unit === "item" && !isUntouched(change))
+  const isSibling = ({ subject, path }: Change): boolean => subject === entry?.subject && path.startsWith(entry.path)
+  if (entry && !more && changes.length > 1 && changes.every(isSibling))
+    return { differences: [substituteOf(entry), say("other-way")], expected }
   const isNews = changes.some((change) => !isNamedIn(finding, change))
-  return { differences: isNews ? [...changes.map(differenceOf), tried] : [], expected }
+  if (!isNews) return { differences: [], expected }
+  return { differences: [...cautionFor(changes), ...changes.map(differenceOf), tried], expected }
 }
+
+/** One of several differences can be a valid choice, which is needed only to make room for the model's other parts. */
+const cautionFor = (changes: readonly unknown[]): readonly Reason[] => (changes.length > 1 ? [say("together")] : [])
 
 function substituteOf(change: Change): Reason {
   const about = { place: placeOf(change), value: shown(change, change.own), context: isWhole(change) ? "object" : "" }
@@ -107,8 +124,8 @@ function differenceOf(change: Change): Reason {
 
 function expectedOf(change: Change): Reason {
   const value = isWhole(change) && isObject(change.model) ? withoutHeader(change.model) : change.model
-  const text = isObject(value) || Array.isArray(value) ? code(flowYaml(value), valueMax) : shown(change, value)
-  return say("expected", { place: placeOf(change), value: text })
+  const quoted = isObject(value) || Array.isArray(value) ? code(flowYaml(value), valueMax) : shown(change, value)
+  return say("expected", { place: placeOf(change), value: quoted })
 }
 
 const valueMax = 400
@@ -116,19 +133,13 @@ const valueMax = 400
 const withoutHeader = ({ apiVersion: _version, kind: _kind, metadata: _metadata, ...rest }: Record<string, Json>) =>
   rest
 
-/** Without the way to a container that the other path is in too. */
-function shortPath(path: string, other: string): string {
-  const [container = ""] = /^.*[cC]ontainers\[.+?\]\./.exec(other) ?? []
-  return path.startsWith(container) ? path.slice(container.length) : path
-}
-
 /** Looks for the value that the model has, in a field of the learner's that the model lacks. */
 function misplacedIn(subjects: readonly Subject[], missing: Change): { from: Change; place: string } | undefined {
   const { model, field } = missing
   // Such a value can be anywhere by chance.
   const isCommon = typeof model === "boolean" || model === 0 || model === 1
   const search = (path: string, key: string, value: Json | undefined, isInner = false): string | undefined => {
-    if (equalJson(value, model) && (key === field || !(isCommon || isInner))) return path
+    if (equalJson(value, model) && (key === field || isNear(key, field) || !(isCommon || isInner))) return path
     const inner = Array.isArray(value)
       ? (value as readonly Json[]).map((item) => search(path, key, item, true))
       : Object.entries(isObject(value) ? value : {}).map(([name, each]) => search(`${path}.${name}`, name, each, true))
@@ -141,10 +152,7 @@ function misplacedIn(subjects: readonly Subject[], missing: Change): { from: Cha
       const start = leaf.unit === "item" ? leaf.path + (/\[\d+\]$/.exec(leaf.id)?.[0] ?? "") : leaf.path
       const path = search(start, leaf.field, leaf.own)
       if (path === undefined) continue
-      return {
-        from: extra,
-        place: leaf.subject === missing.subject ? code(shortPath(path, missing.path)) : placeOf({ ...leaf, path }),
-      }
+      return { from: extra, place: placeOf({ ...leaf, path }) }
     }
   }
   return undefined
@@ -157,7 +165,7 @@ export function describeArguments(changes: readonly ArgumentChange[]): Compariso
     return say(model === "" ? "extra-argument" : flag === "" ? "argument" : "flag", about)
   })
   return {
-    differences: [...differences, say("tried", { count: changes.length })],
+    differences: [...cautionFor(changes), ...differences, say("tried", { count: changes.length })],
     expected: changes
       .filter(({ model }) => model !== "")
       .map(({ head, model }) => say("expected-argument", { command: code(head), value: code(model) })),
@@ -175,28 +183,24 @@ export const describeSteps = (steps: readonly Step[]): Comparison => ({
   expected: [say("expected-steps", { commands: listed(steps.map((step) => code(lineOf(step), valueMax))) })],
 })
 
-/** For subjects that are right as they are, and have only not been read again. */
-export const describeRestart = (subjects: readonly Subject[]): Comparison => ({
-  differences: [say("not-in-effect", { places: listed(subjects.map(ownerOf)) })],
-  expected: [],
-})
+/** For a check that passes once these subjects are written as they are, with the restarts that follow. */
+export function describeRestart(subjects: readonly Subject[]): Comparison {
+  const machines = subjects.flatMap((each) => (each.type === "file" && each.machine !== "laptop" ? each.machine : []))
+  const difference =
+    machines.length > 0
+      ? say("after-reboot", { machines: listed(machines.map((machine) => code(machine))) })
+      : say("after-restart", { places: listed(subjects.map(ownerOf)) })
+  return { differences: [difference], expected: [] }
+}
 
 export const describeDelay = (): Comparison => ({ differences: [say("passes-now")], expected: [] })
 
-/** For a file that holds the answer to a question. The finding already quotes a short one. */
-export function describeAnswer(file: FileSubject): Comparison {
-  const [own = [], model = []] = [file.own, file.model].map((text) =>
-    typeof text === "string" ? text.split("\n").filter((line) => line.trim() !== "") : [],
-  )
-  if (own.length === 0 || own.length + model.length <= 2) return noComparison
-  const extra = own.filter((line) => !model.includes(line))
-  const missing = model.filter((line) => !own.includes(line))
-  const about = { place: ownerOf(file) }
+/** For a file that holds the answer to a question: a line that must go, and whether lines must be added. */
+export function describeAnswer(file: FileSubject, extra: Change | undefined, lacksLines: boolean): Comparison {
+  const place = ownerOf(file)
   const differences = [
-    ...(extra.length > 0 ? [say("extra-lines", { ...about, count: extra.length, value: code(extra[0] ?? "") })] : []),
-    ...(missing.length > 0 ? [say("missing-lines", { ...about, count: missing.length })] : []),
-    ...(own.length === model.length && extra.length + missing.length === 0 ? [say("order", about)] : []),
+    ...(extra ? [say("extra-lines", { place, value: shown(extra, extra.own) })] : []),
+    ...(lacksLines ? [say("missing-lines", { place })] : []),
   ]
-  if (differences.length === 0) return noComparison
-  return { differences, expected: [say("expected", { ...about, value: code(model.join("\n"), valueMax) })] }
+  return { differences, expected: [say("expected", { place, value: code(text(file.model), valueMax) })] }
 }

@@ -81,8 +81,7 @@ function withNewObjectsPaired(subjects: readonly ObjectSubject[]): readonly Obje
 const linesMax = 400
 
 /** Keys, certificates and tokens are new each time that they are made, so a difference in them says nothing. */
-const isComparable = (text = ""): boolean =>
-  !/-----BEGIN |-data: |^eyJ/.test(text) && text.split("\n").length <= linesMax
+const isComparable = (text = ""): boolean => !/-----BEGIN |^eyJ/.test(text) && text.split("\n").length <= linesMax
 
 export function fileSubjects(clusters: Clusters, isOfTask: (name: string) => boolean): readonly FileSubject[] {
   const keyOf = ({ machine, path }: Pick<FileSubject, "machine" | "path">): string => `${machine}:${path}`

@@ -57,15 +57,11 @@ export function FeedbackText({
       {finding !== "" && !isFolded && evidence}
       {causes + differences !== "" && (
         <span>
-          <strong className="font-semibold">{t("why>goal>causes")}</strong> {causes}{" "}
-          {causes === "" && <TextWithCode text={differences} />}
+          <strong className="font-semibold">{t("why>goal>causes")}</strong>{" "}
+          {differences === "" ? causes : <TextWithCode text={differences} />}
         </span>
       )}
-      {causes !== "" && differences !== "" && (
-        <span>
-          <TextWithCode text={differences} />
-        </span>
-      )}
+      {causes !== "" && differences !== "" && <span>{causes}</span>}
       {isFolded && <Folded title={t("why>goal>finding")}>{evidence}</Folded>}
       {report?.trial && <TrialHistory trial={report.trial} />}
     </div>

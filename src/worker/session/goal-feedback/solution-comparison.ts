@@ -1,11 +1,14 @@
 // Finds the difference from the model solution that a failed check depends on. A difference counts only if a copy of
 // the learner's cluster fails the check with it and passes without it, so a valid alternative is not reported.
+import { DownloadError } from "../../../core/base/download-error.ts"
+import { text } from "../../../core/base/json-path.ts"
 import { seconds } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import { commandsToAdopt } from "../../../teaching/why/solution/adopt.ts"
 import {
   candidatesAmong,
+  changesIn,
   partsOf,
   withChanges,
   withoutRenamings,
@@ -37,7 +40,12 @@ import {
   type Passes,
   type Sliced,
 } from "../../../teaching/why/solution/smallest.ts"
-import { fileSubjects, objectSubjects, type Subject } from "../../../teaching/why/solution/subjects.ts"
+import {
+  fileSubjects,
+  objectSubjects,
+  type FileSubject,
+  type Subject,
+} from "../../../teaching/why/solution/subjects.ts"
 import { storedObjects } from "../../../world/changes/objects.ts"
 import type { ShellCommand } from "../../../world/scenarios/script/fields.ts"
 import type { TaskView } from "../../../world/scenarios/task-view.ts"
@@ -60,22 +68,31 @@ export type CompareCheck = (goal: string) => Sliced<Comparison>
 
 /** For each check. */
 const eventsMax = 200_000
+const linesTried = 8
 /** Long enough for controllers to act on the model solution's last command. */
 const settlingTime = seconds(5)
 
 /** The checks of a task share the work of running its solution. */
 export function comparerOf(submission: Submission): CompareCheck {
   const comparer = new Comparer(submission)
-  return (goal) => comparer.compare(goal)
+  return function* (goal) {
+    try {
+      return yield* comparer.compare(goal)
+    } catch (error) {
+      if (error instanceof DownloadError) throw error
+      // A comparison is only advice. Whatever a mixture of two answers does to a copy, the learner's cluster must go on.
+      return noComparison
+    }
+  }
 }
 
 const textOf = ({ body }: Input): string =>
   body.type === "terminal/line" ? body.line : body.type === "terminal/type" ? body.text : ""
 
-function withText(input: Input, text: string): Input {
+function withText(input: Input, entered: string): Input {
   const { body } = input
-  if (body.type === "terminal/line") return { ...input, body: { ...body, line: text } }
-  return body.type === "terminal/type" ? { ...input, body: { ...body, text } } : input
+  if (body.type === "terminal/line") return { ...input, body: { ...body, line: entered } }
+  return body.type === "terminal/type" ? { ...input, body: { ...body, text: entered } } : input
 }
 
 class Comparer {
@@ -100,7 +117,9 @@ class Comparer {
     const subjects = (this.#subjects ??= yield* this.#findSubjects())
     const answers = this.#steps.some(readsFiles)
       ? []
-      : subjects.filter((subject) => subject.type === "file").filter(({ machine }) => machine === "laptop")
+      : subjects
+          .filter((subject) => subject.type === "file")
+          .filter(({ machine, opening }) => machine === "laptop" && opening === undefined)
     const settings = subjects.filter((subject) => !answers.some((answer) => answer === subject))
     // In an exam, a replay would repeat all the other tasks too.
     const isAlone = run.taskList?.tasks.length === 1
@@ -113,9 +132,7 @@ class Comparer {
       const found = yield* search
       if (found) return found
     }
-    if (answer && (yield* this.#passes(goal, this.#adoption(candidatesAmong([answer], new Set())))))
-      return describeAnswer(answer)
-    return (yield* this.#bySteps(goal)) ?? noComparison
+    return (answer && (yield* this.#byLines(goal, answer))) ?? (yield* this.#bySteps(goal)) ?? noComparison
   }
 
   #copyOf(kernel: Kernel): TrialCluster {
@@ -132,16 +149,21 @@ class Comparer {
   }
 
   /** Whether the check passes in a copy of the learner's cluster after these commands. */
-  *#passes(goal: string, commands: readonly ShellCommand[]): Sliced<boolean> {
-    return yield* this.#verdict(goal, commands, this.#submission.kernel, (copy) => copy.run(commands))
+  *#passes(goal: string | readonly string[], commands: readonly ShellCommand[]): Sliced<boolean> {
+    return yield* this.#verdict([goal].flat(), commands, this.#submission.kernel, (copy) => copy.run(commands))
   }
 
-  *#verdict(goal: string, key: unknown, from: Kernel, act: (copy: TrialCluster) => Sliced<void>): Sliced<boolean> {
-    const name = JSON.stringify([goal, key])
+  *#verdict(
+    goals: readonly string[],
+    key: unknown,
+    from: Kernel,
+    act: (copy: TrialCluster) => Sliced<void>,
+  ): Sliced<boolean> {
+    const name = JSON.stringify([goals, key])
     if (!this.#verdicts.has(name) && this.#budget.events > 0) {
       const copy = this.#copyOf(from)
       yield* act(copy)
-      this.#verdicts.set(name, yield* copy.passes(goal))
+      this.#verdicts.set(name, yield* copy.passes(goals))
     }
     return this.#verdicts.get(name) ?? false
   }
@@ -160,8 +182,17 @@ class Comparer {
     })
   }
 
+  /** Without the learner's deny-all policy any request succeeds, so a removal must not cost a check that has passed. */
+  *#repairs(goal: string, written: readonly Candidate[], adopted: readonly Candidate[]): Sliced<boolean> {
+    const commands = this.#adoption(written, adopted)
+    if (!(yield* this.#passes(goal, commands))) return false
+    const passed = (this.#submission.task.review?.checks ?? []).flatMap((check) => (check.passed ? check.goal : []))
+    const removes = adopted.flat().some(({ model }) => model === undefined)
+    return !removes || passed.length === 0 || (yield* this.#passes(passed, commands))
+  }
+
   *#bySettings(goal: string, subjects: readonly Subject[]): Sliced<Comparison | undefined> {
-    const passes = (chosen: readonly Candidate[]) => this.#passes(goal, this.#adoption(chosen))
+    const passes = (chosen: readonly Candidate[]) => this.#repairs(goal, chosen, chosen)
     const found = yield* smallest(candidatesAmong(subjects, wordsOfCheck(this.#submission.kernel, goal)), passes)
     if (!found) return undefined
     // Adopting a change also restarts what reads it, and takes time. That alone may be what the check needs.
@@ -169,7 +200,7 @@ class Comparer {
       if (yield* this.#passes(goal, [])) return describeDelay()
       return (yield* this.#bySteps(goal)) ?? describeRestart([...new Set(found.flat().map(({ subject }) => subject))])
     }
-    const passesWith = (chosen: readonly Candidate[]) => this.#passes(goal, this.#adoption(found, chosen))
+    const passesWith = (chosen: readonly Candidate[]) => this.#repairs(goal, found, chosen)
     let needed = found
     for (const candidate of found) {
       const others = needed.filter((each) => each !== candidate)
@@ -178,6 +209,22 @@ class Comparer {
     const mistakes = withoutRenamings(needed).flatMap((candidate) => candidate.slice(0, 1))
     if (!this.#isSound(mistakes)) return undefined
     return describeChanges(mistakes, subjects, findingIn(this.#submission.kernel, goal)?.text ?? "")
+  }
+
+  /** A log grows, so a line that the model solution's file lacks can still be right. The finding quotes a short answer. */
+  *#byLines(goal: string, file: FileSubject): Sliced<Comparison | undefined> {
+    const lines = changesIn(file)
+    if (text(file.own).trim().split("\n").length < 2 && text(file.model).trim().split("\n").length < 2) return undefined
+    const passes = (chosen: readonly Candidate[]) => this.#passes(goal, this.#adoption([lines], chosen))
+    const missing = lines.filter(({ own }) => own === undefined)
+    const others = lines.filter(({ own }) => own !== undefined)
+    const found = yield* smallest([others, missing], passes)
+    if (!found || (yield* passes([]))) return undefined
+    const suspects = found.includes(others) ? others.filter(({ unit }) => unit === "line").slice(0, linesTried) : []
+    for (const line of suspects)
+      if (!(yield* passes([found.flat().filter((each) => each !== line)])) && this.#isSound(found))
+        return describeAnswer(file, line, found.includes(missing))
+    return found.includes(missing) ? describeAnswer(file, undefined, true) : undefined
   }
 
   *#byArguments(goal: string, changes: readonly ArgumentChange[]): Sliced<Comparison | undefined> {
@@ -191,7 +238,7 @@ class Comparer {
             chosen.filter(({ source }) => source === i),
           ),
         )
-      return this.#verdict(goal, { chosen }, opening, (copy) => copy.replay(inputs.map(edited)))
+      return this.#verdict([goal], { chosen }, opening, (copy) => copy.replay(inputs.map(edited)))
     }
     const found = yield* smallest(changes, passes)
     if (!found || (yield* passes([])) || !this.#isSound(found)) return undefined

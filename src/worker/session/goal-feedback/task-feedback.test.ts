@@ -54,7 +54,7 @@ test("each check gets the diagnosis of its own field, with the expected value ke
   for (const each of [answer, expected]) expect(JSON.stringify(each)).toContain("30 6 * * 1")
   expect(await ask({ goal: "job-2", wantsComparison: true })).toMatchObject({
     causes: [{ say: "review/pod-deadline" }],
-    differences: [{ say: "solution/misplaced" }, { say: "solution/tried" }],
+    expected: [{ about: { value: "120" } }],
   })
 })
 

@@ -10,7 +10,7 @@ import type { TerminalOutput } from "../../../machine/shell/terminal.ts"
 import { adminConfigPath } from "../../../teaching/why/solution/adopt.ts"
 import type { Sliced } from "../../../teaching/why/solution/smallest.ts"
 import { servedUnder } from "../../../world/cluster/observe.ts"
-import { isDecided } from "../../../world/scenarios/goals.ts"
+import { initialGoalState, isDecided } from "../../../world/scenarios/goals.ts"
 import type { RunnerState, RunState } from "../../../world/scenarios/run-state.ts"
 import type { ShellCommand } from "../../../world/scenarios/script/fields.ts"
 import { runnerStateIn } from "../../history/scenario-runs.ts"
@@ -83,28 +83,25 @@ export class TrialCluster {
     yield* this.#advance(time)
   }
 
-  /** Submits the work for one check alone. */
-  *passes(goal: string): Sliced<boolean> {
+  /** Submits the work for these checks alone. */
+  *passes(goals: readonly string[]): Sliced<boolean> {
     yield* this.#waitForRollouts()
-    const onlyCheck = (task: JsonObject): JsonObject => ({
+    const onlyChecks = (task: JsonObject): JsonObject => ({
       ...task,
       checks: listAt(task, "checks").map((check, i) =>
-        `${textAt(task, "name")}-${i + 1}` === goal ? check : { text: "Not tried", expect: "true" },
+        goals.includes(`${textAt(task, "name")}-${i + 1}`) ? check : { text: "Not tried", expect: "true" },
       ),
     })
     this.#changeRun((run) => {
-      run.script = deepFreeze({ ...run.script, tasks: listAt(run.script, "tasks").map(onlyCheck) })
+      run.script = deepFreeze({ ...run.script, tasks: listAt(run.script, "tasks").map(onlyChecks) })
       // To adopt a field, an object may have been replaced, which `preserve` must not hold against the learner.
       delete run.baselines
       for (const table of [run.goals, run.tests, run.samples]) for (const key of table.keys()) table.delete(key)
     })
     this.#send(actorId(this.#laptop, runnerSlot), { type: "play/submit" })
-    const state = () => runnerStateIn(this.kernel)?.runState?.goals.get(goal)
-    yield* this.#advance(gradingTimeout, () => {
-      const current = state()
-      return current !== undefined && isDecided(current)
-    })
-    return state()?.state === "passed"
+    const states = () => goals.map((goal) => runnerStateIn(this.kernel)?.runState?.goals.get(goal) ?? initialGoalState)
+    yield* this.#advance(gradingTimeout, () => states().every(isDecided))
+    return states().every(({ state }) => state === "passed")
   }
 
   /** A rollout waits for the grace period of each old Pod, which can take longer than a submission does. */

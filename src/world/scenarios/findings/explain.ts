@@ -1,11 +1,12 @@
 // Explains in plain English why a condition does not hold. It says nothing about a part that it cannot put into words.
-import { listAt, textAt } from "../../../core/base/json-path.ts"
+import { textAt } from "../../../core/base/json-path.ts"
 import { fuelMax } from "../../../core/cel/compile.ts"
 import { culpritsOf, culpritsOfFilter, originOfError, type Culprit } from "../../../core/cel/culprits.ts"
 import { Evaluation } from "../../../core/cel/program.ts"
 import { Term } from "../../../core/cel/term.ts"
 import type { EvalContext } from "../conditions/eval-context.ts"
 import { valueIn } from "../conditions/vocabulary.ts"
+import { isMarker } from "../preserve/mentions.ts"
 import type { Condition } from "../script/reader.ts"
 import { errorStatement, lookupOf } from "./absence.ts"
 import { comparisonOf, comparisonStatement, countedBy, expectation, isTooLow, type Comparison } from "./comparisons.ts"
@@ -81,16 +82,11 @@ function tooShortList({ term }: Culprit<EvalContext>, comparison: Comparison | u
 const historyFields =
   /managedFields|metadata\.(uid|generation|creationTimestamp|ownerReferences$)|renewTime|autoHealAttemptsCount/
 
-/** A task's setup can note a UID or a volume's handle on the Namespace, for its checks alone. No task's text names it. */
-function readsMarker({ script }: EvalContext, part: Part): boolean {
-  const texts = listAt(script, "tasks").map((task) => textAt(task, "text"))
-  return inputsOf(part).some((input) => {
+const readsMarker = ({ script }: EvalContext, part: Part): boolean =>
+  inputsOf(part).some((input) => {
     const { object, path = "" } = placeOf(input) ?? {}
-    const key = /^metadata\.(?:labels|annotations)\.(.+\/.+)/.exec(path)?.[1]
-    if (object?.["kind"] !== "Namespace" || key === undefined || key.includes("kubernetes.io/")) return false
-    return texts.length > 0 && !texts.some((text) => text.includes(key))
+    return isMarker(textAt(object, "kind"), /^metadata\.labels\.(.+)/.exec(path)?.[1] ?? "", script)
   })
-}
 
 const readsHistory = (part: Part): boolean =>
   inputsOf(part).some(

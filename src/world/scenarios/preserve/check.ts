@@ -13,7 +13,7 @@ import { changesBetween, forbiddenEdits } from "./compare.ts"
 import { handworkIn } from "./handwork.ts"
 import { find, inventoryOf, isManaged, type Inventory } from "./inventory.ts"
 import { machineFindings } from "./machines.ts"
-import { namesIn } from "./mentions.ts"
+import { isMarker, namesIn } from "./mentions.ts"
 import { entryFor, isAccepted, isForbidden, type Preserve } from "./rules.ts"
 import { ruleBrokenBy, ruleTexts } from "./violations.ts"
 import { lostFiles, volumeFilesOf } from "./volume-files.ts"
@@ -85,7 +85,9 @@ export function objectionTo(ctx: RunContext, goal: Goal): Objection | undefined 
 /** Adds the remarks to the state of a goal that has just been decided. */
 export function withRemarks(ctx: RunContext, goal: Goal, state: GoalState): GoalState {
   if (!isDecided(state)) return state
-  const changes = reviewOf(ctx, goal).remarks.filter((change) => answersFor(ctx, goal, change))
+  const changes = reviewOf(ctx, goal)
+    .remarks.filter((change) => answersFor(ctx, goal, change))
+    .filter(({ kind, text }) => !isMarker(kind, /label (\S+)/.exec(text)?.[1] ?? "", ctx.runState.script))
   const remarks = Object.freeze([...new Set(changes.map(sentenceOf))].slice(0, remarksMax))
   return remarks.length === 0 ? state : { ...state, remarks }
 }

@@ -1,5 +1,5 @@
 // Tells the objects that a scenario is about from those that a learner made to try something out.
-import { nameOf } from "../../../core/base/json-path.ts"
+import { listAt, nameOf, textAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { derived } from "../../../core/base/memo.ts"
 import type { Condition } from "../script/reader.ts"
@@ -29,3 +29,10 @@ const checkedNamesOf = derived(({ timeline: _timeline, ...script }: JsonObject) 
 
 /** Whether an expression of the script refers to the object by its name. */
 export const isChecked = (object: JsonObject, script: JsonObject): boolean => checkedNamesOf(script).has(nameOf(object))
+
+/** A task's setup can note a UID or a volume's handle in a label of its Namespace, for its checks alone. */
+export function isMarker(kind: string, label: string, script: JsonObject | undefined): boolean {
+  const tasks = listAt(script, "tasks")
+  if (kind !== "Namespace" || !label.includes("/") || label.includes("kubernetes.io/")) return false
+  return tasks.length > 0 && !tasks.some((task) => textAt(task, "text").includes(label))
+}
