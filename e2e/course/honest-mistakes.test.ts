@@ -2,7 +2,7 @@
 // Model-written ordinary mistakes for which earlier releases gave no reason, or a misleading one.
 import { readFileSync } from "node:fs"
 import { assert, expect, test } from "vitest"
-import { goalFeedbackText } from "../../src/cli/diagnosis-text.ts"
+import { goalFeedback } from "../../src/cli/diagnosis-text.ts"
 import { builtinScenario } from "../../src/cli/grade/builtin.ts"
 import { minutes, seconds, type Micros } from "../../src/core/base/time.ts"
 import { boot } from "../../src/world/cluster/headless-cluster.ts"
@@ -51,5 +51,5 @@ function feedbackOn(answer: string, code: string, workTime: Micros): string {
   cluster.sendToRunner({ type: "play/submit" })
   cluster.runUntil(() => cluster.hasEnded, minutes(2), seconds(2))
   const failed = cluster.scenarioRun?.goals.filter(({ state }) => state === "failed") ?? []
-  return failed.flatMap(({ name, remarks = [] }) => [goalFeedbackText(cluster, name), ...remarks]).join("\n")
+  return failed.flatMap(({ name, remarks = [] }) => [goalFeedback(cluster, name).why, ...remarks]).join("\n")
 }

@@ -1,6 +1,6 @@
 // Output that a page shows is compared with the product's, in the situation that the page describes.
 import { expect } from "vitest"
-import { goalFeedbackText } from "../../src/cli/diagnosis-text.ts"
+import { goalFeedback } from "../../src/cli/diagnosis-text.ts"
 import type { JsonObject } from "../../src/core/base/json.ts"
 import { seconds } from "../../src/core/base/time.ts"
 import { boot, type HeadlessCluster } from "../../src/world/cluster/headless-cluster.ts"
@@ -23,7 +23,7 @@ const producers: Readonly<Record<string, (example: string) => string | Promise<s
   feedback(goals) {
     const cluster = clusterAfter("kubectl run client --image=nginx:1.27")
     enter(cluster, "kubectl create deployment shop --image=orrery.dev/server:1 && kubectl expose deploy shop --port=80")
-    return goalFeedbackText(play(cluster, fieldsOf(goals)), "served")
+    return goalFeedback(play(cluster, fieldsOf(goals)), "served").why
   },
   preserve(goals) {
     const cluster = boot(defaultTopology)
@@ -31,7 +31,7 @@ const producers: Readonly<Record<string, (example: string) => string | Promise<s
     play(cluster, fieldsOf(goals))
     apply(cluster, webManifest.replace(/ *readinessProbe.*\n/, ""))
     cluster.run(seconds(20))
-    return goalFeedbackText(cluster, "released")
+    return goalFeedback(cluster, "released").why
   },
   scenarios() {
     const timeline = [{ name: "break", at: "1s", do: { kubectl: "scale deployment web --replica=0" } }]

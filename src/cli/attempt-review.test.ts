@@ -4,7 +4,7 @@ import type { JsonObject } from "../core/base/json.ts"
 import { seconds } from "../core/base/time.ts"
 import { boot, type HeadlessCluster } from "../world/cluster/headless-cluster.ts"
 import { readTopology, type Topology } from "../world/cluster/topology.ts"
-import { goalFeedbackText } from "./diagnosis-text.ts"
+import { goalFeedback } from "./diagnosis-text.ts"
 
 let start: HeadlessCluster
 
@@ -27,7 +27,7 @@ function after(script: JsonObject, commands: readonly string[]): HeadlessCluster
 }
 
 const review = (...commands: readonly string[]): string =>
-  goalFeedbackText(after({ goals: [{ name: "goal", expect: "false" }] }, commands), "goal")
+  goalFeedback(after({ goals: [{ name: "goal", expect: "false" }] }, commands), "goal").why
 
 const patch = (spec: string) => `kubectl patch deployment web -p 'spec: {template: {spec: {${spec}}}}'`
 const policy = (rule: string) =>
@@ -130,8 +130,8 @@ test("in a set of tasks, a check gets its own message and only its own task's re
   const cluster = after({ minutes: 5, tasks }, ["kubectl label deployment web a=b"])
   cluster.sendToRunner({ type: "play/submit" })
   cluster.runUntil(() => cluster.hasEnded, seconds(60))
-  expect(goalFeedbackText(cluster, "default-1")).toContain("Still one. The label a is on Deployment web itself.")
-  expect(goalFeedbackText(cluster, "other-1")).toBe("Still one.")
+  expect(goalFeedback(cluster, "default-1").why).toContain("Still one. The label a is on Deployment web itself.")
+  expect(goalFeedback(cluster, "other-1").why).toBe("Still one.")
 })
 
 test("tells a check that fails on a requirement of the whole task from one that fails by itself", () => {

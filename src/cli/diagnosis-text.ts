@@ -35,8 +35,6 @@ export interface GoalFeedback {
   readonly expected?: string
 }
 
-export const goalFeedbackText = (cluster: HeadlessCluster, goal: string): string => goalFeedback(cluster, goal).why
-
 export function goalFeedback(cluster: HeadlessCluster, goal: string): GoalFeedback {
   const { kernel, scenarioRun: run, recording } = cluster
   if (!run) return { why: "" }

@@ -9,7 +9,7 @@ export const historyMessages = {
   empty: "Nothing has happened yet. Deploy an application or crash a machine, and its history appears here.",
   noChange: "Nothing changed in this time.",
   tooLarge: "History is kept only in clusters of up to {{count}} nodes.",
-  limited: "Only the Pods and nodes that you have listed are drawn.",
+  limited: "Only the objects that you have listed are drawn.",
   notInExam: "History is not available in this exam.",
   keptSince: "Changes before {{time}} are no longer kept.",
   unchanged_one: "1 unchanged Pod is not shown.",

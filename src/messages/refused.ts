@@ -47,6 +47,7 @@ export const refused = {
     "branch/none": "branch {{branch}} does not exist",
     "branch/shown": "the current branch cannot be deleted",
     "branch/moments": "this branch has moments of a lecture; delete those first",
+    "branch/answer": "this branch has your answer about the incident's cause",
     "branch/same": "a branch cannot be compared with itself",
     "what-if/off": "“What if?” is not available in a lesson, a graded scenario or an exam",
     "what-if/gone": "the current branch does not have this manifest or command; open “What if?” again",

@@ -19,3 +19,6 @@ export const addonPath = (name: AddonName): string => `/opt/addons/${name}.yaml`
 
 /** The "gateway" add-on without its CRDs, for a cluster that has the published ones. Since profile 3. */
 export const gatewayControllerPath = "/opt/addons/gateway-controller.yaml"
+
+/** The namespaces of the cluster's own components and of its optional add-ons. */
+export const systemNamespaces: readonly string[] = ["kube-system", ...optionalAddonNames]

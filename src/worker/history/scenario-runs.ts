@@ -101,7 +101,9 @@ export class ScenarioRuns {
     const branches = this.#branches().map(({ inputs }) => inputs)
     const answers = answersThatCount(diagnosis, branches, begunAt)
     const diagnosed = isDiagnosed(diagnosis, answers)
-    return diagnosed === undefined ? view : { ...view, answers: { ...view.answers, ...answers }, diagnosed }
+    if (diagnosed !== undefined) return { ...view, answers: { ...view.answers, ...answers }, diagnosed }
+    // The scenario's own steps would give the answer away.
+    return view.curtain === "over" ? { ...view, steps: [] } : view
   }
 
   /**

@@ -1,5 +1,5 @@
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
-import { optionalAddonNames } from "../../core/base/addons.ts"
+import { systemNamespaces } from "../../core/base/addons.ts"
 import { fromMap, matches, type Labels } from "../../core/api/selectors.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"
@@ -44,7 +44,7 @@ const ownFacts: ReadonlySet<string> = new Set([
 const ownFact = (fact: Fact | undefined): Fact | undefined =>
   typeof fact === "object" && !ownFacts.has(fact.say) ? undefined : fact
 
-const isSystem = (namespace = ""): boolean => ["kube-system", ...optionalAddonNames].includes(namespace)
+const isSystem = (namespace = ""): boolean => systemNamespaces.includes(namespace)
 
 /** Whether the whole object is the latest that the user has seen of it. */
 const isCurrent = ({ isWhole, columns }: Sighting): boolean => isWhole && Object.keys(columns).length === 0

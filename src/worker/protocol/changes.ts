@@ -1,5 +1,5 @@
 // "What changed?", and the changes of an incident.
-import type { Micros } from "../../core/base/time.ts"
+import { seconds, type Micros } from "../../core/base/time.ts"
 import type { Change, CommitChange, StatusChange } from "../../world/changes/contract.ts"
 
 export type {
@@ -68,3 +68,6 @@ export interface IncidentStory {
   /** The workloads that were broken before, and have nothing to do with it. */
   readonly decoys: readonly string[]
 }
+
+/** By then a scenario has deployed its application, and later writes are changes to it. */
+export const setupTime = seconds(15)

@@ -1,4 +1,5 @@
 import { because } from "../../core/base/reason.ts"
+import { hasOwnAnswer } from "../../world/scenarios/diagnosed.ts"
 import { branchesMax, inputsMax, textsMax } from "../../world/cluster/recording/limits.ts"
 import type { History } from "../history/history.ts"
 import { isAllowedRequest, type Exam } from "./exam-mode.ts"
@@ -60,6 +61,11 @@ export function whyNot(
   if (type === "branch/delete" && named === branch.id) return { why: because("branch/shown"), next: "shown" }
   if (type === "branch/delete" && moments.some((moment) => moment.branch === named))
     return { why: because("branch/moments") }
+  if (
+    type === "branch/delete" &&
+    branches.some(({ id, inputs }) => id === named && hasOwnAnswer(inputs, branch.inputs))
+  )
+    return { why: because("branch/answer") }
   if (type === "compare" && named === branch.id) return { why: because("branch/same") }
   return type === "seek" && !(Number.isSafeInteger(request.at) && request.at >= 0)
     ? { why: because("moment/none", { at: request.at }) }

@@ -1,8 +1,10 @@
 // Turns differences into the lines of a diff.
 import { toYaml } from "../../core/api/yaml-writer.ts"
-import type { Json } from "../../core/base/json.ts"
+import type { Json, JsonObject } from "../../core/base/json.ts"
 import { diffLines, isBinaryContent, linesOf } from "../../core/git/diff/lines.ts"
+import { mappingAt } from "../scenarios/preserve/inventory.ts"
 import type { DiffLine, Excerpt } from "./contract.ts"
+import { differingFields } from "./fields.ts"
 import type { ObjectDifference } from "./objects.ts"
 
 const contextLines = 2
@@ -41,7 +43,24 @@ export function diffOf(before = "", after = ""): readonly DiffLine[] {
 const textOf = (value: Json | undefined): string | undefined =>
   value === undefined || (typeof value === "string" && value.trimEnd().includes("\n")) ? value : toYaml(value)
 
-export function excerptsOfObject({ before, after, fields }: ObjectDifference): readonly Excerpt[] {
+/** As `kubectl diff` does, it shows which of a Secret's values differ, but not the values. */
+function masked(difference: ObjectDifference): ObjectDifference {
+  const { key, before, after } = difference
+  if ((before ?? after)?.["kind"] !== "Secret") return difference
+  const mask = (own: JsonObject | undefined, other: JsonObject | undefined, side: string): JsonObject | undefined => {
+    const otherData = other ? mappingAt(other, "data") : {}
+    const entries = Object.entries(own ? mappingAt(own, "data") : {}).map(([name, value]) => [
+      name,
+      (otherData[name] ?? value) === value ? "***" : `*** (${side})`,
+    ])
+    return own && { ...own, data: Object.fromEntries(entries) }
+  }
+  const [old, current] = [mask(before, after, "before"), mask(after, before, "after")]
+  return { key, before: old, after: current, fields: old && current ? [...differingFields(old, current)] : [] }
+}
+
+export function excerptsOfObject(difference: ObjectDifference): readonly Excerpt[] {
+  const { before, after, fields } = masked(difference)
   if (!before || !after) return [{ heading: "", lines: diffOf(textOf(before), textOf(after)) }]
   return fields
     .slice(0, excerptsMax)

@@ -14,6 +14,15 @@ type Answers = Readonly<Record<string, string>>
 export const isTooLate = (id: string, has: (id: string) => boolean): boolean =>
   (id === culpritAnswerId || id === causeAnswerId) && (has(id) || has(causeAnswerId))
 
+/** Whether a branch has an answer to the question that another branch lacks. */
+export const hasOwnAnswer = (inputs: readonly Input<unknown>[], others: readonly Input<unknown>[]): boolean =>
+  inputs.some(
+    ({ at, body }) =>
+      body.type === "play/answer" &&
+      (body.id === culpritAnswerId || body.id === causeAnswerId) &&
+      !others.some((other) => other.at === at && other.body.type === body.type),
+  )
+
 /** Undefined until the learner has answered. */
 export function isDiagnosed({ culprits, choices }: DiagnosisView, answers: Answers): boolean | undefined {
   const { [culpritAnswerId]: culprit, [causeAnswerId]: cause } = answers

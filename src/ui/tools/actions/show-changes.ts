@@ -1,4 +1,5 @@
-import { micros, minutes, plus, seconds, type Micros } from "../../../core/base/time.ts"
+import { micros, minutes, plus, type Micros } from "../../../core/base/time.ts"
+import { setupTime } from "../../../worker/protocol/changes.ts"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import { headStart } from "../../../worker/protocol/time.ts"
 import { inHistory, world, type World } from "../../cluster/engine/world.ts"
@@ -7,8 +8,6 @@ import { compareMoments, showView, type ComparedMoments } from "../../view-state
 import { showSheet } from "../../view-state/settings.ts"
 
 const defaultSpan = minutes(5)
-/** A scenario's first steps prepare its cluster. */
-const preparation = seconds(15)
 
 /** A served cluster keeps no past. */
 export const offersChanges = ({ exam }: Pick<World, "exam">): boolean => !isLive && exam === undefined
@@ -18,7 +17,7 @@ export const earliestComparedTime = ({ scenarioRun, end }: Pick<World, "scenario
   micros(Math.min(end, scenarioRun?.hasPast ? (scenarioRun.startedAt ?? headStart) : headStart))
 
 /** A moment early in an incident's past, when it has been prepared and is still healthy. */
-export const healthyTimeOf = ({ begunAt, startedAt = begunAt }: ScenarioRunView): Micros => plus(startedAt, preparation)
+export const healthyTimeOf = ({ begunAt, startedAt = begunAt }: ScenarioRunView): Micros => plus(startedAt, setupTime)
 
 function defaultMoments(state: World): ComparedMoments {
   const { now, end, scenarioRun } = state

@@ -5,6 +5,7 @@ import { micros, seconds } from "../../../core/base/time.ts"
 import { stagedIncident } from "../../../dev/testing/scenario-fixtures.ts"
 import { openCluster, type DrawnCluster } from "../../fixtures/diagram.ts"
 import type { ChangesRequest } from "../../protocol/changes.ts"
+import { culpritAnswerId } from "../../../world/scenarios/culprit.ts"
 
 async function ask<Type extends "changes/listed" | "changes/suspects" | "changes/story">(
   { page }: DrawnCluster,
@@ -58,6 +59,16 @@ test("lists commits, objects and files with their differences, and nothing for a
   const { now: settled } = await cluster.run("kubectl rollout undo deployment/web")
   const { now: end } = await cluster.run("kubectl get pods", 60)
   expect(await between(cluster, settled, end)).toMatchObject({ changes: [], statuses: [] })
+
+  const { now: created } = await cluster.run(
+    "kubectl create secret generic db --from-literal=a=1 --from-literal=b=2",
+    1,
+  )
+  const { now: patched } = await cluster.run(`kubectl patch secret db -p '{"stringData": {"b": "3"}}'`, 1)
+  const linesOf = async (from: number, to: number) =>
+    (await between(cluster, from, to))?.changes[0]?.excerpts?.[0]?.lines.map(({ text }) => text.trim())
+  expect(await linesOf(end, created)).toEqual(expect.arrayContaining(["a: '***'", "b: '***'"]))
+  expect(await linesOf(created, patched)).toEqual(["'*** (before)'", "'*** (after)'"])
 })
 
 const incident: JsonObject = {
@@ -96,7 +107,8 @@ test("an incident shows only what was looked at until it ends, and then tells it
   ])
   expect(await ask(cluster, { type: "changes/story", id: 2 }, "changes/story")).toBeUndefined()
 
-  await cluster.after({ type: "play", input: { type: "play/end" } }, 1)
+  const ended = await cluster.after({ type: "play", input: { type: "play/end" } }, 1)
+  expect(ended.scenarioRun?.steps).toEqual([])
   expect(await ask(cluster, { type: "changes/suspects", id: 3 }, "changes/suspects")).toMatchObject({
     objects: [{ key: "deployments/default/web" }],
     machines: ["control-plane", "node-1"],
@@ -106,6 +118,13 @@ test("an incident shows only what was looked at until it ends, and then tells it
     effects: [{ key: "endpoints/default/web" }],
     firstFailureAt: expect.any(Number),
   })
+
+  const input = { type: "play/answer", id: culpritAnswerId, answer: "machine:node-1" } as const
+  const answered = await cluster.after({ type: "play", input }, 1)
+  expect(answered.scenarioRun).toMatchObject({ diagnosed: false, steps: expect.arrayContaining([expect.anything()]) })
+  cluster.page.send({ type: "seek", at: micros(openedAt) }, { type: "fork" }, { type: "branch/delete", branch: 1 })
+  await cluster.page.advance()
+  expect(cluster.page.last("refused")).toMatchObject({ why: { say: "branch/answer" } })
 })
 
 test("healthy system Pods that a command has listed are folded away", async () => {

@@ -55,7 +55,7 @@ export function storyOf(
   }
 }
 
-/** The workloads outside the system's namespaces that were created by hand, in a cluster that deploys from Git. */
+/** The workloads that were created by hand, in a cluster that deploys from Git. */
 function decoysIn(kernel: Kernel): readonly string[] {
   const objects = [...storedObjects(kernel)].filter(([, object]) => isDeclared(object))
   const isDeployed = ([, object]: (typeof objects)[number]): boolean =>

@@ -1,8 +1,8 @@
 // The choices for the question of what was at fault in an incident.
-import { optionalAddonNames } from "../../../core/base/addons.ts"
+import { systemNamespaces } from "../../../core/base/addons.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { textAt } from "../../../core/base/json-path.ts"
-import { seconds, type Micros } from "../../../core/base/time.ts"
+import type { Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { lastWriter, qualifiedName } from "../../../world/changes/changes.ts"
 import { newCommits } from "../../../world/changes/commits.ts"
@@ -10,12 +10,7 @@ import { isDeclared, storedObjects } from "../../../world/changes/objects.ts"
 import { hasConsole } from "../../../world/cluster/hosts.ts"
 import type { DiagnosisView } from "../../../world/scenarios/diagnosis-view.ts"
 import { podOf } from "../../../world/scenarios/preserve/inventory.ts"
-import type { SuspectsListed } from "../../protocol/changes.ts"
-
-const systemNamespaces: readonly string[] = ["kube-system", ...optionalAddonNames]
-
-/** By then the application has been deployed, and later writes are changes to it. */
-const setupTime = seconds(15)
+import { setupTime, type SuspectsListed } from "../../protocol/changes.ts"
 
 /**
  * The incident's commits, the objects that were changed while it developed, every workload and every machine. The

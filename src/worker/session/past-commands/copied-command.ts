@@ -9,7 +9,8 @@ import type { Shell, TerminalState } from "../../../machine/terminal/types.ts"
 import { inputsMax } from "../../../world/cluster/recording/limits.ts"
 import { listingsIn } from "../../knowledge/sightings.ts"
 import { terminalActorOf, terminalStateOf } from "../terminal-state.ts"
-import { isKnownToWrite, WriteWatch } from "./writes.ts"
+import { entersContainer, hasUnseenWrite } from "./unseen-writes.ts"
+import { WriteWatch } from "./writes.ts"
 
 export type EnteredLine = Extract<TerminalInput, { readonly type: "terminal/line" }>
 
@@ -22,10 +23,29 @@ export interface CopyOptions {
   readonly shell: Shell | undefined
 }
 
+/** What the user entered, and when the command responded to it. */
+interface Entry {
+  readonly body: TerminalInput
+  readonly at: Micros
+  /** When the command first waited for the user or the clock. */
+  waitingAt: Micros
+  /** The time of the latest output before the next entry. */
+  printedAt: Micros | undefined
+}
+
+/** An input for the cluster itself, and how long its command then prints what the user has already seen. */
+export interface RepeatedInput {
+  readonly body: TerminalInput
+  /** Undefined if the user has seen nothing of it. */
+  readonly seenFor: number | undefined
+}
+
 /** A command may run this far ahead of a paused clock: without output, as it waits for a timeout, and with it. */
 const silenceMax = seconds(35)
 const pauseMax = millis(900)
 const stride = millis(50)
+/** The cluster itself may take this much longer than the copy did. */
+const latencyMargin = millis(300)
 
 /** The user's later commands still run in their own shell. */
 const shellName = "past"
@@ -36,11 +56,9 @@ export class CopiedCommand {
   readonly terminal: ActorId
   /** The shell before the line. Undefined if its machine is down. */
   readonly initialShell: Shell | undefined
-  /** What the user has entered for it. */
-  readonly inputs: { readonly at: Micros; readonly body: TerminalInput }[] = []
-  /** The time up to which its output has been taken. */
-  shownUntil: Micros
   hasEnded = false
+  readonly #entries: Entry[] = []
+  readonly #isInContainer: boolean
   readonly #kernel: Kernel
   readonly #watch: WriteWatch
   readonly #run: string
@@ -59,7 +77,8 @@ export class CopiedCommand {
     this.#run = line.run
     this.#earlierListings = new Set(listingsIn(kernel).flat())
     this.terminal = terminal
-    this.startedAt = this.shownUntil = kernel.now
+    this.startedAt = kernel.now
+    this.#isInContainer = entersContainer(line.line)
     this.#openShell(shell)
     this.initialShell = this.shell
     this.send(line)
@@ -82,10 +101,10 @@ export class CopiedCommand {
   }
 
   send(body: TerminalInput): void {
-    const at = (Math.max(this.#kernel.now, this.inputs.at(-1)?.at ?? 0) + 1) as Micros
-    const number = inputsMax + this.inputs.push({ at, body })
-    const text = body.type === "terminal/line" ? body.line : body.type === "terminal/type" ? body.text : ""
-    this.#watch.hasWritten ||= isKnownToWrite(text)
+    const at = (Math.max(this.#kernel.now, this.#entries.at(-1)?.at ?? 0) + 1) as Micros
+    const number = inputsMax + this.#entries.push({ body, at, waitingAt: at, printedAt: undefined })
+    if (body.type === "terminal/line") this.#watch.hasWritten ||= hasUnseenWrite(body.line, false)
+    if (body.type === "terminal/type") this.#watch.hasWritten ||= hasUnseenWrite(body.text, this.#isInContainer)
     this.#watch.follow(number)
     this.#kernel.input(at, number, this.terminal, body.type === "terminal/line" ? { ...body, shell: shellName } : body)
   }
@@ -98,6 +117,19 @@ export class CopiedCommand {
       this.#outputs.length > length ? plus(this.#kernel.now, pauseMax) : plus(start, silenceMax)
     while (this.#isRunning && this.#kernel.followedAt <= Math.min(limit(), start + silenceMax))
       await this.runTo(this.#kernel.followedAt, turn)
+    this.#latestEntry.waitingAt = this.#kernel.now
+  }
+
+  /** What repeats the command in the cluster itself. The time for which it only waited or watched is left out. */
+  get repetition(): readonly RepeatedInput[] {
+    const lastSeen = this.#entries.findLastIndex(({ printedAt }) => printedAt !== undefined)
+    return this.#entries.map(({ body, at, waitingAt, printedAt = at }, i) => {
+      const next = this.#entries[i + 1]
+      if (i > lastSeen) return { body, seenFor: undefined }
+      if (!next && this.hasWritten) return { body, seenFor: printedAt - at }
+      const wasWatched = !next || next.body.type === "terminal/interrupt"
+      return { body, seenFor: (wasWatched ? Math.min(waitingAt, printedAt) : printedAt) - at + latencyMargin }
+    })
   }
 
   async runTo(until: Micros, turn: () => Promise<void>): Promise<void> {
@@ -111,10 +143,12 @@ export class CopiedCommand {
       const outputs = (kernel.takeOutputs() as readonly (TerminalOutput | null)[]).filter(
         (output): output is TerminalOutput => output?.run === this.#run,
       )
+      // A background job outlives the command, and so the copy.
+      this.#watch.hasWritten ||= outputs.some((output) => output.type === "terminal/end" && output.jobs)
       // What a write prints is shown when the command is repeated in the cluster itself, if it may be.
       if (this.hasWritten) return
       this.#outputs.push(...outputs)
-      if (outputs.length > 0) this.shownUntil = kernel.now
+      if (outputs.length > 0) this.#latestEntry.printedAt = kernel.now
       this.hasEnded = outputs.some(({ type }) => type === "terminal/end")
       if (strides % 20 === 0) await turn()
     }
@@ -122,6 +156,10 @@ export class CopiedCommand {
 
   takeOutputs(): readonly TerminalOutput[] {
     return this.#outputs.splice(0)
+  }
+
+  get #latestEntry(): Entry {
+    return this.#entries.at(-1) as Entry
   }
 
   get #isRunning(): boolean {

@@ -59,6 +59,7 @@ describe("in the sandbox", () => {
       ["kubectl get pods -o name | xargs kubectl describe", "nginx:1.27"],
       ["ssh node-1 crictl ps", "nginx"],
       ["helm list", "NAME"],
+      ["kubectl get deployments --no-headers | awk '$3 > 0'", "web"],
       ["sleep 3; date +%M:%S", "01:18"],
     ] as const)
       expect(await type(line), line).toMatchObject({
@@ -80,7 +81,27 @@ describe("in the sandbox", () => {
     expect(resultOf(run)).toMatchObject({ text: expect.stringContaining("2/2"), copiedAt: seconds(75) })
   })
 
+  test("a watch goes on in the cluster itself once another command has started a branch", async () => {
+    const { run } = await type("kubectl get deployment web -w")
+    await play(2)
+    await send({ type: "run", run: "other", line: "kubectl scale deploy web --replicas=5", shell: "b", follow: false })
+    await play(10)
+    expect(resultOf(run).text).toContain("5/5")
+    expect(resultOf(run).text.match(/NAME/g)).toHaveLength(1)
+  })
+
+  test("a write after a long wait does not move the clock by that wait", async () => {
+    const { run } = await type("ssh node-1")
+    const before = await play(15)
+    const after = await send({ type: "type", run, text: "touch /etc/x; echo done\n" })
+    await play(1)
+    expect(after.branch).toBe(2)
+    expect(after.now - before.now).toBeLessThan(seconds(2))
+    expect(resultOf(run).text).toBe("root@node-1:~# done\nroot@node-1:~# ")
+  })
+
   test.each([
+    ["(sleep 1; kubectl create configmap late) > /dev/null &", expect.any(String)],
     ["kubectl delete deployment web", 'deployment.apps "web" deleted from default namespace\n'],
     ["echo before; tool=kubectl; $tool label node node-1 a=b", "before\nnode/node-1 labeled\n"],
     ["echo one; sleep 0.5; kubectl get pods -o yaml > pods.yaml; echo two", "one\ntwo\n"],
@@ -98,6 +119,12 @@ describe("in the sandbox", () => {
     const { run, branch } = await type("say $WHO > a.txt; cat ~/notes/a.txt")
     await play(1)
     expect([branch, resultOf(run).text]).toEqual([2, "me\n"])
+  })
+
+  test("a shell forgets what is unset", async () => {
+    await type("export A=1")
+    await type("unset A")
+    expect((await type("echo [$A]")).text).toBe("[]\n")
   })
 
   test("the present's shell is not changed", async () => {

@@ -1,6 +1,6 @@
 // A command that is typed in the past runs in a copy of the cluster, and is not recorded. Once it writes, it is
-// repeated in the cluster itself, which starts a branch.
-import type { Micros } from "../../../core/base/time.ts"
+// repeated in the cluster itself, which starts a branch. So is one that still runs when the user is no longer in the past.
+import { micros } from "../../../core/base/time.ts"
 import type { TimedListing } from "../../../machine/terminal/listings.ts"
 import type { Shell } from "../../../machine/terminal/types.ts"
 import { terminalAt } from "../../../world/cluster/hosts.ts"
@@ -11,7 +11,7 @@ import { eventsPerPoll, type SessionState } from "../session-state.ts"
 import { inputOfRequest } from "../terminal-input.ts"
 import { terminalStateOf } from "../terminal-state.ts"
 import { startInCopy } from "./copied-command.on-demand.ts"
-import type { CopiedCommand } from "./copied-command.ts"
+import type { CopiedCommand, RepeatedInput } from "./copied-command.ts"
 import { lineToMatch } from "./shell-changes.ts"
 
 interface Running {
@@ -73,11 +73,15 @@ export class PastCommands {
   /** Lets the commands that are still running keep up with the clock. */
   async catchUp(): Promise<void> {
     const { history, soon } = this.#state
+    const hasLeftPast = (): boolean => !history.isInPast || history.branch.id !== this.#branch
     for (const running of this.#running.values()) {
-      await running.command.runTo(history.now, soon)
-      await this.#report(running)
+      if (hasLeftPast()) await this.#repeatInCluster(running)
+      else {
+        await running.command.runTo(history.now, soon)
+        await this.#report(running)
+      }
     }
-    if (!history.isInPast || history.branch.id !== this.#branch) this.#shells.clear()
+    if (hasLeftPast()) this.#shells.clear()
     this.#branch = history.branch.id
   }
 
@@ -118,9 +122,9 @@ export class PastCommands {
     const { request, command } = running
     const copiedAt = command.startedAt
     this.#state.outbox.add(command.takeOutputs().map((output) => ({ ...output, copiedAt })))
-    if (!command.hasEnded && !command.hasWritten) return
-    this.#running.delete(request.run)
     if (command.hasWritten) return this.#repeatInCluster(running)
+    if (!command.hasEnded) return
+    this.#running.delete(request.run)
     const listings = command.listings.map((listing) => ({ ...listing, at: copiedAt }))
     this.listings = [...this.listings, ...listings].slice(-rememberedMax)
     const { initialShell, shell: current } = command
@@ -132,6 +136,7 @@ export class PastCommands {
   async #repeatInCluster(running: Running): Promise<void> {
     const { request } = running
     const { env, outbox } = this.#state
+    this.#running.delete(request.run)
     outbox.forget(request.run)
     const refusal = this.#state.whyNot(request)
     if (refusal) {
@@ -156,25 +161,21 @@ export class PastCommands {
     await submit(this.#state, { to: command.terminal, body }, false, request)
   }
 
-  /** Enters the command's inputs at the same intervals. The page gets only the output that it does not have yet. */
-  async #replay({ request, command }: Running): Promise<void> {
+  /** Enters the command's inputs again. The page gets only the output that it does not have yet. */
+  async #replay({ request, command: { repetition, terminal } }: Running): Promise<void> {
     const state = this.#state
     const { history, observed, outbox } = state
-    const { inputs, terminal, shownUntil } = command
-    const [enteredAfter, delay] = [history.now, history.now + 1 - (inputs[0]?.at ?? 0)]
-    const runTo = async (at: number): Promise<void> => {
-      while (await history.advance(Math.max(history.now, at + delay) as Micros, eventsPerPoll)) observed.poll(false)
+    const enteredAfter = history.now
+    const send = ({ body }: RepeatedInput): Promise<unknown> =>
+      submit(state, { to: terminal, body }, request.follow, request)
+    for (const input of repetition) {
+      if (input.seenFor === undefined) break
+      await send(input)
+      const until = micros(history.now + 1 + input.seenFor)
+      while (await history.advance(until, eventsPerPoll)) observed.poll(false)
       state.drain()
     }
-    const enterAll = async (some: typeof inputs): Promise<void> => {
-      for (const { at, body } of some) {
-        await runTo(at - 1)
-        await submit(state, { to: terminal, body }, request.follow, request)
-      }
-    }
-    await enterAll(inputs.filter(({ at }) => at <= shownUntil))
-    await runTo(shownUntil)
     outbox.expect(request.run, terminal, enteredAfter)
-    await enterAll(inputs.filter(({ at }) => at > shownUntil))
+    for (const input of repetition) if (input.seenFor === undefined) await send(input)
   }
 }

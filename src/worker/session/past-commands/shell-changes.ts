@@ -8,7 +8,11 @@ const automatic = /^(_|PWD|OLDPWD|PIPESTATUS|RANDOM|SECONDS|LINENO|BASH\w*)$|\W/
 export function lineToMatch(shell: Shell, model: Shell): string {
   const changed = (field: "variables" | "aliases"): readonly (readonly [string, string])[] =>
     Object.entries(model[field]).filter(([name, value]) => shell[field][name] !== value)
+  const removed = (field: "variables" | "aliases"): readonly string[] =>
+    Object.keys(shell[field]).filter((name) => !(name in model[field]))
   return [
+    ...removed("variables").flatMap((name) => (automatic.test(name) ? [] : `unset ${name}`)),
+    ...removed("aliases").map((name) => `unalias ${singleQuoted(name)}`),
     ...(shell.directory === model.directory ? [] : [`cd ${singleQuoted(model.directory)}`]),
     ...changed("variables")
       .filter(([name]) => !automatic.test(name))

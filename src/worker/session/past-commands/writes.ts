@@ -5,14 +5,6 @@ import type { Kernel } from "../../../core/sim/kernel.ts"
 import { eventId, outside, type Body, type EventId } from "../../../core/sim/types.ts"
 import type { HttpRequest } from "../../../machine/net/http.ts"
 import { isPacket } from "../../../machine/net/sockets.ts"
-import { changes } from "../../../teaching/coach/attempts.ts"
-
-/** These change a process or a database, which leaves no trace on a disk or in the API. */
-const changesProcess =
-  /(^|[;&|'"(]|--|sudo) *(p?kill(all)?|nginx -s|shutdown|poweroff)\b|\bredis-cli\b.* (set|del|flush\w+|[lr]push|[lr]pop|incr|replicaof|slaveof)\b|\b(psql|mysql)\b.*\b(insert|update|delete|create|alter|drop)\b/i
-
-/** Whether a command's text shows that it writes. {@link WriteWatch} notices the others as they run. */
-export const isKnownToWrite = (line: string): boolean => changes(line) || changesProcess.test(line)
 
 /** Tools keep these up to date when they only read. */
 const caches = /^kubectl-cache\/|^docker\/command-count$|^systemd-(boot|state)|\/\.ssh\/known_hosts$|\/\.cache\//

@@ -29,7 +29,15 @@ export class HistoryFeed {
     const kernel = "branch" in history ? await this.#latestKernel(history, turn) : history.local.kernel
     const run = viewRun(kernel)
     const other = "branch" in history ? await this.#otherBranch(history, request.otherBranch, turn) : undefined
-    const key = JSON.stringify([branch?.id, changeCounts(kernel), run?.curtain, historyRange, filter, other?.branch])
+    const key = JSON.stringify([
+      branch?.id,
+      changeCounts(kernel),
+      run?.curtain,
+      run?.diagnosed,
+      historyRange,
+      filter,
+      other?.branch,
+    ])
     const last = this.#last
     if (
       last?.key === key &&
