@@ -82,7 +82,9 @@ export function gradeRun(
   const seen = isOtherVersion ? gradeAsSeen(scenario, submitted, start.body) : undefined
   const isUnexplained = isOtherVersion && !seen
   if (isUnexplained && hasOtherHistory(submitted.saved)) warnings.push(otherHistory)
-  const isUnfinished = seen ? seen.isUnfinished : isAsRecorded && (final.endedAt ?? Infinity) > screened.now
+  // A student who watches the replay of a finished run hands it in at an earlier time than its end.
+  const rewoundBy = Math.max(0, (saved.branches.find(({ id }) => id === saved.branch)?.end ?? 0) - saved.now)
+  const isUnfinished = seen ? seen.isUnfinished : isAsRecorded && (final.endedAt ?? Infinity) > screened.now + rewoundBy
   const differences = isComparable ? replayed.differences : (seen?.differences ?? [])
   const { sitting } = saved
   if (sitting && sitting.pauses > 0 && !allowsPausing(scenario.script))

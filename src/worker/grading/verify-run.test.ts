@@ -334,6 +334,12 @@ describe("a drill with a diagnosis", () => {
     expect("diagnosed" in work ? work.diagnosed : undefined).toBe(diagnosed)
   })
 
+  test("is finished and diagnosed although it was handed in during its replay", () => {
+    const saved = answered(answer("culprit", "hosts/node-1"))
+    const work = verified({ ...saved, now: saved.branches[0]?.inputs[0]?.at }, [candidate(asking)])
+    expect(work).toMatchObject({ points: 5, diagnosed: true, flags: [], notes: [] })
+  })
+
   test("is not diagnosed by a second answer on another branch", () => {
     const [wrong, right] = [answered(answer("culprit", "hosts/node-2")), answered(answer("culprit", "hosts/node-1"))]
     const branches = [...wrong.branches, ...right.branches.map((main) => ({ ...main, id: 2 }))]
