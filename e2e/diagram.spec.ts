@@ -189,7 +189,10 @@ test("cards stay in place, and the user can pan, zoom and choose what they show"
   await expect(diagramItem(page, "control-plane/etcd")).toBeVisible()
 })
 
-test("of many Services only the one in focus has wires, and a Pod's name can be copied", async ({ page, context }) => {
+test("of many Services only the one in focus has wires, and a Pod's name can be copied @long", async ({
+  page,
+  context,
+}) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"])
   const cluster = await EngineDriver.open(page)
   await cluster.apply(["web", "cart", "db"].map((name) => deployment(name, 2) + service(name)).join(""))

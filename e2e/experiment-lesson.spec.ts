@@ -51,7 +51,7 @@ test("on a phone, the experiment is the step's surface", async ({ page }) => {
   await expectNoHorizontalOverflow(page)
 })
 
-test("the editor's example takes the stage, with room for two runs", async ({ page }) => {
+test("the editor's example takes the stage, with room for two runs @long", async ({ page }) => {
   await EngineDriver.open(page)
   await page.getByTestId("examples").click()
   await page.getByTestId("experiment-example").click()

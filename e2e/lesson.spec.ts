@@ -96,7 +96,7 @@ test("a solved step keeps its picture until Continue, and then stays above the n
   await expect(page.getByTestId("recalled")).toHaveText("They reach the Pods as before")
 })
 
-test("a run whose event does not happen says so, and a rewind undoes the change that prevented it", async ({
+test("a run whose event does not happen says so, and a rewind undoes the change that prevented it @long", async ({
   page,
 }) => {
   await page.goto("/?lesson=ingress")

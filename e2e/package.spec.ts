@@ -34,7 +34,7 @@ test.beforeAll(() => {
 
 test.afterAll(() => rmSync(directory, { recursive: true }))
 
-test("the installed tarball is under 40 MB, runs with npx and builds a site", () => {
+test("the installed tarball is under 40 MB, runs with npx and builds a site @long", () => {
   expect(installedBytes).toBeLessThan(40e6)
   expect(shell(project, "npx --offline orrery --help")).toContain("Usage: orrery")
   orrery(project, "build")
@@ -52,7 +52,7 @@ test("the installed tarball is under 40 MB, runs with npx and builds a site", ()
     expect(readFileSync(join(project, "dist", path)).equals(readFileSync(join("e2e/output/site", path)))).toBe(true)
 })
 
-test("a program and a result of 0.2.0 work with the installed package", () => {
+test("a program and a result of 0.2.0 work with the installed package @long", () => {
   for (const file of ["library/program.mjs", "results/practice.json"])
     cpSync(join("e2e/compat/0472ffac", file), join(project, file))
   expect(shell(project, "node library/program.mjs")).toBe("ok\n")
@@ -72,13 +72,13 @@ test("a program of 0.3.0 works with the installed package", () => {
   expect(shell(project, "node gitops.mjs")).toBe("ok\n")
 })
 
-test("the installed library runs in Node.js, which then exits", () => {
+test("the installed library runs in Node.js, which then exits @long", () => {
   writeFileSync(join(project, "example.mjs"), libraryExample())
   expect(shell(project, "node example.mjs")).toMatch(libraryOutput)
 })
 
 if (isSampled(0, 4))
-  test("the installed package serves the sandbox, and replays and explains a link from it", async ({
+  test("the installed package serves the sandbox, and replays and explains a link from it @long", async ({
     launchOptions,
   }) => {
     const driver = await playwrightDriver(await chromium.launch(launchOptions))
@@ -88,7 +88,7 @@ if (isSampled(0, 4))
   })
 
 if (isSampled(1, 4))
-  test("the installed package grades a result in a worker thread", () => {
+  test("the installed package grades a result in a worker thread @long", () => {
     const result = takeExam(scenarioOf(examText), "a", (cluster) =>
       cluster.enter("sleep 1; kubectl create namespace shop"),
     )

@@ -193,7 +193,7 @@ async function expectSuspended(page: Page, text: string): Promise<void> {
   await expect.poll(state).toContain(text)
 }
 
-test("a SCORM package reports partial and final scores, and resumes with its cluster", async ({ page }) => {
+test("a SCORM package reports partial and final scores, and resumes with its cluster @long", async ({ page }) => {
   const frame = await openPackage(page, readCourse(directory), "all")
   await expectSecondTask(frame)
   await expect(frame.getByText("Create a second ConfigMap.")).toBeInViewport()
@@ -260,7 +260,7 @@ async function enterName(page: Page): Promise<void> {
   await expect(page.getByTestId("student")).toContainText("Student 1")
 }
 
-test("an imported syllabus asks for a name once, and draws from it", async ({ page }) => {
+test("an imported syllabus asks for a name once, and draws from it @long", async ({ page }) => {
   await page.goto("/?page=course")
   await page.getByTestId("course-folder").setInputFiles(term)
   await expect(page.getByTestId("syllabus-continue")).toHaveText("Start: Pods and sidecars")

@@ -55,7 +55,7 @@ test("each Pod status has its own shape", async ({ page }) => {
   expect(new Set(shapes).size).toBe(statuses.length)
 })
 
-test("pointing at a Service fades other wires, and hidden namespaces can be shown", async ({ page }) => {
+test("pointing at a Service fades other wires, and hidden namespaces can be shown @long", async ({ page }) => {
   await openMockEngine(page)
   const pod = page.getByTestId("card-pods/default/web-5d7f8c9b4f-x2k4q")
   await expect(pod).toHaveAccessibleName("Pod web-5d7f8c9b4f-x2k4q in default: Running 1/1. On node-1.")
@@ -71,7 +71,7 @@ test("pointing at a Service fades other wires, and hidden namespaces can be show
   await expect(proxy).toBeVisible()
 })
 
-test("arrow keys move from a node to its Pods, on to the next node's, and back", async ({ page }) => {
+test("arrow keys move from a node to its Pods, on to the next node's, and back @long", async ({ page }) => {
   await openMockEngine(page)
   await pressShortcut(page, "d")
   await focusAndPress(page.getByTestId("card-node-1"), "ArrowDown")
@@ -83,7 +83,7 @@ test("arrow keys move from a node to its Pods, on to the next node's, and back",
   await expect(page.locator("[data-card^='node-']:focus")).toHaveCount(1)
 })
 
-test("a menu offers only the actions that apply", async ({ page }) => {
+test("a menu offers only the actions that apply @long", async ({ page }) => {
   await openMockEngine(page)
   const offered = async (name: string): Promise<string[]> => {
     await page.getByTestId(`menu-${name}`).click()

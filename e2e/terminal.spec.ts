@@ -16,7 +16,7 @@ import { Terminal } from "./support/terminal.ts"
 
 const deployment = "kubernetes-bootcamp"
 
-test("the Kubernetes Basics tutorial: deploy, explore, expose, scale, update and roll back", async ({
+test("the Kubernetes Basics tutorial: deploy, explore, expose, scale, update and roll back @long", async ({
   cluster,
   terminal,
 }) => {
@@ -258,7 +258,7 @@ test.describe("on a phone", () => {
   })
 })
 
-test("keys typed while the terminal or the palette loads are delivered to it", async ({ page }) => {
+test("keys typed while the terminal or the palette loads are delivered to it @long", async ({ page }) => {
   const releaseTerminal = await holdRequests(page, chunkContaining("terminal-screen"))
   const releasePalette = await holdRequests(page, chunkContaining("palette-query"))
   const cluster = await EngineDriver.open(page)

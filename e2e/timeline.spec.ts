@@ -104,7 +104,7 @@ test("Undo reverts a fault on a new branch @long", async ({ page }) => {
   await expect(page.getByTestId("branch-2")).toContainText("current")
 })
 
-test("a branch comparison summarizes both outcomes and lists the differences", async ({ page }) => {
+test("a branch comparison summarizes both outcomes and lists the differences @long", async ({ page }) => {
   await openMockEngine(page, "time")
   await pressShortcut(page, "b")
   await page.getByTestId("compare-branch-1").click()

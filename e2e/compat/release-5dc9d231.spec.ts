@@ -62,7 +62,9 @@ test("a progress file resumes its lesson in its own cluster", async ({ page }) =
   await expectProgress(page)
 })
 
-test("the grading window grades a result of a built-in drill, and only then loads the archive", async ({ page }) => {
+test("the grading window grades a result of a built-in drill, and only then loads the archive @long", async ({
+  page,
+}) => {
   const requests: string[] = []
   page.on("request", (request) => requests.push(request.url()))
   await page.goto("/?grade")

@@ -11,7 +11,7 @@ import { sampleContent } from "./sample-content.ts"
 
 const catalogue = loadCatalogue()
 
-for (const cause of sampleContent(catalogue.causes, 10, ({ path }) => `practice/incidents/${path}`))
+for (const cause of sampleContent(catalogue.causes, 25, ({ path }) => `practice/incidents/${path}`))
   test(`cause ${cause.id}`, () => {
     const plan = planIncident(catalogue, { edition, level: cause.level as Level, seed }, cause)
     const generated = generateIncident(catalogue, plan)

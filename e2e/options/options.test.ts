@@ -136,7 +136,7 @@ function runsProgram({ entrypoint, cmd, files }: Image): boolean {
   return file !== undefined && first !== "-c" && !files?.[file]?.startsWith("#!")
 }
 
-it("the main process of every image reports an option that it does not declare @slow", async () => {
+it("the main process of every image reports an option that it does not declare @long", async () => {
   const cluster = await createCluster({ nodes: 3 })
   const runnable = images.filter(
     (image) => runsProgram(image) && images.find(({ repository }) => repository === image.repository) === image,

@@ -9,7 +9,7 @@ test.use({ trace: "off" })
 
 for (const size of sizes)
   for (const [index, entry] of course.entries()) {
-    const isLong = size !== "laptop" || (index !== 0 && index !== 2)
+    const isLong = size !== "laptop" || index !== 2
     // The third lesson is the first with both the terminal and a manifest.
     const translated = size === "laptop" && index === 2
     const title = `the tour of ${entry.id} on a ${size}${translated ? ", translated" : ""}${isLong ? " @long" : ""}`

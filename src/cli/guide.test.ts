@@ -49,7 +49,7 @@ async function expectExitCode(code: number, line = ""): Promise<void> {
   expect(actual, [line, ...printed].join("\n")).toBe(code)
 }
 
-it("the instructor's course passes its check with the added week", async () => {
+it("the instructor's course passes its check with the added week @long", async () => {
   const [create, check] = commandLines("teaching")
   await expectExitCode(0, create)
   appendFileSync(join(folder, "term/index.yaml"), blocks("teaching", "yaml").join(""))

@@ -119,7 +119,7 @@ describe("a translation that holds only text", () => {
   })
 })
 
-test("the untouched template of each built-in lesson reads as that lesson", () => {
+test("the untouched template of each built-in lesson reads as that lesson @long", () => {
   for (const files of Object.values(libraryIn("lessons").bundles)) {
     if (files["lesson.md"] === undefined) continue
     const lesson = read(files)

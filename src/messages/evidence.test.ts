@@ -84,7 +84,7 @@ describe("decision messages", () => {
     ).toEqual([])
   })
 
-  it("have all their placeholders filled under random faults, from which the cluster recovers", () => {
+  it("have all their placeholders filled under random faults, from which the cluster recovers @long", () => {
     const evidence: Evidence[] = []
     // A swarm takes seconds, so these also count as the first seeds of swarm.property.test.ts.
     for (const seed of [1, 2, 3]) {

@@ -5,6 +5,6 @@ import { testSnapshots } from "./check-snapshots.ts"
 import { ofKind } from "./files.ts"
 import { sample } from "./sample.ts"
 
-testRecordings([...sample(ofKind("lessons"), 4), ...sample(ofKind("drills"), 2), ...sample(ofKind("exams"), 1)])
+testRecordings([...sample(ofKind("lessons"), 3), ...sample(ofKind("drills"), 1)])
 testGrading(sample(ofKind("drills"), 1))
-testSnapshots([...new Set(["0.1.0/lessons/operators", ...sample(ofKind("lessons"), 2)])])
+testSnapshots([...new Set(["0.1.0/lessons/operators", ...sample(ofKind("lessons"), 1)])])

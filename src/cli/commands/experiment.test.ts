@@ -23,7 +23,7 @@ const argsOf = (line: string) =>
   line.split(" ").map((word) => (/\.(yaml|json)$/.test(word) ? join(folder, word) : word))
 const run = async (line: string) => experimentCommand.run(argsOf(line))
 
-test("the guide's commands work, and write the essay's preview", async () => {
+test("the guide's commands work, and write the essay's preview @long", async () => {
   for (const [, line = ""] of guide.matchAll(/^orrery experiment (.*)$/gm)) expect(await run(line)).toBe(0)
   expect(output).toContain("Readiness probe failed (3 of 3)")
   expect(output).toMatch(/period=1\n.*period=15\n.*period.yaml: ok/s)

@@ -7,7 +7,7 @@ import { examText, scenarioOf, takeExam } from "../../worker/fixtures/exam.ts"
 import { scenarioCommand } from "../commands/scenario.ts"
 
 test(
-  "scenario grade prints a row for each file in a folder, also for a damaged one",
+  "scenario grade prints a row for each file in a folder, also for a damaged one @long",
   { timeout: 120_000 },
   async () => {
     const folder = mkdtempSync(join(tmpdir(), "orrery-grade-"))

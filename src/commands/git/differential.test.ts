@@ -38,8 +38,11 @@ describe.skipIf(!isComparable)("compared with the real git (needs Git 2.34 or la
     expect(actual).toEqual(expected)
   })
 
-  it.skipIf(!hasSameWording)(`mistakes and rare options print the same (needs Git ${simulatedGitVersion})`, () => {
-    const script = readFileSync(new URL("differential.txt", import.meta.url), "utf8")
-    expect(compareWithRealGit((player) => playScript(script, player)).differences).toEqual([])
-  })
+  it.skipIf(!hasSameWording)(
+    `mistakes and rare options print the same (needs Git ${simulatedGitVersion}) @long`,
+    () => {
+      const script = readFileSync(new URL("differential.txt", import.meta.url), "utf8")
+      expect(compareWithRealGit((player) => playScript(script, player)).differences).toEqual([])
+    },
+  )
 })

@@ -26,7 +26,7 @@ function perIdleNode(nodes: number) {
   return { writes: writes / nodes, deliveries: deliveries / nodes }
 }
 
-it("does no more work per idle node for ten times as many nodes", () => {
+it("does no more work per idle node for ten times as many nodes @long", () => {
   const [few, many] = [perIdleNode(3), perIdleNode(30)]
   expect(many.writes).toBeLessThanOrEqual(few.writes)
   expect(many.writes).toBeLessThan(42)
@@ -34,7 +34,7 @@ it("does no more work per idle node for ten times as many nodes", () => {
   expect(many.deliveries).toBeLessThan(140)
 })
 
-it("keeps no cancelled timers of requests that were answered long ago @slow", () => {
+it("keeps no cancelled timers of requests that were answered long ago @long", () => {
   const site = new BenchCluster({ nodes: 3, clientLimits: false })
   site.create(200, "nginx:1.27")
   site.untilReady(200, "nginx:1.27")

@@ -93,7 +93,7 @@ it("reports that a StatefulSet's Pod and disk stay on a lost node", () => {
   expect(loss?.problems).toEqual([expect.stringContaining("A StatefulSet does not replace")])
 })
 
-it("blames a disk, not the preStop hook, when it stalls a rollout and outlasts a drain", () => {
+it("blames a disk, not the preStop hook, when it stalls a rollout and outlasts a drain @long", () => {
   const volumes = "volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]"
   const [rollout, drain] = results(
     ["rollout", "drain"],

@@ -2,15 +2,10 @@
 import { seconds, type Micros } from "../../core/base/time.ts"
 import type { Change, CommitChange, StatusChange } from "../../world/changes/contract.ts"
 
-export type {
-  Change,
-  CommitChange,
-  DiffLine,
-  Excerpt,
-  FileChange,
-  ObjectChange,
-  StatusChange,
-} from "../../world/changes/contract.ts"
+export type { Change, CommitChange, DiffLine, Excerpt, StatusChange } from "../../world/changes/contract.ts"
+export { culpritAnswerId, culpritKey, type Culprit } from "../../world/scenarios/culprit.ts"
+export { causeAnswerId } from "../../world/scenarios/diagnosed.ts"
+export { changeText } from "../../world/scenarios/diagnosis-view.ts"
 
 export type ChangesRequest =
   /** Compares two moments of the current branch. */

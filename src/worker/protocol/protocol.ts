@@ -222,6 +222,8 @@ export interface Booted {
   readonly restoredAt?: Micros
   /** Set if it has the seed and the topology of a first visit. */
   readonly isDefault?: true
+  /** Set if its nodes run in several workers, so that it cannot be copied. */
+  readonly isSplit?: true
   /** The moments that were saved with it, if any. */
   readonly moments?: readonly Moment[]
   /** What its recorded inputs start, if anything. */

@@ -24,6 +24,7 @@ export type RefusalReason =
       | "branch/none"
       | "branch/shown"
       | "branch/moments"
+      | "branch/answer"
       | "branch/same"
       | "moment/none"
       | "scenario/past"

@@ -45,7 +45,7 @@ it("measures the impact of each component's failure in copies of the simulation,
   expect(await history.hash()).toBe(hash)
 }, 300_000)
 
-it("every capability works again after each component has failed and recovered", async () => {
+it("every capability works again after each component has failed and recovered @long", async () => {
   const history = await openHistory(defaultTopology, 1)
   await runTo(history, seconds(60))
   const perform = async (actions: readonly MachineAction[], micros: Micros): Promise<void> => {

@@ -72,6 +72,7 @@ export class Session {
       ...(state.runs && { runs: state.runs }),
       ...(from?.saved.moments && { moments: from.saved.moments }),
       ...(equalJson(world.topology, defaultTopology) && { isDefault: true }),
+      ...(state.history.local.kernel.setup.owns && { isSplit: true }),
       kinds: kindFacts(),
     })
     const session = new Session(state)

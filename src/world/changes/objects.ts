@@ -40,7 +40,7 @@ const bookkeepingAnnotations =
   /^(deployment\.kubernetes\.io\/revision|deprecated\.daemonset\.|kubectl\.kubernetes\.io\/last-applied|argocd\.argoproj\.io\/(refresh|tracking-id))/
 
 /** An object without its status, and without what the API server and controllers note in its metadata. */
-export function declarationOf(object: JsonObject): JsonObject {
+function declarationOf(object: JsonObject): JsonObject {
   const { status: _status, operation: _operation, metadata, ...rest } = object
   const { name = "", namespace, labels, finalizers, deletionTimestamp } = isObject(metadata) ? metadata : {}
   const annotations = Object.entries(mappingAt(object, "metadata", "annotations")).filter(

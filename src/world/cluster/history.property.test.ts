@@ -191,7 +191,7 @@ describe("the history of a cluster", () => {
   )
 
   it(
-    "never mutates a value stored in a Table, even when messages are not frozen",
+    "never mutates a value stored in a Table, even when messages are not frozen @long",
     () => {
       const voting = { ...topology, controlPlanes: 3, etcd: 3 }
       const world = new World(openCluster(voting, { epochMicros: 1_767_268_800_000_000, shards: 1 }).setup)
@@ -249,7 +249,7 @@ describe("the history of a cluster", () => {
   )
 
   it(
-    "is identical when stepped event by event @slow",
+    "is identical when stepped event by event @long",
     () => {
       const step = (world: World, until: Micros): void => {
         while (world.step((until + 1) as Micros));

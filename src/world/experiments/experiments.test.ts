@@ -158,7 +158,7 @@ describe("a run", () => {
     expect(workload?.spans.at(-1)?.detail).toContain("exceeded quota")
   })
 
-  test("stops when it has too many Pods @slow", () => {
+  test("stops when it has too many Pods @long", () => {
     const result = run(sourceOf({}, {}, app.replace("replicas: 3", "replicas: 5000")))
     expect(result).toMatchObject({ status: "failed", problems: [expect.stringContaining("at most 200 Pods")] })
   })

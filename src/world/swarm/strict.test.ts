@@ -21,7 +21,7 @@ function historyHash(strict: boolean): string {
   return world.hash()
 }
 
-test("checking invariants does not change a history", () => {
+test("checking invariants does not change a history @long", () => {
   const hash = historyHash(true)
   expect(hash).toMatch(/[1-9a-f]/)
   expect(historyHash(false)).toBe(hash)

@@ -65,7 +65,7 @@ describe("processes in a container", () => {
     expect(logs(laptop, "cut")).toBe("y\ny\n0\n")
   })
 
-  it("that fork-bomb or busy-loop do not block other Pods", () => {
+  it("that fork-bomb or busy-loop do not block other Pods @long", () => {
     const laptop = clusterWith(
       [
         pod("bomb", "f() { f | f & }; f; sleep 60"),

@@ -27,7 +27,7 @@ test("an earlier heap can be resumed, and shares most pages with later ones", ()
   expect(after.filter((page) => !before.includes(page)).length).toBeLessThan(100)
 })
 
-test("more processes than interpreters each keep their own variables", () => {
+test("more processes than interpreters each keep their own variables @long", () => {
   const heaps = Array.from({ length: 70 }, (_, index) => (index % 2 === 0 ? start() : signal(start()).heap))
   expect(heaps.map((heap) => signal(heap).output)).toEqual(heaps.map((_, index) => `${1 + (index % 2)} 7\n`))
 })

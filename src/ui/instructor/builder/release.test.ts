@@ -56,7 +56,7 @@ it.each(["default", "other"])(
   },
 )
 
-it("says which command failed, and which Pods a failed solution leaves unready", () => {
+it("says which command failed, and which Pods a failed solution leaves unready @long", () => {
   const solution = "timeline: [{name: fix, at: 70s, do: {kubectl: rollout undo deploy/ngnix}}]"
   const [idle, solved] = checkDraft({ ...edited(draft, [[["goals", 0, "within"], "40s"]]), solution }, 1)
   expect(idle?.failedSteps).toEqual([])

@@ -215,7 +215,7 @@ test("while the checks stay the same, the sheet shows exactly what the student s
   await fc.assert(property, { ...runs, examples: [[["solve", "skip", "solve", "restart"]]] })
 })
 
-test("no edit flags a student, and with its versions accepted none lowers a result @slow", async () => {
+test("no edit flags a student, and with its versions accepted none lowers a result @long", async () => {
   const property = fc.asyncProperty(terms(...(Object.keys(edits) as Edit[])), async (events) => {
     const { row, seen } = await live(events, ["lab", "drill"])
     expect([...remarksOf(row, "flags"), ...row.notes]).toEqual([])

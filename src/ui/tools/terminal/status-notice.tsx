@@ -16,9 +16,10 @@ import { useHistory } from "../actions/use-history.ts"
 /** The notice that a command is waiting on a paused or slow simulation appears only after this delay. */
 const delayMillis = 400
 
-/** A lesson and an exam record every command. */
+/** A lesson, an exam and a very large cluster record every command. */
 function pastNoticeOf(world: World): MessageKey {
-  const isRecorded = world.exam !== undefined || world.scenarioRun?.isOfLesson === true
+  const isRecorded =
+    world.exam !== undefined || world.scenarioRun?.isOfLesson === true || world.booted?.isSplit === true
   if (isBeforeOpening(world)) return isRecorded ? "incident>readOnly" : "incident>beforeCall"
   return isRecorded ? "terminal>history" : "terminal>past"
 }

@@ -1,7 +1,6 @@
 import { CircleHelp, Diff } from "lucide-react"
 import { useEffect, useState, type ReactNode } from "react"
-import type { SuspectsListed } from "../../../../worker/protocol/changes.ts"
-import { culpritKey } from "../../../../world/scenarios/culprit.ts"
+import { culpritKey, type SuspectsListed } from "../../../../worker/protocol/changes.ts"
 import { listSuspects } from "../../../cluster/engine/connection.ts"
 import { showChanges } from "../../../tools/actions/show-changes.ts"
 import type { ComparedMoments } from "../../../view-state/diagram-view.ts"

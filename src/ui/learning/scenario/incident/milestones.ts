@@ -3,7 +3,7 @@ import { plus, seconds, type Micros } from "../../../../core/base/time.ts"
 import type { TypedCommand } from "../../../../worker/protocol/lesson.ts"
 import type { IncidentRecord, Release } from "../../../../worker/protocol/metrics.ts"
 import { outageInterval, type ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
-import { changeText } from "../../../../world/scenarios/diagnosis-view.ts"
+import { changeText } from "../../../../worker/protocol/changes.ts"
 
 export type Milestone = { readonly at: Micros } & (
   | { readonly type: "mitigated" | "fixed" }

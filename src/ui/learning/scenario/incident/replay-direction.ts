@@ -1,6 +1,6 @@
 // What the diagram shows while an incident is replayed.
 import type { DiagramView } from "../../../../teaching/lessons/contract.ts"
-import type { Culprit } from "../../../../world/scenarios/culprit.ts"
+import type { Culprit } from "../../../../worker/protocol/changes.ts"
 import type { DiagramPart, Direction } from "../../../../world/scenarios/direction.ts"
 
 interface Staging {

@@ -29,7 +29,7 @@ export function SignalGraph({ signal, graph, axis, emptyText }: Props): ReactNod
         <span className="font-medium">{name}</span>
         {current.length > 0 && (
           <span
-            className={`tabular-nums ${signal === "errors" && highest > 0 ? "font-semibold text-(--problem)" : "text-muted"}`}
+            className={`min-w-0 truncate tabular-nums ${signal === "errors" && highest > 0 ? "font-semibold text-(--problem)" : "text-muted"}`}
             data-testid="current"
           >
             {current.length > 1 && highest > 0 ? t("highest", { value }) : value}
