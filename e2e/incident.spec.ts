@@ -46,6 +46,7 @@ test("the learner reads the alert and the graphs, rolls back, reverts the commit
   await terminal.submit(`kubectl -n ${target.namespace} delete deployment ${canary}`)
   await terminal.expectText("you can read it but not change it")
   await page.getByTestId("history").getByRole("button", { name: "What changed?" }).click()
+  await page.getByRole("slider", { name: "From" }).press("Home")
   const change = page.getByTestId("changes-view").locator("[data-change=commit]", { hasText: commit })
   await expect(change.getByRole("button")).toHaveText(`Read it with git show ${commit}`)
   await expectAccessible(page)

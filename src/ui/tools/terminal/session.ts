@@ -282,7 +282,7 @@ export class Session {
 
   /** Prints a dimmed line above the prompt. It comes from the page, not from a command. */
   printNote(text: string): void {
-    this.#append(`${this.#tail === "" ? "" : "\n"}\x1b[2m# ${text.replaceAll(/\p{Cc}/gu, "")}\x1b[0m\n`)
+    this.#append(`${this.#tail === "" ? "" : "\n"}\x1b[90m# ${text.replaceAll(/\p{Cc}/gu, "")}\x1b[0m\n`)
   }
 
   /** Cancels the edit that a command is waiting for. */
