@@ -12,12 +12,14 @@ const openLinesMax = 14
 
 interface Props {
   readonly change: Change
+  /** Whether even a long difference starts unfolded. */
+  readonly isOpen?: boolean
   /** Shown in place of a difference that is withheld. */
   readonly children?: ReactNode
 }
 
 /** A commit, or a changed object or file, with its difference. */
-export function ChangeCard({ change, children }: Props): ReactNode {
+export function ChangeCard({ change, isOpen = false, children }: Props): ReactNode {
   const t = useText()
   const Icon = icons[change.type]
   const { excerpts = [] } = change
@@ -37,7 +39,7 @@ export function ChangeCard({ change, children }: Props): ReactNode {
       {lineCount <= openLinesMax ? (
         difference
       ) : (
-        <details>
+        <details open={isOpen}>
           <summary className="cursor-pointer px-2.5 py-1 text-small text-muted hover:text-text">
             {t("changes>lines", { count: lineCount })}
           </summary>

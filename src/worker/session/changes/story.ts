@@ -106,7 +106,10 @@ function effectsIn(kernel: Kernel, window: Interval, decoys: readonly string[]):
         })),
     )
     .toSorted((a, b) => a.at - b.at)
+  // A failed node takes its system Pods with it, which says nothing about the users.
+  const hasFailedNode = effects.some(({ key }) => key.startsWith("nodes/"))
   return effects
+    .filter(({ key }) => !hasFailedNode || !/^pods\/(kube-|monitoring\/)/.test(key))
     .filter((effect) => effects.find(({ group }) => group === effect.group) === effect)
     .slice(0, effectsMax)
     .map(({ group: _group, ...effect }) => effect)

@@ -37,6 +37,8 @@ export function stagingOf(culprits: readonly Culprit[], affected: readonly strin
       show: ["nodes", "workloads", "services", "routes", "users", ...extra],
       messages: "none",
       history: "shown",
+      // The other network plugins run in kube-system, which is hidden already.
+      exclude: ["kube-flannel"],
       include: [...(card?.includes("/") ? [card] : []), ...affected],
       callouts: card === undefined ? [] : [{ card, text: note }],
     },

@@ -76,7 +76,7 @@ function Story({ diagnosis, beganAt, openedAt, story: { causes, effects, firstFa
       </Moment>
       {shown.map((change, i) => (
         <li key={i}>
-          <ChangeCard change={change} />
+          <ChangeCard change={change} isOpen={i === 0} />
         </li>
       ))}
       {later.map(({ at, text }) => (
