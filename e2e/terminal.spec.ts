@@ -157,6 +157,23 @@ test("after a rewind, the terminal hides later output, and only a command that w
   expect(await terminal.text()).not.toContain("namespace/second created")
 })
 
+test("an ssh session of the present goes on after a command in the past", async ({ page, cluster, terminal }) => {
+  await terminal.run("kubectl create namespace first")
+  await cluster.advance(2)
+  await terminal.submit("ssh node-2")
+  await terminal.waitForOutput(/root@node-2:~#$/)
+  await cluster.advance(2)
+  await page.getByTestId("track").click({ position: { x: 5, y: 8 } })
+  await terminal.focus()
+  await terminal.submit("hostname")
+  await terminal.expectText(/# As of .*\nlaptop/)
+  await page.getByTestId("to-present").click()
+  await expect(page.getByTestId("history")).toBeHidden()
+  await terminal.focus()
+  await terminal.submit("hostname")
+  await terminal.waitForOutput(/\nnode-2\nroot@node-2:~#$/)
+})
+
 test("pasted lines run in order, output can be searched, and command history survives a reload @long", async ({
   page,
   cluster,

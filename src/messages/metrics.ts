@@ -38,7 +38,7 @@ export const metrics = {
     rate: "Requests",
     errors: "Errors",
     latency: "Latency, p95",
-    alert: "What the alert measures",
+    alert: "Alert's measure",
     cpu: "CPU per Pod",
     memory: "Memory per Pod",
   },

@@ -6,7 +6,8 @@ import type { Change, ChangesListed } from "../protocol/changes.ts"
 export interface LookedAt {
   /** By key: whether it was printed in full, and not only listed. */
   readonly objects: ReadonlyMap<string, boolean>
-  readonly lines: readonly string[]
+  /** The latest output of the commands. */
+  readonly printed: string
 }
 
 type Listed = Pick<ChangesListed, "changes" | "statuses">
@@ -20,7 +21,7 @@ export function knownChanges({ changes, statuses }: Listed, level: Knowledge, lo
   }
 }
 
-function asKnown(change: Change, level: Knowledge, { objects, lines }: LookedAt): Change | undefined {
+function asKnown(change: Change, level: Knowledge, { objects, printed }: LookedAt): Change | undefined {
   switch (change.type) {
     case "object": {
       if (level === "API" || objects.get(change.key) === true) return change
@@ -30,13 +31,20 @@ function asKnown(change: Change, level: Knowledge, { objects, lines }: LookedAt)
     }
     // The graphs show each commit's subject.
     case "commit":
-      return lines.some((line) => showsCommit(line, change.id)) ? change : { ...change, excerpts: undefined }
+      return printed.includes(change.id) && showsChangedLine(printed, change)
+        ? change
+        : { ...change, excerpts: undefined }
     case "file":
-      return lines.some((line) => line.includes(change.path)) ? change : undefined
+      return showsChangedLine(printed, change) ? change : undefined
     default:
       return change satisfies never
   }
 }
 
-const showsCommit = (line: string, id: string): boolean =>
-  /\bgit\b/.test(line) && (line.includes(id.slice(0, 4)) || /\blog\b.* (-p|--patch)\b/.test(line))
+/** A shorter line, such as a brace, could come from anywhere. */
+const lineLengthMin = 6
+
+const showsChangedLine = (printed: string, { excerpts = [] }: Change): boolean =>
+  excerpts
+    .flatMap(({ lines }) => lines)
+    .some(({ sign, text }) => /[+-]/.test(sign) && text.trim().length >= lineLengthMin && printed.includes(text.trim()))

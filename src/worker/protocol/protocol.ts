@@ -124,6 +124,8 @@ export type WorkerRequest =
    * `terminal/end` output. In the past, the command runs on until an `interrupt`, because an input would start a branch.
    */
   | { readonly type: "hangup"; readonly run: string }
+  /** Asks for the further output of a command that a seek has ended for the page. If there is none, it ends at once. */
+  | { readonly type: "resume"; readonly run: string }
   | ScenarioRequest
   | LessonRequest
   | ExperimentRequest

@@ -36,6 +36,7 @@ const requiredFeature: Readonly<Record<Exclude<WorldRequest["type"], "play" | "a
   type: "none",
   interrupt: "none",
   hangup: "none",
+  resume: "none",
   eof: "none",
   edited: "none",
   downloaded: "none",

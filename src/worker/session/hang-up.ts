@@ -1,4 +1,4 @@
-// Frees a shell after a reload. It records ordinary presses of Ctrl-C, which any release can replay.
+// Commands that the page has stopped following.
 import type { Micros } from "../../core/base/time.ts"
 import { hostOf, slotOf, type ActorId } from "../../core/sim/types.ts"
 import { submit } from "./inputs.ts"
@@ -10,12 +10,22 @@ import { terminalStateOf } from "./terminal-state.ts"
 /** A remote terminal, as with ssh, and a program that handles SIGINT can each take one before the line ends. */
 const interruptsMax = 3
 
+/** Frees a shell after a reload. It records ordinary presses of Ctrl-C, which any release can replay. */
 export async function hangUp(state: SessionState, { run }: RequestOf<"hangup">): Promise<void> {
   const directory = await freeShell(state, run)
   state.env.respond({
     type: "output",
     outputs: [{ type: "terminal/end", run, exit: interrupted, ...(directory !== undefined && { directory }) }],
   })
+}
+
+/** Lets the page follow a command again that it left for another time. */
+export function resume(state: SessionState, { run }: RequestOf<"resume">): void {
+  const { history, outbox } = state
+  const terminal = outbox.terminalOf(run)
+  if (terminal !== undefined && !history.isInPast && mayBeRunning(state, terminal, run))
+    outbox.expect(run, terminal, history.now)
+  else state.env.respond({ type: "output", outputs: [{ type: "terminal/end", run, exit: 0 }] })
 }
 
 /** Returns the directory in which the command left its shell, if that is known. */

@@ -99,7 +99,7 @@ async function openFirstSteps({ lesson, state, responses }: Run): Promise<Lesson
     if (effect.type === "mark")
       await sendToScenario(state, { type: "play", input: { type: "play/mark", name: effect.id } })
     if (effect.type !== "ask") continue
-    await new Queries(state, new PastCommands(state)).answer({
+    await new Queries(state).answer({
       type: "evaluate",
       id: 0,
       expressions: effect.expressions,

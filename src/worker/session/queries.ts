@@ -6,7 +6,6 @@ import { explainFromApi } from "../knowledge/explain-from-api.ts"
 import type { RequestsQuery } from "../protocol/request-path.ts"
 import type { ChangesRequest } from "../protocol/changes.ts"
 import { answerChanges } from "./changes/changes.on-demand.ts"
-import type { PastCommands } from "./past-commands/past-commands.ts"
 import { checkText } from "./check-manifest.ts"
 import { coach, isAssessed } from "./coaching.ts"
 import { completeAt } from "./completion.ts"
@@ -40,12 +39,10 @@ type Query = RequestOf<
 /** Answers questions about a session's world without changing it. */
 export class Queries {
   readonly #state: SessionState
-  readonly #pastCommands: PastCommands
   readonly #goalFeedback: GoalFeedback
   #queue: Promise<unknown> = Promise.resolve()
 
-  constructor(state: SessionState, pastCommands: PastCommands) {
-    this.#pastCommands = pastCommands
+  constructor(state: SessionState) {
     this.#state = state
     this.#goalFeedback = new GoalFeedback(state)
   }
@@ -107,7 +104,7 @@ export class Queries {
       case "changes/list":
       case "changes/suspects":
       case "changes/story":
-        return this.#inBackground(request, () => answerChanges(this.#state, request, this.#pastCommands.lines))
+        return this.#inBackground(request, () => answerChanges(this.#state, request))
       case "diagnose":
         return this.#inBackground(request, async () =>
           env.respond({ type: "diagnosed", id, ...(await this.#goalFeedback.report(request)) }),

@@ -96,7 +96,7 @@ export function refusalResponses(refusal: Refusal, request: WorkerRequest): read
     ...(request.type === "share" ? { shared: true } : {}),
     ...(request.type === "run" ? { run: request.run } : {}),
   }
-  if (request.type !== "run" && request.type !== "hangup") return [refused]
+  if (request.type !== "run" && request.type !== "hangup" && request.type !== "resume") return [refused]
   const exit = request.type === "run" ? 1 : interrupted
   return [refused, { type: "output", outputs: [{ type: "terminal/end", run: request.run, exit }] }]
 }

@@ -5,7 +5,7 @@ import { kindFacts } from "../views/kind-facts.ts"
 import type { WorkerEnvironment } from "./environment.ts"
 import { because } from "../../core/base/reason.ts"
 import { Frames } from "./frames.ts"
-import { hangUp } from "./hang-up.ts"
+import { hangUp, resume } from "./hang-up.ts"
 import { act, enter, sendToScenario } from "./inputs.ts"
 import { openObservedWorld, type ObservedWorld } from "./observed-world.ts"
 import type { WorldOptions } from "./open-world.ts"
@@ -39,7 +39,7 @@ export class Session {
     this.#loop = new RunLoop(state, () => this.#frames.announcer.check())
     this.#seeks = new Seeks(state, this.#loop, this.#pastCommands)
     this.#saving = new Saving(state, this.#loop)
-    this.#queries = new Queries(state, this.#pastCommands)
+    this.#queries = new Queries(state)
     this.#queue = new RequestQueue({
       isFastForwarding: () => !state.isStopped && (state.timing.isFastForwarding || state.isOpening),
       soon: state.soon,
@@ -141,6 +141,9 @@ export class Session {
         return enter(state, request)
       case "hangup":
         return hangUp(state, request)
+      case "resume":
+        this.#pastCommands.spare(request.run)
+        return resume(state, request)
       case "play":
         return sendToScenario(state, request)
       case "seek":

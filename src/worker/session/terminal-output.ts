@@ -32,6 +32,8 @@ interface Entered {
  * Commands that are replayed from the recording are not registered, so their output is not shown again.
  */
 export class Outbox {
+  /** The latest text that was queued, which an incident counts as looked at. */
+  printed = ""
   #waiting: TerminalOutput[] = []
   #size = 0
   /** Commands that have not ended. */
@@ -112,6 +114,8 @@ export class Outbox {
   }
 
   #push(output: TerminalOutput): void {
+    if (output.type === "terminal/out") this.printed += output.text
+    if (this.printed.length > waitingMax) this.printed = this.printed.slice(-waitingMax / 2)
     this.#waiting.push(output)
     this.#size += sizeOf(output)
   }

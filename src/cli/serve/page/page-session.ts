@@ -74,6 +74,7 @@ export class PageSession {
       case "edited":
       case "downloaded":
         return this.#enter(request)
+      case "resume":
       case "hangup":
         // `close` has already interrupted the commands of the earlier page.
         return this.#respond({

@@ -12,14 +12,15 @@ import { useIsExperimentShown } from "../../view-state/staged-experiment.ts"
 
 const settleMillis = 500
 
-/** The timeline. It opens by itself when the user first travels in time. */
+/** The timeline. It opens by itself when the user first travels in time, and in an incident, whose past is evidence. */
 export function TimeBar(): ReactNode {
   const isOpen = useSettings(({ timelineOpen }) => timelineOpen)
   const showsExperiment = useIsExperimentShown()
   const showsBranches = useSettings(({ branchesOpen }) => branchesOpen)
   const hasLecture = useWorld(({ moments }) => moments.length > 0)
+  const isIncident = useWorld(({ scenarioRun }) => scenarioRun?.hasPast === true && scenarioRun.status === "playing")
   // A saved cluster is briefly in the past while it opens.
-  const isNeeded = useDelayedFlag(useHistory(), settleMillis) || showsBranches || hasLecture
+  const isNeeded = useDelayedFlag(useHistory(), settleMillis) || showsBranches || hasLecture || isIncident
   useEffect(() => {
     if (isNeeded) setTimelineOpen(true)
   }, [isNeeded])

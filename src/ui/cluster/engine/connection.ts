@@ -290,6 +290,10 @@ export function hangUp(command: string, onEnd: OutputListener): void {
   if (handle && !world.getState().failed) pendingRequests.hangUp(handle, command, onEnd)
 }
 
+export function resume(command: string, onOutput: OutputListener): void {
+  if (handle) pendingRequests.resume(handle, command, onOutput)
+}
+
 /** Returns a unique name for a shell session. */
 export const newName = (): string => pendingRequests.name()
 

@@ -111,6 +111,12 @@ export class PendingRequests {
     engine.send({ type: "hangup", run })
   }
 
+  /** Follows a command again that a seek has ended for this page. */
+  resume(engine: EngineHandle, run: string, listener: OutputListener): void {
+    this.#running.set(run, listener)
+    engine.send({ type: "resume", run })
+  }
+
   /** Runs a command and collects its output. Undefined if the world closes first. */
   run(engine: EngineHandle, line: string, options: RunOptions): Promise<CommandResult | undefined> {
     return new Promise((end) => {

@@ -21,6 +21,8 @@ export interface SessionEnvironment {
   interrupt(run: string): void
   /** Interrupts a command from before a reload. The listener receives only its end. */
   hangUp(run: string, listener: (output: TerminalOutput | undefined) => void): void
+  /** Follows a command again that a seek has ended for this page. */
+  resume(run: string, line: string, shell: string, listener: (output: TerminalOutput | undefined) => void): void
   type(run: string, text: string): void
   eof(run: string): void
   edited(run: string, text: string | null): void

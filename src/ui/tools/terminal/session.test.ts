@@ -52,6 +52,10 @@ class TestTerminal implements SessionEnvironment {
     this.emit = listener
     this.calls.push(`hang up ${run}`)
   }
+  resume = (run: string, _line: string, _shell: string, listener: TestTerminal["emit"]) => {
+    this.emit = listener
+    this.calls.push(`resume ${run}`)
+  }
   type = (run: string, text: string) => void this.calls.push(`type ${run} ${JSON.stringify(text)}`)
   eof = (run: string) => void this.calls.push(`eof ${run}`)
   written = (run: string, text: string) => void this.calls.push(`written ${run} ${text}`)

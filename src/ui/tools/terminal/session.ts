@@ -98,6 +98,8 @@ export class Session {
    * running at the new time, and occupy the shell.
    */
   #abandonedRun: string | undefined
+  /** A command that was running in the present when the user left it. It is followed again when they return. */
+  #leftRunning: { readonly run: string; readonly line: string; readonly branch: number } | undefined
   /** The transcript entry of the latest command line, and whether that command runs in a copy of the past. */
   #latestLine = { id: 0, isInCopy: false }
   /** It is interrupted as soon as its cluster accepts commands again. */
@@ -321,7 +323,13 @@ export class Session {
     const { branch, now, end, branches } = this.#env.position()
     if (this.#wasInPast && now >= end && this.#transcript.dropUnrecordedDirectories())
       this.#drawAll(this.#visibleEntries())
+    if (this.#wasInPast && now >= end) this.#resumeLeftCommand(branch)
     this.#wasInPast = now < end
+    // A command in a copy has started a branch, where it prints nothing until the clock runs.
+    if (this.#latestLine.isInCopy && this.#mode.type !== "ready" && branch !== this.#lastPosition.branch) {
+      this.#transcript.markRecorded(this.#latestLine.id)
+      this.#latestLine.isInCopy = false
+    }
     const on = branch === this.#lastPosition.branch && now >= this.#lastPosition.now
     // Timestamp the new output. If time has jumped back, the output was printed before the jump, so it gets the
     // previous time.
@@ -339,6 +347,18 @@ export class Session {
     this.#remember(entries)
     this.#print(fresh.map(({ text }) => text).join(""))
     this.#draw()
+  }
+
+  #resumeLeftCommand(branch: number): void {
+    const left = this.#leftRunning
+    this.#leftRunning = undefined
+    if (left?.branch !== branch || this.#mode.type !== "ready") return
+    const { run, line } = left
+    this.#abandonedRun = undefined
+    this.#latestLine.isInCopy = false
+    this.status.setState({ mode: { type: "running", run, line } })
+    this.#env.resume(run, line, this.#shell, (output) => this.#onOutput(run, line, output))
+    this.#drawAll(this.#visibleEntries())
   }
 
   /** The transcript entries up to the current simulated time. It also updates `#hasFutureEntries`. */
@@ -481,6 +501,7 @@ export class Session {
     this.#endUnfinished()
     if (this.#abandonedRun !== undefined) this.#hangUp(this.#abandonedRun)
     this.#abandonedRun = undefined
+    if (!this.#wasInPast) this.#leftRunning = undefined
     this.#stopping = false
     this.#latestLine = { id: this.#shown.at(-1) ?? 0, isInCopy: false }
     for (const [origin] of line.matchAll(/https?:\/\/[\w.:-]+/g)) this.#typedHosts.add(URL.parse(origin)?.host ?? "")
@@ -519,7 +540,10 @@ export class Session {
         return
       case "terminal/end": {
         const wasEditing = this.#mode.type === "editing"
-        if (output.exit === interruptedExit && !this.#stopping) this.#abandonedRun = run
+        if (output.exit === interruptedExit && !this.#stopping) {
+          this.#abandonedRun = run
+          if (!this.#wasInPast && !wasEditing) this.#leftRunning = { run, line, branch: this.#lastPosition.branch }
+        }
         if (output.lost) this.#append(`${this.#env.messages.lost()}\n`)
         if (output.unread !== undefined && !this.#stopping) this.#queueUnread(output.unread)
         this.#finish(output.lost ? homeOf(this.host) : output.directory)

@@ -3,7 +3,15 @@ import { translateMessage } from "../../../messages/format.ts"
 import { clockText } from "../../platform/time.ts"
 import { commandEnded, commandStarted, lineTyped } from "../coach/ask.ts"
 import { editText, showUnsavedEdit } from "../editor/task.ts"
-import { complete, newName, onFrame, startLine, sendToCommand, hangUp } from "../../cluster/engine/connection.ts"
+import {
+  complete,
+  newName,
+  onFrame,
+  startLine,
+  sendToCommand,
+  hangUp,
+  resume,
+} from "../../cluster/engine/connection.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { settings } from "../../view-state/settings.ts"
@@ -90,6 +98,13 @@ const environmentOf = (id: string, host: string | undefined, tracker: CommandTra
     sendToCommand({ type: "interrupt", run })
   },
   hangUp,
+  resume(run, line, shell, listener) {
+    tracker.run(line, shell)
+    resume(run, (output) => {
+      tracker.output(output)
+      listener(output)
+    })
+  },
   type(run, text) {
     tracker.type(text)
     sendToCommand({ type: "type", run, text })

@@ -14,15 +14,10 @@ import { suspectsIn } from "./suspects.ts"
 
 const listedMax = 100
 
-/** `unrecordedLines` are the commands that the user has run in copies of the past. */
-export async function answerChanges(
-  state: SessionState,
-  request: ChangesRequest,
-  unrecordedLines: readonly string[],
-): Promise<void> {
+export async function answerChanges(state: SessionState, request: ChangesRequest): Promise<void> {
   const { env, observed } = state
   const { id } = request
-  if (request.type === "changes/list") return env.respond(await listChanges(state, request, unrecordedLines))
+  if (request.type === "changes/list") return env.respond(await listChanges(state, request))
   // The run's own view lacks the times that are yet to come.
   const latest = await kernelAt(state, state.history.end)
   const run = observed.scenarioRuns.viewIn(latest)
@@ -42,20 +37,13 @@ async function kernelAt({ history, soon }: SessionState, at: Micros): Promise<Ke
   return localOf(world).kernel
 }
 
-async function listChanges(
-  state: SessionState,
-  { id, from, to }: RequestOf<"changes/list">,
-  unrecordedLines: readonly string[],
-): Promise<ChangesListed> {
-  const { history, knowledge } = state
+async function listChanges(state: SessionState, { id, from, to }: RequestOf<"changes/list">): Promise<ChangesListed> {
+  const { history, knowledge, outbox } = state
   const [before, after] = [await kernelAt(state, from), await kernelAt(state, to)]
-  const recordedLines = history.branch.inputs.flatMap(({ body }) =>
-    body.type === "terminal/line" ? [body.line] : body.type === "terminal/type" ? [body.text] : [],
-  )
   const { changes, statuses } = knownChanges(
     { changes: changesBetween(before, after), statuses: statusChangesBetween(before, after) },
     knowledge.level,
-    { objects: knowledge.shownObjects, lines: [...recordedLines, ...unrecordedLines] },
+    { objects: knowledge.shownObjects, printed: outbox.printed },
   )
   const lacksObjects = knowledge.level === "Everything" && (etcdRevision(before) === 0 || etcdRevision(after) === 0)
   return {

@@ -58,6 +58,8 @@ describe("in the sandbox", () => {
       ["kubectl create configmap a --dry-run=server", "(server dry run)"],
       ["kubectl get pods -o name | xargs kubectl describe", "nginx:1.27"],
       ["ssh node-1 crictl ps", "nginx"],
+      ["ssh control-plane kubeadm certs check-expiration", "apiserver"],
+      ["ssh control-plane 'swapon --show; journalctl -u kubelet -n 1'", "kubelet"],
       ["helm list", "NAME"],
       ["kubectl get deployments --no-headers | awk '$3 > 0'", "web"],
       ["sleep 3; date +%M:%S", "01:18"],
@@ -119,6 +121,21 @@ describe("in the sandbox", () => {
     const { run, branch } = await type("say $WHO > a.txt; cat ~/notes/a.txt")
     await play(1)
     expect([branch, resultOf(run).text]).toEqual([2, "me\n"])
+  })
+
+  test("a command of the present goes on after a visit to the past", async () => {
+    await goTo(100)
+    const { run } = await type("ssh node-1")
+    await play(1)
+    await goTo(75)
+    await send({ type: "interrupt", run })
+    await type("kubectl get pods")
+    await goTo(102)
+    await send({ type: "resume", run })
+    await send({ type: "run", run: "other", line: "true", shell: "b", follow: false })
+    await send({ type: "type", run, text: "hostname\n" })
+    await play(1)
+    expect(resultOf(run).text).toBe("root@node-1:~# node-1\nroot@node-1:~# ")
   })
 
   test("a shell forgets what is unset", async () => {

@@ -25,12 +25,11 @@ interface ChangedShell {
   readonly current: Shell
 }
 
-/** Older lines and listings are forgotten. */
+/** Older listings are forgotten. */
 const rememberedMax = 500
 
 export class PastCommands {
-  /** What the user has entered and seen in copies, which an incident counts as looked at. */
-  lines: readonly string[] = []
+  /** The objects that commands in copies have shown, which an incident counts as looked at. */
   listings: readonly TimedListing[] = []
   readonly #state: SessionState
   readonly #running = new Map<string, Running>()
@@ -39,7 +38,7 @@ export class PastCommands {
   /** The shells that commands in copies have changed, by name. They last until the user leaves the past. */
   readonly #shells = new Map<string, ChangedShell>()
   /** Interrupts of recorded commands. They wait for the next recorded line, because an input would start a branch. */
-  readonly #interrupts: TerminalRequest[] = []
+  #interrupts: TerminalRequest[] = []
   #branch: number | undefined
 
   constructor(state: SessionState) {
@@ -68,6 +67,11 @@ export class PastCommands {
   /** Call it before a line is recorded. */
   async sendInterrupts(): Promise<void> {
     for (const request of this.#interrupts.splice(0)) await enter(this.#state, request)
+  }
+
+  /** Drops the interrupts that wait for a recorded command, because the user has come back to it. */
+  spare(run: string): void {
+    this.#interrupts = this.#interrupts.filter((request) => request.run !== run)
   }
 
   /** Lets the commands that are still running keep up with the clock. */
@@ -112,7 +116,6 @@ export class PastCommands {
     outbox.expect(request.run, terminal, kernel.now)
     this.#unrecorded.add(request.run)
     this.#running.set(request.run, running)
-    this.lines = [...this.lines, request.line].slice(-rememberedMax)
     await running.command.respond(soon)
     await this.#report(running)
   }

@@ -3,7 +3,7 @@ import { quoted } from "../../../machine/shell/index.ts"
 import { commandsIn } from "../../../teaching/coach/command-line.ts"
 
 const changesMachine: readonly RegExp[] = [
-  /^(p?kill|killall|reboot|shutdown|poweroff|halt|modprobe|swapoff|swapon|umount)\b(?! -l$)|^mount (?!-[lt]\b)|^nginx -s/,
+  /^(p?kill|killall|reboot|shutdown|poweroff|halt|modprobe|swapoff|swapon|umount)\b(?! (-l|-s|--show\S*)$)(?<!swapon$)|^mount (?!-[lt]\b)|^nginx -s/,
   /^systemctl .*\b(disable|enable|kill|mask|unmask|reload|restart|start|stop)\b|^service \S+ (reload|restart|start|stop)/,
   /^sysctl (.*=|-p|--system)|^iptables .*-[ADFIP]\b|^ip .*\b(add|del|delete|replace|set)\b/,
   /^(docker|podman|crictl|nerdctl) (\w+ )?(build|kill|pause|prune|pull|push|restart|rm[ip]?|runp?|start|stopp?|tag)\b/,

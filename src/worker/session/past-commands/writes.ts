@@ -7,7 +7,8 @@ import type { HttpRequest } from "../../../machine/net/http.ts"
 import { isPacket } from "../../../machine/net/sockets.ts"
 
 /** Tools keep these up to date when they only read. */
-const caches = /^kubectl-cache\/|^docker\/command-count$|^systemd-(boot|state)|\/\.ssh\/known_hosts$|\/\.cache\//
+const caches =
+  /^(kubectl-cache|manifest-notices)\/|^kubeadm\/cri-socket$|^docker\/command-count$|^systemd-(boot|state)|\/\.ssh\/known_hosts$|\/\.cache\//
 
 const isTerminal = (actor: Actor | undefined): boolean =>
   actor?.program === "terminal" || actor?.program === "node-shell"

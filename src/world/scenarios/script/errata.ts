@@ -31,6 +31,12 @@ const withdrawn = [
 const isWithdrawn = (requirement: JsonObject): boolean =>
   withdrawn.some((feedback) => textAt(requirement, "say").includes(feedback))
 
+/** The debrief of one cause contradicted the file as it was before the alert. */
+const swap = {
+  wrong: "had been turned off by hand, but was still listed in `/etc/fstab`",
+  right: "had been turned off, but an update restored its line in `/etc/fstab`",
+}
+
 /** The students' copy of an incident has no `diagnosis`, so it is recognised by the steps that the generator writes. */
 function isIncident(script: JsonObject): boolean {
   const steps = new Set(listAt(script, "timeline").map((step) => textAt(step, "name")))
@@ -42,7 +48,8 @@ export function withErrata(script: Json): Json {
   if ("tasks" in script) return { ...script, tasks: listAt(script, "tasks").map(withRightTitle) }
   if (!isIncident(script)) return script
   const goals = listAt(script, "goals").map((goal) => withAlertMeasure(script, amended(goal)))
-  return withDiagnosisNotes({ ...script, goals })
+  const debrief = textAt(script, "debrief").replace(swap.wrong, swap.right)
+  return withDiagnosisNotes({ ...script, goals, ...(debrief !== "" && { debrief }) })
 }
 
 function withDiagnosisNotes(script: JsonObject): JsonObject {

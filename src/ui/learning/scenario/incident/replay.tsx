@@ -4,6 +4,7 @@ import { changeText, type IncidentStory } from "../../../../worker/protocol/chan
 import type { DiagnosisView } from "../../../../worker/protocol/scenario.ts"
 import { readIncidentStory, seek, until } from "../../../cluster/engine/connection.ts"
 import { useWorld } from "../../../cluster/engine/world.ts"
+import { useCompact } from "../../../platform/use-compact.ts"
 import { useDirectionSource } from "../../../stage/diagram/direction.ts"
 import { clearHighlight, showHighlight } from "../../../stage/diagram/highlight.ts"
 import { setHistoryRange, showView } from "../../../view-state/diagram-view.ts"
@@ -111,12 +112,14 @@ function Stage({ diagnosis: { culprits }, beganAt, openedAt, playCount, story }:
       ),
     [culprits, story, t],
   )
+  // A small screen has room for the users' requests or for the cluster, but not for both.
+  const shownView = useCompact() ? "history" : view
   useDirectionSource("replay", direction)
   useEffect(() => {
     const [from, to] = [micros(Math.max(0, beganAt - margin)), openedAt + margin]
     // The diagram needs the room now.
     showOnlyTabs([])
-    showView(view)
+    showView(shownView)
     showHighlight({ on: card === undefined ? [] : [card], action: undefined, dimmed: story.decoys })
     // After the History view has closed, which resets its range.
     const frame = requestAnimationFrame(() =>
@@ -129,6 +132,6 @@ function Stage({ diagnosis: { culprits }, beganAt, openedAt, playCount, story }:
       clearHighlight()
       setHistoryRange({ type: "story" })
     }
-  }, [playCount, view, card, story, beganAt, openedAt])
+  }, [playCount, shownView, card, story, beganAt, openedAt])
   return null
 }

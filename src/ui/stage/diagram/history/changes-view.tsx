@@ -2,11 +2,12 @@ import { ArrowLeft } from "lucide-react"
 import { useEffect, useState, type ReactNode } from "react"
 import { useStore } from "zustand"
 import { micros, seconds, type Micros } from "../../../../core/base/time.ts"
-import type { Change, ChangesListed, StatusChange } from "../../../../worker/protocol/changes.ts"
+import type { Change, ChangesListed, CommitChange, StatusChange } from "../../../../worker/protocol/changes.ts"
 import { listChanges } from "../../../cluster/engine/connection.ts"
 import { typeInTerminal } from "../../../tools/terminal/type-in.ts"
-import { useWorld, world } from "../../../cluster/engine/world.ts"
+import { inHistory, useWorld, world } from "../../../cluster/engine/world.ts"
 import { clockText } from "../../../platform/time.ts"
+import { toPresent } from "../../../tools/actions/scrub.ts"
 import { earliestComparedTime } from "../../../tools/actions/show-changes.ts"
 import { compareMoments, type ComparedMoments } from "../../../view-state/diagram-view.ts"
 import { latestCommand } from "../../../view-state/terminal-activity.ts"
@@ -109,6 +110,12 @@ function MomentField({ label, at, onChange }: FieldProps): ReactNode {
 const idOf = (change: Change): string =>
   change.type === "object" ? change.key : change.type === "file" ? change.machine + change.path : change.id
 
+function showCommit({ repository, id }: CommitChange): void {
+  // At an earlier moment the commit may not exist yet.
+  if (inHistory(world.getState())) toPresent()
+  typeInTerminal(`git -C ~/${repository} show ${id}`, true)
+}
+
 function ChangeList({ listed, isLimited }: { readonly listed: ChangesListed; readonly isLimited: boolean }): ReactNode {
   const t = useText()
   const { changes, statuses, omitted, lacksObjects } = listed
@@ -123,10 +130,7 @@ function ChangeList({ listed, isLimited }: { readonly listed: ChangesListed; rea
         {changes.map((change) => (
           <ChangeCard key={idOf(change)} change={change}>
             {change.type === "commit" && change.excerpts === undefined && (
-              <Button
-                className="m-0.5 text-accent!"
-                onClick={() => typeInTerminal(`git -C ~/${change.repository} show ${change.id}`, true)}
-              >
+              <Button className="m-0.5 text-accent!" onClick={() => showCommit(change)}>
                 {t("changes>showCommit", { id: change.id })}
               </Button>
             )}

@@ -53,7 +53,7 @@ export const nodes: CauseTable = {
   }),
   "A node has turned its swap on again at a reboot": ({ node }) => ({
     culprits: machine(node),
-    change: `${node} rebooted with its swap turned on`,
+    change: `An update restored the swap line in /etc/fstab of ${node}, and rebooted it`,
     prevention:
       "`swapoff -a` lasts only until the next boot, so also remove swap from `/etc/fstab`. Reboot a new node " +
       "once before it gets workloads.",
