@@ -164,6 +164,7 @@ test("an ssh session of the present goes on after a command in the past", async 
   await terminal.waitForOutput(/root@node-2:~#$/)
   await cluster.advance(2)
   await page.getByTestId("track").click({ position: { x: 5, y: 8 } })
+  await terminal.expectPrompt()
   await terminal.focus()
   await terminal.submit("hostname")
   await terminal.expectText(/# As of .*\nlaptop/)
