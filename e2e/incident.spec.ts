@@ -64,7 +64,6 @@ test("the learner reads the alert and the graphs, rolls back, reverts the commit
   await cluster.send({ type: "pace", playing: true, speed: 100 })
   await expect(page.getByTestId("verdict")).toContainText("10 of 10 points", { timeout: 120_000 })
 
-  await expect(page.getByTestId("branches")).not.toContainText("branch-2")
   const culprit = pane.getByTestId("culprit")
   await culprit.selectOption({ label: await culprit.getByRole("option", { name: commit }).innerText() })
   await pane.getByRole("button", { name: "Submit" }).click()
@@ -76,6 +75,7 @@ test("the learner reads the alert and the graphs, rolls back, reverts the commit
   await expect(postMortem).toContainText(/Time to mitigate\d.*Time to fix\d.*Points lost to outages0/)
   await expect(postMortem).toContainText(/Release .*fired.*rollout undo.*Mitigated.*git revert.*Fixed/)
   await expect(postMortem.getByTestId("metrics-chart")).toBeVisible()
+  await expect(page.getByTestId("branches")).toHaveText("Branches")
   await expectAccessible(page)
 })
 

@@ -36,8 +36,7 @@ export const solutionLines = {
   "solution/after-restart":
     "A copy of your cluster passes this check once {{places}} is applied again and its Pods are replaced, with no other change.",
   "solution/passes-now": "A copy of your cluster passes this check a little later, without any change.",
-  "solution/tried_one": "With that changed, a copy of your cluster passes this check.",
-  "solution/tried_other": "With these changed, a copy of your cluster passes this check.",
+  "solution/tried": "With that changed, a copy of your cluster passes this check.",
   "solution/tried-steps_one": "After the model solution's command, a copy of your cluster passes this check.",
   "solution/tried-steps_other": "After the model solution's commands, a copy of your cluster passes this check.",
   "solution/other-way":

@@ -56,7 +56,6 @@ const isExtra = (change: Change): boolean => change.model === undefined
 /** `subjects` are all that differ, also those that the check does not depend on. `finding` is the check's own text. */
 export function describeChanges(changes: readonly Change[], subjects: readonly Subject[], finding: string): Comparison {
   const expected = changes.filter((change) => !isExtra(change)).map(expectedOf)
-  const tried = say("tried", { count: changes.length })
   const missing = changes.filter(isMissing)
   const moves = new Map(missing.map((change) => [change, misplacedIn(subjects, change)]))
   if ([...moves.values()].some(Boolean)) {
@@ -66,8 +65,7 @@ export function describeChanges(changes: readonly Change[], subjects: readonly S
       if (!move) return isSource ? [] : [differenceOf(change)]
       return [say("misplaced", { place: placeOf(change), other: move.place }, keyOf(change.subject))]
     })
-    const count = differences.length
-    return { differences: [...cautionFor(differences), ...differences, say("tried", { count })], expected }
+    return comparisonOf(differences, say("tried"), expected)
   }
   // The learner's field may be as good as the model's, with a mistake somewhere in it.
   const replaced = missing.length > 0 ? changes.filter((change) => isExtra(change) && !isUntouched(change)) : []
@@ -75,7 +73,7 @@ export function describeChanges(changes: readonly Change[], subjects: readonly S
   if (substitutes.length > 0) {
     const others = changes.filter((change) => !isMissing(change) && !substitutes.includes(change))
     const differences = [...others.map(differenceOf), ...substitutes.map(substituteOf)]
-    return { differences: [...cautionFor(differences), ...differences, say("other-way")], expected }
+    return comparisonOf(differences, say("other-way"), expected)
   }
   // The model's one rule can do the work of the learner's two, of which only the one that goes is wrong.
   const [entry, more] = changes.filter((change) => isExtra(change) && change.unit === "item" && !isUntouched(change))
@@ -84,11 +82,17 @@ export function describeChanges(changes: readonly Change[], subjects: readonly S
     return { differences: [substituteOf(entry), say("other-way")], expected }
   const isNews = changes.some((change) => !isNamedIn(finding, change))
   if (!isNews) return { differences: [], expected }
-  return { differences: [...cautionFor(changes), ...changes.map(differenceOf), tried], expected }
+  return comparisonOf(changes.map(differenceOf), say("tried"), expected)
 }
 
-/** One of several differences can be a valid choice, which is needed only to make room for the model's other parts. */
-const cautionFor = (changes: readonly unknown[]): readonly Reason[] => (changes.length > 1 ? [say("together")] : [])
+/**
+ * One of several differences can be a valid choice, which is needed only to make room for the model's other parts. So
+ * they are listed only on request, and with a caution.
+ */
+const comparisonOf = (differences: readonly Reason[], tried: Reason, expected: readonly Reason[]): Comparison =>
+  differences.length > 1
+    ? { differences: [], expected: [say("together"), ...differences, ...expected] }
+    : { differences: [...differences, tried], expected }
 
 function substituteOf(change: Change): Reason {
   const about = { place: placeOf(change), value: shown(change, change.own), context: isWhole(change) ? "object" : "" }
@@ -164,12 +168,10 @@ export function describeArguments(changes: readonly ArgumentChange[]): Compariso
     if (own === "") return say(model.startsWith("-") ? "no-flag" : "no-argument", about)
     return say(model === "" ? "extra-argument" : flag === "" ? "argument" : "flag", about)
   })
-  return {
-    differences: [...cautionFor(changes), ...differences, say("tried", { count: changes.length })],
-    expected: changes
-      .filter(({ model }) => model !== "")
-      .map(({ head, model }) => say("expected-argument", { command: code(head), value: code(model) })),
-  }
+  const expected = changes
+    .filter(({ model }) => model !== "")
+    .map(({ head, model }) => say("expected-argument", { command: code(head), value: code(model) }))
+  return comparisonOf(differences, say("tried"), expected)
 }
 
 export const describeSteps = (steps: readonly Step[]): Comparison => ({

@@ -11,7 +11,7 @@ import type { DiagnosisView, ScenarioRunView } from "../../../../worker/protocol
 import { lessonsIn, useLibrary } from "../../course/library.ts"
 import { pageLink } from "../../course/page-link.ts"
 import { seek, sendToScenario } from "../../../cluster/engine/connection.ts"
-import { refuse, world } from "../../../cluster/engine/world.ts"
+import { inHistory, refuse, world } from "../../../cluster/engine/world.ts"
 import { copyText } from "../../../platform/clipboard.ts"
 import { startNewIncident, usePreloadedIncident } from "../runner/next-incident.ts"
 import { Debrief } from "../debrief.tsx"
@@ -98,7 +98,8 @@ export function IncidentDebrief({ scenarioRun, diagnosis }: Props): ReactNode {
 
 /** An answer in the past would start a branch, or be refused. */
 function sendAnswer(id: string, answer: string): void {
-  seek(world.getState().end)
+  // While the clock runs, the end that the page knows is already in the past.
+  if (inHistory(world.getState())) seek(world.getState().end)
   sendToScenario({ type: "play/answer", id, answer })
 }
 
