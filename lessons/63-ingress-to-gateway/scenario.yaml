@@ -4,6 +4,7 @@ metadata:
   name: ingress-to-gateway
 spec:
   addons: [ingress-nginx, gateway]
+  openWhen: objects('Ingress').all(i, has(i.status.loadBalancer.ingress))
   timeline:
   - name: site
     at: 0s

@@ -3,6 +3,7 @@ kind: Scenario
 metadata:
   name: instrumentation
 spec:
+  openWhen: happened('checkout-ready')
   timeline:
   - name: checkout
     at: 0s
