@@ -112,7 +112,7 @@ export const course = {
   copyFailed: "Copying failed. The link is {{link}}",
   debrief: "Debrief",
   commands: "Your commands",
-  noCommands: "You ran no commands.",
+  noCommands: "No command was recorded. Commands that read the past never are.",
   builtinShop: "No shop.yaml was found beside this scenario, so it uses Orrery's built-in shop.yaml.",
   own: {
     title: "Open your own lesson or scenario",
