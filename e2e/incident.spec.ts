@@ -75,7 +75,7 @@ test("the learner reads the alert and the graphs, rolls back, reverts the commit
   await expect(postMortem).toContainText(/Time to mitigate\d.*Time to fix\d.*Points lost to outages0/)
   await expect(postMortem).toContainText(/Release .*fired.*rollout undo.*Mitigated.*git revert.*Fixed/)
   await expect(postMortem.getByTestId("metrics-chart")).toBeVisible()
-  await expect(page.getByTestId("branches")).toHaveText("Branches")
+  await expect(page.getByTestId("branches")).toHaveText("Branches main")
   await expectAccessible(page)
 })
 

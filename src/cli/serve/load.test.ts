@@ -63,7 +63,7 @@ function heapBytes(): number {
 }
 
 it(
-  `delivers every write of ${clients} clients with ${requests} requests each to ${watches} watches, without leaking memory @long`,
+  `delivers every write of ${clients} clients with ${requests} requests each to ${watches} watches, without leaking memory`,
   { timeout: 300_000 },
   async () => {
     serving = await Serving.start()

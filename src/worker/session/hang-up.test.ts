@@ -111,7 +111,8 @@ test("starts no branch in the past, but lets the page interrupt the command late
   page.send({ type: "hangup", run: "first" })
   expect(await inputCount(page)).toBe(1)
   page.send({ type: "interrupt", run: "first" })
-  enter(page, "next", "shell", probe)
+  // Only a line that writes leaves the past.
+  enter(page, "next", "shell", `touch /tmp/written; ${probe}`)
   await play(page, 1)
   expect(textOf(page, "next")).toBe("1 2 /tmp/w\n")
 })

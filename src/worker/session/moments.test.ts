@@ -32,9 +32,9 @@ beforeAll(async () => {
   await run("cd /tmp; kubectl create namespace shop", 12)
   await run("echo after the last moment", 1)
   await rewind(65, 1)
-  await run("echo otherwise", 2)
+  await run("touch other; echo otherwise", 2)
   await rewind(61, 1)
-  await run("echo detour", 1)
+  await run("touch detour", 1)
   await rewind(60, 1)
   page.send({ type: "moments", moments }, { type: "save", id: 1 })
   await page.advance()
@@ -75,7 +75,7 @@ it("replays what a branch's terminal showed, and when something happened", async
     { type: "line", at: seconds(60) + 1, line: "cd /tmp; kubectl create namespace shop", shell: "one" },
     { type: "text", text: "namespace/shop created\n" },
     { type: "end", directory: "/tmp" },
-    { type: "line", at: seconds(65) + 1, line: "echo otherwise" },
+    { type: "line", at: seconds(65) + 1, line: "touch other; echo otherwise" },
     { type: "text", text: "otherwise\n" },
     { type: "end" },
   ])

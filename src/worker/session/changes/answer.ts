@@ -38,7 +38,7 @@ async function kernelAt({ history, soon }: SessionState, at: Micros): Promise<Ke
 }
 
 async function listChanges(state: SessionState, { id, from, to }: RequestOf<"changes/list">): Promise<ChangesListed> {
-  const { history, knowledge, outbox } = state
+  const { knowledge, outbox } = state
   const [before, after] = [await kernelAt(state, from), await kernelAt(state, to)]
   const { changes, statuses } = knownChanges(
     { changes: changesBetween(before, after), statuses: statusChangesBetween(before, after) },
