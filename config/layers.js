@@ -69,11 +69,15 @@ export const layers = {
     ["browser", "failure-impact", "objects", "terminal", "traffic"],
     ["advice"],
   ],
-  "src/ui/stage": [["compare", "experiment", "machines", "request-path", "timeline"], ["diagram"], ["inspector"]],
+  "src/ui/stage": [
+    ["compare", "experiment", "machines", "request-path", "timeline"],
+    ["diagram"],
+    ["inspector", "narrator"],
+  ],
   "src/ui/learning": [["course"], ["practice", "quiz"], ["lesson"], ["scenario"], ["exam"], ["home"]],
   "src/ui/instructor": [["builder", "grading", "lecture"]],
   "src/ui/app": [
-    ["manual", "palette", "routes", "saved-work"],
+    ["accessibility", "manual", "palette", "routes", "saved-work"],
     ["task-pane"],
     ["address", "dock"],
     ["layout"],

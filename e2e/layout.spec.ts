@@ -31,7 +31,7 @@ for (const { name, size, viewport, colorScheme } of displays)
     await expectNoHorizontalOverflow(page)
     await expectAccessible(page)
     await showTool(page, "outline")
-    await expect(page.getByTestId("outline")).toContainText("node-2: Unknown")
+    await expect(page.getByTestId("outline")).toContainText(/node-2, node in [\w-]+\. Node status: Unknown/)
     if (size === "desktop") {
       await page.getByTestId("outline").getByRole("button", { name: /^etcd/ }).click()
       await expect(page.getByTestId("process-condition")).toHaveText("running")

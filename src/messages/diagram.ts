@@ -45,7 +45,7 @@ export const diagram = {
     internet: "the DNS servers and web sites outside the cluster",
     users: "the clients that send requests to Services",
   },
-  outline: { pod: "Pod {{name}}: {{status}}, {{ready}} ready", services: "Services", more: "and {{count}} more Pods" },
+  outline: { showCluster: "Show the Cluster view", more: "and {{count}} more Pods" },
   filter: {
     searchHint: "Type part of a name. Objects that do not match are dimmed.",
     namespaces: "Namespaces to show",

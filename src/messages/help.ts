@@ -20,6 +20,7 @@ export const help = {
     undo: "Undo last action on a new branch",
     follow: "Start or stop following your last action",
     diagram: "Focus diagram",
+    panes: "Go to the next pane",
     move: "Move within the diagram",
     open: "Show details",
     menu: "Actions",
@@ -60,6 +61,8 @@ export const help = {
     broken: "A reference to an object that does not exist",
   },
   podsHint: "Hover over an object to pick out its connections.",
+  accessibility: "Accessibility",
+  screenReaderKeys: "F6 moves between the panes. F8 says what has changed, and Shift+F8 describes the cluster.",
   singleKeys: "Single-key shortcuts",
   singleKeysHint: "Turn these off if you use speech input or trigger them by accident.",
 } as const

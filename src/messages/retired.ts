@@ -8,6 +8,8 @@ export const retiredKeys: ReadonlySet<string> = new Set([
   "lesson>back",
   "lesson>elsewhere",
   "lesson>outcome>predicted",
+  "outline>pod",
+  "outline>services",
   "share>busy",
   "traffic>chart>ok",
   "traffic>chart>other",

@@ -1,5 +1,8 @@
 /** Text for the timeline, rewinding and branches. */
 export const time = {
+  clockRuns: "The clock is running.",
+  littleTime_one: "One minute or less is left.",
+  littleTime_other: "{{count}} minutes or less are left.",
   track: "Timeline position",
   trackHint:
     "Drag or click to move through time. Arrow keys move 1 second, Shift+arrow 10 seconds, and Page Up or Page Down 1 minute.",

@@ -3,6 +3,7 @@ import { builder } from "./builder.ts"
 import { en } from "./en.ts"
 import { glossary } from "./glossary.ts"
 import { metrics } from "./metrics.ts"
+import { speech } from "./speech.ts"
 
 type Entry = readonly [key: string, english: string]
 
@@ -18,7 +19,7 @@ export function translatableMessages(pluralCategories: readonly string[]): Reado
   const terms = Object.fromEntries(glossary.map(({ id, term, definition }) => [id, { term, definition }]))
   const { app, course, lesson, dock, time, handIn, line, noticed, ...rest } = en
   const all = new Map(
-    flatten({ app, course, lesson, dock, time, handIn, ...rest, metrics, terms, line, noticed, builder }),
+    flatten({ app, course, lesson, dock, time, handIn, ...rest, metrics, speech, terms, line, noticed, builder }),
   )
   return new Map(
     [...all].flatMap(([key, english]): readonly Entry[] => {

@@ -111,6 +111,7 @@ export const views = {
     name: {
       ips: "IP",
       ports: "port",
+      labels: "labels",
       requests: "requests",
       limits: "limits",
       priority: "priority",

@@ -1,6 +1,5 @@
 import { ExternalLink, RotateCcw } from "lucide-react"
 import type { ReactNode } from "react"
-import { Announcer } from "../app/layout/announcer.tsx"
 import { EmbeddedMain } from "./main.tsx"
 import { useWorld } from "../cluster/engine/world.ts"
 import { Clock, Header as PageHeader, Title } from "../app/layout/header.tsx"
@@ -62,7 +61,6 @@ export function EmbeddedApp({ panes, hasHint, reset, openInNewTab }: Props) {
         </>
       )}
       <Dialogs />
-      <Announcer />
       <Tips />
     </div>
   )

@@ -1,5 +1,4 @@
 import { Diagram } from "../stage/diagram/diagram.tsx"
-import { Announcer } from "../app/layout/announcer.tsx"
 import { Failure, Refusal } from "../app/layout/failure.tsx"
 import { SavedClusterNotice } from "../app/saved-work/notice.tsx"
 import { Tips } from "../widgets/tips.tsx"
@@ -21,7 +20,6 @@ export function FigureApp() {
         <Failure />
       </div>
       <Refusal />
-      <Announcer />
       <Tips />
     </main>
   )

@@ -1,5 +1,6 @@
 import { StrictMode } from "react"
 import { createRoot } from "react-dom/client"
+import { AccessibilityBar } from "../app/accessibility/accessibility-bar.tsx"
 import { unreachable } from "../../core/base/assert.ts"
 import { micros } from "../../core/base/time.ts"
 import type { CommandResult } from "../../worker/protocol/embed.ts"
@@ -88,6 +89,7 @@ export async function startEmbed(handle: EngineHandle): Promise<void> {
   if (hasPanes) prefetchComponents()
   createRoot(root).render(
     <StrictMode>
+      {!options.loop && <AccessibilityBar />}
       {options.loop ? (
         <PlaybackApp />
       ) : options.bare ? (

@@ -18,9 +18,14 @@ export function goToLesson(): void {
   )
 }
 
-/** Returns focus to the lesson when the user tabs out of a field. False if no lesson is shown. */
+/** Returns focus to the lesson, scenario or exam when the user tabs out of a field. False if none is shown. */
 export function returnToLesson(): boolean {
-  const isLessonShown = lessonOn(currentScreen()) !== undefined
-  if (isLessonShown) goToLesson()
-  return isLessonShown
+  if (lessonOn(currentScreen()) !== undefined) {
+    goToLesson()
+    return true
+  }
+  const pane = document.querySelector("[data-pane=task]:not([inert])")
+  const task = pane?.querySelector<HTMLElement>("[data-here]") ?? pane?.querySelector<HTMLElement>("section[tabindex]")
+  task?.focus()
+  return task === document.activeElement
 }

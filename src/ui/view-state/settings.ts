@@ -19,6 +19,10 @@ import { hostStorage } from "../platform/storage.ts"
 export type Theme = "system" | "light" | "dark"
 export const themes: readonly Theme[] = ["system", "light", "dark"]
 
+/** What the narrator speaks of unasked. */
+export const narrationLevels = ["all", "users", "off"] as const
+export type Narration = (typeof narrationLevels)[number]
+
 /** The sizes that the user can set. `app/layout/split.tsx` describes them. */
 const sizedPanes = ["reader", "sandbox", "brief", "files", "browser", "panel", "dock", "editor"] as const
 export type SizedPane = (typeof sizedPanes)[number]
@@ -28,11 +32,10 @@ export interface Settings extends Panes {
   readonly theme: Theme
   /** Whether single-key shortcuts, without Ctrl or Alt, are enabled. */
   readonly singleKeys: boolean
-  /**
-   * `screenReader` turns on the terminal's screen reader mode. `followLines` shows the effects of each terminal command
-   * in slow motion.
-   */
+  /** Whether the terminal and the editor are native fields, and new content is spoken. */
   readonly screenReader: boolean
+  readonly narration: Narration
+  /** Whether the effects of each terminal command are shown in slow motion. */
   readonly followLines: boolean
   /** Whether the coach comments on mistakes. */
   readonly coach: boolean
@@ -61,12 +64,14 @@ export interface Settings extends Panes {
   readonly hiddenPanes: readonly PaneName[]
 }
 
-const persistedKeys = ["theme", "singleKeys", "screenReader", "followLines", "coach", "lessonOpen", "sizes"] as const
+const preferenceKeys = ["theme", "singleKeys", "screenReader", "narration", "followLines", "coach", "sizes"] as const
+const persistedKeys = [...preferenceKeys, "lessonOpen"] as const
 
 const defaults: Settings = {
   theme: "system",
   singleKeys: true,
   screenReader: false,
+  narration: "all",
   followLines: false,
   coach: true,
   ...initialPanes("sandbox"),
@@ -98,7 +103,7 @@ export const storedSettings = (): object =>
 /** Applies a backup's preferences where the user has not changed the default. Open panes stay as they are. */
 export function restoreSettings(stored: string): void {
   const backup = parseSettings(stored)
-  for (const key of ["theme", "singleKeys", "screenReader", "followLines", "coach", "sizes"] as const) {
+  for (const key of preferenceKeys) {
     const isDefault = JSON.stringify(settings.getState()[key]) === JSON.stringify(defaults[key])
     if (isDefault && key in backup) settings.setState({ [key]: backup[key] })
   }
@@ -194,6 +199,8 @@ export const hidePackets = (hiddenPackets: readonly PacketCategory[]): void => s
 
 export const setTheme = (theme: Theme): void => settings.setState({ theme })
 
+export const setNarration = (narration: Narration): void => settings.setState({ narration })
+
 export const setPreference = (name: "singleKeys" | "screenReader" | "followLines" | "coach", isOn: boolean): void =>
   settings.setState({ [name]: isOn })
 
@@ -203,6 +210,7 @@ export function parseSettings(stored: string | null): Partial<Settings> {
     const value = JSON.parse(stored ?? "{}") as Partial<Record<(typeof persistedKeys)[number], unknown>> | null
     const known: { -readonly [K in (typeof persistedKeys)[number]]?: Settings[K] } = {}
     if (themes.includes(value?.theme as Theme)) known.theme = value?.theme as Theme
+    if (narrationLevels.includes(value?.narration as Narration)) known.narration = value?.narration as Narration
     for (const key of ["singleKeys", "screenReader", "followLines", "coach", "lessonOpen"] as const)
       if (typeof value?.[key] === "boolean") known[key] = value[key]
     if (value?.sizes) known.sizes = parseSizes(value.sizes as Readonly<Record<string, unknown>>)

@@ -6,7 +6,6 @@ import { lazyComponent } from "../../widgets/lazy.tsx"
 import { TestButton } from "../../tools/manifest-test/test-button.tsx"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { useText } from "../../widgets/text.ts"
-import { useCompact } from "../../platform/use-compact.ts"
 import { FocusEscapeHint } from "../../widgets/focus-escape-hint.tsx"
 import { applyDraft } from "../../tools/editor/apply-draft.ts"
 import { restorePreviousText, draft, restorableText, useDraft, setLimitExceeded } from "../../tools/editor/draft.ts"
@@ -55,8 +54,7 @@ function LabNotice(): ReactNode {
 
 /** The editor for writing, validating and applying YAML. */
 export function Editor() {
-  const compact = useCompact()
-  const { Large, cursor, requestLoad } = useLargeEditor(compact)
+  const { Large, cursor, requestLoad } = useLargeEditor()
   const hasVimKeys = useVimKeys()
   const hasAids = !useWorld(isUnaided)
   const taskId = useDraft(({ task }) => task?.id)

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from "react"
+import { useEffect, useRef, useState, type ReactNode } from "react"
 import { useStore } from "zustand"
 import { CoachNote } from "../../tools/advice/coach-note.tsx"
 import { Commands } from "./commands.tsx"
@@ -15,6 +15,12 @@ import { terminalTabs, useTerminalTabs, type TerminalTab } from "../../cluster/e
 import type { XtermScreen } from "../../tools/terminal/xterm-screen.ts"
 import { useIsTouch } from "../../platform/use-compact.ts"
 import { AddressOffer } from "../../tools/terminal/address-offer.tsx"
+import { lazyComponent } from "../../widgets/lazy.tsx"
+
+const TranscriptView = lazyComponent(
+  async () => (await import("../../tools/terminal/reader/transcript-view.tsx")).TranscriptView,
+  { heavy: true, placeholder: "terminal>loading" },
+)
 
 syncSessions()
 terminalTabs.subscribe(disposeClosedScreens)
@@ -23,9 +29,32 @@ terminalTabs.subscribe(disposeClosedScreens)
 export function TerminalView() {
   const all = useTerminalTabs((state) => state.tabs)
   const shown = useTerminalTabs((state) => state.shown)
+  const screenReader = useSettings((state) => state.screenReader)
   const tab = all.find(({ id }) => id === shown) ?? all[0]
   if (!tab) return null
-  return tab.type === "page" ? <PageCommands tab={tab} /> : <Shell key={tab.id} tab={tab} />
+  if (tab.type === "page") return <PageCommands tab={tab} />
+  return screenReader ? <SpokenShell key={tab.id} tab={tab} /> : <Shell key={tab.id} tab={tab} />
+}
+
+function SpokenShell({ tab }: { readonly tab: TerminalTab }): ReactNode {
+  const t = useText()
+  const session = sessionOf(tab)
+  const mode = useStore(session.status, (state) => state.mode)
+  return (
+    <section
+      aria-label={t("terminal>title")}
+      className="nokey group/field flex h-full flex-col"
+      data-testid="terminal"
+      data-mode={mode.type}
+      data-ready
+    >
+      <TabBar tab={tab} screen={undefined} onFind={undefined} />
+      <TranscriptView session={session} />
+      <CoachNote place={tab.id} />
+      <AddressOffer tabId={tab.id} />
+      <StatusNotice session={session} />
+    </section>
+  )
 }
 
 function PageCommands({ tab }: { readonly tab: TerminalTab }) {
@@ -43,7 +72,6 @@ function PageCommands({ tab }: { readonly tab: TerminalTab }) {
 function Shell({ tab }: { readonly tab: TerminalTab }) {
   const t = useText()
   const session = sessionOf(tab)
-  const screenReader = useSettings((state) => state.screenReader)
   const focusRequests = useTerminalTabs((state) => state.focusRequests)
   const box = useRef<HTMLDivElement>(null)
   const [screen, setScreen] = useState<XtermScreen>()
@@ -63,9 +91,6 @@ function Shell({ tab }: { readonly tab: TerminalTab }) {
     }
   }, [tab, session])
   useEffect(() => {
-    screen?.setScreenReaderMode(screenReader)
-  }, [screen, screenReader])
-  useEffect(() => {
     if (!screen || focusRequests === 0) return
     if (!plain) screen.focus()
     const typed = typedAhead.take()
@@ -76,7 +101,6 @@ function Shell({ tab }: { readonly tab: TerminalTab }) {
     // The `nokey` class stops the diagram library (React Flow) from capturing the space bar.
     <section
       aria-label={t("terminal>title")}
-      aria-describedby="terminal-hint"
       className="nokey group/field relative flex h-full flex-col"
       data-testid="terminal"
       data-mode={mode.type}
@@ -92,9 +116,6 @@ function Shell({ tab }: { readonly tab: TerminalTab }) {
           }}
         />
       )}
-      <p id="terminal-hint" className="sr-only">
-        {t("terminal>hint")}
-      </p>
       <div
         ref={box}
         className="min-h-0 flex-1 overflow-hidden border-l-2 border-surface pt-1 pr-2 pl-3.5 has-focus-visible:border-accent"

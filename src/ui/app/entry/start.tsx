@@ -1,5 +1,6 @@
 import { StrictMode } from "react"
 import { createRoot } from "react-dom/client"
+import { AccessibilityBar } from "../accessibility/accessibility-bar.tsx"
 import type { EngineHandle } from "../../../worker/protocol/protocol.ts"
 import { App } from "../layout/app.tsx"
 import { showView } from "../../view-state/diagram-view.ts"
@@ -50,6 +51,7 @@ export function startPage(handle: EngineHandle, engineDownload?: Promise<void>):
     })
   createRoot(root).render(
     <StrictMode>
+      <AccessibilityBar />
       <PageGate>
         <ScenarioGate>
           <App />

@@ -4,7 +4,6 @@ import { FileInputs } from "../saved-work/file-inputs.tsx"
 import { useCompact } from "../../platform/use-compact.ts"
 import { Boundary } from "../../widgets/boundary.tsx"
 import { Tips } from "../../widgets/tips.tsx"
-import { Announcer } from "./announcer.tsx"
 import { Dialogs } from "./dialogs.tsx"
 import { Header } from "./header.tsx"
 import { Workspace } from "./workspace.tsx"
@@ -22,7 +21,6 @@ export function App(): ReactNode {
         <Dialogs />
         <FileInputs />
         <DropZone />
-        <Announcer />
         <Tips />
       </Boundary>
     </div>

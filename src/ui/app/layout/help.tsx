@@ -2,7 +2,7 @@ import { Box, MoveRight, Unplug, X } from "lucide-react"
 import type { ReactNode } from "react"
 import { orreryVersion } from "../../../core/base/orrery-version.ts"
 import { machineStates } from "../../stage/diagram/machine-text.ts"
-import { diagramKeys, keyOf, offeredActions, pageActions } from "../../tools/actions/page-actions.ts"
+import { componentKeys, keyOf, offeredActions, pageActions } from "../../tools/actions/page-actions.ts"
 import { useText } from "../../widgets/text.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { useSettings, closeDialog, setPreference } from "../../view-state/settings.ts"
@@ -19,7 +19,7 @@ const keys = [
     const shown = keyOf(action)
     return shown === undefined ? [] : [{ does: action.does, shown }]
   }),
-  ...diagramKeys,
+  ...componentKeys,
 ]
 
 /** The help dialog: keyboard shortcuts and the legend. */

@@ -1,5 +1,6 @@
 import { StrictMode } from "react"
 import { createRoot } from "react-dom/client"
+import { AccessibilityBar } from "../accessibility/accessibility-bar.tsx"
 import { showView } from "../../view-state/diagram-view.ts"
 import { connect } from "../../cluster/engine/connection.ts"
 import { prefetchComponents } from "../../widgets/lazy.tsx"
@@ -48,6 +49,7 @@ export function startLivePage(): void {
   prefetchComponents()
   createRoot(root).render(
     <StrictMode>
+      <AccessibilityBar />
       <App />
       <Disconnected />
     </StrictMode>,

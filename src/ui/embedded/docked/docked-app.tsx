@@ -2,7 +2,6 @@ import type { ReactNode } from "react"
 import { CaptionStrip } from "../../stage/diagram/caption.tsx"
 import { Dock } from "../../app/dock/dock.tsx"
 import { useWorld } from "../../cluster/engine/world.ts"
-import { Announcer } from "../../app/layout/announcer.tsx"
 import { DiagramArea } from "../../app/layout/diagram-area.tsx"
 import { Dialogs } from "../../app/layout/dialogs.tsx"
 import { TimeBar } from "../../app/layout/time-bar.tsx"
@@ -75,7 +74,6 @@ export function DockedApp({ panes, ...actions }: Props): ReactNode {
       )}
       <TimeBar />
       <Dialogs />
-      <Announcer />
       <Tips />
     </div>
   )

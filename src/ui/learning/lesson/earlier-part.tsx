@@ -13,13 +13,14 @@ interface Props {
   readonly record: LessonRecord
   readonly part: Part
   readonly index: number
+  readonly name: string
   /** Whether its experiment is on the stage again. */
   readonly isRevisited: boolean
   readonly onRevisit: () => void
 }
 
 /** A part from which the learner has continued. It stays above the task, so that its examples can be used again. */
-export function EarlierPart({ lesson, record, part, index, isRevisited, onRevisit }: Props): ReactNode {
+export function EarlierPart({ lesson, record, part, index, name, isRevisited, onRevisit }: Props): ReactNode {
   const t = useText()
   const { text, tasks, results } = part
   return (
@@ -28,8 +29,10 @@ export function EarlierPart({ lesson, record, part, index, isRevisited, onRevisi
       className={`earlier-part ${column} py-4 outline-none compact:py-2`}
       data-part={index}
       data-no-autoscroll
+      data-quiet
       data-testid="earlier-step"
     >
+      <h2 className="sr-only">{name}</h2>
       <RendersInPlace value>
         <StepList lesson={lesson} record={record} indexes={[...text, ...tasks, ...results]} />
       </RendersInPlace>

@@ -23,6 +23,7 @@ export const Hints = ({ hints, opened, values }: Pick<Props, "hints" | "opened" 
       key={i}
       ref={scrollIntoView}
       className="grid grid-cols-1 gap-2 border-t border-line pt-2.5"
+      data-spoken
       data-testid="hint-text"
     >
       <HintTitle number={i + 1} />

@@ -1,6 +1,8 @@
 import { useMemo, useRef, useState, type ReactNode } from "react"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
 import type { LessonRecord } from "../course/progress.ts"
+import { useText } from "../../widgets/text.ts"
+import { partName } from "./part-name.ts"
 import { PartView } from "./part-view.tsx"
 import { currentPart, partsOf, statusOf, walkThrough, type Part, areSolved, stagedPart } from "./parts.ts"
 import { Stepper } from "./stepper.tsx"
@@ -25,6 +27,7 @@ interface Props {
 
 /** The lesson reader. Its parts follow each other in one scroll, and a solved one stays until the learner continues. */
 export function LessonView({ lesson, journey: record }: Props): ReactNode {
+  const t = useText()
   const reader = useRef<HTMLElement>(null)
   const parts = useMemo(() => partsOf(lesson), [lesson])
   const staged = useLessonStore(({ continuedTo }) => stagedPart(lesson, parts, record.walk, continuedTo))
@@ -48,6 +51,7 @@ export function LessonView({ lesson, journey: record }: Props): ReactNode {
     continueTo(lesson, staged + 1)
     resumeForTask(lesson)
   }
+  const nameOf = (index: number): string => partName(t, index, parts.length, lesson.lab?.hasIntro ?? false)
   const isSolved = isFinished && areSolved(lesson, part, record.walk)
   return (
     <>
@@ -75,11 +79,20 @@ export function LessonView({ lesson, journey: record }: Props): ReactNode {
                 record={record}
                 part={earlier}
                 index={index}
+                name={nameOf(index)}
                 isRevisited={earlier === revisited}
                 onRevisit={() => setRevisit(earlier === revisited ? undefined : { from: part, to: earlier })}
               />
             ))}
-            <PartView key={staged} lesson={lesson} record={record} part={part} index={staged} isFinished={isFinished} />
+            <PartView
+              key={staged}
+              lesson={lesson}
+              record={record}
+              part={part}
+              index={staged}
+              name={nameOf(staged)}
+              isFinished={isFinished}
+            />
           </div>
         </ReadingArea>
         <PartActions

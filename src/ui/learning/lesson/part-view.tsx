@@ -17,6 +17,8 @@ interface Props {
   readonly record: LessonRecord
   readonly part: Part
   readonly index: number
+  /** Its heading, for screen readers. */
+  readonly name: string
   readonly isFinished: boolean
 }
 
@@ -28,7 +30,7 @@ function arrive(element: HTMLElement | null): () => void {
 }
 
 /** The part on the stage: its text, its task, and the feedback or the outcome. */
-export function PartView({ lesson, record, part, index, isFinished }: Props): ReactNode {
+export function PartView({ lesson, record, part, index, name, isFinished }: Props): ReactNode {
   const sharesColumn = useSettings(
     (panes) => isTabShown(panes, "details") || (panes.arrangement === "lesson" && isTabShown(panes, "editor")),
   )
@@ -41,10 +43,17 @@ export function PartView({ lesson, record, part, index, isFinished }: Props): Re
       ref={arrive}
       tabIndex={-1}
       className={`appear bg-canvas outline-none ${isEnding ? "lesson-ending" : ""}`}
+      // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- it is no form
+      role="group"
+      aria-label={name}
       data-here
+      data-spoken
       data-part={index}
       data-testid="current-step"
     >
+      <h2 className="sr-only" data-unspoken>
+        {name}
+      </h2>
       <div className={`${column} px-(--gutter) py-4 not-has-[>:not(:empty)]:hidden compact:py-2`}>
         {isEnding && <Earned lesson={lesson} record={record} />}
         {isEnding && <Recall lesson={lesson} record={record} />}

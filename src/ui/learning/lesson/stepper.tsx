@@ -1,5 +1,6 @@
 import type { ReactNode } from "react"
 import { useText } from "../../widgets/text.ts"
+import { partName } from "./part-name.ts"
 import type { PartStatus } from "./parts.ts"
 import { ProgressSlot } from "../../widgets/slot.tsx"
 
@@ -23,13 +24,7 @@ const segments: Readonly<Record<PartStatus, string>> = {
 export function Stepper({ statuses, hasIntro, shown, onShow }: Props): ReactNode {
   const t = useText()
   const all = statuses.length - 1
-  const nameOf = (part: number): string => {
-    const unnumbered = hasIntro ? 1 : 0
-    if (part < unnumbered) return t("lesson>lab>intro")
-    return part === all
-      ? t("lesson>debrief>title")
-      : t("lesson>step", { number: part + 1 - unnumbered, all: all - unnumbered })
-  }
+  const nameOf = (part: number): string => partName(t, part, statuses.length, hasIntro)
   return (
     <ProgressSlot.Content fallbackClassName="border-b border-line px-3">
       <nav aria-label={t("lesson>steps")} className="flex items-center gap-3" data-testid="way">

@@ -175,7 +175,12 @@ export function Hints({ scenarioRun: { hints } }: { readonly scenarioRun: Scenar
             </Button>
           </ButtonRow>
         ) : (
-          <p key={hint} className="appear rounded-card bg-hover px-2.5 py-2 wrap-anywhere" data-testid="hint-text">
+          <p
+            key={hint}
+            className="appear rounded-card bg-hover px-2.5 py-2 wrap-anywhere"
+            data-spoken
+            data-testid="hint-text"
+          >
             <TextWithCode text={text} />
           </p>
         ),

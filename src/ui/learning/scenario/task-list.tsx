@@ -44,6 +44,7 @@ function TaskRow({ task, number, onReopen }: RowProps): ReactNode {
     <li ref={row} className="scroll-mt-12 border-b border-line" data-testid={`task-${name}`}>
       <details open={isOpen}>
         <summary
+          data-here={isOpen || undefined}
           className="ml-4.5 cursor-pointer list-outside py-1.5 hover:bg-hover"
           onClick={(event) => {
             event.preventDefault()
@@ -55,9 +56,9 @@ function TaskRow({ task, number, onReopen }: RowProps): ReactNode {
             {points === undefined ? t("scenario>goals>points", { count: pointsMax }) : `${points}/${pointsMax}`}
             {points !== undefined && <Outcome passed={points === pointsMax} />}
           </span>
-          <span className="font-medium">
+          <h3 className="inline font-medium">
             {number}. {title}
-          </span>
+          </h3>
         </summary>
         <div className="grid grid-cols-1 gap-2.5 pb-3">
           {domain !== "" && <p className="text-small text-muted">{domain}</p>}
@@ -86,9 +87,9 @@ function Review({ review, onReopen }: { readonly review: TaskReview; readonly on
           {t("practice>reopen")}
         </Button>
       )}
-      <h3 className={heading}>{t("exam>tasks>checks")}</h3>
+      <h4 className={heading}>{t("exam>tasks>checks")}</h4>
       <CheckResults review={review} hasPoints />
-      {hasSolution(review) && <h3 className={heading}>{t("exam>tasks>solution")}</h3>}
+      {hasSolution(review) && <h4 className={heading}>{t("exam>tasks>solution")}</h4>}
       <Solution review={review} />
     </>
   )

@@ -1,4 +1,4 @@
-// Which Pods and Services are drawn, and in which slots. The overview's canvas and the Outline tab read this.
+// Which Pods and Services are drawn, and in which slots. The overview's canvas reads this.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import type { HostView, PodView, ResourceView } from "../../../worker/protocol/protocol.ts"

@@ -47,16 +47,6 @@ export function OrphanedNodes() {
   )
 }
 
-/** The Nodes whose machine was removed, as items of the outline (the diagram's text alternative). */
-export function OrphanedNodeItems() {
-  const names = useOrphanedNodes()
-  return names.map((name) => (
-    <li key={name} className="px-1">
-      <OrphanedNode name={name} />
-    </li>
-  ))
-}
-
 /** A Node whose machine was removed: its reported status, and the command that deletes it. */
 export function OrphanedNode({ name }: { readonly name: string }) {
   const t = useText()

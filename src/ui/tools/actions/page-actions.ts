@@ -209,8 +209,9 @@ export const offeredActions = Object.entries<PageAction>(pageActions).filter(
   ([id]) => !isLive || liveActions.includes(id),
 )
 
-/** The shortcuts that the diagram handles itself. They are listed here for the help dialog. */
-export const diagramKeys = [
+/** The shortcuts that components handle themselves. They are listed here for the help dialog. */
+export const componentKeys = [
+  { shown: "F6", does: "help>press>panes" },
   { shown: "← ↑ ↓ →", does: "help>press>move" },
   { shown: "Enter", does: "help>press>open" },
   { shown: "M", does: "help>press>menu" },

@@ -65,6 +65,7 @@ let lastClicked: EventTarget | null = null
 
 /** A letter that is typed on the task or on nothing at all is meant for the terminal, unless the user is in the diagram. */
 function beginsCommand({ key, target }: KeyboardEvent): boolean {
+  if (!settings.getState().singleKeys) return false
   if (!/^[a-z]$/i.test(key) || !(target instanceof Element) || target.closest(keyConsumers)) return false
   if (target !== document.body) return target.closest("[data-pane=task]") !== null
   return !(lastClicked instanceof Element && lastClicked.closest("[data-pane=diagram]"))

@@ -24,6 +24,8 @@ interface Props {
   /** The first and last of some lines to tint and to scroll into view. */
   readonly lines?: readonly [first: number, last: number] | undefined
   readonly label: string
+  /** Its shortcuts, for screen readers. */
+  readonly keys?: string
   readonly placeholder: string
   /** The ID of the list of problems. */
   readonly describedBy: string
@@ -43,6 +45,7 @@ export function CodeField({
   marks,
   lines,
   label,
+  keys,
   placeholder,
   describedBy,
   fits = false,
@@ -74,13 +77,14 @@ export function CodeField({
           <textarea
             ref={ref}
             value={text}
-            aria-label={label}
+            aria-label={keys === undefined ? label : `${label}. ${keys}`}
             aria-describedby={describedBy}
             placeholder={placeholder}
             spellCheck={false}
             autoCapitalize="off"
             autoCorrect="off"
             wrap={fits ? "soft" : "off"}
+            data-code-field
             data-testid="editor-field"
             className={`absolute inset-0 size-full resize-none overflow-hidden bg-transparent py-2 pr-2 text-transparent caret-text outline-none [font-variant-ligatures:none] placeholder:text-muted ${wrapping}`}
             onPaste={onPaste}

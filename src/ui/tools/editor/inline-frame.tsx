@@ -1,6 +1,5 @@
 import { RotateCcw, Undo2 } from "lucide-react"
 import { useEffect, useId, useState, type ReactNode } from "react"
-import { useCompact } from "../../platform/use-compact.ts"
 import { Button } from "../../widgets/button.tsx"
 import { FocusEscapeHint } from "../../widgets/focus-escape-hint.tsx"
 import { useText } from "../../widgets/text.ts"
@@ -43,7 +42,7 @@ export function InlineFrame({
   const problemsId = useId()
   const [, keep] = useKeptText(textKey)
   const [beforeReset] = useKeptText(beforeResetOf(textKey))
-  const { Large, cursor, requestLoad } = useLargeEditor(useCompact())
+  const { Large, cursor, requestLoad } = useLargeEditor()
   return (
     <DraftContext value={store}>
       <EditorFrame

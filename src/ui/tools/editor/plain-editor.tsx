@@ -14,7 +14,7 @@ import { excerptPixels, useFieldLines } from "./field-lines.ts"
 import { indentAfter, indentPaste, indentsPastes } from "./indent-paste.ts"
 import { onReveal } from "./reveal.ts"
 
-/** Stands in for the full editor (Monaco). It is available immediately, and is the only editor on small screens. */
+/** Stands in for the full editor (Monaco). It is available immediately, and is the only editor on small screens and in screen reader mode. */
 export function PlainEditor({
   problemsId,
   fits = false,
@@ -26,6 +26,7 @@ export function PlainEditor({
   const store = use(DraftContext)
   const text = useDraft((state) => state.text)
   const marks = useDraft((state) => state.marks)
+  const editedName = useDraft(({ task }) => task?.name)
   const field = useRef<HTMLTextAreaElement>(null)
   useEffect(() => onReveal((line, column) => showLine(field.current, line, column), store), [store])
   const at = useDraft((state) => state.at)
@@ -41,7 +42,8 @@ export function PlainEditor({
       ref={field}
       text={text}
       marks={marks}
-      label={t("editor>label")}
+      label={editedName === undefined ? t("editor>label") : t("terminal>task>title", { name: editedName })}
+      keys={t(editedName === undefined ? "editor>spokenKeys" : "terminal>task>saveHint")}
       placeholder={t("editor>empty")}
       describedBy={problemsId}
       fits={fits}

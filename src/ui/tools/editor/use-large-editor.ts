@@ -1,4 +1,6 @@
 import { useEffect, useState } from "react"
+import { useCompact } from "../../platform/use-compact.ts"
+import { useSettings } from "../../view-state/settings.ts"
 import type { MonacoEditor } from "./monaco/monaco-editor.tsx"
 
 type Large = typeof MonacoEditor
@@ -9,21 +11,23 @@ const pauseMillis = 800
 let cached: { readonly Large: Large; readonly cursor: undefined } | undefined
 
 /**
- * Loads Monaco when the user first points at the editor or focuses it. Until then, and always on small screens, the
- * plain editor is used.
+ * Loads Monaco when the user first points at the editor or focuses it. Until then, and always on small screens and in
+ * screen reader mode, the plain editor is used.
  */
-export function useLargeEditor(compact: boolean): {
+export function useLargeEditor(): {
   readonly Large: Large | undefined
   readonly cursor: number | undefined
   readonly requestLoad: () => void
 } {
+  const isCompact = useCompact()
+  const isPlain = useSettings(({ screenReader }) => screenReader) || isCompact
   const [loaded, setLoaded] = useState<{ readonly Large: Large; readonly cursor: number | undefined } | undefined>(
     cached,
   )
   const [requested, setRequested] = useState(false)
 
   useEffect(() => {
-    if (!requested || compact || loaded) return undefined
+    if (!requested || isPlain || loaded) return undefined
     let open = true
     void import("./monaco/monaco-editor.tsx").then(async ({ MonacoEditor: Large }) => {
       cached = { Large, cursor: undefined }
@@ -33,9 +37,9 @@ export function useLargeEditor(compact: boolean): {
     return () => {
       open = false
     }
-  }, [requested, compact, loaded])
+  }, [requested, isPlain, loaded])
 
-  return { Large: compact ? undefined : loaded?.Large, cursor: loaded?.cursor, requestLoad: () => setRequested(true) }
+  return { Large: isPlain ? undefined : loaded?.Large, cursor: loaded?.cursor, requestLoad: () => setRequested(true) }
 }
 
 /** Resolves when typing pauses. Switching editors in the middle of a word would lose keystrokes. */

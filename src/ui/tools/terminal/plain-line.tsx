@@ -1,7 +1,6 @@
-import { useLayoutEffect, useRef } from "react"
-import { useStore } from "zustand"
 import { useText } from "../../widgets/text.ts"
 import type { Session } from "./session.ts"
+import { useNativeField } from "./use-native-field.ts"
 import { Button } from "../../widgets/button.tsx"
 
 /** Keys that an on-screen keyboard lacks. */
@@ -22,12 +21,7 @@ const rowOfKeys = [
  */
 export function PlainLine({ session, label }: { readonly session: Session; readonly label: string }) {
   const t = useText()
-  const text = useStore(session.status, (state) => state.text)
-  const cursor = useStore(session.status, (state) => state.cursor)
-  const field = useRef<HTMLInputElement>(null)
-  useLayoutEffect(() => {
-    if (field.current && field.current.selectionStart !== cursor) field.current.setSelectionRange(cursor, cursor)
-  }, [cursor, text])
+  const { ref: field, value, onChange } = useNativeField<HTMLInputElement>(session)
   const press = (data: string): void => {
     session.press(data)
     field.current?.focus()
@@ -63,7 +57,7 @@ export function PlainLine({ session, label }: { readonly session: Session; reado
         {/* The font is 16 px, because phones zoom into an input with smaller text. */}
         <input
           ref={field}
-          value={text}
+          value={value}
           aria-label={label}
           autoCapitalize="off"
           autoComplete="off"
@@ -71,9 +65,7 @@ export function PlainLine({ session, label }: { readonly session: Session; reado
           spellCheck={false}
           enterKeyHint="go"
           className="min-w-0 flex-1 rounded-card border border-line bg-surface px-2 py-1 font-mono text-[16px]"
-          onChange={({ currentTarget: { value, selectionStart } }) =>
-            session.write(value, selectionStart ?? value.length)
-          }
+          onChange={onChange}
           data-testid="plain-line"
         />
         <Button type="submit" variant="primary" className="shrink-0">

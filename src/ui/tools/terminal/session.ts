@@ -120,6 +120,16 @@ export class Session {
     return this.#transcript.entries
   }
 
+  /** The entries that are on the screen now. */
+  get shownEntries(): readonly Entry[] {
+    const byId = new Map(this.entries.map((entry) => [entry.id, entry]))
+    return this.#shown.flatMap((id) => byId.get(id) ?? [])
+  }
+
+  get isAttached(): boolean {
+    return this.#screen !== undefined
+  }
+
   get directory(): string {
     return this.#directory
   }

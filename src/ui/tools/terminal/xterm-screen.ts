@@ -3,6 +3,7 @@ import { SearchAddon } from "@xterm/addon-search"
 import { WebLinksAddon } from "@xterm/addon-web-links"
 import { Terminal, type ILink } from "@xterm/xterm"
 import "@xterm/xterm/css/xterm.css"
+import { translateMessage } from "../../../messages/format.ts"
 import { onColoursChange } from "../../view-state/theme.ts"
 import { visit } from "../../cluster/engine/visit.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
@@ -90,6 +91,7 @@ export class XtermScreen {
     this.#wideOutput = isEmbedded ? new WideOutput(this.#terminal, this.element, () => this.#resize()) : undefined
     scrollByTouch(this.#terminal, this.element)
     this.#terminal.textarea?.setAttribute("aria-label", label)
+    this.#terminal.textarea?.setAttribute("aria-description", translateMessage("terminal>hint"))
     this.#terminal.registerLinkProvider({ provideLinks: (row, callback) => callback(this.#linksAt(row - 1)) })
     this.#terminal.attachCustomKeyEventHandler((event) => this.#handlesKey(event))
     this.element.addEventListener("paste", (event) => this.#onPaste(event), { capture: true })
@@ -104,6 +106,8 @@ export class XtermScreen {
   /** Attaches the screen to a parent element. */
   mount(parent: HTMLElement): void {
     parent.append(this.element)
+    // Screen reader mode takes the session while it is on.
+    if (!this.#session.isAttached) this.redraw()
     this.#resize()
   }
 
@@ -123,11 +127,6 @@ export class XtermScreen {
       rows: this.#terminal.rows,
       write: (data) => this.#terminal.write(data),
     })
-  }
-
-  /** Turns screen reader mode on or off. */
-  setScreenReaderMode(on: boolean): void {
-    this.#terminal.options.screenReaderMode = on
   }
 
   close(): void {

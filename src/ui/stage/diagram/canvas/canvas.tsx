@@ -6,6 +6,7 @@ import { useLecture } from "../../../view-state/lecture.ts"
 import { useSettings } from "../../../view-state/settings.ts"
 import { useText } from "../../../widgets/text.ts"
 import { useDisplay } from "../direction.ts"
+import { usePublishDrawn, type Painted } from "../drawn.ts"
 import { useFocus } from "../../../view-state/diagram-focus.ts"
 import { useHighlight } from "../highlight.ts"
 import { present } from "../layout/content.ts"
@@ -22,7 +23,7 @@ import { calloutBandHeight } from "./notes.ts"
 import { OverflowBars } from "./overflow-bars.tsx"
 import { Pointers, useNotes } from "./pointers.tsx"
 import { useCamera } from "./use-camera.ts"
-import { useCardEvents, type Painted } from "./use-cards.ts"
+import { useCardEvents } from "./use-cards.ts"
 import { useLayout, useReused, useSize } from "./use-layout.ts"
 import { edgesOf, isDrawn, isFaded, RequestDots, useEndInFocus, WireView, type WireEdge } from "./wire-edge.tsx"
 
@@ -118,6 +119,7 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
     return { x: (geometry.width - size.width) / 2, y: (geometry.height - size.height) / 2, ...size }
   }, [geometry, paneWidth, paneHeight])
   const painted = useMemo(() => paintedOf?.(layout), [paintedOf, layout])
+  usePublishDrawn(isReadOnly ? undefined : layout.boxes, painted)
 
   const idsOf = useCallback(
     (key: string) => idsNamed(key, [...geometry.rects.keys()], world.getState().hosts),

@@ -1,7 +1,7 @@
 import { useEffect, type FocusEvent, type KeyboardEvent, type MouseEvent } from "react"
 import type { ReactFlowProps } from "reactflow"
 import { setSelection, useSettings } from "../../../view-state/settings.ts"
-import { isArrowKey, isMenuKey, neighbour, type Target } from "../arrow-keys.ts"
+import { isArrowKey, isMenuKey, neighbour } from "../arrow-keys.ts"
 import {
   focus,
   focusCard,
@@ -11,18 +11,12 @@ import {
   setHoveredCard,
   setTabStop,
 } from "../../../view-state/diagram-focus.ts"
+import { isCard, type Painted } from "../drawn.ts"
 import { useHighlight } from "../highlight.ts"
 import type { Box } from "../layout/sheet.ts"
 import type { Point, Rect } from "../rect.ts"
 import { hasMenu, type BoxNode } from "./box-node.tsx"
 import type { WireEdge } from "./wire-edge.tsx"
-
-/** Items that are painted on a canvas. The hovered, focused or selected one gets a transparent card. */
-export interface Painted {
-  readonly targets: () => readonly Target[]
-  readonly at: (point: Point) => string | undefined
-  readonly boxOf: (id: string) => Box | undefined
-}
 
 interface Options {
   readonly boxes: readonly Box[]
@@ -31,8 +25,6 @@ interface Options {
   readonly reveal: (rect: Rect) => void
   readonly pointOf: (event: { readonly clientX: number; readonly clientY: number }) => Point
 }
-
-const isCard = ({ description, subject }: Box): boolean => description !== undefined && subject === undefined
 
 /** What pointer and keys do on cards. React Flow reports the events; the selection belongs to the whole page. */
 export function useCardEvents({

@@ -9,6 +9,7 @@ import type { Sheet } from "../layout/sheet.ts"
 import { phraseGap, rowWidth, spanGap } from "../layout/typeset.ts"
 import { describeNode } from "../machine-text.ts"
 import { agents, processCondition, processLook } from "../process-status.ts"
+import { sentences } from "../scene.ts"
 import { shortTaintText } from "../taints.ts"
 import { machineFault } from "./machine-cards.ts"
 import { seenSpan } from "./object-card.ts"
@@ -40,7 +41,13 @@ export function nodeHeading(sheet: Sheet, { host, node, isFirstOfZone, isRemoved
   const ring: Span = hasHeartbeat
     ? { type: "ring", node: host.name, size: ringSizes[density.level] ?? 0 }
     : icon("server", Math.min(20, ringSizes[density.level] ?? 0))
-  const description = isRemoved ? `${host.name}: ${t("views>cluster>removed")}.` : describeNode(t, host, node)
+  const description = isRemoved
+    ? `${host.name}: ${t("views>cluster>removed")}.`
+    : sentences(
+        describeNode(t, host, node),
+        node?.unschedulable && t("diagram>cordoned"),
+        display.facts.includes("ips") && `${t("views>card>name>ips")} ${host.address}`,
+      )
   const frame: Card = {
     id: host.name,
     frame: "none",

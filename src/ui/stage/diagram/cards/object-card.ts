@@ -73,10 +73,12 @@ export const seenSpan = (t: Text, seen: Seen): Span => ({
   width: textWidth(t(seen.stale ? "knowledge>stale" : "knowledge>seen", { age: "00 min" }), textSizeMin),
 })
 
-/** When the object was seen, if only commands reveal it, and the facts that the lesson or the user has asked for. */
-export function factRow({ t, display, density }: Sheet, { pod, address, facts, seen }: GraphObject): Row {
+type ShownFact = Exclude<CardFact, "processes">
+
+/** The facts that the lesson or the user has asked for, and that the object has. */
+function shownFacts({ t, display }: Sheet, { pod, address, facts, seen }: GraphObject): readonly [ShownFact, string][] {
   const clusterIp = /^[\d.]+/.exec(address ?? "")?.[0]
-  const values: Readonly<Record<Exclude<CardFact, "processes">, string | false | undefined>> = {
+  const values: Readonly<Record<ShownFact, string | false | undefined>> = {
     ips: pod ? pod.ip || (!seen && t("views>card>noIp")) : clusterIp,
     ports: facts?.ports,
     labels: facts?.labels,
@@ -87,22 +89,26 @@ export function factRow({ t, display, density }: Sheet, { pod, address, facts, s
     images: facts?.images,
     digests: facts?.digests,
   }
+  return display.facts.flatMap((fact) => (fact !== "processes" && values[fact] ? [[fact, values[fact]]] : []))
+}
+
+/** When the object was seen, if only commands reveal it, and its shown facts. */
+export function factRow(sheet: Sheet, object: GraphObject): Row {
+  const { t, density } = sheet
   return row(
-    seen && phrase(seenSpan(t, seen)),
-    ...display.facts
-      .filter((fact) => fact !== "processes")
-      .map((fact) => {
-        const value = values[fact]
-        return (
-          value &&
-          phrase(
-            fact !== "labels" && text(t(`views>card>name>${fact}`), "muted", density.small),
-            text(value, "label", density.small),
-          )
-        )
-      }),
+    object.seen && phrase(seenSpan(t, object.seen)),
+    ...shownFacts(sheet, object).map(([fact, value]) =>
+      phrase(
+        fact !== "labels" && text(t(`views>card>name>${fact}`), "muted", density.small),
+        text(value, "label", density.small),
+      ),
+    ),
   )
 }
+
+/** The shown facts as part of an accessible name. */
+export const factSentences = (sheet: Sheet, object: GraphObject): string =>
+  sentences(...shownFacts(sheet, object).map(([fact, value]) => `${sheet.t(`views>card>name>${fact}`)} ${value}`))
 
 const gaugeRows = ({ density }: Sheet, { gauges = [] }: GraphObject): readonly Row[] =>
   gauges.flatMap(({ name, percent, text: amounts }): readonly Row[] => [
@@ -136,7 +142,7 @@ export function objectCard(sheet: Sheet, appearance: Appearance, options: Object
   const state = repeatsProblem ? "" : isMinimal ? (object.count ?? "") : factText(t, object.status)
   return {
     ...objectFrame(appearance),
-    description: sentences(appearance.description, note),
+    description: sentences(appearance.description, factSentences(sheet, object), note),
     rows: [
       row(
         phrase(...tags, ...titleOf(sheet, object, { showsKind, showsNamespace }).spans),

@@ -4,9 +4,9 @@ import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { rowWidth } from "../layout/typeset.ts"
-import { factText } from "../scene.ts"
+import { factText, sentences } from "../scene.ts"
 import type { Appearance } from "./appearance.ts"
-import { detailRow, factRow, objectFrame, problemRow, revisionBadge, statusOf } from "./object-card.ts"
+import { detailRow, factRow, factSentences, objectFrame, problemRow, revisionBadge, statusOf } from "./object-card.ts"
 
 const iconSizes = [22, 20, 16, 16, 16]
 /** A narrower card leaves out its icon. */
@@ -71,6 +71,7 @@ export function podCard(sheet: Sheet, appearance: Appearance, width: number, opt
   const hasIcon = width >= iconWidthMin && (tags.length === 0 || density.level < level.tight)
   const card: Card = {
     ...frame,
+    description: sentences(appearance.description, factSentences(sheet, object)),
     marks:
       problem === object.problem
         ? frame.marks

@@ -1,7 +1,7 @@
 import type { Text } from "../../../../messages/format.ts"
 import { world } from "../../../cluster/engine/world.ts"
 import type { Target } from "../arrow-keys.ts"
-import type { Painted } from "../canvas/use-cards.ts"
+import type { Painted } from "../drawn.ts"
 import type { Layout } from "../layout/layout.ts"
 import { groupId, type Box } from "../layout/sheet.ts"
 import { describeNode } from "../machine-text.ts"

@@ -1,8 +1,8 @@
 import * as monaco from "monaco-editor/editor"
 // oxlint-disable-next-line import/default -- Vite generates the default export
 import EditorWorker from "monaco-editor/editor/editor.worker.js?worker"
-import { settings } from "../../../view-state/settings.ts"
 import { use, useEffect, useLayoutEffect, useRef, type ClipboardEvent } from "react"
+import { settings } from "../../../view-state/settings.ts"
 import { useText } from "../../../widgets/text.ts"
 import { DraftContext, useDraft, setDraftText, type Draft } from "../draft.ts"
 import { isJavaScript, isManifest } from "../draft-kind.ts"
@@ -164,6 +164,8 @@ function open(element: HTMLElement, ariaLabel: string, placeholder: string): mon
   return monaco.editor.create(element, {
     model: null,
     ariaLabel,
+    // A browser cannot tell Monaco that a screen reader runs, and without this its field has no text.
+    accessibilitySupport: settings.getState().screenReader ? "on" : "auto",
     placeholder,
     automaticLayout: true,
     detectIndentation: false,

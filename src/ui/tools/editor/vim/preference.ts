@@ -26,11 +26,12 @@ export function setVimKeys(isOn: boolean): void {
 /** Whether the waiting command opened Vim. */
 export const useOffersVim = (): boolean => useDraft(({ task }) => task?.editor.program === "vim") && isVimAvailable()
 
-/** Unless the user has chosen, `kubectl edit` has Vim's keys only in an exam. */
+/** Unless the user has chosen, `kubectl edit` has Vim's keys only in an exam, and screen reader mode has none. */
 export function useVimKeys(): boolean {
   const isDefault = useDraft(({ task }) => task?.editor.isDefault === true)
   const choice = useStore(wantsOrdinaryKeys, ({ vi, kubectl }) => (isDefault ? (kubectl ?? vi) : vi))
   const isExamMode = useWorld(isUnaided)
   const isExam = useSettings(({ arrangement }) => arrangement === "exam") || isExamMode
-  return useOffersVim() && (choice === null ? isExam || !isDefault : choice !== "true")
+  const isSpoken = useSettings(({ screenReader }) => screenReader)
+  return useOffersVim() && (choice === null ? !isSpoken && (isExam || !isDefault) : choice !== "true")
 }

@@ -1,0 +1,78 @@
+// Screen readers disagree about a live region that arrives with its text, and about one that has buttons in it. In
+// screen reader mode, the page therefore silences its own regions, and speaks their new lines through the announcer.
+// An element with `data-spoken`, such as a lesson's step, is spoken once when it arrives.
+import { announce, prepareAnnouncements } from "../../platform/announce.ts"
+import { asSpeech, liveRegion, spokenLines } from "./spoken-text.ts"
+
+/** Lets a region's text settle, and a change of focus be spoken first. */
+const delayMillis = 400
+/** A region in which only numbers change, such as a counter, speaks at most this often. */
+const counterGapMillis = 5_000
+
+interface Heard {
+  readonly lines: readonly string[]
+  readonly at: number
+}
+
+const withoutNumbers = (line: string): string => line.replaceAll(/[\d.,:]+/g, "")
+
+/** Returns a function that gives the regions back to the screen reader. */
+export function speakLiveRegions(): () => void {
+  const announcer = prepareAnnouncements()
+  /** Each silenced region, with its own `aria-live`. */
+  const silenced = new Map<Element, string | null>()
+  const heard = new WeakMap<Element, Heard>()
+  const changed = new Set<Element>()
+  let timer: ReturnType<typeof setTimeout> | undefined
+
+  const silenceWithin = (root: Element): readonly Element[] => {
+    const regions = [root, ...root.querySelectorAll(liveRegion)].filter(
+      (each) => each.matches(liveRegion) && each !== announcer && !silenced.has(each),
+    )
+    for (const region of regions) {
+      silenced.set(region, region.ariaLive)
+      region.ariaLive = "off"
+    }
+    return regions
+  }
+  const regionAround = (node: Node | null): Element | undefined =>
+    node === null ? undefined : silenced.has(node as Element) ? (node as Element) : regionAround(node.parentNode)
+
+  const speak = (region: Element): void => {
+    const before = heard.get(region)
+    if (before && region.matches("[data-spoken]")) return
+    const lines = spokenLines(region)
+    const fresh = lines.filter((line) => !before?.lines.includes(line))
+    const known = new Set(before?.lines.map(withoutNumbers))
+    const isCounting = fresh.length > 0 && fresh.every((line) => known.has(withoutNumbers(line)))
+    if (isCounting && performance.now() - (before?.at ?? 0) < counterGapMillis) return
+    heard.set(region, { lines, at: performance.now() })
+    announce(asSpeech(fresh))
+  }
+  const flush = (): void => {
+    timer = undefined
+    for (const region of silenced.keys()) if (!region.isConnected) silenced.delete(region)
+    const inOrder = [...changed].toSorted((a, b) =>
+      a.compareDocumentPosition(b) & Node.DOCUMENT_POSITION_FOLLOWING ? -1 : 1,
+    )
+    changed.clear()
+    for (const region of inOrder) if (region.isConnected && !region.closest("[inert], [data-quiet]")) speak(region)
+  }
+
+  const observer = new MutationObserver((records) => {
+    for (const { target, addedNodes } of records) {
+      const around = regionAround(target)
+      if (around) changed.add(around)
+      for (const node of addedNodes)
+        if (node instanceof Element) for (const region of silenceWithin(node)) changed.add(region)
+    }
+    if (changed.size > 0) timer ??= setTimeout(flush, delayMillis)
+  })
+  for (const region of silenceWithin(document.body)) heard.set(region, { lines: spokenLines(region), at: 0 })
+  observer.observe(document.body, { subtree: true, childList: true, characterData: true })
+  return () => {
+    observer.disconnect()
+    clearTimeout(timer)
+    for (const [region, own] of silenced) region.ariaLive = own
+  }
+}

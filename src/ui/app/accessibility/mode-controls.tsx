@@ -1,0 +1,59 @@
+import { useEffect, type ReactNode } from "react"
+import { manualUrl } from "../../platform/site-url.ts"
+import { describeCluster, sayChanges, startNarrator } from "../../stage/narrator/narrator.ts"
+import { narrationLevels, setNarration, useSettings } from "../../view-state/settings.ts"
+import { Button } from "../../widgets/button.tsx"
+import { speechText as t } from "../../widgets/speech-text.ts"
+import { speakIndentation } from "./indentation.ts"
+import { keepFocus } from "./keep-focus.ts"
+import { speakLiveRegions } from "./live-regions.ts"
+
+function listenForQuestions(): () => void {
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== "F8" || event.ctrlKey || event.altKey || event.metaKey) return
+    event.preventDefault()
+    event.stopPropagation()
+    if (event.shiftKey) describeCluster()
+    else sayChanges()
+  }
+  addEventListener("keydown", onKeyDown, true)
+  return () => removeEventListener("keydown", onKeyDown, true)
+}
+
+/** What screen reader mode adds to the page. It is mounted only while the mode is on. */
+export function ModeControls(): ReactNode {
+  const narration = useSettings((state) => state.narration)
+  useEffect(speakLiveRegions, [])
+  useEffect(startNarrator, [])
+  useEffect(speakIndentation, [])
+  useEffect(keepFocus, [])
+  useEffect(listenForQuestions, [])
+  return (
+    <>
+      <fieldset className="flex w-full flex-wrap gap-x-3">
+        <legend className="float-left text-muted">{t("mode>narration")}</legend>
+        {narrationLevels.map((level) => (
+          <label key={level} className="flex items-center gap-1.5">
+            <input
+              type="radio"
+              name="narration"
+              className="size-4 accent-accent"
+              checked={level === narration}
+              onChange={() => setNarration(level)}
+            />
+            {t(`mode>level>${level}`)}
+          </label>
+        ))}
+      </fieldset>
+      <Button variant="secondary" onClick={sayChanges}>
+        {t("mode>changes")}
+      </Button>
+      <Button variant="secondary" onClick={describeCluster}>
+        {t("mode>describe")}
+      </Button>
+      <a href={manualUrl("keyboard")} target="_blank" rel="noreferrer" className="text-accent underline">
+        {t("mode>manual")}
+      </a>
+    </>
+  )
+}

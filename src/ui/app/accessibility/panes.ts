@@ -1,0 +1,44 @@
+// Moves the focus between the panes, which each layout marks with `data-pane` or as a tab panel.
+
+/** In order of preference. */
+const entrances = [
+  "[data-here]",
+  "[data-card][tabindex='0']",
+  "[data-command-line]",
+  ".xterm textarea",
+  "[data-testid=editor] :is(textarea, .native-edit-context)",
+  "section[tabindex]",
+  "[role=slider], input",
+  "[role=tab][aria-selected=true]",
+  "button:enabled, a[href], [tabindex='0']",
+]
+
+const isUsable = (element: Element): boolean => element.checkVisibility() && !element.closest("[inert]")
+
+/** Focuses the place where the user works in a pane. False if it has none. */
+export function enterPane(pane: Element): boolean {
+  for (const selector of entrances) {
+    const entrance = [...pane.querySelectorAll<HTMLElement>(selector)].find(isUsable)
+    entrance?.focus()
+    if (entrance && pane.contains(document.activeElement)) return true
+  }
+  return false
+}
+
+/** The panes in the page's order. Where tools share the screen as tabs, the tabs count as a pane too. */
+export function shownPanes(): readonly Element[] {
+  const all = [...document.querySelectorAll("[data-pane], [role=tabpanel], [data-tabs], [data-region=summary]")]
+  const panes = all.filter((pane) => isUsable(pane) && !all.some((other) => other !== pane && other.contains(pane)))
+  return panes.length > 0 ? panes : [...document.querySelectorAll("header, main")]
+}
+
+/** Goes to the next pane, or with a `step` of -1 to the previous one. */
+export function moveToPane(step: 1 | -1): void {
+  const panes = shownPanes()
+  const current = panes.findIndex((pane) => pane.contains(document.activeElement))
+  const start = current < 0 && step < 0 ? 0 : current
+  for (let moves = 1; moves <= panes.length; moves++) {
+    const next = panes.at((start + step * moves) % panes.length)
+    if (next && enterPane(next)) return
+  }
+}

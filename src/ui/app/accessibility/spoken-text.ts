@@ -1,0 +1,28 @@
+/** Elements whose changes a screen reader speaks politely. An alert is left to it. */
+export const liveRegion = "output, [role=status], [aria-live=polite], [data-spoken]"
+
+const unspoken = `${liveRegion}, [role=alert], [role=timer], [aria-hidden=true], [aria-live=off], textarea, select, svg, [data-unspoken]`
+
+/** A button in a sentence, such as a glossary term, is part of it. Others are controls. */
+const isControl = (element: Element): boolean => element.matches("button") && !element.closest("p, li, td, label")
+
+/** An element's text as it would be read out, in lines. Live regions inside it speak for themselves. */
+export function spokenLines(root: Element): readonly string[] {
+  const textOf = (node: Node): string => {
+    if (!(node instanceof Element)) return node.nodeType === Node.TEXT_NODE ? (node.textContent ?? "") : ""
+    const { display } = getComputedStyle(node)
+    const isHidden = display !== "contents" && !node.checkVisibility()
+    if (isHidden || (node !== root && (node.matches(unspoken) || isControl(node)))) return ""
+    const text = [...node.childNodes].map(textOf).join("")
+    if (display === "table-cell") return `${text}, `
+    return display.startsWith("inline") || display === "contents" ? text : `\n${text}\n`
+  }
+  return textOf(root)
+    .split("\n")
+    .map((line) => line.replaceAll(/\s+/g, " ").trim().replace(/,$/, ""))
+    .filter((line) => line !== "")
+}
+
+/** Joins lines, so that a voice pauses after each. */
+export const asSpeech = (lines: readonly string[]): string =>
+  lines.map((line) => (/[.:?!]$/.test(line) ? line : `${line}.`)).join(" ")

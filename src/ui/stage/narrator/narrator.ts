@@ -1,0 +1,140 @@
+// Tells a screen reader what a sighted user sees change: first for the cluster's users, then on the drawn cards.
+import { lineText } from "../../../messages/format.ts"
+import { world, type World } from "../../cluster/engine/world.ts"
+import { announce } from "../../platform/announce.ts"
+import { diagramView } from "../../view-state/diagram-view.ts"
+import { settings } from "../../view-state/settings.ts"
+import { speechText as t } from "../../widgets/speech-text.ts"
+import { currentDisplay } from "../diagram/direction.ts"
+import { drawn, isCard } from "../diagram/drawn.ts"
+import { cardChanges, describeCards, type Picture } from "./cards.ts"
+import { describeSites, describeVisit, nextSites, siteChanges, type Sites } from "./users.ts"
+
+/** What is shown at one moment. */
+interface Moment {
+  readonly picture: Picture
+  readonly sites: Sites
+  /** Changes when other cards are drawn of the same cluster. */
+  readonly view: string
+}
+
+const pollMillis = 500
+/** A new view or cluster gets its cards over several frames. */
+const settleMillis = 1_500
+/** The narrator waits until its last message has probably been spoken, and then sums up what happened meanwhile. */
+const millisPerWord = 350
+const pauseMillis = 1_500
+const unaskedSentencesMax = 3
+const askedSentencesMax = 12
+
+const viewKey = (): string => {
+  const { view } = diagramView.getState()
+  const { hiddenNamespaces, selection } = settings.getState()
+  const { parts, include, exclude } = currentDisplay()
+  const isLarge = drawn.getState().painted !== undefined
+  return JSON.stringify([view, view === "pod" && selection, hiddenNamespaces, parts, include, exclude, isLarge])
+}
+
+function currentPicture({ diagram }: World): Picture {
+  const objects = new Map(diagram.graph?.objects.map((object) => [object.key, object]))
+  // A card of an object that the graph no longer has is about to go.
+  const cards = drawn.getState().boxes.filter((box) => isCard(box) && (!box.object || objects.has(box.id)))
+  return new Map(cards.map(({ id, description = "" }) => [id, { description, object: objects.get(id) }]))
+}
+
+function changesBetween(before: Moment, after: Moment): readonly string[] {
+  const keys = new Set(world.getState().diagram.graph?.objects.map(({ key }) => key))
+  const isSameView = before.view === after.view && before.picture.size > 0
+  return cardChanges({ before: before.picture, after: after.picture, exists: (key) => keys.has(key), isSameView })
+}
+
+class Narrator {
+  #now: Moment = { picture: new Map(), sites: new Map(), view: "" }
+  /** The moments that the narrator last spoke of, unasked and on request. */
+  #told = this.#now
+  #asked = this.#now
+  #position = world.getState()
+  #busyUntil = 0
+  #settledAt = 0
+
+  poll(): void {
+    const state = world.getState()
+    const earlier = this.#position
+    this.#position = state
+    const hasJumped = state.booted !== earlier.booted || state.now < earlier.now
+    const view = viewKey()
+    if (hasJumped || view !== this.#now.view) this.#settledAt = performance.now() + settleMillis
+    const isSettled = performance.now() >= this.#settledAt
+    this.#now = {
+      picture: currentPicture(state),
+      sites: nextSites(hasJumped ? new Map() : this.#now.sites, state),
+      view,
+    }
+    // After a rewind, or in another cluster, nothing counts as a change.
+    if (hasJumped) this.#told = this.#asked = { picture: new Map(), sites: new Map(), view: "" }
+    else this.#reportActions(state, earlier)
+    if (isSettled && !state.skipping && performance.now() >= this.#busyUntil) this.#reportChanges()
+  }
+
+  /** The result of what the user has just done is spoken at every level. */
+  #reportActions({ marks, browser, scenarioRun }: World, earlier: World): void {
+    const lastId = earlier.marks.at(-1)?.id ?? 0
+    const action = marks.findLast(({ id, tone }) => id > lastId && tone === "learner")
+    // A scenario's pane speaks its own messages, and the terminal the result of a command.
+    if (action?.say === "play/said") announce(scenarioRun?.isOfLesson ? String(action.about["text"]) : "")
+    else if (action && !document.activeElement?.closest("[data-testid=terminal]")) announce(lineText(action))
+    const visit = browser.visits.at(-1)
+    if (visit && !browser.autoRefresh && visit.number > (earlier.browser.visits.at(-1)?.number ?? 0))
+      announce(describeVisit(visit, browser.page))
+  }
+
+  #reportChanges(): void {
+    const { narration, screenReader } = settings.getState()
+    const users = narration === "off" ? [] : siteChanges(this.#told.sites, this.#now.sites)
+    const cards = narration === "all" ? changesBetween(this.#told, this.#now) : []
+    if (this.#asked.view === "") this.#asked = this.#now
+    this.#told = this.#now
+    const more = cards.length > unaskedSentencesMax && screenReader ? [t("more")] : []
+    this.#say([...users, ...cards.slice(0, unaskedSentencesMax), ...more])
+  }
+
+  sayChanges(): void {
+    const changes = [...siteChanges(this.#asked.sites, this.#now.sites), ...changesBetween(this.#asked, this.#now)]
+    this.#told = this.#asked = this.#now
+    this.#answer(changes.length > 0 ? changes : [t("unchanged")])
+  }
+
+  describe(): void {
+    const { sites, picture } = this.#now
+    const state = [...describeSites(sites), ...describeCards(picture)]
+    this.#answer(state.length > 0 ? state : [t("noCards")])
+  }
+
+  #answer(all: readonly string[]): void {
+    this.#say([
+      ...all.slice(0, askedSentencesMax),
+      ...(all.length > askedSentencesMax ? [t("moreInOutline")] : []),
+      ...(world.getState().playing ? [] : [t("paused")]),
+    ])
+  }
+
+  #say(sentences: readonly string[]): void {
+    if (sentences.length === 0) return
+    const text = sentences.join(" ")
+    this.#busyUntil = performance.now() + pauseMillis + text.split(" ").length * millisPerWord
+    announce(text)
+  }
+}
+
+const narrator = new Narrator()
+
+/** Returns a function that stops it. */
+export function startNarrator(): () => void {
+  const timer = setInterval(() => narrator.poll(), pollMillis)
+  return () => clearInterval(timer)
+}
+
+/** Says what has changed since the user last asked. */
+export const sayChanges = (): void => narrator.sayChanges()
+
+export const describeCluster = (): void => narrator.describe()

@@ -1,0 +1,98 @@
+// What the cluster's users experience: the Browser's visits, and the simulated traffic.
+import { groupBy } from "../../../core/base/group.ts"
+import { hostOf } from "../../../core/base/url.ts"
+import type { Page, Visit } from "../../../worker/protocol/browser.ts"
+import type { SpanView } from "../../../worker/protocol/traffic.ts"
+import type { World } from "../../cluster/engine/world.ts"
+import { hasFailed, resultText, serverOf, versionOf } from "../../tools/browser/visit-text.ts"
+import { speechText as t } from "../../widgets/speech-text.ts"
+import { nextAvailability, type Availability } from "./availability.ts"
+
+interface Site {
+  /** The title of its page, or else its address. */
+  readonly name: string
+  readonly availability: Availability | undefined
+  /** The versions that have answered lately. */
+  readonly versions: readonly string[]
+}
+
+/** By host name or target. */
+export type Sites = ReadonlyMap<string, Site>
+
+const recentVisits = 8
+const titleMax = 40
+
+const titleOf = (page: Page | undefined): string | undefined =>
+  page && !hasFailed(page.visit) ? new RegExp(`<title>([^<&]{1,${titleMax}})</title>`).exec(page.body)?.[1] : undefined
+
+const hasAny = (counts: Readonly<Record<string, number>>): boolean => Object.values(counts).some((count) => count > 0)
+
+const resultsOf = ({ ok, errors }: SpanView): readonly boolean[] => [
+  ...(hasAny(ok) ? [true] : []),
+  ...(hasAny(errors) ? [false] : []),
+]
+
+export function nextSites(before: Sites, { browser, traffic, now }: Pick<World, "browser" | "traffic" | "now">): Sites {
+  const sites = new Map<string, Site>()
+  const add = (
+    key: string,
+    name: string | undefined,
+    results: readonly boolean[],
+    versions: readonly string[],
+  ): void => {
+    const known = before.get(key)
+    sites.set(key, {
+      name: known && known.name !== key ? known.name : (name ?? key),
+      availability: nextAvailability(known?.availability, results),
+      versions: versions.length > 0 ? versions : (known?.versions ?? []),
+    })
+  }
+  const running = [...traffic.values()].filter(({ stopped }) => !stopped)
+  for (const [target, own] of groupBy(running, (flow) => flow.target)) {
+    const spans = own.flatMap((flow) => flow.spans.filter(({ at }) => at < now).slice(-recentVisits))
+    add(target, undefined, spans.toSorted((a, b) => a.at - b.at).flatMap(resultsOf), [])
+  }
+  const latest = browser.visits.at(-1)
+  if (browser.autoRefresh && latest) {
+    const host = hostOf(latest.url)
+    const visits = browser.visits.filter(({ url }) => hostOf(url) === host).slice(-recentVisits)
+    const versions = visits.filter((visit) => !hasFailed(visit)).map(versionOf)
+    const results = visits.map((visit) => !hasFailed(visit))
+    add(host, titleOf(browser.page), results, [...new Set(versions)].filter((each) => each !== "").toSorted())
+  }
+  return sites
+}
+
+const versionsText = ({ name, versions }: Site): string =>
+  t("users>versions", {
+    site: name,
+    versions: new Intl.ListFormat(document.documentElement.lang || "en").format(versions),
+  })
+
+/** A site that is up from the start is no news. */
+export const siteChanges = (before: Sites, after: Sites): readonly string[] =>
+  [...after].flatMap(([key, site]) => {
+    const known = before.get(key)
+    const { availability = "up", name, versions } = site
+    const hasNewVersions =
+      known !== undefined && known.versions.length > 0 && String(known.versions) !== String(versions)
+    return [
+      ...(availability === (known?.availability ?? "up")
+        ? []
+        : [t(`users>${availability === "up" ? "recovered" : availability}`, { site: name })]),
+      ...(hasNewVersions ? [versionsText(site)] : []),
+    ]
+  })
+
+export const describeSites = (sites: Sites): readonly string[] =>
+  [...sites.values()].flatMap(({ availability, name }) =>
+    availability ? [t(`users>${availability}`, { site: name })] : [],
+  )
+
+/** The result of a page load that the user asked for. */
+export function describeVisit(visit: Visit, page: Page | undefined): string {
+  const site = titleOf(page) ?? hostOf(visit.url)
+  if (hasFailed(visit)) return t("users>notLoaded", { site, result: resultText(visit) })
+  const server = serverOf(visit)
+  return server === undefined ? t("users>loaded", { site }) : t("users>loadedFrom", { site, server })
+}
