@@ -26,7 +26,8 @@ test("a lesson speaks its steps, its commands' output and what the diagram draws
   await page.goto("/?lesson=desired-state")
   await expect(page.getByTestId("current-step")).toContainText("A sale starts tonight")
   await turnOnMode(page)
-  await page.getByRole("button", { name: /Three Pods, one with a new name/ }).click()
+  await page.getByRole("radio", { name: "Three Pods, one with a new name" }).press("Space")
+  await page.getByRole("button", { name: "Submit answer" }).press("Enter")
   await heard.expect(/Note the Pods' names and IP addresses/)
   await expect(page.getByRole("group", { name: "Step 2 of 8" })).toBeFocused()
   await expect(page.getByRole("button", { name: /^Pod web-.* IP 10\./ })).toHaveCount(3)
@@ -75,11 +76,11 @@ test("the terminal speaks prompts and watches, and kubectl edit opens a text are
 })
 
 test("F6 moves between the panes, and no letter is a shortcut once they are off @slow", async ({ page }) => {
-  await EngineDriver.open(page, "/?lesson=pods")
+  await EngineDriver.open(page, "/?lesson=from-scratch")
   await expect(page.locator(".xterm")).toBeVisible()
   const step = page.getByTestId("current-step")
   await step.focus()
-  for (const pane of ["diagram", "dock", "task"]) {
+  for (const pane of ["editor", "diagram", "dock", "task"]) {
     await page.keyboard.press("F6")
     await expect(page.locator(`[data-pane=${pane}]:focus-within`)).toBeVisible()
   }

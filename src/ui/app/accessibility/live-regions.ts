@@ -16,6 +16,13 @@ interface Heard {
 
 const withoutNumbers = (line: string): string => line.replaceAll(/[\d.,:]+/g, "")
 
+/** The page's order, except that a verdict comes before the explanation that contains it. */
+function speaksBefore(a: Element, b: Element): boolean {
+  if (a.contains(b)) return a.matches("[data-spoken]")
+  if (b.contains(a)) return !b.matches("[data-spoken]")
+  return (a.compareDocumentPosition(b) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0
+}
+
 /** Returns a function that gives the regions back to the screen reader. */
 export function speakLiveRegions(): () => void {
   const announcer = prepareAnnouncements()
@@ -52,9 +59,7 @@ export function speakLiveRegions(): () => void {
   const flush = (): void => {
     timer = undefined
     for (const region of silenced.keys()) if (!region.isConnected) silenced.delete(region)
-    const inOrder = [...changed].toSorted((a, b) =>
-      a.compareDocumentPosition(b) & Node.DOCUMENT_POSITION_FOLLOWING ? -1 : 1,
-    )
+    const inOrder = [...changed].toSorted((a, b) => (speaksBefore(a, b) ? -1 : 1))
     changed.clear()
     for (const region of inOrder) if (region.isConnected && !region.closest("[inert], [data-quiet]")) speak(region)
   }

@@ -30,9 +30,9 @@ const askedSentencesMax = 12
 const viewKey = (): string => {
   const { view } = diagramView.getState()
   const { hiddenNamespaces, selection } = settings.getState()
-  const { parts, include, exclude } = currentDisplay()
+  const { include, exclude } = currentDisplay()
   const isLarge = drawn.getState().painted !== undefined
-  return JSON.stringify([view, view === "pod" && selection, hiddenNamespaces, parts, include, exclude, isLarge])
+  return JSON.stringify([view, view === "pod" && selection, hiddenNamespaces, include, exclude, isLarge])
 }
 
 function currentPicture({ diagram }: World): Picture {

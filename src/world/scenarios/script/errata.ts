@@ -15,6 +15,17 @@ const retitled = {
 const withRightTitle = (task: JsonObject): JsonObject =>
   task["name"] === retitled.name && task["title"] === retitled.wrong ? { ...task, title: retitled.right } : task
 
+/** This condition of a task's advice also held for the token's volume, which every Pod has. */
+const mediumAdvice = {
+  wrong: "podSpec.volumes.exists(v, !has(v.emptyDir.medium))",
+  right: "podSpec.volumes.exists(v, has(v.emptyDir) && !has(v.emptyDir.medium))",
+}
+
+const withRightAdvice = (task: JsonObject): JsonObject =>
+  task["name"] === "scratch-volume"
+    ? (JSON.parse(JSON.stringify(task).replace(mediumAdvice.wrong, mediumAdvice.right)) as JsonObject)
+    : task
+
 /** These requirements refused the removal of the setting that caused an incident. Each is a part of its feedback. */
 const withdrawn = [
   "must still choose its nodes by the label",
@@ -45,7 +56,7 @@ function isIncident(script: JsonObject): boolean {
 
 export function withErrata(script: Json): Json {
   if (!isObject(script)) return script
-  if ("tasks" in script) return { ...script, tasks: listAt(script, "tasks").map(withRightTitle) }
+  if ("tasks" in script) return { ...script, tasks: listAt(script, "tasks").map(withRightTitle).map(withRightAdvice) }
   if (!isIncident(script)) return script
   const goals = listAt(script, "goals").map((goal) => withAlertMeasure(script, amended(goal)))
   const debrief = textAt(script, "debrief").replace(swap.wrong, swap.right)
