@@ -61,6 +61,7 @@ function Story({ diagnosis, beganAt, openedAt, story: { causes, effects, firstFa
         t(`incident>story>${effectKinds.find((kind) => key.startsWith(kind)) ?? "pods"}`, {
           name: key.split("/").at(-1),
           state,
+          context: state,
         }) + (detail && `: ${detail}`),
     })),
     ...(firstFailureAt === undefined ? [] : [{ at: firstFailureAt, text: t("incident>story>requestsFail") }]),
@@ -77,7 +78,8 @@ function Story({ diagnosis, beganAt, openedAt, story: { causes, effects, firstFa
       </Moment>
       {shown.map((change, i) => (
         <li key={i}>
-          <ChangeCard change={change} isOpen={i === 0} />
+          {/* A new object's whole manifest would push its effects out of view. */}
+          <ChangeCard change={change} isOpen={i === 0 && (change.type === "commit" || change.verb !== "created")} />
         </li>
       ))}
       {later.map(({ at, text }) => (
