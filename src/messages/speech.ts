@@ -52,6 +52,7 @@ export const speech = {
   card: {
     shown: "The diagram now shows {{name}}.",
     gone: "{{name}} is gone.",
+    callout: "A note on {{name}} says: {{text}}",
     changed: "{{name}}: {{change}}",
   },
   more: "Press F8 for more.",

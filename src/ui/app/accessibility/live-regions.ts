@@ -1,6 +1,7 @@
 // Screen readers disagree about a live region that arrives with its text, and about one that has buttons in it. In
 // screen reader mode, the page therefore silences its own regions, and speaks their new lines through the announcer.
-// An element with `data-spoken`, such as a lesson's step, is spoken once when it arrives.
+// An element with `data-spoken`, such as a lesson's step, is spoken once when it arrives. One with
+// `data-spoken-changes` is a live region only in this mode.
 import { announce, prepareAnnouncements } from "../../platform/announce.ts"
 import { asSpeech, liveRegion, spokenLines } from "./spoken-text.ts"
 

@@ -1,5 +1,5 @@
 /** Elements whose changes a screen reader speaks politely. An alert is left to it. */
-export const liveRegion = "output, [role=status], [aria-live=polite], [data-spoken]"
+export const liveRegion = "output, [role=status], [aria-live=polite], [data-spoken], [data-spoken-changes]"
 
 const unspoken = `${liveRegion}, [role=alert], [role=timer], [aria-hidden=true], [aria-live=off], textarea, select, svg, [data-unspoken]`
 

@@ -75,8 +75,11 @@ function Row({ goal, isRevealed, isDescribed }: RowProps) {
             </>
           )}
         </p>
+        <output className="sr-only">
+          {(state === "passed" || state === "failed") && `${goalTitle(name, goal.title)}: ${status}`}
+        </output>
         {state === "failed" && (
-          <div className="text-small">
+          <div className="text-small" data-spoken>
             <GoalFeedback goal={name} why={why} />
           </div>
         )}

@@ -33,7 +33,7 @@ interface PodNews {
 
 const statusOf = ({ status }: GraphObject): string => factText(translateMessage, status)
 const problemOf = (object: GraphObject | undefined): string => factText(translateMessage, object?.problem)
-const nameOf = ({ kind, name }: GraphObject): string => `${kind} ${name}`
+export const nameOf = ({ kind, name }: GraphObject): string => `${kind} ${name}`
 const sentencesIn = (text: string): readonly string[] => text.split(/(?<=\.) /)
 /** Counters and ages change all the time. */
 const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, "")

@@ -7,16 +7,22 @@ import { settings } from "../../view-state/settings.ts"
 import { speechText as t } from "../../widgets/speech-text.ts"
 import { currentDisplay } from "../diagram/direction.ts"
 import { drawn, isCard } from "../diagram/drawn.ts"
-import { cardChanges, describeCards, type Picture } from "./cards.ts"
+import { idsNamed } from "../diagram/named.ts"
+import { sentences } from "../diagram/scene.ts"
+import { cardChanges, describeCards, nameOf, type Picture } from "./cards.ts"
 import { describeSites, describeVisit, nextSites, siteChanges, type Sites } from "./users.ts"
 
 /** What is shown at one moment. */
 interface Moment {
   readonly picture: Picture
   readonly sites: Sites
+  /** What the lesson's callouts say. */
+  readonly notes: readonly string[]
   /** Changes when other cards are drawn of the same cluster. */
   readonly view: string
 }
+
+const blank: Moment = { picture: new Map(), sites: new Map(), notes: [], view: "" }
 
 const pollMillis = 500
 /** A new view or cluster gets its cards over several frames. */
@@ -42,6 +48,13 @@ function currentPicture({ diagram }: World): Picture {
   return new Map(cards.map(({ id, description = "" }) => [id, { description, object: objects.get(id) }]))
 }
 
+const notesOn = (picture: Picture, { hosts }: World): readonly string[] =>
+  currentDisplay().callouts.flatMap(({ card, text }) => {
+    const [id] = idsNamed(card, [...picture.keys()], hosts)
+    const object = id === undefined ? undefined : picture.get(id)?.object
+    return id === undefined ? [] : [sentences(t("card>callout", { name: object ? nameOf(object) : id, text }))]
+  })
+
 function changesBetween(before: Moment, after: Moment): readonly string[] {
   const keys = new Set(world.getState().diagram.graph?.objects.map(({ key }) => key))
   const isSameView = before.view === after.view && before.picture.size > 0
@@ -49,10 +62,10 @@ function changesBetween(before: Moment, after: Moment): readonly string[] {
 }
 
 class Narrator {
-  #now: Moment = { picture: new Map(), sites: new Map(), view: "" }
+  #now = blank
   /** The moments that the narrator last spoke of, unasked and on request. */
-  #told = this.#now
-  #asked = this.#now
+  #told = blank
+  #asked = blank
   #position = world.getState()
   #busyUntil = 0
   #settledAt = 0
@@ -65,13 +78,11 @@ class Narrator {
     const view = viewKey()
     if (hasJumped || view !== this.#now.view) this.#settledAt = performance.now() + settleMillis
     const isSettled = performance.now() >= this.#settledAt
-    this.#now = {
-      picture: currentPicture(state),
-      sites: nextSites(hasJumped ? new Map() : this.#now.sites, state),
-      view,
-    }
+    const picture = currentPicture(state)
+    const sites = nextSites(hasJumped ? blank.sites : this.#now.sites, state)
+    this.#now = { picture, sites, notes: notesOn(picture, state), view }
     // After a rewind, or in another cluster, nothing counts as a change.
-    if (hasJumped) this.#told = this.#asked = { picture: new Map(), sites: new Map(), view: "" }
+    if (hasJumped) this.#told = this.#asked = blank
     else this.#reportActions(state, earlier)
     if (isSettled && !state.skipping && performance.now() >= this.#busyUntil) this.#reportChanges()
   }
@@ -92,10 +103,11 @@ class Narrator {
     const { narration, screenReader } = settings.getState()
     const users = narration === "off" ? [] : siteChanges(this.#told.sites, this.#now.sites)
     const cards = narration === "all" ? changesBetween(this.#told, this.#now) : []
-    if (this.#asked.view === "") this.#asked = this.#now
+    if (this.#asked === blank) this.#asked = this.#now
+    const notes = narration === "all" ? this.#now.notes.filter((note) => !this.#told.notes.includes(note)) : []
     this.#told = this.#now
     const more = cards.length > unaskedSentencesMax && screenReader ? [t("more")] : []
-    this.#say([...users, ...cards.slice(0, unaskedSentencesMax), ...more])
+    this.#say([...users, ...cards.slice(0, unaskedSentencesMax), ...notes, ...more])
   }
 
   sayChanges(): void {
@@ -105,8 +117,8 @@ class Narrator {
   }
 
   describe(): void {
-    const { sites, picture } = this.#now
-    const state = [...describeSites(sites), ...describeCards(picture)]
+    const { sites, notes, picture } = this.#now
+    const state = [...describeSites(sites), ...notes, ...describeCards(picture)]
     this.#answer(state.length > 0 ? state : [t("noCards")])
   }
 
@@ -118,9 +130,9 @@ class Narrator {
     ])
   }
 
-  #say(sentences: readonly string[]): void {
-    if (sentences.length === 0) return
-    const text = sentences.join(" ")
+  #say(all: readonly string[]): void {
+    if (all.length === 0) return
+    const text = all.join(" ")
     this.#busyUntil = performance.now() + pauseMillis + text.split(" ").length * millisPerWord
     announce(text)
   }

@@ -87,6 +87,7 @@ function Alert({ name, state, summaries, firedAt, lastFiringAt, entry }: Inciden
         <p key={summary}>{summary}</p>
       ))}
       <output className="block text-small text-muted tabular-nums">
+        <span className="sr-only">{name}: </span>
         {t(`incident>alert>${state}`, { from: clockText(epoch, firedAt), until: clockText(epoch, lastFiringAt) })}
       </output>
     </div>

@@ -11,7 +11,13 @@ export function Panels({ panels }: { readonly panels: readonly Panel[] }): React
   return panels.map((panel) => {
     const content = contents.get(panel)
     return (
-      <section key={panel.title} className="stage-panel" aria-busy={!content} data-testid="panel-of-lesson">
+      <section
+        key={panel.title}
+        className="stage-panel"
+        aria-busy={!content}
+        data-spoken-changes
+        data-testid="panel-of-lesson"
+      >
         <h3 className="font-semibold">{panel.title}</h3>
         {content && <Content panel={panel} content={content} />}
       </section>
