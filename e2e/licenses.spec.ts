@@ -121,7 +121,7 @@ test("every font and WebAssembly module in the site is covered, as are Kubernete
 
 test("a SCORM package contains the licences", async () => {
   const site = builtSite()
-  const files = await scormPackage(site, readCourse(builtinLessons), "zone-loss")
+  const files = await scormPackage(site, readCourse(builtinLessons), ["zone-loss"])
   expect(files.get("licenses.html")).toBe(site.get("licenses.html"))
   expect(String(files.get("imsmanifest.xml"))).toContain('<file href="licenses.html"/>')
 })

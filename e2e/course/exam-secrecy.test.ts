@@ -62,7 +62,7 @@ test("a site, with its snapshots and offline cache, has none", async () => {
 })
 
 test("a SCORM package has none", async () => {
-  writePackage(await scormPackage(emptySite, readCourse(course), "midterm"), join(out, "scorm.zip"))
+  writePackage(await scormPackage(emptySite, readCourse(course), ["midterm"]), join(out, "scorm.zip"))
   expectNoAnswers(Object.values(unzipSync(readFileSync(join(out, "scorm.zip")))))
 })
 

@@ -102,6 +102,6 @@ export async function runOrrery(folder: string, words: readonly string[], exitCo
   // `build` looks up these names only when it has the site.
   const [scorm, lessons] = [valueOf("--scorm"), valueOf("--lessons")]
   if (scorm !== undefined)
-    await scormPackage(new Map(), readCourse(lessons === undefined ? builtinLessons : join(folder, lessons)), scorm)
+    await scormPackage(new Map(), readCourse(lessons === undefined ? builtinLessons : join(folder, lessons)), [scorm])
   return output
 }

@@ -41,8 +41,8 @@ export async function serve(files: () => SiteFiles, host: Host = {}): Promise<st
 }
 
 /** Serves a package in an LMS that keeps its data across reloads, and opens the first item. */
-export async function openPackage(page: Page, library: Library, names: string): Promise<FrameLocator> {
-  const files = new Map(await scormPackage(readSite("e2e/output/site"), library, names))
+export async function openPackage(page: Page, library: Library, names: string, timeFactor = 1): Promise<FrameLocator> {
+  const files = new Map(await scormPackage(readSite("e2e/output/site"), library, [names], timeFactor))
   const launchPage = await page.evaluate(
     (xml) => new DOMParser().parseFromString(xml, "text/xml").querySelector("resource")?.getAttribute("href"),
     String(files.get("imsmanifest.xml")),

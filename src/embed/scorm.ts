@@ -3,6 +3,7 @@ import type { LaunchWindow } from "../worker/protocol/scorm.ts"
 import { scormMessages } from "../messages/course.ts"
 import { startSession, type ScormApi } from "./scorm-session.ts"
 import { fullestState, keepStates } from "./scorm-states.ts"
+import { parseTimeFactor } from "../core/base/time-factor.ts"
 
 /** Searches a window and its ancestors, as SCORM prescribes. */
 function findApi(from: (Window & { readonly API?: ScormApi }) | null): ScormApi | undefined {
@@ -32,8 +33,10 @@ const check = (isStored: boolean | undefined): void => {
 
 let suspended = fullestState(session?.suspended ?? "", area, key)
 const launchWindow: Window & LaunchWindow = window
+const element = document.querySelector("orrery-cluster")
 launchWindow.orreryPackage = {
-  assignment: document.querySelector("orrery-cluster")?.getAttribute("data-assignment") ?? "",
+  assignment: element?.getAttribute("data-assignment") ?? "",
+  timeFactor: parseTimeFactor(element?.getAttribute("data-extra-time") ?? "") ?? 1,
   student: name.trim() || id || scormMessages.anonymous,
   suspended: () => suspended,
   report: (standing) => check(session?.report(standing)),

@@ -8,7 +8,7 @@ import { diagram, diagramFrame, packets, spoken } from "./diagram.ts"
 import { cluster, commands, editor } from "./editor.ts"
 import { embedded } from "./embedded.ts"
 import { files } from "./files.ts"
-import { classSheet, exam, grading, handIn } from "./exam.ts"
+import { classSheet, exam, extraTime, grading, handIn } from "./exam.ts"
 import { followMessages } from "./follow.ts"
 import { glossaryLabels, help } from "./help.ts"
 import { incident } from "./incident.ts"
@@ -102,6 +102,7 @@ export const en = {
   savedWork,
   scenario,
   exam,
+  extraTime,
   grading,
   handIn,
   classSheet,

@@ -40,7 +40,10 @@ export const exam = {
     count_other: "{{count}} tasks",
     rules:
       "The time limit is {{time}} on the cluster's clock, so fast-forwarding uses it up. Only the final state is graded, and you can earn part of a task's points. You need {{percent}}% to pass.",
+    untimedRules:
+      "There is no time limit. Only the final state is graded, and you can earn part of a task's points. You need {{percent}}% to pass.",
     instructions: "Instructions",
+    noLimit: "No time limit",
     left: "{{time}} left",
     finish: { exam: "Finish exam", test: "Finish test", practice: "Finish practice" },
     confirm: "Finish now? The cluster runs for up to 30 more seconds and is then graded. You cannot undo this.",
@@ -57,6 +60,24 @@ export const exam = {
     met: "Full points",
     missed: "Points missed",
     solution: "Model solution",
+  },
+} as const
+
+/** Longer time limits for one student, and practice without any. */
+export const extraTime = {
+  granted: "You have extra time. Time limits are {{factor}} times as long, and your results record this.",
+  turnOff: "Use the standard time",
+  factor: "Extra time ×{{factor}}",
+  untimed: "Untimed",
+  chooseUntimed: "Practise without a time limit",
+  rule: "The factor must be a number from 1 to {{max}} with at most two decimal places, such as 1.5.",
+  refused:
+    "The link was not opened, because “{{value}}” is not a valid factor for extra time. It must be a number from 1 to {{max}} with at most two decimal places, such as 1.5. Ask your instructor for a new link.",
+  link: {
+    title: "Extra time for one student",
+    factor: "Multiply time limits by",
+    about: "Send this link only to that student. It applies to all timed work that they then start in that browser.",
+    label: "Link with extra time",
   },
 } as const
 
@@ -144,6 +165,7 @@ export const classSheet = {
   workPassed: "{{title}}: passed with {{points}} of {{of}} points.",
   workNotPassed: "{{title}}: not passed, {{points}} of {{of}} points.",
   missed: "Not passed: {{title}}",
+  checkTime: "This run did not have the standard time. Check that you granted that, because a student can set it too.",
   selfReported: "Self-reported: {{text}}.",
   flags: {
     about: "A flag deducts no points. When two students hand in the same work, the files cannot show who did it.",

@@ -7,6 +7,8 @@ export const quiz = {
   close: "Close",
   rules:
     "{{questions}} questions in {{minutes}} minutes, each with one right answer. You pass with {{percent}}%. Your answers are saved as you go, and the clock keeps running if you close this window.",
+  untimedRules:
+    "{{questions}} questions without a time limit, each with one right answer. You pass with {{percent}}%. Your answers are saved as you go.",
   disclaimer:
     "The questions are model-written and follow the public KCNA curriculum. They are not from the real exam, and Orrery is not affiliated with the CNCF or the Linux Foundation.",
   unsaved: "The browser could not store your answers. A reload would lose them.",

@@ -14,13 +14,14 @@ import { withBootFiles } from "../../tooling/site/boot.ts"
 import { withCourse } from "../../tooling/site/course.ts"
 import type { Library } from "../../teaching/lessons/contract.ts"
 import { scenarioMistakes } from "../course/scenario-mistakes.ts"
+import { parseTimeFactor, timeFactorRule } from "../../core/base/time-factor.ts"
 
 /** `orrery build`: writes the site as static files, or assignments as a SCORM package. */
 export const buildCommand: Command = {
   name: "build",
   summary: "Write the site as static files for any web server",
   help: `Usage: orrery build [--out DIR] [--base PATH] [--lessons DIR]
-       orrery build --scorm ID[,ID...] [--out FILE] [--lessons DIR]
+       orrery build --scorm ID[,ID...] [--out FILE] [--lessons DIR] [--extra-time FACTOR]
 
   --out DIR      Output directory (default: dist), or with --scorm a file (default: ID.zip,
                  or course.zip for several)
@@ -28,6 +29,8 @@ export const buildCommand: Command = {
   --lessons DIR  Publish the lessons and scenarios in DIR instead of the built-in course
   --scorm ID     Write a SCORM 1.2 package of these lessons, drills, incidents and exams. The title
                  of a track stands for its items, and "all" for the whole course
+  --extra-time FACTOR
+                 With --scorm: multiply the time limits by FACTOR, from 1 to 10, such as 1.5
 
 An earlier build in the directory is replaced. Other files are never overwritten or deleted.`,
   run: (args) => reportingErrors("build", () => build(args)),
@@ -41,15 +44,17 @@ async function build(args: readonly string[]): Promise<number> {
       out: { type: "string" },
       lessons: { type: "string" },
       scorm: { type: "string", multiple: true },
+      "extra-time": { type: "string" },
     },
   })
   const base = readBase(values.base)
+  const timeFactor = readExtraTime(values["extra-time"], values.scorm !== undefined)
   const course = values.lessons === undefined ? undefined : validCourse(values.lessons)
   if (values.scorm !== undefined) {
     if (base !== "./") throw new CliError("--base cannot be used with --scorm: the LMS chooses the path")
     const [name] = /^(?!all$)[\w-]+$/.exec(values.scorm.join()) ?? ["course"]
-    const file = resolve(values.out ?? `${name}.zip`)
-    writePackage(await scormPackage(builtSite(), course ?? readCourse(builtinLessons), ...values.scorm), file)
+    const file = resolve(values.out ?? `${name}${timeFactor === 1 ? "" : `-x${timeFactor}`}.zip`)
+    writePackage(await scormPackage(builtSite(), course ?? readCourse(builtinLessons), values.scorm, timeFactor), file)
     console.log(`Wrote the SCORM 1.2 package ${file}`)
     return 0
   }
@@ -82,6 +87,15 @@ function validCourse(directory: string): Library {
     throw new CliError(["the course has errors, so nothing was written:", ...problems].join("\n"))
   for (const warning of courseWarnings(course, directory)) console.error(warning)
   return course
+}
+
+function readExtraTime(text: string | undefined, isPackage: boolean): number {
+  if (text === undefined) return 1
+  if (!isPackage)
+    throw new CliError("--extra-time requires --scorm. On a site, add extra-time=FACTOR to the student's link instead")
+  const factor = parseTimeFactor(text)
+  if (factor === undefined) throw new CliError(`--extra-time: must be ${timeFactorRule}, not ${JSON.stringify(text)}`)
+  return factor
 }
 
 function readBase(text: string): string {

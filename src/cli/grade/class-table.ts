@@ -1,6 +1,6 @@
 import { isFlagged, passedCount, remarksOf, workOf } from "../../worker/grading/sheets/class-report.ts"
 import { labelOf } from "../../worker/grading/sheets/class-sheet.ts"
-import { diagnosedText, selfReportedText } from "../../worker/grading/sheets/result-sheet.ts"
+import { diagnosedText, selfReportedText, timeFactorText } from "../../worker/grading/sheets/result-sheet.ts"
 import type { ClassSheet, StudentRow, VerifiedWork, VersionInUse } from "../../worker/protocol/class-sheet.ts"
 import { alignedLines, printableLines } from "./output.ts"
 import { groupBy } from "../../core/base/group.ts"
@@ -73,7 +73,14 @@ function cellOf(work: VerifiedWork | undefined): string {
   if (!work) return "-"
   const { points, pointsMax, earlier, isLate, flags } = work
   const seen = earlier && sawMore(work) && `saw ${earlier.points}/${earlier.pointsMax}`
-  return [`${points}/${pointsMax}`, flags.length > 0 && "!", diagnosedText(work), seen, isLate && "late"]
+  return [
+    `${points}/${pointsMax}`,
+    flags.length > 0 && "!",
+    diagnosedText(work),
+    timeFactorText(work),
+    seen,
+    isLate && "late",
+  ]
     .filter(Boolean)
     .join(" ")
 }

@@ -3,6 +3,7 @@ import { formatDuration } from "../../core/base/duration.ts"
 import { seconds } from "../../core/base/time.ts"
 import {
   diagnosedText,
+  timeFactorText,
   goalCells,
   goalColumns,
   gradeAll,
@@ -50,8 +51,8 @@ function table(grades: readonly Grade[]): string {
   const lines = alignedLines([header, ...grades.map((grade) => cellsOf(grade, columns))])
   const notes = grades.flatMap((grade) => {
     const reported = grade.status === "error" ? undefined : grade.selfReported
-    const diagnosed = grade.status === "error" ? "" : diagnosedText(grade)
-    const own = [diagnosed, ...notesOf(grade), reported ? `self-reported: ${selfReportedText(reported)}` : ""]
+    const facts = grade.status === "error" ? [] : [diagnosedText(grade), timeFactorText(grade)]
+    const own = [...facts, ...notesOf(grade), reported ? `self-reported: ${selfReportedText(reported)}` : ""]
     return own.filter((note) => note !== "").map((note) => `${grade.file}: ${note}`)
   })
   return printableLines([...lines, ...(notes.length > 0 ? ["", ...notes] : [])])

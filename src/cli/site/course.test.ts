@@ -86,9 +86,9 @@ test("a preview's page shows the errors of the index", () => {
 test("a SCORM package lists its files, is reproducible and overwrites only an earlier package", async () => {
   const directory = newCourse()
   const course = readCourse(directory)
-  await expect(scormPackage(site, course, "typo")).rejects.toThrow("choose one of template")
-  await expect(scormPackage(site, course, "template,templat")).rejects.toThrow("Did you mean template?")
-  const files = await scormPackage(site, course, "template")
+  await expect(scormPackage(site, course, ["typo"])).rejects.toThrow("choose one of template")
+  await expect(scormPackage(site, course, ["template,templat"])).rejects.toThrow("Did you mean template?")
+  const files = await scormPackage(site, course, ["template"])
   expect(String(files.get("imsmanifest.xml")).match(/<file /g)).toHaveLength(files.size - 1)
   const zip = join(directory, "intro.zip")
   writePackage(files, zip)

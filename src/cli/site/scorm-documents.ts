@@ -16,8 +16,12 @@ const titleOf = (title: string): string => `<title>${escaped(Array.from(title).s
 
 const indented = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`)
 
-/** The texts by path. `sitePaths` are the other files of the package. */
-export function scormDocuments(syllabus: Syllabus, sitePaths: readonly string[]): ReadonlyMap<string, string> {
+/** The texts by path. `sitePaths` are the other files of the package, and `timeFactor` multiplies its time limits. */
+export function scormDocuments(
+  syllabus: Syllabus,
+  sitePaths: readonly string[],
+  timeFactor = 1,
+): ReadonlyMap<string, string> {
   const all = syllabus.weeks.flatMap(({ assignments }) => assignments)
   const pageOf = (each: Assignment): string => (each === all[0] ? firstLaunchPage : `orrery-scorm-${each.id}.html`)
   // An LMS keeps results by identifier, so those of a package with one assignment stay as they were released.
@@ -46,7 +50,10 @@ export function scormDocuments(syllabus: Syllabus, sitePaths: readonly string[])
     "</resource>",
   ]
   const manifest = manifestOf(only?.id ?? fingerprint(title, 1), [titleOf(title), ...items], resources)
-  return new Map([...all.map((each) => [pageOf(each), launchPageOf(each)] as const), ["imsmanifest.xml", manifest]])
+  return new Map([
+    ...all.map((each) => [pageOf(each), launchPageOf(each, timeFactor)] as const),
+    ["imsmanifest.xml", manifest],
+  ])
 }
 
 const manifestOf = (id: string, organization: readonly string[], resources: readonly string[]): string =>
@@ -65,7 +72,7 @@ const manifestOf = (id: string, organization: readonly string[], resources: read
 </manifest>
 `
 
-const launchPageOf = ({ kind, id, title }: Assignment): string => `<!doctype html>
+const launchPageOf = ({ kind, id, title }: Assignment, timeFactor: number): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -76,7 +83,7 @@ ${titleOf(title)}
   p { margin: 8px }
 </style>
 <p role="alert" hidden></p>
-<orrery-cluster ${kind === "lesson" ? "lesson" : "scenario"}="${id}" data-assignment="${id}" load="eager"></orrery-cluster>
+<orrery-cluster ${kind === "lesson" ? "lesson" : "scenario"}="${id}" data-assignment="${id}"${timeFactor === 1 ? "" : ` data-extra-time="${timeFactor}"`} load="eager"></orrery-cluster>
 <script src="scorm.js"></script>
 <script src="embed.js"></script>
 </html>

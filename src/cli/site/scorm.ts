@@ -11,7 +11,12 @@ import { CliError } from "../errors.ts"
 import { firstLaunchPage, scormDocuments } from "./scorm-documents.ts"
 
 /** The files of a SCORM 1.2 package. Each of `names` is an assignment's id, a track's title, or "all". */
-export async function scormPackage(site: SiteFiles, library: Library, ...names: readonly string[]): Promise<SiteFiles> {
+export async function scormPackage(
+  site: SiteFiles,
+  library: Library,
+  names: readonly string[],
+  timeFactor = 1,
+): Promise<SiteFiles> {
   const syllabus = selectFrom(library, names)
   const keys = new Set(
     syllabus.weeks.flatMap(({ assignments }) => assignments).map((each) => "key" in each && each.key),
@@ -26,7 +31,7 @@ export async function scormPackage(site: SiteFiles, library: Library, ...names: 
     drills: library.drills.filter(({ path }) => keys.has(path)),
   }
   const files = await withBootFiles(withCourse(site, course), course)
-  const documents = scormDocuments(syllabus, [...files.keys()])
+  const documents = scormDocuments(syllabus, [...files.keys()], timeFactor)
   return new Map([...files, ...[...documents].map(([path, text]) => [path, Buffer.from(text)] as const)])
 }
 

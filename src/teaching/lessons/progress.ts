@@ -4,6 +4,7 @@ import { oneOf, text, booleanShape, integerShape } from "../../core/base/shape/s
 import { dictionary, list, type Shape, type Shaped } from "../../core/base/shape/shape.ts"
 import type { Recap } from "./recap.ts"
 import { version1StepIds, tasksAmong } from "./step-ids.ts"
+import { timeFactorShape } from "../../core/base/time-limit.ts"
 
 const name = /^[\w-]{1,60}$/
 const byPosition = <T>(shape: Shape<T>) => dictionary(shape, { name: /^\d{1,3}$/, max: 1_000 })
@@ -63,6 +64,8 @@ const scenarioResult = record({
   endedAt: wallMillis,
   /** The simulated time that an incident took. */
   seconds: optional(count),
+  /** Only for the quiz. Other work has its factor in its recording. */
+  timeFactor: optional(timeFactorShape),
 })
 
 /** A learner's progress in one lesson. */

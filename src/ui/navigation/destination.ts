@@ -54,7 +54,7 @@ export type Destination =
       readonly setup: ScenarioSetup
       readonly activity: string
       readonly speed?: number
-      readonly exam?: { readonly student: string; readonly attempt: number }
+      readonly exam?: { readonly student: string; readonly attempt: number; readonly isUntimed?: boolean }
     }
   /** The sandbox, with an experiment on its stage and in its editor. `files` has the manifests that it names. */
   | { readonly type: "experiment"; readonly text: string; readonly files: Files }

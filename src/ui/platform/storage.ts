@@ -82,7 +82,8 @@ export const inheritsKey = (database: "clusters" | "imports"): string => `inheri
 /** Lists the shared keys that a course has yet to copy. */
 const uninheritedKey = "uninherited"
 const builtinOnlyKey = "builtin-only"
-const isOfHost = (key: string): boolean => /^(settings$|builder\.|courses$|course\/|scorm\/|imported-courses)/.test(key)
+const isOfHost = (key: string): boolean =>
+  /^(settings$|builder\.|courses$|course\/|scorm\/|extra-time\/|imported-courses)/.test(key)
 
 /** Up to 0.2.0 all courses shared one scope. Nothing says whose work is in it, so each course starts with a copy. */
 function inheritSharedWork(own: WebStorage): void {

@@ -51,7 +51,8 @@ export function gradeRun(
   const start = recorded.find(isStart)
   if (!start) throw new Error("no scenario was started in this recording")
   const { scenario, release } = versionToGrade(given, archive, submitted.saved.topology, start.body)
-  const { student } = start.body
+  const { student, timeFactor } = start.body
+  const extraTime = timeFactor !== undefined && { timeFactor }
   const seed = student === undefined ? (start.body.seed ?? 0) : studentSeed(student, scenario.seed)
   const hash = rulesHash(submitted.saved.topology, start.body.script)
   const hasSameRules = hash === rulesHash(scenario.topology, scenario.script)
@@ -60,7 +61,7 @@ export function gradeRun(
   const warnings = checkIdentity(scenario, submitted, start.body, seed, isSameScenario)
   // With the same rules the start is replayed as recorded, because the history hash depends on its wording too.
   const isAsRecorded = hasSameRules && warnings.length === 0
-  const body: Start = isAsRecorded ? start.body : { type: "play/start", script: scenario.script, seed }
+  const body: Start = isAsRecorded ? start.body : { type: "play/start", script: scenario.script, seed, ...extraTime }
   const isExact = isAsRecorded && saved.engine === engineId
   const screened = screenInputs(scenario, saved, { ...start, body }, isExact)
   const inputs = screened.inputs.map((input) => withSameHint(input, start.body.script, body.script))
@@ -118,6 +119,7 @@ export function gradeRun(
     ...(isUnexplained && { hadBrokenVersion: true }),
     ...(isUnfinished && { isUnfinished: true }),
     ...(sitting && { selfReported: selfReportedIn(sitting) }),
+    ...extraTime,
     run: withoutExamMode(saved),
   }
 }

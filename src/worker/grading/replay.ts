@@ -1,5 +1,5 @@
 import { assert } from "../../core/base/assert.ts"
-import { minutes, plus, seconds, type Micros } from "../../core/base/time.ts"
+import { minutes, never, plus, seconds, type Micros } from "../../core/base/time.ts"
 import { openCluster } from "../../world/cluster/cluster.ts"
 import { epochMicros } from "../../world/cluster/epoch.ts"
 import { readTopology, type Topology } from "../../world/cluster/topology.ts"
@@ -15,6 +15,7 @@ import { savedAt } from "../../world/cluster/recording/saved-at.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
 import type { CommitTime } from "../../core/sim/commit-times.ts"
 import type { Delay } from "../../world/cluster/recording/delays.ts"
+import { scenarioRunnerOf } from "../../world/cluster/hosts.ts"
 
 /** How long a scenario may go on after the recording has ended. */
 const overtime = minutes(60)
@@ -126,6 +127,13 @@ interface SavedMoment {
   finish(): Replayed
 }
 
+/** The time from which `overtime` counts. Extra time can move a goal's deadline further than that. */
+function lastDeadline(run: ScenarioRunView | undefined, handedInAt: number): number {
+  if (run?.taskList) return run.taskList.deadline === never ? handedInAt : Math.max(handedInAt, run.taskList.deadline)
+  if (run?.timeFactor === undefined) return handedInAt
+  return Math.max(handedInAt, ...run.goals.map(({ openedAt = handedInAt, within = 0 }) => openedAt + within))
+}
+
 function replayToSaving({ topology, inputs, commits, now, outcomes }: TrustedRun): SavedMoment {
   const { world, runner, view } = openReplay(topology, inputs, commits)
   const runUntilOver = (limit: number): void => {
@@ -144,7 +152,13 @@ function replayToSaving({ topology, inputs, commits, now, outcomes }: TrustedRun
   const hasSameOutcomes = isVerified && outcomes !== undefined && differences.length === 0
   const whenSaved = isVerified ? { points: view()?.points ?? 0, hash: world.hash() } : undefined
   const finish = (): Replayed => {
-    runUntilOver(Math.max(now, inputs.at(-1)?.at ?? 0, view()?.taskList?.deadline ?? 0) + overtime)
+    const handedInAt = Math.max(now, inputs.at(-1)?.at ?? 0)
+    // No deadline ends untimed tasks, so handing them in submits them.
+    if (view()?.taskList?.deadline === never) {
+      runUntilOver(handedInAt)
+      world.input(scenarioRunnerOf(topology), { type: "play/submit" })
+    }
+    runUntilOver(lastDeadline(view(), handedInAt) + overtime)
     const final = view()
     assert(final, "the inputs start a scenario")
     return { inputs, final, differences, whenSaved }

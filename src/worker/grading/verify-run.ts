@@ -65,6 +65,7 @@ export function verifyRun({ student, cluster, candidates }: RunWork): Verificati
     ...(graded.differences && { differences: graded.differences }),
     ...(graded.recordedPoints !== undefined && { recordedPoints: graded.recordedPoints }),
     selfReported: graded.selfReported,
+    ...(graded.timeFactor !== undefined && { timeFactor: graded.timeFactor }),
     // A student did not get stuck at a check that they never had.
     steps: graded.earlier ? [] : stepsOf(scenario, graded, saved),
     predictions: [],

@@ -66,7 +66,7 @@ export interface RunWork {
 export type Verification = VerifiedWork | { readonly ignored: string } | { readonly error: string }
 
 /** What a replay found of one student's work on one assignment. */
-export interface VerifiedWork extends Pick<GradedRun, "diagnosed" | "differences" | "recordedPoints"> {
+export interface VerifiedWork extends Pick<GradedRun, "diagnosed" | "differences" | "recordedPoints" | "timeFactor"> {
   readonly assignment: string
   /** For a lesson, one point for each task. */
   readonly points: number

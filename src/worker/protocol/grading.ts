@@ -4,6 +4,7 @@ import type { Saved } from "./time.ts"
 import type { Score } from "../../teaching/lessons/standing.ts"
 import type { IncidentReport } from "../../world/scenarios/incident/report.ts"
 import type { OutcomeDifference } from "../../world/cluster/outcomes.ts"
+import type { TimeFactor } from "../../core/base/time-factor.ts"
 
 export { studentMax } from "../../world/cluster/recording/limits.ts"
 
@@ -103,6 +104,8 @@ export interface GradedRun extends IncidentReport {
   readonly isUnfinished?: boolean
   /** Absent in the results of 0.1.0, in links, and outside exam mode. */
   readonly selfReported?: SelfReported
+  /** The factor that the run and its replay had. Nothing shows who granted it. Absent with the standard time. */
+  readonly timeFactor?: TimeFactor
   /** The student's own recording with exam mode off, for the instructor to open. */
   readonly run: Saved
 }

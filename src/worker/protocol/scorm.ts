@@ -13,6 +13,8 @@ export interface PackageHost {
   readonly assignment: string
   /** The student's name in the LMS. */
   readonly student: string
+  /** The factor of a package that was built with extra time, or 1. */
+  readonly timeFactor: number
   /** One of the states that were last passed to `suspend`, in this visit or an earlier one, or "". */
   suspended(): string
   report(standing: Standing): void

@@ -1,4 +1,4 @@
-import { millis, minutes, plus, seconds, type Micros } from "../../core/base/time.ts"
+import { millis, minutes, never, plus, seconds, type Micros } from "../../core/base/time.ts"
 import type { ScenarioRunView } from "../protocol/scenario.ts"
 import type { Sitting } from "../../core/sim/recording.ts"
 
@@ -56,7 +56,8 @@ export class ExamClock {
   /** The time to fast-forward to if pausing is forbidden and the tab was closed or the computer asleep. */
   catchUpTime(run: ScenarioRunView, now: Micros): Micros | undefined {
     const { begunAt, startedAt = begunAt, openedAt = startedAt, taskList } = run
-    const limit = taskList ? plus(taskList.deadline, catchUpStep) : plus(openedAt, untimedMax)
+    const deadline = taskList?.deadline ?? never
+    const limit = deadline === never ? plus(openedAt, untimedMax) : plus(deadline, catchUpStep)
     const due = Math.min(limit, plus(openedAt, millis(this.#sitting.elapsedMillis)))
     return this.mustRun && due - now > lagMax ? (Math.min(due, plus(now, catchUpStep)) as Micros) : undefined
   }

@@ -1,4 +1,5 @@
 import type { JsonObject } from "../../core/base/json.ts"
+import type { TimeFactor } from "../../core/base/time-factor.ts"
 
 /**
  * An external input to the scenario runner. Recordings store only these inputs, and a replay reproduces their effects.
@@ -16,6 +17,8 @@ export type ScenarioInput =
       readonly hides?: true
       /** Makes the run an exam of the student with this name or code. */
       readonly student?: string
+      /** Multiplies the time limits. */
+      readonly timeFactor?: TimeFactor
     }
   /**
    * Replaces the script with a newer version. Goals and steps keep their state by name; manifests are not applied

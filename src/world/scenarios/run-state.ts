@@ -15,6 +15,7 @@ import type { LabRun } from "./lab/runs.ts"
 import type { FlowSpec } from "../traffic/flows.ts"
 import type { EntranceQuery } from "./script/traffic.ts"
 import type { OutageQuestion, OutageWatch } from "./incident/outage-state.ts"
+import type { TimeFactor } from "../../core/base/time-factor.ts"
 
 /** The request counts of a stream of simulated user traffic (a flow) since it began. Frozen. */
 interface FlowCount {
@@ -40,6 +41,7 @@ export interface RunState {
   script: JsonObject
   /** Whether steps that affect the cluster are revealed only at the end, whatever the script says. */
   readonly hides: boolean
+  readonly timeFactor?: TimeFactor
   /** The run's sequence number. It distinguishes this run's commands and network rules from those of earlier runs. */
   readonly number: number
   /**

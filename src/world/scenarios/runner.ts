@@ -3,7 +3,7 @@ import { browserShape } from "./script/browser.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { Table } from "../../core/base/table.ts"
-import { millis, nextOnGrid, plus, seconds, type Micros } from "../../core/base/time.ts"
+import { millis, never, nextOnGrid, plus, seconds, type Micros } from "../../core/base/time.ts"
 import type { LineEnded } from "../../machine/shell/terminal.ts"
 import type { ForkEnded } from "../../core/sim/fork.ts"
 import type { ReseedInput } from "../../core/sim/inputs.ts"
@@ -62,6 +62,7 @@ import type { OutageQuestion } from "./incident/outage-state.ts"
 import { excuseLearner, receiveAnswer, watchOutages } from "./incident/outage-watch.ts"
 import { periodWithPast } from "./incident/contract.ts"
 import { takeMeasurements, withPodsByNode } from "./experiment-run.ts"
+import { withExtraTime } from "./extra-time.ts"
 
 declare module "../../core/sim/types.ts" {
   interface Messages {
@@ -102,7 +103,8 @@ export function scenarioRunner(readerFrom: (context: Context) => ClusterReader):
     if (!("play" in read)) return undefined
     const reader = read.play.experiment ? withPodsByNode(readerFrom(context)) : readerFrom(context)
     runState.traffic = countsNow(runState.traffic, reader.traffic)
-    const scenario = runState.testRun ? scenarioUnderTest(read.play, runState, runState.testRun) : read.play
+    const timed = withExtraTime(read.play, runState.timeFactor)
+    const scenario = runState.testRun ? scenarioUnderTest(timed, runState, runState.testRun) : timed
     return runContextOf(context, runState, scenario, reader)
   }
   const program: Program<RunnerState> = {
@@ -130,7 +132,7 @@ export function scenarioRunner(readerFrom: (context: Context) => ClusterReader):
 function begin(
   state: RunnerState,
   context: Context,
-  { script, hides }: Extract<ScenarioInput, { readonly type: "play/start" }>,
+  { script, hides, timeFactor }: Extract<ScenarioInput, { readonly type: "play/start" }>,
   runContextFor: (context: Context, runState: RunState) => RunContext | undefined,
 ): void {
   const before = state.runState && runContextFor(context, state.runState)
@@ -138,6 +140,7 @@ function begin(
   const runState: RunState = {
     script: deepFreeze(script),
     hides: hides === true,
+    ...(timeFactor !== undefined && { timeFactor }),
     number: ++state.runCount,
     phase: "manifests",
     why: "",
@@ -398,7 +401,7 @@ function tickWithTasks(ctx: RunContext, list: TaskList, mustPoll: boolean): void
   const gradedAt = gradingTime(runState, list)
   const hasSteps = scenario.steps.some(({ name, repeat }) => repeat !== undefined || !runState.steps.has(name))
   if (mustPoll || hasSteps || context.now >= gradedAt) scheduleTick(context)
-  else context.backgroundTimer("turn", gradedAt, { type: "play/turn" })
+  else if (gradedAt !== never) context.backgroundTimer("turn", gradedAt, { type: "play/turn" })
 }
 
 /**

@@ -1,5 +1,5 @@
 // Grades the tasks of a timed scenario. No check is evaluated before that, so a long exam costs no more than its cluster.
-import { plus, seconds, type Micros } from "../../core/base/time.ts"
+import { never, plus, seconds, type Micros } from "../../core/base/time.ts"
 import { withFinding } from "./findings/goal-finding.ts"
 import { isDecided, finalizeGoal, initialGoalState } from "./goals.ts"
 import { withPreserve, withRemarks } from "./preserve/check.ts"
@@ -15,11 +15,11 @@ const samplingTime = seconds(3)
 /** A check that still waits for a result after this long fails. */
 const samplingMax = seconds(15)
 
-/** When the time is up. */
+/** When the time is up, which is `never` in an untimed run. */
 export const deadlineOf = (
   { begunAt, startedAt = begunAt, openedAt = startedAt }: RunState,
   { timeLimit }: TaskList,
-): Micros => plus(openedAt, timeLimit)
+): Micros => (timeLimit === never ? never : plus(openedAt, timeLimit))
 
 /** When grading begins. */
 export function gradingTime(runState: RunState, list: TaskList): Micros {

@@ -17,6 +17,8 @@ import type { LabRun } from "./lab/runs.ts"
 import type { OwnOutagesView, StageTimes } from "./incident/contract.ts"
 import { awaitsMitigation, stageTimes } from "./incident/stages.ts"
 import { viewOwnOutages } from "./incident/outage-state.ts"
+import type { TimeFactor } from "../../core/base/time-factor.ts"
+import { withExtraTime } from "./extra-time.ts"
 
 /**
  * How much of a scenario's hidden steps the learner may see: none ("down"), those revealed at the end of the run
@@ -61,6 +63,8 @@ export type ScenarioRunView = StageTimes & {
   /** When the learner was let in, if the script has `past` or `openWhen`. */
   readonly openedAt?: Micros
   readonly endedAt: Micros | undefined
+  /** Absent with the standard time. The deadlines of its tasks and goals include it. */
+  readonly timeFactor?: TimeFactor
   readonly params: Readonly<Record<string, Json>>
   readonly marks: readonly MarkView[]
   readonly answers: Readonly<Record<string, string>>
@@ -149,7 +153,7 @@ export function viewScenarioRun(
   if (!read) return undefined
   const revealLevel =
     runState.revealed || known === "lifted" ? "lifted" : runState.endedAt === undefined ? known : "over"
-  const scenario = "play" in read ? read.play : emptyScenario
+  const scenario = "play" in read ? withExtraTime(read.play, runState.timeFactor) : emptyScenario
   return viewOf(runState, { ...scenario, ...withParams(scenario)(runState.params) }, now, revealLevel)
 }
 
@@ -246,6 +250,7 @@ function viewOf(
     ...(scenario.alerts.length > 0 && { alerts: scenario.alerts }),
     ...stageTimes(runState, scenario.goals),
     endedAt,
+    ...(runState.timeFactor !== undefined && { timeFactor: runState.timeFactor }),
     params: Object.fromEntries(
       Object.entries(params).filter(
         ([name]) => !scenario.steps.some((step) => mentions(step, name) && !visible.includes(step)),

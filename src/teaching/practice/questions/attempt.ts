@@ -6,6 +6,9 @@ import { Picker } from "../picker.ts"
 import { apportion } from "../tasks/draw.ts"
 import type { Question } from "./bank.ts"
 import { domains, examMinutes, passPercent, questionCount } from "./curriculum.ts"
+import type { TimeFactor } from "../../../core/base/time-factor.ts"
+import { extendedLimit, timeFactorShape } from "../../../core/base/time-limit.ts"
+import { minutes, type Micros } from "../../../core/base/time.ts"
 
 const wallMillis = integerShape(0, Number.MAX_SAFE_INTEGER)
 
@@ -24,7 +27,9 @@ const item = record({
 export const attemptShape = record({
   items: list(item, { min: 1, max: questionCount }),
   current: integerShape(0, questionCount - 1),
+  /** In an untimed attempt it has no effect, and is that of the standard time. */
   deadline: wallMillis,
+  timeFactor: optional(timeFactorShape),
   endedAt: optional(wallMillis),
 })
 
@@ -37,6 +42,7 @@ export function drawAttempt(
   seed: number,
   now: number,
   seen: readonly string[] = [],
+  timeFactor?: TimeFactor,
 ): Attempt {
   const picker = new Picker(seed, "questions")
   const counts = apportion(
@@ -50,8 +56,24 @@ export function drawAttempt(
       .slice(0, counts[i]),
   )
   const items = picker.shuffled(drawn).map(({ id }) => ({ id, order: picker.shuffled([0, 1, 2, 3]), isFlagged: false }))
-  return { items, current: 0, deadline: now + examMinutes * 60_000 }
+  return {
+    items,
+    current: 0,
+    deadline: now + durationMillis(timeFactor),
+    ...(timeFactor !== undefined && { timeFactor }),
+  }
 }
+
+/** The time limit with this extra time. */
+export const timeLimitWith = (factor: number | undefined): Micros => extendedLimit(minutes(examMinutes), factor)
+
+const durationMillis = (factor: TimeFactor | undefined): number =>
+  Math.round(timeLimitWith(factor === "untimed" ? undefined : factor) / 1_000)
+
+export const startedAt = ({ deadline, timeFactor }: Attempt): number => deadline - durationMillis(timeFactor)
+
+/** When the time is up. */
+export const endOf = ({ deadline, timeFactor }: Attempt): number => (timeFactor === "untimed" ? Infinity : deadline)
 
 export const choicesOf = ({ right, wrong }: Question): readonly string[] => [right, ...wrong]
 

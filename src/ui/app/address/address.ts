@@ -2,6 +2,7 @@
 import { courseHome, pageNames, type Destination } from "../../navigation/destination.ts"
 import { linkedScenario } from "../../navigation/scenario-link.ts"
 import type { Overlay } from "../../navigation/navigate.ts"
+import { extraTimeParameter } from "../../navigation/extra-time-parameter.ts"
 
 /** For links. Once the sandbox is shown, its address is the site's own. */
 export const sandboxQuery = "?sandbox"
@@ -67,6 +68,8 @@ const ownParameters = new Set([
   "sandbox",
   "example",
   "apply",
+  // Once it is stored, it leaves the address, which a student may pass on.
+  extraTimeParameter,
 ])
 
 /** Replaces the destination in a query string, and keeps its other parameters. */

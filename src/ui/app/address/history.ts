@@ -13,6 +13,9 @@ import { destinationOf, overlayOf, type EntryState } from "./address.ts"
 import { entryOf } from "./entry.ts"
 import type { Screen } from "../../navigation/screen.ts"
 import { historyChange } from "./history-change.ts"
+import { parseTimeFactor, timeFactorMax } from "../../../core/base/time-factor.ts"
+import { setExtraTime } from "../../learning/course/extra-time.ts"
+import { extraTimeParameter } from "../../navigation/extra-time-parameter.ts"
 
 const storedState = (): EntryState => (history.state as EntryState | null) ?? {}
 
@@ -39,6 +42,13 @@ export function startHistory(): Promise<unknown> {
   // Browsers also fire this when the user changes only the fragment.
   addEventListener("popstate", () => void openAddress(addressedDestination()))
 
+  const extraTime = new URLSearchParams(location.search).get(extraTimeParameter)
+  if (extraTime !== null) {
+    const factor = parseTimeFactor(extraTime)
+    if (factor === undefined) return refuseExtraTime(extraTime)
+    setExtraTime(factor)
+  }
+
   const destination = addressedDestination()
   const inQuery = destinationOf(location.search)
   // If the fragment is no link, this request opens in its place.
@@ -47,6 +57,14 @@ export function startHistory(): Promise<unknown> {
   setWelcome(isWelcome)
   if (destination.type !== "default") return openAddress(destination)
   return isWelcome ? openAddress({ type: "course-start" }) : openAddress(destination, releasedOverlay())
+}
+
+/** Opens the course home with an error, so that nothing starts with less time than the instructor meant to give. */
+function refuseExtraTime(value: string): Promise<boolean> {
+  const message = translateMessage("extraTime>refused", { value: value.slice(0, 20), max: timeFactorMax })
+  const opening = navigate(Promise.reject(new Error(message)))
+  entryOwner = latest
+  return opening
 }
 
 /** Loads the page again with other parameters, and keeps what is open. */

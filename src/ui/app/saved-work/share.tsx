@@ -1,5 +1,5 @@
 import { TriangleAlert } from "lucide-react"
-import { useEffect, useRef, useState, type ReactNode } from "react"
+import { useEffect, useState, type ReactNode } from "react"
 import type { Json } from "../../../core/base/json.ts"
 import { withoutNotes } from "../../../worker/protocol/lecture.ts"
 import { drillsIn, lessonsIn, library } from "../../learning/course/library.ts"
@@ -7,7 +7,6 @@ import { targetOf } from "../../learning/course/page-link.ts"
 import { draft } from "../../tools/editor/draft.ts"
 import { save } from "../../cluster/engine/connection.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
-import { copyText } from "../../platform/clipboard.ts"
 import { download } from "../../platform/download.ts"
 import { grouped } from "../../view-state/speed.ts"
 import { useText } from "../../widgets/text.ts"
@@ -17,6 +16,8 @@ import { Button } from "../../widgets/button.tsx"
 import { useStore } from "zustand"
 import { saveCluster } from "../../cluster/saving/save.ts"
 import { closeSharing, requestLink, sharing } from "../../cluster/sharing/sharing.ts"
+import { ExtraTimeLink } from "../../learning/course/extra-time-link.tsx"
+import { LinkField } from "../../widgets/link-field.tsx"
 
 /** The longest message that Discord takes, which is the least among the common chats. */
 const chatCharactersMax = 2_000
@@ -45,6 +46,7 @@ export function Share(): ReactNode {
           <h3 className="font-semibold">{t("share>short>title")}</h3>
           <p className="mt-0.5 text-muted">{t(`share>short>${short.type}`)}</p>
           <LinkField link={pageAddress() + short.query} label={t("share>short>title")} isPrimary testId="share-short" />
+          {short.type === "scenario" && <ExtraTimeLink link={pageAddress() + short.query} />}
         </section>
       )}
       {short && <h3 className="mt-3 font-semibold">{t("share>exact")}</h3>}
@@ -116,47 +118,6 @@ async function findExample(): Promise<ShortLink | undefined> {
   if (!session) return undefined
   const isDefault = world.getState().booted?.isDefault === true
   return exampleLink({ saved: session, isDefault, editorText: draft.getState().text }, examples)
-}
-
-interface LinkProps {
-  readonly link: string
-  readonly label: string
-  readonly isPrimary: boolean
-  /** The prefix of its test ids. */
-  readonly testId: string
-}
-
-function LinkField({ link, label, isPrimary, testId }: LinkProps): ReactNode {
-  const t = useText()
-  const field = useRef<HTMLInputElement>(null)
-  const [copied, setCopied] = useState("")
-  // Without clipboard permission, select the link so that it can be copied manually.
-  const copy = (): void =>
-    void copyText(link).then(
-      () => setCopied(link),
-      () => field.current?.select(),
-    )
-  return (
-    <div className="mt-2.5 flex gap-2">
-      <input
-        ref={field}
-        readOnly
-        value={link}
-        aria-label={label}
-        className="w-full min-w-0 rounded-card border border-line bg-canvas px-2 py-1.5 font-mono text-small"
-        onFocus={(event) => event.currentTarget.select()}
-        data-testid={`${testId}-link`}
-      />
-      <Button
-        variant={isPrimary ? "primary" : "secondary"}
-        className="shrink-0"
-        onClick={copy}
-        data-testid={`${testId}-copy`}
-      >
-        <span aria-live="polite">{t(copied === link ? "share>copied" : "share>copy")}</span>
-      </Button>
-    </div>
-  )
 }
 
 async function saveFile(includesNotes: boolean): Promise<void> {

@@ -19,6 +19,8 @@ import { awaitedIncident, comingSetup, isOpening } from "../../navigation/screen
 import { watchRun } from "../../learning/scenario/runner/watch-run.ts"
 import { useStore } from "zustand"
 import { lastReadScenario } from "../../tools/editor/scenario-files.ts"
+import { ExtraTimeNote, TimeFactorLabel } from "../../learning/course/extra-time-note.tsx"
+import { isTimed, timeFactorFor } from "../../learning/scenario/time-factor.ts"
 
 /** The scenario pane: an introduction, or the run in progress. A lesson's run gets only the instructor tools. */
 export function ScenarioPane(): ReactNode {
@@ -67,8 +69,13 @@ export function ScenarioPane(): ReactNode {
             {t("course>builtinShop")}
           </p>
         )}
+        {chosen ? (
+          isTimed(chosen.scenario.script) && <ExtraTimeNote className="mb-3" />
+        ) : (
+          <TimeFactorLabel factor={incident ? timeFactorFor(incident) : scenarioRun?.timeFactor} className="mb-3" />
+        )}
         {chosen && isExam(chosen.scenario) ? (
-          <ExamStart scenario={chosen.scenario} />
+          <ExamStart key={chosen.text} scenario={chosen.scenario} />
         ) : chosen ? (
           <ScenarioIntro key={chosen.text} written={chosen} />
         ) : broken ? (

@@ -29,6 +29,7 @@ import { showNotice } from "../../cluster/saving/notices.ts"
 import { openSource } from "../../cluster/opening/open-cluster.ts"
 import { readChoice } from "../../learning/scenario/runner/read.ts"
 import { watchRun } from "../../learning/scenario/runner/watch-run.ts"
+import { setExtraTime } from "../../learning/course/extra-time.ts"
 
 let hasStarted = false
 
@@ -40,6 +41,7 @@ export async function startAssignment(host: PackageHost, context: RouteContext):
   if (!assignment) return context.redirect(courseHome)
   replaceCatalog(narrowed(catalog, assignment))
   setStudent(host.student)
+  setExtraTime(host.timeFactor)
   const isFirst = !hasStarted
   return assignment.kind === "lesson"
     ? startLesson(host, assignment, isFirst, context)

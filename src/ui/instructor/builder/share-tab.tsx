@@ -12,6 +12,8 @@ import { draftName, filesOfDraft, zipOfDraft } from "./sources.ts"
 import { editFile } from "./spec.ts"
 import { openTab, showNotice } from "./view-store.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
+import { ExtraTimeLink } from "../../learning/course/extra-time-link.tsx"
+import { isTimed } from "../../learning/scenario/time-factor.ts"
 
 export function ShareTab({ model }: ModelProps): ReactNode {
   const { draft, valid } = model
@@ -114,6 +116,7 @@ function ForStudents({
         </Button>
       </ButtonRow>
       <p className="text-small text-muted">{notes.filter(Boolean).join(" ")}</p>
+      {link !== undefined && !isPending && isTimed(valid.scenario.script) && <ExtraTimeLink link={link} />}
     </>
   )
 }

@@ -10,6 +10,7 @@ import { dueText } from "../../../worker/grading/sheets/due.ts"
 import { sawMore } from "../../../worker/grading/sheets/earlier-versions.ts"
 import { openRun } from "./viewed-run.ts"
 import { Diagnosed } from "./diagnosed.tsx"
+import { TimeFactorLabel } from "../../learning/course/extra-time-note.tsx"
 
 /** A cell, or without a column a whole student. */
 interface Selection {
@@ -144,6 +145,7 @@ function Score({ work, isSelected, onSelect }: ScoreProps): ReactNode {
       )}
       {work.notes.length > 0 && <NoteIcon />}
       <Diagnosed diagnosed={work.diagnosed} />
+      <TimeFactorLabel factor={work.timeFactor} />
       {sawMore(work) && <span className="text-muted">{t("classSheet>saw", { ...work.earlier })}</span>}
       {work.isLate && <span className="text-muted">{t("classSheet>late")}</span>}
       {attempt > 1 && <span className="text-muted">{t("classSheet>attempt", { attempt })}</span>}
@@ -179,6 +181,7 @@ function Details({ row, column }: Selection): ReactNode {
           {note}
         </p>
       ))}
+      {work?.timeFactor !== undefined && <p>{t("classSheet>checkTime")}</p>}
       {work?.selfReported && <p>{t("classSheet>selfReported", { text: selfReportedText(work.selfReported) })}</p>}
       {missed.map(({ id, title }) => (
         <p key={id} className="text-muted">

@@ -10,6 +10,7 @@ import { listAt, textAt } from "../../../core/base/json-path.ts"
 import { grading } from "./actions.ts"
 import { openRun } from "./viewed-run.ts"
 import { Diagnosed } from "./diagnosed.tsx"
+import { TimeFactorLabel } from "../../learning/course/extra-time-note.tsx"
 
 /** One row per file, and one column per goal. */
 export function GradeTable({ grades }: { readonly grades: readonly Grade[] }): ReactNode {
@@ -74,7 +75,10 @@ function Row({ grade, goals, scoreColumns }: RowProps): ReactNode {
           {goalCells(run, goals).map((goal, column) => (
             <td key={column}>{goal ? `${goal.points}/${goal.pointsMax}` : "–"}</td>
           ))}
-          <td className="whitespace-nowrap">{spanText(t, run.seconds * 1e6)}</td>
+          <td className="whitespace-nowrap">
+            {spanText(t, run.seconds * 1e6)}
+            <TimeFactorLabel factor={run.timeFactor} />
+          </td>
           <td>{run.hintCost > 0 ? `${run.hints} (−${run.hintCost})` : run.hints}</td>
         </>
       ) : (

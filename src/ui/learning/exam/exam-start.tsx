@@ -21,6 +21,9 @@ import { runOf, type Scenario, type Destination } from "../../navigation/destina
 import { openCluster, returnToScenario } from "../../navigation/links.ts"
 import { navigate } from "../../navigation/navigate.ts"
 import { examActivity } from "../../cluster/saving/activity.ts"
+import { extendedLimit } from "../../../core/base/time-limit.ts"
+import { useExtraTime } from "../course/extra-time.ts"
+import { UntimedChoice } from "../course/extra-time-note.tsx"
 
 /** Asks for the student's name. The task is not shown until the exam starts. */
 export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactNode {
@@ -35,13 +38,15 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
   const current = useWorld(({ exam }) => exam)
   const { script } = scenario
   const isPractice = allowsSolutions(script["exam"])
+  const factor = useExtraTime()
+  const [isUntimed, setUntimed] = useState(false)
   const form = useRef<HTMLFormElement>(null)
   // The question pushes the buttons down, on a low screen out of sight.
   useEffect(() => {
     if (earlier) form.current?.scrollIntoView({ block: "end" })
   }, [earlier])
   const name = student.trim() || t("exam>anonymous")
-  const start = (): void => void navigate(() => newAttempt(scenario, name))
+  const start = (): void => void navigate(() => newAttempt(scenario, name, isUntimed))
   const submit = async (): Promise<void> => {
     if (earlier) return openCluster(earlier.id)
     const [found] = await savedAttempts(scenario, name)
@@ -62,12 +67,13 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
       </p>
       {"tasks" in script && (
         <p>
-          {t("exam>tasks>rules", {
-            time: spanText(t, minutes(numberAt(script, "minutes"))),
+          {t(isUntimed ? "exam>tasks>untimedRules" : "exam>tasks>rules", {
+            time: spanText(t, extendedLimit(minutes(numberAt(script, "minutes")), factor)),
             percent: numberAt(script, "passPercent") || 100,
           })}
         </p>
       )}
+      {"tasks" in script && isPractice && !isAssigned && <UntimedChoice isUntimed={isUntimed} onChange={setUntimed} />}
       {forbidsPausing(script["exam"]) && <p className="font-medium">{t("exam>noPause")}</p>}
       <label className="grid gap-1 text-small font-medium">
         {t(isPractice ? "exam>optionalStudent" : "exam>student")}
@@ -108,7 +114,11 @@ const allowsSolutions = (exam: Json = null): boolean =>
 
 const forbidsPausing = (exam: Json = null): boolean => isObject(exam) && exam["pause"] === false
 
-async function newAttempt(scenario: Scenario, student: string): Promise<Destination> {
+async function newAttempt(scenario: Scenario, student: string, isUntimed: boolean): Promise<Destination> {
   const attempt = await countAttempt(scenario, student)
-  return { ...runOf(scenario), activity: examActivity(scenario.name, student, attempt), exam: { student, attempt } }
+  return {
+    ...runOf(scenario),
+    activity: examActivity(scenario.name, student, attempt),
+    exam: { student, attempt, isUntimed },
+  }
 }

@@ -28,6 +28,9 @@ import { useScreen } from "../../navigation/navigate.ts"
 import { pageOn } from "../../navigation/screen.ts"
 import { newSeed } from "../scenario/runner/actions.ts"
 import { PathOutline } from "./path-outline.tsx"
+import { ExtraTimeLink } from "../course/extra-time-link.tsx"
+import { ExtraTimeNote } from "../course/extra-time-note.tsx"
+import { pageQuery } from "../../navigation/destination.ts"
 
 const isDrill = ({ tasks }: DrillTitle): boolean => tasks === undefined
 
@@ -114,6 +117,7 @@ function Sections({
   const tracks = courses.filter((track) => !track.projects)
   return (
     <>
+      <ExtraTimeNote className="-mb-6" />
       <OtherCourses />
       <ImportedSyllabuses />
       {syllabus && <SyllabusSection syllabus={syllabus} />}
@@ -165,6 +169,7 @@ function Sections({
               {t("classSheet>title")}
             </Button>
           )}
+          {!isEmbedded && <ExtraTimeLink link={new URL(pageQuery({ name: "course" }), location.href).href} />}
         </section>
       </footer>
     </>

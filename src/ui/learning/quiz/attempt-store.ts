@@ -4,7 +4,9 @@ import type { Json } from "../../../core/base/json.ts"
 import {
   attemptShape,
   drawAttempt,
+  endOf,
   scoreOf,
+  startedAt,
   type Attempt,
   type Item,
 } from "../../../teaching/practice/questions/attempt.ts"
@@ -12,6 +14,7 @@ import { addScenarioResult } from "../course/progress.ts"
 import { storage } from "../../platform/storage.ts"
 import { questionNamed, questions } from "./questions.ts"
 import { quizName } from "./name.ts"
+import { extraTimeStore } from "../course/extra-time.ts"
 
 const key = "quiz"
 
@@ -40,19 +43,20 @@ const save = (attempt: Attempt): void =>
 /** Takes the attempt of a backup, unless this browser has one that is running or was started later. */
 export function restoreAttempt(stored: Json): void {
   const [own, other] = [attemptStore.getState().attempt, load(stored)]
-  if (other && (!own || (own.endedAt !== undefined && own.deadline < other.deadline))) save(other)
+  if (other && (!own || (own.endedAt !== undefined && startedAt(own) < startedAt(other)))) save(other)
 }
 
-export function startAttempt(): void {
+export function startAttempt(isUntimed: boolean): void {
   const seen = attemptStore.getState().attempt?.items.map(({ id }) => id)
-  save(drawAttempt(questions, Math.floor(Math.random() * 2 ** 30), Date.now(), seen))
+  const timeFactor = isUntimed ? "untimed" : extraTimeStore.getState()
+  save(drawAttempt(questions, Math.floor(Math.random() * 2 ** 30), Date.now(), seen, timeFactor))
 }
 
 /** Changes the running attempt, or ends it if its time is up. */
 function change(changed: (attempt: Attempt) => Partial<Attempt>): void {
   const { attempt } = attemptStore.getState()
   if (!attempt || attempt.endedAt !== undefined) return
-  if (Date.now() >= attempt.deadline) submitAttempt()
+  if (Date.now() >= endOf(attempt)) submitAttempt()
   else save({ ...attempt, ...changed(attempt) })
 }
 
@@ -65,7 +69,8 @@ export const changeCurrentItem = (fields: Partial<Item>): void =>
 export function submitAttempt(): void {
   const { attempt } = attemptStore.getState()
   if (!attempt || attempt.endedAt !== undefined) return
-  const endedAt = Math.min(Date.now(), attempt.deadline)
+  const endedAt = Math.min(Date.now(), endOf(attempt))
   save({ ...attempt, endedAt })
-  addScenarioResult(quizName, { ...scoreOf(attempt.items), endedAt })
+  const { items, timeFactor } = attempt
+  addScenarioResult(quizName, { ...scoreOf(items), endedAt, ...(timeFactor !== undefined && { timeFactor }) })
 }

@@ -5,6 +5,7 @@ import { useText } from "../../widgets/text.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { navigate } from "../../navigation/navigate.ts"
 import { quizName } from "./name.ts"
+import { TimeFactorLabel } from "../course/extra-time-note.tsx"
 
 /** The course home's offer of the multiple-choice exam, and the learner's best result. */
 export function QuizOffer(): ReactNode {
@@ -15,6 +16,7 @@ export function QuizOffer(): ReactNode {
       <h3 className="text-[14px] font-semibold">{t("quiz>title")}</h3>
       <p className="text-muted">
         {best ? t("quiz>best", { points: best.points, all: best.pointsMax }) : t("quiz>offer")}
+        <TimeFactorLabel factor={best?.timeFactor} />
       </p>
       <ButtonRow>
         <Button icon={ListChecks} variant="primary" onClick={() => void navigate({ overlay: "quiz" })}>

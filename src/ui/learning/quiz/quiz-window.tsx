@@ -1,6 +1,6 @@
-import type { ReactNode } from "react"
+import { useState, type ReactNode } from "react"
 import { useStore } from "zustand"
-import { examMinutes, passPercent, questionCount } from "../../../teaching/practice/questions/curriculum.ts"
+import { passPercent, questionCount } from "../../../teaching/practice/questions/curriculum.ts"
 import { useText } from "../../widgets/text.ts"
 import { Window } from "../../widgets/window.tsx"
 import { attemptStore, startAttempt } from "./attempt-store.ts"
@@ -8,6 +8,9 @@ import { Review } from "./review.tsx"
 import { Sitting } from "./sitting.tsx"
 import { Button } from "../../widgets/button.tsx"
 import { closeOverlay } from "../../navigation/links.ts"
+import { timeLimitWith } from "../../../teaching/practice/questions/attempt.ts"
+import { useExtraTime } from "../course/extra-time.ts"
+import { ExtraTimeNote, UntimedChoice } from "../course/extra-time-note.tsx"
 
 /** The multiple-choice exam: its introduction, its questions, or the review of the latest attempt. */
 export function QuizWindow(): ReactNode {
@@ -43,11 +46,17 @@ export function QuizWindow(): ReactNode {
 
 function Introduction(): ReactNode {
   const t = useText()
+  const [isUntimed, setUntimed] = useState(false)
+  const minutes = Math.floor(timeLimitWith(useExtraTime()) / 60e6)
   return (
     <>
-      <p>{t("quiz>rules", { questions: questionCount, minutes: examMinutes, percent: passPercent })}</p>
+      {!isUntimed && <ExtraTimeNote />}
+      <p>
+        {t(isUntimed ? "quiz>untimedRules" : "quiz>rules", { questions: questionCount, minutes, percent: passPercent })}
+      </p>
       <p className="text-small text-muted">{t("quiz>disclaimer")}</p>
-      <Button variant="primary" className="justify-self-start" onClick={startAttempt}>
+      <UntimedChoice isUntimed={isUntimed} onChange={setUntimed} />
+      <Button variant="primary" className="justify-self-start" onClick={() => startAttempt(isUntimed)}>
         {t("quiz>start")}
       </Button>
     </>

@@ -17,11 +17,13 @@ import { startAttempt } from "./attempt-store.ts"
 import { questionNamed } from "./questions.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { navigate } from "../../navigation/navigate.ts"
+import { ExtraTimeNote, TimeFactorLabel, UntimedChoice } from "../course/extra-time-note.tsx"
 
 /** The result of an attempt, and its questions by domain with their explanations. */
-export function Review({ attempt: { items } }: { readonly attempt: Attempt }): ReactNode {
+export function Review({ attempt: { items, timeFactor } }: { readonly attempt: Attempt }): ReactNode {
   const t = useText()
   const [showsAll, setShowsAll] = useState(false)
+  const [isUntimed, setUntimed] = useState(timeFactor === "untimed")
   const { points, pointsMax, passed } = scoreOf(items)
   return (
     <>
@@ -32,13 +34,16 @@ export function Review({ attempt: { items } }: { readonly attempt: Attempt }): R
           percent: Math.floor((100 * points) / pointsMax),
           needed: passPercent,
         })}
+        <TimeFactorLabel factor={timeFactor} />
       </output>
+      {!isUntimed && <ExtraTimeNote />}
       <ButtonRow>
         <label className="mr-auto flex items-center gap-1.5 text-small">
           <input type="checkbox" checked={showsAll} onChange={() => setShowsAll(!showsAll)} />
           {t("quiz>showAll")}
         </label>
-        <Button variant="primary" onClick={startAttempt}>
+        <UntimedChoice isUntimed={isUntimed} onChange={setUntimed} />
+        <Button variant="primary" onClick={() => startAttempt(isUntimed)}>
           {t("quiz>again")}
         </Button>
       </ButtonRow>

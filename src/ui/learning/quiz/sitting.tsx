@@ -6,16 +6,22 @@ import { useText } from "../../widgets/text.ts"
 import { changeCurrentItem, showQuestion, submitAttempt } from "./attempt-store.ts"
 import { questionNamed } from "./questions.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
+import { TimeFactorLabel } from "../course/extra-time-note.tsx"
 
 /** A running attempt: one question at a time, with no feedback. */
-export function Sitting({ attempt: { items, current, deadline } }: { readonly attempt: Attempt }): ReactNode {
+export function Sitting({
+  attempt: { items, current, deadline, timeFactor },
+}: {
+  readonly attempt: Attempt
+}): ReactNode {
   const t = useText()
   const item = items[current] as Item
   return (
     <>
-      <div className="flex justify-between text-small text-muted">
-        <output>{t("quiz>position", { number: current + 1, all: items.length })}</output>
-        <Countdown deadline={deadline} />
+      <div className="flex flex-wrap gap-x-3 text-small text-muted">
+        <output className="mr-auto">{t("quiz>position", { number: current + 1, all: items.length })}</output>
+        <TimeFactorLabel factor={timeFactor} />
+        {timeFactor !== "untimed" && <Countdown deadline={deadline} />}
       </div>
       <Choices key={item.id} item={item} />
       <ButtonRow>

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from "react"
 import type { TaskListView } from "../../../worker/protocol/scenario.ts"
-import type { Micros } from "../../../core/base/time.ts"
+import { never, type Micros } from "../../../core/base/time.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { occasionOf } from "./exam-occasion.ts"
 import { useText } from "../../widgets/text.ts"
@@ -12,7 +12,9 @@ import { submitTasks } from "./runner/actions.ts"
 export function TaskClock({ list: { name, deadline, submittedAt } }: { readonly list: TaskListView }): ReactNode {
   const t = useText()
   const [isConfirming, setConfirming] = useState(false)
-  const time = useWorld(({ now }) => elapsedText(Math.max(0, deadline - now) as Micros).slice(1))
+  const time = useWorld(({ now }) =>
+    deadline === never ? undefined : elapsedText(Math.max(0, deadline - now) as Micros).slice(1),
+  )
   const isPaused = useWorld(({ playing }) => !playing)
   const isGrading = useWorld(({ now }) => submittedAt !== undefined || now >= deadline)
   return (
@@ -22,7 +24,7 @@ export function TaskClock({ list: { name, deadline, submittedAt } }: { readonly 
       ) : (
         <div className="flex items-center justify-between gap-2">
           <p role="timer" className="text-[15px] font-semibold tabular-nums">
-            {t("exam>tasks>left", { time })}
+            {time === undefined ? t("exam>tasks>noLimit") : t("exam>tasks>left", { time })}
             {isPaused && <span className="font-normal text-muted"> · {t("exam>paused")}</span>}
           </p>
           <Button

@@ -16,6 +16,12 @@ export const isFlagged = (row: StudentRow): boolean => remarksOf(row, "flags").l
 
 export const passedCount = ({ work }: StudentRow): number => work.filter(({ passed }) => passed).length
 
+/** Programs read the released columns, so these follow them, and only for assignments that have a value. */
+const laterFields: Readonly<Record<string, (work: VerifiedWork | undefined) => Cell>> = {
+  diagnosed: diagnosedCell,
+  timeFactor: (work) => work?.timeFactor ?? "",
+}
+
 /** One row for each student and each unreadable file. Work that was not handed in has empty cells, not zeros. */
 export function classCsv({ assignments, students, unreadable }: ClassSheet): string {
   const groups = assignments.map((column) => ({
@@ -23,8 +29,15 @@ export function classCsv({ assignments, students, unreadable }: ClassSheet): str
     fields: ["points", "pointsMax", "status", ...(column.kind === "exam" ? selfReportedColumns : [])],
   }))
   const workColumns = groups.flatMap(({ column, fields }) => fields.map((field) => `${column.id}:${field}`))
-  const answered = assignments.filter((column) => students.some((row) => diagnosedCell(workOf(row, column)) !== ""))
-  const rows = students.map((row): readonly Cell[] => [
+  const later = Object.entries(laterFields)
+    .flatMap(([field, cellOf]) =>
+      assignments.map((column) => ({
+        name: `${column.id}:${field}`,
+        cells: students.map((row) => cellOf(workOf(row, column))),
+      })),
+    )
+    .filter(({ cells }) => cells.some((cell) => cell !== ""))
+  const rows = students.map((row, i): readonly Cell[] => [
     row.student,
     row.account?.name ?? "",
     row.account?.id ?? "",
@@ -34,7 +47,7 @@ export function classCsv({ assignments, students, unreadable }: ClassSheet): str
     remarksOf(row, "flags").join("; "),
     remarksOf(row, "notes").join("; "),
     row.total,
-    ...answered.map((column) => diagnosedCell(workOf(row, column))),
+    ...later.map(({ cells }) => cells[i] ?? ""),
   ])
   const blank = ["passed", ...workColumns].map(() => "")
   const errors = unreadable.map(({ file, error }) => [
@@ -46,11 +59,10 @@ export function classCsv({ assignments, students, unreadable }: ClassSheet): str
     `${file}: ${error}`,
     "",
     "",
-    ...answered.map(() => ""),
+    ...later.map(() => ""),
   ])
-  // Programs read the released columns, so later ones follow them.
   const header = ["student", "account", "accountId", "status", "passed", ...workColumns, "flags", "notes", "total"]
-  return toCsv([[...header, ...answered.map(({ id }) => `${id}:diagnosed`)], ...rows, ...errors])
+  return toCsv([[...header, ...later.map(({ name }) => name)], ...rows, ...errors])
 }
 
 function cellsOf(work: VerifiedWork | undefined): readonly Cell[] {

@@ -91,6 +91,18 @@ test("the CSV has a row for each student and unreadable file, with every flag", 
   expect(classJson(sheet)).not.toContain("fingerprints")
 })
 
+test("extra time gets a last column, and a note if only another run had it", async () => {
+  const sheet = await sheetOf({
+    Ann: [work({ timeFactor: 1.5 })],
+    Bob: [work({ passed: true }), work({ timeFactor: 3 })],
+  })
+  const [header, ann, bob, error] = classCsv(sheet).split("\n")
+  expect(header).toMatch(/,total,quiz:timeFactor$/)
+  expect(ann).toMatch(/,12.5,1.5$/)
+  expect(bob).toMatch(/quiz: in a run that does not count: extra time x3",12.5,$/)
+  expect(error).toMatch(/damaged,,,$/)
+})
+
 test("without a syllabus, only assignments with work get a column", async () => {
   const { assignments } = await sheetOf(
     { Ann: [work({ assignment: "other exams" }), work(), work({ assignment: "other incidents" })] },

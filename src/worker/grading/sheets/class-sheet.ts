@@ -19,6 +19,7 @@ import { withSelfReported } from "./self-reported.ts"
 import { shareOf, totalPercent } from "../../../teaching/lessons/standing.ts"
 import { groupBy } from "../../../core/base/group.ts"
 import { replayNotes } from "./replay-notes.ts"
+import { timeFactorText } from "./result-sheet.ts"
 
 /** Verifies all work by replay. */
 export async function gradeClass(
@@ -139,7 +140,11 @@ function bestOf(attempts: readonly VerifiedWork[]): VerifiedWork | undefined {
   const passed = attempts.filter((each) => each.passed).length
   const otherFlags = new Set(others.flatMap(({ flags }) => flags).filter((flag) => !best.flags.includes(flag)))
   const sawMore = others.filter(({ recordedPoints = 0 }) => recordedPoints > best.points)
-  const otherNotes = sawMore.flatMap(replayNotes).map((note) => `in another run, ${note}`)
+  const otherTimes = new Set(others.map(timeFactorText).filter((text) => text !== "" && text !== timeFactorText(best)))
+  const otherNotes = [
+    ...sawMore.flatMap(replayNotes).map((note) => `in another run, ${note}`),
+    ...[...otherTimes].map((text) => `in a run that does not count: ${text}`),
+  ]
   // Each answer is followed by the debrief, so a wrong one cannot be made up for in another run.
   const answers = attempts.flatMap(({ diagnosed }) => diagnosed ?? [])
   return {

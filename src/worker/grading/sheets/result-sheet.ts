@@ -87,6 +87,10 @@ export const diagnosedCell = ({ diagnosed }: Pick<GradedRun, "diagnosed"> = {}):
 export const diagnosedText = ({ diagnosed }: Pick<GradedRun, "diagnosed">): string =>
   diagnosed === undefined ? "" : diagnosed ? "diagnosed" : "not diagnosed"
 
+/** "extra time x1.5", "untimed", or "" with the standard time. */
+export const timeFactorText = ({ timeFactor }: Pick<GradedRun, "timeFactor">): string =>
+  typeof timeFactor === "number" ? `extra time x${timeFactor}` : (timeFactor ?? "")
+
 /** "attempt 2, 25m3s of real time, 1 pause (5m)" */
 export function selfReportedText({ attempt, realSeconds, pauses, pausedSeconds }: SelfReported): string {
   const paused = `${pauses} ${pauses === 1 ? "pause" : "pauses"} (${formatDuration(seconds(pausedSeconds))})`
@@ -150,18 +154,22 @@ export function sheetCsv(grades: readonly Grade[]): string {
   const hasOutageCosts = outageCosts.some((cost) => cost !== "")
   const diagnoses = grades.map((grade) => diagnosedCell(grade.status === "error" ? undefined : grade))
   const hasDiagnoses = diagnoses.some((cell) => cell !== "")
+  const factors = grades.map((grade) => (grade.status === "error" ? "" : (grade.timeFactor ?? "")))
+  const hasFactors = factors.some((cell) => cell !== "")
   return toCsv([
     [
       ...header,
       ...(hasReports ? selfReportedColumns : []),
       ...(hasOutageCosts ? ["outageCost"] : []),
       ...(hasDiagnoses ? ["diagnosed"] : []),
+      ...(hasFactors ? ["timeFactor"] : []),
     ],
     ...rows.map((row, i) => [
       ...row,
       ...(hasReports ? selfReportedCells(reported[i]) : []),
       ...(hasOutageCosts ? [outageCosts[i] ?? ""] : []),
       ...(hasDiagnoses ? [diagnoses[i] ?? ""] : []),
+      ...(hasFactors ? [factors[i] ?? ""] : []),
     ]),
   ])
 }

@@ -5,10 +5,12 @@ import type { ScenarioInput } from "../../scenarios/inputs.ts"
 import { readScenario } from "../../scenarios/script/scenario.ts"
 import { RecordingError, type FieldReader } from "./fields.ts"
 import { studentMax } from "./limits.ts"
+import type { TimeFactor } from "../../../core/base/time-factor.ts"
+import { timeFactorShape } from "../../../core/base/time-limit.ts"
 
 /** The allowed fields of each scenario runner input. */
 export const scenarioInputFields: Readonly<Record<ScenarioInput["type"], readonly string[]>> = {
-  "play/start": ["script", "seed", "hides", "student"],
+  "play/start": ["script", "seed", "hides", "student", "timeFactor"],
   "play/update": ["script"],
   "play/mark": ["name"],
   "play/answer": ["id", "answer"],
@@ -33,6 +35,7 @@ export function readScenarioInput(fields: FieldReader, type: ScenarioInput["type
         ...(fields.get("seed") === undefined ? {} : { seed: fields.integer("seed", 0, 2 ** 31 - 1) }),
         ...(fields.get("hides") === true ? { hides: true as const } : {}),
         ...(fields.get("student") === undefined ? {} : { student: fields.text("student", studentMax) }),
+        ...(fields.get("timeFactor") === undefined ? {} : { timeFactor: timeFactorIn(fields) }),
       }
     case "play/update":
       return { type, script: scriptIn(fields, "script", (script) => script) }
@@ -51,6 +54,13 @@ export function readScenarioInput(fields: FieldReader, type: ScenarioInput["type
     default:
       return { type }
   }
+}
+
+function timeFactorIn(fields: FieldReader): TimeFactor {
+  const value = fields.get("timeFactor") ?? null
+  const [problem] = timeFactorShape.problems(value, fields.pathOf("timeFactor"))
+  if (problem) throw new RecordingError(`${problem.path}: ${problem.message}`)
+  return timeFactorShape.parse(value)
 }
 
 /**

@@ -16,6 +16,7 @@ import { showTab } from "../../../view-state/settings.ts"
 import type { JsonObject } from "../../../../core/base/json.ts"
 import type { ScenarioSetup, ScenarioWritten } from "../../../../worker/protocol/lesson.ts"
 import type { ScenarioStart } from "../../../../worker/protocol/scenario.ts"
+import { timeFactorFor } from "../time-factor.ts"
 
 /** The speed for running a scenario to its end. */
 export const fastForwardSpeed = 100
@@ -45,7 +46,8 @@ export const clusterSeedOf = (topology: JsonObject): number => Number(topology["
 
 export function startInputOf({ script, seed }: Pick<ScenarioSetup, "script" | "seed">): ScenarioStart {
   const { hides } = scenarioStore.getState()
-  return { type: "play/start", script, seed, ...(hides && { hides }) }
+  const timeFactor = timeFactorFor(script)
+  return { type: "play/start", script, seed, ...(hides && { hides }), ...(timeFactor !== undefined && { timeFactor }) }
 }
 
 export const reveal = (): void => sendToScenario({ type: "play/reveal" })

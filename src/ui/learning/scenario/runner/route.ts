@@ -61,7 +61,11 @@ export async function routeRun(
       topology: setup.cluster,
       activity,
       attempt: exam && { scenario: setup.name, attempt: exam.attempt },
-      start: { ...startInputOf(setup), ...(exam && { student: exam.student }) },
+      start: {
+        ...startInputOf(setup),
+        ...(exam && { student: exam.student }),
+        ...(exam?.isUntimed && { timeFactor: "untimed" }),
+      },
       onCreated: (cluster) => noteStarted(cluster, setup),
     },
     signal,
