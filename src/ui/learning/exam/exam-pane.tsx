@@ -21,6 +21,7 @@ import { OwnOutageNotice } from "../scenario/incident/own-outage.tsx"
 import { navigate } from "../../navigation/navigate.ts"
 import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
 import { watchRun } from "../scenario/runner/watch-run.ts"
+import { TimeFactorLabel } from "../course/extra-time-note.tsx"
 
 /** Slow enough to stop before a deadline. */
 const fastSpeed = 10
@@ -50,6 +51,7 @@ export function ExamPane({ exam }: { readonly exam: ExamView }): ReactNode {
           <p className="text-small text-muted">{t("exam>of", { student: exam.student })}</p>
         )}
         <h2 className="text-[15px] font-semibold">{run?.title ?? t("exam>title")}</h2>
+        <TimeFactorLabel factor={run?.timeFactor} />
       </div>
       {!run || isLoading || run.status === "setting" ? (
         <p className="text-muted">
