@@ -17,7 +17,10 @@ spec:
 `
 
 test("an instructor's link gives extra time, which lasts and reaches the sheet", async ({ page, context }) => {
-  await context.route("**/short.yaml", (route) => route.fulfill({ body: exam }))
+  await context.route(
+    ({ pathname }) => pathname === "/short.yaml",
+    (route) => route.fulfill({ body: exam }),
+  )
   await page.goto("/?page=course")
   await page.getByText("Extra time for one student").click()
   await page.goto(await page.getByLabel("Link with extra time").inputValue())
@@ -44,7 +47,7 @@ test("an instructor's link gives extra time, which lasts and reaches the sheet",
     .getByTestId("grading")
     .locator("input[type=file]")
     .setInputFiles(files.map(([name, text]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) })))
-  await expect(page.getByRole("row", { name: /a.result.json/ })).toContainText(/1\/1.*Extra time ×1.5OK/)
+  await expect(page.getByRole("row", { name: /a.result.json/ })).toContainText(/1\/1.*Extra time ×1\.5.*OK/)
 })
 
 test("the quiz has the student's extra time, or no limit", async ({ page }) => {
@@ -56,6 +59,7 @@ test("the quiz has the student's extra time, or no limit", async ({ page }) => {
   await page.reload()
   await expect(quiz.getByRole("timer")).toHaveText(/^(9:\d\d|10:00) left/)
   await page.clock.setFixedTime(Date.now() + 181 * 60_000)
+  await page.reload()
   await expect(page.getByTestId("quiz-result")).toContainText("Extra time ×2")
 
   await quiz.getByLabel("Practise without a time limit").check()
