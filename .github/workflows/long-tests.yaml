@@ -59,7 +59,8 @@ jobs:
       timeout-minutes: 15
       run: |
         apt-get update
-        apt-get install --yes --no-install-recommends chromium-headless-shell firefox-esr webkit2gtk-driver xvfb xauth
+        apt-get install --yes --no-install-recommends chromium-headless-shell firefox-esr webkit2gtk-driver xvfb xauth \
+          orca at-spi2-core chromium xdotool x11-xkb-utils openbox
     - name: Install Helm and Kustomize
       if: matrix.suite == 'unit'
       timeout-minutes: 5

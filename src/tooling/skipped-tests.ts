@@ -38,6 +38,7 @@ const prerequisites: readonly Prerequisite[] = [
   { name: "Linux", tests: "about 20 tests", subject: "agreement of the simulated Node.js with Node.js" },
   { name: "POSIX signals", tests: "3 tests", subject: "stopping `orrery serve`" },
   { name: "symbolic links", tests: "1 test", subject: "a kubeconfig that is a link" },
+  { name: "Orca", tests: "4 long tests", subject: "what a screen reader says" },
   { name: "Firefox", tests: "1 test", subject: "the page in Firefox" },
   { name: "WebKitWebDriver and Xvfb", tests: "1 test", subject: "the page in WebKit" },
 ]

@@ -22,6 +22,8 @@ export function scheduleSaves(save: () => void): () => void {
   world.subscribe((state, before) => {
     if (
       state.branch !== before.branch ||
+      // A run that is saved just before its end would be handed in as unfinished.
+      state.scenarioRun?.endedAt !== before.scenarioRun?.endedAt ||
       (state.timeline !== before.timeline && inputFingerprint(state) !== inputFingerprint(before))
     )
       within(soonMillis)

@@ -2,6 +2,7 @@ import { Flag } from "lucide-react"
 import { useEffect, useState, type ReactNode } from "react"
 import { choicesOf, type Attempt, type Item } from "../../../teaching/practice/questions/attempt.ts"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
+import { TimeWarning, warningMinutes } from "../../widgets/time-warning.tsx"
 import { useText } from "../../widgets/text.ts"
 import { changeCurrentItem, showQuestion, submitAttempt } from "./attempt-store.ts"
 import { questionNamed } from "./questions.ts"
@@ -106,8 +107,11 @@ function Countdown({ deadline }: { readonly deadline: number }): ReactNode {
     return () => clearTimeout(timer)
   }, [now, deadline])
   return (
-    <span role="timer" className="tabular-nums">
-      {t("quiz>timeLeft", { time: `${Math.floor(left / 60)}:${String(left % 60).padStart(2, "0")}` })}
+    <span>
+      <span role="timer" className="tabular-nums">
+        {t("quiz>timeLeft", { time: `${Math.floor(left / 60)}:${String(left % 60).padStart(2, "0")}` })}
+      </span>
+      <TimeWarning minutes={warningMinutes(left)} />
     </span>
   )
 }

@@ -4,6 +4,7 @@ import { goalTitle } from "../../../core/base/goal-title.ts"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import type { Text } from "../../../messages/format.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { warningMinutes } from "../../widgets/time-warning.tsx"
 import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
 import { Remarks } from "./remarks.tsx"
@@ -55,6 +56,11 @@ function Row({ goal, isRevealed, isDescribed }: RowProps) {
   const explains = useWorld(({ exam }) => exam?.allowed.includes("why") ?? true)
   const Icon = icons[state]
   const status = useWorld(({ now }) => statusText(t, goal, Math.floor(now / 1_000_000) * 1_000_000))
+  const warning = useWorld(({ now }) => {
+    const { mode, within, openedAt = now } = goal
+    const hasDeadline = state === "open" && mode === "Eventually" && within !== undefined
+    return hasDeadline ? warningMinutes((openedAt + within - now) / 1_000_000) : undefined
+  })
   return (
     <li className="flex gap-2" data-testid={`goal-${name}`} data-state={state}>
       <Icon size={16} strokeWidth={2} aria-hidden="true" className={`mt-0.5 shrink-0 ${colours[state]}`} />
@@ -76,6 +82,7 @@ function Row({ goal, isRevealed, isDescribed }: RowProps) {
           )}
         </p>
         <output className="sr-only">
+          {warning !== undefined && `${goalTitle(name, goal.title)}: ${t("time>littleTime", { count: warning })}`}
           {(state === "passed" || state === "failed") && `${goalTitle(name, goal.title)}: ${status}`}
         </output>
         {state === "failed" && (

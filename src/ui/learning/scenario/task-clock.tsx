@@ -6,6 +6,7 @@ import { occasionOf } from "./exam-occasion.ts"
 import { useText } from "../../widgets/text.ts"
 import { elapsedText } from "../../platform/time.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
+import { TimeWarning, warningMinutes } from "../../widgets/time-warning.tsx"
 import { submitTasks } from "./runner/actions.ts"
 
 /** The time left in a timed scenario, and the button that ends it early. Stays in view while the tasks scroll. */
@@ -15,6 +16,7 @@ export function TaskClock({ list: { name, deadline, submittedAt } }: { readonly 
   const time = useWorld(({ now }) =>
     deadline === never ? undefined : elapsedText(Math.max(0, deadline - now) as Micros).slice(1),
   )
+  const warning = useWorld(({ now }) => warningMinutes((deadline - now) / 1_000_000))
   const isPaused = useWorld(({ playing }) => !playing)
   const isGrading = useWorld(({ now }) => submittedAt !== undefined || now >= deadline)
   return (
@@ -27,6 +29,7 @@ export function TaskClock({ list: { name, deadline, submittedAt } }: { readonly 
             {time === undefined ? t("exam>tasks>noLimit") : t("exam>tasks>left", { time })}
             {isPaused && <span className="font-normal text-muted"> · {t("exam>paused")}</span>}
           </p>
+          {time !== undefined && <TimeWarning minutes={warning} />}
           <Button
             variant="secondary"
 

@@ -1,0 +1,88 @@
+// @long
+import { expect, test as base, type Page } from "@playwright/test"
+import { missingPrograms, Orca } from "./orca.ts"
+
+const test = base.extend<{ reader: { orca: Orca; open: (url: string) => Promise<Page> } }>({
+  reader: async ({ baseURL = "" }, provide) => {
+    const orca = new Orca()
+    try {
+      const page = await orca.start(baseURL)
+      await page.addInitScript(() => localStorage.setItem("orrery.settings", '{"screenReader":true}'))
+      await provide({ orca, open: (url) => page.goto(url).then(() => page) })
+    } finally {
+      await orca.stop()
+    }
+  },
+})
+
+// Orca allows one instance for each user.
+test.describe.configure({ mode: "default", timeout: 400_000 })
+test.skip(() => missingPrograms().length > 0, "needs Orca, Chromium, Xvfb, xdotool and Openbox")
+
+async function enter(orca: Orca, page: Page, line: string): Promise<void> {
+  await page.locator("[data-command-line]").fill(line)
+  orca.press("Return")
+}
+
+test("the first lesson tells of the shop's outage (needs Orca)", async ({ reader: { orca, open } }) => {
+  const page = await open("/?lesson=start")
+  await orca.expectSpeech(/Can you take the shop down/)
+  const task = page.getByTestId("current-step")
+  await task.getByRole("button", { name: "Delete Pod" }).press("Enter")
+  await orca.expectSpeech(/A new Pod of shop/, /Task completed/, /The other two Pods served its visitors/)
+  await page.getByRole("button", { name: "Continue" }).press("Enter")
+  await orca.expectSpeech(/Step 2 of/)
+  await page.getByTestId("choice-a").press("Space")
+  await page.getByTestId("guess").press("Enter")
+  await task.getByRole("button", { name: /^Delete/ }).press("Enter")
+  await orca.expectSpeech(/Stargazer is down/, /Stargazer is up again/)
+})
+
+test("a manifest in a lesson is read, edited and applied (needs Orca)", async ({ reader: { orca, open } }) => {
+  const page = await open("/?lesson=desired-state")
+  await page.getByTestId("choice-c").press("Space")
+  await page.getByTestId("guess").press("Enter")
+  await orca.expectSpeech(/Note the Pods' names and IP addresses/)
+  await enter(orca, page, "kubectl get pods -o wide")
+  await orca.expectSpeech(/status Running.* ip 10/)
+  await enter(orca, page, "kubectl delete $(kubectl get pods -o name | head -n 1)")
+  await orca.expectSpeech(/is called reconciling/)
+  await page.getByRole("button", { name: "Continue" }).press("Enter")
+  await orca.expectSpeech(/The sale needs five web servers/)
+  await page.getByTestId("current-step").getByTestId("editor-field").focus()
+  await orca.expectSpeech(/Manifest or file contents/)
+  orca.press("ctrl+Home", "Down", "Down", "Down", "Down", "Down")
+  await orca.expectSpeech(/replicas( colon|:) 3/, /Indent 2/)
+  orca.press("End", "BackSpace", "5", "ctrl+Return")
+  await orca.expectSpeech(/configured/, /Task completed/)
+})
+
+test("an incident's graph tells when the errors began (needs Orca)", async ({ reader: { orca, open } }) => {
+  const page = await open("/?scenario=incident-b2-48213")
+  const graph = page.getByRole("slider", { name: "Errors" })
+  await expect(graph).toHaveAccessibleDescription(/commits/, { timeout: 200_000 })
+  await graph.focus()
+  await orca.expectSpeech(/then rose to/, /commits are marked/)
+  orca.press("Home")
+  await orca.expectSpeech(/0( percent|%)/)
+})
+
+test("an exam says that its clock runs, and kubectl edit can be used (needs Orca)", async ({
+  reader: { orca, open },
+}) => {
+  const page = await open("/?scenario=ckad-b7")
+  await page
+    .getByRole("button", { name: /^Start/ })
+    .first()
+    .press("Enter")
+  await orca.expectSpeech(/The clock is running/)
+  await expect(page.getByTestId("tasks").getByRole("heading")).toHaveCount(16)
+  await enter(orca, page, "kubectl edit namespace default")
+  await orca.expectSpeech(/Editing .* for a terminal command/)
+  orca.press("ctrl+End", "Up")
+  await orca.expectSpeech(/phase( colon|:) Active/)
+  orca.press("ctrl+Return")
+  await orca.expectSpeech(/Edit cancelled, no changes made/)
+  orca.press("Escape", "Tab")
+  await expect(page.getByTestId("tasks").locator("summary").first()).toBeFocused()
+})
