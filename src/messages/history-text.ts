@@ -11,6 +11,7 @@ import {
   type Interval,
   type Lane,
   type PodStack,
+  type RequestCount,
   type TrafficLane,
   failedRequestCount,
 } from "../world/history/contract.ts"
@@ -114,13 +115,13 @@ function describeAction(action: HistoryAction): HistorySentence {
   return { at, text: type === "command" || type === "fault" ? t(`history>sentence>${type}`, { text }) : `${text}.` }
 }
 
-const subjectOf = ({ type, name }: Lane): string => t(`history>subject>${type}`, { name })
+export const laneSubjectText = ({ type, name }: Lane): string => t(`history>subject>${type}`, { name })
 
 function* describeStates(lane: Lane, window: Interval): Generator<HistorySentence> {
   const { spans, type } = lane
   for (const [i, { from, until, state, look, detail, version, cause }] of spans.entries()) {
     const name = type === "pod" || type === "node" ? state : `"${state}"`
-    const subject = version ? `${subjectOf(lane)} (${version})` : subjectOf(lane)
+    const subject = version ? `${laneSubjectText(lane)} (${version})` : laneSubjectText(lane)
     const values = { subject, state: detail ? `${name} (${detail.replace(/\.$/, "")})` : name }
     const isNew = spans[i - 1]?.until !== from && type !== "value"
     const isBrief =
@@ -141,7 +142,7 @@ function* describeStates(lane: Lane, window: Interval): Generator<HistorySentenc
 
 function* describeEvents(lane: Lane, window: Interval): Generator<HistorySentence> {
   const { name, marks, delays, failures } = lane
-  const event = (text: string): string => t("history>sentence>event", { subject: subjectOf(lane), text })
+  const event = (text: string): string => t("history>sentence>event", { subject: laneSubjectText(lane), text })
   for (const mark of marks) yield { at: mark.at, text: event(historyMarkText(mark)), cause: mark }
   for (const delay of delays) yield { at: delay.until, text: event(`${delayText(delay)} (${delaySettingText(delay)})`) }
   if (lane.type !== "node") return
@@ -158,17 +159,21 @@ function* describeEvents(lane: Lane, window: Interval): Generator<HistorySentenc
   }
 }
 
-/** Failed requests less than this many seconds apart get one sentence. */
+/** Failed requests less than this many seconds apart are one burst. */
 const burstGapSeconds = 5
 
-function describeFailures({ name, counts }: TrafficLane): readonly HistorySentence[] {
+export function failureBursts(counts: readonly RequestCount[]): readonly (Interval & { readonly failed: number })[] {
   const bursts: { from: number; until: number; failed: number }[] = []
   for (const { from, until, failed } of counts.filter((each) => each.failed > 0)) {
     const last = bursts.at(-1)
     if (last && from - last.until < burstGapSeconds) Object.assign(last, { until, failed: last.failed + failed })
     else bursts.push({ from, until, failed })
   }
-  return bursts.map(({ from, until, failed }) => ({
+  return bursts
+}
+
+function describeFailures({ name, counts }: TrafficLane): readonly HistorySentence[] {
+  return failureBursts(counts).map(({ from, until, failed }) => ({
     at: from,
     text: t("history>sentence>failed", { count: failed, name, time: secondsText(until - from) }),
   }))

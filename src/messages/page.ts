@@ -42,6 +42,7 @@ export const dock = {
   outline: "Outline",
   details: "Inspector",
   lesson: "Lessons",
+  task: "Task",
   empty: "No events yet.",
   newest: "Jump to latest",
   diagram: "Diagram",

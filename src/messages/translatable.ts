@@ -1,6 +1,7 @@
 // The interface's strings as a course translates them: one flat list, with the plural forms of its language.
 import { builder } from "./builder.ts"
 import { en } from "./en.ts"
+import { figure } from "./figure.ts"
 import { glossary } from "./glossary.ts"
 import { metrics } from "./metrics.ts"
 
@@ -18,7 +19,7 @@ export function translatableMessages(pluralCategories: readonly string[]): Reado
   const terms = Object.fromEntries(glossary.map(({ id, term, definition }) => [id, { term, definition }]))
   const { app, course, lesson, dock, time, handIn, line, noticed, ...rest } = en
   const all = new Map(
-    flatten({ app, course, lesson, dock, time, handIn, ...rest, metrics, terms, line, noticed, builder }),
+    flatten({ app, course, lesson, dock, time, handIn, ...rest, metrics, figure, terms, line, noticed, builder }),
   )
   return new Map(
     [...all].flatMap(([key, english]): readonly Entry[] => {

@@ -1,5 +1,7 @@
 import { CaptionStrip } from "../stage/diagram/caption.tsx"
 import { Dock } from "../app/dock/dock.tsx"
+import { useIsOnePane } from "../platform/use-compact.ts"
+import { useWorld } from "../cluster/engine/world.ts"
 import { useSettings } from "../view-state/settings.ts"
 import { DiagramArea } from "../app/layout/diagram-area.tsx"
 import { paneOf, type Tab } from "../view-state/panes.ts"
@@ -48,10 +50,33 @@ export function EmbeddedMain({ panes, hasHint }: { readonly panes: readonly Tab[
   const isBeside = sheet === "lesson" || sheet === "editor" || sheet === "browser"
   const maximized = useSettings((state) => state.maximized === paneOf(sheet))
   const isDiagramMaximized = useSettings((state) => state.maximized === "diagram")
+  const isOnePane = useIsOnePane()
+  // The reason for a failure is shown on the diagram.
+  const hasFailed = useWorld(({ failed }) => failed !== undefined)
+  const showsDiagram = useSettings((state) => state.sheet === "diagram") || hasFailed
   const isTerminal = sheet === "terminal"
   const height = sheetHeights[isTerminal ? "terminal" : writing ? "writing" : "usual"]
   const row = isTerminal ? terminalBeside : isBeside ? beside : undefined
   const sheetStyle = `shrink-0 border-line ${row?.sheet ?? ""} border-t ${height}`
+  if (isOnePane && tabs.length > 0) {
+    const diagram = (
+      <>
+        <div className="h-72">
+          <DiagramArea />
+        </div>
+        {!showsExperiment && <BrowserResponses />}
+        {!showsExperiment && <CaptionStrip hasHint={hasHint} />}
+      </>
+    )
+    return (
+      <main className="flex min-h-0 flex-1 flex-col">
+        <ScenarioFailureBanner hasPane={sheet === "lesson" && !showsDiagram} />
+        <div className="min-h-0 flex-1">
+          <Dock tabs={["diagram", ...tabs]} shown={showsDiagram ? "diagram" : sheet} diagram={diagram} />
+        </div>
+      </main>
+    )
+  }
   return (
     <main className={`flex min-h-0 flex-1 flex-col ${row?.main ?? ""}`}>
       <div hidden={maximized} className="flex min-h-0 min-w-0 flex-1 flex-col">

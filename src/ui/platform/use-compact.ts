@@ -19,6 +19,13 @@ export const useCompact = mediaHook(isEmbedded ? "all" : "(width < 900px), (heig
 /** Whether there is room for only one tool beside the task. */
 export const useIsPhone = mediaHook("(width < 700px), (height < 460px)")
 
+/** A desktop window that is zoomed to 300% or more. The style sheet's variant `one-pane` has the same query. */
+const onePane = "(width < 600px) and (height < 340px) and (not (pointer: coarse))"
+
+/** Whether there is room for only one pane, so that even the task is a tab. */
+export const useIsOnePane = mediaHook(onePane)
+export const isOnePane = (): boolean => matchMedia(onePane).matches
+
 /** Whether there is room for three columns. */
 export const useIsWide = mediaHook("(width >= 1200px)")
 

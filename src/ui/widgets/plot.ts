@@ -1,6 +1,7 @@
 // What the charts share: uPlot in the theme's colours, at the size of its element.
 import uPlot from "uplot"
 import "uplot/dist/uPlot.min.css"
+import { onColoursChange } from "../view-state/theme.ts"
 
 export type PlotOptions = Omit<uPlot.Options, "width" | "height">
 
@@ -26,10 +27,8 @@ export function createPlot(element: HTMLElement, options: PlotOptions, data: uPl
     height: Math.max(heightMin, element.clientHeight),
   })
   const sizes = new ResizeObserver(() => plot.setSize(size()))
-  const themes = new MutationObserver(() => plot.redraw(false))
-  const destroy = [() => sizes.disconnect(), () => themes.disconnect()]
+  const destroy = [() => sizes.disconnect(), onColoursChange(() => plot.redraw(false))]
   const plot = new uPlot({ ...options, ...size(), hooks: { ...options.hooks, destroy } }, data, element)
   sizes.observe(element)
-  themes.observe(document.documentElement, { attributes: true, attributeFilter: ["data-theme"] })
   return plot
 }

@@ -37,7 +37,7 @@ export function RunHistory({ title, history, seconds = history.until - history.f
         <HistorySentences history={history} origin={from} />
       ) : (
         <>
-          <HistoryChart history={history} origin={from} axis={{ from, until: from + seconds }} />
+          <HistoryChart name={title} history={history} origin={from} axis={{ from, until: from + seconds }} />
           <HistoryLegend histories={[history]} />
         </>
       )}

@@ -17,6 +17,8 @@ interface Props {
   readonly shown: Tab | "diagram"
   /** The content of the tab "diagram". It stays mounted, so that its cards keep their places. */
   readonly diagram?: ReactNode
+  /** The content of the tab "lesson", where the task has no pane of its own. It stays mounted too. */
+  readonly task?: ReactNode
   /** Whether the bar has room for the terminal's own controls. */
   readonly isWide?: boolean
   /** The buttons at the end of the bar. */
@@ -26,10 +28,22 @@ interface Props {
 const choose = (tab: string): void => (tab === "diagram" ? showSheet(tab) : showTab(tab as Tab))
 
 /** Tools that share a pane. */
-export function Dock({ tabs, shown, diagram, isWide = false, children }: Props): ReactNode {
+export function Dock({ tabs, shown, diagram, task, isWide = false, children }: Props): ReactNode {
   const t = useText()
   const hasNews = useLessonStore((state) => state.hasUnseenGoal)
-  const Content = shown === "diagram" ? undefined : tabContents[shown]
+  const Content = shown === "diagram" || (shown === "lesson" && task) ? undefined : tabContents[shown]
+  const mounted = (tab: Tab | "diagram", content: ReactNode): ReactNode =>
+    content && (
+      <Tabs.Content
+        value={tab}
+        tabIndex={-1}
+        forceMount
+        inert={shown !== tab}
+        className="absolute inset-0 isolate inert:opacity-0 one-pane:overflow-y-auto"
+      >
+        <Boundary>{content}</Boundary>
+      </Tabs.Content>
+    )
   return (
     <Tabs.Root value={shown} onValueChange={choose} className="group/field flex h-full flex-col bg-surface">
       <PaneBar data-tabs>
@@ -42,7 +56,7 @@ export function Dock({ tabs, shown, diagram, isWide = false, children }: Props):
               onClick={tab === "terminal" ? openTerminal : undefined}
               data-testid={`tab-${tab}`}
             >
-              {t(`dock>${tab}`)}
+              {t(tab === "lesson" && task ? "dock>task" : `dock>${tab}`)}
               {tab === "lesson" && hasNews && (
                 <CircleCheck
                   size={13}
@@ -61,19 +75,10 @@ export function Dock({ tabs, shown, diagram, isWide = false, children }: Props):
         {children}
       </PaneBar>
       <div className="relative min-h-0 flex-1">
-        {diagram && (
-          <Tabs.Content
-            value="diagram"
-            tabIndex={-1}
-            forceMount
-            inert={Content !== undefined}
-            className="isolate h-full inert:opacity-0"
-          >
-            <Boundary>{diagram}</Boundary>
-          </Tabs.Content>
-        )}
+        {mounted("lesson", task)}
+        {mounted("diagram", diagram)}
         {Content && (
-          <Tabs.Content key={shown} value={shown} tabIndex={-1} className="absolute inset-0">
+          <Tabs.Content key={shown} value={shown} tabIndex={-1} className="absolute inset-0 one-pane:overflow-y-auto">
             <Boundary>
               <Content />
             </Boundary>

@@ -48,16 +48,16 @@ const LanguageMenu = lazyComponent(async () => (await import("./language-menu.ts
 
 const themeIcons = { system: SunMoon, light: Sun, dark: Moon } as const
 const link =
-  "flex items-center border-b-2 border-surface px-2.5 text-muted hover:text-text aria-[current=page]:border-accent aria-[current=page]:font-medium aria-[current=page]:text-text"
+  "flex items-center border-b-2 border-surface px-2.5 max-[350px]:px-1.5 text-muted hover:text-text aria-[current=page]:border-accent aria-[current=page]:font-medium aria-[current=page]:text-text"
 
 function SiteHeader({ current }: { readonly current: PageName | undefined }): ReactNode {
   const t = useText()
   const hasLanguages = useLanguages().length > 1
   const theme = useSettings((state) => state.theme)
   return (
-    <header className="flex h-10 shrink-0 items-center gap-3 border-b border-line bg-surface px-3 max-[520px]:gap-0.5">
+    <header className="flex h-10 shrink-0 items-center gap-3 border-b border-line bg-surface px-3 max-[520px]:gap-0.5 max-[350px]:px-1.5">
       <Title />
-      <nav aria-label={t("course>site")} className="flex h-full flex-1">
+      <nav aria-label={t("course>site")} className="flex h-full min-w-0 flex-1">
         {pageNames.map((name) => (
           <SiteLink
             key={name}

@@ -1,11 +1,12 @@
-import type { FocusEvent, ReactNode } from "react"
+import { useEffect, type FocusEvent, type ReactNode } from "react"
 import { BrowserPreview, BrowserResponses } from "../../tools/browser/index.tsx"
 import { CaptionStrip } from "../../stage/diagram/caption.tsx"
 import { Dock } from "../dock/dock.tsx"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { keepInView } from "../../platform/scroll.ts"
+import { useIsOnePane } from "../../platform/use-compact.ts"
 import { listedTabs, paneOf, type Tab } from "../../view-state/panes.ts"
-import { settings, useSettings, setSheetInUse } from "../../view-state/settings.ts"
+import { settings, useSettings, setSheetInUse, showSheet } from "../../view-state/settings.ts"
 import { MaximizeButton } from "../../widgets/pane-bar.tsx"
 import { NoticesSlot } from "../../widgets/slot.tsx"
 import { DiagramArea } from "./diagram-area.tsx"
@@ -32,7 +33,10 @@ function onSheetFocus({ target }: FocusEvent): void {
   if (target.matches("input, textarea")) markSheetInUse()
 }
 
-/** The task, pinned above one surface. An exam offers `only` some tools, and no diagram. */
+/**
+ * The task, pinned above one surface or, with room for only one pane, as the first tab. An exam offers `only` some
+ * tools, and no diagram.
+ */
 export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): ReactNode {
   const hasDiagram = only === undefined
   const showsExperiment = useIsExperimentShown()
@@ -40,23 +44,39 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
   const { arrangement, maximized, sheet, isSheetInUse } = panes
   // The reason for a failure is shown on the diagram.
   const hasFailed = useWorld(({ failed }) => failed !== undefined)
-  const tabs = hasDiagram
+  const isOnePane = useIsOnePane()
+  const hasTask = arrangement !== "sandbox"
+  const isTaskTab = hasTask && isOnePane
+  useEffect(() => {
+    if (isTaskTab) showSheet("lesson")
+  }, [isTaskTab, arrangement])
+  const surfaces = hasDiagram
     ? (["diagram", ...listedTabs(panes)] as const)
     : listedTabs(panes).filter((tab) => only.includes(tab))
-  const shown = tabs.find((tab) => tab === sheet && !hasFailed) ?? tabs[0] ?? "terminal"
+  const tabs = isTaskTab ? (["lesson", ...surfaces] as const) : surfaces
+  const shown = tabs.find((tab) => tab === sheet && !hasFailed) ?? surfaces[0] ?? "terminal"
   const diagram = hasDiagram && (
-    <div className="flex h-full flex-col [container-type:size]" data-region="stage">
-      <div className="min-h-0 flex-1">
+    <div
+      className="flex h-full flex-col [container-type:size] one-pane:h-auto one-pane:[container-type:inline-size]"
+      data-region="stage"
+    >
+      <div className="min-h-0 flex-1 one-pane:h-72 one-pane:flex-none">
         <DiagramArea hasNotice={false} />
       </div>
       {shown === "diagram" && !showsExperiment && <BrowserPreview />}
       {shown === "diagram" && !showsExperiment && <BrowserResponses />}
       {arrangement === "sandbox" && !showsExperiment && <CaptionStrip />}
+      {isOnePane && <TimeBar />}
+    </div>
+  )
+  const task = (
+    <div className="h-full" data-region="task">
+      <TaskPane />
     </div>
   )
   return (
     <main className="flex min-h-0 flex-1 flex-col wide-low:flex-row">
-      {arrangement !== "sandbox" && (
+      {hasTask && !isTaskTab && (
         <div
           hidden={maximized !== undefined && maximized !== "task"}
           className={`grid ${taskHeight(shown, isSheetInUse)} shrink-0 grid-cols-1 grid-rows-1 border-b border-line wide-low:max-h-none! wide-low:w-[44%] wide-low:border-r`}
@@ -73,12 +93,12 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
           onInputCapture={markSheetInUse}
           onFocusCapture={onSheetFocus}
         >
-          <Dock tabs={tabs} shown={shown} diagram={diagram}>
-            {arrangement !== "sandbox" && <MaximizeButton pane={paneOf(shown)} />}
+          <Dock tabs={tabs} shown={shown} diagram={diagram} task={isTaskTab && task}>
+            {hasTask && !isTaskTab && <MaximizeButton pane={paneOf(shown)} />}
           </Dock>
         </div>
         <NoticesSlot.Place className="notices inset-x-1 top-7" />
-        {hasDiagram && shown === "diagram" && <TimeBar />}
+        {hasDiagram && shown === "diagram" && !isOnePane && <TimeBar />}
       </div>
     </main>
   )

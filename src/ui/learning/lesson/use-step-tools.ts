@@ -1,6 +1,7 @@
 import { useEffect } from "react"
 import type { Lesson, Step } from "../../../teaching/lessons/contract.ts"
 import { inlinesIn, isManifest, filledIn } from "../../../teaching/lessons/expressions.ts"
+import { isOnePane } from "../../platform/use-compact.ts"
 import { isGuided, shownTab, type Tab } from "../../view-state/panes.ts"
 import { closePane, revealTab, settings, setSheetInUse, setTimelineOpen, showSheet } from "../../view-state/settings.ts"
 import { draft } from "../../tools/editor/draft.ts"
@@ -65,6 +66,10 @@ export function useStepTools({ steps }: Lesson, part: Part, isFinished: boolean)
     if (terminal && (dockTab === undefined || !isFinished)) revealTab("terminal")
     if (editor) revealTab("editor")
     if (timeline) setTimelineOpen(true)
-    if ((!isFinished || hasCallout) && !draft.getState().task) showSheet(surface)
+    if (draft.getState().task) return
+    // With one pane, a part begins with its text, and the learner chooses when to leave it.
+    if (isOnePane()) {
+      if (!isFinished) showSheet("lesson")
+    } else if (!isFinished || hasCallout) showSheet(surface)
   }, [part, isFinished, terminal, editor, timeline, surface, hasCallout])
 }

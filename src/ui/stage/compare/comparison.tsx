@@ -117,7 +117,7 @@ function Histories({
             </span>
             <FailedRequests history={drawn[i]} showsPeriod />
           </figcaption>
-          <HistoryChart history={drawn[i]} peers={drawn} axis={axis} isCompact />
+          <HistoryChart name={names[i]} history={drawn[i]} peers={drawn} axis={axis} isCompact />
         </figure>
       ))}
     </section>

@@ -27,6 +27,9 @@ export function ExperimentFigure({ controller }: { readonly controller: Experime
     useShallow((state) => shown.map((each) => state.runs.get(runKey(each)))),
   )
   const [isText, setIsText] = useState(false)
+  // The first run is not announced when it appears, but it is after Reset.
+  const [hasChanged, setHasChanged] = useState(false)
+  if (tried.length > 0 && !hasChanged) setHasChanged(true)
   const currentIndex = shown.findIndex((each) => runKey(each) === runKey(values))
   const current = runs[currentIndex]
   // A run's lines arrive a moment after its value was chosen.
@@ -117,8 +120,8 @@ export function ExperimentFigure({ controller }: { readonly controller: Experime
           )}
         </div>
       </div>
-      <output className="sr-only">
-        {tried.length > 0 && current?.status === "done" && announcementOf(experiment, current)}
+      <output aria-live="polite" className="sr-only" data-testid="experiment-outcome">
+        {hasChanged && current?.status === "done" && announcementOf(experiment, current)}
       </output>
     </figure>
   )

@@ -66,6 +66,7 @@ export function RunPanel({ experiment, values, run, place, peers, isText, waitin
           )}
           {history && (
             <HistoryChart
+              name={t(`experiment>${place}`)}
               history={history}
               axis={{ from: history.from, until: history.from + experiment.seconds }}
               origin={history.from}

@@ -94,7 +94,9 @@ export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] })
                   <span
                     key={visit.number}
                     title={`${resultText(visit)}, ${t("browser>took", { millis: Math.round(visit.tookMicros / 1_000) })}`}
-                    className={hasFailed(visit) ? "rounded-full border-2 border-failed" : "rounded-[1px]"}
+                    className={
+                      hasFailed(visit) ? "rounded-full border-2 border-failed" : "rounded-[1px] forced-colors:bg-text!"
+                    }
                     style={{
                       gridColumn: columns - shown.length + shown.indexOf(visit) + 1,
                       background: hasFailed(visit) ? undefined : colorOf(versionOf(visit)),

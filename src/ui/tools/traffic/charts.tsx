@@ -8,7 +8,7 @@ import { useText } from "../../widgets/text.ts"
 import { spanOf } from "../actions/timeline-scale.ts"
 import { flowHistory } from "./flow-history.ts"
 
-/** A flow's requests, latency and rate over time. The tables have the same data. */
+/** A flow's requests, latency and rate over time. */
 export function Charts({ flow }: { readonly flow: FlowView }): ReactNode {
   const t = useText()
   const now = useWorld((state) => seconds(Math.floor(state.now / seconds(1))))
@@ -17,7 +17,7 @@ export function Charts({ flow }: { readonly flow: FlowView }): ReactNode {
   const { from, until } = history
   const axis = { from, until: from + spanOf(seconds(Math.ceil(until - from))) / seconds(1) }
   return (
-    <div aria-hidden="true" data-testid="traffic-chart">
+    <div data-testid="traffic-chart">
       <HistoryChart history={history} axis={axis} isCompact />
       <HistoryLegend histories={[history]} />
     </div>

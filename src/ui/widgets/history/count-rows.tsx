@@ -6,6 +6,7 @@ import { fitLabel, placeLabel } from "./labels.ts"
 import { RowLabel } from "./lane-rows.tsx"
 import { requestTicks, tickLengths } from "./request-ticks.ts"
 import type { TimeScale } from "./scale.ts"
+import { StateBar } from "./state-bar.tsx"
 
 interface TicksProps {
   readonly counts: readonly RequestCount[]
@@ -58,13 +59,12 @@ export function StackRow({
             const label = count * podHeight >= 13 && placeLabel([`${count} ${state}`], start, end, [])
             return (
               <g key={state}>
-                <rect
+                <StateBar
                   x={start}
                   y={top}
                   width={end - start}
                   height={Math.max(1, count * podHeight - 1)}
-                  className="history-span"
-                  data-look={look}
+                  look={look}
                 />
                 {label && (
                   <text x={label.x} y={top + (count * podHeight) / 2 + 4}>

@@ -4,6 +4,7 @@ import { historyActionText } from "../../../messages/history-text.ts"
 import type { ClusterHistory, HistoryMark, Interval, Lane } from "../../../worker/protocol/history.ts"
 import type { TimeText } from "../../platform/time.ts"
 import { PlotRow, RequestTicks, StackRow } from "./count-rows.tsx"
+import { HistoryReader, type RowBox } from "./history-reader.tsx"
 import { fitLabel, placeActionLabels, type ActionLabel } from "./labels.ts"
 import { DelayRow, LaneRow, MachineRow, RowLabel } from "./lane-rows.tsx"
 import { settledCounts } from "./request-ticks.ts"
@@ -15,6 +16,8 @@ import { useSize } from "../use-size.ts"
 
 export interface HistoryChartProps extends TimeHandlers {
   readonly history: ClusterHistory
+  /** What a screen reader calls it, where several are shown. */
+  readonly name?: string
   /** By default, the history's own interval. */
   readonly axis?: Interval
   /** The time that the axis calls 0. Without it, the axis has the cluster's time. */
@@ -26,12 +29,12 @@ export interface HistoryChartProps extends TimeHandlers {
   readonly playhead?: number | undefined
   readonly isCompact?: boolean
   readonly onMark?: ((lane: Lane, mark: HistoryMark) => void) | undefined
-  readonly onHover?: (lane: Lane | undefined) => void
+  readonly onHover?: ((lane: Lane | undefined) => void) | undefined
 }
 
 const actionRowHeight = 16
 
-/** Draws a history on one time axis, as wide as its container. `HistorySentences` is its text equivalent. */
+/** Draws a history on one time axis, as wide as its container. */
 export function HistoryChart(props: HistoryChartProps): ReactNode {
   const { history, axis = history, origin, playhead, isCompact = false, onHover } = props
   const [width, ref] = useSize("clientWidth")
@@ -51,11 +54,15 @@ export function HistoryChart(props: HistoryChartProps): ReactNode {
   const rows = historyRows(history, isCompact)
   const topOf = (index: number): number => rows.slice(0, index).reduce((sum, row) => sum + row.height, top)
   const height = topOf(rows.length)
+  const boxOf = (key: string): RowBox => {
+    const index = rows.findIndex((row) => row.key === key)
+    const row = rows[index]
+    return row ? { top: topOf(index), height: row.height } : { top: 0, height }
+  }
   return (
-    <div ref={ref} className="history" data-testid="history-chart" translate="no" dir="ltr">
+    <div ref={ref} className="history relative" data-testid="history-chart" translate="no" dir="ltr">
       <svg
-        role="img"
-        aria-label={t("history>drawing")}
+        aria-hidden="true"
         width="100%"
         height={height}
         className={props.onTime && "cursor-pointer touch-pan-y"}
@@ -102,6 +109,7 @@ export function HistoryChart(props: HistoryChartProps): ReactNode {
         {selection && <rect {...selection} height={height} className="fill-accent/20" />}
       </svg>
       <TimeAxis scale={scale} origin={origin} timeText={props.timeText} />
+      <HistoryReader {...props} scale={scale} boxOf={boxOf} />
     </div>
   )
 }

@@ -10,12 +10,13 @@ import {
 } from "../../../worker/protocol/history.ts"
 import { Hatching } from "./history-chart.tsx"
 import { MarkGlyph } from "./mark-glyph.tsx"
+import { StateBar } from "./state-bar.tsx"
 import { historyTimeText } from "./time-axis.tsx"
 
 const isStopped = ({ look, state }: Pick<StateSpan, "look" | "state">): boolean =>
   look === "terminating" && !state.startsWith("Terminating")
 
-/** Explains the colours and marks that occur in these histories. */
+/** Explains the colours, patterns and marks that occur in these histories. */
 export function HistoryLegend({ histories }: { readonly histories: readonly ClusterHistory[] }): ReactNode {
   const patternId = useId()
   const lanes = histories.flatMap((history) => history.lanes)
@@ -29,7 +30,7 @@ export function HistoryLegend({ histories }: { readonly histories: readonly Clus
     ...histories.flatMap(({ stacks = [] }) => stacks.flatMap(({ steps }) => steps.flatMap(({ counts }) => counts))),
   ].filter((each) => !isStopped(each))
   const failures = new Set(lanes.flatMap((lane) => lane.failures.map(({ failure }) => t(`history>failure>${failure}`))))
-  const swatch = { x: -7, y: -6, width: 14, height: 12, rx: 2 }
+  const swatch = { x: -8, y: -6, width: 16, height: 12, rx: 2 }
   return (
     <ul aria-hidden="true" className="history flex flex-wrap gap-x-3 gap-y-0.5 text-muted">
       {[...groupBy(states, ({ look }) => look)].map(([look, own]) => (
@@ -37,7 +38,7 @@ export function HistoryLegend({ histories }: { readonly histories: readonly Clus
           key={look}
           text={[...new Set(own.map(({ state }) => state.replace(/^Ready, | \(.*/, "")))].slice(0, 3).join(", ")}
         >
-          <rect {...swatch} className="history-span" data-look={look} />
+          <StateBar {...swatch} look={own[0]?.look ?? "unknown"} />
         </Entry>
       ))}
       {lanes.some(({ spans }) => spans.some(isStopped)) && (

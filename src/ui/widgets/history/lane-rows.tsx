@@ -6,6 +6,7 @@ import { fitLabel, labelWidth, laneLabel, placeLabel, markPositions } from "./la
 import { MarkGlyph } from "./mark-glyph.tsx"
 import { barHeight } from "./rows.ts"
 import type { TimeScale } from "./scale.ts"
+import { StateBar } from "./state-bar.tsx"
 
 /** The name of a row, to the left of its drawing. */
 export const RowLabel = ({
@@ -48,13 +49,13 @@ export function LaneRow({
     <>
       {lane.type !== "value" && <RowLabel text={laneLabel(lane, left - 6)} fullText={lane.name} />}
       {lane.spans.map((span, i) => (
-        <rect key={i} {...boxOf(span, scale)} className="history-span" data-look={span.look} data-state={span.state}>
+        <StateBar key={i} {...boxOf(span, scale)} look={span.look} state={span.state}>
           <title>
             {[span.state, secondsText(span.until - span.from), span.version, span.node, span.detail]
               .filter(Boolean)
               .join(" · ")}
           </title>
-        </rect>
+        </StateBar>
       ))}
       <g pointerEvents="none">
         {lane.failures.map((failure) => (

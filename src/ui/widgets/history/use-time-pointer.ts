@@ -16,6 +16,12 @@ interface TimePointer {
 const dragPixelsMin = 8
 const zoomSecondsMin = 2
 
+/** Half of the axis, with `at` in the same place on it. */
+export function zoomAround({ from, until }: Interval, at: number): Interval {
+  const start = (from + at) / 2
+  return { from: start, until: Math.max(start + zoomSecondsMin, (at + until) / 2) }
+}
+
 /** Tells a click on a time from a drag over an interval. */
 export function useTimePointer(scale: TimeScale, { onTime, onZoom }: TimeHandlers): TimePointer {
   const [drag, setDrag] = useState<{ readonly start: number; readonly end: number }>()

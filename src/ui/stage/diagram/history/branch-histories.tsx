@@ -62,6 +62,7 @@ function BranchRun({ own, pair, isText }: Props & { readonly own: BranchHistory 
         <HistorySentences {...shown} {...(isCurrent && { onTime: actions.onTime, onWhy })} />
       ) : (
         <HistoryChart
+          name={title}
           {...shown}
           {...(isCurrent && actions)}
           axis={axis}

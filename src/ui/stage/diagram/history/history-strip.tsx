@@ -61,6 +61,7 @@ export function HistoryStrip({ isInteractive }: { readonly isInteractive: boolea
       </div>
       <div ref={ref} className="h-19 min-w-0 grow [@container_diagram_(height>560px)]:h-29">
         <HistoryChart
+          name={t("history>strip")}
           history={shown}
           axis={axis}
           isCompact

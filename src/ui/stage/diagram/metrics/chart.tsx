@@ -1,14 +1,13 @@
 import { useEffect, useEffectEvent, useRef, useState, type ReactNode } from "react"
-import { createPortal } from "react-dom"
 import type uPlot from "uplot"
 import type { Graph, TimeAxis } from "../../../../worker/protocol/metrics.ts"
 import { rewindTo } from "../../../tools/actions/scrub.ts"
 import { createPlot } from "../../../widgets/plot.ts"
-import { colourOf, plotOptions, type Mark } from "./plot-options.ts"
-import { Readout, type Pointer } from "./readout.tsx"
+import { anchorOn, GraphReader } from "./graph-reader.tsx"
+import { colourOf, dashOf, plotOptions, type Mark } from "./plot-options.ts"
+import { Readout } from "./readout.tsx"
 import { useCanRewind, useRewoundTo } from "./rewind.ts"
-import { t, timeText } from "./text.ts"
-import { valueText } from "./units.ts"
+import { t } from "./text.ts"
 
 interface Props {
   readonly name: string
@@ -18,41 +17,65 @@ interface Props {
   readonly marks?: readonly Mark[]
 }
 
-/** A graph over time. Pointing shows its values, and a click moves the cluster to that time. */
+const noMarks: readonly Mark[] = []
+
+/** A graph over time. Pointing and the arrow keys show its values, and a click or Enter moves the cluster to that time. */
 export function Chart({ name, graph, axis, marks }: Props): ReactNode {
   const box = useRef<HTMLDivElement>(null)
   const plot = useRef<uPlot>(undefined)
-  const [pointer, setPointer] = useState<Pointer>()
+  const [hovered, setHovered] = useState<number>()
   const rewoundTo = useRewoundTo()
   const canRewind = useCanRewind()
   const drawn = useEffectEvent(() => ({ axis, rewoundTo, marks: marks ?? releaseMarks(axis) }))
-  const goTo = useEffectEvent((index: number): void => {
+  const goTo = (index: number): void => {
     const at = axis.times[index]
     if (canRewind && at !== undefined) rewindTo(at)
-  })
+  }
+  const onClick = useEffectEvent(goTo)
   const create = useEffectEvent((element: HTMLElement): uPlot => {
-    const options = plotOptions(graph, drawn, (chart) => setPointer(pointerOn(chart)))
+    const options = plotOptions(graph, drawn, (chart) => setHovered(hoveredIndex(chart)))
     const chart = createPlot(element, options, dataOf(graph, axis))
-    chart.over.addEventListener("click", ({ offsetX }) => goTo(chart.posToIdx(offsetX)))
+    chart.over.addEventListener("click", ({ offsetX }) => onClick(chart.posToIdx(offsetX)))
     return chart
   })
   // uPlot fixes the number and style of its lines when it is created.
-  const styles = `${graph.unit} ${graph.series.map((_, i) => colourOf(graph, i)).join()}`
+  const styles = `${graph.unit} ${graph.series.map((_, i) => [colourOf(graph, i), ...dashOf(graph, i)].join(" ")).join()}`
   useEffect(() => {
     const chart = box.current ? create(box.current) : undefined
     plot.current = chart
-    return () => chart?.destroy()
+    return () => {
+      plot.current = undefined
+      chart?.destroy()
+    }
   }, [styles])
   useEffect(() => plot.current?.setData(dataOf(graph, axis)), [graph, axis, marks, rewoundTo])
+  const hoveredAt = hovered === undefined ? undefined : axis.times[hovered]
+  const isAhead = hoveredAt !== undefined && hoveredAt > (rewoundTo ?? hoveredAt)
   return (
     <div className="relative min-h-0 flex-1" data-testid="metrics-chart">
-      <p className="sr-only">{summaryOf(name, graph, axis)}</p>
       <div
         ref={box}
         aria-hidden="true"
         className={`absolute inset-0 overflow-hidden ${canRewind ? "[&_.u-over]:cursor-pointer" : ""}`}
       />
-      {pointer && createPortal(<Readout graph={graph} axis={axis} pointer={pointer} />, document.body)}
+      <GraphReader
+        name={name}
+        graph={graph}
+        axis={axis}
+        marks={marks ?? noMarks}
+        plot={plot}
+        rewoundTo={rewoundTo}
+        onIndex={canRewind ? goTo : undefined}
+      />
+      {hovered !== undefined && (
+        <Readout
+          graph={graph}
+          axis={axis}
+          index={hovered}
+          hint={canRewind ? t(isAhead ? "forwardHint" : "rewindHint") : undefined}
+          anchor={() => anchorOn(plot.current, hoveredAt)}
+        />
+      )}
     </div>
   )
 }
@@ -66,21 +89,5 @@ const dataOf = ({ series }: Graph, { times }: TimeAxis): uPlot.AlignedData => [
 ]
 
 /** The charts share one cursor, but only the one under the mouse shows values. */
-function pointerOn({ cursor: { idx, left = -1 }, over }: uPlot): Pointer | undefined {
-  if (idx == null || left < 0 || !over.matches(":hover")) return undefined
-  const origin = over.getBoundingClientRect()
-  return { index: idx, x: origin.x + left, y: origin.bottom }
-}
-
-function summaryOf(name: string, { series, unit }: Graph, { from, until }: TimeAxis): string {
-  const samples = series.flatMap(({ values, isLimit }) => (isLimit ? [] : values)).filter((value) => value !== null)
-  if (samples.length === 0) return t("noFiniteValues")
-  const [min, max] = [Math.min(...samples), Math.max(...samples)].map((value) => valueText(value, unit))
-  return t(min === max ? "constantSummary" : "summary", {
-    name,
-    from: timeText(from),
-    until: timeText(until),
-    min,
-    max,
-  })
-}
+const hoveredIndex = ({ cursor: { idx, left = -1 }, over }: uPlot): number | undefined =>
+  idx == null || left < 0 || !over.matches(":hover") ? undefined : idx

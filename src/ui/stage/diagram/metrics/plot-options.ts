@@ -3,7 +3,7 @@ import { micros, seconds, type Micros } from "../../../../core/base/time.ts"
 import type { Graph, GraphUnit, TimeAxis } from "../../../../worker/protocol/metrics.ts"
 import { plotFont, themeColour, themedAxis, type PlotOptions } from "../../../widgets/plot.ts"
 import { timeText } from "./text.ts"
-import { valueText } from "./units.ts"
+import { valueRange, valueText } from "./units.ts"
 
 /** A vertical line. `colour` is the name of a CSS variable. */
 export interface Mark {
@@ -23,9 +23,10 @@ export interface Drawn {
 const fontPixels = 12
 const timeSteps = [60, 120, 300, 600, 900, 1_800, 3_600, 7_200].map(seconds)
 const byteSteps = Array.from({ length: 42 }, (_, power) => 2 ** power)
-/** Without a floor, noise would fill the graph. */
-const topMin: Partial<Record<GraphUnit, number>> = { ratio: 0.1, rate: 1, cores: 0.01 }
 const identityColours = 8
+/** One for each colour, so that colour is never the only difference between two lines. */
+const dashes = [[], [8, 3], [2, 2], [8, 2, 2, 2], [15, 3], [2, 2, 2, 6], [7, 2, 2, 2, 2, 2], [2, 6]]
+const limitDash = [5, 4]
 
 /** The name of the CSS variable with a series' colour. */
 export function colourOf({ unit, series }: Graph, index: number): string {
@@ -36,23 +37,26 @@ export function colourOf({ unit, series }: Graph, index: number): string {
     : `identity-${(legendIndex ?? index) % identityColours}`
 }
 
+/** The lengths of a series' dashes and gaps, in CSS pixels. */
+export const dashOf = ({ series }: Graph, index: number): readonly number[] =>
+  series[index]?.isLimit ? limitDash : (dashes[(series[index]?.legendIndex ?? index) % dashes.length] ?? [])
+
 export function plotOptions(graph: Graph, drawn: () => Drawn, onCursor: (plot: uPlot) => void): PlotOptions {
   const { unit } = graph
-  const valueRange = (_: uPlot, min: number | null, max: number | null): uPlot.Range.MinMax => [
-    Math.min(0, (min ?? 0) * 1.25),
-    Math.max((max ?? 0) * 1.25, topMin[unit] ?? 0) || 1,
-  ]
   const lines = graph.series.map(({ isLimit }, index): uPlot.Series => ({
     stroke: () => themeColour(colourOf(graph, index)),
     width: isLimit ? 1 : 1.75,
-    dash: isLimit ? [5, 4] : [],
+    dash: dashOf(graph, index).map((length) => length * devicePixelRatio),
     points: { show: false, size: 4, filter: isolatedPoints },
   }))
   return {
     padding: [8, 20, 0, 0],
     legend: { show: false },
     cursor: { y: false, drag: { x: false, y: false }, points: { size: 6 }, sync: { key: "metrics" } },
-    scales: { x: { time: false, range: () => [drawn().axis.from, drawn().axis.until] }, y: { range: valueRange } },
+    scales: {
+      x: { time: false, range: () => [drawn().axis.from, drawn().axis.until] },
+      y: { range: (_, min: number | null, max: number | null) => valueRange(unit, min ?? 0, max ?? 0) },
+    },
     axes: [
       {
         ...themedAxis(fontPixels),

@@ -1,53 +1,60 @@
 import type { ReactNode } from "react"
 import type { Graph, Release, TimeAxis } from "../../../../worker/protocol/metrics.ts"
-import { colourOf } from "./plot-options.ts"
-import { useCanRewind, useRewoundTo } from "./rewind.ts"
+import { shortList } from "../../../widgets/figure/description.ts"
+import { ReadoutBox, type Anchor } from "../../../widgets/figure/readout-box.tsx"
+import { figureText } from "../../../widgets/figure/text.ts"
+import { colourOf, dashOf } from "./plot-options.ts"
 import { t, timeText } from "./text.ts"
 import { valueText } from "./units.ts"
 
-/** The index of the time under the mouse, and the position of that time on the axis, in the window. */
-export interface Pointer {
-  readonly index: number
-  readonly x: number
-  readonly y: number
-}
-
-interface Props {
+export interface Reading {
   readonly graph: Graph
   readonly axis: TimeAxis
-  readonly pointer: Pointer
+  /** The index of the time. */
+  readonly index: number
+  /** The index of the one series to read. By default, all are read. */
+  readonly only?: number | undefined
+}
+
+interface Props extends Reading {
+  readonly anchor: () => Anchor | undefined
+  readonly hint: string | undefined
+}
+
+interface Row {
+  readonly name: string
+  readonly series: number
+  readonly text: string
 }
 
 const rowsMax = 6
-const offset = 22
-const heightMax = 170
 
-/** The highest values under the mouse, and the last release before them. */
-export function Readout({ graph, axis, pointer: { index, x, y } }: Props): ReactNode {
-  const canRewind = useCanRewind()
-  const rewoundTo = useRewoundTo()
+/** The highest values come first. */
+function rowsOf({ graph, index, only }: Reading): readonly Row[] {
+  return graph.series
+    .map(({ name, values }, series) => ({ name, series, value: values[index] ?? undefined }))
+    .filter(({ series, value }) => (only === undefined ? value !== undefined : series === only))
+    .toSorted((a, b) => (b.value ?? 0) - (a.value ?? 0))
+    .map(({ value, ...row }) => ({
+      ...row,
+      text: value === undefined ? figureText("noValue") : valueText(value, graph.unit),
+    }))
+}
+
+/** The highest values at one time, and the last release before them. */
+export function Readout({ anchor, hint, ...reading }: Props): ReactNode {
+  const { graph, axis, index } = reading
   const at = axis.times[index]
   if (at === undefined) return null
-  const rows = graph.series
-    .flatMap(({ name, values }, series) => (values[index] == null ? [] : [{ name, series, value: values[index] }]))
-    .toSorted((a, b) => b.value - a.value)
+  const rows = rowsOf(reading)
   const release = axis.releases.findLast((each) => each.at <= at)
-  const side = x < innerWidth * 0.6 ? { left: x + offset } : { right: innerWidth - x + offset }
   return (
-    <div
-      aria-hidden="true"
-      className="floating pointer-events-none fixed z-50 max-w-md px-2 py-1.5 text-small"
-      style={{ ...side, top: Math.min(y + offset, innerHeight - heightMax) }}
-    >
-      <p className="flex justify-between gap-4">
-        <strong className="font-semibold">{timeText(at)}</strong>
-        {canRewind && <span className="text-muted">{t(at > (rewoundTo ?? at) ? "forwardHint" : "rewindHint")}</span>}
-      </p>
-      {rows.slice(0, rowsMax).map(({ name, series, value }) => (
+    <ReadoutBox anchor={anchor} time={timeText(at)} hint={hint}>
+      {rows.slice(0, rowsMax).map(({ name, series, text }) => (
         <p key={series} translate="no" className="flex items-center gap-1.5">
           <Swatch graph={graph} series={series} />
           <span className="min-w-0 flex-1 truncate">{name}</span>
-          <span className="pl-2 tabular-nums">{valueText(value, graph.unit)}</span>
+          <span className="pl-2 tabular-nums">{text}</span>
         </p>
       ))}
       {rows.length > rowsMax && <p className="text-muted">{t("more", { count: rows.length - rowsMax })}</p>}
@@ -57,8 +64,24 @@ export function Readout({ graph, axis, pointer: { index, x, y } }: Props): React
           {releaseText(release)}
         </p>
       )}
-    </div>
+    </ReadoutBox>
   )
+}
+
+/** The readout, for speech. */
+export function readoutText(reading: Reading): string {
+  const { times, releases, until } = reading.axis
+  const at = times[reading.index] ?? until
+  const values = rowsOf(reading).map(({ name, text }) => `${name} ${text}`.trim())
+  const release = releases.findLast((each) => each.at <= at)
+  return [
+    timeText(at),
+    shortList(figureText, values, rowsMax) || figureText("noValue"),
+    release &&
+      figureText("graph>lastRelease", { number: releases.indexOf(release) + 1, release: releaseText(release) }),
+  ]
+    .filter(Boolean)
+    .join(". ")
 }
 
 /** Names the workload, unless its image has the same name. */
@@ -72,8 +95,12 @@ export const ReleaseNumber = ({ number }: { readonly number: number }): ReactNod
 )
 
 export const Swatch = ({ graph, series }: { readonly graph: Graph; readonly series: number }): ReactNode => (
-  <span
-    className="inline-block h-1 w-3 shrink-0 rounded align-middle"
-    style={{ background: `var(--${colourOf(graph, series)})` }}
-  />
+  <svg aria-hidden="true" width={22} height={4} className="inline-block shrink-0 align-middle">
+    <path
+      d="M0 2h22"
+      stroke={`var(--${colourOf(graph, series)})`}
+      strokeWidth={2.5}
+      strokeDasharray={dashOf(graph, series).join(" ") || "none"}
+    />
+  </svg>
 )

@@ -28,11 +28,13 @@ export function SignalGraph({ signal, graph, axis, emptyText }: Props): ReactNod
       <figcaption className="flex items-center gap-2 pl-1 whitespace-nowrap">
         <span className="font-medium">{name}</span>
         {current.length > 0 && (
+          // Without enough room, the words before the value are cut, and the value stays.
           <span
+            dir="rtl"
             className={`min-w-0 truncate tabular-nums ${signal === "errors" && highest > 0 ? "font-semibold text-(--problem)" : "text-muted"}`}
             data-testid="current"
           >
-            {current.length > 1 && highest > 0 ? t("highest", { value }) : value}
+            <bdi dir="ltr">{current.length > 1 && highest > 0 ? t("highest", { value }) : value}</bdi>
           </span>
         )}
         <button

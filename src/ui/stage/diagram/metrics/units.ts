@@ -24,4 +24,13 @@ const formats: Readonly<Record<GraphUnit, (value: number) => string>> = {
   bytes: (value) => withPrefix(value, 1_024, ["", "Ki", "Mi", "Gi", "Ti"]),
 }
 
+/** Without a floor, noise would fill the graph. */
+const topMin: Partial<Record<GraphUnit, number>> = { ratio: 0.1, rate: 1, cores: 0.01 }
+
+/** The ends of the vertical axis for these values. */
+export const valueRange = (unit: GraphUnit, min: number, max: number): [bottom: number, top: number] => [
+  Math.min(0, min * 1.25),
+  Math.max(max * 1.25, topMin[unit] ?? 0) || 1,
+]
+
 export const valueText = (value: number, unit: GraphUnit): string => formats[unit](value)

@@ -1,0 +1,76 @@
+import { expect, test } from "vitest"
+import { openCatalogue } from "../../../messages/catalogue.ts"
+import type { ClusterHistory, Lane } from "../../../worker/protocol/history.ts"
+import { describeRows } from "./describe-rows.ts"
+import { historyReadings, readAt, type RowReading } from "./readings.ts"
+import { historyRows } from "./rows.ts"
+
+openCatalogue()
+const { figureText: t } = await import("../figure/text.ts")
+
+const pod = (name: string, rest: Partial<Lane>): Lane => ({
+  key: name,
+  type: "pod",
+  name,
+  group: "web",
+  failures: [],
+  marks: [],
+  delays: [],
+  requests: [],
+  spans: [{ from: 0, until: 60, state: "Ready", look: "ready" }],
+  ...rest,
+})
+
+const history: ClusterHistory = {
+  from: 0,
+  until: 60,
+  actions: [{ at: 10, type: "step", text: "The app hangs" }],
+  traffic: [
+    {
+      name: "web",
+      succeeded: 40,
+      failed: 9,
+      errors: { timeout: 9 },
+      counts: [{ from: 10, until: 40, succeeded: 20, failed: 9 }],
+    },
+  ],
+  lanes: [
+    pod("web-1", {
+      spans: [
+        { from: 0, until: 40, state: "Ready", look: "ready" },
+        { from: 40, until: 50, state: "Not ready", look: "notReady" },
+      ],
+      marks: [{ at: 20, event: 1, type: "readiness", detail: "", failures: [1, 3] }],
+    }),
+    pod("web-2", {}),
+  ],
+}
+
+const readings = historyReadings(t, history, historyRows(history, false), false)
+
+test("the sentences tell each row that changed, and the table has every row", () => {
+  const { sentences, rows } = describeRows("Run", history, readings, { t, timeText: (at) => `${at} s` })
+  expect(sentences).toEqual([
+    "Run, from 0 s to 60 s.",
+    "Actions: The app hangs at 10 s.",
+    "Requests: no failed requests until 10 s, then 9 failed requests in 30 s until 40 s, then no failed requests.",
+    "Pod web-1: Ready until 40 s, then Not ready until 50 s, then not present.",
+    "1 other row did not change.",
+  ])
+  expect(rows.slice(2)).toEqual([
+    [
+      "Pod web-1",
+      "Ready",
+      "Readiness probe failed (1 of 3) at 20 s; Not ready at 40 s; not present at 50 s",
+      "not present",
+    ],
+    ["Pod web-2", "Ready", "none", "Ready"],
+  ])
+})
+
+test("the cursor stops at each change of a row, and reads the state with what happened then", () => {
+  const row = readings[2] as RowReading
+  expect(row.times).toEqual([0, 20, 40, 50, 60])
+  expect(readAt(row, 20)).toEqual(["Ready for 40 s", "Readiness probe failed (1 of 3)"])
+  expect(readAt(row, 45)).toEqual(["Not ready for 10 s"])
+})
