@@ -52,7 +52,7 @@ test("a reader of the guide's figure shortens the period, loses fewer requests a
   await expect(sandbox.getByTestId("history-strip")).toContainText(`${after} requests failed`)
 
   await figure.getByRole("button", { name: "Reset" }).click()
-  await expect(figure.getByRole("slider")).toHaveValue("10")
+  await expect(figure.getByRole("slider", { name: "periodSeconds" })).toHaveValue("10")
   await expect(figure.getByTestId("run-current")).toHaveCount(0)
 })
 

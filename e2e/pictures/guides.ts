@@ -96,8 +96,8 @@ async function experiment(setup: Setup): Promise<void> {
   const element = page.locator('[experiment="period.yaml"]')
   await element.scrollIntoViewIfNeeded()
   const figure = element.frameLocator("iframe")
-  await figure.getByRole("slider").fill("2")
-  await figure.getByRole("slider").blur()
+  await figure.getByRole("slider", { name: "periodSeconds" }).fill("2")
+  await figure.getByRole("slider", { name: "periodSeconds" }).blur()
   await figure.locator('[data-testid="run-current"][data-status="done"]').waitFor()
   await saveAndClose(page, "experiment", element)
 }

@@ -14,7 +14,7 @@ export const plotFont = (pixels: number): string => `${pixels}px "Inter Variable
 export const themedAxis = (fontPixels: number): uPlot.Axis => ({
   stroke: () => themeColour("muted"),
   font: plotFont(fontPixels),
-  grid: { stroke: () => themeColour("line"), width: 1 },
+  grid: { stroke: () => themeColour("grid"), width: 1 },
   ticks: { show: false },
 })
 

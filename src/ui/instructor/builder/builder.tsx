@@ -88,7 +88,10 @@ function Draft(): ReactNode {
     document.getElementById("builder-form")?.scrollTo({ top: 0 })
   }, [shown])
   return (
-    <div className="flex h-full flex-col bg-canvas" data-testid="builder">
+    <div
+      className="relative flex h-full flex-col bg-canvas one-pane:block one-pane:overflow-y-auto"
+      data-testid="builder"
+    >
       <Toolbar model={model} />
       <div className="flex min-h-0 flex-1 max-[899px]:flex-col">
         <div className="flex min-h-0 min-w-0 flex-1 flex-col">

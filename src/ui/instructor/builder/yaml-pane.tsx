@@ -56,7 +56,7 @@ export function YamlPane({ model }: ModelProps): ReactNode {
   return (
     <aside
       aria-label={t("yaml>files")}
-      className="flex min-h-0 flex-col border-line max-[899px]:h-2/5 max-[899px]:border-t min-[900px]:w-[clamp(320px,34%,640px)] min-[900px]:border-l"
+      className="flex min-h-0 flex-col border-line max-[899px]:h-2/5 one-pane:h-56! max-[899px]:border-t min-[900px]:w-[clamp(320px,34%,640px)] min-[900px]:border-l"
     >
       <div className="flex max-h-24 shrink-0 flex-wrap overflow-y-auto border-b border-line bg-surface px-1 text-small">
         {files.map((each) => (

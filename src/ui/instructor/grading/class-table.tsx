@@ -26,12 +26,12 @@ export function ClassTable({ sheet: { assignments, students } }: { readonly shee
   const [selected, select] = useState<Selection>()
   const isSelected = (row: StudentRow, column?: Column): boolean => selected?.row === row && selected.column === column
   return (
-    <div className="flex min-h-24 flex-1 gap-3 max-md:flex-col">
+    <div className="flex min-h-24 flex-1 gap-3 max-md:flex-col one-pane:flex-none">
       <div className="min-h-0 min-w-0 flex-1 overflow-auto">
         <table className="w-full border-separate border-spacing-0 text-left text-small tabular-nums">
-          <thead className="sticky top-0 z-10 bg-surface text-muted">
+          <thead className="sticky one-pane:static top-0 z-10 bg-surface text-muted">
             <tr className="align-top *:px-2 *:py-1 *:font-medium">
-              <th scope="col" className="sticky left-0 bg-surface">
+              <th scope="col" className="sticky left-0 bg-surface one-pane:static">
                 {t("grading>student")}
               </th>
               <th scope="col">{t("classSheet>total")}</th>
@@ -53,7 +53,7 @@ export function ClassTable({ sheet: { assignments, students } }: { readonly shee
           <tbody>
             {students.map((row, index) => (
               <tr key={index} className="*:border-t *:border-line *:p-px">
-                <th scope="row" className="sticky left-0 max-w-56 bg-surface font-medium">
+                <th scope="row" className="sticky left-0 max-w-56 bg-surface font-medium one-pane:static">
                   <button
                     type="button"
                     className={button}
@@ -90,7 +90,7 @@ export function ClassTable({ sheet: { assignments, students } }: { readonly shee
         tabIndex={0}
         aria-live="polite"
         aria-label={t("classSheet>details")}
-        className="grid content-start gap-2 overflow-y-auto rounded-card border border-line p-3 text-small wrap-anywhere max-md:max-h-40 md:w-64"
+        className="grid content-start gap-2 overflow-y-auto rounded-card border border-line p-3 text-small wrap-anywhere max-md:max-h-40 one-pane:max-h-none! md:w-64"
       >
         {selected && students.includes(selected.row) ? (
           <Details {...selected} />

@@ -66,7 +66,7 @@ export function FigureReader(props: Props): ReactNode {
         aria-valuemax={until}
         aria-valuenow={cursor.at}
         aria-valuetext={textAt(cursor)}
-        className="size-full rounded -outline-offset-1"
+        className="size-full rounded"
         onFocus={() => show(cursor)}
         onBlur={() => setIsShown(false)}
         onKeyDown={onKeyDown}

@@ -53,7 +53,7 @@ test("the sentences tell each row that changed, and the table has every row", ()
   expect(sentences).toEqual([
     "Run, from 0 s to 60 s.",
     "Actions: The app hangs at 10 s.",
-    "Requests: no failed requests until 10 s, then 9 failed requests in 30 s until 40 s, then no failed requests.",
+    "Requests: no failures until 10 s, then 9 failures until 40 s, then no failures.",
     "Pod web-1: Ready until 40 s, then Not ready until 50 s, then not present.",
     "1 other row did not change.",
   ])

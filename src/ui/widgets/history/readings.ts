@@ -11,14 +11,7 @@ import {
   secondsText,
   stackCountsText,
 } from "../../../messages/history-text.ts"
-import type {
-  ClusterHistory,
-  HistoryMark,
-  HistoryPlot,
-  Interval,
-  Lane,
-  RequestCount,
-} from "../../../worker/protocol/history.ts"
+import type { ClusterHistory, HistoryMark, HistoryPlot, Interval, Lane } from "../../../worker/protocol/history.ts"
 import type { CursorRow } from "../figure/cursor.ts"
 import type { FigureText } from "../figure/text.ts"
 import { settledCounts } from "./request-ticks.ts"
@@ -73,7 +66,10 @@ function contentOf(t: FigureText, history: ClusterHistory, row: HistoryRow, isCo
   switch (row.type) {
     case "traffic": {
       const { name, waitingSince } = row.traffic
-      const bursts = burstsOf(t, settledCounts(row.traffic))
+      const bursts = failureBursts(settledCounts(row.traffic)).map((burst) => ({
+        ...burst,
+        text: t("history>failures", { count: burst.failed }),
+      }))
       const waiting =
         waitingSince === undefined ? [] : [{ at: waitingSince, text: translateMessage("history>legend>waiting") }]
       return {
@@ -131,7 +127,10 @@ function laneContent(t: FigureText, history: ClusterHistory, lane: Lane, isCompa
       at: delay.until,
       text: `${delayText(delay)} (${delaySettingText(delay)})`,
     })),
-    ...burstsOf(t, isCompact ? [] : lane.requests).map(({ from, text }) => ({ at: from, text })),
+    ...failureBursts(isCompact ? [] : lane.requests).map(({ from, until, failed }) => ({
+      at: from,
+      text: t("history>failedRequests", { count: failed, time: secondsText(until - from) }),
+    })),
   ]
   return {
     name: laneSubjectText(lane),
@@ -142,13 +141,6 @@ function laneContent(t: FigureText, history: ClusterHistory, lane: Lane, isCompa
 }
 
 type TextSpan = Interval & Omit<RowState, "at">
-
-const burstsOf = (t: FigureText, counts: readonly RequestCount[]): readonly TextSpan[] =>
-  failureBursts(counts).map(({ from, until, failed }) => ({
-    from,
-    until,
-    text: t("history>failures", { count: failed, time: secondsText(until - from) }),
-  }))
 
 /** Fills the time between the spans with `otherwise`. */
 function statesOf(window: Interval, spans: readonly TextSpan[], otherwise: string): readonly RowState[] {

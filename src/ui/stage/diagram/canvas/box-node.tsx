@@ -72,10 +72,10 @@ const marks: Readonly<Record<Mark, string>> = {
   identity: "diagram-identity",
   tint: "diagram-tint",
   problem: "diagram-problem",
-  alert: "border-problem bg-problem-fill/60",
+  alert: "border-problem bg-problem-fill/60 forced-colors:border-3 forced-colors:border-double",
   dashed: "border-dashed",
   strong: "border-line-strong",
-  leader: "border-accent ring-1 ring-accent",
+  leader: "border-accent ring-1 ring-accent forced-colors:border-2",
   stale: "border-dashed bg-surface",
 }
 

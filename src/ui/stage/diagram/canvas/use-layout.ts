@@ -6,6 +6,7 @@ import { useDisplay } from "../direction.ts"
 import { layOut, type Layout, type Subject } from "../layout/layout.ts"
 import type { Size } from "../rect.ts"
 import { geometryOf, type Geometry } from "./geometry.ts"
+import { useTextSpacing } from "./use-text-spacing.ts"
 
 const isEqual = (a: unknown, b: unknown): boolean => equalJson(a as Json, b as Json)
 
@@ -48,8 +49,10 @@ const plainGeometry = (geometry: Geometry): unknown => ({ ...geometry, rects: [.
 export function useLayout(subject: Subject, { width, height }: Size): Result {
   const t = useText()
   const display = useDisplay()
-  const generation = useDiagramView(({ layoutGeneration }) => layoutGeneration)
-  const withPrevious = useWithPrevious<Result & { readonly generation: number }>()
+  const { letter, word } = useTextSpacing()
+  // A new generation forgets where the cards were.
+  const generation = `${useDiagramView(({ layoutGeneration }) => layoutGeneration)} ${letter} ${word}`
+  const withPrevious = useWithPrevious<Result & { readonly generation: string }>()
   return useMemo(
     () =>
       withPrevious((before) => {

@@ -20,11 +20,26 @@ const firstCode = 32
 /** Wide enough for an ellipsis, an arrow or an ideograph. */
 const otherAdvance = 100
 
+/** What a user's own style sheet adds after each character and to each space, in ems. */
+export interface TextSpacing {
+  readonly letter: number
+  readonly word: number
+}
+
+let spacing: TextSpacing = { letter: 0, word: 0 }
+
+export const textSpacing = (): TextSpacing => spacing
+
+export function setTextSpacing(next: TextSpacing): void {
+  if (next.letter !== spacing.letter || next.word !== spacing.word) spacing = next
+}
+
 /** The width of a text in pixels. Kerning only makes the real text narrower. */
 export function textWidth(text: string, size: number, weight: keyof typeof advances = "regular"): number {
   const table = advances[weight]
   let hundredths = 0
   for (let i = 0; i < text.length; i++)
     hundredths += table[(text[i] === "·" ? ".".charCodeAt(0) : text.charCodeAt(i)) - firstCode] ?? otherAdvance
-  return Math.ceil((hundredths * size) / 100)
+  const added = spacing.letter * text.length + (spacing.word && spacing.word * (text.split(" ").length - 1))
+  return Math.ceil((hundredths * size) / 100 + added * size)
 }

@@ -60,12 +60,12 @@ function Running({ content, completions, targetsDown }: Extract<MetricsFacts, { 
       data-testid="metrics"
     >
       <div className="flex flex-wrap items-center gap-1.5 px-3 py-1.5">
-        <Tabs.List aria-label={t("tabs")} className="mr-auto flex rounded-card bg-surface p-0.5">
+        <Tabs.List aria-label={t("tabs")} className="mr-auto flex flex-wrap rounded-card bg-surface p-0.5">
           {metricsTabs.map((id) => (
             <Tabs.Trigger
               key={id}
               value={id}
-              className="h-6 rounded px-2.5 font-medium whitespace-nowrap text-muted hover:text-text aria-selected:bg-canvas aria-selected:text-text aria-selected:ring-1 aria-selected:ring-line"
+              className="h-6 rounded px-2.5 font-medium whitespace-nowrap text-muted hover:text-text aria-selected:bg-canvas aria-selected:text-text aria-selected:ring-1 aria-selected:ring-line forced-colors:aria-selected:border"
               data-testid={`metrics-${id}`}
             >
               {t(`tab>${id}`)}

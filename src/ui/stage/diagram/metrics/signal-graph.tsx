@@ -23,18 +23,19 @@ export function SignalGraph({ signal, graph, axis, emptyText }: Props): ReactNod
   const current = graph.series.flatMap(({ values, isLimit }) => (isLimit ? [] : (values[index] ?? [])))
   const highest = Math.max(0, ...current)
   const value = valueText(highest, graph.unit)
+  const isHighest = current.length > 1 && highest > 0
   return (
     <figure className="flex min-h-0 min-w-0 flex-col" data-testid={`signal-${signal}`}>
       <figcaption className="flex items-center gap-2 pl-1 whitespace-nowrap">
-        <span className="font-medium">{name}</span>
+        <span className="font-medium whitespace-normal">{name}</span>
         {current.length > 0 && (
-          // Without enough room, the words before the value are cut, and the value stays.
+          // Without enough room, the words before the value are cut, and then the name wraps. The value stays.
           <span
             dir="rtl"
-            className={`min-w-0 truncate tabular-nums ${signal === "errors" && highest > 0 ? "font-semibold text-(--problem)" : "text-muted"}`}
+            className={`flex-1 text-left tabular-nums ${isHighest ? "min-w-[9ch] truncate" : ""} ${signal === "errors" && highest > 0 ? "font-semibold text-(--problem)" : "text-muted"}`}
             data-testid="current"
           >
-            <bdi dir="ltr">{current.length > 1 && highest > 0 ? t("highest", { value }) : value}</bdi>
+            <bdi dir="ltr">{isHighest ? t("highest", { value }) : value}</bdi>
           </span>
         )}
         <button

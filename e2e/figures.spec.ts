@@ -1,0 +1,58 @@
+// @slow
+import { expect, test } from "@playwright/test"
+import { expectAccessible } from "./support/page.ts"
+
+test("an incident's graph tells its shape, has a table, and is read and rewound by keyboard", async ({ page }) => {
+  await page.goto("/?scenario=incident-b2-48213")
+  const graph = page.getByRole("slider", { name: "Errors" })
+  await expect(graph).toHaveAccessibleDescription(
+    /All 3 series.* 0% until 12:04:0\d, then rose to .*3 commits are marked/,
+    { timeout: 60_000 },
+  )
+  await expect(page.getByRole("table", { name: "Errors, as a table" }).getByRole("columnheader")).toHaveText([
+    "Time",
+    "/",
+    "/account",
+    "/search",
+  ])
+  for (const key of ["Home", "PageUp", "PageUp", "PageUp", "ArrowDown", "ArrowDown"]) await graph.press(key)
+  await expect(graph).toHaveAttribute("aria-valuetext", /^12:0[23]:\d\d\. \/account 0%/)
+  await expect(page.getByTestId("readout")).toContainText("/account0%")
+  const time = await page.getByTestId("readout").locator("strong").innerText()
+  await graph.press("Enter")
+  await expect(page.getByTestId("clock")).toHaveText(time)
+  await graph.press("Escape")
+  await expect(page.getByTestId("readout")).toBeHidden()
+  await expectAccessible(page)
+
+  await page.emulateMedia({ forcedColors: "active" })
+  const swatches = page.getByTestId("legend").locator("path")
+  const dashes = await swatches.evaluateAll((paths) => paths.map((path) => getComputedStyle(path).strokeDasharray))
+  expect(new Set(dashes).size).toBe(5)
+  // Otherwise the browser paints the page's background behind the number, which has the same colour.
+  await expect(page.getByTestId("releases").getByText("1", { exact: true })).toHaveCSS("forced-color-adjust", "none")
+})
+
+test("an experiment announces its outcome, and its history is read by keyboard", async ({ page }) => {
+  await page.goto("/?page=course")
+  await page.getByTestId("scenario-file").setInputFiles("lessons/50-probes/period.yaml")
+  const run = page.getByTestId("run-first")
+  await expect(run).toHaveAttribute("data-status", "done")
+  const outcome = page.getByTestId("experiment-outcome")
+  await expect(outcome).toBeEmpty()
+  const region = await outcome.elementHandle()
+  await page.getByRole("slider", { name: "periodSeconds" }).press("ArrowLeft")
+  await expect.poll(() => region?.textContent()).toMatch(/^periodSeconds: 9\. \d+ of 240 requests failed/)
+
+  const chart = run.getByRole("slider", { name: "First run" })
+  await expect(chart).toHaveAccessibleDescription(/A Pod breaks at 5 s.*Ready until \d+ s, then Not ready/)
+  await expect(run.getByRole("rowheader")).toHaveCount(5)
+  await chart.press("ArrowRight")
+  await expect(chart).toHaveAttribute("aria-valuetext", "5 s. Actions. A Pod breaks")
+  for (const key of ["ArrowDown", "ArrowRight"]) await chart.press(key)
+  await expect(page.getByTestId("readout")).toContainText(/Requests\d+ failures/)
+
+  await page.emulateMedia({ forcedColors: "active" })
+  await expect(run.locator(".history-edge[data-look=notReady]")).toHaveCSS("stroke-dasharray", "6px, 3px")
+  await expect(run.locator(".history-edge[data-look=ready]")).toHaveCount(0)
+})
