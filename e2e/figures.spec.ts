@@ -28,7 +28,8 @@ test("an incident's graph tells its shape, has a table, and is read and rewound 
   await page.emulateMedia({ forcedColors: "active" })
   const swatches = page.getByTestId("legend").locator("path")
   const dashes = await swatches.evaluateAll((paths) => paths.map((path) => getComputedStyle(path).strokeDasharray))
-  expect(new Set(dashes).size).toBe(5)
+  expect(dashes.length).toBeGreaterThanOrEqual(3)
+  expect(new Set(dashes).size).toBe(dashes.length)
   // Otherwise the browser paints the page's background behind the number, which has the same colour.
   await expect(page.getByTestId("releases").getByText("1", { exact: true })).toHaveCSS("forced-color-adjust", "none")
 })

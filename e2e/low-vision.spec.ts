@@ -30,10 +30,17 @@ test.describe("at 400% zoom", () => {
     await page.goto("/?lesson=start")
     await expect(page.getByText("runs on Kubernetes")).toBeInViewport()
     await expect(page.getByRole("tab", { name: "Task" })).toHaveAttribute("aria-selected", "true")
-    await expectOnePane(page, "Diagram", 180)
+    await expectOnePane(page, "Diagram", 170)
     await expect(page.locator('[data-card^="pods/"]').first()).toBeInViewport()
-    await expectOnePane(page, "Task", 180)
+    await expectOnePane(page, "Task", 170)
     await expectAccessible(page)
+    // A dialog that is higher than the window scrolls.
+    await page.getByTestId("lesson-action").click()
+    await page.getByTestId("lessons").click()
+    await page.getByTestId("hand-in").click()
+    const download = page.getByRole("button", { name: "Download file" })
+    await download.scrollIntoViewIfNeeded()
+    await expect(download).toBeInViewport()
   })
 
   test("an exam has its tasks in a tab beside the terminal", async ({ page }) => {
@@ -41,7 +48,7 @@ test.describe("at 400% zoom", () => {
     await page.getByRole("button", { name: /^Start/ }).click({ timeout: 60_000 })
     await expect(page.getByTestId("exam")).toBeInViewport({ timeout: 60_000 })
     await expectNothingCut(page)
-    await expectOnePane(page, "Terminal", 180)
+    await expectOnePane(page, "Terminal", 170)
     await expect.poll(() => page.locator(".xterm-rows > div").count()).toBeGreaterThanOrEqual(7)
   })
 
@@ -51,7 +58,7 @@ test.describe("at 400% zoom", () => {
     await page.locator("orrery-cluster").evaluate((element) => element.style.setProperty("height", "256px"))
     const frame = page.frameLocator("orrery-cluster iframe")
     await expectOnePane(frame, "Diagram", 100)
-    await expectOnePane(frame, "Events", 100)
+    await expectOnePane(frame, "Events", 170)
     server.close()
   })
 

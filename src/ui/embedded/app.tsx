@@ -11,6 +11,7 @@ import { Timeline } from "../stage/timeline/timeline.tsx"
 import { IconButton } from "../widgets/icon-button.tsx"
 import { Tips } from "../widgets/tips.tsx"
 import { Dialogs } from "../app/layout/dialogs.tsx"
+import { useIsOnePane } from "../platform/use-compact.ts"
 import { packageHost } from "../platform/package-host.ts"
 import { Workspace } from "../app/layout/workspace.tsx"
 import { PageButton } from "../tools/actions/page-button.tsx"
@@ -32,6 +33,7 @@ interface Props {
 export function EmbeddedApp({ panes, hasHint, reset, openInNewTab }: Props) {
   const showsExperiment = useIsExperimentShown()
   const sheet = useSettings((state) => state.sheet)
+  const isOnePane = useIsOnePane()
   return (
     <div data-layout="compact" className="flex h-full flex-col">
       {packageHost ? (
@@ -47,7 +49,7 @@ export function EmbeddedApp({ panes, hasHint, reset, openInNewTab }: Props) {
           <EmbeddedMain panes={panes} hasHint={hasHint} />
           {/* The time controls take two rows on a phone, which a docked terminal cannot spare. */}
           <div
-            hidden={showsExperiment}
+            hidden={showsExperiment || (isOnePane && panes.length > 0 && sheet !== "diagram")}
             className={sheet === "terminal" ? "[@media(max-width:560px)_and_(max-height:559px)]:hidden" : ""}
           >
             <Timeline

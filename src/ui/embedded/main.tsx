@@ -1,8 +1,9 @@
+import { useEffect } from "react"
 import { CaptionStrip } from "../stage/diagram/caption.tsx"
 import { Dock } from "../app/dock/dock.tsx"
 import { useIsOnePane } from "../platform/use-compact.ts"
 import { useWorld } from "../cluster/engine/world.ts"
-import { useSettings } from "../view-state/settings.ts"
+import { settings, showSheet, useSettings } from "../view-state/settings.ts"
 import { DiagramArea } from "../app/layout/diagram-area.tsx"
 import { paneOf, type Tab } from "../view-state/panes.ts"
 import { MaximizeButton } from "../widgets/pane-bar.tsx"
@@ -51,6 +52,10 @@ export function EmbeddedMain({ panes, hasHint }: { readonly panes: readonly Tab[
   const maximized = useSettings((state) => state.maximized === paneOf(sheet))
   const isDiagramMaximized = useSettings((state) => state.maximized === "diagram")
   const isOnePane = useIsOnePane()
+  // The event log is the default beside the diagram, but should not take its place.
+  useEffect(() => {
+    if (isOnePane && settings.getState().sheet === "events") showSheet("diagram")
+  }, [isOnePane])
   // The reason for a failure is shown on the diagram.
   const hasFailed = useWorld(({ failed }) => failed !== undefined)
   const showsDiagram = useSettings((state) => state.sheet === "diagram") || hasFailed

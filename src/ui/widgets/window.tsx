@@ -32,7 +32,7 @@ export function Window({ title, about, className, testId, close, leave, children
         <Dialog.Overlay className="fixed inset-0 z-40 bg-black/40" />
         <Dialog.Content
           {...(about === undefined ? { "aria-describedby": undefined } : {})}
-          className={`floating appear fixed top-1/2 left-1/2 z-50 max-h-[calc(100dvh-24px)] -translate-1/2 p-5 ${className}`}
+          className={`floating appear fixed top-1/2 left-1/2 z-50 max-h-[calc(100dvh-24px)] -translate-1/2 p-5 one-pane:flex one-pane:flex-col one-pane:overflow-y-auto one-pane:*:flex-none ${className}`}
           data-testid={testId}
           onCloseAutoFocus={(event) => {
             event.preventDefault()

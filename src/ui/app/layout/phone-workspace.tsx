@@ -70,7 +70,8 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
     </div>
   )
   const task = (
-    <div className="h-full" data-region="task">
+    // A lesson's buttons start below the fold, so that its text has the whole pane.
+    <div className="h-full has-data-lesson:h-[calc(100%+64px)]" data-region="task">
       <TaskPane />
     </div>
   )

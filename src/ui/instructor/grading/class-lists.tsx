@@ -137,7 +137,7 @@ function List({ about, empty, header, rows }: ListProps): ReactNode {
   if (rows.length === 0) return <p className="flex-1 text-muted">{empty}</p>
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
-    <section tabIndex={0} aria-label={about} className="min-h-24 flex-1 overflow-auto one-pane:flex-none">
+    <section tabIndex={0} aria-label={about} className="min-h-24 flex-1 overflow-auto">
       <p className="px-2 pb-1.5 text-small text-muted">{about}</p>
       <table className="w-full text-left text-small tabular-nums [&_:is(td,th)]:px-2 [&_:is(td,th)]:py-1.5">
         <thead className="sticky top-0 bg-surface text-muted">

@@ -26,7 +26,7 @@ export function ClassTable({ sheet: { assignments, students } }: { readonly shee
   const [selected, select] = useState<Selection>()
   const isSelected = (row: StudentRow, column?: Column): boolean => selected?.row === row && selected.column === column
   return (
-    <div className="flex min-h-24 flex-1 gap-3 max-md:flex-col one-pane:flex-none">
+    <div className="flex min-h-24 flex-1 gap-3 max-md:flex-col">
       <div className="min-h-0 min-w-0 flex-1 overflow-auto">
         <table className="w-full border-separate border-spacing-0 text-left text-small tabular-nums">
           <thead className="sticky one-pane:static top-0 z-10 bg-surface text-muted">
