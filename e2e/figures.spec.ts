@@ -1,6 +1,6 @@
 // @slow
-import { expect, test } from "@playwright/test"
-import { expectAccessible } from "./support/page.ts"
+import { expect, test } from "./support/fixtures.ts"
+import { chooseAction, expectAccessible } from "./support/page.ts"
 
 test("an incident's graph tells its shape, has a table, and is read and rewound by keyboard", async ({ page }) => {
   await page.goto("/?scenario=incident-b2-48213")
@@ -56,4 +56,20 @@ test("an experiment announces its outcome, and its history is read by keyboard",
   await page.emulateMedia({ forcedColors: "active" })
   await expect(run.locator(".history-edge[data-look=notReady]")).toHaveCSS("stroke-dasharray", "6px, 3px")
   await expect(run.locator(".history-edge[data-look=ready]")).toHaveCount(0)
+})
+
+test("in the History view, Enter rewinds, plus zooms in, and Enter on a mark asks why", async ({ page, cluster }) => {
+  await chooseAction(page, "node-2", "host/crash")
+  await cluster.advance(70)
+  await page.getByTestId("view-history").click()
+  const chart = page.getByTestId("history-view").getByRole("slider")
+  await expect(chart).toHaveAccessibleDescription(/Node node-2: Ready until .*, then Unknown/)
+  for (const key of ["ArrowRight", "Enter", "+"]) await chart.press(key)
+  await expect(page.getByTestId("history-playhead")).toBeAttached()
+  await page.getByRole("button", { name: "Reset zoom" }).click()
+  await expect(chart).toHaveAccessibleDescription(/then Unknown/)
+  for (const key of ["ArrowDown", "ArrowDown", "End", "ArrowLeft"]) await chart.press(key)
+  await expect(chart).toHaveAttribute("aria-valuetext", /Node node-2.*Heartbeat overdue.*Press Enter to ask why/)
+  await chart.press("Enter")
+  await expect(page.getByTestId("why")).toBeVisible()
 })
