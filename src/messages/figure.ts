@@ -10,7 +10,7 @@ export const figure = {
   at: "{{text}} at {{time}}",
   range: "{{name}}, from {{from}} to {{until}}.",
   shape: {
-    then: ", then ",
+    separator: ", then ",
     constant: "constant at {{value}}",
     steady: "{{value}} until {{until}}",
     stayed: "stayed there until {{until}}",

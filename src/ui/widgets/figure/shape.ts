@@ -100,8 +100,8 @@ export function shapeText(samples: Samples, height: number, words: ShapeWords): 
   const [first] = phases
   if (!first || (phases.length === 1 && first.type === "gap")) return t("shape>empty")
   if (phases.length === 1 && first.type === "steady") return t("shape>constant", { value: levelOf(first) })
-  const told = phases.length > phasesMax ? phases.slice(0, 2) : phases
-  const parts = told.flatMap((phase, i): readonly string[] => {
+  const described = phases.length > phasesMax ? phases.slice(0, 2) : phases
+  const parts = described.flatMap((phase, i): readonly string[] => {
     const { type, from, until } = phase
     const isStart = i === 0 || phases[i - 1]?.type === "gap"
     if (type === "gap")
@@ -113,12 +113,12 @@ export function shapeText(samples: Samples, height: number, words: ShapeWords): 
     const start = isStart ? [t("shape>began", { value: textAt(from) })] : []
     return [...start, t(`shape>${type}`, { value: textAt(until), until: timeText(until) })]
   })
-  const rest = phases[told.length]
+  const rest = phases[described.length]
   if (rest) {
     const values = valuesIn(rest.from, samples.length - 1)
     const last = samples.findLastIndex((value) => value !== null)
     const [min, max] = [Math.min(...values), Math.max(...values)].map(valueText)
     parts.push(t("shape>varied", { min, max, until: timeText(last), value: textAt(last) }))
   }
-  return parts.join(t("shape>then"))
+  return parts.join(t("shape>separator"))
 }

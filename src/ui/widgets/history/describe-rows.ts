@@ -24,19 +24,19 @@ export function describeRows(
 ): FigureDescription {
   const { t, timeText } = words
   const changed = rows.filter((row) => distinctStates(row).length > 1 || row.events.length > 0)
-  // A row that failed from start to end is part of the story, and the first rows are the actions and the requests.
-  const told = rows.filter(
+  // Only a lane that was ready throughout is left to the table.
+  const described = rows.filter(
     (row) => changed.includes(row) || !row.lane || row.lane.spans.some(({ look }) => look !== "ready"),
   )
-  const untold = told.slice(sentencesMax).length
-  const unchanged = rows.length - told.length
+  const others = described.slice(sentencesMax).length
+  const unchanged = rows.length - described.length
   return {
     sentences: [
       t("range", { name, from: timeText(window.from), until: timeText(window.until) }),
-      ...told
+      ...described
         .slice(0, sentencesMax)
         .map((row) => t("history>sentence", { name: row.name, text: storyOf(row, window, words) })),
-      ...(untold > 0 ? [t("history>others", { count: untold })] : []),
+      ...(others > 0 ? [t("history>others", { count: others })] : []),
       ...(unchanged > 0 ? [t("history>unchanged", { count: unchanged })] : []),
     ],
     columns: [t("history>row"), t("history>first"), t("history>changes"), t("history>last")],
@@ -80,7 +80,7 @@ function storyOf(row: RowReading, window: Interval, words: HistoryWords): string
   if (skipped > 1) parts.splice(statesMax - 1, skipped, t("history>laterStates", { count: skipped }))
   // A mark need not change the state: a Pod can restart, and be Ready before and after.
   const marks = states.length === 1 ? timedList(row.events, 1, words) : ""
-  return [parts.join(t("shape>then")), marks].filter(Boolean).join("; ")
+  return [parts.join(t("shape>separator")), marks].filter(Boolean).join("; ")
 }
 
 /** A plot's points are unevenly spaced, so its shape is taken from even samples. */

@@ -1,8 +1,7 @@
 import { translateMessage as t } from "../../../messages/format.ts"
 import { useId, type ReactNode } from "react"
 import { historyActionText } from "../../../messages/history-text.ts"
-import type { ClusterHistory, HistoryMark, Interval, Lane } from "../../../worker/protocol/history.ts"
-import type { TimeText } from "../../platform/time.ts"
+import type { HistoryChartProps } from "./chart-props.ts"
 import { PlotRow, RequestTicks, StackRow } from "./count-rows.tsx"
 import { HistoryReader, type RowBox } from "./history-reader.tsx"
 import { fitLabel, placeActionLabels, type ActionLabel } from "./labels.ts"
@@ -11,26 +10,8 @@ import { settledCounts } from "./request-ticks.ts"
 import { barHeight, historyRows, type HistoryRow } from "./rows.ts"
 import { timeScale, timeTicks, type TimeScale } from "./scale.ts"
 import { TimeAxis } from "./time-axis.tsx"
-import { useTimePointer, type TimeHandlers } from "./use-time-pointer.ts"
+import { useTimePointer } from "./use-time-pointer.ts"
 import { useSize } from "../use-size.ts"
-
-export interface HistoryChartProps extends TimeHandlers {
-  readonly history: ClusterHistory
-  /** What a screen reader calls it, where several are shown. */
-  readonly name?: string
-  /** By default, the history's own interval. */
-  readonly axis?: Interval
-  /** The time that the axis calls 0. Without it, the axis has the cluster's time. */
-  readonly origin?: number
-  readonly timeText?: TimeText
-  /** The histories that it is compared with. */
-  readonly peers?: readonly ClusterHistory[]
-  /** The time to which the cluster is rewound. */
-  readonly playhead?: number | undefined
-  readonly isCompact?: boolean
-  readonly onMark?: ((lane: Lane, mark: HistoryMark) => void) | undefined
-  readonly onHover?: ((lane: Lane | undefined) => void) | undefined
-}
 
 const actionRowHeight = 16
 

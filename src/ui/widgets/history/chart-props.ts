@@ -1,0 +1,21 @@
+import type { ClusterHistory, HistoryMark, Interval, Lane } from "../../../worker/protocol/history.ts"
+import type { TimeText } from "../../platform/time.ts"
+import type { TimeHandlers } from "./use-time-pointer.ts"
+
+export interface HistoryChartProps extends TimeHandlers {
+  readonly history: ClusterHistory
+  /** What a screen reader calls it, where several are shown. */
+  readonly name?: string
+  /** By default, the history's own interval. */
+  readonly axis?: Interval
+  /** The time that the axis calls 0. Without it, the axis has the cluster's time. */
+  readonly origin?: number
+  readonly timeText?: TimeText
+  /** The histories that it is compared with. */
+  readonly peers?: readonly ClusterHistory[]
+  /** The time to which the cluster is rewound. */
+  readonly playhead?: number | undefined
+  readonly isCompact?: boolean
+  readonly onMark?: ((lane: Lane, mark: HistoryMark) => void) | undefined
+  readonly onHover?: ((lane: Lane | undefined) => void) | undefined
+}
