@@ -1,6 +1,7 @@
 // What the charts share: uPlot in the theme's colours, at the size of its element.
 import uPlot from "uplot"
 import "uplot/dist/uPlot.min.css"
+import { onColoursChange } from "../view-state/theme.ts"
 
 export type PlotOptions = Omit<uPlot.Options, "width" | "height">
 
@@ -13,7 +14,7 @@ export const plotFont = (pixels: number): string => `${pixels}px "Inter Variable
 export const themedAxis = (fontPixels: number): uPlot.Axis => ({
   stroke: () => themeColour("muted"),
   font: plotFont(fontPixels),
-  grid: { stroke: () => themeColour("line"), width: 1 },
+  grid: { stroke: () => themeColour("grid"), width: 1 },
   ticks: { show: false },
 })
 
@@ -26,10 +27,8 @@ export function createPlot(element: HTMLElement, options: PlotOptions, data: uPl
     height: Math.max(heightMin, element.clientHeight),
   })
   const sizes = new ResizeObserver(() => plot.setSize(size()))
-  const themes = new MutationObserver(() => plot.redraw(false))
-  const destroy = [() => sizes.disconnect(), () => themes.disconnect()]
+  const destroy = [() => sizes.disconnect(), onColoursChange(() => plot.redraw(false))]
   const plot = new uPlot({ ...options, ...size(), hooks: { ...options.hooks, destroy } }, data, element)
   sizes.observe(element)
-  themes.observe(document.documentElement, { attributes: true, attributeFilter: ["data-theme"] })
   return plot
 }
