@@ -68,7 +68,7 @@ test("in the History view, Enter rewinds, plus zooms in, and Enter on a mark ask
   await expect(page.getByTestId("history-playhead")).toBeAttached()
   await page.getByRole("button", { name: "Reset zoom" }).click()
   await expect(chart).toHaveAccessibleDescription(/then Unknown/)
-  for (const key of ["ArrowDown", "ArrowDown", "End", "ArrowLeft"]) await chart.press(key)
+  for (const key of ["ArrowDown", "ArrowDown", "End", "ArrowLeft", "ArrowLeft"]) await chart.press(key)
   await expect(chart).toHaveAttribute("aria-valuetext", /Node node-2.*Heartbeat overdue.*Press Enter to ask why/)
   await chart.press("Enter")
   await expect(page.getByTestId("why")).toBeVisible()

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
 import { openCatalogue } from "../../../messages/catalogue.ts"
 import { shapeText, type Samples } from "./shape.ts"
+import { figureText as t } from "./text.ts"
 
 openCatalogue()
-const { figureText: t } = await import("./text.ts")
 
 const shapeOf = (samples: Samples): string =>
   shapeText(samples, 100, { t, valueText: String, timeText: (i) => `t${i}` })

@@ -1,6 +1,12 @@
 import { figure } from "../../../messages/figure.ts"
 import { addMessages } from "../../../messages/format.ts"
 
-export const figureText = addMessages("figure", figure)
+export type FigureText = ReturnType<typeof addMessages<typeof figure>>
 
-export type FigureText = typeof figureText
+let translate: FigureText | undefined
+
+/** Adds its messages when it is first called, because an experiment's embed loads this module before the catalogue. */
+export const figureText: FigureText = (message, values) => {
+  translate ??= addMessages("figure", figure)
+  return translate(message, values)
+}

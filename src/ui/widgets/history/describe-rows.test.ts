@@ -1,12 +1,12 @@
 import { expect, test } from "vitest"
 import { openCatalogue } from "../../../messages/catalogue.ts"
 import type { ClusterHistory, Lane } from "../../../worker/protocol/history.ts"
+import { figureText as t } from "../figure/text.ts"
 import { describeRows } from "./describe-rows.ts"
 import { historyReadings, readAt, type RowReading } from "./readings.ts"
 import { historyRows } from "./rows.ts"
 
 openCatalogue()
-const { figureText: t } = await import("../figure/text.ts")
 
 const pod = (name: string, rest: Partial<Lane>): Lane => ({
   key: name,

@@ -3,10 +3,10 @@ import { seconds, type Micros } from "../../../../core/base/time.ts"
 import { openCatalogue } from "../../../../messages/catalogue.ts"
 import type { GraphSeries, Release } from "../../../../worker/protocol/metrics.ts"
 import type { FigureDescription } from "../../../widgets/figure/description.ts"
+import { figureText as t } from "../../../widgets/figure/text.ts"
 import { describeGraph } from "./describe-graph.ts"
 
 openCatalogue()
-const { figureText: t } = await import("../../../widgets/figure/text.ts")
 
 const timeText = (at: Micros): string => `${at / seconds(1)} s`
 
