@@ -22,20 +22,20 @@ async function enter(page: Page, line: string): Promise<void> {
 }
 
 test("a lesson speaks its steps, its commands' output and what the diagram draws", async ({ page }) => {
-  const heard = await Announcements.record(page)
+  const announcements = await Announcements.record(page)
   await page.goto("/?lesson=desired-state")
   await expect(page.getByTestId("current-step")).toContainText("A sale starts tonight")
   await turnOnMode(page)
   await page.getByRole("radio", { name: "Three Pods, one with a new name" }).press("Space")
   await page.getByRole("button", { name: "Submit answer" }).press("Enter")
-  await heard.expect(/Note the Pods' names and IP addresses/)
+  await announcements.expect(/Note the Pods' names and IP addresses/)
   await expect(page.getByRole("group", { name: "Step 2 of 8" })).toBeFocused()
   await expect(page.getByRole("button", { name: /^Pod web-.* IP 10\./ })).toHaveCount(3)
 
   await page.getByTestId("take-hint").click()
-  await heard.expect(/Hint 1\. Tab completes names/)
+  await announcements.expect(/Hint 1\. Tab completes names/)
   await enter(page, "kubectl get pods -o wide")
-  await heard.expect(/web-\S+, ready 1\/1, status Running, restarts 0, age \w+, ip 10\./)
+  await announcements.expect(/web-\S+, ready 1\/1, status Running, restarts 0, age \w+, ip 10\./)
   await page.keyboard.press("Shift+Tab")
   await expect(page.getByRole("heading", { name: "kubectl get pods -o wide" })).toBeFocused()
   await expect(page.getByTestId("transcript").getByRole("rowheader")).toHaveCount(3)
@@ -43,32 +43,37 @@ test("a lesson speaks its steps, its commands' output and what the diagram draws
   await savePicture(page, "screen-reader-mode")
 
   await enter(page, "kubectl delete $(kubectl get pods -o name | head -n 1)")
-  await heard.expect(/deleted/, /A new Pod of web/, /Task completed/, /The Deployment's ReplicaSet had 2 of 3 Pods/)
+  await announcements.expect(
+    /deleted/,
+    /A new Pod of web/,
+    /Task completed/,
+    /The Deployment's ReplicaSet had 2 of 3 Pods/,
+  )
   await page.keyboard.press("Shift+F8")
-  await heard.expect(/Deployment web: \d\/3 ready/)
-  expect(heard.all.join("\n")).not.toMatch(/kube-system|csi-node|kindnet|Goal \w+ passed/)
+  await announcements.expect(/Deployment web: \d\/3 ready/)
+  expect(announcements.all.join("\n")).not.toMatch(/kube-system|csi-node|kindnet|Goal \w+ passed/)
 })
 
 test("the terminal speaks prompts and watches, and kubectl edit opens a text area @slow", async ({ page }) => {
-  const heard = await Announcements.record(page)
+  const announcements = await Announcements.record(page)
   await page.goto("/?sandbox")
   await turnOnMode(page)
   await enter(page, "kubectl create configmap note --from-literal=a=one")
-  await heard.expect(/configmap\/note created/)
+  await announcements.expect(/configmap\/note created/)
   await enter(page, "kubectl edit configmap note")
   const editor = page.getByRole("textbox", { name: /^Editing .*Ctrl\+Enter/ })
   await expect(editor).toBeFocused()
   await editor.fill((await editor.inputValue()).replace("a: one", "a: two"))
   await editor.press("Control+Enter")
-  await heard.expect(/configmap\/note edited/)
+  await announcements.expect(/configmap\/note edited/)
   await expect(commandLine(page)).toBeFocused()
 
   await enter(page, "kubectl get configmap note -w")
-  await heard.expect(/note, data 1/, /Still running/)
+  await announcements.expect(/note, data 1/, /Still running/)
   await page.keyboard.press("Control+c")
-  await heard.expect(/Stopped/)
+  await announcements.expect(/Stopped/)
   await enter(page, "ssh node-1")
-  await heard.expect(/Prompt: root@node-1:~#/)
+  await announcements.expect(/Prompt: root@node-1:~#/)
   await expect(commandLine(page)).toHaveAccessibleName("root@node-1:~#")
 
   await page.getByRole("checkbox", { name: "Screen reader mode" }).press("Space")

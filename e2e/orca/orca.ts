@@ -28,7 +28,7 @@ export class Orca {
     ORCA_UTTERANCES: this.#utterances,
   }
   #browser: Browser | undefined
-  #heardCount = 0
+  #checkedCount = 0
 
   async start(baseURL: string): Promise<Page> {
     const settings = join(this.#home, ".local/share/orca")
@@ -69,8 +69,8 @@ export class Orca {
         .split("\n")
         .flatMap((line) => /^SPEECH OUTPUT: '(.*?)'\s*(voice=|[[{]|None|$)/.exec(line)?.[1] ?? [])
     for (const pattern of patterns)
-      await expect.poll(() => spoken().slice(this.#heardCount).join(" "), { timeout: 90_000 }).toMatch(pattern)
-    this.#heardCount = spoken().length
+      await expect.poll(() => spoken().slice(this.#checkedCount).join(" "), { timeout: 90_000 }).toMatch(pattern)
+    this.#checkedCount = spoken().length
   }
 
   async stop(): Promise<void> {

@@ -20,10 +20,6 @@ export const diagram = {
     pending: "Pending",
   },
   service: {
-    ready: "{{ready}}/{{all}} endpoints",
-    noEndpoints: "no endpoints",
-    address: "endpoint {{address}}",
-    apiServer: "API server {{address}}",
     rate: "{{rate}} req/s",
     failedEarlier: "{{number}} failed earlier",
     rateAndSuccess: "{{rate}} req/s, {{share}}% success",

@@ -15,6 +15,7 @@ export const figure = {
     steady: "{{value}} until {{until}}",
     stayed: "stayed there until {{until}}",
     about: "about {{value}}",
+    between: "{{min}} to {{max}}",
     rose: "rose to {{value}} by {{until}}",
     fell: "fell to {{value}} by {{until}}",
     began: "{{value}} at first",
@@ -25,6 +26,7 @@ export const figure = {
   },
   graph: {
     series: "{{names}}: {{shape}}.",
+    mean: "{{names}}, on average: {{shape}}.",
     all: "All {{count}} series ({{names}})",
     others_one: "1 more series is not described.",
     others_other: "{{count}} more series are not described.",

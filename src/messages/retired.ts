@@ -1,5 +1,6 @@
 /** Keys of earlier releases whose texts the page no longer shows. A translation may still have them. */
 export const retiredKeys: ReadonlySet<string> = new Set([
+  "age>heartbeat",
   "builder>timeline>chart",
   "builder>timeline>served",
   "comparison>fork",
@@ -13,6 +14,10 @@ export const retiredKeys: ReadonlySet<string> = new Set([
   "metrics>summary",
   "outline>pod",
   "outline>services",
+  "service>address",
+  "service>apiServer",
+  "service>noEndpoints",
+  "service>ready",
   "share>busy",
   "traffic>chart>ok",
   "traffic>chart>other",

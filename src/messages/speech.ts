@@ -58,7 +58,8 @@ export const speech = {
   more: "Press F8 for more.",
   moreInOutline: "The Outline tab has the rest.",
   unchanged: "Nothing has changed since you last asked.",
-  noCards: "No cluster is drawn.",
+  noCards: "No cards are drawn, so the narrator cannot tell what the cluster does.",
+  tooManyPods: "In a cluster of this size, single Pods are not narrated.",
   paused: "The simulation is paused.",
   terminal: {
     line: "Command on {{place}}",

@@ -33,6 +33,5 @@ export const processState = {
 /** Heartbeat age. */
 export const age = {
   renewed: "{{age}} ago",
-  heartbeat: "heartbeat {{age}} ago",
   never: "no heartbeat yet",
 } as const

@@ -1,4 +1,4 @@
-import type { ReactNode } from "react"
+import { useState, type ReactNode } from "react"
 import { useText } from "./text.ts"
 
 const warnedMinutes = [1, 5, 10, 30]
@@ -7,12 +7,17 @@ const warnedMinutes = [1, 5, 10, 30]
 export const warningMinutes = (secondsLeft: number): number | undefined =>
   warnedMinutes.find((minutes) => secondsLeft <= minutes * 60)
 
-/** Tells a screen reader that the clock runs, and when little time is left. The timer itself is silent. */
-export function TimeWarning({ minutes }: { readonly minutes: number | undefined }): ReactNode {
+interface Props {
+  readonly minutes: number | undefined
+  /** What it says until the next warning is due. */
+  readonly atFirst?: string
+}
+
+/** Tells a screen reader when little time is left. The timer itself is silent. */
+export function TimeWarning({ minutes, atFirst }: Props): ReactNode {
   const t = useText()
-  return (
-    <output className="sr-only">
-      {minutes === undefined ? t("time>clockRuns") : t("time>littleTime", { count: minutes })}
-    </output>
-  )
+  // A warning that was due from the start would overstate the time.
+  const [initial] = useState(minutes)
+  const isDue = minutes !== undefined && minutes !== initial
+  return <output className="sr-only">{isDue ? t("time>littleTime", { count: minutes }) : atFirst}</output>
 }

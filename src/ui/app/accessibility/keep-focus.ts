@@ -17,7 +17,9 @@ export function keepFocus(): () => void {
   const check = (): void => {
     const [focused] = path
     const isGone = focused && (!focused.isConnected || focused.matches(":disabled, [inert] *"))
-    const isLost = isGone && (document.activeElement === document.body || document.activeElement === focused)
+    // An embed must not take the focus from its host page.
+    const isLost =
+      isGone && document.hasFocus() && (document.activeElement === document.body || document.activeElement === focused)
     lostAt = isLost ? (lostAt ?? performance.now()) : undefined
     if (lostAt === undefined || performance.now() - lostAt < graceMillis) return
     const containers = path.filter(

@@ -8,9 +8,9 @@ import { asSpeech, liveRegion, spokenLines } from "./spoken-text.ts"
 /** Lets a region's text settle, and a change of focus be spoken first. */
 const delayMillis = 400
 /** A region in which only numbers change, such as a counter, speaks at most this often. */
-const counterGapMillis = 5_000
+const counterGapMillis = 2_000
 
-interface Heard {
+interface Spoken {
   readonly lines: readonly string[]
   readonly at: number
 }
@@ -29,7 +29,7 @@ export function speakLiveRegions(): () => void {
   const announcer = prepareAnnouncements()
   /** Each silenced region, with its own `aria-live`. */
   const silenced = new Map<Element, string | null>()
-  const heard = new WeakMap<Element, Heard>()
+  const spoken = new WeakMap<Element, Spoken>()
   const changed = new Set<Element>()
   let timer: ReturnType<typeof setTimeout> | undefined
 
@@ -39,7 +39,8 @@ export function speakLiveRegions(): () => void {
     )
     for (const region of regions) {
       silenced.set(region, region.ariaLive)
-      region.ariaLive = "off"
+      // A dialog hides the rest of the page from screen readers, except whatever has this attribute.
+      if (!region.matches("[data-spoken], [data-spoken-changes]")) region.ariaLive = "off"
     }
     return regions
   }
@@ -47,14 +48,14 @@ export function speakLiveRegions(): () => void {
     node === null ? undefined : silenced.has(node as Element) ? (node as Element) : regionAround(node.parentNode)
 
   const speak = (region: Element): void => {
-    const before = heard.get(region)
+    const before = spoken.get(region)
     if (before && region.matches("[data-spoken]")) return
     const lines = spokenLines(region)
     const fresh = lines.filter((line) => !before?.lines.includes(line))
     const known = new Set(before?.lines.map(withoutNumbers))
     const isCounting = fresh.length > 0 && fresh.every((line) => known.has(withoutNumbers(line)))
-    if (isCounting && performance.now() - (before?.at ?? 0) < counterGapMillis) return
-    heard.set(region, { lines, at: performance.now() })
+    if (isCounting && performance.now() - (before?.at ?? 0) < counterGapMillis) return void changed.add(region)
+    spoken.set(region, { lines, at: performance.now() })
     announce(asSpeech(fresh))
   }
   const flush = (): void => {
@@ -62,7 +63,9 @@ export function speakLiveRegions(): () => void {
     for (const region of silenced.keys()) if (!region.isConnected) silenced.delete(region)
     const inOrder = [...changed].toSorted((a, b) => (speaksBefore(a, b) ? -1 : 1))
     changed.clear()
-    for (const region of inOrder) if (region.isConnected && !region.closest("[inert], [data-quiet]")) speak(region)
+    for (const region of inOrder)
+      if (region.isConnected && !region.closest("[data-quiet], [data-diagram-area] [inert]")) speak(region)
+    if (changed.size > 0) timer = setTimeout(flush, delayMillis)
   }
 
   const observer = new MutationObserver((records) => {
@@ -74,7 +77,7 @@ export function speakLiveRegions(): () => void {
     }
     if (changed.size > 0) timer ??= setTimeout(flush, delayMillis)
   })
-  for (const region of silenceWithin(document.body)) heard.set(region, { lines: spokenLines(region), at: 0 })
+  for (const region of silenceWithin(document.body)) spoken.set(region, { lines: spokenLines(region), at: 0 })
   observer.observe(document.body, { subtree: true, childList: true, characterData: true })
   return () => {
     observer.disconnect()

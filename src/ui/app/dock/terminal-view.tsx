@@ -2,7 +2,7 @@ import { useEffect, useRef, useState, type ReactNode } from "react"
 import { useStore } from "zustand"
 import { CoachNote } from "../../tools/advice/coach-note.tsx"
 import { Commands } from "./commands.tsx"
-import { useSettings } from "../../view-state/settings.ts"
+import { settings, useSettings } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
 import { typedAhead } from "../../platform/typed-ahead.ts"
 import { StatusNotice } from "../../tools/terminal/status-notice.tsx"
@@ -11,7 +11,12 @@ import { PlainLine } from "../../tools/terminal/plain-line.tsx"
 import { TabBar } from "../../tools/terminal/tab-bar.tsx"
 import { disposeClosedScreens, screenOf } from "../../tools/terminal/screens.ts"
 import { syncSessions, sessionOf } from "../../tools/terminal/sessions.ts"
-import { terminalTabs, useTerminalTabs, type TerminalTab } from "../../cluster/engine/terminal-tabs.ts"
+import {
+  showShellUnfocused,
+  terminalTabs,
+  useTerminalTabs,
+  type TerminalTab,
+} from "../../cluster/engine/terminal-tabs.ts"
 import type { XtermScreen } from "../../tools/terminal/xterm-screen.ts"
 import { useIsTouch } from "../../platform/use-compact.ts"
 import { AddressOffer } from "../../tools/terminal/address-offer.tsx"
@@ -24,6 +29,10 @@ const TranscriptView = lazyComponent(
 
 syncSessions()
 terminalTabs.subscribe(disposeClosedScreens)
+// The view that replaces the current one must not repeat an earlier request for the focus.
+settings.subscribe(({ screenReader }, before) => {
+  if (screenReader !== before.screenReader) showShellUnfocused(terminalTabs.getState().shown)
+})
 
 /** The terminal: shells on the laptop and on nodes, and the commands that the UI ran. */
 export function TerminalView() {

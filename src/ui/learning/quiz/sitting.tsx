@@ -111,7 +111,7 @@ function Countdown({ deadline }: { readonly deadline: number }): ReactNode {
       <span role="timer" className="tabular-nums">
         {t("quiz>timeLeft", { time: `${Math.floor(left / 60)}:${String(left % 60).padStart(2, "0")}` })}
       </span>
-      <TimeWarning minutes={warningMinutes(left)} />
+      <TimeWarning minutes={warningMinutes(left)} atFirst={t("time>clockRuns")} />
     </span>
   )
 }

@@ -4,7 +4,7 @@ import { goalTitle } from "../../../core/base/goal-title.ts"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import type { Text } from "../../../messages/format.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
-import { warningMinutes } from "../../widgets/time-warning.tsx"
+import { TimeWarning, warningMinutes } from "../../widgets/time-warning.tsx"
 import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
 import { Remarks } from "./remarks.tsx"
@@ -81,8 +81,8 @@ function Row({ goal, isRevealed, isDescribed }: RowProps) {
             </>
           )}
         </p>
+        {state === "open" && <TimeWarning minutes={warning} />}
         <output className="sr-only">
-          {warning !== undefined && `${goalTitle(name, goal.title)}: ${t("time>littleTime", { count: warning })}`}
           {(state === "passed" || state === "failed") && `${goalTitle(name, goal.title)}: ${status}`}
         </output>
         {state === "failed" && (

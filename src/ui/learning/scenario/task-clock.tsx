@@ -29,7 +29,7 @@ export function TaskClock({ list: { name, deadline, submittedAt } }: { readonly 
             {time === undefined ? t("exam>tasks>noLimit") : t("exam>tasks>left", { time })}
             {isPaused && <span className="font-normal text-muted"> · {t("exam>paused")}</span>}
           </p>
-          {time !== undefined && <TimeWarning minutes={warning} />}
+          {time !== undefined && <TimeWarning minutes={warning} atFirst={t("time>clockRuns")} />}
           <Button
             variant="secondary"
 

@@ -1,3 +1,4 @@
+import { settings } from "../../view-state/settings.ts"
 import { centre, type Rect } from "./rect.ts"
 
 /** A card that the focus can move to. */
@@ -17,7 +18,7 @@ export const isArrowKey = (key: string): boolean => Object.hasOwn(arrows, key)
 
 /** Whether a key opens the menu of the focused card. */
 export const isMenuKey = ({ key, shiftKey }: Pick<KeyboardEvent, "key" | "shiftKey">): boolean =>
-  key === "ContextMenu" || key.toLowerCase() === "m" || (key === "F10" && shiftKey)
+  key === "ContextMenu" || (key.toLowerCase() === "m" && settings.getState().singleKeys) || (key === "F10" && shiftKey)
 
 /**
  * Where an arrow key leads: to the nearest card on that side, preferring one that lies straight ahead. At the end of a

@@ -1,24 +1,22 @@
-// Which Pods and Services are drawn, and in which slots. The overview's canvas reads this.
+// Which Pods are drawn, and in which slots. The overview's canvas reads this.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import type { HostView, PodView, ResourceView } from "../../../worker/protocol/protocol.ts"
 import { world, type World } from "../../cluster/engine/world.ts"
 import { settings } from "../../view-state/settings.ts"
-import { countEndpoints } from "./endpoint-text.ts"
+import { countEndpoints } from "./count-endpoints.ts"
 import { StableSlots, unscheduledId, type Move } from "./stable-slots.ts"
 
 interface Placement {
   /** The keys of Pods by slot, for each machine and for `unscheduledId`. */
   readonly podsByOwner: ReadonlyMap<string, readonly (string | undefined)[]>
-  /** The keys of Services, oldest first. */
-  readonly services: readonly string[]
   /** The most slots that any worker has needed since the cluster was opened. */
   readonly podsPerNodeMax: number
   /** How many Pods are drawn. */
   readonly count: number
 }
 
-const empty: Placement = { podsByOwner: new Map(), services: [], podsPerNodeMax: 0, count: 0 }
+const empty: Placement = { podsByOwner: new Map(), podsPerNodeMax: 0, count: 0 }
 
 const placement = createStore<Placement>()(() => empty)
 
@@ -37,11 +35,6 @@ export function trackPlacement(): () => void {
   /** Looks only at what differs from `before`, or at everything without it. */
   const update = (state: World, before: World | undefined): void => {
     const hidden = new Set(settings.getState().hiddenNamespaces)
-    const services = state.ofPlural.get("services")
-    if (!before || services !== before.ofPlural.get("services")) {
-      const shown = [...(services?.values() ?? [])].filter((service) => isShown(service, hidden))
-      placement.setState({ services: shown.toSorted((a, b) => a.createdAt - b.createdAt).map(({ key }) => key) })
-    }
     const moves = state.podsOn === before?.podsOn ? [] : podMoves(state, before, hidden)
     if (moves.length === 0) return
     const hasMoved = podSlots.move(moves)

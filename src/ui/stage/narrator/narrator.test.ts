@@ -9,7 +9,7 @@ const { cardChanges } = await import("./cards.ts")
 /** The states that a site goes through, for results such as "++--". */
 function statesOf(results: string): string {
   let state: Availability | undefined
-  const all = [...results].map((result) => result === "+")
+  const all = results.split("").map((result) => result === "+")
   const states = all.map((_, i) => (state = nextAvailability(state, all.slice(0, i + 1))))
   return states.filter((each, i) => each && each !== states[i - 1]).join(" ")
 }

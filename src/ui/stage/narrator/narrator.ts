@@ -37,8 +37,11 @@ const viewKey = (): string => {
   const { view } = diagramView.getState()
   const { hiddenNamespaces, selection } = settings.getState()
   const { include, exclude } = currentDisplay()
-  const isLarge = drawn.getState().painted !== undefined
-  return JSON.stringify([view, view === "pod" && selection, hiddenNamespaces, include, exclude, isLarge])
+  const { boxes, painted } = drawn.getState()
+  const isLarge = painted !== undefined
+  // Unlike the view of an empty cluster, one that is still loading gets cards that are not new.
+  const isLoading = boxes.length === 0 && (world.getState().diagram.graph?.objects.some(({ pod }) => pod) ?? true)
+  return JSON.stringify([view, view === "pod" && selection, hiddenNamespaces, include, exclude, isLarge, isLoading])
 }
 
 function currentPicture({ diagram }: World): Picture {
@@ -57,7 +60,7 @@ const notesOn = (picture: Picture, { hosts }: World): readonly string[] =>
 
 function changesBetween(before: Moment, after: Moment): readonly string[] {
   const keys = new Set(world.getState().diagram.graph?.objects.map(({ key }) => key))
-  const isSameView = before.view === after.view && before.picture.size > 0
+  const isSameView = before.view === after.view
   return cardChanges({ before: before.picture, after: after.picture, exists: (key) => keys.has(key), isSameView })
 }
 
@@ -111,6 +114,11 @@ class Narrator {
   }
 
   sayChanges(): void {
+    // Two pictures of different views cannot be compared, and no picture shows no change.
+    if (this.#asked.view !== this.#now.view || this.#now.picture.size === 0) {
+      this.#told = this.#asked = this.#now
+      return this.describe()
+    }
     const changes = [...siteChanges(this.#asked.sites, this.#now.sites), ...changesBetween(this.#asked, this.#now)]
     this.#told = this.#asked = this.#now
     this.#answer(changes.length > 0 ? changes : [t("unchanged")])
@@ -118,14 +126,14 @@ class Narrator {
 
   describe(): void {
     const { sites, notes, picture } = this.#now
-    const state = [...describeSites(sites), ...notes, ...describeCards(picture)]
-    this.#answer(state.length > 0 ? state : [t("noCards")])
+    this.#answer([...describeSites(sites), ...notes, ...(picture.size > 0 ? describeCards(picture) : [t("noCards")])])
   }
 
   #answer(all: readonly string[]): void {
     this.#say([
       ...all.slice(0, askedSentencesMax),
       ...(all.length > askedSentencesMax ? [t("moreInOutline")] : []),
+      ...(drawn.getState().painted ? [t("tooManyPods")] : []),
       ...(world.getState().playing ? [] : [t("paused")]),
     ])
   }

@@ -11,6 +11,7 @@ const shapeOf = (samples: Samples): string =>
 test.each<[string, Samples, string]>([
   ["a level line", [5, 5, 5], "constant at 5"],
   ["noise that the eye hardly sees", [50, 52, 49, 51, 50], "constant at about 50"],
+  ["a drift that is too small for a fall", [100, 97, 94, 91], "constant at 91 to 100"],
   ["one sample", [7], "constant at 7"],
   ["no samples", [null, null], "no data"],
   ["a step", [0, 0, 0, 80, 80, 80], "0 until t2, then rose to 80 by t3, then stayed there until t5"],

@@ -95,6 +95,8 @@ export function shapeText(samples: Samples, height: number, words: ShapeWords): 
   const levelOf = ({ from, until }: Phase): string => {
     const sorted = valuesIn(from, until).toSorted((a, b) => a - b)
     const value = valueText(sorted[Math.floor(sorted.length / 2)] ?? 0)
+    const [min = 0, max = 0] = [sorted[0], sorted.at(-1)]
+    if (max - min > toleranceOf(height) / 2) return t("shape>between", { min: valueText(min), max: valueText(max) })
     return sorted.every((each) => valueText(each) === value) ? value : t("shape>about", { value })
   }
   const [first] = phases

@@ -32,7 +32,7 @@ test("lines that overlap get one sentence, and commits are given by time, withou
   const { sentences, columns, rows } = describe([failing("/", 0.85), failing("/cart", 0.89)], [commit(12), commit(18)])
   expect(sentences).toEqual([
     "Errors, from 0 s to 50 s.",
-    "All 2 series (/, /cart): 0% until 20 s, then rose to 87% by 30 s, then stayed there until 50 s.",
+    "All 2 series (/, /cart), on average: 0% until 20 s, then rose to 87% by 30 s, then stayed there until 50 s.",
     "2 commits are marked at 12 s, 18 s.",
   ])
   expect([columns, ...rows]).toEqual([

@@ -43,7 +43,11 @@ export function describeGraph(drawn: DrawnGraph, words: GraphWords): FigureDescr
       namesMax,
     )
     const isAll = groups.length === 1 && group.length > 1
-    return t("graph>series", { names: isAll ? t("graph>all", { count: group.length, names }) : names, shape })
+    const isMean = group.some(({ values }) => String(values) !== String(group[0]?.values))
+    return t(isMean ? "graph>mean" : "graph>series", {
+      names: isAll ? t("graph>all", { count: group.length, names }) : names,
+      shape,
+    })
   })
   const others = groups.slice(shapesMax).flat().length
   const columns = groups.flatMap((group) => group.slice(0, 1)).concat(groups.flatMap((group) => group.slice(1)))
@@ -67,11 +71,12 @@ export function describeGraph(drawn: DrawnGraph, words: GraphWords): FigureDescr
 function overlappingSeries(all: readonly GraphSeries[], height: number): readonly (readonly GraphSeries[])[] {
   const overlaps = (a: GraphSeries, b: GraphSeries): boolean =>
     a.isLimit === b.isLimit &&
+    // A line at zero is never mixed with one above it: "no errors" is a fact of its own.
+    isZero(a) === isZero(b) &&
     a.values.every((value, i) => {
       const other = b.values[i] ?? null
       if (value === null || other === null) return value === other
-      // A line at zero is never mixed with one above it: "no errors" is a fact of its own.
-      return Math.abs(value - other) <= 2 * toleranceOf(height) && isZero(a) === isZero(b)
+      return Math.abs(value - other) <= 2 * toleranceOf(height)
     })
   const groups: GraphSeries[][] = []
   for (const series of all.toSorted((a, b) => spreadOf(b) - spreadOf(a))) {

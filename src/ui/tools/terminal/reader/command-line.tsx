@@ -70,13 +70,16 @@ export function CommandLine({ session, label }: { readonly session: Session; rea
       <label htmlFor={id} className="max-w-1/2 text-small text-muted">
         {label}
       </label>
+      <p id={`${id}-hint`} hidden>
+        {t("terminal>hint")}
+      </p>
       <textarea
         id={id}
         ref={ref}
         value={value}
         rows={Math.min(4, value.split("\n").length)}
         maxLength={lineMax}
-        aria-description={t("terminal>hint")}
+        aria-describedby={`${id}-hint`}
         autoCapitalize="off"
         autoComplete="off"
         autoCorrect="off"

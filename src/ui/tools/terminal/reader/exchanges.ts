@@ -26,7 +26,7 @@ const plainText = (printed: string): string =>
   printed
     .replace(clearsScreen, "")
     .replaceAll(escapeSequence, "")
-    .replaceAll(/\r+\n/g, "\n")
+    .replaceAll(/(?<!\r)\r+\n/g, "\n")
     .split("\n")
     .map((line) => line.slice(line.lastIndexOf("\r") + 1))
     .join("\n")

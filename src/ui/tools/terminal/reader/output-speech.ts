@@ -5,12 +5,17 @@ import { blocksOf, type Table } from "./tables.ts"
 const linesMax = 8
 const charactersMax = 700
 
+/** `-o wide` adds these columns, which are nearly always empty. */
+const rareColumns: readonly string[] = ["NOMINATED NODE", "READINESS GATES"]
+
 /** A row names its columns, except the first. Some voices spell out words in capitals. */
 const rowText = ({ header }: Table, row: readonly string[]): string =>
   row
-    .flatMap((cell, i) =>
-      cell === "" || cell === "<none>" ? [] : i === 0 ? cell : `${header[i]?.toLowerCase()} ${cell}`,
-    )
+    .flatMap((cell, i) => {
+      const column = header[i] ?? ""
+      if (cell === "" || (cell === "<none>" && rareColumns.includes(column))) return []
+      return i === 0 ? cell : `${column.toLowerCase()} ${cell.replace(/^<(\w+)>$/, "$1")}`
+    })
     .join(", ")
 
 export const spokenLinesOf = (output: string): readonly string[] =>
@@ -21,7 +26,8 @@ export const spokenLinesOf = (output: string): readonly string[] =>
   )
 
 /** `watch` prints everything again, with other ages and another time of day. */
-const withoutTimes = (line: string): string => line.replaceAll(/\b(\d+[smhd])+\b|\d\d:\d\d:\d\d/g, "")
+const withoutTimes = (line: string): string =>
+  line.replaceAll(/\b(age|last seen|duration) (\d+[smhd])+|(\d{1,9}[smhd]){1,2} ago|\d\d:\d\d:\d\d/g, "")
 
 /** The lines of `after` that `before` does not have. A line that is printed twice counts twice. */
 export function newLines(before: readonly string[], after: readonly string[]): readonly string[] {

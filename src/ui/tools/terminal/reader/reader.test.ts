@@ -81,8 +81,15 @@ describe("tables", () => {
     expect(blocksOf("NAME\tAPP VERSION\nshop \t1.0\n")).toMatchObject([{ rows: [["shop", "1.0"]] }])
   })
 
+  test("end where the next one starts, even with as many columns", () => {
+    expect(blocksOf("NAME   READY\npod    1/1\nNAME   AGE\nweb    5m\n")).toMatchObject([
+      { rows: [["pod", "1/1"]] },
+      { header: ["NAME", "AGE"], rows: [["web", "5m"]] },
+    ])
+  })
+
   test("leave YAML and logs as text", () => {
-    const text = "spec:\n  replicas:  3\nINFO  GET /\nlistening on port 80"
+    const text = "spec:\n  replicas:  3\nINFO  GET /\nWARN  slow query"
     expect(blocksOf(text)).toEqual([text])
   })
 })
@@ -92,11 +99,16 @@ describe("speech", () => {
     expect(spokenLinesOf(pods)[0]).toBe("web-0, ready 1/1, status Running, restarts 2 (5s ago).")
   })
 
+  test("says that a Service has no endpoints", () => {
+    expect(spokenLinesOf("NAME   ENDPOINTS\nweb    <none>\n")).toEqual(["web, endpoints none."])
+  })
+
   test("says how much of a long output is left", () => {
     expect(summaryOf(Array.from({ length: 30 }, (_, i) => `line ${i}`))).toMatch(/line 7\. 22 more lines\. Press/)
   })
 
   test("repeats a line that is printed again, but not one in which only an age has changed", () => {
-    expect(newLines(["ok", "web 5s"], ["ok", "web 1m7s", "ok"])).toEqual(["ok"])
+    expect(newLines(["ok", "web, age 5s"], ["ok", "web, age 1m7s", "ok"])).toEqual(["ok"])
+    expect(newLines(["web, cpu 5m"], ["web, cpu 900m"])).toEqual(["web, cpu 900m"])
   })
 })

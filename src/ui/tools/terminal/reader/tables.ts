@@ -8,20 +8,26 @@ export interface Table {
 /** Lines of text, or a table. */
 export type Block = string | Table
 
-const gap = / {2,}| *\t\s*/
+const gap = /\s{2,}|\t/
 const cellsOf = (line: string): readonly string[] => line.trim().split(gap)
 /** `kubectl describe` underlines the headers of its tables, which are not in capitals. */
 const isRule = (line: string | undefined): boolean => line !== undefined && /^\s*-+(\s+-+)+\s*$/.test(line)
 
+/** A log line can be in capitals too. */
+const logLevel = /^(TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|GET|POST|PUT|DELETE)$/
+const columnName = /^[A-Z][A-Z\d _./%-]*(\(\w+\)|\(%\))?$/
+
 function isHeader(line: string, next: string | undefined): boolean {
   const cells = cellsOf(line)
-  return cells.length > 1 && (isRule(next) || cells.every((cell) => /^[A-Z][A-Z\d _./%-]*(\(\w+\)|\(%\))?$/.test(cell)))
+  if (cells.length < 2 || logLevel.test(cells[0] ?? "")) return false
+  return isRule(next) || cells.every((cell) => columnName.test(cell))
 }
 
 /** A row with an empty cell is cut where the header's columns start. Undefined if the line does not fit. */
 function rowOf(line: string, headerLine: string): readonly string[] | undefined {
   const header = cellsOf(headerLine)
   const cells = cellsOf(line)
+  if (isHeader(line, undefined)) return undefined
   if (cells.length === header.length) return cells
   if (cells.length < 2) return undefined
   let from = 0
@@ -35,7 +41,9 @@ export function blocksOf(output: string): readonly Block[] {
   const blocks: Block[] = []
   let text: string[] = []
   const endText = (): void => {
-    if (text.join("").trim() !== "") blocks.push(text.join("\n").replace(/^\n+|\n+$/g, ""))
+    const isFilled = (line: string): boolean => line.trim() !== ""
+    if (text.some(isFilled))
+      blocks.push(text.slice(text.findIndex(isFilled), text.findLastIndex(isFilled) + 1).join("\n"))
     text = []
   }
   for (let i = 0; i < lines.length;) {

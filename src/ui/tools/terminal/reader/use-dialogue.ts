@@ -68,17 +68,24 @@ export function useDialogue(session: Session): Dialogue {
     let speaker = new OutputSpeaker(read(session))
     let timer: ReturnType<typeof setTimeout> | undefined
     let firstAt: number | undefined
-    let hasRun = modeOf(session) !== "ready"
+    const initialText = session.status.getState().text
+    let lastState = ""
+    let isInUse = modeOf(session) !== "ready"
     const update = (): void => {
       firstAt = undefined
+      // The session also writes when its line is edited.
+      const { shownEntries } = session
+      const state = `${shownEntries.length} ${shownEntries.at(-1)?.id} ${modeOf(session)}`
+      if (state === lastState) return
+      lastState = state
       const next = read(session)
       setDialogue(next)
       // What a reload restores has been heard before.
-      if (hasRun) speaker.update(next, modeOf(session))
+      if (isInUse) speaker.update(next, modeOf(session))
       else speaker = new OutputSpeaker(next)
     }
     const schedule = (): void => {
-      hasRun ||= modeOf(session) !== "ready"
+      isInUse ||= modeOf(session) !== "ready" || session.status.getState().text !== initialText
       firstAt ??= performance.now()
       clearTimeout(timer)
       timer = setTimeout(update, Math.min(quietMillis, firstAt + waitMaxMillis - performance.now()))

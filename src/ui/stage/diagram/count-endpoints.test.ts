@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { countEndpoints } from "./endpoint-text.ts"
+import { countEndpoints } from "./count-endpoints.ts"
 
 test("terminating endpoints do not count, ready or not", () => {
   const endpoint = (pod: string, ready: boolean, terminating = false) => ({ pod, ready, terminating })
