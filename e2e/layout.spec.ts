@@ -1,4 +1,5 @@
 // @slow
+import { Announcements } from "./support/announcements.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { focusAndPress } from "./support/keyboard.ts"
@@ -80,6 +81,7 @@ test("panes resize by pointer and keyboard, and a reload restores their size wit
 
 test("actions are captioned with reduced motion, and announced to screen readers @long", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" })
+  const announcements = await Announcements.record(page)
   await EngineDriver.open(page)
   await page.getByTestId("play").click()
   await diagramItem(page, "node-1").click({ button: "right" })
@@ -87,9 +89,10 @@ test("actions are captioned with reduced motion, and announced to screen readers
   await page.getByTestId("action-process/kill").click()
   await expect(page.getByTestId("caption")).toContainText("You killed kubelet on node-1.")
 
+  await announcements.expect(/check Screen reader mode at the top/)
   // The palette finds a machine by name, without the diagram.
   await runFromPalette(page, "freeze node-1")
-  await expect(page.getByTestId("announcer")).toContainText("You froze the machine node-1.")
+  await announcements.expect(/You froze the machine node-1\./)
 })
 
 test.describe("on a phone, a step has room to be read", () => {

@@ -1,4 +1,5 @@
 import type { HopKind } from "../worker/protocol/request-path.ts"
+import { entranceLabels } from "./entrance-labels.ts"
 
 const hop = {
   send: { title: "Sent", text: "{{place}} sends {{what}}." },
@@ -137,7 +138,7 @@ const hop = {
 export const requestPath = {
   hidden: "The paths of requests are hidden in exams, and while a drill does not show everything about its cluster.",
   split: "The paths of requests are not recorded in a cluster that runs in two workers.",
-  offer: "Show path",
+  ...entranceLabels.requestPath,
   all: "All requests",
   list: {
     title: "Recent requests",

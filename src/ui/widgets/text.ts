@@ -1,8 +1,8 @@
-import { en } from "../../messages/en.ts"
+import { initialMessages } from "../../messages/initial.ts"
 import { initMessages, translateMessage, type MessageKey, type Text } from "../../messages/format.ts"
 import { world } from "../cluster/engine/world.ts"
 
-export const startMessages = (): void => initMessages(en)
+export const startMessages = (): void => initMessages(initialMessages)
 
 /** While only listed objects are shown, an object's absence means nothing, so messages that report one are replaced. */
 const whileListing: Partial<Record<MessageKey, MessageKey>> = {

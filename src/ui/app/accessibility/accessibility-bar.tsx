@@ -1,5 +1,6 @@
 import { useEffect, type ReactNode } from "react"
 import { announce, prepareAnnouncements } from "../../platform/announce.ts"
+import { useDelayedFlag } from "../../platform/use-delayed-flag.ts"
 import { setPreference, useSettings } from "../../view-state/settings.ts"
 import { lazyComponent } from "../../widgets/lazy.tsx"
 import { useText } from "../../widgets/text.ts"
@@ -8,10 +9,10 @@ const ModeControls = lazyComponent(async () => (await import("./mode-controls.ts
   heavy: true,
   silent: true,
 })
-const Narration = lazyComponent(async () => (await import("./narration.ts")).Narration, {
-  silent: true,
-  deferred: true,
-})
+const Narration = lazyComponent(async () => (await import("./narration.ts")).Narration, { silent: true })
+
+/** Outside screen reader mode, the narrator's download must not compete with the engine's. */
+const narrationDelayMillis = 5_000
 
 /** It listens in the capture phase, to get the key before the terminal and the editor do. */
 function listenForPaneKey(): () => void {
@@ -29,6 +30,7 @@ function listenForPaneKey(): () => void {
 export function AccessibilityBar(): ReactNode {
   const t = useText()
   const isOn = useSettings((state) => state.screenReader)
+  const hasWaited = useDelayedFlag(true, narrationDelayMillis)
   useEffect(listenForPaneKey, [])
   useEffect(() => void prepareAnnouncements(), [])
   return (
@@ -50,8 +52,7 @@ export function AccessibilityBar(): ReactNode {
         {t("terminal>screenReader")}
       </label>
       {isOn && <ModeControls />}
-      {/* The mode cannot wait for a heartbeat, which an exam never draws. */}
-      {!isOn && <Narration />}
+      {hasWaited && !isOn && <Narration />}
     </section>
   )
 }

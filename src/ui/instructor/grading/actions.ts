@@ -10,7 +10,7 @@ import {
   type Found,
 } from "../../../worker/grading/sheets/unpack.ts"
 import type { Submission, Grade } from "../../../worker/protocol/grading.ts"
-import { translateMessage } from "../../../messages/format.ts"
+import { addMessages, translateMessage } from "../../../messages/format.ts"
 import type { DrillTitle } from "../../../teaching/lessons/contract.ts"
 import { bundleOf, library } from "../../learning/course/library.ts"
 import type { Upload } from "../../tools/editor/files/uploads.ts"
@@ -22,6 +22,10 @@ import { createStore } from "zustand/vanilla"
 import type { Scenario } from "../../navigation/destination.ts"
 import { openGrading } from "../../navigation/links.ts"
 import type { ClassSheet } from "../../../worker/protocol/class-sheet.ts"
+import { classSheet } from "../../../messages/class-sheet.ts"
+
+// These messages load with this code.
+addMessages("classSheet", classSheet)
 
 interface Grading {
   /** The text of every file that was added, by name, and the name of the scenario among them. */

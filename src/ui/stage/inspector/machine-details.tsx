@@ -22,6 +22,11 @@ import { WhyButton } from "../../tools/why/why-button.tsx"
 import { YamlView } from "./yaml-view.tsx"
 import { SeenColumns } from "./seen-details.tsx"
 import { Button } from "../../widgets/button.tsx"
+import { addMessages } from "../../../messages/format.ts"
+import { what } from "../../../messages/purposes.ts"
+
+// These messages load with this code.
+addMessages("what", what)
 
 /** The inspector for a machine. It shows the machine's actual state next to what its Node object reports. */
 export function MachineDetails({ host }: { readonly host: HostView }) {

@@ -3,7 +3,7 @@ import { processActions } from "../../tools/actions/machine-faults.ts"
 import { LeaderBadge } from "../diagram/leader-badge.tsx"
 import { processCondition, processLook } from "../diagram/process-status.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
-import { en } from "../../../messages/en.ts"
+import { what as purposes } from "../../../messages/purposes.ts"
 import type { MessageKey } from "../../../messages/format.ts"
 import { useText } from "../../widgets/text.ts"
 import { StatusShape } from "../../widgets/shape.tsx"
@@ -16,7 +16,7 @@ import { YamlView } from "./yaml-view.tsx"
 export function ProcessDetails({ host, process }: { readonly host: HostView; readonly process: ProcessView }) {
   const t = useText()
   const lease = useWorld(({ objects }) => (process.lease === undefined ? undefined : objects.get(process.lease)))
-  const what: MessageKey = process.name in en.what ? `what>${process.name as keyof typeof en.what}` : "what>process"
+  const what: MessageKey = process.name in purposes ? `what>${process.name as keyof typeof purposes}` : "what>process"
   return (
     <>
       <p className="text-muted">{t(what)}</p>

@@ -6,6 +6,11 @@ import { requestChoice, useCanShowPaths } from "../../tools/actions/request-path
 import { PathView } from "./path-view.tsx"
 import { RequestList } from "./request-list.tsx"
 import { useRequests } from "./use-requests.ts"
+import { requestPath } from "../../../messages/request-path.ts"
+import { addMessages } from "../../../messages/format.ts"
+
+// These messages load with this code.
+addMessages("requestPath", requestPath)
 
 /** The Requests view: the path of the chosen request, or the list to choose from. */
 export function RequestsView(): ReactNode {
