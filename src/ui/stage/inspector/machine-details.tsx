@@ -5,7 +5,7 @@ import { machineSentences, machineStates } from "../diagram/machine-text.ts"
 import { processCondition, processLook } from "../diagram/process-status.ts"
 import { taintText } from "../diagram/taints.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
-import type { MessageKey } from "../../../messages/format.ts"
+import { addMessages, type MessageKey } from "../../../messages/format.ts"
 import { useText } from "../../widgets/text.ts"
 import { openNodeShell } from "../../cluster/engine/terminal-tabs.ts"
 import { confirmRemoval } from "../../tools/actions/machine-removal.ts"
@@ -22,11 +22,10 @@ import { WhyButton } from "../../tools/why/why-button.tsx"
 import { YamlView } from "./yaml-view.tsx"
 import { SeenColumns } from "./seen-details.tsx"
 import { Button } from "../../widgets/button.tsx"
-import { addMessages } from "../../../messages/format.ts"
-import { what } from "../../../messages/purposes.ts"
+import { what as purposes } from "../../../messages/purposes.ts"
 
 // These messages load with this code.
-addMessages("what", what)
+addMessages("what", purposes)
 
 /** The inspector for a machine. It shows the machine's actual state next to what its Node object reports. */
 export function MachineDetails({ host }: { readonly host: HostView }) {
