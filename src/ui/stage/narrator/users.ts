@@ -1,6 +1,5 @@
 // What the cluster's users experience: the Browser's visits, and the simulated traffic.
 import { groupBy } from "../../../core/base/group.ts"
-import { hostOf } from "../../../core/base/url.ts"
 import type { Page, Visit } from "../../../worker/protocol/browser.ts"
 import type { SpanView } from "../../../worker/protocol/traffic.ts"
 import type { World } from "../../cluster/engine/world.ts"
@@ -9,14 +8,15 @@ import { speechText as t } from "../../widgets/speech-text.ts"
 import { nextAvailability, type Availability } from "./availability.ts"
 
 interface Site {
-  /** The title of its page, or else its address. */
-  readonly name: string
+  /** The host and path of a page, or the target of simulated traffic. */
+  readonly address: string
+  readonly title: string | undefined
   readonly availability: Availability | undefined
   /** The versions that have answered lately. */
   readonly versions: readonly string[]
 }
 
-/** By host name or target. */
+/** By address. */
 export type Sites = ReadonlyMap<string, Site>
 
 const recentVisits = 8
@@ -24,6 +24,14 @@ const titleMax = 40
 
 const titleOf = (page: Page | undefined): string | undefined =>
   page && !hasFailed(page.visit) ? new RegExp(`<title>([^<&]{1,${titleMax}})</title>`).exec(page.body)?.[1] : undefined
+
+const addressOf = ({ url }: Visit): string => url.replace(/^\w+:\/\//, "").replace(/\/?(\?.*)?$/, "")
+
+/** One page can fail while the rest of its site works. */
+function nameOf({ address, title }: Pick<Site, "address" | "title">): string {
+  if (address.includes("/")) return t("users>page", { address })
+  return title === undefined ? t("users>siteAt", { address }) : t("users>site", { title })
+}
 
 const hasAny = (counts: Readonly<Record<string, number>>): boolean => Object.values(counts).some((count) => count > 0)
 
@@ -35,14 +43,15 @@ const resultsOf = ({ ok, errors }: SpanView): readonly boolean[] => [
 export function nextSites(before: Sites, { browser, traffic, now }: Pick<World, "browser" | "traffic" | "now">): Sites {
   const sites = new Map<string, Site>()
   const add = (
-    key: string,
-    name: string | undefined,
+    address: string,
+    title: string | undefined,
     results: readonly boolean[],
     versions: readonly string[],
   ): void => {
-    const known = before.get(key)
-    sites.set(key, {
-      name: known && known.name !== key ? known.name : (name ?? key),
+    const known = before.get(address)
+    sites.set(address, {
+      address,
+      title: known?.title ?? title,
       availability: nextAvailability(known?.availability, results),
       versions: versions.length > 0 ? versions : (known?.versions ?? []),
     })
@@ -54,18 +63,18 @@ export function nextSites(before: Sites, { browser, traffic, now }: Pick<World, 
   }
   const latest = browser.visits.at(-1)
   if (browser.autoRefresh && latest) {
-    const host = hostOf(latest.url)
-    const visits = browser.visits.filter(({ url }) => hostOf(url) === host).slice(-recentVisits)
+    const address = addressOf(latest)
+    const visits = browser.visits.filter((visit) => addressOf(visit) === address).slice(-recentVisits)
     const versions = visits.filter((visit) => !hasFailed(visit)).map(versionOf)
     const results = visits.map((visit) => !hasFailed(visit))
-    add(host, titleOf(browser.page), results, [...new Set(versions)].filter((each) => each !== "").toSorted())
+    add(address, titleOf(browser.page), results, [...new Set(versions)].filter((each) => each !== "").toSorted())
   }
   return sites
 }
 
-const versionsText = ({ name, versions }: Site): string =>
+const versionsText = ({ versions, ...site }: Site): string =>
   t("users>versions", {
-    site: name,
+    site: nameOf(site),
     versions: new Intl.ListFormat(document.documentElement.lang || "en").format(versions),
   })
 
@@ -73,25 +82,25 @@ const versionsText = ({ name, versions }: Site): string =>
 export const siteChanges = (before: Sites, after: Sites): readonly string[] =>
   [...after].flatMap(([key, site]) => {
     const known = before.get(key)
-    const { availability = "up", name, versions } = site
+    const { availability = "up", versions } = site
     const hasNewVersions =
       known !== undefined && known.versions.length > 0 && String(known.versions) !== String(versions)
     return [
       ...(availability === (known?.availability ?? "up")
         ? []
-        : [t(`users>${availability === "up" ? "recovered" : availability}`, { site: name })]),
+        : [t(`users>${availability === "up" ? "recovered" : availability}`, { site: nameOf(site) })]),
       ...(hasNewVersions ? [versionsText(site)] : []),
     ]
   })
 
 export const describeSites = (sites: Sites): readonly string[] =>
-  [...sites.values()].flatMap(({ availability, name }) =>
-    availability ? [t(`users>${availability}`, { site: name })] : [],
+  [...sites.values()].flatMap(({ availability, ...site }) =>
+    availability ? [t(`users>${availability}`, { site: nameOf(site) })] : [],
   )
 
 /** The result of a page load that the user asked for. */
 export function describeVisit(visit: Visit, page: Page | undefined): string {
-  const site = titleOf(page) ?? hostOf(visit.url)
+  const site = nameOf({ address: addressOf(visit), title: titleOf(page) })
   if (hasFailed(visit)) return t("users>notLoaded", { site, result: resultText(visit) })
   const server = serverOf(visit)
   return server === undefined ? t("users>loaded", { site }) : t("users>loadedFrom", { site, server })
