@@ -49,6 +49,8 @@ test("a lesson speaks its steps, its commands' output and what the diagram draws
     /Task completed/,
     /The Deployment's ReplicaSet had 2 of 3 Pods/,
   )
+  await page.keyboard.press("F9")
+  await expect(page.getByRole("button", { name: "Continue" })).toBeFocused()
   await page.keyboard.press("Shift+F8")
   await announcements.expect(/Deployment web: \d\/3 ready/)
   expect(announcements.all.join("\n")).not.toMatch(/kube-system|csi-node|kindnet|Goal \w+ passed/)

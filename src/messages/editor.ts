@@ -1,5 +1,6 @@
 /** Text for the editor and the results of applying a manifest. */
 export const editor = {
+  indent: "Indent {{count}}",
   spokenKeys: "Ctrl+Enter applies it",
   label: "Manifest or file contents",
   empty: "# Write or paste Kubernetes YAML here.\n",

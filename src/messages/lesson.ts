@@ -79,6 +79,7 @@ export const lesson = {
     wrong: "Not what you predicted",
   },
   experiment: {
+    spokenPlace: "F6 goes to its settings. Its results follow them.",
     reopen: "Open this experiment again",
     title: "Experiment",
     open: "Change the settings until a run meets every goal.",

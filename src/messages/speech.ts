@@ -2,6 +2,7 @@
 export const speech = {
   mode: {
     offer: "To hear the terminal and the editor, check Screen reader mode at the top of the page.",
+    next: "F9 goes to the button {{label}}.",
     narration: "Narration",
     level: { all: "Users and the cluster", users: "Users only", off: "Only when asked" },
     changes: "What changed? (F8)",
@@ -79,5 +80,4 @@ export const speech = {
     earlier_one: "One earlier command is not shown.",
     earlier_other: "{{count}} earlier commands are not shown.",
   },
-  editor: { indent_zero: "No indent", indent_other: "Indent {{count}}" },
 } as const

@@ -35,6 +35,7 @@ export function Button({
       type="button"
       className={`inline-flex min-h-7 items-center gap-1.5 rounded-card border py-0.5 text-left text-body disabled:opacity-50 ${variants[variant]} ${className}`}
       onClick={press}
+      data-primary={variant === "primary" || undefined}
       {...rest}
     >
       {Icon && <Icon size={14} aria-hidden="true" className="shrink-0" />}

@@ -1,5 +1,5 @@
+import { translateMessage } from "../../../messages/format.ts"
 import { announce } from "../../platform/announce.ts"
-import { speechText as t } from "../../widgets/speech-text.ts"
 
 /**
  * In YAML, indentation is structure, and screen readers leave it out by default. This speaks it when the cursor in an
@@ -12,7 +12,7 @@ export function speakIndentation(): () => void {
     const line = target.value.slice(0, target.selectionStart).split("\n").length - 1
     const text = target.value.split("\n")[line] ?? ""
     const indent = text.length - text.trimStart().length
-    if (line !== last.line && indent !== last.indent) announce(t("editor>indent", { count: indent }))
+    if (line !== last.line && indent !== last.indent) announce(translateMessage("editor>indent", { count: indent }))
     last = { line, indent }
   }
   addEventListener("keyup", onKeyUp)

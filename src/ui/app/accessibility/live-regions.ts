@@ -10,6 +10,8 @@ const delayMillis = 400
 /** A region in which only numbers change, such as a counter, speaks at most this often. */
 const counterGapMillis = 2_000
 
+const valueMillis = 2_000
+
 interface Spoken {
   readonly lines: readonly string[]
   readonly at: number
@@ -30,6 +32,7 @@ export function speakLiveRegions(): () => void {
   /** Each silenced region, with its own `aria-live`. */
   const silenced = new Map<Element, string | null>()
   const spoken = new WeakMap<Element, Spoken>()
+  const postponed = new WeakSet<Element>()
   const changed = new Set<Element>()
   let timer: ReturnType<typeof setTimeout> | undefined
 
@@ -51,6 +54,11 @@ export function speakLiveRegions(): () => void {
     const before = spoken.get(region)
     if (before && region.matches("[data-spoken]")) return
     const lines = spokenLines(region)
+    // A lesson shows an ellipsis until a value is known.
+    if (!before && !postponed.has(region) && lines.some((line) => line.includes("…"))) {
+      postponed.add(region)
+      return void setTimeout(() => region.isConnected && speak(region), valueMillis)
+    }
     const fresh = lines.filter((line) => !before?.lines.includes(line))
     const known = new Set(before?.lines.map(withoutNumbers))
     const isCounting = fresh.length > 0 && fresh.every((line) => known.has(withoutNumbers(line)))
@@ -77,7 +85,11 @@ export function speakLiveRegions(): () => void {
     }
     if (changed.size > 0) timer ??= setTimeout(flush, delayMillis)
   })
-  for (const region of silenceWithin(document.body)) spoken.set(region, { lines: spokenLines(region), at: 0 })
+  // This code may load after the lesson's step, which has then not been read yet.
+  for (const region of silenceWithin(document.body))
+    if (region.matches("[data-here]")) changed.add(region)
+    else spoken.set(region, { lines: spokenLines(region), at: 0 })
+  timer = setTimeout(flush, delayMillis)
   observer.observe(document.body, { subtree: true, childList: true, characterData: true })
   return () => {
     observer.disconnect()

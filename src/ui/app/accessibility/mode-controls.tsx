@@ -7,14 +7,17 @@ import { speechText as t } from "../../widgets/speech-text.ts"
 import { speakIndentation } from "./indentation.ts"
 import { keepFocus } from "./keep-focus.ts"
 import { speakLiveRegions } from "./live-regions.ts"
+import { announceNextAction, goToTaskButtons } from "./next-action.ts"
 
-function listenForQuestions(): () => void {
+const keys: Readonly<Record<string, () => void>> = { F8: sayChanges, "Shift+F8": describeCluster, F9: goToTaskButtons }
+
+function listenForKeys(): () => void {
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key !== "F8" || event.ctrlKey || event.altKey || event.metaKey) return
+    const action = keys[`${event.shiftKey ? "Shift+" : ""}${event.key}`]
+    if (!action || event.ctrlKey || event.altKey || event.metaKey) return
     event.preventDefault()
     event.stopPropagation()
-    if (event.shiftKey) describeCluster()
-    else sayChanges()
+    action()
   }
   addEventListener("keydown", onKeyDown, true)
   return () => removeEventListener("keydown", onKeyDown, true)
@@ -27,7 +30,8 @@ export function ModeControls(): ReactNode {
   useEffect(startNarrator, [])
   useEffect(speakIndentation, [])
   useEffect(keepFocus, [])
-  useEffect(listenForQuestions, [])
+  useEffect(announceNextAction, [])
+  useEffect(listenForKeys, [])
   return (
     <>
       <fieldset className="flex w-full flex-wrap gap-x-3">

@@ -6,6 +6,13 @@ const unspoken = `${liveRegion}, [role=alert], [role=timer], [aria-hidden=true],
 /** A button in a sentence, such as a glossary term, is part of it. Others are controls. */
 const isControl = (element: Element): boolean => element.matches("button") && !element.closest("p, li, td, label")
 
+/** A cell is named after its column, so the row of headers is not read. */
+function cellText(cell: HTMLTableCellElement, text: string): string {
+  if (cell.closest("thead")) return ""
+  const column = cell.closest("table")?.tHead?.rows[0]?.cells[cell.cellIndex]?.textContent
+  return `${column ? `${column}: ` : ""}${text.replaceAll("\n", " ")}, `
+}
+
 /** An element's text as it would be read out, in lines. Live regions inside it speak for themselves. */
 export function spokenLines(root: Element): readonly string[] {
   const textOf = (node: Node): string => {
@@ -14,7 +21,7 @@ export function spokenLines(root: Element): readonly string[] {
     const isHidden = display !== "contents" && !node.checkVisibility()
     if (isHidden || (node !== root && (node.matches(unspoken) || isControl(node)))) return ""
     const text = [...node.childNodes].map(textOf).join("")
-    if (display === "table-cell") return `${text}, `
+    if (node instanceof HTMLTableCellElement) return cellText(node, text)
     return display.startsWith("inline") || display === "contents" ? text : `\n${text}\n`
   }
   return textOf(root)

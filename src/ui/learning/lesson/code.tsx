@@ -7,6 +7,7 @@ import { InlineEditor } from "../../tools/editor/inline-editor.tsx"
 import { showNumberedShell, showShellOn } from "../../cluster/engine/terminal-tabs.ts"
 import { copyText } from "../../platform/clipboard.ts"
 import type * as TypeIn from "../../tools/terminal/type-in.ts"
+import { useSettings } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
 import { Button } from "../../widgets/button.tsx"
 import { splitArguments } from "./arguments.ts"
@@ -183,8 +184,17 @@ function CopyButton({ text }: Pick<Props, "text">): ReactNode {
 
 const diffStyles: Readonly<Record<string, string>> = { "+": "bg-ready/15", "-": "bg-failed/15", "#": "text-muted" }
 
+const indentOf = (line: string): number => Math.max(0, line.search(/\S/))
+
+/** Screen readers leave indentation out by default. */
+function SpokenIndent({ count }: { readonly count: number }): ReactNode {
+  const t = useText()
+  const isSpoken = useSettings(({ screenReader }) => screenReader)
+  return isSpoken && <span className="sr-only select-none">{t("editor>indent", { count })}, </span>
+}
+
 function hangOf(line: string): CSSProperties {
-  const columns = Math.min(Math.max(0, line.search(/\S/)) + 2, hangColumnsMax)
+  const columns = Math.min(indentOf(line) + 2, hangColumnsMax)
   return { paddingLeft: `${columns}ch`, textIndent: `-${columns}ch` }
 }
 
@@ -197,13 +207,14 @@ export const WrappedLines = ({
   isDiff = false,
   tinted,
 }: Pick<Props, "text"> & { readonly isDiff?: boolean; readonly tinted?: LineRange | undefined }): ReactNode =>
-  text.split(/(?<=\n)/).map((line, i) => (
+  text.split(/(?<=\n)/).map((line, i, lines) => (
     <span
       key={i}
       data-code-line
       className={`block ${isAmong(i + 1, tinted) ? tintClass : ""} ${(isDiff && diffStyles[line.charAt(0)]) || ""}`}
       style={hangOf(line)}
     >
+      {indentOf(line) !== indentOf(lines[i - 1] ?? "") && <SpokenIndent count={indentOf(line)} />}
       {splitArguments(line).map((part, j) =>
         j % 2 === 0 ? (
           part

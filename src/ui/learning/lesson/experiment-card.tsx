@@ -34,6 +34,7 @@ export function ExperimentCard({ lesson, step, experiment, values, waits, opened
       <div className="task-statement flex flex-col gap-2.5">
         <Blocks blocks={blocks} values={values} />
       </div>
+      {waits && <p className="sr-only">{t("lesson>experiment>spokenPlace")}</p>}
       <Hints hints={hints} opened={openedHints} values={values} />
       {waits && (
         <>

@@ -93,7 +93,8 @@ class Narrator {
   /** The result of what the user has just done is spoken at every level. */
   #reportActions({ marks, browser, scenarioRun }: World, earlier: World): void {
     const lastId = earlier.marks.at(-1)?.id ?? 0
-    const action = marks.findLast(({ id, tone }) => id > lastId && tone === "learner")
+    // Like the caption, it keeps back what the learner is to diagnose.
+    const action = marks.findLast(({ id, tone }) => id > lastId && tone === "learner" && currentDisplay().showsCauses)
     // A scenario's pane speaks its own messages, and the terminal the result of a command.
     if (action?.say === "play/said") announce(scenarioRun?.isOfLesson ? String(action.about["text"]) : "")
     else if (action && !document.activeElement?.closest("[data-testid=terminal]")) announce(lineText(action))

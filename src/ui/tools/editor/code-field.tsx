@@ -1,4 +1,5 @@
 import { memo, useRef, type ClipboardEventHandler, type KeyboardEventHandler, type ReactNode, type Ref } from "react"
+import { useSettings } from "../../view-state/settings.ts"
 import { isAmong, tintClass, useScrollToLine } from "./field-lines.ts"
 import { highlight, type Token } from "./highlight.ts"
 import type { Mark } from "./marks.ts"
@@ -56,8 +57,11 @@ export function CodeField({
 }: Props): ReactNode {
   const pane = useRef<HTMLDivElement>(null)
   useScrollToLine(pane, lines?.[0])
+  // A screen reader takes each part of a wrapped line for a line, and speaks a description again when it changes.
+  const isSpoken = useSettings(({ screenReader }) => screenReader)
+  const wraps = fits && !isSpoken
   // Wrapping at spaces would move a long key to the margin, and so misstate its indentation.
-  const wrapping = fits ? "whitespace-pre-wrap break-all" : "whitespace-pre"
+  const wrapping = wraps ? "whitespace-pre-wrap break-all" : "whitespace-pre"
   return (
     <div
       className="h-full overflow-auto bg-canvas font-mono text-small leading-[18px] [font-variant-ligatures:none]"
@@ -65,7 +69,7 @@ export function CodeField({
       style={{ maxHeight }}
       data-testid="plain-editor"
     >
-      <div className={`min-h-full min-w-full pl-10 ${fits ? "" : "grid w-max"}`}>
+      <div className={`min-h-full min-w-full pl-10 ${wraps ? "" : "grid w-max"}`}>
         <div className="relative py-2 pr-2">
           <div
             aria-hidden="true"
@@ -78,12 +82,12 @@ export function CodeField({
             ref={ref}
             value={text}
             aria-label={keys === undefined ? label : `${label}. ${keys}`}
-            aria-describedby={describedBy}
-            placeholder={placeholder}
+            aria-describedby={isSpoken ? undefined : describedBy}
+            placeholder={text === "" ? placeholder : undefined}
             spellCheck={false}
             autoCapitalize="off"
             autoCorrect="off"
-            wrap={fits ? "soft" : "off"}
+            wrap={wraps ? "soft" : "off"}
             data-code-field
             data-testid="editor-field"
             className={`absolute inset-0 size-full resize-none overflow-hidden bg-transparent py-2 pr-2 text-transparent caret-text outline-none [font-variant-ligatures:none] placeholder:text-muted ${wrapping}`}

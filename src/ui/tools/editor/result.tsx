@@ -2,6 +2,7 @@ import { X } from "lucide-react"
 import { use, useState, type ReactNode } from "react"
 import { togglePlaying } from "../../cluster/engine/connection.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { settings } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
 import { Press, Strip } from "../../widgets/strip.tsx"
 import { DraftContext, useDraft, dismissApplied } from "./draft.ts"
@@ -23,7 +24,8 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
   const applied = useDraft((state) => state.applied)
   const isApplying = useDraft((state) => state.applying)
   const isPaused = useWorld((state) => !state.playing && !state.skipping)
-  const [wantsOutput, setWantsOutput] = useState(false)
+  // Someone who listens cannot glance at the list of problems.
+  const [wantsOutput, setWantsOutput] = useState(settings.getState().screenReader)
   if (isApplying && isPaused && !applied)
     return (
       <Strip text={t("terminal>paused")}>

@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, type KeyboardEvent, type ReactNode } from "react"
-import { useTerminalTabs } from "../../../cluster/engine/terminal-tabs.ts"
+import { showShellUnfocused, terminalTabs, useTerminalTabs } from "../../../cluster/engine/terminal-tabs.ts"
 import { returnToLesson } from "../../../navigation/return-to-lesson.ts"
 import { announce } from "../../../platform/announce.ts"
 import { typedAhead } from "../../../platform/typed-ahead.ts"
@@ -49,6 +49,8 @@ export function CommandLine({ session, label }: { readonly session: Session; rea
     if (focusRequests === 0) return
     ref.current?.focus()
     session.press(typedAhead.take())
+    // Otherwise the field would take the focus again whenever its pane returns.
+    showShellUnfocused(terminalTabs.getState().shown)
   }, [focusRequests, ref, session])
 
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {

@@ -1,0 +1,28 @@
+// A lesson's buttons stay below its text, many tab stops from where a screen reader user works.
+import { announce } from "../../platform/announce.ts"
+import { speechText as t } from "../../widgets/speech-text.ts"
+
+const pollMillis = 1_500
+
+const primaryButton = (): HTMLElement | null => document.querySelector("[data-task-actions] [data-primary]:enabled")
+
+/** Goes to the task's main button, or else to its first one. */
+export function goToTaskButtons(): void {
+  const button = primaryButton() ?? document.querySelector<HTMLElement>("[data-task-actions] button:enabled")
+  button?.focus()
+}
+
+/** Names each new main button, after the text that came with it. Returns a function that stops it. */
+export function announceNextAction(): () => void {
+  let seen: HTMLElement | null = null
+  let named: HTMLElement | null = null
+  const timer = setInterval(() => {
+    const button = primaryButton()
+    if (button && button === seen && button !== named) {
+      named = button
+      if (button !== document.activeElement) announce(t("mode>next", { label: button.textContent }))
+    }
+    seen = button
+  }, pollMillis)
+  return () => clearInterval(timer)
+}
