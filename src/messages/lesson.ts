@@ -38,7 +38,7 @@ export const lesson = {
     mastery: "Your unaided tasks count towards mastery of {{names}}.",
     noMastery: "A task counts towards mastery of {{names}} if you solve it without hints or a given command.",
     pathCompleted: 'You have completed every lesson of "{{title}}".',
-    recall: "Answer from memory",
+    recall: "Answer from memory, not from the picture",
     showAnswer: "Show answer",
     incident: "Try an incident on this topic",
     earlierIncident: "Try an incident on an earlier topic",

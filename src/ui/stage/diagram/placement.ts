@@ -1,10 +1,9 @@
 // Which Pods are drawn, and in which slots. The overview's canvas reads this.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import type { HostView, PodView, ResourceView } from "../../../worker/protocol/protocol.ts"
+import type { HostView, PodView } from "../../../worker/protocol/protocol.ts"
 import { world, type World } from "../../cluster/engine/world.ts"
 import { settings } from "../../view-state/settings.ts"
-import { countEndpoints } from "./count-endpoints.ts"
 import { StableSlots, unscheduledId, type Move } from "./stable-slots.ts"
 
 interface Placement {
@@ -91,13 +90,6 @@ const ownerOf = ({ nodes }: World, { node }: PodView): string =>
 function isComponent(hosts: ReadonlyMap<string, HostView>, { namespace, name, node }: PodView): boolean {
   const host = namespace === "kube-system" ? hosts.get(node) : undefined
   return host?.role === "control-plane" && host.processes.some((process) => name === `${process.name}-${node}`)
-}
-
-/** A DNS outage breaks every application, so it shows even while kube-system is hidden. */
-function isShown({ key, namespace, endpoints }: ResourceView, hidden: ReadonlySet<string>): boolean {
-  const isDnsDown =
-    key === "services/kube-system/kube-dns" && endpoints !== undefined && countEndpoints(endpoints).ready === 0
-  return !hidden.has(namespace) || isDnsDown
 }
 
 function slotsOfFullestWorker(hosts: ReadonlyMap<string, HostView>): number {
