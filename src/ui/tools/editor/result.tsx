@@ -66,7 +66,7 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={t("editor>result>title")}
-        className={`overflow-y-auto px-3 pb-2 text-small leading-[17px] break-words whitespace-pre-wrap ${grows ? "" : "max-h-28"}`}
+        className={`overflow-y-auto px-3 pb-2 text-small leading-[17px] break-words whitespace-pre-wrap ${grows ? "" : "max-h-44 compact:max-h-28"}`}
       >
         {stdout}
         {stderr !== "" && <span className="text-failed">{stderr}</span>}
