@@ -84,5 +84,5 @@ test("an exam says that its clock runs, and kubectl edit can be used (needs Orca
   orca.press("ctrl+Return")
   await orca.expectSpeech(/Edit cancelled, no changes made/)
   orca.press("Escape", "Tab")
-  await expect(page.getByTestId("tasks").locator("summary").first()).toBeFocused()
+  await expect(page.getByTestId("tasks").getByRole("group", { name: /^1\. / })).toBeFocused()
 })

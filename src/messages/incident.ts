@@ -92,6 +92,8 @@ export const incident = {
     objects: "Objects",
     machines: "Machines",
   },
+  shownInDiagram: "It is shown in the diagram's pane. F6 goes there.",
+  waited: "The wait is over.",
   diagnosed: "Diagnosed",
   notDiagnosed: "Not diagnosed",
   story: {

@@ -35,7 +35,9 @@ export function shownPanes(): readonly Element[] {
 /** Goes to the next pane, or with a `step` of -1 to the previous one. */
 export function moveToPane(step: 1 | -1): void {
   const panes = shownPanes()
-  const current = panes.findIndex((pane) => pane.contains(document.activeElement))
+  // A screen reader's cursor leaves the focus behind, but takes the selection along.
+  const place = document.activeElement === document.body ? getSelection()?.anchorNode : document.activeElement
+  const current = panes.findIndex((pane) => pane.contains(place ?? null))
   const start = current < 0 && step < 0 ? 0 : current
   for (let moves = 1; moves <= panes.length; moves++) {
     const next = panes.at((start + step * moves) % panes.length)

@@ -202,7 +202,7 @@ function HandIn({ run }: { readonly run: ScenarioRunView }): ReactNode {
     <div className={`grid gap-2 rounded-lg border p-3 ${isOver ? "border-accent bg-canvas" : "border-line"}`}>
       {isOver && (
         <p role="alert">
-          <strong className="block font-semibold">{t(`exam>ended>${occasionOf(taskList?.name)}`)}</strong>
+          <strong className="block font-semibold">{t(`exam>ended>${occasionOf(taskList?.name)}`)}</strong>{" "}
           {status === "broken" ? t("exam>broken", { why }) : t("scenario>points", { points, of: pointsMax })}
         </p>
       )}

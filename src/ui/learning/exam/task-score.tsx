@@ -10,7 +10,9 @@ export function TaskScore({ run, list }: { readonly run: ScenarioRunView; readon
     list.tasks.reduce((total, task) => total + (task.domain === domain ? (task[field] ?? 0) : 0), 0)
   return (
     <>
-      <p>{t(run.status === "passed" ? "exam>tasks>passed" : "exam>tasks>failed", { percent: list.passPercent })}</p>
+      <p data-spoken>
+        {t(run.status === "passed" ? "exam>tasks>passed" : "exam>tasks>failed", { percent: list.passPercent })}
+      </p>
       <dl className="grid gap-1 text-small empty:hidden">
         {domains.map((domain) => (
           <div key={domain} className="flex justify-between gap-3">

@@ -42,7 +42,9 @@ export function TaskClock({ list: { name, deadline, submittedAt } }: { readonly 
       )}
       {isConfirming && !isGrading && (
         <>
-          <p className="text-small">{t("exam>tasks>confirm")}</p>
+          <p role="alert" className="text-small">
+            {t("exam>tasks>confirm")}
+          </p>
           <ButtonRow>
             <Button variant="primary" disappears onClick={submitTasks}>
               {t("exam>tasks>submit")}

@@ -44,7 +44,6 @@ function TaskRow({ task, number, onReopen }: RowProps): ReactNode {
     <li ref={row} className="scroll-mt-12 border-b border-line" data-testid={`task-${name}`}>
       <details open={isOpen}>
         <summary
-          data-here={isOpen || undefined}
           className="ml-4.5 cursor-pointer list-outside py-1.5 hover:bg-hover"
           onClick={(event) => {
             event.preventDefault()
@@ -60,7 +59,15 @@ function TaskRow({ task, number, onReopen }: RowProps): ReactNode {
             {number}. {title}
           </h3>
         </summary>
-        <div className="grid grid-cols-1 gap-2.5 pb-3">
+        <div
+          // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- it is no form
+          role="group"
+          aria-label={`${number}. ${title}`}
+          tabIndex={-1}
+          className="grid grid-cols-1 gap-2.5 pb-3 outline-none"
+          data-here={isOpen || undefined}
+          data-spoken={isOpen || undefined}
+        >
           {domain !== "" && <p className="text-small text-muted">{domain}</p>}
           <TaskText text={text} />
           <TaskLinks task={task} />

@@ -3,6 +3,8 @@ import { setupTime } from "../../../worker/protocol/changes.ts"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import { headStart } from "../../../worker/protocol/time.ts"
 import { inHistory, world, type World } from "../../cluster/engine/world.ts"
+import { translateMessage } from "../../../messages/format.ts"
+import { announce } from "../../platform/announce.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { compareMoments, showView, type ComparedMoments } from "../../view-state/diagram-view.ts"
 import { showSheet } from "../../view-state/settings.ts"
@@ -31,4 +33,5 @@ export function showChanges(moments: ComparedMoments = defaultMoments(world.getS
   compareMoments(moments)
   showView("history")
   showSheet("diagram")
+  announce(translateMessage("incident>shownInDiagram"))
 }

@@ -99,6 +99,8 @@ export function shapeText(samples: Samples, height: number, words: ShapeWords): 
     if (max - min > toleranceOf(height) / 2) return t("shape>between", { min: valueText(min), max: valueText(max) })
     return sorted.every((each) => valueText(each) === value) ? value : t("shape>about", { value })
   }
+  const hasDrift = ({ from, until }: Phase): boolean =>
+    valuesIn(from, until).some((value) => Math.abs(value - (samples[from] ?? 0)) > toleranceOf(height) / 2)
   const [first] = phases
   if (!first || (phases.length === 1 && first.type === "gap")) return t("shape>empty")
   if (phases.length === 1 && first.type === "steady") return t("shape>constant", { value: levelOf(first) })
@@ -111,7 +113,12 @@ export function shapeText(samples: Samples, height: number, words: ShapeWords): 
         ? [t("shape>ended", { from: timeText(from - 1) })]
         : [t("shape>gap", { until: timeText(until + 1) })]
     if (type === "steady")
-      return [t(isStart ? "shape>steady" : "shape>stayed", { value: levelOf(phase), until: timeText(until) })]
+      return [
+        t(isStart || hasDrift(phase) ? "shape>steady" : "shape>stayed", {
+          value: levelOf(phase),
+          until: timeText(until),
+        }),
+      ]
     const start = isStart ? [t("shape>began", { value: textAt(from) })] : []
     return [...start, t(`shape>${type}`, { value: textAt(until), until: timeText(until) })]
   })

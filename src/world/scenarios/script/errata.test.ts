@@ -11,3 +11,12 @@ test("the advice about an emptyDir's medium looks only at emptyDir volumes", () 
     "podSpec.volumes.exists(v, has(v.emptyDir) && !has(v.emptyDir.medium))",
   )
 })
+
+test("the advice about a rollback is true whichever other release runs", () => {
+  const timeline = ["prepare", "users", "healthy", "cause", "alert"].map((name) => ({ name }))
+  const say = "That only buys time. The code of proxy 3.17.2 is at fault, so go back to 3.16.6."
+  expect(withErrata({ timeline, goals: [{ name: "fixed", test: [{ say }] }] })).toHaveProperty(
+    "goals.0.test.0.say",
+    "The code of proxy 3.17.2 is at fault. Run 3.16.6, the last release that worked.",
+  )
+})

@@ -48,6 +48,15 @@ const swap = {
   right: "had been turned off, but an update restored its line in `/etc/fstab`",
 }
 
+/** This advice also reached a learner who had gone back too far, and so no longer ran the faulty code. */
+const withRightRollbackAdvice = (goal: JsonObject): JsonObject =>
+  JSON.parse(
+    JSON.stringify(goal).replaceAll(
+      /That only buys time\. (The code of [^"]+? is at fault), so go back to ([\w.-]+)\./g,
+      "$1. Run $2, the last release that worked.",
+    ),
+  ) as JsonObject
+
 /** The students' copy of an incident has no `diagnosis`, so it is recognised by the steps that the generator writes. */
 function isIncident(script: JsonObject): boolean {
   const steps = new Set(listAt(script, "timeline").map((step) => textAt(step, "name")))
@@ -58,7 +67,7 @@ export function withErrata(script: Json): Json {
   if (!isObject(script)) return script
   if ("tasks" in script) return { ...script, tasks: listAt(script, "tasks").map(withRightTitle).map(withRightAdvice) }
   if (!isIncident(script)) return script
-  const goals = listAt(script, "goals").map((goal) => withAlertMeasure(script, amended(goal)))
+  const goals = listAt(script, "goals").map((goal) => withAlertMeasure(script, withRightRollbackAdvice(amended(goal))))
   const debrief = textAt(script, "debrief").replace(swap.wrong, swap.right)
   return withDiagnosisNotes({ ...script, goals, ...(debrief !== "" && { debrief }) })
 }

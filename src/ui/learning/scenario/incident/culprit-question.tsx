@@ -40,7 +40,6 @@ export function CulpritQuestion({ past, causeCount, onAnswer }: Props): ReactNod
         <select
           aria-label={t("incident>culprit>question")}
           value={chosen}
-          disabled={!suspects}
           className="w-full rounded-card border border-line-strong bg-canvas px-1.5 py-1.5"
           onChange={({ currentTarget }) => setChosen(currentTarget.value)}
           data-testid="culprit"

@@ -43,14 +43,18 @@ export function IncidentDebrief({ scenarioRun, diagnosis }: Props): ReactNode {
   // The replay starts once the answer is recorded. After a reload it waits for its button.
   const [playCount, setPlayCount] = useState(diagnosed === undefined ? 1 : 0)
   if (diagnosed === undefined)
-    return culprits.length > 0 ? (
-      <CulpritQuestion
-        past={{ from: healthyTimeOf(scenarioRun), to: openedAt }}
-        causeCount={causes.length}
-        onAnswer={(answer) => sendAnswer(culpritAnswerId, answer)}
-      />
-    ) : (
-      <CauseQuestion diagnosis={diagnosis} onAnswer={(answer) => sendAnswer(causeAnswerId, answer)} />
+    return (
+      <div tabIndex={-1} className="outline-none" data-here data-spoken>
+        {culprits.length > 0 ? (
+          <CulpritQuestion
+            past={{ from: healthyTimeOf(scenarioRun), to: openedAt }}
+            causeCount={causes.length}
+            onAnswer={(answer) => sendAnswer(culpritAnswerId, answer)}
+          />
+        ) : (
+          <CauseQuestion diagnosis={diagnosis} onAnswer={(answer) => sendAnswer(causeAnswerId, answer)} />
+        )}
+      </div>
     )
   const named = choices.flatMap(({ text, correct }) => (correct ? [`${text}.`] : [])).join(" ")
   const prevention = causes.flatMap((cause) => cause.prevention ?? []).join(" ")

@@ -5,6 +5,8 @@ import { chooseDisplay } from "../../../stage/diagram/direction.ts"
 import { inHistory, useWorld } from "../../../cluster/engine/world.ts"
 import { offersChanges, showChanges } from "../../../tools/actions/show-changes.ts"
 import { showView } from "../../../view-state/diagram-view.ts"
+import { translateMessage } from "../../../../messages/format.ts"
+import { announce } from "../../../platform/announce.ts"
 import { useText } from "../../../widgets/text.ts"
 import { clockText } from "../../../platform/time.ts"
 import { Button } from "../../../widgets/button.tsx"
@@ -15,6 +17,7 @@ function showGraphs(entry: string): void {
   chooseDisplay({ metrics: "workloads", workload: entry })
   showView("metrics")
   showSheet("diagram")
+  announce(translateMessage("incident>shownInDiagram"))
 }
 
 /** The alert that opened the incident, as Prometheus has it now, and the others that have fired. */
@@ -67,7 +70,7 @@ function Alert({ name, state, summaries, firedAt, lastFiringAt, entry }: Inciden
   const hasGraphs = useWorld(({ exam }) => exam?.allowed.includes("diagram") ?? true)
   const Icon = state === "resolved" ? CircleCheck : BellRing
   return (
-    <div className="pb-1 wrap-anywhere" data-alert={name} data-state={state}>
+    <div className="pb-1 wrap-anywhere" data-spoken data-alert={name} data-state={state}>
       <div className="flex items-center gap-2">
         <Icon
           size={16}

@@ -1,4 +1,6 @@
 import type { Micros } from "../../../../core/base/time.ts"
+import { translateMessage } from "../../../../messages/format.ts"
+import { announce } from "../../../platform/announce.ts"
 import { pace } from "../../../cluster/engine/connection.ts"
 import { world } from "../../../cluster/engine/world.ts"
 
@@ -14,6 +16,7 @@ export function waitFor(time: Micros): void {
     hasBegun ||= isWaiting
     if (!hasBegun || (isWaiting && state.now < start + time)) return
     stopWatching()
+    announce(translateMessage("incident>waited"))
     if (state.speed === waitingSpeed && state.scenarioRun?.endedAt === undefined) pace(state.playing, 1)
   })
   pace(true, waitingSpeed)
