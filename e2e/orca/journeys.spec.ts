@@ -3,12 +3,18 @@ import { expect, test as base, type Page } from "@playwright/test"
 import { missingPrograms, Orca } from "./orca.ts"
 
 const test = base.extend<{ reader: { orca: Orca; open: (url: string) => Promise<Page> } }>({
-  reader: async ({ baseURL = "" }, provide) => {
+  reader: async ({ baseURL }, provide) => {
     const orca = new Orca()
     try {
-      const page = await orca.start(baseURL)
+      const page = await orca.start(baseURL ?? "")
       await page.addInitScript(() => localStorage.setItem("orrery.settings", '{"screenReader":true}'))
-      await provide({ orca, open: (url) => page.goto(url).then(() => page) })
+      const open = async (url: string): Promise<Page> => {
+        await page.goto(url)
+        // A new window has the focus in its address bar.
+        await page.bringToFront()
+        return page
+      }
+      await provide({ orca, open })
     } finally {
       await orca.stop()
     }
@@ -27,7 +33,7 @@ async function enter(orca: Orca, page: Page, line: string): Promise<void> {
 test("the first lesson tells of the shop's outage (needs Orca)", async ({ reader: { orca, open } }) => {
   const page = await open("/?lesson=start")
   await orca.expectSpeech(/Can you take the shop down/)
-  const task = page.getByTestId("current-step")
+  const task = page.locator("[data-task-actions]")
   await task.getByRole("button", { name: "Delete Pod" }).press("Enter")
   await orca.expectSpeech(/A new Pod of shop/, /Task completed/, /The other two Pods served its visitors/)
   await page.getByRole("button", { name: "Continue" }).press("Enter")

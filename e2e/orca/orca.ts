@@ -69,7 +69,7 @@ export class Orca {
         .split("\n")
         .flatMap((line) => /^SPEECH OUTPUT: '(.*?)'\s*(voice=|[[{]|None|$)/.exec(line)?.[1] ?? [])
     for (const pattern of patterns)
-      await expect.poll(() => spoken().slice(this.#checkedCount).join(" "), { timeout: 90_000 }).toMatch(pattern)
+      await expect.poll(() => spoken().slice(this.#checkedCount).join(" "), { timeout: 60_000 }).toMatch(pattern)
     this.#checkedCount = spoken().length
   }
 

@@ -50,29 +50,37 @@ export function speakLiveRegions(): () => void {
   const regionAround = (node: Node | null): Element | undefined =>
     node === null ? undefined : silenced.has(node as Element) ? (node as Element) : regionAround(node.parentNode)
 
-  const speak = (region: Element): void => {
+  /** The lines of a region that are to be spoken now. */
+  const takeNews = (region: Element): readonly string[] => {
     const before = spoken.get(region)
-    if (before && region.matches("[data-spoken]")) return
+    if (before && region.matches("[data-spoken]")) return []
     const lines = spokenLines(region)
     // A lesson shows an ellipsis until a value is known.
-    if (!before && !postponed.has(region) && lines.some((line) => line.includes("…"))) {
+    if (!before && !postponed.has(region) && lines.some((line) => /(^|\s)…/.test(line))) {
       postponed.add(region)
-      return void setTimeout(() => region.isConnected && speak(region), valueMillis)
+      setTimeout(() => region.isConnected && announce(asSpeech(takeNews(region))), valueMillis)
+      return []
     }
     const fresh = lines.filter((line) => !before?.lines.includes(line))
     const known = new Set(before?.lines.map(withoutNumbers))
     const isCounting = fresh.length > 0 && fresh.every((line) => known.has(withoutNumbers(line)))
-    if (isCounting && performance.now() - (before?.at ?? 0) < counterGapMillis) return void changed.add(region)
+    if (isCounting && performance.now() - (before?.at ?? 0) < counterGapMillis) {
+      changed.add(region)
+      return []
+    }
     spoken.set(region, { lines, at: performance.now() })
-    announce(asSpeech(fresh))
+    return fresh
   }
   const flush = (): void => {
     timer = undefined
     for (const region of silenced.keys()) if (!region.isConnected) silenced.delete(region)
     const inOrder = [...changed].toSorted((a, b) => (speaksBefore(a, b) ? -1 : 1))
     changed.clear()
-    for (const region of inOrder)
-      if (region.isConnected && !region.closest("[data-quiet], [data-diagram-area] [inert]")) speak(region)
+    const audible = inOrder.filter(
+      (each) => each.isConnected && !each.closest("[data-quiet], [data-diagram-area] [inert]"),
+    )
+    // A screen reader may drop one of several messages that arrive together.
+    announce(asSpeech(audible.flatMap(takeNews)))
     if (changed.size > 0) timer = setTimeout(flush, delayMillis)
   }
 

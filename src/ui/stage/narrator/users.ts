@@ -35,9 +35,10 @@ function nameOf({ address, title }: Pick<Site, "address" | "title">): string {
 
 const hasAny = (counts: Readonly<Record<string, number>>): boolean => Object.values(counts).some((count) => count > 0)
 
-const resultsOf = ({ ok, errors }: SpanView): readonly boolean[] => [
-  ...(hasAny(ok) ? [true] : []),
-  ...(hasAny(errors) ? [false] : []),
+/** Whether any requests succeeded, and whether any failed, in spans of the same time. */
+const resultsOf = (spans: readonly SpanView[]): readonly boolean[] => [
+  ...(spans.some(({ ok }) => hasAny(ok)) ? [true] : []),
+  ...(spans.some(({ errors }) => hasAny(errors)) ? [false] : []),
 ]
 
 export function nextSites(before: Sites, { browser, traffic, now }: Pick<World, "browser" | "traffic" | "now">): Sites {
@@ -59,7 +60,11 @@ export function nextSites(before: Sites, { browser, traffic, now }: Pick<World, 
   const running = [...traffic.values()].filter(({ stopped }) => !stopped)
   for (const [target, own] of groupBy(running, (flow) => flow.target)) {
     const spans = own.flatMap((flow) => flow.spans.filter(({ at }) => at < now).slice(-recentVisits))
-    add(target, undefined, spans.toSorted((a, b) => a.at - b.at).flatMap(resultsOf), [])
+    const byTime = groupBy(
+      spans.toSorted((a, b) => a.at - b.at),
+      ({ at }) => String(at),
+    )
+    add(target, undefined, [...byTime.values()].flatMap(resultsOf), [])
   }
   const latest = browser.visits.at(-1)
   if (browser.autoRefresh && latest) {
