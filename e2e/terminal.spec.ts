@@ -1,7 +1,7 @@
 // @slow
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, shareCluster, test } from "./support/fixtures.ts"
-import { dismiss, expectFocusIn, focusAndPress, press, pressShortcut } from "./support/keyboard.ts"
+import { expectFocusIn, focusAndPress, press, pressShortcut } from "./support/keyboard.ts"
 import {
   chunkContaining,
   clickControl,
@@ -246,7 +246,7 @@ for (const { name, viewport, colorScheme } of sampleDisplays(1, ["desktop", "emb
     await terminal.expectText(/node-3 +Ready/)
     await page.getByTestId("terminal-options").click()
     await page.getByTestId("screen-reader").click()
-    await dismiss(page)
+    await expect(page.locator("[data-command-line]")).toBeFocused()
     await expect(page.getByTestId("transcript").getByRole("rowheader", { name: "node-3" })).toBeVisible()
     await expectAccessible(page)
     await savePicture(page, `terminal-${name}`)

@@ -2,6 +2,8 @@
 import { openEngine } from "../../src/worker/session/handle.ts"
 import { startWorker } from "../../src/worker/session/start-worker.ts"
 import { en } from "../../src/messages/en.ts"
+import { initialMessages } from "../../src/messages/initial.ts"
+import { speech } from "../../src/messages/speech.ts"
 import { world } from "../../src/ui/cluster/engine/world.ts"
 import { startPage } from "../../src/ui/app/entry/start.tsx"
 import "../../src/ui/app/layout/style.css"
@@ -12,12 +14,13 @@ interface Catalogue {
 
 function bracket(texts: Catalogue): void {
   for (const [name, text] of Object.entries(texts)) {
-    if (typeof text === "string") texts[name] = `⟦${text}⟧`
-    else bracket(text)
+    if (typeof text !== "string") bracket(text)
+    // The catalogues share some sections.
+    else if (!text.startsWith("⟦")) texts[name] = `⟦${text}⟧`
   }
 }
 
-bracket(en as unknown as Catalogue)
+for (const texts of [en, initialMessages, speech]) bracket(texts as unknown as Catalogue)
 startPage(openEngine(startWorker))
 
 /** Every object watched so far: the inspector may still show one after the selection has changed. */

@@ -1,7 +1,7 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import { History, Keyboard, Link2, Search } from "lucide-react"
 import type { ReactNode } from "react"
-import { openCommands } from "../../cluster/engine/terminal-tabs.ts"
+import { openCommands, openTerminal } from "../../cluster/engine/terminal-tabs.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { setSelection, useSettings, setPreference } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
@@ -32,6 +32,12 @@ const preferences = [
   { key: "followLines", text: "terminal>followLines", testId: "follow-lines" },
   { key: "coach", text: "coach>setting", testId: "coach-setting" },
 ] as const
+
+function choose(key: (typeof preferences)[number]["key"], isOn: boolean): void {
+  setPreference(key, isOn)
+  // The other view of the terminal replaces this menu too.
+  if (key === "screenReader") openTerminal()
+}
 
 interface Props extends MenuProps {
   readonly screen: XtermScreen | undefined
@@ -68,7 +74,7 @@ export function OptionsMenu({ screen, onFind, ...props }: Props): ReactNode {
       {preferences
         .filter(({ key }) => !isLive || key === "screenReader")
         .map(({ key, text, testId }) => (
-          <Choice key={key} on={state[key]} change={(on) => setPreference(key, on)}>
+          <Choice key={key} on={state[key]} change={(on) => choose(key, on)}>
             <span className="flex-1" data-testid={testId}>
               {t(text)}
               <span className="block text-tiny text-muted">{t(`${text}Hint`)}</span>
