@@ -36,7 +36,7 @@ export function AccessibilityBar(): ReactNode {
   return (
     <section
       aria-label={t("help>accessibility")}
-      className="floating fixed top-1 left-1 z-50 flex max-w-[min(44rem,calc(100vw-8px))] flex-wrap items-center gap-2 p-2 not-focus-within:pointer-events-none not-focus-within:-translate-y-[120%]"
+      className="floating fixed top-1 left-1 z-50 flex max-w-[min(44rem,calc(100vw-8px))] flex-wrap items-center gap-2 p-2 not-focus-within:pointer-events-none not-focus-within:-translate-y-[120%] not-focus-within:opacity-0"
       data-testid="accessibility-bar"
     >
       <label className="flex items-center gap-1.5 font-medium">
