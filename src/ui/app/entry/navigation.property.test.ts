@@ -150,7 +150,8 @@ test("no cluster is saved under another's ID, no command is lost, and the last r
       const { search, hash } = browser.location
       const shown = { origin: page.engine.cluster?.origin, lesson: page.runningLesson(), search, hash }
       expect(shown, "what the user asked for last").toMatchObject({ ...expected, hash: "" })
-      expect(browser.locks.size, "the locks that the tab holds").toBe(1)
+      // The course home can be reached before any cluster has opened.
+      expect(browser.locks.size, "the locks that the tab holds").toBe(page.engine.cluster ? 1 : 0)
     }
 
     for (const [index, { type, which, delay }] of actions.entries()) {
