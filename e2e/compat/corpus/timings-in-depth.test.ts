@@ -37,7 +37,7 @@ test.each(["slower", "faster"] as const)("a sample keeps its outcomes and points
 test("the student of 0.3.0 keeps every point, without a flag", async () => {
   const [handIn, course] = [fixturePath("results/student.hand-in.json"), fixturePath("course")]
   const sheet = await alteredOrrery("slower", "grade", handIn, "--course", course)
-  expect(sheet).toMatch(/ ok .* 10\/10 +5\/10 +62\.5%/)
+  expect(sheet).toMatch(/ ok .* 10\/10 diagnosed +5\/10 +62\.5%/)
   expect(sheet).not.toContain("the replay")
 })
 
