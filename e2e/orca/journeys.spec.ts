@@ -23,6 +23,7 @@ const test = base.extend<{ reader: { orca: Orca; open: (url: string) => Promise<
 
 // Orca allows one instance for each user.
 test.describe.configure({ mode: "default", timeout: 400_000 })
+// These programs are large and run only on Linux, so the README's commands do not install them.
 test.skip(() => missingPrograms().length > 0, "needs Orca, Chromium, Xvfb, xdotool and Openbox")
 
 async function enter(orca: Orca, page: Page, line: string): Promise<void> {
