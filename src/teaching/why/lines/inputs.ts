@@ -102,7 +102,7 @@ function lineOfRun(line: string): Message {
   const words = line.trim().split(/\s+/)
   return {
     say: "terminal/line",
-    about: { line },
+    about: { line: line.replaceAll(/ \\\n\s*/g, " ") },
     subject: "hosts/laptop",
     tone: "learner",
     interesting: !reading.includes(words[1] ?? ""),
