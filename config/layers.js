@@ -74,14 +74,14 @@ export const layers = {
     ["diagram"],
     ["inspector", "narrator"],
   ],
-  "src/ui/learning": [["course"], ["practice", "quiz"], ["lesson"], ["scenario"], ["exam"], ["home"]],
-  "src/ui/instructor": [["builder", "grading", "lecture"]],
+  "src/ui/learning": [["course"], ["practice", "quiz"], ["lesson"], ["scenario"], ["exam"], ["home"], ["live-class"]],
+  "src/ui/instructor": [["builder", "grading", "lecture"], ["board"]],
   "src/ui/app": [
     ["accessibility", "manual", "palette", "routes", "saved-work"],
     ["task-pane"],
     ["address", "dock"],
     ["layout"],
-    ["live"],
+    ["live", "live-class"],
     ["entry"],
   ],
 }

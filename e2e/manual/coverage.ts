@@ -51,6 +51,7 @@ export const testedElsewhere: Readonly<Record<string, readonly Selector[]>> = {
 /** The blocks that nothing tests, by reason. Each selector stands for one block. */
 export const exempt: Readonly<Record<string, readonly Selector[]>> = {
   "It downloads from the internet": [starting("helm-and-kustomize", /^helm pull /), starting("labs", /^wget /)],
+  "It configures another program": [starting("live-class", /^class\.example\.org /)],
   "It is output for a class whose files the manual does not have": [
     starting("class-sheet", /^STUDENT /),
     starting("correcting", /^Earlier versions /),

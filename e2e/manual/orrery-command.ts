@@ -51,10 +51,10 @@ function addInputs(folder: string, args: readonly string[]): void {
   if (args.includes("--catalogue")) writeFiles(folder, { "mine/causes/routing/example.yaml": sampleCause })
   if (args.includes("--bank"))
     writeFiles(folder, { "mine/example.yaml": readText("lessons/practice/tasks/ckad/configmap-env.yaml") })
-  if (lacks("submissions.zip")) {
-    const result = takeExam(scenarioOf(examText), "Ada", (cluster) => cluster.enter("kubectl create namespace shop"))
-    writeFiles(folder, { "submissions.zip": zipSync({ "ada.json": strToU8(JSON.stringify(result)) }) })
-  }
+  const result = (): string =>
+    JSON.stringify(takeExam(scenarioOf(examText), "Ada", (cluster) => cluster.enter("kubectl create namespace shop")))
+  if (lacks("my-course-class")) writeFiles(folder, { "my-course-class/ada.json": result() })
+  if (lacks("submissions.zip")) writeFiles(folder, { "submissions.zip": zipSync({ "ada.json": strToU8(result()) }) })
 }
 
 const siteNeeded = "this test does not build the site"

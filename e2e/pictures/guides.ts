@@ -11,6 +11,7 @@ import { EngineDriver, skipSlowMotion } from "../support/engine-driver.ts"
 import { pressShortcut } from "../support/keyboard.ts"
 import { waitForStableRendering } from "../support/page.ts"
 import { Terminal } from "../support/terminal.ts"
+import { classBoard } from "./class-board.ts"
 import { closeEditor, newCoursePage, newPage, type Setup } from "./pages.ts"
 import type { Locator } from "@playwright/test"
 import { web } from "../../src/worker/fixtures/web.ts"
@@ -156,6 +157,7 @@ export const guides = {
     await why(setup)
   },
   teaching: courseHome,
+  "live-class": (setup: Setup): Promise<void> => classBoard(setup, (board) => saveAndClose(board, "class-board")),
   authoring: newLesson,
   contributing: firstTest,
 }

@@ -18,6 +18,7 @@ export const classSheet = {
   passed: "Passed",
   total: "Total",
   saw: "saw {{points}}/{{pointsMax}}",
+  unconfirmed: "Not confirmed by a replay",
   late: "late",
   diagnosed: "diagnosed",
   notDiagnosed: "not diagnosed",
@@ -27,7 +28,7 @@ export const classSheet = {
   attempt: "attempt {{attempt}}",
   details: "Details",
   select:
-    "Select a score or a name for its details. Points come from a replay; a lesson has one for each task. A dash means that nothing was handed in, which counts as 0 in the total.",
+    "Select a score or a name for its details. A lesson has one point for each task. A dash means that nothing was handed in, which counts as 0 in the total.",
   workPassed: "{{title}}: passed with {{points}} of {{of}} points.",
   workNotPassed: "{{title}}: not passed, {{points}} of {{of}} points.",
   missed: "Not passed: {{title}}",

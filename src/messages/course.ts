@@ -3,6 +3,7 @@ export const course = {
   title: "Course",
   documentTitle: "{{title}} · Orrery",
   site: "Site",
+  board: "Class board",
   sandbox: "Sandbox",
   back: "Back to the course",
   progress: "{{done}} of {{all}} lessons completed",

@@ -3,6 +3,7 @@ import { builder } from "./builder.ts"
 import { en } from "./en.ts"
 import { figure } from "./figure.ts"
 import { glossary } from "./glossary.ts"
+import { board, liveClass } from "./live-class.ts"
 import { metrics } from "./metrics.ts"
 import { speech } from "./speech.ts"
 
@@ -31,10 +32,12 @@ export function translatableMessages(pluralCategories: readonly string[]): Reado
       metrics,
       figure,
       speech,
+      liveClass,
       terms,
       line,
       noticed,
       builder,
+      board,
     }),
   )
   return new Map(

@@ -4,6 +4,7 @@ import type { Command } from "../command.ts"
 export const commands: ReadonlyMap<string, () => Promise<Command>> = new Map([
   ["start", async () => (await import("./start.ts")).startCommand],
   ["build", async () => (await import("./build.ts")).buildCommand],
+  ["class", async () => (await import("./class.ts")).classCommand],
   ["course", async () => (await import("./course.ts")).courseCommand],
   ["grade", async () => (await import("./grade.ts")).gradeCommand],
   ["incident", async () => (await import("./incident.ts")).incidentCommand],

@@ -1,14 +1,21 @@
 import { createServer } from "node:http"
 import type { Command } from "../command.ts"
 import { reportingErrors } from "../errors.ts"
-import { integerFlag, parseFlags } from "../flags.ts"
+import { parseFlags } from "../flags.ts"
 import { buildInBackground } from "../site/background-build.ts"
 import { builtSite, isClone } from "../site/built-site.ts"
 import { GrowingSite } from "../site/growing-site.ts"
-import { closeOnSignal, listen, type ListenOptions } from "../site/listen.ts"
+import {
+  closeOnSignal,
+  listen,
+  listenFlags,
+  listenOptions,
+  withOptionalHost,
+  type ListenOptions,
+} from "../site/listen.ts"
 
 /** Browsers store clusters and progress per origin, so changing this would hide users' saved work. */
-const defaultPort = "4173"
+const defaultPort = 4173
 
 /** `orrery start`, or just `orrery`. */
 export const startCommand: Command = {
@@ -51,17 +58,9 @@ async function start(options: ListenOptions): Promise<number> {
 
 function readOptions(args: readonly string[]): ListenOptions {
   const { values } = parseFlags({
-    // parseArgs has no flags with an optional value.
-    args: args.map((arg, i) => (arg === "--host" && (args[i + 1]?.startsWith("-") ?? true) ? "--host=0.0.0.0" : arg)),
-    options: {
-      port: { type: "string" },
-      host: { type: "string", default: "localhost" },
-      strictPort: { type: "boolean", default: false },
-    },
+    args: withOptionalHost(args),
+    options: { ...listenFlags, strictPort: { type: "boolean", default: false } },
   })
-  return {
-    host: values.host,
-    port: integerFlag("port", values.port ?? defaultPort, 0, 65_535),
-    strictPort: values.strictPort || values.port !== undefined,
-  }
+  const options = listenOptions(values, defaultPort)
+  return { ...options, strictPort: options.strictPort || values.strictPort }
 }

@@ -35,7 +35,7 @@ export function siteHandler(currentSite: () => SiteFiles): RequestListener {
     const path = pathOf(request)
     const content = currentSite().get(path)
     if (content) sendFile(request, response, path, content)
-    else response.writeHead(404, { "content-type": plainText }).end("404 Not Found\n")
+    else response.writeHead(404, { "content-type": plainText, "cache-control": "no-cache" }).end("404 Not Found\n")
   }
 }
 
@@ -53,7 +53,7 @@ function sendFile({ headers }: IncomingMessage, response: ServerResponse, path: 
   response
     .setHeader("content-type", contentTypes[extname(path)] ?? plainText)
     .setHeader("x-content-type-options", "nosniff")
-    .setHeader("cache-control", "no-cache")
+    .setHeader("cache-control", response.getHeader("cache-control") ?? "no-cache")
     .setHeader("vary", "accept-encoding")
     .setHeader("etag", file.etag)
   if (headers["if-none-match"] === file.etag) response.writeHead(304).end()

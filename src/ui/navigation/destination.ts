@@ -6,7 +6,7 @@ import type { ScenarioRead, ScenarioSetup } from "../../worker/protocol/lesson.t
 import type { Source } from "../../worker/protocol/time.ts"
 
 /** The pages that take the whole window in place of the cluster. `app/address/pages.ts` has their components. */
-export const pageNames = ["course", "builder"] as const
+export const pageNames = ["course", "builder", "class"] as const
 export type PageName = (typeof pageNames)[number]
 
 export interface Page {

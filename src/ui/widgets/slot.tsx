@@ -28,6 +28,8 @@ function createSlot(): Slot {
 
 export const TitleSlot = createSlot()
 export const ProgressSlot = createSlot()
+export const ClassSlot = createSlot()
+export const SideSlot = createSlot()
 export const NoticesSlot = createSlot()
 export const TerminalBarSlot = createSlot()
 export const SummarySlot = createSlot()

@@ -1,3 +1,4 @@
+import { withoutExamMode } from "./without-exam-mode.ts"
 import { textAt, listAt } from "../../core/base/json-path.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
@@ -234,13 +235,4 @@ function checkOutcome({ saved, claims }: Submitted, { whenSaved }: Replayed): re
   }
   if (isSameEngine && (claims || saved.hash !== undefined) && saved.hash !== whenSaved.hash) warnings.push(otherHistory)
   return warnings
-}
-
-function withoutExamMode({ hash: _hash, sitting: _sitting, ...saved }: Saved<string>): Saved<string> {
-  const unlocked = (input: Input<string>): Input<string> => {
-    if (!isStart(input)) return input
-    const { student: _student, hides: _hides, ...body } = input.body
-    return { ...input, body }
-  }
-  return { ...saved, branches: saved.branches.map((branch) => ({ ...branch, inputs: branch.inputs.map(unlocked) })) }
 }

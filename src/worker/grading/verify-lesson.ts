@@ -1,9 +1,8 @@
 // One student's work on one lesson, as the class sheet shows it.
 import { engineId } from "../../world/cluster/engine-id.ts"
 import { writeSaved } from "../../world/cluster/recording/write.ts"
-import { plainText } from "../../teaching/lessons/choices.ts"
-import type { Block, Files, Lesson, Prediction, Step } from "../../teaching/lessons/contract.ts"
-import { flattenInlines } from "../../teaching/lessons/expressions.ts"
+import { answerText, questionOf, stepTitle } from "../../teaching/lessons/step-title.ts"
+import type { Files, Lesson, Prediction, Step } from "../../teaching/lessons/contract.ts"
 import { goalsIn, verdictIn, verdictOf, type LessonState } from "../../teaching/lessons/lesson-state.ts"
 import { readLesson } from "../../teaching/lessons/read/lesson.ts"
 import { realign } from "../../teaching/lessons/realign.ts"
@@ -24,8 +23,6 @@ import { otherHistory } from "./grade.ts"
 import { hasOtherHistory } from "./replay.ts"
 import { lessonDifferences } from "./lesson-differences.ts"
 import { replayNotes } from "./sheets/replay-notes.ts"
-
-const titleMax = 160
 
 export function verifyLesson(work: LessonWork): VerifiedWork {
   const { assignment } = work
@@ -60,7 +57,7 @@ export function verifyLesson(work: LessonWork): VerifiedWork {
       )
       .map(({ name, step, ids, outcome }) => ({
         id: name,
-        title: titleOf(step) || name,
+        title: stepTitle(step) || name,
         passed: outcome === "passed",
         tookHint: ids.some((id) => Object.hasOwn(record.hints, nameInId(id))),
       })),
@@ -213,21 +210,12 @@ function predictionOutcome(lesson: Lesson, walk: LessonState, step: Prediction, 
   const answer = firstAnswer(saved, step.id)
   const truth = typeof step.truth === "string" ? step.truth : verdictIn(lesson, walk, step.id)?.truth
   if (answer === undefined || truth === undefined) return []
-  const choice = step.choices.find(({ id }) => id === answer)
   return [
     {
       id: step.id,
-      question: paragraphs(step.blocks).at(-1) ?? step.id,
-      answer: choice ? plainText(flattenInlines(choice.words)) : `${answer.slice(0, 20)} ${step.unit}`.trim(),
+      question: questionOf(step),
+      answer: answerText(step, answer),
       isWrong: verdictOf(step, answer, truth) === "wrong",
     },
   ]
 }
-
-function titleOf(step: Step): string {
-  const title = (step.type === "check" ? step.title : undefined) ?? paragraphs(step.blocks)[0] ?? ""
-  return title.length > titleMax ? `${title.slice(0, titleMax - 1)}…` : title
-}
-
-const paragraphs = (blocks: readonly Block[]): readonly string[] =>
-  blocks.flatMap((block) => (block.type === "paragraph" ? [plainText(flattenInlines(block.words))] : []))

@@ -87,6 +87,8 @@ export interface VerifiedWork extends Pick<GradedRun, "diagnosed" | "differences
   readonly fingerprints: readonly string[]
   /** The name under which an exam was taken, if that is not the name on the file. */
   readonly takenAs?: string | undefined
+  /** Only on the board of a live class: the points are what the student's page says. */
+  readonly isUnconfirmed?: true
   /** Whether the recording of a run was changed afterwards. */
   readonly isEdited?: true
   /** The recording with exam mode off, for the instructor to open. */

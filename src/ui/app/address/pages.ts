@@ -18,6 +18,10 @@ export const pages: Readonly<Record<PageName, PageEntry>> = {
     title: "course>title",
     Content: lazyComponent(async () => (await import("../task-pane/course-page.tsx")).CoursePage, onDemand),
   },
+  class: {
+    title: "course>board",
+    Content: lazyComponent(async () => (await import("../../instructor/board/board.tsx")).Board, onDemand),
+  },
   builder: {
     title: "scenario>builder>title",
     Content: lazyComponent(

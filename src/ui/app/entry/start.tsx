@@ -14,15 +14,21 @@ import { withSnapshots } from "../../cluster/opening/with-snapshots.ts"
 import { enableOffline } from "../../platform/offline/register.ts"
 import { Quiz } from "../../learning/quiz/index.tsx"
 import { listenForShortcuts } from "../../tools/actions/shortcuts.ts"
-import { prefetchComponents } from "../../widgets/lazy.tsx"
+import { lazyComponent, prefetchComponents } from "../../widgets/lazy.tsx"
 import { arrangePanesByActivity } from "../layout/arrange.ts"
 import { syncTheme } from "../../view-state/theme.ts"
 import { tolerateTranslator } from "../../platform/translator.ts"
 import { keepDraft } from "../../tools/editor/keep-draft.ts"
 import { withPreviews } from "../../cluster/opening/with-previews.ts"
+import { classId } from "../../platform/class-site.ts"
 import { startSite } from "./start-site.ts"
 
 export { loadLanguage } from "../../learning/course/language.ts"
+
+const LiveClass = lazyComponent(async () => (await import("../live-class/live-class.tsx")).LiveClass, {
+  heavy: true,
+  silent: true,
+})
 
 /** Delays prefetching, so that the engine can handle an early click. */
 const firstActionMillis = 2_000
@@ -59,6 +65,7 @@ export function startPage(handle: EngineHandle, engineDownload?: Promise<void>):
       </PageGate>
       <Grading />
       <Quiz />
+      {classId !== undefined && <LiveClass />}
     </StrictMode>,
   )
 }

@@ -15,7 +15,7 @@ import { PlayButton, UnusualSpeed } from "../../stage/timeline/playback.tsx"
 import { barButton } from "../../widgets/bar-button.tsx"
 import { MenuButton } from "../../widgets/menu-button.tsx"
 import { SiteLink } from "../../widgets/site-link.tsx"
-import { ProgressSlot, TitleSlot } from "../../widgets/slot.tsx"
+import { ClassSlot, ProgressSlot, TitleSlot } from "../../widgets/slot.tsx"
 import { pageQuery } from "../../navigation/destination.ts"
 import { openCourseHome } from "../../navigation/links.ts"
 
@@ -25,6 +25,7 @@ export const HeaderBar = ({ children }: { readonly children: ReactNode }): React
   <header className="flex h-(--header) shrink-0 items-center gap-1 border-b border-line bg-surface pr-1.5 pl-4 compact:pl-2">
     <Title />
     {children}
+    <ClassSlot.Place className="flex shrink-0 items-center empty:hidden" />
   </header>
 )
 

@@ -9,6 +9,7 @@ import { manualUrl } from "../../platform/site-url.ts"
 import { useText } from "../../widgets/text.ts"
 import { IconButton } from "../../widgets/icon-button.tsx"
 import { SiteLink } from "../../widgets/site-link.tsx"
+import { ClassSlot } from "../../widgets/slot.tsx"
 import { Tips } from "../../widgets/tips.tsx"
 import { sandboxQuery } from "../address/address.ts"
 import { pages } from "../address/pages.ts"
@@ -16,7 +17,7 @@ import { useLanguages } from "../../learning/course/use-languages.ts"
 import { lazyComponent } from "../../widgets/lazy.tsx"
 import { barButton } from "../../widgets/bar-button.tsx"
 import { MenuButton } from "../../widgets/menu-button.tsx"
-import { pageNames, pageQuery, type PageName } from "../../navigation/destination.ts"
+import { pageQuery, type PageName } from "../../navigation/destination.ts"
 import { openSandbox, openSitePage } from "../../navigation/links.ts"
 import { useScreen } from "../../navigation/navigate.ts"
 import { pageOn } from "../../navigation/screen.ts"
@@ -46,6 +47,9 @@ export function PageGate({ children }: { readonly children: ReactNode }): ReactN
 
 const LanguageMenu = lazyComponent(async () => (await import("./language-menu.tsx")).LanguageMenu)
 
+/** Only the instructor of a live class has a link to its board. */
+const listedPages: readonly PageName[] = ["course", "builder"]
+
 const themeIcons = { system: SunMoon, light: Sun, dark: Moon } as const
 const link =
   "flex items-center border-b-2 border-surface px-2.5 max-[350px]:px-1.5 text-muted hover:text-text aria-[current=page]:border-accent aria-[current=page]:font-medium aria-[current=page]:text-text"
@@ -58,7 +62,7 @@ function SiteHeader({ current }: { readonly current: PageName | undefined }): Re
     <header className="flex h-10 shrink-0 items-center gap-3 border-b border-line bg-surface px-3 max-[520px]:gap-0.5 max-[350px]:px-1.5">
       <Title />
       <nav aria-label={t("course>site")} className="flex h-full min-w-0 flex-1">
-        {pageNames.map((name) => (
+        {listedPages.map((name) => (
           <SiteLink
             key={name}
             href={pageQuery({ name })}
@@ -77,6 +81,7 @@ function SiteHeader({ current }: { readonly current: PageName | undefined }): Re
           {t("help>manual")}
         </a>
       </nav>
+      <ClassSlot.Place className="flex shrink-0 items-center empty:hidden" />
       {hasLanguages && (
         <MenuButton menu={LanguageMenu} className={barButton} data-testid="language">
           <Languages size={16} strokeWidth={1.75} aria-hidden="true" />

@@ -5,7 +5,7 @@ import { useDraft } from "../../tools/editor/draft.ts"
 import { useDiagramView } from "../../view-state/diagram-view.ts"
 import { useSettings } from "../../view-state/settings.ts"
 import { useIsPhone, useIsWide } from "../../platform/use-compact.ts"
-import { NoticesSlot, SummarySlot } from "../../widgets/slot.tsx"
+import { NoticesSlot, SideSlot, SummarySlot } from "../../widgets/slot.tsx"
 import { DiagramArea } from "./diagram-area.tsx"
 import { useText } from "../../widgets/text.ts"
 import { Pane, TabbedPane, useIsOpen } from "./pane.tsx"
@@ -63,7 +63,8 @@ function ThreeRegions(): ReactNode {
     </div>
   )
   return (
-    <main className="min-h-0 flex-1">
+    <main className="flex min-h-0 flex-1 *:last:min-w-0 *:last:flex-1">
+      <SideSlot.Place className="w-[min(26rem,32vw)] shrink-0 border-r border-line empty:hidden" />
       <Split size={isEditorBeside ? "brief" : task ? "reader" : "sandbox"} at="left" side={column}>
         <Split size="files" at="left" side={isEditorBeside && editor}>
           <div className="flex h-full flex-col">

@@ -90,6 +90,13 @@ export function addFiles(uploads: Iterable<Upload> | AsyncIterable<Upload>): voi
   })
 }
 
+/** Makes the class sheet of these files alone, and resolves when it is shown. */
+export function replaceSubmissions(submissions: readonly Submission[]): Promise<void> {
+  openGrading()
+  regradeAfter(() => grading.setState({ submissions, scenario: undefined, scenarioFile: undefined }))
+  return queue
+}
+
 /** Grades against a scenario from the course home. */
 export const chooseScenario = ({ path, file }: DrillTitle): void =>
   regradeAfter(async () => {

@@ -114,7 +114,7 @@ export function WrongPredictions({ sheet }: Props): ReactNode {
   )
 }
 
-function Share({ part, total }: { readonly part: number; readonly total: number }): ReactNode {
+export function Share({ part, total }: { readonly part: number; readonly total: number }): ReactNode {
   const t = useText()
   return (
     <span className="flex items-center gap-2 whitespace-nowrap">

@@ -4,7 +4,7 @@ import type { ClassSheet } from "../../../worker/protocol/class-sheet.ts"
 import { useText } from "../../widgets/text.ts"
 import { EarlierVersions, FlagList, StuckSteps, WrongPredictions } from "./class-lists.tsx"
 import { ClassTable } from "./class-table.tsx"
-import { Button, ButtonRow } from "../../widgets/button.tsx"
+import { ViewButtons } from "./view-buttons.tsx"
 
 const views = ["students", "flags", "versions", "stuck", "predictions"] as const
 
@@ -19,21 +19,12 @@ export function ClassSheetView({ sheet }: { readonly sheet: ClassSheet }): React
   }
   return (
     <>
-      <ButtonRow>
-        {views
-          .filter((each) => each !== "versions" || counts.versions > 0)
-          .map((each) => (
-            <Button
-              variant="secondary"
-              key={each}
-              aria-pressed={each === view}
-              className="aria-pressed:border-accent aria-pressed:font-medium aria-pressed:text-text"
-              onClick={() => setView(each)}
-            >
-              {t(`classSheet>view>${each}`, counts)}
-            </Button>
-          ))}
-      </ButtonRow>
+      <ViewButtons
+        views={views.filter((each) => each !== "versions" || counts.versions > 0)}
+        shown={view}
+        labelOf={(each) => t(`classSheet>view>${each}`, counts)}
+        onShow={setView}
+      />
       {view === "students" && <ClassTable sheet={sheet} />}
       {view === "flags" && <FlagList sheet={sheet} />}
       {view === "versions" && <EarlierVersions sheet={sheet} />}

@@ -1,4 +1,4 @@
-import { Check, Flag, Info } from "lucide-react"
+import { Check, CircleHelp, Flag, Info } from "lucide-react"
 import { useState, type ReactNode } from "react"
 import { isFlagged, passedCount, workOf } from "../../../worker/grading/sheets/class-report.ts"
 import { labelOf } from "../../../worker/grading/sheets/class-sheet.ts"
@@ -22,9 +22,11 @@ const button =
   "inline-flex min-h-6 w-full items-center gap-1 rounded-card px-2 text-left hover:bg-hover aria-pressed:outline aria-pressed:outline-accent"
 
 /** Students by assignments, and the details of the selected cell. */
-export function ClassTable({ sheet: { assignments, students } }: { readonly sheet: ClassSheet }): ReactNode {
+export function ClassTable({ sheet }: { readonly sheet: Pick<ClassSheet, "assignments" | "students"> }): ReactNode {
   const t = useText()
-  const [selected, select] = useState<Selection>()
+  const { assignments, students } = sheet
+  const [chosen, select] = useState<Selection>()
+  const selected = chosen && stillShown(chosen, sheet)
   const isSelected = (row: StudentRow, column?: Column): boolean => selected?.row === row && selected.column === column
   return (
     <div className="flex min-h-24 flex-1 gap-3 max-md:flex-col">
@@ -93,14 +95,20 @@ export function ClassTable({ sheet: { assignments, students } }: { readonly shee
         aria-label={t("classSheet>details")}
         className="grid content-start gap-2 overflow-y-auto rounded-card border border-line p-3 text-small wrap-anywhere max-md:max-h-40 one-pane:max-h-none! md:w-64"
       >
-        {selected && students.includes(selected.row) ? (
-          <Details {...selected} />
-        ) : (
-          <p className="text-muted">{t("classSheet>select")}</p>
-        )}
+        {selected ? <Details {...selected} /> : <p className="text-muted">{t("classSheet>select")}</p>}
       </section>
     </div>
   )
+}
+
+/** A selection in a sheet that was brought up to date. */
+function stillShown(
+  { row, column }: Selection,
+  { assignments, students }: Pick<ClassSheet, "assignments" | "students">,
+): Selection | undefined {
+  const isSame = (each: StudentRow): boolean => labelOf(each) === labelOf(row) && each.account?.id === row.account?.id
+  const [sameRow, sameColumn] = [students.find(isSame), assignments.find(({ id }) => id === column?.id)]
+  return sameRow && { row: sameRow, ...(sameColumn && { column: sameColumn }) }
 }
 
 function FlagIcon(): ReactNode {
@@ -137,8 +145,10 @@ function Score({ work, isSelected, onSelect }: ScoreProps): ReactNode {
   const attempt = work.selfReported?.attempt ?? 1
   return (
     <button type="button" className={`${button} whitespace-nowrap`} aria-pressed={isSelected} onClick={onSelect}>
-      {`${work.points}/${work.pointsMax}`}
-      {work.flags.length > 0 ? (
+      <span className={work.isUnconfirmed && "italic"}>{`${work.points}/${work.pointsMax}`}</span>
+      {work.isUnconfirmed ? (
+        <CircleHelp size={13} className="text-muted" aria-label={t("classSheet>unconfirmed")} />
+      ) : work.flags.length > 0 ? (
         <FlagIcon />
       ) : (
         work.passed && <Check size={13} className="text-ready" aria-label={t("classSheet>passed")} />
@@ -171,6 +181,7 @@ function Details({ row, column }: Selection): ReactNode {
           })}
         </p>
       )}
+      {work?.isUnconfirmed && <p>{t("classSheet>unconfirmed")}.</p>}
       {flags.map((flag) => (
         <p key={flag} className="text-failed first-letter:uppercase">
           {flag}

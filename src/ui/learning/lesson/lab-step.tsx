@@ -7,6 +7,7 @@ import { isBusy, isFailedSetup, type LabRun } from "../../../worker/protocol/sce
 import { pace, sendToScenario } from "../../cluster/engine/connection.ts"
 import { inHistory, useWorld, world } from "../../cluster/engine/world.ts"
 import { emitHostEvent } from "../../platform/host-events.ts"
+import { useFailedCheck } from "../../view-state/failed-check.ts"
 import { useText } from "../../widgets/text.ts"
 import { Button } from "../../widgets/button.tsx"
 import { TaskStatusSlot } from "../../widgets/slot.tsx"
@@ -92,9 +93,11 @@ function FailedCheck({ lesson, run }: { readonly lesson: Lesson; readonly run: L
   const t = useText()
   const { kind, lines } = failureOf(run)
   const reason = run.status === "late" && kind !== "gaps" ? "late" : kind
+  const message = t(`lesson>lab>failed>${lines.length === 0 && reason !== "late" ? "silent" : reason}`)
+  useFailedCheck([message, ...lines].join(" "))
   return (
     <Note>
-      {t(`lesson>lab>failed>${lines.length === 0 && reason !== "late" ? "silent" : reason}`)}
+      {message}
       {kind === "commands" && lines.length > 0 ? (
         <Disclosure summary={t("lesson>lab>lastCommands")}>
           <Lines lines={lines} />

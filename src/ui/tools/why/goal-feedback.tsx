@@ -5,6 +5,7 @@ import type { GoalQuestion, GoalReport } from "../../../worker/protocol/scenario
 import { useText } from "../../widgets/text.ts"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { useGoalReport } from "./use-goal-report.ts"
+import { useFailedCheck } from "../../view-state/failed-check.ts"
 import { lazyComponent } from "../../widgets/lazy.tsx"
 
 const RunHistory = lazyComponent(async () => (await import("../../widgets/run-history.tsx")).RunHistory)
@@ -41,6 +42,8 @@ export function FeedbackText({
   const differences = causesText(report?.differences ?? [])
   // Between a message and a diagnosis, a long finding is mostly repetition.
   const isFolded = message !== "" && causes + differences !== "" && finding.length > briefLength
+  const isFinal = stage === "settled" || stage === "unattempted"
+  useFailedCheck(isFinal ? `${message} ${differences || causes || finding}`.trim() || otherwise : "")
   const evidence = (
     <span className={message === "" ? undefined : "text-muted"}>
       <TextWithCode text={finding} />

@@ -1,5 +1,5 @@
 // What a saved cluster is a run of. The page and the grader both decide it here, before the engine has validated it.
-import { listAt, textAt } from "../../../core/base/json-path.ts"
+import { listAt, numberAt, textAt } from "../../../core/base/json-path.ts"
 import { equalJson, isObject, type JsonObject } from "../../../core/base/json.ts"
 
 interface Cluster {
@@ -54,3 +54,9 @@ export function continues(later: object, earlier: object): boolean {
     return equalJson(listAt(same, "inputs").slice(0, inputs.length), inputs)
   })
 }
+
+const lengthOf = (saved: object): number => branchesOf(saved).reduce((sum, branch) => sum + numberAt(branch, "end"), 0)
+
+/** Whether a save can replace another of its cluster. Of two with the same inputs, the one that ran longer can. */
+export const supersedes = (later: object, earlier: object): boolean =>
+  continues(later, earlier) && (!continues(earlier, later) || lengthOf(later) >= lengthOf(earlier))

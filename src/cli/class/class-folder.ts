@@ -1,0 +1,184 @@
+// The files of a class. Hand-in files lie at the top, and everything else in a hidden folder, which the grader skips.
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
+import { readFile, rename, rm } from "node:fs/promises"
+import { join } from "node:path"
+import { orreryVersion } from "../../core/base/orrery-version.ts"
+import { optional, record } from "../../core/base/shape/record.ts"
+import { text } from "../../core/base/shape/scalars.ts"
+import { list, type Shape, type Shaped } from "../../core/base/shape/shape.ts"
+import { withoutAccents } from "../../core/base/student-name.ts"
+import { noProgress } from "../../teaching/lessons/progress.ts"
+import { readStudentFile } from "../../worker/grading/sheets/hand-in.ts"
+import { CliError } from "../errors.ts"
+import { randomToken } from "../serve/token.ts"
+import { randomCode } from "./codes.ts"
+import { writeDurably } from "./durable-file.ts"
+import type { StoredWork } from "./merge-work.ts"
+import { parseAs, parseObject, reportShape } from "./read-message.ts"
+
+const word = text({ max: 100, pattern: /^[\w-]+$/ })
+const originsMax = 100
+
+const settingsShape = record({
+  id: word,
+  /** The id of the course; "" if it has none. */
+  course: text({ max: 100 }),
+  token: word,
+  /** The code in the students' link. */
+  classCode: word,
+  /** Where students have reached the class. A page from an earlier address may send its work to the current one. */
+  origins: list(text({ max: 300 }), { max: originsMax }),
+})
+
+const memberShape = record({
+  id: word,
+  name: text({ max: 100 }),
+  code: word,
+  /** The name of their hand-in file, without its extension. */
+  file: word,
+  /** The id of the browser that sent work last. */
+  browser: optional(word),
+  report: optional(reportShape),
+})
+
+export type ClassSettings = Shaped<typeof settingsShape>
+export type Member = Shaped<typeof memberShape>
+
+/** A new student. Only ASCII letters and digits of the name reach the path. */
+export function newMember(name: string): Member {
+  const id = randomCode(8).toLowerCase()
+  const words = withoutAccents(name).match(/[a-z\d]+/g) ?? ["student"]
+  return { id, name, code: randomCode(12), file: `${words.join("-").slice(0, 40)}-${id}` }
+}
+
+export class ClassFolder {
+  readonly path: string
+  #settings: ClassSettings
+  #settingsWrite = Promise.resolve()
+
+  private constructor(path: string, settings: ClassSettings) {
+    this.path = path
+    this.#settings = settings
+  }
+
+  /** Opens or creates the folder, and locks it until `close`. */
+  static async open(path: string, course: string): Promise<ClassFolder> {
+    for (const name of ["students", "removed"]) mkdirSync(join(path, ".class", name), { recursive: true, mode: 0o700 })
+    const file = join(path, ".class/class.json")
+    const settings = existsSync(file)
+      ? readAs(settingsShape, file)
+      : { id: randomCode(12), course, token: randomToken(), classCode: randomCode(6), origins: [] }
+    if (settings.course !== course && settings.course !== "")
+      throw new CliError(`${path} holds the work of the course ${settings.course}. Choose another folder with --out.`)
+    lock(path)
+    const folder = new ClassFolder(path, { ...settings, course })
+    await folder.#writeSettings()
+    return folder
+  }
+
+  async close(): Promise<void> {
+    await this.#settingsWrite.catch(() => {})
+    rmSync(lockFile(this.path), { force: true })
+  }
+
+  get settings(): ClassSettings {
+    return this.#settings
+  }
+
+  async addOrigin(origin: string): Promise<void> {
+    const { origins } = this.#settings
+    if (origins.includes(origin)) return
+    this.#settings = { ...this.#settings, origins: [...origins, origin].slice(-originsMax) }
+    await this.#writeSettings()
+  }
+
+  #writeSettings(): Promise<void> {
+    const write = (): Promise<void> =>
+      writeDurably(join(this.path, ".class/class.json"), JSON.stringify(this.#settings, null, 2))
+    return (this.#settingsWrite = this.#settingsWrite.then(write, write))
+  }
+
+  members(): readonly Member[] {
+    const folder = join(this.path, ".class/students")
+    return readdirSync(folder)
+      .filter((name) => /^\w+\.json$/.test(name))
+      .map((name) => readAs(memberShape, join(folder, name)))
+  }
+
+  writeMember(member: Member): Promise<void> {
+    return writeDurably(this.#memberFile(member), JSON.stringify(member))
+  }
+
+  /** Their work moves to a hidden folder, from which the instructor can take it back. */
+  async removeMember(member: Member): Promise<void> {
+    const file = this.workFile(member)
+    if (existsSync(file)) await rename(file, join(this.path, ".class/removed", `${member.file}.hand-in.json`))
+    await rm(this.#memberFile(member), { force: true })
+  }
+
+  #memberFile({ id }: Member): string {
+    return join(this.path, ".class/students", `${id}.json`)
+  }
+
+  workFile({ file }: Member): string {
+    return join(this.path, `${file}.hand-in.json`)
+  }
+
+  /** Undefined if the student has no file. */
+  workStats(member: Member): { readonly bytes: number; readonly storedAt: number } | undefined {
+    const stats = statSync(this.workFile(member), { throwIfNoEntry: false })
+    return stats && { bytes: stats.size, storedAt: Math.round(stats.mtimeMs) }
+  }
+
+  /** A damaged file is set aside. The student's browser then sends its work again. */
+  async readWork(member: Member): Promise<StoredWork> {
+    const file = this.workFile(member)
+    const read = existsSync(file) ? readStudentFile(await readFile(file, "utf8")) : undefined
+    if (read?.ok === false)
+      await rename(file, join(this.path, ".class/removed", `${member.file}.damaged-${Date.now()}`))
+    return read?.ok ? read.value : { progress: noProgress, clusters: [] }
+  }
+
+  /** The text of a hand-in file. */
+  workText({ name }: Member, { progress, clusters }: StoredWork): string {
+    return JSON.stringify({
+      kind: "OrreryHandIn",
+      version: 1,
+      orreryVersion,
+      course: this.#settings.course || undefined,
+      student: name,
+      createdAt: Date.now(),
+      lessons: progress.journeys,
+      results: progress.scenarios,
+      clusters,
+    })
+  }
+}
+
+function readAs<T>(shape: Shape<T>, file: string): T {
+  const value = parseAs(shape, parseObject(readFileSync(file, "utf8")))
+  if (value === undefined) throw new CliError(`${file} is damaged. Restore it from a backup, or delete it.`)
+  return value
+}
+
+const lockFile = (path: string): string => join(path, ".class/lock")
+
+/** The lock of a server that was killed is taken over. */
+function lock(path: string): void {
+  const file = lockFile(path)
+  const owner = existsSync(file) ? Number(readFileSync(file, "utf8")) : 0
+  if (owner > 0 && owner !== process.pid && isRunning(owner))
+    throw new CliError(
+      `process ${owner} is serving the class in ${path}. Stop it or, if it is not Orrery, delete ${file}.`,
+      1,
+    )
+  writeFileSync(file, String(process.pid))
+}
+
+function isRunning(pid: number): boolean {
+  try {
+    return process.kill(pid, 0)
+  } catch {
+    return false
+  }
+}

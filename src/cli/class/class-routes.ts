@@ -1,0 +1,98 @@
+// The plain HTTP requests of a class: joining, and downloading work.
+import { createReadStream } from "node:fs"
+import type { IncomingMessage, RequestListener, ServerResponse } from "node:http"
+import { pipeline } from "node:stream/promises"
+import { classPaths, type ClassLimits, type Joined, type Refusal } from "../../worker/protocol/live-class.ts"
+import { isSameToken } from "../serve/token.ts"
+import { pathOf } from "../site/server.ts"
+import type { ClassFolder } from "./class-folder.ts"
+import type { Classroom } from "./classroom.ts"
+import { isOwnHost, isOwnOrigin, type KnownNames } from "./origins.ts"
+import { RateLimit } from "./rate-limit.ts"
+import { readJoinRequest } from "./read-message.ts"
+
+export interface ClassContext {
+  readonly folder: ClassFolder
+  readonly classroom: Classroom
+  readonly names: KnownNames
+  readonly limits: ClassLimits
+}
+
+const joinBytesMax = 2_000
+
+const statuses: Partial<Record<Refusal, number>> = {
+  unknownCode: 403,
+  unknownClass: 403,
+  nameTaken: 409,
+  classFull: 409,
+  tooFast: 429,
+  messageTooLarge: 413,
+  diskFull: 507,
+  notStored: 500,
+}
+
+/** Answers the routes of the class, and leaves all others to `serveSite`. */
+export function classRoutes(context: ClassContext, serveSite: RequestListener): RequestListener {
+  const joins = new RateLimit(context.limits.joinsPerMinute)
+  return (request, response) => {
+    if (!isOwnHost(request.headers, context.names))
+      return forbid(response, "this server does not know its address by that name. Start it with --url ADDRESS")
+    const path = pathOf(request)
+    response.setHeader("x-frame-options", "SAMEORIGIN")
+    if (path === classPaths.join && request.method === "POST") {
+      if (!isOwnOrigin(request.headers, context.names)) return forbid(response, "the request is from another site")
+      if (!joins.allows(request.socket.remoteAddress ?? "")) return respond(response, "tooFast")
+      return void join(context, request).then(
+        (result) => respond(response, result),
+        () => response.destroy(),
+      )
+    }
+    if (request.method === "GET" && `${path}/`.startsWith(`${classPaths.work}/`))
+      return sendWork(context, request, response, path.slice(classPaths.work.length + 1))
+    // Their names have a hash. Without HTTPS, only the browser's cache can keep them while the server is away.
+    if (path.startsWith("assets/")) response.setHeader("cache-control", "max-age=31536000, immutable")
+    serveSite(request, response)
+  }
+}
+
+async function join({ classroom }: ClassContext, request: IncomingMessage): Promise<Joined | Refusal> {
+  let body = ""
+  for await (const chunk of request.setEncoding("utf8").iterator({ destroyOnReturn: false })) {
+    body += String(chunk)
+    if (body.length > joinBytesMax) return "messageTooLarge"
+  }
+  const read = readJoinRequest(body)
+  return read ? classroom.join(read) : "invalid"
+}
+
+/** A student gets only their own file, and only the instructor can name one. */
+function sendWork(
+  { classroom, folder }: ClassContext,
+  request: IncomingMessage,
+  response: ServerResponse,
+  id: string,
+): void {
+  const credential = /^Bearer (\S+)$/.exec(request.headers.authorization ?? "")?.[1] ?? ""
+  if (id !== "" && !isSameToken(credential, folder.settings.token)) return respond(response, "unknownCode")
+  const student = id === "" ? classroom.withCode(credential) : classroom.withId(id)
+  if (!student && id === "") return respond(response, "unknownCode")
+  if (!student?.stats) return void response.writeHead(404, { "cache-control": "no-store" }).end()
+  response.writeHead(200, jsonHeaders)
+  pipeline(createReadStream(folder.workFile(student.member)), response).catch(() => response.destroy())
+}
+
+const jsonHeaders = {
+  "content-type": "application/json",
+  "cache-control": "no-store",
+  "x-content-type-options": "nosniff",
+}
+
+function respond(response: ServerResponse, result: Joined | Refusal): void {
+  if (typeof result !== "string") return void response.writeHead(200, jsonHeaders).end(JSON.stringify(result))
+  response
+    .writeHead(statuses[result] ?? 400, { ...jsonHeaders, connection: "close" })
+    .end(JSON.stringify({ type: "refused", reason: result }))
+}
+
+const forbid = (response: ServerResponse, why: string): void =>
+  void response.writeHead(403, { "content-type": "text/plain; charset=utf-8" }).end(`403 Forbidden: ${why}.\n`)

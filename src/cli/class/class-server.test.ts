@@ -1,0 +1,317 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { request } from "node:http"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import { afterEach, beforeEach, describe, expect, it } from "vitest"
+import { ClassClient, postJoin } from "../../dev/testing/class-client.ts"
+import { groupByStudent } from "../../worker/grading/sheets/students.ts"
+import { classLimits, stampOf } from "../../worker/protocol/live-class.ts"
+import type { BoardStudent, ClassLimits, Joined, ToBoard, ToStudent } from "../../worker/protocol/live-class.ts"
+import { filesAt } from "../grade/sources.ts"
+import { ClassFolder } from "./class-folder.ts"
+import { ClassServer } from "./class-server.ts"
+
+const siteFiles = new Map(
+  Object.entries({ "index.html": "<html lang=en>", "sw.js": "const site\n", "assets/a-1.js": "1" }).map(
+    ([path, text]) => [path, Buffer.from(text)],
+  ),
+)
+
+let path: string
+let server: ClassServer
+let site: string
+let problems: string[]
+let settings: ClassFolder["settings"]
+
+async function start(limits: Partial<ClassLimits> = {}, url?: string) {
+  const folder = await ClassFolder.open(path, "spring")
+  settings = folder.settings
+  server = new ClassServer(siteFiles, folder, {
+    host: "127.0.0.1",
+    port: 0,
+    strictPort: true,
+    url: url === undefined ? undefined : new URL(url),
+    limits: { ...classLimits, ...limits },
+    log: (problem) => problems.push(problem),
+  })
+  await server.listen()
+  site = `http://127.0.0.1:${(server.http.address() as { port: number }).port}/`
+}
+
+async function restart(limits?: Partial<ClassLimits>, url?: string) {
+  await server.close()
+  await start(limits, url)
+}
+
+beforeEach(() => {
+  path = join(mkdtempSync(join(tmpdir(), "class-")), "work")
+  problems = []
+  return start()
+})
+
+afterEach(async () => {
+  await server.close()
+  rmSync(join(path, ".."), { recursive: true })
+})
+
+const tryJoin = (name: string) => postJoin(site, { classCode: settings.classCode.toLowerCase(), name })
+
+async function student(name: string) {
+  const { code } = (await tryJoin(name)) as Joined
+  const client = new ClassClient<ToStudent>(site, code)
+  await client.next()
+  const store = (clusters: readonly object[], file: object = {}) => {
+    client.send({ type: "work", file: { ...handIn(name, clusters), ...file } })
+    return client.next()
+  }
+  return { code, client, store }
+}
+
+const cluster = (id: string, lines: readonly string[], end = 10) => ({
+  id,
+  saved: { now: end, branches: [{ id: 0, end, inputs: lines.map((line) => ({ body: { line } })) }] },
+})
+
+const handIn = (name: string, clusters: readonly object[]) => ({
+  kind: "OrreryHandIn",
+  version: 1,
+  course: "spring",
+  student: name,
+  lessons: {},
+  clusters,
+})
+
+const download = (credential: string, id = "") =>
+  fetch(new URL(`class/work${id && `/${id}`}`, site), { headers: { authorization: `Bearer ${credential}` } })
+
+const clustersOf = async (code: string) => ((await (await download(code)).json()) as { clusters: object[] }).clusters
+
+async function rowWhere(board: ClassClient<ToBoard>, matches: (row: BoardStudent) => boolean) {
+  for (;;) {
+    const message = await board.next()
+    const row = "students" in message ? message.students.find(matches) : undefined
+    if (row) return row
+  }
+}
+
+const statusWithHost = (host: string) =>
+  new Promise((resolve) =>
+    request(site, { headers: { host } }, (response) => resolve(response.resume().statusCode)).end(),
+  )
+
+describe("work", () => {
+  it("is on the disk as a hand-in file when it is acknowledged", async () => {
+    const ada = await student("Ada")
+    expect(await ada.store([cluster("a", ["ls"])])).toEqual({ type: "stored", name: "Ada" })
+    const { students, unreadable } = groupByStudent(filesAt(path), "spring")
+    expect(unreadable).toEqual([])
+    expect(students).toMatchObject([{ name: "Ada", flags: [], clusters: [{ cluster: cluster("a", ["ls"]) }] }])
+  })
+
+  it("survives a restart, with the links and the codes", async () => {
+    const ada = await student("Ada")
+    await ada.store([cluster("a", ["ls"])])
+    const before = settings
+    await restart()
+    expect([settings.token, settings.classCode]).toEqual([before.token, before.classCode])
+    expect(await new ClassClient(site, ada.code).next()).toEqual({
+      type: "welcome",
+      stamps: { a: stampOf(cluster("a", ["ls"]).saved) },
+      isBehind: false,
+    })
+  })
+
+  it("is never replaced by an older or a different save", async () => {
+    const ada = await student("Ada")
+    await ada.store([cluster("a", ["one"]), cluster("b", [])])
+    await ada.store([cluster("a", ["one", "two"], 30)])
+    await ada.store([cluster("a", ["one"], 50)])
+    await ada.store([cluster("a", ["one", "two"], 20)])
+    expect(await clustersOf(ada.code)).toEqual([cluster("a", ["one", "two"], 30), cluster("b", [])])
+    await ada.store([cluster("a", ["other"])])
+    expect(await clustersOf(ada.code)).toHaveLength(3)
+  })
+
+  it("is asked for again if its file was damaged", async () => {
+    const ada = await student("Ada")
+    await ada.store([cluster("a", ["ls"])])
+    writeFileSync(join(path, readdirSync(path).find((name) => name.startsWith("ada")) ?? ""), "{")
+    expect(await new ClassClient(site, ada.code).next()).toEqual({ type: "welcome", stamps: {}, isBehind: false })
+    expect(readdirSync(join(path, ".class/removed"))).toHaveLength(1)
+  })
+
+  it("is not acknowledged if it cannot be written", async () => {
+    const ada = await student("Ada")
+    await ada.store([])
+    mkdirSync(join(path, `.${readdirSync(path).find((name) => name.startsWith("ada"))}.tmp`))
+    expect(await ada.store([cluster("a", [])])).toEqual({ type: "refused", reason: "notStored" })
+    expect(problems).toEqual([expect.stringContaining('cannot store the work of "Ada"')])
+  })
+
+  it("follows the student to another browser, which takes over", async () => {
+    const ada = await student("Ada")
+    await ada.store([cluster("a", ["ls"])])
+    const typed = ada.code.toLowerCase().replace(/..../, "$&-")
+    expect(await postJoin(site, { code: typed })).toEqual({ type: "joined", name: "Ada", code: ada.code })
+    expect(await new ClassClient(site, ada.code, { browser: "second" }).next()).toMatchObject({ isBehind: true })
+    expect(await ada.client.next()).toEqual({ type: "refused", reason: "otherBrowser" })
+  })
+})
+
+describe("a student", () => {
+  it("cannot take another's name, or store work under it", async () => {
+    const [ada, eve] = [await student("Ada Lovelace"), await student("Eve")]
+    await ada.store([cluster("a", ["mine"])])
+    expect(await tryJoin(" ada  LOVELACE")).toEqual({ type: "refused", reason: "nameTaken" })
+    expect(await eve.store([cluster("a", ["mine", "rm"])], { student: "Ada Lovelace" })).toMatchObject({ name: "Eve" })
+    expect(await clustersOf(ada.code)).toEqual([cluster("a", ["mine"])])
+    expect(await eve.store([], { student: "Eve B." })).toMatchObject({ name: "Eve B." })
+  })
+
+  it("can read only their own work", async () => {
+    const [ada, eve] = [await student("Ada"), await student("Eve")]
+    await ada.store([cluster("a", ["mine"])])
+    const { id } = await rowWhere(new ClassClient(site, settings.token), ({ name }) => name === "Ada")
+    for (const credential of [eve.code, ada.code, settings.classCode, "x"])
+      expect((await download(credential, id)).status).toBe(403)
+    expect((await download(eve.code)).status).toBe(404)
+    expect((await download(settings.token, id)).status).toBe(200)
+    for (const file of [".class/class.json", ...readdirSync(path)]) expect((await fetch(site + file)).status).toBe(404)
+    expect(await new ClassClient(site, settings.classCode).next()).toEqual({ type: "refused", reason: "unknownCode" })
+    eve.client.send({ type: "remove", student: id })
+    expect(await eve.client.next()).toEqual({ type: "refused", reason: "invalid" })
+  })
+
+  it.each(["../../evil", "CON", "a_1234_assignsubmission_file", "李雷", "=1+1", ".hidden", "x".repeat(100)])(
+    "named %s gets one plain file in the folder",
+    async (name) => {
+      await (await student(name)).store([])
+      expect(readdirSync(path)).toEqual([".class", expect.stringMatching(/^[a-z\d-]{10,50}\.hand-in\.json$/)])
+      expect(groupByStudent(filesAt(path)).students).toMatchObject([{ name, account: undefined }])
+    },
+  )
+
+  it("needs the class's code and a name", async () => {
+    expect(await postJoin(site, { classCode: "WRONG", name: "Ada" })).toMatchObject({ reason: "unknownClass" })
+    expect(await postJoin(site, { code: "WRONG" })).toMatchObject({ reason: "unknownCode" })
+    expect(await tryJoin("\n\u202e")).toMatchObject({ reason: "invalid" })
+    expect(await tryJoin("A\u001b[2Jda")).toMatchObject({ name: "A [2Jda" })
+  })
+
+  it.each(["", "{}", "[]", '{"type":"work"}', '{"type":"report","now":1,"report":{"scores":{"__proto__":1}}}'])(
+    "who sends %j is refused, and the class goes on",
+    async (text) => {
+      const [ada, eve] = [await student("Ada"), await student("Eve")]
+      eve.client.send(text)
+      expect(await eve.client.next()).toEqual({ type: "refused", reason: "invalid" })
+      expect(await ada.store([])).toMatchObject({ type: "stored" })
+    },
+  )
+})
+
+describe("the board", () => {
+  const report = (answer: string, rest = {}) => ({ scores: {}, answers: { pods: { port: answer } }, ...rest })
+
+  it("gets times by the server's clock, and each student's first answer", async () => {
+    const board = new ClassClient<ToBoard>(site, settings.token)
+    const { client } = await student("Ada")
+    client.send({ type: "report", now: 5_000, report: report("a") })
+    client.send({ type: "report", now: 900_000, report: report("b", { handRaisedAt: 300_000 }) })
+    const row = await rowWhere(board, (each) => each.report.handRaisedAt !== undefined)
+    expect(row.report.answers).toEqual({ pods: { port: "a" } })
+    expect(Math.round((Date.now() - (row.report.handRaisedAt ?? 0)) / 300_000)).toBe(2)
+    board.send({ type: "lowerHand", student: row.id })
+    expect(await client.next()).toEqual({ type: "lowerHand" })
+    client.close()
+    await rowWhere(board, ({ isOnline }) => !isOnline)
+    await restart()
+    expect(await new ClassClient(site, settings.token).next()).toMatchObject({ students: [{ report: report("a") }] })
+  })
+
+  it("removes a student, and keeps their file out of the grades", async () => {
+    const ada = await student("Ada")
+    await ada.store([cluster("a", ["ls"])])
+    const board = new ClassClient<ToBoard>(site, settings.token)
+    board.send({ type: "remove", student: (await rowWhere(board, () => true)).id })
+    expect(await ada.client.next()).toEqual({ type: "refused", reason: "unknownCode" })
+    expect(readdirSync(path)).toEqual([".class"])
+    expect(readdirSync(join(path, ".class/removed"))).toHaveLength(1)
+    expect(await tryJoin("Ada")).toMatchObject({ type: "joined" })
+  })
+})
+
+describe("origins", () => {
+  it("refuses other sites and unknown host names", async () => {
+    const { code } = await student("Ada")
+    const origin = "http://other.example"
+    const joining = await fetch(`${site}class/join`, {
+      method: "POST",
+      body: JSON.stringify({ code }),
+      headers: { origin },
+    })
+    expect(joining.status).toBe(403)
+    for (const credential of [code, settings.token])
+      expect(await new ClassClient(site, credential, { origin }).ended).toContain("403")
+    expect(await statusWithHost("other.example")).toBe(403)
+    expect(await statusWithHost("192.168.1.20:4180")).toBe(200)
+  })
+
+  it("lets only a student's page connect from the class's earlier address", async () => {
+    const { code } = await student("Ada")
+    const { origin } = new URL(site)
+    await restart()
+    expect(await new ClassClient(site, code, { origin }).next()).toMatchObject({ type: "welcome" })
+    expect(await new ClassClient(site, settings.token, { origin }).ended).toContain("403")
+  })
+
+  it("accepts the address of a proxy, and puts it in the links", async () => {
+    await restart({}, "https://class.example/k8s/")
+    expect(server.links).toMatchObject({
+      links: [`https://class.example/k8s/?class=${settings.classCode}`],
+      isLocal: false,
+    })
+    expect(await statusWithHost("class.example")).toBe(200)
+    const joining = { classCode: settings.classCode, name: "Ada" }
+    expect(await postJoin(site, joining, "https://class.example")).toMatchObject({ type: "joined" })
+  })
+})
+
+describe("limits", () => {
+  const large = (id: string, characters: number) => [cluster(id, ["x".repeat(characters)])]
+
+  it("of students and of joins", async () => {
+    await restart({ students: 1, joinsPerMinute: 2 })
+    await tryJoin("Ada")
+    expect(await tryJoin("Bo")).toMatchObject({ reason: "classFull" })
+    expect(await postJoin(site, { code: "x".repeat(5_000) })).toMatchObject({ reason: "tooFast" })
+  })
+
+  it("of size leave the stored work as it is", async () => {
+    await restart({ messageBytes: 5_000, studentBytes: 3_000, folderBytes: 4_000 })
+    const [ada, bo] = [await student("Ada"), await student("Bo")]
+    await ada.store(large("a", 2_000))
+    expect(await ada.store(large("b", 2_000))).toEqual({ type: "refused", reason: "workTooLarge" })
+    expect(await bo.store(large("b", 2_000))).toEqual({ type: "refused", reason: "diskFull" })
+    await expect(ada.store(large("c", 6_000))).rejects.toThrow("1009")
+    expect(await postJoin(site, { code: "x".repeat(5_000) })).toMatchObject({ reason: "messageTooLarge" })
+    expect(await clustersOf(ada.code)).toEqual(large("a", 2_000))
+  })
+
+  it("of messages and tabs affect only that student", async () => {
+    await restart({ messagesPerMinute: 5, tabsPerStudent: 1 })
+    const [ada, bo] = [await student("Ada"), await student("Bo")]
+    expect(await new ClassClient(site, bo.code).next()).toEqual({ type: "refused", reason: "tooManyTabs" })
+    for (let i = 0; i < 6; i++) ada.client.send({ type: "report", now: 1, report: { scores: {}, answers: {} } })
+    expect(await ada.client.next()).toEqual({ type: "refused", reason: "tooFast" })
+    expect(await bo.store([])).toMatchObject({ type: "stored" })
+  })
+})
+
+describe("the folder", () => {
+  it("belongs to one course and one server", async () => {
+    await expect(ClassFolder.open(path, "autumn")).rejects.toThrow("holds the work of the course spring")
+    writeFileSync(join(path, ".class/lock"), String(process.ppid))
+    await expect(ClassFolder.open(path, "spring")).rejects.toThrow(`process ${process.ppid} is serving the class`)
+    expect(JSON.parse(readFileSync(join(path, ".class/class.json"), "utf8"))).toMatchObject({ token: settings.token })
+  })
+})

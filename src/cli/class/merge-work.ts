@@ -1,0 +1,22 @@
+import { groupBy } from "../../core/base/group.ts"
+import { mergeProgress } from "../../teaching/lessons/progress.ts"
+import type { StudentFile } from "../../worker/grading/sheets/hand-in.ts"
+import { supersedes } from "../../worker/grading/sheets/runs.ts"
+import type { HandedInCluster } from "../../worker/protocol/class-sheet.ts"
+
+export type StoredWork = Pick<StudentFile, "progress" | "clusters">
+
+/** Adds what a student has sent to what is stored. Nothing that was stored is lost, even if their browser has deleted it. */
+export function mergeWork(stored: StoredWork, sent: StoredWork): StoredWork {
+  const saves = groupBy([...stored.clusters, ...sent.clusters], ({ id }) => id)
+  return {
+    progress: mergeProgress(sent.progress, stored.progress),
+    clusters: [...saves.values()].flatMap((all) => all.reduce(withSave, [])),
+  }
+}
+
+/** The latest comes first. A cluster that went on differently in two browsers is kept twice. */
+function withSave(kept: readonly HandedInCluster[], save: HandedInCluster): readonly HandedInCluster[] {
+  const others = kept.filter(({ saved }) => !supersedes(save.saved, saved))
+  return others.some(({ saved }) => supersedes(saved, save.saved)) ? others : [save, ...others]
+}

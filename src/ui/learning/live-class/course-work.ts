@@ -1,0 +1,40 @@
+// The part of a student's work that belongs to the site's course. Nothing else is sent to the class.
+import { assignmentsOf, savedNameOf } from "../../../teaching/lessons/assignments.ts"
+import type { Assignment } from "../../../teaching/lessons/contract.ts"
+import { scenarioNameIn } from "../../../worker/grading/sheets/runs.ts"
+import type { HandIn } from "../../../worker/protocol/class-sheet.ts"
+import { clusterStore } from "../../cluster/saving/cluster-list.ts"
+import { library, loadLibrary } from "../course/library.ts"
+import { progressStore } from "../course/progress.ts"
+import { studentStore } from "../course/student.ts"
+import { gradableIn, handInFile } from "../home/hand-in-file.ts"
+import { incidentNames } from "../home/incident-names.ts"
+
+/** The ids of the drills, incidents and exams, by the names under which their clusters are saved. */
+export async function scenarioAssignments(
+  assignments: readonly Assignment[],
+  student: string,
+): Promise<ReadonlyMap<string, string>> {
+  const incidents = await incidentNames(assignments, student)
+  const scenarios = assignments.filter(({ kind }) => kind !== "lesson")
+  return new Map(scenarios.map((each) => [incidents.get(each.id) ?? savedNameOf(each), each.id]))
+}
+
+/** The student's hand-in file, as of the latest save. */
+export async function courseWork(): Promise<HandIn> {
+  await loadLibrary()
+  const { catalog, error } = library.getState()
+  if (!catalog) throw new Error(error)
+  const assignments = assignmentsOf(catalog)
+  const student = studentStore.getState()
+  const scenarios = await scenarioAssignments(assignments, student)
+  const progress = progressStore.getState()
+  const all = gradableIn({ course: catalog.syllabus?.id, progress, clusters: await clusterStore.all() })
+  const isLesson = (id: string): boolean => assignments.some((each) => each.kind === "lesson" && each.name === id)
+  const own = {
+    ...all,
+    lessons: all.lessons.filter(({ id }) => isLesson(id)),
+    runs: all.runs.filter((run) => scenarios.has(scenarioNameIn(run))),
+  }
+  return handInFile(student, own, assignments)
+}

@@ -1,0 +1,168 @@
+// Keeps the class's server up to date with the student's work, while they share it.
+import { createStore } from "zustand/vanilla"
+import { linkParameters } from "../../../worker/protocol/class-links.ts"
+import type { Refusal, Report, StudentMessage, ToStudent } from "../../../worker/protocol/live-class.ts"
+import { savedClusters } from "../../cluster/saving/cluster-list.ts"
+import { saveUnlessFailed } from "../../cluster/saving/save.ts"
+import { classAddress, connectToClass, downloadWork, type ClassConnection } from "../../platform/class-connection.ts"
+import { progressStore } from "../course/progress.ts"
+import { studentStore } from "../course/student.ts"
+import { courseWork } from "./course-work.ts"
+import { setHandRaised, setSharing, type Membership } from "./membership.ts"
+import { unsentWork, type Sent } from "./unsent-work.ts"
+
+interface SharingState {
+  readonly status: "connecting" | "sending" | "sent" | "offline" | "stopped"
+  /** Why the connection or the latest work was refused. */
+  readonly refusal: Refusal | undefined
+  /** The name under which the server stores the work. */
+  readonly name: string | undefined
+  /** The class's new address, which opens once the work has arrived there. */
+  readonly movingTo: URL | undefined
+}
+
+export const sharingState = createStore<SharingState>()(() => ({
+  status: "connecting",
+  refusal: undefined,
+  name: undefined,
+  movingTo: undefined,
+}))
+
+export const moveTo = (movingTo: URL): void => sharingState.setState({ movingTo })
+
+/** Changes within these times are sent together. */
+const workMillis = 1_000
+const reportMillis = 400
+const retryMillis = 10_000
+
+/** Adds the text of a hand-in file to this browser's work. */
+export type RestoreWork = (text: string) => Promise<void>
+
+/** One tab's connection to the class. */
+export class Sharing {
+  readonly #member: Pick<Membership, "code" | "browser">
+  readonly #restore: RestoreWork
+  readonly #movingTo: URL | undefined
+  readonly #connection: ClassConnection<StudentMessage>
+  readonly #unsubscribe: readonly (() => void)[]
+  /** Replaced with each connection, so that work that was begun for an earlier one stops. */
+  #session: Session | undefined
+  #report: Report | undefined
+  #reportTimer: ReturnType<typeof setTimeout> | undefined
+
+  constructor(member: Pick<Membership, "code" | "browser">, restore: RestoreWork, movingTo: URL | undefined) {
+    this.#member = member
+    this.#restore = restore
+    this.#movingTo = movingTo
+    sharingState.setState({ status: movingTo ? "offline" : "connecting", refusal: undefined })
+    this.#connection = connectToClass<StudentMessage, ToStudent>({
+      address: movingTo ?? classAddress(),
+      credential: member.code,
+      browser: member.browser,
+      onMessage: (message) => this.#receive(message),
+      onOffline: () => this.#endSession("offline"),
+    })
+    this.#unsubscribe = [savedClusters, progressStore, studentStore].map((store) =>
+      store.subscribe(() => this.#sendWorkAfter(workMillis)),
+    )
+  }
+
+  /** Undefined while another tab reports. */
+  report(report: Report | undefined): void {
+    this.#report = report
+    this.#reportTimer ??= setTimeout(() => this.#sendReport(), reportMillis)
+  }
+
+  stop(): void {
+    this.#connection.close()
+    this.#unsubscribe.forEach((unsubscribe) => unsubscribe())
+    clearTimeout(this.#reportTimer)
+    this.#endSession("stopped")
+  }
+
+  #endSession(status: "offline" | "stopped"): void {
+    clearTimeout(this.#session?.timer)
+    this.#session = undefined
+    sharingState.setState({ status })
+  }
+
+  #receive(message: ToStudent): void {
+    const session = this.#session
+    if (message.type === "welcome") {
+      // At a new address, the page there gets what this browser lacks.
+      const isBehind = message.isBehind && !this.#movingTo
+      this.#session = { sent: { stamps: message.stamps, progress: "" }, isBehind, isBusy: false, isOutdated: false }
+      sharingState.setState({ status: "sending", refusal: undefined })
+      this.#sendReport()
+      this.#sendWorkAfter(0)
+    } else if (message.type === "lowerHand") setHandRaised(false)
+    else if (message.type === "stored") {
+      sharingState.setState({ name: message.name })
+      session?.answer?.(undefined)
+    } else if (message.type === "refused") {
+      // Two browsers would otherwise take the connection from each other for ever.
+      if (message.reason === "otherBrowser") setSharing(false)
+      sharingState.setState({ refusal: message.reason })
+      session?.answer?.(message.reason)
+    }
+  }
+
+  #sendReport(): void {
+    clearTimeout(this.#reportTimer)
+    this.#reportTimer = undefined
+    if (this.#report && this.#session) this.#connection.send({ type: "report", now: Date.now(), report: this.#report })
+  }
+
+  #sendWorkAfter(millis: number): void {
+    const session = this.#session
+    if (!session) return
+    session.isOutdated = true
+    if (session.isBusy) return
+    session.isBusy = true
+    session.timer = setTimeout(() => void this.#catchUp(session), millis)
+  }
+
+  async #catchUp(session: Session): Promise<void> {
+    session.isOutdated = false
+    const isSent = await this.#sendWork(session).catch(() => false)
+    if (session !== this.#session) return
+    session.isBusy = false
+    sharingState.setState({ status: isSent ? "sent" : "sending" })
+    if (isSent && this.#movingTo)
+      return location.assign(new URL(`?${linkParameters.rejoin}#${this.#member.code}`, this.#movingTo))
+    if (!isSent || session.isOutdated) this.#sendWorkAfter(isSent ? workMillis : retryMillis)
+  }
+
+  /** Resolves to whether the server has stored all that can be sent. */
+  async #sendWork(session: Session): Promise<boolean> {
+    if (session.isBehind) await this.#restore(await downloadWork(this.#member.code))
+    session.isBehind = false
+    if (this.#movingTo) await saveUnlessFailed()
+    const work = await courseWork()
+    while (session === this.#session) {
+      const { next, hasOversized } = unsentWork(work, session.sent)
+      if (!next) {
+        sharingState.setState({ refusal: hasOversized ? "messageTooLarge" : undefined })
+        return true
+      }
+      this.#connection.send({ type: "work", file: next.file })
+      if (await new Promise<Refusal | undefined>((resolve) => (session.answer = resolve))) break
+      session.sent = next.after
+    }
+    return false
+  }
+}
+
+/** What holds for one connection. */
+interface Session {
+  sent: Sent
+  /** Whether the server has work from another browser. */
+  isBehind: boolean
+  /** Whether work is being sent, or is about to be. */
+  isBusy: boolean
+  /** Whether the work has changed since it was read. */
+  isOutdated: boolean
+  timer?: ReturnType<typeof setTimeout>
+  /** Receives the server's answer to the work that was sent last. */
+  answer?: (refusal: Refusal | undefined) => void
+}
