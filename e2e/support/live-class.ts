@@ -57,7 +57,7 @@ export async function startProxy(port: number, prefix: string): Promise<{ readon
     incoming.pipe(forwarded.on("error", () => outgoing.destroy()))
   })
   proxy.on("upgrade", ({ url, headers }, socket) => {
-    const lines = Object.entries({ ...headers, host }).map(([name, value]) => `${name}: ${value}\r\n`)
+    const lines = Object.entries({ ...headers, host }).map(([name, value]) => `${name}: ${String(value)}\r\n`)
     const upstream = connect(port, "127.0.0.1").on("error", () => socket.destroy())
     upstream.write(`GET ${pathOf(url)} HTTP/1.1\r\n${lines.join("")}\r\n`)
     socket

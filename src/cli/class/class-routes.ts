@@ -6,14 +6,14 @@ import { classPaths, type ClassLimits, type Joined, type Refusal } from "../../w
 import { isSameToken } from "../serve/token.ts"
 import { pathOf } from "../site/server.ts"
 import type { ClassFolder } from "./class-folder.ts"
-import type { Classroom } from "./classroom.ts"
+import type { Roster } from "./roster.ts"
 import { isOwnHost, isOwnOrigin, type KnownNames } from "./origins.ts"
 import { RateLimit } from "./rate-limit.ts"
 import { readJoinRequest } from "./read-message.ts"
 
 export interface ClassContext {
   readonly folder: ClassFolder
-  readonly classroom: Classroom
+  readonly roster: Roster
   readonly names: KnownNames
   readonly limits: ClassLimits
 }
@@ -55,26 +55,26 @@ export function classRoutes(context: ClassContext, serveSite: RequestListener): 
   }
 }
 
-async function join({ classroom }: ClassContext, request: IncomingMessage): Promise<Joined | Refusal> {
+async function join({ roster }: ClassContext, request: IncomingMessage): Promise<Joined | Refusal> {
   let body = ""
   for await (const chunk of request.setEncoding("utf8").iterator({ destroyOnReturn: false })) {
     body += String(chunk)
     if (body.length > joinBytesMax) return "messageTooLarge"
   }
   const read = readJoinRequest(body)
-  return read ? classroom.join(read) : "invalid"
+  return read ? roster.join(read) : "invalid"
 }
 
 /** A student gets only their own file, and only the instructor can name one. */
 function sendWork(
-  { classroom, folder }: ClassContext,
+  { roster, folder }: ClassContext,
   request: IncomingMessage,
   response: ServerResponse,
   id: string,
 ): void {
   const credential = /^Bearer (\S+)$/.exec(request.headers.authorization ?? "")?.[1] ?? ""
   if (id !== "" && !isSameToken(credential, folder.settings.token)) return respond(response, "unknownCode")
-  const student = id === "" ? classroom.withCode(credential) : classroom.withId(id)
+  const student = id === "" ? roster.withCode(credential) : roster.withId(id)
   if (!student && id === "") return respond(response, "unknownCode")
   if (!student?.stats) return void response.writeHead(404, { "cache-control": "no-store" }).end()
   response.writeHead(200, jsonHeaders)

@@ -7,7 +7,7 @@ import { siteHandler } from "../site/server.ts"
 import type { ClassFolder } from "./class-folder.ts"
 import { classRoutes } from "./class-routes.ts"
 import { ClassSockets } from "./class-sockets.ts"
-import { Classroom } from "./classroom.ts"
+import { Roster } from "./roster.ts"
 
 export interface ClassOptions extends ListenOptions {
   /** The address at which a proxy offers the server. It ends with a slash. */
@@ -20,7 +20,7 @@ export interface ClassOptions extends ListenOptions {
 export class ClassServer {
   readonly #folder: ClassFolder
   readonly #options: ClassOptions
-  readonly #classroom: Classroom
+  readonly #roster: Roster
   readonly #sockets: ClassSockets
   readonly http: Server
 
@@ -28,8 +28,8 @@ export class ClassServer {
     const { limits = classLimits, log } = options
     this.#folder = folder
     this.#options = options
-    this.#classroom = new Classroom(folder, limits, log)
-    const context = { folder, classroom: this.#classroom, names: options, limits }
+    this.#roster = new Roster(folder, limits, log)
+    const context = { folder, roster: this.#roster, names: options, limits }
     const site = asClassSite(courseSite, folder.settings.id)
     const serveSite = siteHandler(() => site)
     this.#sockets = new ClassSockets(context, () => this.links)
@@ -60,13 +60,13 @@ export class ClassServer {
   }
 
   get studentCount(): number {
-    return this.#classroom.ids.length
+    return this.#roster.ids.length
   }
 
   async close(): Promise<void> {
     this.http.close().closeAllConnections()
     await this.#sockets.close()
-    await this.#classroom.settled()
+    await this.#roster.settled()
     await this.#folder.close()
   }
 }

@@ -13,7 +13,7 @@ import {
 import { isSameToken } from "../serve/token.ts"
 import { pathOf } from "../site/server.ts"
 import type { ClassContext } from "./class-routes.ts"
-import type { Student, Tab } from "./classroom.ts"
+import type { Student, Tab } from "./roster.ts"
 import { isOwnHost, isOwnOrigin } from "./origins.ts"
 import { RateLimit } from "./rate-limit.ts"
 import { readBoardMessage, readStudentMessage } from "./read-message.ts"
@@ -23,7 +23,7 @@ const batchMillis = 200
 /** A board that has not read this much is disconnected. It gets the whole class when it returns. */
 const backlogBytesMax = 64_000_000
 
-/** Connects the students' pages and the instructor's boards to a classroom. */
+/** Connects the students' pages and the instructor's boards to a roster. */
 export class ClassSockets {
   readonly #context: ClassContext
   readonly #links: () => ClassLinks
@@ -37,7 +37,7 @@ export class ClassSockets {
   readonly #timers: readonly NodeJS.Timeout[]
 
   constructor(context: ClassContext, links: () => ClassLinks) {
-    const { limits, classroom } = context
+    const { limits, roster } = context
     this.#context = context
     this.#links = links
     this.#server = new WebSocketServer({
@@ -46,7 +46,7 @@ export class ClassSockets {
       handleProtocols: () => socketProtocol,
     })
     this.#messages = new RateLimit(limits.messagesPerMinute)
-    classroom.onChange = (id) => void this.#changed.add(id)
+    roster.onChange = (id) => void this.#changed.add(id)
     this.#timers = [
       setInterval(() => this.#sendChanges(), batchMillis),
       setInterval(() => this.#checkConnections(), aliveMillis),
@@ -54,14 +54,14 @@ export class ClassSockets {
   }
 
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
-    const { folder, classroom, names } = this.#context
+    const { folder, roster, names } = this.#context
     const { headers } = request
     const { origin = "" } = headers
     socket.on("error", () => socket.destroy())
     const reject = (status: string): void =>
       void socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\n\r\n`, () => socket.destroy())
     const [protocol, credential = "", browser = ""] = (headers["sec-websocket-protocol"] ?? "").split(/, */)
-    const student = classroom.withCode(credential)
+    const student = roster.withCode(credential)
     const isOwn = isOwnOrigin(headers, names)
     const isMoving = student !== undefined && folder.settings.origins.includes(origin)
     if (!isOwnHost(headers, names) || !(isOwn || isMoving)) return reject("403 Forbidden")
@@ -99,7 +99,7 @@ export class ClassSockets {
   }
 
   #serveStudent(socket: WebSocket, student: Student, browser: string): void {
-    const { classroom } = this.#context
+    const { roster } = this.#context
     const tab: Tab = { browser, send: (message) => send(socket, message), close: (reason) => refuse(socket, reason) }
     let isStoring = false
     const receive = async (text: string): Promise<void> => {
@@ -107,40 +107,40 @@ export class ClassSockets {
       if (!this.#messages.allows(student.member.id)) return tab.close("tooFast")
       const message = readStudentMessage(text)
       if (!message) return tab.close("invalid")
-      if (message.type === "report") return classroom.report(student, message.report, message.now)
+      if (message.type === "report") return roster.report(student, message.report, message.now)
       // A page waits for the answer before it sends more work.
       if (isStoring) return tab.close("tooFast")
       isStoring = true
-      const reason = await classroom.store(student, tab, message.work)
+      const reason = await roster.store(student, tab, message.work)
       isStoring = false
       tab.send(reason ? { type: "refused", reason } : { type: "stored", name: student.member.name })
     }
     socket.on("message", (data) => void receive(data.toString("utf8")).catch(() => tab.close("invalid")))
-    socket.on("close", () => classroom.disconnect(student, tab))
-    void classroom.connect(student, tab)
+    socket.on("close", () => roster.disconnect(student, tab))
+    void roster.connect(student, tab)
   }
 
   #serveBoard(socket: WebSocket): void {
-    const { classroom } = this.#context
+    const { roster } = this.#context
     this.#boards.add(socket)
     socket.on("close", () => this.#boards.delete(socket))
     socket.on("message", (data) => {
       const message = readBoardMessage(data.toString("utf8"))
-      const student = classroom.withId(message?.student ?? "")
-      if (student && message?.type === "remove") void classroom.remove(student)
-      else if (student) classroom.lowerHand(student)
+      const student = roster.withId(message?.student ?? "")
+      if (student && message?.type === "remove") void roster.remove(student)
+      else if (student) roster.lowerHand(student)
     })
-    const students = classroom.ids.flatMap((id) => classroom.row(id) ?? [])
+    const students = roster.ids.flatMap((id) => roster.row(id) ?? [])
     send(socket, { type: "class", now: Date.now(), students, ...this.#links() })
   }
 
   #sendChanges(): void {
-    const { classroom } = this.#context
+    const { roster } = this.#context
     const ids = [...this.#changed]
     this.#changed.clear()
     if (ids.length === 0) return
-    const students = ids.flatMap((id) => classroom.row(id) ?? [])
-    const removed = ids.filter((id) => !classroom.withId(id))
+    const students = ids.flatMap((id) => roster.row(id) ?? [])
+    const removed = ids.filter((id) => !roster.withId(id))
     for (const board of this.#boards)
       if (board.bufferedAmount > backlogBytesMax) board.terminate()
       else send(board, { type: "changed", students, removed })

@@ -35,7 +35,6 @@ function QrCode({ text }: { readonly text: string }): ReactNode {
   const { size, data } = useMemo(() => encode(text, { border: 4 }), [text])
   const modules = data.flatMap((row, y) => row.flatMap((isDark, x) => (isDark ? [`M${x} ${y}h1v1h-1z`] : [])))
   return (
-    // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- it is drawn here, and has no file
     <svg
       role="img"
       aria-label={t("invite>qr")}

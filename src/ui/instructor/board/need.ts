@@ -19,7 +19,7 @@ export function needOf({ isOnline, report: { place, handRaisedAt } }: BoardStude
 
 export const needsHelp = (need: Need): boolean => needs.indexOf(need) < needs.indexOf("working")
 
-/** Of those with the same need for help, whoever has waited longest comes first. The others keep their order. */
+/** Of the students with the same need for help, the longest wait comes first. The others keep their order. */
 export function byNeed(students: readonly BoardStudent[], now: number): readonly BoardStudent[] {
   const ranked = students.map((student) => {
     const need = needOf(student, now)

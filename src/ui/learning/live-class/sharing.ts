@@ -30,6 +30,11 @@ export const sharingState = createStore<SharingState>()(() => ({
 
 export const moveTo = (movingTo: URL): void => sharingState.setState({ movingTo })
 
+/** Undefined while another tab reports. */
+const latestReport = createStore<Report | undefined>()(() => undefined)
+
+export const setReport = (report: Report | undefined): void => latestReport.setState(report, true)
+
 /** Changes within these times are sent together. */
 const workMillis = 1_000
 const reportMillis = 400
@@ -47,7 +52,6 @@ export class Sharing {
   readonly #unsubscribe: readonly (() => void)[]
   /** Replaced with each connection, so that work that was begun for an earlier one stops. */
   #session: Session | undefined
-  #report: Report | undefined
   #reportTimer: ReturnType<typeof setTimeout> | undefined
 
   constructor(member: Pick<Membership, "code" | "browser">, restore: RestoreWork, movingTo: URL | undefined) {
@@ -62,15 +66,12 @@ export class Sharing {
       onMessage: (message) => this.#receive(message),
       onOffline: () => this.#endSession("offline"),
     })
-    this.#unsubscribe = [savedClusters, progressStore, studentStore].map((store) =>
-      store.subscribe(() => this.#sendWorkAfter(workMillis)),
-    )
-  }
-
-  /** Undefined while another tab reports. */
-  report(report: Report | undefined): void {
-    this.#report = report
-    this.#reportTimer ??= setTimeout(() => this.#sendReport(), reportMillis)
+    this.#unsubscribe = [
+      ...[savedClusters, progressStore, studentStore].map((store) =>
+        store.subscribe(() => this.#sendWorkAfter(workMillis)),
+      ),
+      latestReport.subscribe(() => (this.#reportTimer ??= setTimeout(() => this.#sendReport(), reportMillis))),
+    ]
   }
 
   stop(): void {
@@ -110,7 +111,8 @@ export class Sharing {
   #sendReport(): void {
     clearTimeout(this.#reportTimer)
     this.#reportTimer = undefined
-    if (this.#report && this.#session) this.#connection.send({ type: "report", now: Date.now(), report: this.#report })
+    const report = latestReport.getState()
+    if (report && this.#session) this.#connection.send({ type: "report", now: Date.now(), report })
   }
 
   #sendWorkAfter(millis: number): void {

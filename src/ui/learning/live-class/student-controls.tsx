@@ -14,7 +14,7 @@ import { ClassWindow } from "./class-window.tsx"
 import { downloadCourse } from "./download-course.ts"
 import { JoinWindow } from "./join-window.tsx"
 import { membership, setHandRaised, useMembership, type Membership } from "./membership.ts"
-import { Sharing, sharingState, type RestoreWork } from "./sharing.ts"
+import { setReport, Sharing, sharingState, type RestoreWork } from "./sharing.ts"
 import { t } from "./text.ts"
 import { useReport } from "./use-report.ts"
 
@@ -55,16 +55,14 @@ interface SenderProps {
 }
 
 function Sender({ member: { code, browser }, catalog, restore }: SenderProps): ReactNode {
-  const [sharing, setSharing] = useState<Sharing>()
   const movingTo = useStore(sharingState, (state) => state.movingTo)
   const isActive = useIsActiveTab()
   const report = JSON.stringify(useReport(catalog))
   useEffect(() => {
     const started = new Sharing({ code, browser }, restore, movingTo)
-    setSharing(started)
     return () => started.stop()
   }, [code, browser, restore, movingTo])
-  useEffect(() => sharing?.report(isActive ? (JSON.parse(report) as Report) : undefined), [sharing, report, isActive])
+  useEffect(() => setReport(isActive ? (JSON.parse(report) as Report) : undefined), [report, isActive])
   return null
 }
 

@@ -36,7 +36,7 @@ export interface Student {
 const lanes = 4
 
 /** The students of a class, and what they have sent. It knows nothing of HTTP. */
-export class Classroom {
+export class Roster {
   readonly #folder: ClassFolder
   readonly #limits: ClassLimits
   readonly #log: (problem: string) => void
@@ -198,8 +198,10 @@ export class Classroom {
   }
 
   #isTaken(name: string, except?: Student): boolean {
-    const wanted = normalizeStudent(name)
-    return [...this.#students.values()].some((each) => each !== except && normalizeStudent(each.member.name) === wanted)
+    const requested = normalizeStudent(name)
+    return [...this.#students.values()].some(
+      (each) => each !== except && normalizeStudent(each.member.name) === requested,
+    )
   }
 
   #sizeRefusal(student: Student, bytes: number): Refusal | undefined {
