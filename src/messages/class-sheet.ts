@@ -11,6 +11,7 @@ export const classSheet = {
     versions: "Earlier versions ({{versions}})",
     stuck: "Where they got stuck",
     predictions: "Wrong predictions",
+    gradebook: "Gradebook",
   },
   otherCourse:
     "None of this work belongs to the course on this page. Drop the scenario that it is for, or open or import your course first.",

@@ -63,7 +63,6 @@ export const course = {
     save: "Save",
     is: "Student: {{name}}",
     change: "Change name",
-    otherSeed: "This run is practice. Only your seed, {{seed}}, counts for your course.",
     needed: "Enter your name first: {{title}} is different for each student.",
   },
   lessonsOf: "Lessons: {{title}}",

@@ -1,4 +1,6 @@
+import { attempts } from "./attempts.ts"
 import { classSheet } from "./class-sheet.ts"
+import { gradebook } from "./gradebook.ts"
 import { initialMessages } from "./initial.ts"
 import { what } from "./purposes.ts"
 import { requestPath } from "./request-path.ts"
@@ -8,4 +10,4 @@ import { requestPath } from "./request-path.ts"
  * simulation emits, such as "pod/created". `noticed` uses the same keys, and names the component or user that a line is
  * attributed to.
  */
-export const en = { ...initialMessages, classSheet, requestPath, what } as const
+export const en = { ...initialMessages, attempts, classSheet, gradebook, requestPath, what } as const

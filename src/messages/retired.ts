@@ -6,6 +6,7 @@ export const retiredKeys: ReadonlySet<string> = new Set([
   "comparison>fork",
   "course>browse",
   "course>nothingOpen",
+  "course>student>otherSeed",
   "lesson>back",
   "lesson>elsewhere",
   "lesson>outcome>predicted",

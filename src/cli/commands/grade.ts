@@ -2,10 +2,14 @@ import { availableParallelism } from "node:os"
 import { classCsv, classJson, isFlagged } from "../../worker/grading/sheets/class-report.ts"
 import { gradeClass } from "../../worker/grading/sheets/class-sheet.ts"
 import { forSpreadsheet } from "../../worker/grading/sheets/csv.ts"
+import { cachedGrader } from "../../worker/grading/sheets/cached-grader.ts"
+import type { Verification, VerifyRequest } from "../../worker/protocol/class-sheet.ts"
 import type { Command } from "../command.ts"
 import { CliError, reportingErrors } from "../errors.ts"
 import { parseFlags } from "../flags.ts"
 import { classTable } from "../grade/class-table.ts"
+import { DiskCache, gradeCacheFolder } from "../grade/disk-cache.ts"
+import { planGradebook, writeGradebook } from "../grade/gradebook.ts"
 import { outputOptions, readOutput, reportProgress, writeSpreadsheet } from "../grade/output.ts"
 import { filesAt } from "../grade/sources.ts"
 import { startThread } from "../grade/thread.ts"
@@ -13,7 +17,8 @@ import { builtinLessons } from "../lesson-folders.ts"
 import { courseProblems, readCourse } from "../site/course.ts"
 import { gradedCourse } from "../grade/graded-course.ts"
 
-const usage = "Usage: orrery grade FILE... [--course DIR] [--accept ID] [--out FILE.csv] [--csv | --json]"
+const usage =
+  "Usage: orrery grade FILE... [--course DIR] [--accept ID] [--out FILE.csv] [--gradebook FILE.csv] [--csv | --json]"
 
 /** `orrery grade`: makes the class sheet from the files that students handed in. */
 export const gradeCommand: Command = {
@@ -30,11 +35,19 @@ Moodle and Canvas export.
   --accept ID      Count work on an earlier version as the students saw it. The
                    sheet lists the ids. Can be repeated
   --out FILE.csv   Also write the sheet for a spreadsheet
+  --gradebook FILE.csv
+                   Fill in a gradebook that Canvas or Moodle exported, and write
+                   it to FILE-filled.csv. By default, a column is filled in if
+                   it has the id or the title of an assignment
+  --column ID=NAME Fill in the column NAME with an assignment, or with TOTAL.
+                   Can be repeated
+  --out-of [ID=]N  The maximum grade, if the gradebook lacks it. Can be repeated
+  --no-cache       Replay all work, also what has not changed since the last time
   --csv            Print the sheet as CSV
   --json           Print the sheet as JSON
 
-Exits with 1 if a student is flagged or a file is unreadable, and with 2 if the
-course is invalid.`,
+Exits with 1 if a student is flagged or not found in the gradebook, or if a file
+is unreadable, and with 2 if the course is invalid.`,
   run: (args) => reportingErrors("grade", () => grade(args)),
 }
 
@@ -42,23 +55,40 @@ async function grade(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseFlags({
     args: [...args],
     allowPositionals: true,
-    options: { ...outputOptions, course: { type: "string" }, accept: { type: "string", multiple: true } },
+    options: {
+      ...outputOptions,
+      course: { type: "string" },
+      accept: { type: "string", multiple: true },
+      gradebook: { type: "string" },
+      column: { type: "string", multiple: true },
+      "out-of": { type: "string", multiple: true },
+      "no-cache": { type: "boolean" },
+    },
   })
   if (positionals.length === 0) throw new CliError(`expected at least one file, folder or zip\n${usage}`)
   const { format, out } = readOutput(values)
   const library = readCourse(values.course ?? builtinLessons)
   const problems = values.course === undefined ? [] : courseProblems(library, values.course)
   if (problems.length > 0) throw new CliError(`the course is invalid:\n${problems.join("\n")}`)
-  const sheet = await gradeClass(gradedCourse(library, values.accept), positionals.flatMap(filesAt), {
+  if (values.gradebook === undefined && (values.column ?? values["out-of"]))
+    throw new CliError("--column and --out-of need --gradebook")
+  const course = gradedCourse(library, values.accept)
+  const plan = values.gradebook === undefined ? undefined : planGradebook(values.gradebook, values, course.assignments)
+  const cache = values["no-cache"] ? undefined : new DiskCache<VerifyRequest, Verification>(gradeCacheFolder())
+  const sheet = await gradeClass(course, positionals.flatMap(filesAt), {
     size: availableParallelism(),
-    start: startThread,
+    start: () => (cache ? cachedGrader<VerifyRequest, Verification>(startThread, cache) : startThread()),
     onProgress: reportProgress,
   })
+  cache?.removeUnused()
+  if (cache?.hits) console.error(`Results reused for work that has not changed: ${cache.hits}`)
   for (const id of values.accept ?? [])
     if (!sheet.versions.some((each) => each.id === id || each.assignment === id))
       console.error(`warning: --accept ${id}: no work was done on such an earlier version`)
   if (format === "csv") console.log(forSpreadsheet(classCsv(sheet)).trimEnd())
   else console.log(format === "json" ? classJson(sheet) : classTable(sheet))
   if (out !== undefined) writeSpreadsheet(out, classCsv(sheet))
-  return sheet.unreadable.length > 0 || sheet.students.some(isFlagged) ? 1 : 0
+  const filled = plan && writeGradebook(plan, sheet)
+  if (filled) console[format === "table" ? "log" : "error"](`\n${filled.report}`)
+  return filled?.isComplete === false || sheet.unreadable.length > 0 || sheet.students.some(isFlagged) ? 1 : 0
 }

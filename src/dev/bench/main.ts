@@ -7,6 +7,7 @@ import { parseArgs } from "node:util"
 import { compareWith, generateIn, takesBaseline } from "./baseline.ts"
 import { meets, type Bench, type Measurement } from "./bench.ts"
 import { firstVisit } from "./benches/first-visit.ts"
+import { term } from "./benches/term.ts"
 import { classSheet } from "./benches/class-sheet.ts"
 import { freshClone } from "./benches/clone.ts"
 import { grading } from "./benches/grading.ts"
@@ -46,6 +47,7 @@ const benches: readonly Bench[] = [
   scenarios,
   grading,
   classSheet,
+  term,
   ...serve,
   ...terminal,
   ...traffic,

@@ -1,4 +1,5 @@
 // The generated parts of the manual's pages on file formats and images.
+import { termFields } from "../../teaching/lessons/read/terms.ts"
 import { indexShape } from "../../teaching/lessons/read/course-index.ts"
 import { frontMatterShape } from "../../teaching/lessons/read/front-matter.ts"
 import { scenarioShape } from "../../world/cluster/scenario-file.ts"
@@ -53,7 +54,7 @@ const clusterLinks = {
 }
 
 const drawnItem = {
-  omit: ["weight", "due"],
+  omit: Object.keys(termFields),
   links: { edition: "compatibility.md#editions-of-tasks-and-incidents", rules: "grading.md#exam-mode" },
 }
 

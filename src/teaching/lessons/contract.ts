@@ -353,6 +353,12 @@ export interface Terms {
   readonly weight?: number | undefined
   /** "2027-03-05", "2027-03-05T17:00" or "2027-03-05T17:00+01:00". */
   readonly due?: string | undefined
+  /** The remaining terms are not for lessons. This is the number of attempts; unlimited by default. */
+  readonly attempts?: number | undefined
+  readonly counts?: "best" | "first" | "last" | undefined
+  readonly debrief?: "after-run" | "after-last-attempt" | "after-due" | "never" | undefined
+  /** What a run is that starts after the student has seen the answer; practice by default. */
+  readonly afterAnswer?: "practice" | "counts" | undefined
 }
 
 interface AssignmentBase extends Terms {

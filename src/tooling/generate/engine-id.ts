@@ -1,6 +1,6 @@
 // Writes src/world/cluster/engine-id.ts: the hash of every source file that can change how a simulation unfolds (its
-// history). Recordings store it, so that another build of the engine can warn that its replay may differ. Called by
-// generate.ts.
+// history). Recordings store it, so that another build of the engine can warn that its replay may differ. It also has
+// the hash of everything that can change a grade. Called by generate.ts.
 import { createHash } from "node:crypto"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
@@ -12,16 +12,27 @@ const output = "src/world/cluster/engine-id.ts"
 const outsideEngine =
   /^src\/(?:cli|dev|embed|library|messages|teaching\/lessons|teaching\/why|tooling|ui)\/|\/fixtures\/|\.test\.ts$/
 
+const outsideGrading = /^src\/(?:dev|embed|library|tooling|ui)\/|\/fixtures\/|\.test\.ts$/
+
 export function generateEngineId(): void {
   const files = listFiles(`${root}src`)
     .map((file) => `src/${file}`)
-    .filter((file) => file.endsWith(".ts") && file !== output && !outsideEngine.test(file))
+    .filter((file) => file.endsWith(".ts") && file !== output && !outsideGrading.test(file))
+  const engineId = hashOf(["package-lock.json", ...files.filter((file) => !outsideEngine.test(file)).toSorted()])
+  const othersId = hashOf(files.filter((file) => outsideEngine.test(file)).toSorted())
+  const text = `// Generated: the hashes of the engine's sources, and of all that grading uses.
+export const engineId = "${engineId}"
+export const gradingId = "${engineId}${othersId}"
+`
+  if (!existsSync(root + output) || readFileSync(root + output, "utf8") !== text) writeFileSync(root + output, text)
+}
+
+function hashOf(files: readonly string[]): string {
   const hash = createHash("sha256")
-  for (const file of ["package-lock.json", ...files.toSorted()])
+  for (const file of files)
     hash
       .update(`${file}\0`)
       .update(readFileSync(root + file))
       .update("\0")
-  const text = `// Generated: the hash of the engine's sources.\nexport const engineId = "${hash.digest("hex").slice(0, 16)}"\n`
-  if (!existsSync(root + output) || readFileSync(root + output, "utf8") !== text) writeFileSync(root + output, text)
+  return hash.digest("hex").slice(0, 16)
 }

@@ -51,7 +51,7 @@ export function gradeRun(
   const start = recorded.find(isStart)
   if (!start) throw new Error("no scenario was started in this recording")
   const { scenario, release } = versionToGrade(given, archive, submitted.saved.topology, start.body)
-  const { student, timeFactor } = start.body
+  const { student, timeFactor, attempt } = start.body
   const extraTime = timeFactor !== undefined && { timeFactor }
   const seed = student === undefined ? (start.body.seed ?? 0) : studentSeed(student, scenario.seed)
   const hash = rulesHash(submitted.saved.topology, start.body.script)
@@ -61,7 +61,9 @@ export function gradeRun(
   const warnings = checkIdentity(scenario, submitted, start.body, seed, isSameScenario)
   // With the same rules the start is replayed as recorded, because the history hash depends on its wording too.
   const isAsRecorded = hasSameRules && warnings.length === 0
-  const body: Start = isAsRecorded ? start.body : { type: "play/start", script: scenario.script, seed, ...extraTime }
+  const body: Start = isAsRecorded
+    ? start.body
+    : { type: "play/start", script: scenario.script, seed, ...extraTime, ...(attempt && { attempt }) }
   const isExact = isAsRecorded && saved.engine === engineId
   const screened = screenInputs(scenario, saved, { ...start, body }, isExact)
   const inputs = screened.inputs.map((input) => withSameHint(input, start.body.script, body.script))
@@ -239,7 +241,7 @@ function checkOutcome({ saved, claims }: Submitted, { whenSaved }: Replayed): re
 function withoutExamMode({ hash: _hash, sitting: _sitting, ...saved }: Saved<string>): Saved<string> {
   const unlocked = (input: Input<string>): Input<string> => {
     if (!isStart(input)) return input
-    const { student: _student, hides: _hides, ...body } = input.body
+    const { student: _student, hides: _hides, attempt: _attempt, ...body } = input.body
     return { ...input, body }
   }
   return { ...saved, branches: saved.branches.map((branch) => ({ ...branch, inputs: branch.inputs.map(unlocked) })) }

@@ -3,6 +3,10 @@ import { readDocuments } from "../../core/api/yaml.ts"
 import { fingerprint } from "../../core/base/hash.ts"
 import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
 import type { Topology } from "../../world/cluster/topology.ts"
+import type { Saved } from "../../core/sim/recording.ts"
+import { readSaved } from "../../world/cluster/recording/read.ts"
+import type { ScenarioFile } from "../../world/cluster/scenario-file.ts"
+import { scriptIn } from "./sheets/runs.ts"
 import { scenarioHash } from "./result.ts"
 import { withoutWording } from "../../teaching/lessons/wording.ts"
 
@@ -13,6 +17,12 @@ export function rulesHash(topology: Topology | JsonObject, script: JsonObject): 
     return field === "apply" ? objectsIn(value) : value
   })
   return scenarioHash(topology, JSON.parse(rules) as JsonObject)
+}
+
+/** Whether a recording, which has not been validated, is of other rules than a scenario has now. */
+export function hadOtherRules(recording: Saved<string>, { topology, script }: ScenarioFile): boolean {
+  const read = readSaved(recording)
+  return read.ok && rulesHash(read.value.topology, scriptIn({ saved: read.value })) !== rulesHash(topology, script)
 }
 
 function objectsIn(manifest: Json): Json {

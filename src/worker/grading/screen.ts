@@ -48,8 +48,9 @@ export function screenInputs(
 ): Screened {
   const allowed = allowedFeatures(script)
   const openedAt = "past" in script ? openingTime(topology, { ...start, to: scenarioRunnerOf(topology) }) : 0
-  // A learner who gives up keeps the points of the stages that have passed.
-  const mayGiveUp = listAt(script, "goals").some((goal) => "stage" in goal)
+  // A learner who gives up keeps the points of the goals that have passed.
+  const isAttempt = start.body.type === "play/start" && start.body.attempt !== undefined
+  const mayGiveUp = isAttempt || listAt(script, "goals").some((goal) => "stage" in goal)
   const isAllowed = (type: string): boolean => isAllowedInput(type, allowed) || (mayGiveUp && type === "play/end")
   const inputs: Input[] = []
   const violations: Violation[] = []

@@ -10,6 +10,7 @@ import type { GradedRun } from "../protocol/grading.ts"
 import { allowedFeatures } from "../../world/scenarios/exam.ts"
 import { isScenarioInput } from "../../world/scenarios/inputs.ts"
 import type { Saved } from "../../core/sim/recording.ts"
+import { cutToAttempt } from "./attempt-cut.ts"
 import { fingerprintsOf } from "./fingerprints.ts"
 import { gradeRun, wasEdited } from "./grade.ts"
 import { claimsIn, hashOfEitherCopy, isStart, type Start, type Submitted } from "./result.ts"
@@ -23,7 +24,7 @@ const anonymous = "practice"
 type Graded = Omit<GradedRun, "file">
 type Match = Candidate & { readonly scenario: ScenarioFile }
 
-export function verifyRun({ student, cluster, candidates }: RunWork): Verification {
+export function verifyRun({ student, cluster, candidates, attemptInputs }: RunWork): Verification {
   const read = readSaved(cluster.saved)
   if (!read.ok) throw new Error(read.error)
   const saved = read.value
@@ -35,10 +36,12 @@ export function verifyRun({ student, cluster, candidates }: RunWork): Verificati
   if (!match) return { ignored: `"${title}" is not one of this student's assignments` }
   if (!hasAssignedSeed(match, start)) return { ignored: `a run of "${title}" is not this student's variation of it` }
 
-  const { scenario, archive } = match
+  const { scenario } = match
   const submitted: Submitted = { saved, scenarioName, ...(cluster.result && { claims: claimsIn(cluster.result) }) }
   const isPractice = start.student === undefined && !("exam" in scenario.script)
-  const graded = isPractice ? gradeBestBranch(match, submitted) : gradeRun(scenario, archive, submitted)
+  const ofAttempt = attemptInputs ? cutToAttempt(saved, attemptInputs) : saved
+  const graded =
+    isPractice && !start.attempt ? gradeBestBranch(match, submitted) : gradeAttempt(match, submitted, ofAttempt)
   // In a drill, rewinding is part of the practice, and revealing the cause is how one gives up.
   const forbidden = graded.forbidden.filter(({ type }) => !isPractice || type !== "rewind").map(forbiddenText)
   const gaveUp = isPractice && (graded.points === 0 || revealedAfterMitigating(graded))
@@ -67,10 +70,12 @@ export function verifyRun({ student, cluster, candidates }: RunWork): Verificati
     selfReported: graded.selfReported,
     ...(graded.timeFactor !== undefined && { timeFactor: graded.timeFactor }),
     // A student did not get stuck at a check that they never had.
-    steps: graded.earlier ? [] : stepsOf(scenario, graded, saved),
+    steps: graded.earlier ? [] : stepsOf(scenario, graded, ofAttempt ?? saved),
     predictions: [],
     fingerprints: fingerprintsOf(cluster.id, saved),
     takenAs,
+    ...(start.attempt && { attempt: start.attempt }),
+    ...(!ofAttempt && { isAfterAttempt: true }),
     ...(wasEdited(graded) && { isEdited: true }),
     run: graded.run,
   }
@@ -130,6 +135,17 @@ function scenarioOf({ assignment, file, files }: Candidate): ScenarioFile {
   if (parsed.size >= parsedMax) parsed.clear()
   parsed.set(key, read.scenario)
   return read.scenario
+}
+
+/** Grades the part of a recording that is the attempt. The diagnosis comes after it. */
+function gradeAttempt({ scenario, archive }: Match, submitted: Submitted, saved = submitted.saved): Graded {
+  const shown = gradeRun(scenario, archive, submitted)
+  if (saved === submitted.saved) return shown
+  const attempt = gradeRun(scenario, archive, { scenarioName: submitted.scenarioName, saved })
+  return {
+    ...withFindingsOf(shown, attempt),
+    ...(shown.diagnosed !== undefined && { diagnosed: shown.diagnosed }),
+  }
 }
 
 /** A student who has solved a drill may go back and try other things, so any of its branches can count. */

@@ -14,6 +14,7 @@ import type { Kernel } from "../../core/sim/kernel.ts"
 import type { Input } from "../../core/sim/recording.ts"
 import type { ActorId, Body } from "../../core/sim/types.ts"
 import { linesOfScenarioRun, type TimedMessage } from "../../teaching/why/lines/scenarios.ts"
+import { inputDigest } from "./input-digest.ts"
 import type { Evaluated, ScenarioInput, ScenarioRequest, Reached } from "../protocol/scenario.ts"
 
 export const runnerStateIn = (kernel: Kernel): RunnerState | undefined =>
@@ -37,6 +38,10 @@ type Awaited = Omit<Reached, "holds"> & { holds: boolean }
 export class ScenarioRuns {
   readonly #kernel: () => Kernel
   readonly #branches: () => readonly { readonly inputs: readonly Input[] }[]
+  readonly #shownInputs: () => readonly Input[]
+  /** The inputs of the current branch, and their digest. */
+  #digested: { readonly inputs: readonly Input[]; readonly hash: string } | undefined
+  #isDebriefOpen = false
   #reported: ScenarioRunView | undefined
   /** How much of each run has been revealed to the user, keyed by the run's number and start time. */
   readonly #revealed = new Map<string, RevealLevel>()
@@ -46,7 +51,12 @@ export class ScenarioRuns {
   #paused = ""
   #isRevealedWithoutInput = false
 
-  constructor(kernel: () => Kernel, branches: () => readonly { readonly inputs: readonly Input[] }[]) {
+  constructor(
+    kernel: () => Kernel,
+    branches: () => readonly { readonly inputs: readonly Input[] }[],
+    shownInputs: () => readonly Input[],
+  ) {
+    this.#shownInputs = shownInputs
     this.#kernel = kernel
     this.#branches = branches
   }
@@ -89,9 +99,24 @@ export class ScenarioRuns {
   viewIn(kernel: Kernel): ScenarioRunView | undefined {
     const state = runnerStateIn(kernel)
     const name = runKeyOf(state)
-    const view = state && viewScenarioRun(state, kernel.now, this.#revealed.get(name))
+    const attempt = this.#attemptBegunAt(state?.runState?.begunAt)
+    const known = attempt?.withholdsDebrief && !this.#isDebriefOpen ? "withheld" : this.#revealed.get(name)
+    const view = state && viewScenarioRun(state, kernel.now, known)
     if (view && view.curtain !== "down") this.#revealed.set(name, view.curtain)
-    return view && this.#withAnswersThatCount(view)
+    return view && this.#withAnswersThatCount(attempt ? { ...view, attempt } : view)
+  }
+
+  #attemptBegunAt(begunAt: number | undefined): ScenarioRunView["attempt"] {
+    const inputs = this.#shownInputs()
+    const start = inputs.find(({ at, body }) => at === begunAt && body.type === "play/start")?.body
+    if (start?.type !== "play/start" || !start.attempt) return undefined
+    if (this.#digested?.inputs !== inputs) this.#digested = { inputs, hash: inputDigest(inputs) }
+    return { ...start.attempt, inputs: { count: inputs.length, hash: this.#digested.hash } }
+  }
+
+  /** Stops withholding the debrief. The page decides when, because that depends on the course and on other runs. */
+  openDebrief(): void {
+    this.#isDebriefOpen = true
   }
 
   /** A learner who has answered the debrief's question keeps that answer at every time and on every branch. */

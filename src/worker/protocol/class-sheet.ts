@@ -5,6 +5,8 @@ import type { Assignment, Files } from "../../teaching/lessons/contract.ts"
 import type { LessonRecord, Progress } from "../../teaching/lessons/progress.ts"
 import type { ReleasedFiles } from "../../teaching/lessons/versions.ts"
 import type { GradedRun, ScenarioArchive, SelfReported, EarlierVersion } from "./grading.ts"
+import type { AttemptStamp } from "./scenario.ts"
+import type { Score } from "../../teaching/lessons/standing.ts"
 import type { Saved } from "./time.ts"
 
 /** The file that a student hands in. Only what its recordings achieve in a replay earns points. */
@@ -21,8 +23,36 @@ export interface HandIn {
   readonly lessons: Readonly<Record<string, LessonRecord>>
   /** The results that the course home shows. Files of 0.2.0 lack them. */
   readonly results?: Progress["scenarios"]
+  /** Every run of an assignment that was started, also if its cluster is not in the file. Files of 0.3.0 lack them. */
+  readonly runs?: readonly RunRecord[]
   /** The clusters of those lessons, and of drills, incidents and exams. */
   readonly clusters: readonly { readonly id: string; readonly saved: Saved; readonly activity?: string | undefined }[]
+}
+
+/** What a student's browser has noted of one run of a drill, incident or exam. No replay can confirm it. */
+export interface RunRecord extends AttemptStamp {
+  readonly assignment: string
+  /** The name of its scenario. */
+  readonly scenario: string
+  /** Whose work it is; "" for a variation that no name draws. */
+  readonly draw: string
+  /** These three follow the run for as long as it is open. */
+  readonly inputs?: AttemptInputs | undefined
+  readonly score?: Score | undefined
+  /** The cost of the hints that were opened in earlier attempts or on other branches, and not on this one. */
+  readonly hintDebt?: number | undefined
+  /** The cost of each hint that was opened in it, by index. */
+  readonly hints?: Readonly<Record<string, number>> | undefined
+  /** Both in milliseconds since 1970. */
+  readonly endedAt?: number | undefined
+  readonly answerSeenAt?: number | undefined
+}
+
+/** The inputs that belong to an attempt, and the simulated time at which it ended, if it did. */
+export interface AttemptInputs {
+  readonly count: number
+  readonly hash: string
+  readonly endedAt?: number | undefined
 }
 
 /** A recording from a student's file, not yet validated. */
@@ -60,6 +90,8 @@ export interface RunWork {
   readonly student: string
   readonly cluster: HandedInCluster
   readonly candidates: readonly Candidate[]
+  /** Set if the run is an attempt that is over. */
+  readonly attemptInputs?: AttemptInputs | undefined
 }
 
 /** The response to a {@link VerifyRequest}. Work is `ignored` if it belongs to no assignment. */
@@ -87,6 +119,10 @@ export interface VerifiedWork extends Pick<GradedRun, "diagnosed" | "differences
   readonly fingerprints: readonly string[]
   /** The name under which an exam was taken, if that is not the name on the file. */
   readonly takenAs?: string | undefined
+  /** How the run began, if it began as a run of an assignment. */
+  readonly attempt?: AttemptStamp
+  /** Whether the recording lacks the attempt itself, and has only what was done instead afterwards. */
+  readonly isAfterAttempt?: true
   /** Whether the recording of a run was changed afterwards. */
   readonly isEdited?: true
   /** The recording with exam mode off, for the instructor to open. */

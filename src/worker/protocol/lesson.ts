@@ -11,8 +11,17 @@ export type LessonRequest =
   | { readonly type: "lesson/list"; readonly id: number; readonly files: Files; readonly builtin: Catalog | undefined }
   /** Parses a lesson's folder; answered by {@link LessonRead}. */
   | { readonly type: "lesson/read"; readonly id: number; readonly files: Files; readonly language: string }
-  /** Parses a scenario; answered by {@link ScenarioRead}. `files` has the files next to it, by name. */
-  | { readonly type: "scenario/read"; readonly id: number; readonly text: string; readonly files: Files }
+  /**
+   * Parses a scenario; answered by {@link ScenarioRead}. `files` has the files next to it, by name, and `runs` has
+   * recordings to compare it with.
+   */
+  | {
+      readonly type: "scenario/read"
+      readonly id: number
+      readonly text: string
+      readonly files: Files
+      readonly runs?: readonly Saved[] | undefined
+    }
   /**
    * Parses the Markdown that is shown after a drill (its debrief), and lists the commands in a recording; answered by
    * {@link Debriefed}.
@@ -90,6 +99,8 @@ export interface ScenarioRead {
   readonly scenario: ScenarioFile | undefined
   /** If it cannot be parsed, every problem with its line and field. */
   readonly problems: readonly FileProblem[]
+  /** Whether one of the `runs` had other checks or another set-up. */
+  readonly hasChanged?: boolean | undefined
 }
 
 export interface LessonRead {

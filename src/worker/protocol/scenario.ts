@@ -12,7 +12,7 @@ export { pagingAlertsOf, reportOf } from "../../world/scenarios/incident/paging.
 export { solutionHint } from "../../world/scenarios/inputs.ts"
 export type { ExpressionResult } from "../../world/scenarios/evaluate-expression.ts"
 export type { DiagnosisView } from "../../world/scenarios/diagnosis-view.ts"
-export type { ScenarioInput } from "../../world/scenarios/inputs.ts"
+export type { AttemptStamp, ScenarioInput } from "../../world/scenarios/inputs.ts"
 export type { TaskListView, TaskReview, TaskView } from "../../world/scenarios/task-view.ts"
 export type { ScenarioRunView } from "../../world/scenarios/view.ts"
 
@@ -20,6 +20,8 @@ export type { ScenarioRunView } from "../../world/scenarios/view.ts"
 export type ScenarioRequest =
   /** Sends an input to the scenario runner. The input becomes part of the cluster's recording. */
   | { readonly type: "play"; readonly input: ScenarioInput; readonly attempt?: ExamAttempt | undefined }
+  /** Shows what a run of an assignment withholds after its end. Not recorded. */
+  | { readonly type: "debrief" }
   /**
    * Runs until the expression `when` is true, for at most `within`, then pauses. If `speed` is undefined, it runs at
    * full speed. Answered by {@link Reached}, and not recorded.

@@ -1,2 +1,3 @@
 export { startedScenarioIn, writeScenario, writeSolution } from "../../world/cluster/scenario-export.ts"
 export { inspectDraft } from "./inspect-draft.ts"
+export { hadOtherRules } from "../grading/rules.ts"

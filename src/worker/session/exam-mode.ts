@@ -46,6 +46,8 @@ const requiredFeature: Readonly<Record<Exclude<WorldRequest["type"], "play" | "a
   coach: "none",
   // Answered only after the end (see goal-feedback.ts).
   diagnose: "none",
+  // The frame still lacks what the exam does not allow.
+  debrief: "none",
   save: "none",
   share: "none",
   record: "none",

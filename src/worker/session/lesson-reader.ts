@@ -6,7 +6,7 @@ import { typedCommands } from "../views/typed-commands.ts"
 import { callsIn } from "../../teaching/coach/command-line.ts"
 import { changes } from "../../teaching/coach/attempts.ts"
 import { readDebrief, readLibrary, readLesson } from "../../teaching/lessons/read/read.on-demand.ts"
-import { inspectDraft, startedScenarioIn, writeScenario, writeSolution } from "./authoring.on-demand.ts"
+import { hadOtherRules, inspectDraft, startedScenarioIn, writeScenario, writeSolution } from "./authoring.on-demand.ts"
 
 /** Handles the page's requests about lessons and scenarios. */
 export function handleLessonRequest(request: LessonRequest): LessonResponse {
@@ -19,7 +19,11 @@ export function handleLessonRequest(request: LessonRequest): LessonResponse {
       id: request.id,
       ...("problems" in read
         ? { scenario: undefined, problems: read.problems }
-        : { scenario: read.scenario, problems: [] }),
+        : {
+            scenario: read.scenario,
+            problems: [],
+            hasChanged: request.runs?.some((run) => hadOtherRules(run, read.scenario)),
+          }),
     }
   }
   if (request.type === "scenario/faults") return { type: request.type, id: request.id, faults: faultFacts() }

@@ -51,6 +51,7 @@ export class ObservedHistory {
     this.scenarioRuns = new ScenarioRuns(
       () => history.local.kernel,
       () => history.branches,
+      () => history.branch.inputs,
     )
     this.causalQuery = new CausalQuery(history, this.scenarioRuns, yieldToTasks)
     this.impactAnalyzer = new FailureImpactAnalyzer(history, yieldToTasks)

@@ -146,6 +146,8 @@ export class Session {
         return resume(state, request)
       case "play":
         return sendToScenario(state, request)
+      case "debrief":
+        return state.observed.scenarioRuns.openDebrief()
       case "seek":
         return this.#seeks.seek(request)
       case "fork":

@@ -1,6 +1,18 @@
 import type { JsonObject } from "../../core/base/json.ts"
 import type { TimeFactor } from "../../core/base/time-factor.ts"
 
+/** Marks a run of an assignment, and with it every copy of its recording. The simulation does not read it. */
+export type AttemptStamp = {
+  /** In milliseconds since 1970. It identifies the run. */
+  readonly startedAt: number
+  /** Starts at 1 for each student in each browser. */
+  readonly number: number
+  /** Whether the student had seen the answer before. */
+  readonly sawAnswer?: true
+  /** Whether the end of the run reveals nothing until the page asks for it. */
+  readonly withholdsDebrief?: true
+}
+
 /**
  * An external input to the scenario runner. Recordings store only these inputs, and a replay reproduces their effects.
  */
@@ -19,6 +31,7 @@ export type ScenarioInput =
       readonly student?: string
       /** Multiplies the time limits. */
       readonly timeFactor?: TimeFactor
+      readonly attempt?: AttemptStamp
     }
   /**
    * Replaces the script with a newer version. Goals and steps keep their state by name; manifests are not applied

@@ -18,6 +18,7 @@ import type { OwnOutagesView, StageTimes } from "./incident/contract.ts"
 import { awaitsMitigation, stageTimes } from "./incident/stages.ts"
 import { viewOwnOutages } from "./incident/outage-state.ts"
 import type { TimeFactor } from "../../core/base/time-factor.ts"
+import type { AttemptStamp } from "./inputs.ts"
 import { withExtraTime } from "./extra-time.ts"
 
 /**
@@ -79,6 +80,10 @@ export type ScenarioRunView = StageTimes & {
    */
   readonly hides: boolean
   readonly curtain: RevealLevel
+  /** Set in a run of an assignment, with the number and the digest of the inputs on the current branch. */
+  readonly attempt?: AttemptStamp & { readonly inputs: { readonly count: number; readonly hash: string } }
+  /** Whether the run hides its debrief, its solutions and its hidden steps even after its end. */
+  readonly isWithheld?: true
   /** The least that the page shows of the cluster. Absent if the script names no level. */
   readonly knowledge?: Knowledge
   readonly said: readonly Message[]
@@ -142,19 +147,36 @@ export type HintView = {
 
 /**
  * The learner's current view of the run; undefined before the first run. `known` is the reveal level that the learner
- * had already reached in this run before rewinding.
+ * had already reached in this run before rewinding, or "withheld" to reveal nothing.
  */
 export function viewScenarioRun(
   { runState }: RunnerState,
   now: Micros,
-  known: RevealLevel = "down",
+  known: RevealLevel | "withheld" = "down",
 ): ScenarioRunView | undefined {
   const read = runState && readScenario(runState.script)
   if (!read) return undefined
-  const revealLevel =
-    runState.revealed || known === "lifted" ? "lifted" : runState.endedAt === undefined ? known : "over"
   const scenario = "play" in read ? withExtraTime(read.play, runState.timeFactor) : emptyScenario
-  return viewOf(runState, { ...scenario, ...withParams(scenario)(runState.params) }, now, revealLevel)
+  const view = viewOf(
+    runState,
+    { ...scenario, ...withParams(scenario)(runState.params) },
+    now,
+    levelOf(runState, known),
+  )
+  if (known !== "withheld") return view
+  const { taskList } = view
+  return {
+    ...view,
+    isWithheld: true,
+    ...(taskList && {
+      taskList: { ...taskList, tasks: taskList.tasks.map((task) => ({ ...task, review: undefined })) },
+    }),
+  }
+}
+
+function levelOf({ revealed, endedAt }: RunState, known: RevealLevel | "withheld"): RevealLevel {
+  if (known === "withheld") return "down"
+  return revealed || known === "lifted" ? "lifted" : endedAt === undefined ? known : "over"
 }
 
 /** The time from which results count. A past is not part of the learner's time. */

@@ -37,7 +37,10 @@ export const classSheet: Bench = {
     }
     const secondsFor = (files: readonly string[]): number => {
       const start = performance.now()
-      execFileSync(process.execPath, [cli, "grade", ...files, "--course", "course"], { cwd: folder, stdio: "pipe" })
+      execFileSync(process.execPath, [cli, "grade", ...files, "--course", "course", "--no-cache"], {
+        cwd: folder,
+        stdio: "pipe",
+      })
       return (performance.now() - start) / 1000
     }
     try {

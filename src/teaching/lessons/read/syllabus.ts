@@ -8,7 +8,7 @@ import type { Assignment, Catalog, Course, DrillTitle, LessonTitle, Syllabus, Te
 import type { CourseIndex } from "./course-index.ts"
 import { examTasksMax, type ExamItem, type IncidentItem, type Item } from "./index-items.ts"
 import { defaultEdition } from "../../practice/editions.ts"
-import { termFields } from "./terms.ts"
+import { termFields, termsProblem } from "./terms.ts"
 
 /** Where the items of an index come from. */
 export interface Sources {
@@ -67,6 +67,8 @@ export function resolveSyllabus(index: CourseIndex, sources: Sources): Resolved 
         : entry
     if (taken.has(assignment.id)) problems.push({ path, message: `an earlier item is also named ${assignment.id}` })
     taken.add(assignment.id)
+    const message = termsProblem(assignment.kind, terms)
+    if (message !== undefined) problems.push({ path, message })
     return { ...assignment, ...terms }
   }
 
@@ -87,8 +89,9 @@ export function resolveSyllabus(index: CourseIndex, sources: Sources): Resolved 
 }
 
 function termsOf(item: Item, track: Terms): Terms {
-  const { weight, due = track.due }: Terms = typeof item === "string" ? {} : item
-  return { ...(weight !== undefined && { weight }), ...(due !== undefined && { due }) }
+  const own: Terms = typeof item === "string" ? {} : item
+  const fields = Object.entries({ ...own, due: own.due ?? track.due })
+  return Object.fromEntries(fields.filter(([field, value]) => field in termFields && value !== undefined))
 }
 
 function resolveItem(item: Item, seed: number, sources: Sources): Entry | Refusal {

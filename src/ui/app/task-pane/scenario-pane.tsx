@@ -5,6 +5,8 @@ import { inHistory, useWorld } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
 import { ExamStart } from "../../learning/exam/exam-start.tsx"
 import { isExam } from "../../navigation/shown-exam.ts"
+import { useIsGradedRun } from "../../learning/scenario/assigned-drill.ts"
+import { AttemptNote, NextAttemptNote } from "../../learning/scenario/attempts/attempt-note.tsx"
 import { ScenarioErrors } from "../../learning/scenario/scenario-errors.tsx"
 import { ScenarioIntro } from "../../learning/scenario/intro.tsx"
 import { Instructor } from "../../learning/scenario/instructor.tsx"
@@ -33,6 +35,7 @@ export function ScenarioPane(): ReactNode {
   const { usesBuiltinShop } = useStore(lastReadScenario)
   const incident = awaitedIncident(screen)
   const shownRun = useShownRun()
+  const isGraded = useIsGradedRun()
   const isOfLesson = !preparing && shownRun?.isOfLesson === true
   // Until the scenario has its own cluster, the run is that of the previous one.
   const isPrevious = preparing && shownRun?.status !== "setting"
@@ -74,6 +77,11 @@ export function ScenarioPane(): ReactNode {
         ) : (
           <TimeFactorLabel factor={incident ? timeFactorFor(incident) : scenarioRun?.timeFactor} className="mb-3" />
         )}
+        {chosen ? (
+          <NextAttemptNote key={chosen.text} scenario={chosen.scenario} />
+        ) : (
+          scenarioRun && <AttemptNote scenarioRun={scenarioRun} />
+        )}
         {chosen && isExam(chosen.scenario) ? (
           <ExamStart key={chosen.text} scenario={chosen.scenario} />
         ) : chosen ? (
@@ -87,7 +95,7 @@ export function ScenarioPane(): ReactNode {
         ) : (
           preparing && <p className="text-muted">{t("scenario>preparing")}</p>
         )}
-        {!chosen && !broken && !preparing && !scenarioRun?.asksCause && (
+        {!chosen && !broken && !preparing && !scenarioRun?.asksCause && !isGraded && (
           <div className="not-first:mt-5">
             <Instructor scenarioRun={shownRun} />
           </div>

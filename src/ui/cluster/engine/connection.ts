@@ -239,6 +239,8 @@ export const measureFailureImpact = async (
 ): Promise<FailureImpactResponse | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "survey", id, of, ...more }))
 
+export const openDebrief = (): void => handle?.send({ type: "debrief" })
+
 export const sendKnowledge = (level: Knowledge, runStart: Micros | null): void =>
   handle?.send({ type: "knowledge", level, run: runStart })
 
@@ -364,8 +366,12 @@ export const readLesson = async (files: Files, language: string): Promise<Lesson
   handle && pendingRequests.request(handle, (id) => ({ type: "lesson/read", id, files, language }))
 
 /** Parses a scenario from its text and the files next to it. */
-export const readScenario = async (text: string, files: Files): Promise<ScenarioRead | undefined> =>
-  handle && pendingRequests.request(handle, (id) => ({ type: "scenario/read", id, text, files }))
+export const readScenario = async (
+  text: string,
+  files: Files,
+  runs?: readonly Saved[],
+): Promise<ScenarioRead | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "scenario/read", id, text, files, runs }))
 
 /**
  * Has the engine parse the Markdown that is shown after a troubleshooting drill (its debrief), and list the commands in

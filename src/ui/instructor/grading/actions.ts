@@ -17,7 +17,8 @@ import type { Upload } from "../../tools/editor/files/uploads.ts"
 import { pace, readScenario } from "../../cluster/engine/connection.ts"
 import { loadArchive } from "./archive.ts"
 import { gradedCourse } from "./graded-course.ts"
-import { forgetVerifications, startGrader, startVerifier } from "./graders.ts"
+import { forgetVerifications, startCachedGrader, startVerifier } from "./graders.ts"
+import { chooseGradebook, forgetGradebook } from "./gradebook-file.ts"
 import { createStore } from "zustand/vanilla"
 import type { Scenario } from "../../navigation/destination.ts"
 import { openGrading } from "../../navigation/links.ts"
@@ -72,7 +73,9 @@ export function addFiles(uploads: Iterable<Upload> | AsyncIterable<Upload>): voi
   openGrading()
   regradeAfter(async () => {
     const read: Found[] = []
-    for await (const upload of uploads) if (!isJunk(upload.name)) read.push(...(await readFile(upload)))
+    for await (const upload of uploads)
+      if (isGradebookName(upload.name)) await chooseGradebook(upload.file, upload.name)
+      else if (!isJunk(upload.name)) read.push(...(await readFile(upload)))
     const sources = read.filter(isSourceFile)
     const scenarios = sources.filter(({ text }) => /\bkind"?:\s*["']?Scenario\b/.test(text))
     const results = read.filter((each) => !isSourceFile(each))
@@ -115,8 +118,12 @@ export function acceptVersion(id: string, isAccepted: boolean): void {
 export const clearSheet = (): void =>
   regradeAfter(() => {
     forgetVerifications()
+    forgetGradebook()
     grading.setState(grading.getInitialState())
   })
+
+/** A file in a folder, or with the name of an account, comes from a student. */
+const isGradebookName = (name: string): boolean => /^[^/]+\.csv$/i.test(name) && accountOf(name) === undefined
 
 async function readFile({ name, file }: Upload): Promise<readonly Found[]> {
   const isOwn = accountOf(name) === undefined && (/\.ya?ml$/i.test(name) || !name.includes("/"))
@@ -184,7 +191,7 @@ async function gradeResults(scenario: Scenario, submissions: readonly Submission
     (loaded) => ({ archive: loaded, failed: false }),
     () => ({ archive: undefined, failed: true }),
   )
-  const grades = await gradeAll({ scenario, archive }, submissions, { ...pool, start: startGrader })
+  const grades = await gradeAll({ scenario, archive }, submissions, { ...pool, start: startCachedGrader })
   const mayNeedArchive = failed && grades.some((grade) => grade.status === "flagged" || "earlier" in grade)
   grading.setState({
     grades,

@@ -1,17 +1,22 @@
-import { useState, type ReactNode } from "react"
+import { useEffect, useState, type ReactNode } from "react"
 import { isFlagged } from "../../../worker/grading/sheets/class-report.ts"
 import type { ClassSheet } from "../../../worker/protocol/class-sheet.ts"
 import { useText } from "../../widgets/text.ts"
 import { EarlierVersions, FlagList, StuckSteps, WrongPredictions } from "./class-lists.tsx"
 import { ClassTable } from "./class-table.tsx"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
+import { lazyComponent } from "../../widgets/lazy.tsx"
+import { gradebookFile } from "./gradebook-file.ts"
 
-const views = ["students", "flags", "versions", "stuck", "predictions"] as const
+const GradebookView = lazyComponent(async () => (await import("./gradebook-view.tsx")).GradebookView)
+
+const views = ["students", "flags", "versions", "stuck", "predictions", "gradebook"] as const
 
 /** The class sheet: students by assignments, and what their work shows. */
 export function ClassSheetView({ sheet }: { readonly sheet: ClassSheet }): ReactNode {
   const t = useText()
   const [view, setView] = useState<(typeof views)[number]>("students")
+  useEffect(() => gradebookFile.subscribe((file) => file && setView("gradebook")), [])
   const counts = {
     students: sheet.students.length,
     versions: sheet.versions.length,
@@ -39,6 +44,7 @@ export function ClassSheetView({ sheet }: { readonly sheet: ClassSheet }): React
       {view === "versions" && <EarlierVersions sheet={sheet} />}
       {view === "stuck" && <StuckSteps sheet={sheet} />}
       {view === "predictions" && <WrongPredictions sheet={sheet} />}
+      {view === "gradebook" && <GradebookView sheet={sheet} />}
     </>
   )
 }

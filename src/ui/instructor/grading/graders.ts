@@ -1,4 +1,6 @@
-import { fingerprint } from "../../../core/base/hash.ts"
+import { sha256 } from "@noble/hashes/sha2.js"
+import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js"
+import { cachedGrader } from "../../../worker/grading/sheets/cached-grader.ts"
 import type { Grader } from "../../../worker/grading/sheets/pool.ts"
 import { startWorker } from "../../../worker/session/start-worker.ts"
 import type { Verification, VerifyRequest } from "../../../worker/protocol/class-sheet.ts"
@@ -16,22 +18,17 @@ export function startGrader<Request, Response>(): Grader<Request, Response> {
   }
 }
 
-const verified = new Map<string, Verification>()
+const remembered = new Map<string, object>()
 
-/** Remembers its results, so that adding a late file does not replay the whole class again. */
-export function startVerifier(): Grader<VerifyRequest, Verification> {
-  const grader = startGrader<VerifyRequest, Verification>()
-  return {
-    ...grader,
-    async grade(request) {
-      // Released versions are large and never change.
-      const text = JSON.stringify(request, (field, value: unknown) => (field === "released" ? undefined : value))
-      const key = fingerprint(text, 2)
-      const verification = verified.get(key) ?? (await grader.grade(request))
-      verified.set(key, verification)
-      return verification
-    },
-  }
-}
+/** Remembers its results until the page is reloaded, so that adding a late file does not replay the whole class again. */
+export const startCachedGrader = <Request, Response extends object>(): Grader<Request, Response> =>
+  cachedGrader<Request, Response>(startGrader, {
+    // Released versions are large and never change.
+    keyOf: (request) => bytesToHex(sha256(utf8ToBytes(JSON.stringify({ ...request, released: undefined })))),
+    get: (key) => remembered.get(key) as Response | undefined,
+    set: (key, response) => remembered.set(key, response),
+  })
 
-export const forgetVerifications = (): void => verified.clear()
+export const startVerifier = (): Grader<VerifyRequest, Verification> => startCachedGrader()
+
+export const forgetVerifications = (): void => remembered.clear()

@@ -2,6 +2,8 @@ import type { Progress } from "../../../teaching/lessons/progress.ts"
 import type { SavedCluster } from "../../cluster/saving/cluster-store.ts"
 import { courseIdIn, library, loadLibrary } from "./library.ts"
 import { progressStore } from "./progress.ts"
+import { runLog } from "./run-log.ts"
+import type { RunRecord } from "../../../worker/protocol/class-sheet.ts"
 import { studentStore } from "./student.ts"
 import { clusterStore } from "../../cluster/saving/cluster-list.ts"
 import { saveCluster } from "../../cluster/saving/save.ts"
@@ -13,6 +15,8 @@ export interface Work {
   /** Backups of 0.2.0 lack it. */
   readonly student?: string | undefined
   readonly progress: Progress
+  /** The runs of assignments. Backups of 0.3.0 lack them. */
+  readonly runs?: readonly RunRecord[]
   /** Their recordings prove the progress. */
   readonly clusters: readonly SavedCluster[]
 }
@@ -25,6 +29,7 @@ export async function currentWork(): Promise<Work> {
     course: courseIdIn(library.getState()),
     student: studentStore.getState(),
     progress: progressStore.getState(),
+    runs: runLog.getState(),
     clusters,
   }
 }

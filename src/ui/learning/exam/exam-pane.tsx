@@ -5,6 +5,7 @@ import type { ScenarioRunView, TaskListView } from "../../../worker/protocol/sce
 import { examResult, pace } from "../../cluster/engine/connection.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { downloadText, fileNameOf } from "../../platform/download.ts"
+import { AttemptNote } from "../scenario/attempts/attempt-note.tsx"
 import { Goals } from "../scenario/goals.tsx"
 import { Instructor } from "../scenario/instructor.tsx"
 import { Causes, Hints } from "../scenario/run-pane.tsx"
@@ -53,6 +54,7 @@ export function ExamPane({ exam }: { readonly exam: ExamView }): ReactNode {
         <h2 className="text-[15px] font-semibold">{run?.title ?? t("exam>title")}</h2>
         <TimeFactorLabel factor={run?.timeFactor} />
       </div>
+      {run && <AttemptNote scenarioRun={run} />}
       {!run || isLoading || run.status === "setting" ? (
         <p className="text-muted">
           {t(isLoading ? (exam.canPause ? "exam>restoring" : "exam>restoringRunning") : "scenario>preparing")}

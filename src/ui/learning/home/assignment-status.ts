@@ -6,7 +6,10 @@ import { useProgress } from "../course/progress.ts"
 import { useStudent } from "../course/student.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { lessonScore, resultNameOf, type Score } from "../../../teaching/lessons/standing.ts"
-import { scenarioNameIn, scenarioOfActivity } from "../../../worker/grading/sheets/runs.ts"
+import { attemptStartIn, scenarioNameIn, scenarioOfActivity } from "../../../worker/grading/sheets/runs.ts"
+import { countingRuns, drawOf, isOpen, shownResult } from "../../../worker/grading/sheets/attempts.ts"
+import { useRunLog } from "../course/run-log.ts"
+import { incidentNameOf } from "../scenario/attempts/plan-run.ts"
 import { savedNameOf } from "../../../teaching/lessons/assignments.ts"
 import { normalizeStudent } from "../../../core/base/student-name.ts"
 import { gradingCaveat } from "../scenario/grading-caveat.ts"
@@ -17,13 +20,13 @@ import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
 
 export interface AssignmentStatus {
   readonly status: LessonStatus
-  /** The tasks passed in a lesson, or the best result of a drill, incident or exam. */
+  /** The tasks passed in a lesson, or the result that counts of a drill, incident or exam. */
   readonly result?: Score | undefined
   /** Whether its result is unknown, because something that it depends on has not loaded. */
   readonly isPending?: boolean
   /** Whether it is running in the open cluster. */
   readonly isRunning?: boolean
-  /** The id of its latest saved cluster, if it has no result yet and is not open. */
+  /** The id of its latest saved cluster, if that can still earn points and is not open. */
   readonly unfinished?: string | undefined
 }
 
@@ -31,6 +34,7 @@ export interface AssignmentStatus {
 export function useAssignmentStatus(syllabus: Syllabus): (assignment: Assignment) => AssignmentStatus {
   const { journeys, scenarios } = useProgress((state) => state)
   const student = useStudent()
+  const runs = useRunLog()
   const incidents = useIncidentNames(syllabus, student)
   // While a saved cluster is replayed, a run that has ended looks as if it were running.
   const isReplaying = useCurrentCluster(({ until }) => until !== undefined)
@@ -53,13 +57,20 @@ export function useAssignmentStatus(syllabus: Syllabus): (assignment: Assignment
     const isIncident = assignment.kind === "incident"
     if (isIncident && student !== "" && !incidents) return { status: "new", isPending: true }
     const name = isIncident ? incidents?.get(assignment.id) : resultNameOf(assignment, student)
-    const result = name !== undefined && Object.hasOwn(scenarios, name) ? scenarios[name] : undefined
+    const stored = name !== undefined && Object.hasOwn(scenarios, name) ? scenarios[name] : undefined
+    const history = { assignment, runs }
+    const draw = drawOf(assignment, student)
+    const result = shownResult(history, draw, stored)
     const names = isIncident ? [name] : [savedNameOf(assignment), assignment.title]
     const isRunning = !isReplaying && running !== undefined && names.includes(running)
     // An exam is over once it is graded, whatever the score.
     const isDone = assignment.kind === "exam" ? result !== undefined : result?.passed
-    const runs = result || isRunning ? [] : clusters.filter((cluster) => names.includes(scenarioNameIn(cluster)))
-    const unfinished = runs.find((run) => countsFor(run, assignment, student))?.id
+    const openAttempt = countingRuns(history, draw).find((run) => isOpen(history, run))
+    const canResume = (cluster: SavedCluster): boolean =>
+      attemptStartIn(cluster) === 0
+        ? !result && names.includes(scenarioNameIn(cluster)) && countsFor(cluster, assignment, student)
+        : attemptStartIn(cluster) === openAttempt?.startedAt
+    const unfinished = isRunning ? undefined : clusters.find(canResume)?.id
     return {
       status: isDone ? "completed" : result || isRunning || unfinished ? "begun" : "new",
       result,
@@ -88,12 +99,8 @@ function useIncidentNames(syllabus: Syllabus, student: string): ReadonlyMap<stri
     if (incidents.length === 0 || student === "") return undefined
     let isCurrent = true
     const find = async (): Promise<void> => {
-      const { assignedIncident, catalogueOf } = await import("../practice/incident-catalogue.ts")
       const found = new Map<string, string>()
-      for (const each of incidents) {
-        const { code } = assignedIncident(await catalogueOf(each.pool.edition), each, student)
-        found.set(each.id, scenarioNameOf(code))
-      }
+      for (const each of incidents) found.set(each.id, await incidentNameOf(each, student))
       if (isCurrent) setDrawn({ student, names: found })
     }
     // Opening the incident reports why it cannot be drawn.

@@ -7,6 +7,7 @@ import { resultNameOf } from "../../../teaching/lessons/standing.ts"
 import type { Assignment } from "../../../teaching/lessons/contract.ts"
 import { codeInName } from "../../../teaching/practice/incidents/code.ts"
 import { scriptIn, lessonIn } from "../../../worker/grading/sheets/runs.ts"
+import { drawOf, shownResult } from "../../../worker/grading/sheets/attempts.ts"
 import type { Work } from "../course/work.ts"
 
 /** The part of a student's work that can be handed in. */
@@ -14,6 +15,8 @@ export interface Gradable extends Pick<HandIn, "course" | "results"> {
   readonly lessons: readonly LessonWork[]
   /** The clusters of drills, incidents and exams. */
   readonly runs: readonly SavedCluster[]
+  /** The log of runs, which is handed in whole. */
+  readonly records?: HandIn["runs"]
 }
 
 interface LessonWork {
@@ -25,7 +28,7 @@ interface LessonWork {
 /** Daily practice, or a task that was reopened from an exam. */
 const isOwnPractice = (script: JsonObject): boolean => "practice" in script && "taskSet" in script
 
-export function gradableIn({ course, progress, clusters }: Work): Gradable {
+export function gradableIn({ course, progress, clusters, runs: records = [] }: Work): Gradable {
   const all = clusters.map((cluster) => ({ cluster, script: scriptIn(cluster) }))
   const lessons = Object.entries(progress.journeys).map(([id, record]) => {
     // Releases up to 0.2.0 did not save in which attempt a lesson was completed.
@@ -43,7 +46,7 @@ export function gradableIn({ course, progress, clusters }: Work): Gradable {
       !isOwnPractice(script) &&
       ("goals" in script || "tasks" in script || "stopWhen" in script),
   )
-  return { course, results: progress.scenarios, lessons, runs: runs.map(({ cluster }) => cluster) }
+  return { course, results: progress.scenarios, lessons, runs: runs.map(({ cluster }) => cluster), records }
 }
 
 /** Whether the cluster in which a task was passed has been deleted. */
@@ -53,7 +56,7 @@ export const lacksProof = ({ record, clusters }: LessonWork): boolean =>
 /** The file has each assigned lesson under its assignment's id, and only the results that can count. */
 export function handInFile(
   student: string,
-  { course, results = {}, lessons, runs }: Gradable,
+  { course, results = {}, lessons, runs, records = [] }: Gradable,
   assignments: readonly Assignment[],
 ): HandIn {
   const idOf = (name: string): string =>
@@ -64,6 +67,16 @@ export function handInFile(
         ? codeInName(name) !== undefined
         : each.kind !== "lesson" && resultNameOf(each, student) === name,
     )
+  const logged = assignments
+    .filter((each) => each.kind !== "lesson")
+    .flatMap((assignment) => {
+      const draw = drawOf(assignment, student)
+      const run = records.find((each) => each.assignment === assignment.id && each.draw === draw)
+      if (!run) return []
+      const name = assignment.kind === "incident" ? run.scenario : resultNameOf(assignment, student)
+      const result = shownResult({ assignment, runs: records }, draw, results[name])
+      return result ? [[name, result] as const] : []
+    })
   // An imported lesson with the id of a built-in one has another name here, and takes that one's place.
   const ordered = lessons.toSorted((a, b) => Number(idOf(a.id) !== a.id) - Number(idOf(b.id) !== b.id))
   return {
@@ -74,7 +87,8 @@ export function handInFile(
     student,
     createdAt: Date.now(),
     lessons: Object.fromEntries(ordered.map(({ id, record }) => [idOf(id), record])),
-    results: Object.fromEntries(Object.entries(results).filter(([name]) => isAssigned(name))),
+    results: Object.fromEntries([...Object.entries(results).filter(([name]) => isAssigned(name)), ...logged]),
+    ...(records.length > 0 && { runs: records }),
     clusters: [...lessons.flatMap(({ clusters }) => clusters), ...runs].map(({ id, saved, activity }) => ({
       id,
       saved,

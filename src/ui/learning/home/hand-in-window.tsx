@@ -12,7 +12,10 @@ import { NameWarning } from "../course/name-warning.tsx"
 import { currentWork } from "../course/work.ts"
 import { downloadText, fileNameOf } from "../../platform/download.ts"
 import { lessonScore } from "../../../teaching/lessons/standing.ts"
-import { scenarioNameIn } from "../../../worker/grading/sheets/runs.ts"
+import { numberOf, practiceReason } from "../../../worker/grading/sheets/attempts.ts"
+import { loggedRun } from "../scenario/attempts/open-run.ts"
+import { attemptText } from "../scenario/attempts/text.ts"
+import { attemptStartIn, scenarioNameIn } from "../../../worker/grading/sheets/runs.ts"
 import { savedNameOf } from "../../../teaching/lessons/assignments.ts"
 
 /** Lists a student's work, and downloads what they choose as one file. */
@@ -102,10 +105,16 @@ export function HandInWindow({ close }: { readonly close: () => void }): ReactNo
               (each) => each.kind !== "lesson" && savedNameOf(each) === scenarioNameIn(run),
             )
             const caveat = gradingCaveat(inputBodies(run), assignmentsIn(library), name.trim(), scenarioNameIn(run))
+            const logged = loggedRun(attemptStartIn(run), assignmentsIn(library), work.records ?? [])
+            const standing =
+              logged &&
+              attemptText(practiceReason(logged, logged.record) ? "listed>practice" : "listed>attempt", {
+                number: numberOf(logged, logged.record),
+              })
             return item(
               run.id,
               clusterName(t, run, assigned?.title),
-              caveat ? t(`handIn>${caveat}`) : savedAtText(run),
+              caveat ? t(`handIn>${caveat}`) : [standing, savedAtText(run)].filter(Boolean).join(" · "),
               caveat !== undefined,
             )
           })}

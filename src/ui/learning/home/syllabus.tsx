@@ -6,6 +6,11 @@ import { pageLink, targetOf } from "../course/page-link.ts"
 import { useText } from "../../widgets/text.ts"
 import { SiteLink } from "../../widgets/site-link.tsx"
 import { useAssignmentStatus, type AssignmentStatus } from "./assignment-status.ts"
+import { useRunLog } from "../course/run-log.ts"
+import { useStudent } from "../course/student.ts"
+import { attemptText } from "../scenario/attempts/text.ts"
+import { attemptTerms } from "./attempt-terms.ts"
+import { useCorrections } from "./use-corrections.ts"
 import { HandIn } from "./hand-in.tsx"
 import { Bar, card, StatusIcon } from "./parts.tsx"
 import { StudentName } from "./student-name.tsx"
@@ -36,6 +41,7 @@ export function SyllabusSection({
   const t = useText()
   const heading = useId()
   const statusOf = useAssignmentStatus(syllabus)
+  const corrected = useCorrections()
   const all = syllabus.weeks.flatMap(({ assignments }) => assignments)
   const open = all.filter((each) => statusOf(each).status !== "completed")
   const next = open.find((each) => statusOf(each).isRunning) ?? open[0]
@@ -82,13 +88,20 @@ export function SyllabusSection({
         </div>
       </div>
       {syllabus.weeks.map((week, i) => (
-        <WeekList key={i} week={week} statusOf={statusOf} />
+        <WeekList key={i} week={week} statusOf={statusOf} corrected={corrected} />
       ))}
     </section>
   )
 }
 
-function WeekList({ week, statusOf }: { readonly week: Week; readonly statusOf: StatusOf }): ReactNode {
+interface WeekProps {
+  readonly week: Week
+  readonly statusOf: StatusOf
+  /** The ids of the assignments that have changed since the student worked on them. */
+  readonly corrected: readonly string[]
+}
+
+function WeekList({ week, statusOf, corrected }: WeekProps): ReactNode {
   const t = useText()
   const { title, summary, assignments } = week
   const isKnown = !assignments.some((each) => statusOf(each).isPending)
@@ -106,7 +119,12 @@ function WeekList({ week, statusOf }: { readonly week: Week; readonly statusOf: 
       </div>
       <ol className={`${card} divide-y divide-line self-start overflow-hidden empty:hidden`}>
         {assignments.map((each) => (
-          <AssignmentRow key={each.id} assignment={each} status={statusOf(each)} />
+          <AssignmentRow
+            key={each.id}
+            assignment={each}
+            status={statusOf(each)}
+            isCorrected={corrected.includes(each.id)}
+          />
         ))}
       </ol>
     </div>
@@ -118,8 +136,9 @@ interface RowProps {
   readonly status: AssignmentStatus
 }
 
-function AssignmentRow({ assignment, status }: RowProps): ReactNode {
+function AssignmentRow({ assignment, status, isCorrected }: RowProps & { readonly isCorrected: boolean }): ReactNode {
   const t = useText()
+  const [student, runs] = [useStudent(), useRunLog()]
   const { id, kind, minutes, weight, due } = assignment
   const { result, isRunning, unfinished } = status
   const lesson = lessonsIn(useLibrary()).find(({ folder }) => kind === "lesson" && folder === assignment.key)
@@ -139,6 +158,7 @@ function AssignmentRow({ assignment, status }: RowProps): ReactNode {
     minutes > 0 && t("lesson>minutes", { minutes }),
     due !== undefined && t("course>syllabus>due", { date: dueText(due) }),
     weight !== undefined && (weight === 0 ? t("course>syllabus>noWeight") : t("course>syllabus>weight", { weight })),
+    ...(assignment.kind === "lesson" ? [] : attemptTerms(assignment, student, runs)),
   ]
   return (
     <li className="flex items-center">
@@ -158,6 +178,7 @@ function AssignmentRow({ assignment, status }: RowProps): ReactNode {
             <TitleText of={lesson ?? assignment} />
           </span>
           <span className="block text-small text-muted">{terms.filter(Boolean).join(" · ")}</span>
+          {isCorrected && <span className="block text-small font-medium">{attemptText("corrected")}</span>}
         </span>
         <span className="text-small text-muted">{facts.filter(Boolean).join(" · ")}</span>
       </AssignmentLink>

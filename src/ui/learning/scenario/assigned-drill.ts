@@ -6,6 +6,7 @@ import { studentStore } from "../course/student.ts"
 import { codeInName } from "../../../teaching/practice/incidents/code.ts"
 import { scenarioOfActivity } from "../../../worker/grading/sheets/runs.ts"
 import { savedNameOf } from "../../../teaching/lessons/assignments.ts"
+import { useWorld } from "../../cluster/engine/world.ts"
 import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
 
 /** The student's seed for the drill with that name. Undefined if no syllabus lists it, or no name has been entered. */
@@ -17,7 +18,7 @@ export function assignedSeedOf(drill: string): number | undefined {
   return assignment && student !== "" ? assignedSeed(assignment, student) : undefined
 }
 
-/** Whether a scenario may count for a grade. Its source, which names its faults, is then not offered. */
+/** Whether a scenario may count for a grade. It then has no author's controls, which would give its answer away. */
 export const isGraded = (scenario: string): boolean =>
   assignmentsIn(library.getState()).some((each) => {
     if (each.kind === "incident") return codeInName(scenario) !== undefined
@@ -27,5 +28,6 @@ export const isGraded = (scenario: string): boolean =>
 /** Whether the open cluster runs such a scenario. */
 export function useIsGradedRun(): boolean {
   useLibrary()
-  return isGraded(useCurrentCluster(({ activity }) => scenarioOfActivity(activity)))
+  const isAttempt = useWorld(({ scenarioRun }) => scenarioRun?.attempt !== undefined)
+  return isGraded(useCurrentCluster(({ activity }) => scenarioOfActivity(activity))) || isAttempt
 }

@@ -3,7 +3,7 @@ import { useState } from "react"
 import { goalTitle } from "../../../core/base/goal-title.ts"
 import { listAt, textAt } from "../../../core/base/json-path.ts"
 import { useText } from "../../widgets/text.ts"
-import { assignedSeedOf, isGraded } from "./assigned-drill.ts"
+import { isGraded } from "./assigned-drill.ts"
 import { descriptionIn, useScenarioStore, setHidesFaults } from "./scenario-store.ts"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
@@ -14,7 +14,7 @@ import { edit, fastForwardSpeed, newSeed, runScenario } from "./runner/actions.t
 export function ScenarioIntro({ written: { scenario, text } }: { readonly written: ScenarioSource }) {
   const t = useText()
   const [seed, setSeed] = useState(scenario.seed)
-  const assigned = assignedSeedOf(scenario.name)
+  const isAssigned = isGraded(scenario.name)
   const goals = listAt(scenario.script, "goals").map((goal) => goalTitle(textAt(goal, "name"), textAt(goal, "title")))
   return (
     <form
@@ -44,23 +44,22 @@ export function ScenarioIntro({ written: { scenario, text } }: { readonly writte
         </div>
       )}
       <p className="text-small text-muted">{t("scenario>notStarted")}</p>
-      <RunOptions seed={seed} onSeed={setSeed} />
-      {assigned !== undefined && assigned !== seed && (
-        <output className="text-small font-medium">{t("course>student>otherSeed", { seed: String(assigned) })}</output>
-      )}
+      {!isAssigned && <RunOptions seed={seed} onSeed={setSeed} />}
       <ButtonRow>
         <Button icon={Play} variant="primary" type="submit" data-testid="play-scenario">
           {t("scenario>play")}
         </Button>
-        <Button
-          icon={FastForward}
-          title={t("scenario>rehearseHint", { speed: fastForwardSpeed })}
-          onClick={() => runScenario(scenario, seed, fastForwardSpeed)}
-          data-testid="rehearse"
-        >
-          {t("scenario>rehearse", { speed: fastForwardSpeed })}
-        </Button>
-        {!isGraded(scenario.name) && (
+        {!isAssigned && (
+          <Button
+            icon={FastForward}
+            title={t("scenario>rehearseHint", { speed: fastForwardSpeed })}
+            onClick={() => runScenario(scenario, seed, fastForwardSpeed)}
+            data-testid="rehearse"
+          >
+            {t("scenario>rehearse", { speed: fastForwardSpeed })}
+          </Button>
+        )}
+        {!isAssigned && (
           <Button icon={PenLine} onClick={() => void edit(text)} data-testid="edit-scenario">
             {t("scenario>edit")}
           </Button>

@@ -9,6 +9,8 @@ import { GiveUp } from "./incident/give-up.tsx"
 import { IncidentDebrief } from "./incident/incident-debrief.tsx"
 import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
+import { isAtStake, useLoggedRun } from "./attempts/open-run.ts"
+import { attemptText } from "./attempts/text.ts"
 import { Debrief } from "./debrief.tsx"
 import { Goals } from "./goals.tsx"
 import { TimeLink } from "./time-link.tsx"
@@ -34,6 +36,8 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
   const t = useText()
   const { description, status, said, goals, focus, taskList, asksCause, diagnosis, alerts, ownOutages } = scenarioRun
   const isOnCall = asksCause || alerts !== undefined
+  const isAttempt = isAtStake(useLoggedRun(scenarioRun))
+  const canReveal = !isAttempt && !scenarioRun.isWithheld
   useDashboard(scenarioRun)
   useDirectionSource("scenario", scenarioRun.diagram)
   const focusKeys = focus.join("\n")
@@ -91,8 +95,10 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
       </div>
       {/* An incident's runbook is long, and would push the alert and the goal out of view. */}
       {isOnCall && briefing && <Part title={t("incident>runbook")}>{briefing}</Part>}
-      {status === "playing" && (asksCause || goals.some(({ stage }) => stage)) && <GiveUp />}
-      {!asksCause && <Causes scenarioRun={scenarioRun} />}
+      {status === "playing" && (!canReveal || asksCause || goals.some(({ stage }) => stage)) && (
+        <GiveUp question={canReveal ? t("incident>confirmGiveUp") : attemptText("confirmGiveUp")} />
+      )}
+      {!asksCause && (canReveal || !scenarioRun.hides) && <Causes scenarioRun={scenarioRun} />}
     </div>
   )
 }

@@ -6,6 +6,9 @@ import { inHistory, useWorld } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
 import { scrubTo } from "../../tools/actions/scrub.ts"
+import { useIsGradedRun } from "./assigned-drill.ts"
+import { NextRunButton } from "./attempts/attempt-note.tsx"
+import { useLoggedRun } from "./attempts/open-run.ts"
 import { RunOptions } from "./intro.tsx"
 import { gradingCaveat, wasEndedByHand, type GradingCaveat } from "./grading-caveat.ts"
 import { assignmentsIn, library, useLibrary } from "../course/library.ts"
@@ -34,6 +37,8 @@ export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
   const isPast = useWorld(inHistory)
   const [seed, setSeed] = useState(1)
   const isAssigned = assignmentsIn(useLibrary()).some((each) => each.kind === "drill" && each.title === title)
+  const logged = useLoggedRun(scenarioRun)
+  const isGraded = useIsGradedRun()
   const caveat = useGradingCaveat(isAssigned && points > 0, endedAt)
   const failed = goals.find(({ name }) => name === why)
   // Show a scenario without goals as "ended" rather than "passed".
@@ -72,20 +77,26 @@ export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
       {caveat && <p className="text-small font-medium">{t(`handIn>${caveat}`)}</p>}
       {outcome === "broken" && <p className="wrap-anywhere">{why}</p>}
       {isPast && !asksCause && <p className="text-small text-muted">{t("scenario>verdict>history")}</p>}
-      {startedAt !== undefined && (!asksCause || outcome === "broken") && (
+      {startedAt !== undefined && (!asksCause || outcome === "broken" || scenarioRun.isWithheld) && (
         <ButtonRow>
           <Button icon={RotateCcw} variant="primary" onClick={() => scrubTo(startedAt)} data-testid="to-beginning">
             {t("scenario>start")}
           </Button>
-          <Button onClick={() => runAgain()} data-testid="again">
-            {t("scenario>again")}
-          </Button>
-          <Button onClick={() => runAgain(newSeed())} data-testid="again-new-seed">
-            {t(isAssigned ? "course>practiseNewSeed" : "course>runNewSeed")}
-          </Button>
+          {logged ? (
+            <NextRunButton run={logged} />
+          ) : (
+            <Button onClick={() => runAgain()} data-testid="again">
+              {t("scenario>again")}
+            </Button>
+          )}
+          {!scenarioRun.isWithheld && (
+            <Button onClick={() => runAgain(newSeed())} data-testid="again-new-seed">
+              {t(isAssigned ? "course>practiseNewSeed" : "course>runNewSeed")}
+            </Button>
+          )}
         </ButtonRow>
       )}
-      <details className="text-small" hidden={asksCause}>
+      <details className="text-small" hidden={asksCause ?? isGraded}>
         <summary className="cursor-pointer text-muted hover:text-text">{t("scenario>other")}</summary>
         <div className="mt-2 grid gap-2">
           <RunOptions seed={seed} onSeed={setSeed} />

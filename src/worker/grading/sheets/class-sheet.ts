@@ -9,6 +9,7 @@ import type {
   VerifyRequest,
   Account,
 } from "../../protocol/class-sheet.ts"
+import { countedWork } from "./counted-work.ts"
 import { stuckSteps, wrongPredictions } from "./insights.ts"
 import { runInPool, type Pool } from "./pool.ts"
 import { groupByStudent, type Student } from "./students.ts"
@@ -49,7 +50,7 @@ export async function gradeClass(
   const copies = copyFlags(verified)
   const unsorted: StudentRow[] = []
   for (const { student, all } of verified)
-    unsorted.push(await withSelfReported(rowOf(student, all, columns, copies, accept), course, student, draws))
+    unsorted.push(await withSelfReported(rowOf(student, all, columns, copies, course), course, student, draws))
   const { compare } = new Intl.Collator("en", { numeric: true })
   const rows = withNamesakes(unsorted).toSorted((a, b) => compare(labelOf(a), labelOf(b)))
   return {
@@ -104,17 +105,24 @@ function copyFlags(verified: readonly Verified[]): ReadonlyMap<VerifiedWork, str
 }
 
 function rowOf(
-  { name, account, files, flags, notes }: Student,
+  student: Student,
   all: readonly Verification[],
   columns: readonly Column[],
   copies: ReadonlyMap<VerifiedWork, string>,
-  accepted: readonly string[],
+  { assignments, accept = [] }: GradedCourse,
 ): StudentRow {
-  const attempts = all
+  const { name, account, files, flags, notes } = student
+  const runs = all
     .filter(isWork)
-    .map((work) => ({ ...withAccepted(work, accepted), flags: [...work.flags, ...[copies.get(work) ?? []].flat()] }))
+    .map((work) => ({ ...work, flags: [...work.flags, ...[copies.get(work) ?? []].flat()] }))
+  const attemptsAt = (id: string): readonly VerifiedWork[] => {
+    const own = runs.filter(({ assignment }) => assignment === id)
+    const assignment = assignments.find((each) => each.id === id)
+    const counted = assignment && assignment.kind !== "lesson" ? countedWork(assignment, student, own) : own
+    return counted.map((work) => withAccepted(work, accept))
+  }
   const ignored = new Set(all.flatMap((each) => ("ignored" in each ? [each.ignored] : [])))
-  const best = new Map(columns.map(({ id }) => [id, bestOf(attempts.filter(({ assignment }) => assignment === id))]))
+  const best = new Map(columns.map(({ id }) => [id, bestOf(attemptsAt(id))]))
   return {
     student: name,
     account,

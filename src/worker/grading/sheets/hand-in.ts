@@ -2,8 +2,9 @@ import { listAt, numberAt, textAt } from "../../../core/base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { refusal, success, type Result } from "../../../core/base/result.ts"
 import { readProgress, noProgress, type Progress } from "../../../teaching/lessons/progress.ts"
-import type { HandedInCluster } from "../../protocol/class-sheet.ts"
+import type { HandedInCluster, RunRecord } from "../../protocol/class-sheet.ts"
 import { studentMax } from "../../protocol/grading.ts"
+import { readRunRecords } from "./run-records.ts"
 
 const clustersMax = 1_000
 
@@ -14,6 +15,7 @@ export interface StudentFile {
   readonly course: string
   readonly createdAt: number
   readonly progress: Progress
+  readonly runs: readonly RunRecord[]
   readonly clusters: readonly HandedInCluster[]
   /** The entries of its progress that were left out, and why. */
   readonly problems: readonly string[]
@@ -44,6 +46,7 @@ export function readStudentFile(text: string): Result<StudentFile> {
       course: "",
       createdAt,
       progress: noProgress,
+      runs: [],
       clusters: [{ id: "", saved: recording, result }],
       problems: [],
     })
@@ -57,6 +60,7 @@ export function readStudentFile(text: string): Result<StudentFile> {
     createdAt: numberAt(file, "createdAt"),
     course: textAt(file, "course").slice(0, 100),
     progress: read.progress,
+    runs: readRunRecords(file["runs"]),
     clusters: entries.map((entry) => ({
       id: textAt(entry, "id"),
       activity: textAt(entry, "activity") || undefined,

@@ -1,12 +1,20 @@
 // What to replay for one student.
 import { textAt } from "../../../core/base/json-path.ts"
-import type { Draw } from "../../../teaching/lessons/assignments.ts"
+import { savedNameOf, type Draw } from "../../../teaching/lessons/assignments.ts"
 import type { Assignment, LessonAssignment, Syllabus } from "../../../teaching/lessons/contract.ts"
 import { codeInName, parseCode, scenarioNameOf } from "../../../teaching/practice/incidents/code.ts"
 import { parseName } from "../../../teaching/practice/tasks/code.ts"
-import type { Candidate, Column, HandedInCluster, LessonWork, VerifyRequest } from "../../protocol/class-sheet.ts"
+import type {
+  AttemptInputs,
+  Candidate,
+  Column,
+  HandedInCluster,
+  LessonWork,
+  VerifyRequest,
+} from "../../protocol/class-sheet.ts"
 import type { ScenarioArchive } from "../../protocol/grading.ts"
-import { scriptIn, lessonIn } from "./runs.ts"
+import { isOpen, type RunAssignment } from "./attempts.ts"
+import { attemptStartIn, scenarioNameIn, scriptIn, lessonIn } from "./runs.ts"
 import type { Student } from "./students.ts"
 import { clustersOf, type LessonRecord } from "../../../teaching/lessons/progress.ts"
 
@@ -16,7 +24,7 @@ export interface GradedCourse extends Pick<Syllabus, "id" | "accept"> {
   /** With a syllabus, each student has their own seed for a drill, and every assignment gets a column. */
   readonly hasSyllabus: boolean
   lessonFiles(lesson: LessonAssignment): Promise<Pick<LessonWork, "files" | "released">>
-  draw(assignment: Exclude<Assignment, LessonAssignment>, student: string): Promise<Draw>
+  draw(assignment: RunAssignment, student: string): Promise<Draw>
   /** The built-in incident or set of tasks with this name. Rejects or is undefined if there is none. */
   generate(name: string): Promise<Draw | undefined>
   archive(name: string): Promise<ScenarioArchive | undefined>
@@ -48,56 +56,75 @@ export function lessonRequests(course: GradedCourse, student: Student): readonly
           type: "verify",
           assignment: lesson.id,
           ...(await course.lessonFiles(lesson)),
-          record,
+          // Opening a lesson again is no reason to replay it again.
+          record: { ...record, openedAt: 0 },
           clusters,
         }),
       ]
     })
 }
 
-/** The drills, incidents and exams of a name. */
-export type Draws = (student: string) => Promise<readonly Candidate[]>
+/** What a name draws for a drill, incident or exam. */
+export type Draws = (assignment: RunAssignment, student: string) => Promise<Candidate>
 
-/** Draws each name's assignments once. */
+/** Draws each assignment once for each name. */
 export function drawsOf(course: GradedCourse): Draws {
-  const drawn = new Map<string, ReturnType<Draws>>()
-  return (student) => {
-    const candidates = drawn.get(student) ?? assignedTo(course, student)
-    drawn.set(student, candidates)
-    return candidates
+  const drawn = new Map<string, Promise<Candidate>>()
+  return (assignment, student) => {
+    const key = `${assignment.id}/${student}`
+    const candidate = drawn.get(key) ?? candidateOf(course, assignment, student)
+    drawn.set(key, candidate)
+    return candidate
   }
 }
 
-export function runRequests(
-  course: GradedCourse,
-  { clusters, lessons }: Student,
-  draws: Draws,
-): readonly PendingRequest[] {
-  const ofLessons = new Set([...lessons.values()].flatMap(clustersOf))
-  return clusters
+export function runRequests(course: GradedCourse, student: Student, draws: Draws): readonly PendingRequest[] {
+  const ofLessons = new Set([...student.lessons.values()].flatMap(clustersOf))
+  return student.clusters
     .filter(({ cluster }) => !("lesson" in scriptIn(cluster)) && !ofLessons.has(cluster.id))
-    .map(({ cluster, name }) => async () => {
-      const candidates = [...(await draws(name)), ...(await unassigned(course, cluster))]
-      return { type: "verify", student: name, cluster, candidates }
-    })
+    .map(({ cluster, name }) => async () => ({
+      type: "verify",
+      student: name,
+      cluster,
+      candidates: await candidatesFor(course, cluster, (assignment) => draws(assignment, name)),
+      attemptInputs: closedInputs(course, student, cluster),
+    }))
 }
 
-function assignedTo(course: GradedCourse, student: string): Promise<readonly Candidate[]> {
-  const scenarios = course.assignments.filter((assignment) => assignment.kind !== "lesson")
-  return Promise.all(
-    scenarios.map(async (assignment) => {
-      const { file, files, seed, name } = await course.draw(assignment, student)
-      const archive = "pool" in assignment ? undefined : await course.archive(assignment.name)
-      return {
-        assignment: assignment.id,
-        file,
-        files,
-        archive,
-        ...(name !== undefined && { name }),
-        ...(course.hasSyllabus && seed !== undefined && { seed }),
-      }
-    }),
-  )
+/** A run that has an assignment's name gets only that one, so that editing another does not change its request. */
+async function candidatesFor(
+  course: GradedCourse,
+  cluster: HandedInCluster,
+  draw: (assignment: RunAssignment) => Promise<Candidate>,
+): Promise<readonly Candidate[]> {
+  const name = scenarioNameIn(cluster)
+  const all = course.assignments.filter((assignment) => assignment.kind !== "lesson")
+  const named = all.filter((each) => each.kind !== "incident" && savedNameOf(each) === name)
+  const incidents = codeInName(name) ? all.filter(({ kind }) => kind === "incident") : []
+  const drawnIncidents = await Promise.all(incidents.map(draw))
+  const found = [...(await Promise.all(named.map(draw))), ...drawnIncidents.filter((each) => each.name === name)]
+  return found.length > 0 ? found : [...(await Promise.all(all.map(draw))), ...(await unassigned(course, cluster))]
+}
+
+/** The inputs of the attempt in a cluster, if that attempt is over. */
+function closedInputs(course: GradedCourse, { runs }: Student, cluster: HandedInCluster): AttemptInputs | undefined {
+  const startedAt = attemptStartIn(cluster)
+  const run = runs.find((each) => each.startedAt === startedAt)
+  const assignment = course.assignments.find(({ id }) => id === run?.assignment)
+  return run && assignment && !isOpen({ assignment, runs }, run) ? run.inputs : undefined
+}
+
+async function candidateOf(course: GradedCourse, assignment: RunAssignment, student: string): Promise<Candidate> {
+  const { file, files, seed, name } = await course.draw(assignment, student)
+  const archive = "pool" in assignment ? undefined : await course.archive(assignment.name)
+  return {
+    assignment: assignment.id,
+    file,
+    files,
+    archive,
+    ...(name !== undefined && { name }),
+    ...(course.hasSyllabus && seed !== undefined && { seed }),
+  }
 }
 
 /** The built-in incident or set of tasks that a run names, if any. */

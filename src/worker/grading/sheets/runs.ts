@@ -1,5 +1,5 @@
 // What a saved cluster is a run of. The page and the grader both decide it here, before the engine has validated it.
-import { listAt, textAt } from "../../../core/base/json-path.ts"
+import { listAt, numberAt, textAt } from "../../../core/base/json-path.ts"
 import { equalJson, isObject, type JsonObject } from "../../../core/base/json.ts"
 
 interface Cluster {
@@ -20,6 +20,9 @@ export function scriptIn(cluster: Cluster): JsonObject {
   const { script } = startIn(cluster)
   return isObject(script) ? script : {}
 }
+
+/** The `startedAt` of a run of an assignment, which its record has too; 0 for any other run. */
+export const attemptStartIn = (cluster: Cluster): number => numberAt(startIn(cluster), "attempt", "startedAt")
 
 /** The name of the scenario in an activity; "" for the sandbox and for lessons. */
 export const scenarioOfActivity = (activity = ""): string => /^(?:scenario|exam)\/([^/]+)/.exec(activity)?.[1] ?? ""

@@ -3,6 +3,7 @@ import type { Assignment } from "../../../teaching/lessons/contract.ts"
 import type { ScenarioResult, LessonRecord } from "../../../teaching/lessons/progress.ts"
 import { resultNameOf, shareOf } from "../../../teaching/lessons/standing.ts"
 import type { StudentRow } from "../../protocol/class-sheet.ts"
+import { drawOf, shownResult } from "./attempts.ts"
 import { isPastDue } from "./due.ts"
 import { sawMore } from "./earlier-versions.ts"
 import { recordOf, type Draws, type GradedCourse } from "./requests.ts"
@@ -45,10 +46,11 @@ function lastPointAt(record: LessonRecord | undefined): number | undefined {
 
 async function resultOf(
   assignment: Assignment,
-  { name, results }: Student,
+  { name, results, runs }: Student,
   draws: Draws,
 ): Promise<ScenarioResult | undefined> {
-  if (assignment.kind === "lesson" || results.size === 0) return undefined
-  if (assignment.kind !== "incident") return results.get(resultNameOf(assignment, name))
-  return results.get((await draws(name)).find((each) => each.assignment === assignment.id)?.name ?? "")
+  if (assignment.kind === "lesson" || results.size + runs.length === 0) return undefined
+  const resultName =
+    assignment.kind === "incident" ? (await draws(assignment, name)).name : resultNameOf(assignment, name)
+  return shownResult({ assignment, runs }, drawOf(assignment, name), results.get(resultName ?? ""))
 }

@@ -9,10 +9,11 @@ import {
   type LessonRecord,
   type ScenarioResult,
 } from "../../../teaching/lessons/progress.ts"
-import type { Account, ClassSheet, HandedInCluster } from "../../protocol/class-sheet.ts"
+import type { Account, ClassSheet, HandedInCluster, RunRecord } from "../../protocol/class-sheet.ts"
 import { accountOf } from "./accounts.ts"
 import { readStudentFile, type StudentFile } from "./hand-in.ts"
 import type { Found } from "./unpack.ts"
+import { mergeRunRecords } from "./run-records.ts"
 import { continues } from "./runs.ts"
 
 /** Everything that one student has handed in. Of several files, the furthest progress and the furthest save of a run count. */
@@ -23,6 +24,7 @@ export interface Student {
   readonly lessons: ReadonlyMap<string, LessonRecord>
   /** The results that their course home showed, by name. */
   readonly results: ReadonlyMap<string, ScenarioResult>
+  readonly runs: readonly RunRecord[]
   /** Each with the name on its file. */
   readonly clusters: readonly { readonly cluster: HandedInCluster; readonly name: string }[]
   readonly flags: readonly string[]
@@ -139,6 +141,7 @@ function merge(entries: readonly Entry[]): Student {
     files: entries.filter(({ read }) => read).map(({ file }) => file),
     lessons: new Map(Object.entries(progress.journeys)),
     results: new Map(Object.entries(progress.scenarios)),
+    runs: mergeRunRecords(...files.map(({ runs }) => runs)),
     clusters: furthestSaves(files),
     flags: [
       ...(files.length === 0 ? firstFew(errors) : []),

@@ -1,16 +1,18 @@
 import { isObject, whyNotJson, type JsonObject } from "../../../core/base/json.ts"
 import { yamlCharactersMax } from "../../../core/api/yaml-limits.ts"
 import { answerMax } from "../../scenarios/culprit.ts"
-import type { ScenarioInput } from "../../scenarios/inputs.ts"
+import type { AttemptStamp, ScenarioInput } from "../../scenarios/inputs.ts"
 import { readScenario } from "../../scenarios/script/scenario.ts"
 import { RecordingError, type FieldReader } from "./fields.ts"
 import { studentMax } from "./limits.ts"
-import type { TimeFactor } from "../../../core/base/time-factor.ts"
+import { optional, record } from "../../../core/base/shape/record.ts"
+import { integerShape } from "../../../core/base/shape/scalars.ts"
+import { scalar, type Shape } from "../../../core/base/shape/shape.ts"
 import { timeFactorShape } from "../../../core/base/time-limit.ts"
 
 /** The allowed fields of each scenario runner input. */
 export const scenarioInputFields: Readonly<Record<ScenarioInput["type"], readonly string[]>> = {
-  "play/start": ["script", "seed", "hides", "student", "timeFactor"],
+  "play/start": ["script", "seed", "hides", "student", "timeFactor", "attempt"],
   "play/update": ["script"],
   "play/mark": ["name"],
   "play/answer": ["id", "answer"],
@@ -35,7 +37,10 @@ export function readScenarioInput(fields: FieldReader, type: ScenarioInput["type
         ...(fields.get("seed") === undefined ? {} : { seed: fields.integer("seed", 0, 2 ** 31 - 1) }),
         ...(fields.get("hides") === true ? { hides: true as const } : {}),
         ...(fields.get("student") === undefined ? {} : { student: fields.text("student", studentMax) }),
-        ...(fields.get("timeFactor") === undefined ? {} : { timeFactor: timeFactorIn(fields) }),
+        ...(fields.get("timeFactor") === undefined
+          ? {}
+          : { timeFactor: shapedIn(fields, "timeFactor", timeFactorShape) }),
+        ...(fields.get("attempt") === undefined ? {} : { attempt: attemptIn(fields) }),
       }
     case "play/update":
       return { type, script: scriptIn(fields, "script", (script) => script) }
@@ -56,11 +61,20 @@ export function readScenarioInput(fields: FieldReader, type: ScenarioInput["type
   }
 }
 
-function timeFactorIn(fields: FieldReader): TimeFactor {
-  const value = fields.get("timeFactor") ?? null
-  const [problem] = timeFactorShape.problems(value, fields.pathOf("timeFactor"))
+const count = integerShape(1, Number.MAX_SAFE_INTEGER)
+const flag = optional(scalar({ const: true }, (value) => (value === true ? value : undefined), "true"))
+const attemptShape = record({ startedAt: count, number: count, sawAnswer: flag, withholdsDebrief: flag })
+
+function attemptIn(fields: FieldReader): AttemptStamp {
+  const { startedAt, number, sawAnswer, withholdsDebrief } = shapedIn(fields, "attempt", attemptShape)
+  return { startedAt, number, ...(sawAnswer && { sawAnswer }), ...(withholdsDebrief && { withholdsDebrief }) }
+}
+
+function shapedIn<T>(fields: FieldReader, field: string, shape: Shape<T>): T {
+  const value = fields.get(field) ?? null
+  const [problem] = shape.problems(value, fields.pathOf(field))
   if (problem) throw new RecordingError(`${problem.path}: ${problem.message}`)
-  return timeFactorShape.parse(value)
+  return shape.parse(value)
 }
 
 /**

@@ -14,6 +14,7 @@ import { asSavedCluster, isListable } from "../../../cluster/saving/cluster-stor
 import type { Work } from "../../../learning/course/work.ts"
 import { listAt, textAt } from "../../../../core/base/json-path.ts"
 import { studentMax } from "../../../../worker/protocol/grading.ts"
+import { readRunRecords } from "../../../../worker/grading/sheets/run-records.ts"
 
 export const backupHeader = { kind: "OrreryBackup", version: 1 } as const
 
@@ -145,6 +146,7 @@ export function readBackup(content: string): Result<BackupRead> {
     ...(isText(file["student"]) && { student: textAt(file, "student").slice(0, studentMax) }),
     ...(isText(file["path"]) && { path: textAt(file, "path") }),
     ...("attempts" in file && { attempts: part("attempts") }),
+    ...("runs" in file && { runs: readRunRecords(file["runs"]) }),
     ...("quiz" in file && { quiz: file["quiz"] }),
     clusters: entries("clusters", file["clusters"], isCluster),
     progress: "error" in progress ? noProgress : progress.progress,
@@ -195,7 +197,7 @@ function asBackup(file: JsonObject): JsonObject {
     return { ...emptyBackup, progress, clusters }
   }
   if (file["kind"] !== "OrreryHandIn") return file
-  const { version = null, course = null, student = null, lessons = null, results = {}, createdAt = 0 } = file
+  const { version = null, course = null, student = null, lessons = null, results = {}, runs, createdAt = 0 } = file
   const clusters = listAt(file, "clusters").map((cluster) => ({ ...cluster, keptAt: createdAt }))
   return {
     ...emptyBackup,
@@ -203,6 +205,7 @@ function asBackup(file: JsonObject): JsonObject {
     course,
     student,
     progress: { version: 2, journeys: lessons, scenarios: results },
+    ...(runs !== undefined && { runs }),
     clusters,
   }
 }

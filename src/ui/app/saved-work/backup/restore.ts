@@ -14,6 +14,7 @@ import { currentWork, type Work } from "../../../learning/course/work.ts"
 import { restoreAttemptCounts } from "../../../learning/exam/attempts.ts"
 import { restoreAttempt } from "../../../learning/quiz/attempt-store.ts"
 import { chosenPath, followPath } from "../../../learning/course/chosen-path.ts"
+import { addRuns } from "../../../learning/course/run-log.ts"
 import { setStudent } from "../../../learning/course/student.ts"
 import { normalizeStudent } from "../../../../core/base/student-name.ts"
 import { unaidedIn } from "../../../../teaching/lessons/unaided.ts"
@@ -49,6 +50,7 @@ async function restore(text: string): Promise<Notice> {
   const student = nameAfterRestore(own, contents)
   setStudent(student)
   restoreAttemptCounts(contents.attempts ?? {})
+  if (contents.runs?.length) addRuns(contents.runs)
   restoreAttempt(contents.quiz ?? null)
   if (contents.queries?.length) saveQueries(contents.queries)
   if (chosenPath.getState() === "") followPath(contents.path)
@@ -66,8 +68,10 @@ async function restore(text: string): Promise<Notice> {
 }
 
 /** Assignments are drawn from the name, so the backup's replaces one under which nothing was finished here. */
-function nameAfterRestore({ student: own = "", progress }: Work, { student: theirs = "" }: Work): string {
-  const hasResults = Object.keys(progress.scenarios).length > unaidedIn(progress.scenarios).length
+function nameAfterRestore({ student: own = "", progress, runs = [] }: Work, { student: theirs = "" }: Work): string {
+  const hasResults =
+    runs.some(({ endedAt }) => endedAt !== undefined) ||
+    Object.keys(progress.scenarios).length > unaidedIn(progress.scenarios).length
   return hasResults ? own || theirs : theirs || own
 }
 

@@ -5,12 +5,12 @@ import { useText } from "../../../widgets/text.ts"
 import { Button, ButtonRow } from "../../../widgets/button.tsx"
 
 /** Ends the run, after asking once. */
-export function GiveUp(): ReactNode {
+export function GiveUp({ question }: { readonly question: string }): ReactNode {
   const t = useText()
   const [isConfirming, setConfirming] = useState(false)
   return (
     <div className="grid gap-1.5 text-small">
-      {isConfirming && <p role="alert">{t("incident>confirmGiveUp")}</p>}
+      {isConfirming && <p role="alert">{question}</p>}
       <ButtonRow>
         <Button
           icon={Flag}

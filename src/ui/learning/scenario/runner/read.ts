@@ -12,6 +12,9 @@ import {
 } from "../../course/library.ts"
 import { neutralNameOf } from "../../course/page-link.ts"
 import { readWithFiles } from "../../../tools/editor/scenario-files.ts"
+import { attemptsMax } from "../../../../worker/grading/sheets/attempts.ts"
+import { runLog } from "../../course/run-log.ts"
+import { findAssigned } from "../attempts/plan-run.ts"
 import { noteDrill } from "../scenario-store.ts"
 import { isExam } from "../../../navigation/shown-exam.ts"
 import { studentStore } from "../../course/student.ts"
@@ -76,9 +79,17 @@ async function readAssigned(assignment: Assigned, needsStudent: boolean): Promis
   return read && assignment.kind === "incident" ? asIncident(read) : read
 }
 
-/** As an exam, an incident first asks for the student's name. */
-const asIncident = (read: ChosenScenario): ChosenScenario =>
-  "source" in read ? { ...read, startsAtOnce: !isExam(read.source.scenario) } : read
+/**
+ * As an exam, an incident first asks for the student's name. An assigned one that has a limit, or that the student has
+ * run before, first says whether this run counts.
+ */
+async function asIncident(read: ChosenScenario): Promise<ChosenScenario> {
+  if (!("source" in read)) return read
+  const { assignment, name } = (await findAssigned(read.source.scenario)) ?? {}
+  const hasRun = runLog.getState().some(({ scenario }) => scenario === name)
+  const needsNotice = assignment !== undefined && (hasRun || attemptsMax(assignment) < Infinity)
+  return { ...read, startsAtOnce: !needsNotice && !isExam(read.source.scenario) }
+}
 
 async function readFile(file: string, files: Files, seed?: number): Promise<ChosenScenario> {
   const text = files[file] ?? ""

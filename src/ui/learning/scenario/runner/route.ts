@@ -9,6 +9,8 @@ import { startScenario } from "../../../cluster/opening/start-scenario.ts"
 import { isInOtherTab } from "../../../cluster/saving/tab-lock.ts"
 import { isEmbedded } from "../../../platform/is-embedded.ts"
 import { clusterSeedOf, startInputOf } from "./actions.ts"
+import { addRuns } from "../../course/run-log.ts"
+import { planRun } from "../attempts/plan-run.ts"
 import { readChoice } from "./read.ts"
 import { watchRun } from "./watch-run.ts"
 import type { RouteContext } from "../../../navigation/navigate.ts"
@@ -55,6 +57,7 @@ export async function routeRun(
   { signal }: RouteContext,
 ): Promise<SettledScreen> {
   watchRun()
+  const planned = await planRun(setup, exam?.student)
   await startScenario(
     {
       seed: clusterSeedOf(setup.cluster),
@@ -65,8 +68,12 @@ export async function routeRun(
         ...startInputOf(setup),
         ...(exam && { student: exam.student }),
         ...(exam?.isUntimed && { timeFactor: "untimed" }),
+        ...(planned && { attempt: planned.stamp }),
       },
-      onCreated: (cluster) => noteStarted(cluster, setup),
+      onCreated(cluster) {
+        noteStarted(cluster, setup)
+        if (planned) addRuns([planned.record])
+      },
     },
     signal,
   )

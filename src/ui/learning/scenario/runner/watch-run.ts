@@ -5,6 +5,8 @@ import { parseCode, scenarioNameOf } from "../../../../teaching/practice/inciden
 import { scenarioOfActivity } from "../../../../worker/grading/sheets/runs.ts"
 import { recoveryTime, type ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
 import { assignedSeedOf } from "../assigned-drill.ts"
+import { followAttempts } from "../attempts/follow-attempt.ts"
+import { runLog } from "../../course/run-log.ts"
 import { creditUnaided } from "../../course/credit.ts"
 import { wasEndedByHand } from "../grading-caveat.ts"
 import { assignmentsIn, drillsIn, library, loadLibrary } from "../../course/library.ts"
@@ -26,6 +28,7 @@ let isWatched = false
 export function watchRun(): void {
   if (isWatched) return
   isWatched = true
+  followAttempts()
   // A page may have closed between the end of a run and the saving of its result.
   const recordReopened = (): void => {
     const [state, { until, activity }] = [world.getState(), currentCluster.getState()]
@@ -70,15 +73,20 @@ const hasResult = ({ status, timeToMitigate }: ScenarioRunView): boolean =>
 async function recordResult(run: ScenarioRunView): Promise<void> {
   const { isOfLesson, title, status, points, pointsMax, openedAt, endedAt } = run
   if (wasEndedByHand(run)) return
+  // The log has the result of a run that was started here for an assignment.
+  const { attempt } = run
+  const isLogged =
+    attempt && (attempt.sawAnswer ?? runLog.getState().some(({ startedAt }) => startedAt === attempt.startedAt))
   const code = parseCode(run.incident ?? "")
   if (code && status !== "broken" && openedAt !== undefined && endedAt !== undefined) {
     const seconds = Math.round((endedAt - openedAt) / 1e6)
     const result = { passed: status === "passed", points, pointsMax, endedAt: Date.now(), seconds }
     const isUnaided = run.curtain !== "lifted" && run.hints.every(({ text }) => text === undefined)
     // A second attempt comes after the debrief, which shows the solution.
-    const isFirst = !progressStore.getState().scenarios[scenarioNameOf(code)]
+    const isFirst = !progressStore.getState().scenarios[scenarioNameOf(code)] && (attempt?.number ?? 1) === 1
     if (result.passed && isUnaided && isFirst) creditUnaided("incident", scenarioNameOf(code))
-    return addScenarioResult(scenarioNameOf(code), result)
+    if (!isLogged) addScenarioResult(scenarioNameOf(code), result)
+    return
   }
   if (isOfLesson || !hasResult(run) || recordTaskSet(run)) return
   const savedName = scenarioOfActivity(currentCluster.getState().activity)
@@ -90,9 +98,10 @@ async function recordResult(run: ScenarioRunView): Promise<void> {
   const listed = drawn?.id ?? drillsIn(library.getState()).find((drill) => drill.title === title)?.name
   const name = startedName || savedName || (listed ?? title)
   const result = { passed: status === "passed", points, pointsMax, endedAt: Date.now() }
-  addScenarioResult(name, result)
   const assigned = assignedSeedOf(name)
-  if (assigned === undefined) return
+  // A drill's best result of any seed earns no points.
+  if (!isLogged || assigned !== undefined) addScenarioResult(name, result)
+  if (isLogged || assigned === undefined) return
   const ran = startedName ? setup : (await exportScenario())?.setup
   if (ran?.seed === assigned) addScenarioResult(assignedResultName(name, assigned), result)
 }

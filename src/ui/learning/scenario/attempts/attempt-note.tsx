@@ -1,0 +1,175 @@
+// Tells the student whether a run counts: before it, during it and after it.
+import { useEffect, useState, type ReactNode } from "react"
+import { valueAt } from "../../../../core/base/json-path.ts"
+import {
+  attemptsMax,
+  debriefAccess,
+  debriefRule,
+  hintDebtOf,
+  isOpen,
+  nextRun,
+  numberOf,
+  practiceReason,
+  withoutPoints,
+  type PlannedRun,
+  type RunAssignment,
+  type RunHistory,
+} from "../../../../worker/grading/sheets/attempts.ts"
+import { attemptStartIn } from "../../../../worker/grading/sheets/runs.ts"
+import type { ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
+import { openDebrief } from "../../../cluster/engine/connection.ts"
+import { useWorld } from "../../../cluster/engine/world.ts"
+import { useSavedClusters } from "../../../cluster/saving/cluster-list.ts"
+import type { Scenario } from "../../../navigation/destination.ts"
+import { navigate } from "../../../navigation/navigate.ts"
+import { isExam } from "../../../navigation/shown-exam.ts"
+import { Button, ButtonRow } from "../../../widgets/button.tsx"
+import { useText } from "../../../widgets/text.ts"
+import { useRunLog } from "../../course/run-log.ts"
+import { useStudent } from "../../course/student.ts"
+import { runAgain } from "../runner/actions.ts"
+import { useLoggedRun, type LoggedRun } from "./open-run.ts"
+import { drawOfRun, findAssigned } from "./plan-run.ts"
+import { attemptText } from "./text.ts"
+
+interface NoteProps {
+  readonly title: string
+  readonly sentences: readonly (string | false | undefined)[]
+  readonly children?: ReactNode
+}
+
+const Note = ({ title, sentences, children }: NoteProps): ReactNode => (
+  <div className="mb-3 grid gap-1.5 rounded-card border border-line-strong p-2.5 text-small" data-testid="attempt-note">
+    <output>
+      <strong className="block font-semibold">{title}</strong> {sentences.filter(Boolean).join(" ")}
+    </output>
+    {children}
+  </div>
+)
+
+/** What a run that has not ended is. `hasDebrief` is false for an exam that shows no solutions. */
+function describe(history: RunHistory, run: PlannedRun, hasDebrief: boolean): NoteProps {
+  const reason = practiceReason(history, run)
+  if (reason) return { title: attemptText("practice>title"), sentences: [attemptText(`practice>${reason}`)] }
+  const { assignment } = history
+  const [number, max, rule] = [numberOf(history, run), attemptsMax(assignment), debriefRule(assignment)]
+  const endsAttempts = hasDebrief && rule !== "never" && assignment.afterAnswer !== "counts"
+  const mayRetry = max > 1 && !(endsAttempts && rule === "after-run")
+  return {
+    title: attemptText(max < Infinity ? "numberOf" : "number", { number, max }),
+    sentences: [
+      mayRetry && attemptText(assignment.counts === "last" ? "counts>last" : "counts>best"),
+      hasDebrief && attemptText(`debrief>${rule}`),
+      endsAttempts && attemptText("thenPractice"),
+    ],
+  }
+}
+
+/** For a start page. It is empty unless the course assigns the scenario. */
+export function NextAttemptNote({ scenario }: { readonly scenario: Scenario }): ReactNode {
+  const [assignment, setAssignment] = useState<RunAssignment>()
+  const [runs, student] = [useRunLog(), useStudent()]
+  const clusters = useSavedClusters((state) => state.clusters)
+  // Opening an incident reports why it cannot be drawn.
+  useEffect(
+    () =>
+      void findAssigned(scenario).then(
+        (found) => setAssignment(found?.assignment),
+        () => {},
+      ),
+    [scenario],
+  )
+  if (!assignment || student === "") return null
+  const history = { assignment, runs }
+  const draw = drawOfRun(assignment, scenario.seed, isExam(scenario) ? student : undefined)
+  const open = runs.find(
+    (run) =>
+      run.assignment === assignment.id && run.draw === draw && isOpen(history, run) && !practiceReason(history, run),
+  )
+  const cluster = open && clusters.find((each) => attemptStartIn(each) === open.startedAt)
+  const hasDebrief = !isExam(scenario) || showsSolutions(scenario)
+  const { title, sentences } = describe(history, nextRun(draw), hasDebrief)
+  const number = open && numberOf(history, open)
+  return (
+    <Note title={title} sentences={[...sentences, open && attemptText("unfinished", { number })]}>
+      {cluster && (
+        <ButtonRow>
+          <Button
+            variant="secondary"
+            onClick={() => void navigate({ type: "cluster", id: cluster.id, plays: assignment.kind !== "exam" })}
+          >
+            {attemptText("resume", { number })}
+          </Button>
+        </ButtonRow>
+      )}
+    </Note>
+  )
+}
+
+const showsSolutions = ({ script }: Scenario): boolean =>
+  "tasks" in script && JSON.stringify(valueAt(script, ["exam", "allow"]) ?? []).includes("solutions")
+
+/** For the pane of a run. It is empty unless this browser started the run for an assignment. */
+export function AttemptNote({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }): ReactNode {
+  const run = useLoggedRun(scenarioRun)
+  const hasDebrief = useWorld(({ exam }) => !exam || (exam.allowed.includes("solutions") && "taskList" in scenarioRun))
+  if (!run) return null
+  const { assignment, record } = run
+  const debt = hintDebtOf(assignment, record)
+  const isPractice = practiceReason(run, record) !== undefined
+  const debtText = !isPractice && debt > 0 && attemptText("hintDebt", { count: debt })
+  const isWithheld = hasDebrief && scenarioRun.isWithheld === true && scenarioRun.endedAt !== undefined
+  const { title, sentences } =
+    isPractice || isOpen(run, record)
+      ? describe(run, record, hasDebrief)
+      : {
+          title: attemptText("over>title", { number: numberOf(run, record) }),
+          sentences: [
+            record.score && attemptText("over>points", { ...withoutPoints(record.score, debt) }),
+            attemptText("over>rest"),
+          ],
+        }
+  return (
+    <Note
+      title={title}
+      sentences={[...sentences, debtText, isWithheld && attemptText(`debrief>${debriefRule(assignment)}`)]}
+    >
+      {isWithheld && debriefAccess(run, record.draw, Date.now()) === "onRequest" && <DebriefRequest />}
+    </Note>
+  )
+}
+
+/** Opens the debrief, after asking once. */
+function DebriefRequest(): ReactNode {
+  const t = useText()
+  const [isConfirming, setConfirming] = useState(false)
+  return (
+    <>
+      {isConfirming && <p role="alert">{attemptText("confirmDebrief")}</p>}
+      <ButtonRow>
+        <Button
+          variant="secondary"
+          disappears={isConfirming}
+          onClick={isConfirming ? openDebrief : () => setConfirming(true)}
+        >
+          {attemptText("showDebrief")}
+        </Button>
+        {isConfirming && (
+          <Button disappears onClick={() => setConfirming(false)}>
+            {t("course>cancel")}
+          </Button>
+        )}
+      </ButtonRow>
+    </>
+  )
+}
+
+/** Runs an assignment again. Its label says whether that counts. */
+export function NextRunButton({ run }: { readonly run: LoggedRun }): ReactNode {
+  const next = nextRun(run.record.draw)
+  return (
+    <Button onClick={() => runAgain()} data-testid="again">
+      {practiceReason(run, next) ? attemptText("practise") : attemptText("start", { number: numberOf(run, next) })}
+    </Button>
+  )
+}

@@ -1,0 +1,55 @@
+// Keeps the log up to date with the run in the open cluster, and opens its debrief when the course allows that.
+import { equalJson, type Json } from "../../../../core/base/json.ts"
+import { debriefAccess, isOpen } from "../../../../worker/grading/sheets/attempts.ts"
+import type { RunRecord } from "../../../../worker/protocol/class-sheet.ts"
+import type { ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
+import { openDebrief } from "../../../cluster/engine/connection.ts"
+import { inHistory, world } from "../../../cluster/engine/world.ts"
+import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
+import { assignmentsIn, library } from "../../course/library.ts"
+import { changeRun, nextLogTime, runLog } from "../../course/run-log.ts"
+import { wasEndedByHand } from "../grading-caveat.ts"
+import { loggedRun, type LoggedRun } from "./open-run.ts"
+
+export function followAttempts(): void {
+  world.subscribe((state, before) => state.scenarioRun !== before.scenarioRun && follow())
+  for (const store of [currentCluster, library, runLog]) store.subscribe(follow)
+  follow()
+}
+
+function follow(): void {
+  const state = world.getState()
+  const view = state.scenarioRun
+  const run = loggedRun(view?.attempt?.startedAt, assignmentsIn(library.getState()), runLog.getState())
+  if (!view || !run || currentCluster.getState().until !== undefined) return
+  const { record } = run
+  const hasEnded = view.endedAt !== undefined && view.status !== "broken"
+  const showsAnswer = state.exam
+    ? view.taskList?.tasks.some(({ review }) => review !== undefined) === true
+    : view.curtain !== "down" && view.status !== "broken"
+  const change: Partial<RunRecord> = {
+    ...(isOpen(run, record) && (hasEnded || !inHistory(state)) && progressOf(view, run)),
+    ...(isOpen(run, record) && hasEnded && { endedAt: nextLogTime() }),
+    ...(showsAnswer && record.answerSeenAt === undefined && { answerSeenAt: nextLogTime() }),
+  }
+  // The change calls this function again.
+  if (!equalJson(asJson({ ...record, ...change }), asJson(record))) changeRun(record.startedAt, change)
+  else if (view.isWithheld && hasEnded && debriefAccess(run, record.draw, Date.now()) === "open") openDebrief()
+}
+
+const asJson = (record: RunRecord): Json => record as unknown as Json
+
+function progressOf(view: ScenarioRunView, { record, runs }: LoggedRun): Partial<RunRecord> {
+  const { attempt, endedAt, status, points, pointsMax } = view
+  const opened = Object.fromEntries(
+    view.hints.flatMap(({ hint, cost, text }) => (text === undefined ? [] : [[hint, cost]])),
+  )
+  const ofDraw = runs.filter(({ assignment, draw }) => assignment === record.assignment && draw === record.draw)
+  const read = new Map(ofDraw.flatMap(({ hints = {} }) => Object.entries(hints)))
+  return {
+    ...(attempt && { inputs: { ...attempt.inputs, ...(endedAt !== undefined && { endedAt }) } }),
+    ...(!wasEndedByHand(view) && { score: { points, pointsMax, passed: status === "passed" } }),
+    hints: { ...record.hints, ...opened },
+    hintDebt: [...read].reduce((sum, [hint, cost]) => (hint in opened ? sum : sum + cost), 0),
+  }
+}
