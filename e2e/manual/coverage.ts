@@ -51,8 +51,10 @@ export const testedElsewhere: Readonly<Record<string, readonly Selector[]>> = {
 /** The blocks that nothing tests, by reason. Each selector stands for one block. */
 export const exempt: Readonly<Record<string, readonly Selector[]>> = {
   "It downloads from the internet": [starting("helm-and-kustomize", /^helm pull /), starting("labs", /^wget /)],
+  "It needs a gradebook of that class": [starting("gradebook", /^orrery grade /)],
   "It is output for a class whose files the manual does not have": [
     starting("class-sheet", /^STUDENT /),
+    starting("gradebook", /^Wrote /),
     starting("correcting", /^Earlier versions /),
     starting("grading-reference", /^the student's file shows /),
   ],

@@ -71,3 +71,13 @@ test.each([
 test("an unknown name lists the built-in scenarios", () => {
   expect(() => builtinScenario("no-endpoint")).toThrow(/no such file or built-in scenario.*no-endpoints/)
 })
+
+test("grade fills in a copy of a gradebook, and checks its flags before it grades", async () => {
+  const text = "First name,Last name,Assignment: Labs (Real)\nZoë,,-\nBo,Li,-\n"
+  const args = [zip, "--course", join(folder, "course"), "--gradebook", write("moodle.csv", text)]
+  for (const wrong of [[], ["--column", "total=Labs"], ["--column", "quizz=Labs"], ["--out-of", "0"]])
+    expect(await gradeCommand.run([...args, ...wrong])).toBe(2)
+  expect(await gradeCommand.run([...args, "--column", "quiz=Labs", "--out-of", "20"])).toBe(0)
+  expect(readFileSync(join(folder, "moodle-filled.csv"), "utf8")).toBe(`\uFEFF${text.replace("-", "20.00")}`)
+  expect(printed.at(-1)).toContain("no work was found:\n  Bo Li (row 3)")
+})

@@ -1,0 +1,131 @@
+// @slow
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { expect, test, type Page } from "@playwright/test"
+import { previewSite } from "../src/cli/site/preview.ts"
+import { readSite } from "../src/tooling/site/files.ts"
+import { skipSlowMotion } from "./support/engine-driver.ts"
+import { closeServers, serve } from "./support/hosting.ts"
+import { expectAccessible } from "./support/page.ts"
+import { Terminal } from "./support/terminal.ts"
+
+test.beforeEach(({ page }) => skipSlowMotion(page))
+test.afterEach(closeServers)
+
+async function openCourse(page: Page, directory: string): Promise<string> {
+  const url = await serve(previewSite(readSite("e2e/output/site"), directory, () => undefined))
+  await page.goto(url)
+  await page.getByTestId("student-name").fill("Zoë Müller")
+  await page.getByTestId("student-name").press("Enter")
+  return url
+}
+
+async function run(page: Page, line: string): Promise<void> {
+  await expect(page.getByTestId("play-clock")).toBeVisible()
+  await (await new Terminal(page).open()).submit(line)
+}
+
+async function pressTwice(page: Page, name: string): Promise<void> {
+  await page.getByRole("button", { name }).click()
+  await page.getByRole("button", { name }).click()
+}
+
+/** Hands in from the course home, and adds the file to the class sheet. */
+async function handInAndGrade(page: Page, url: string): Promise<void> {
+  await page.getByRole("button", { name: "Hand in" }).click()
+  const download = page.waitForEvent("download")
+  await page.getByRole("button", { name: "Download file" }).click()
+  const file = test.info().outputPath("zoe.hand-in.json")
+  await (await download).saveAs(file)
+  await page.goto(`${url}?grade`)
+  await page.getByTestId("grading").locator("input[type=file]").setInputFiles(file)
+}
+
+test("an assigned drill has no preview, and a run after its debrief is practice", async ({ page }) => {
+  const url = await openCourse(page, "e2e/inputs/graded-drill")
+  const [note, item] = [page.getByTestId("attempt-note"), page.getByTestId("assignment-no-endpoints")]
+  await item.click()
+  await expect(note).toContainText("Attempt 1: counts")
+  await expect(page.getByTestId("front").getByRole("button")).toHaveCount(1)
+  await page.getByTestId("play-scenario").click()
+  await expect(page.getByTestId("play-clock")).toBeVisible()
+  for (const control of ["instructor", "reveal", "rehearse"]) await expect(page.getByTestId(control)).toBeHidden()
+  await pressTwice(page, "Give up")
+  await expect(page.getByTestId("drill-debrief")).toContainText("The Service had two errors")
+  await page.getByRole("button", { name: "Run again as practice" }).click()
+  await expect(note).toContainText("Practice: does not count for your course You have already seen the answer.")
+  await run(page, "sleep 5; kubectl delete service web; kubectl expose deployment web --port=80 --target-port=8080")
+  await new Terminal(page).expectText("exposed")
+  await page.getByTestId("decide").click()
+  await expect(page.getByTestId("verdict")).toContainText("10 of 10")
+  await page.getByTestId("lessons").click()
+  await expect(item).toContainText(/Further runs are practice.*0\/10/)
+  await handInAndGrade(page, url)
+  await page.getByRole("button", { name: "0/10" }).click({ timeout: 90_000 })
+  await expect(page.getByRole("region", { name: "Details" })).toContainText("10 of 10 does not count")
+})
+
+const drill = `apiVersion: orrery.dev/v1alpha1
+kind: Scenario
+metadata: {name: spaces}
+spec:
+  title: Namespaces
+  cluster: {profile: 3, zones: 1, nodes: 1}
+  goals:
+  - {name: a, within: 10m, points: 2, expect: "exists('Namespace', 'a')"}
+  - {name: b, within: 10m, points: 2, expect: "exists('Namespace', 'b')"}
+  hints: [{cost: 1, text: Create a.}]
+  debrief: Both were missing.
+`
+
+test("the debrief waits for the last attempt, a rewind earns nothing, and the points reach a gradebook", async ({
+  page,
+}) => {
+  const directory = test.info().outputPath("course")
+  mkdirSync(directory, { recursive: true })
+  writeFileSync(join(directory, "spaces.yaml"), drill)
+  writeFileSync(
+    join(directory, "index.yaml"),
+    "{id: c, tracks: [{title: A, items: [{path: spaces.yaml, attempts: 3}]}]}",
+  )
+  const url = await openCourse(page, directory)
+  const [note, item] = [page.getByTestId("attempt-note"), page.getByTestId("assignment-spaces")]
+  await item.click()
+  await page.getByTestId("play-scenario").click()
+  await page.getByTestId("hint-0").click()
+  await pressTwice(page, "Give up")
+  await expect(note).toContainText("Attempt 1 is over")
+  await page.reload()
+  await expect(note).toContainText("The debrief opens after your last attempt")
+  await expect(page.getByText("Both were missing")).toBeHidden()
+  await expectAccessible(page)
+
+  await page.getByRole("button", { name: "Start attempt 2" }).click()
+  await expect(note).toContainText(/Attempt 2 of 3.*cost 1 point here too/)
+  await run(page, "kubectl create namespace a")
+  await expect(page.getByTestId("goal-a")).toHaveAttribute("data-state", "passed")
+  await pressTwice(page, "Give up")
+  await pressTwice(page, "Show the debrief")
+  await expect(page.getByText("Both were missing")).toBeVisible()
+  await page.getByTestId("to-beginning").click()
+  await (await new Terminal(page).open()).submit("kubectl create namespace a; kubectl create namespace b")
+  await expect(page.getByTestId("verdict")).toContainText("4 of 4")
+  await expect(note).toContainText("It earned 1 of 4 points")
+  await page.getByTestId("lessons").click()
+  await expect(item).toContainText("1/4")
+  await expect(item).not.toContainText("may change")
+  writeFileSync(join(directory, "spaces.yaml"), drill.replace("'b'", "'c'"))
+  await expect(item).toContainText("your points may change")
+
+  await handInAndGrade(page, url)
+  await expect(page.getByRole("button", { name: /^1\/4/ })).toBeVisible({ timeout: 90_000 })
+  await page
+    .getByTestId("grading")
+    .locator("input[type=file]")
+    .setInputFiles("src/worker/fixtures/gradebooks/canvas.csv")
+  await expect(page.getByTestId("gradebook")).toContainText("Students who got one: 1 of 5")
+  await expectAccessible(page)
+  const download = page.waitForEvent("download")
+  await page.getByRole("button", { name: "Download the filled gradebook" }).click()
+  expect(readFileSync(await (await download).path(), "utf8")).toContain("Section A,17.50,1.25,12.50,87.50")
+})

@@ -1,0 +1,150 @@
+// The rules for attempts, from index.yaml to the course home and the class sheet.
+import { expect, test } from "vitest"
+import { gradedCourse } from "../../../cli/grade/graded-course.ts"
+import { seconds } from "../../../core/base/time.ts"
+import { assignmentsOf } from "../../../teaching/lessons/assignments.ts"
+import type { Library, ScenarioAssignment } from "../../../teaching/lessons/contract.ts"
+import { noProgress } from "../../../teaching/lessons/progress.ts"
+import { readLibrary } from "../../../teaching/lessons/read/library.ts"
+import { assignedSeed } from "../../../teaching/practice/assigned.ts"
+import { courseFiles, inThisThread } from "../../../worker/fixtures/class.ts"
+import { scenarioOf } from "../../../worker/fixtures/exam.ts"
+import { bootedCluster, savedOf } from "../../../worker/fixtures/lesson-attempt.ts"
+import { debriefAccess, drawOf } from "../../../worker/grading/sheets/attempts.ts"
+import { gradeClass } from "../../../worker/grading/sheets/class-sheet.ts"
+import { inputDigest } from "../../../worker/history/input-digest.ts"
+import type { HandIn, RunRecord, StudentRow } from "../../../worker/protocol/class-sheet.ts"
+import type { SavedCluster } from "../../cluster/saving/cluster-store.ts"
+import { gradableIn, handInFile } from "./hand-in-file.ts"
+
+const student = "Zoë"
+const drill = `{apiVersion: orrery.dev/v1alpha1, kind: Scenario, metadata: {name: drill}, spec: {title: Drill,
+  cluster: {profile: 3, zones: 1, nodes: 1, provider: bare-metal},
+  goals: [{name: a, within: 8s, points: 1, expect: "exists('Namespace', 'a')"},
+    {name: b, within: 8s, points: 2, expect: "exists('Namespace', 'b')"}]}}`
+
+const courseWith = (item: string): Library =>
+  readLibrary({
+    ...courseFiles,
+    "drill.yaml": drill,
+    "index.yaml": `{id: c, tracks: [{title: A, items: [{${item}}]}]}`,
+  })
+const assignment = assignmentsOf(courseWith("path: drill.yaml"))[0] as ScenarioAssignment
+const draw = drawOf(assignment, student)
+
+interface Run {
+  readonly cluster: SavedCluster
+  readonly record: RunRecord
+}
+
+/** Run `number`, in which the student creates these namespaces and gives up. */
+function take(number: number, namespaces: string, more: Partial<RunRecord> = {}): Run {
+  const { topology, script } = scenarioOf(drill)
+  const run = bootedCluster(topology)
+  const attempt = { startedAt: number * 10, number, ...(more.sawAnswer && { sawAnswer: more.sawAnswer }) }
+  run.sendToRunner({ type: "play/start", script, seed: assignedSeed(assignment, student), attempt })
+  run.run(seconds(1))
+  for (const name of namespaces) run.enter(`kubectl create namespace ${name}`)
+  run.run(seconds(2))
+  run.sendToRunner({ type: "play/end" })
+  run.run(seconds(1))
+  const { points, pointsMax, status, endedAt } = run.scenarioRun!
+  const { inputs } = run.recording
+  return {
+    cluster: { id: `c${number}`, keptAt: 1, activity: "scenario/drill", saved: savedOf(run) },
+    record: {
+      ...attempt,
+      assignment: "drill",
+      scenario: "drill",
+      draw,
+      inputs: { count: inputs.length, hash: inputDigest(inputs), endedAt },
+      score: { points, pointsMax, passed: status === "passed" },
+      endedAt: attempt.startedAt + 1,
+      ...more,
+    },
+  }
+}
+
+function fileOf(library: Library, runs: readonly Run[]): HandIn {
+  const work = {
+    student,
+    progress: noProgress,
+    clusters: runs.map((run) => run.cluster),
+    runs: runs.map((run) => run.record),
+  }
+  return handInFile(student, gradableIn(work), assignmentsOf(library))
+}
+
+async function rowOf(library: Library, ...files: readonly HandIn[]): Promise<StudentRow> {
+  const found = files.map((file, i) => ({ file: `${i}.json`, text: JSON.stringify(file) }))
+  return (await gradeClass(gradedCourse(library), found, inThisThread)).students[0]!
+}
+
+const [one, two, three] = [take(1, "b"), take(2, "a"), take(3, "ab")]
+const debriefed = [take(1, "a", { answerSeenAt: 12 }), take(2, "ab", { sawAnswer: true })]
+
+test.each([
+  ["", debriefed, 1, "a run with 3 of 3 does not count, because it was started after the student had seen the answer"],
+  [", afterAnswer: counts", debriefed, 3, "the best of 2 runs"],
+  [", attempts: 2", [one, two, three], 2, "it was attempt 3, and the limit is 2"],
+  [", attempts: 2, counts: last", [one, two, three], 1, "the last attempt counts, which is number 2"],
+  [", counts: first", [one, two, three], 2, "the limit is 1"],
+  [", debrief: never", [two, take(3, "ab", { hintDebt: 1 })], 2, "before a rewind, at a cost of 1"],
+])("the home and the sheet agree on {path: drill.yaml%s}", async (terms, runs, points, note) => {
+  const library = courseWith(`path: drill.yaml${terms}`)
+  const file = fileOf(library, runs)
+  expect(Object.values(file.results ?? {})).toMatchObject([{ points }])
+  const row = await rowOf(library, file)
+  expect(row).toMatchObject({ flags: [], notes: [], work: [{ points, flags: [] }] })
+  expect(row.work[0]?.notes.join()).toContain(note)
+})
+
+test("leaving a cluster or the log out of the file gains nothing", async () => {
+  const last = courseWith("path: drill.yaml, attempts: 2, counts: last")
+  const file = fileOf(last, [one, two])
+  const withoutLast = await rowOf(last, { ...file, clusters: file.clusters.slice(0, 1) })
+  expect(withoutLast).toMatchObject({ work: [{ points: 0 }], notes: [expect.stringContaining("home shows 1 of 3")] })
+  const plain = courseWith("path: drill.yaml")
+  expect(await rowOf(plain, { ...fileOf(plain, debriefed.slice(1)), runs: [] })).toMatchObject({
+    work: [{ points: 0 }],
+  })
+})
+
+test("the attempts in two browsers are numbered together", async () => {
+  const library = courseWith("path: drill.yaml, attempts: 1")
+  const files = [two, { ...three, record: { ...three.record, number: 1 } }].map((run) => fileOf(library, [run]))
+  const first = fileOf(library, [one])
+  expect(await rowOf(library, ...files, first)).toMatchObject({ work: [{ points: 2 }] })
+})
+
+test("what is done in a cluster after a later run has replaced its attempt earns nothing", async () => {
+  const library = courseWith("path: drill.yaml")
+  const { cluster, record } = take(1, "ab")
+  const inputs = cluster.saved.branches[0]!.inputs.slice(0, 2)
+  const left = { ...record, endedAt: undefined, score: undefined, inputs: { count: 2, hash: inputDigest(inputs) } }
+  const file = fileOf(library, [{ cluster, record: left }, take(2, "", { answerSeenAt: 22 })])
+  expect(await rowOf(library, file)).toMatchObject({ work: [{ points: 1, flags: [] }] })
+})
+
+test.each([
+  ["", [one], "open"],
+  [", attempts: 2", [one], "onRequest"],
+  [", attempts: 2", [one, two], "open"],
+  [", attempts: 2, debrief: never", [one, two], "withheld"],
+  [", debrief: after-due, due: 2027-03-05", [one], "open"],
+  [", debrief: after-due, due: 2027-03-09", [one], "withheld"],
+])("the debrief of {path: drill.yaml%s} (%#)", (terms, runs, access) => {
+  const history = {
+    assignment: assignmentsOf(courseWith(`path: drill.yaml${terms}`))[0]!,
+    runs: runs.map((run) => run.record),
+  }
+  expect(debriefAccess(history, draw, Date.parse("2027-03-07"))).toBe(access)
+})
+
+test.each([
+  ["path: spaces, attempts: 2", "attempts applies only to drills, incidents and exams"],
+  ["path: drill.yaml, debrief: after-due", "needs a due date"],
+  ["path: drill.yaml, counts: first, attempts: 2", "allows one attempt"],
+])("{%s} is refused", (item, message) => {
+  expect(courseWith(item).problems).toMatchObject([{ line: 1, message: expect.stringContaining(message) }])
+})
