@@ -32,7 +32,7 @@ async function pressTwice(page: Page, name: string): Promise<void> {
 
 /** Hands in from the course home, and adds the file to the class sheet. */
 async function handInAndGrade(page: Page, url: string): Promise<void> {
-  await page.getByRole("button", { name: "Hand in" }).click()
+  await page.getByTestId("syllabus").getByTestId("hand-in").click()
   const download = page.waitForEvent("download")
   await page.getByRole("button", { name: "Download file" }).click()
   const file = test.info().outputPath("zoe.hand-in.json")
@@ -109,6 +109,7 @@ test("the debrief waits for the last attempt, a rewind earns nothing, and the po
   await expect(page.getByText("Both were missing")).toBeVisible()
   await page.getByTestId("to-beginning").click()
   await (await new Terminal(page).open()).submit("kubectl create namespace a; kubectl create namespace b")
+  await page.getByTestId("go-on").click()
   await expect(page.getByTestId("verdict")).toContainText("4 of 4")
   await expect(note).toContainText("It earned 1 of 4 points")
   await page.getByTestId("lessons").click()

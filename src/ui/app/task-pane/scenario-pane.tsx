@@ -78,7 +78,7 @@ export function ScenarioPane(): ReactNode {
           <TimeFactorLabel factor={incident ? timeFactorFor(incident) : scenarioRun?.timeFactor} className="mb-3" />
         )}
         {chosen ? (
-          <NextAttemptNote key={chosen.text} scenario={chosen.scenario} />
+          <NextAttemptNote scenario={chosen.scenario} />
         ) : (
           scenarioRun && <AttemptNote scenarioRun={scenarioRun} />
         )}

@@ -7,7 +7,14 @@ import { useStudent } from "../course/student.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { lessonScore, resultNameOf, type Score } from "../../../teaching/lessons/standing.ts"
 import { attemptStartIn, scenarioNameIn, scenarioOfActivity } from "../../../worker/grading/sheets/runs.ts"
-import { countingRuns, drawOf, isOpen, shownResult } from "../../../worker/grading/sheets/attempts.ts"
+import {
+  countingRuns,
+  drawOf,
+  isOpen,
+  nextRun,
+  practiceReason,
+  shownResult,
+} from "../../../worker/grading/sheets/attempts.ts"
 import { useRunLog } from "../course/run-log.ts"
 import { incidentNameOf } from "../scenario/attempts/plan-run.ts"
 import { savedNameOf } from "../../../teaching/lessons/assignments.ts"
@@ -63,9 +70,10 @@ export function useAssignmentStatus(syllabus: Syllabus): (assignment: Assignment
     const result = shownResult(history, draw, stored)
     const names = isIncident ? [name] : [savedNameOf(assignment), assignment.title]
     const isRunning = !isReplaying && running !== undefined && names.includes(running)
-    // An exam is over once it is graded, whatever the score.
-    const isDone = assignment.kind === "exam" ? result !== undefined : result?.passed
     const openAttempt = countingRuns(history, draw).find((run) => isOpen(history, run))
+    const hasNoAttempt = !openAttempt && practiceReason(history, nextRun(draw)) !== undefined
+    // An exam is over once it is graded, whatever the score, and so is work that can earn no more.
+    const isDone = hasNoAttempt || (assignment.kind === "exam" ? result !== undefined : result?.passed)
     const canResume = (cluster: SavedCluster): boolean =>
       attemptStartIn(cluster) === 0
         ? !result && names.includes(scenarioNameIn(cluster)) && countsFor(cluster, assignment, student)

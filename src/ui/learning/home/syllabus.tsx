@@ -148,9 +148,16 @@ function AssignmentRow({ assignment, status, isCorrected }: RowProps & { readonl
     kind === "lesson" && result && result.pointsMax > 0 && t("course>syllabus>points", { ...result }),
     kind !== "lesson" &&
       result &&
-      t(result.passed ? "savedWork>passed" : kind === "exam" ? "course>syllabus>taken" : "savedWork>failed", {
-        ...result,
-      }),
+      t(
+        result.passed
+          ? "savedWork>passed"
+          : status.status === "completed"
+            ? "course>syllabus>taken"
+            : "savedWork>failed",
+        {
+          ...result,
+        },
+      ),
     unfinished && t("course>syllabus>unfinished"),
     isRunning && t("scenario>playing"),
   ]

@@ -72,6 +72,13 @@ test("a file with semicolons, decimal commas and Windows line endings keeps them
   expect(fill(`${head}Lee, Sam;12;A;2,50\r\n`, [row("Sam Lee")]).text).toBe(`\uFEFF${head}Lee, Sam;12;A;666,67\r\n`)
 })
 
+test("a maximum that cannot be read is unknown, and an id that a spreadsheet has reformatted still matches", () => {
+  const read = readGradebook(Buffer.from(canvas.replace("50.00", "#REF!").replace(",11,", ",11.0,")))
+  assert(read.ok, "the gradebook can be read")
+  expect(read.value.columns.map(({ pointsMax }) => pointsMax)).toEqual([20, 5, undefined])
+  expect(read.value.students[0]?.accountId).toBe("11")
+})
+
 test("Moodle's export gets only its real grades, by the account's name or by an email address", () => {
   const account: Account = { platform: "Moodle", name: "Sam Lee", id: "7" }
   const { text } = fill(fixture("moodle"), [row("Ada O'Neil", account), row("Zoe@example.edu")])

@@ -85,13 +85,13 @@ function canvas(sheet: Sheet): Layout | undefined {
   const columns = sheet.headings.flatMap((heading, index) => {
     const name = /^(.+) \(\d+\)$/s.exec(heading)?.[1]
     const points = possible?.cells[index]
-    const isReadOnly = points !== undefined && points !== "" && numberIn(points) === undefined
+    const isReadOnly = /read only/i.test(points ?? "")
     return name === undefined || isReadOnly ? [] : [{ index, heading, name, pointsMax: numberIn(points) }]
   })
   const students = sheet
     .students(names, ["SIS User ID", "SIS Login ID", "Integration ID"])
     .filter(({ row, name }) => name !== "" && row !== possible?.row)
-    .map(({ cells, ...student }) => ({ ...student, accountId: cells[id] || undefined }))
+    .map(({ cells, ...student }) => ({ ...student, accountId: cells[id]?.replace(/\.0+$/, "") || undefined }))
   return { platform: "Canvas", columns, students }
 }
 
@@ -109,7 +109,8 @@ function moodleWorksheet(sheet: Sheet): Layout | undefined {
     isLocked: /^no$/i.test(cells[isEditable] ?? ""),
   }))
   const heading = sheet.headings[grade] ?? ""
-  const column = { index: grade, heading, name: heading, pointsMax: numberIn(sheet.body[0]?.cells[max]) }
+  const [pointsMax] = sheet.body.flatMap(({ cells }) => numberIn(cells[max]) ?? [])
+  const column = { index: grade, heading, name: heading, pointsMax }
   // An assignment that is graded on a scale takes words.
   return { platform: "Moodle", columns: sheet.column("Scale") < 0 ? [column] : [], students }
 }

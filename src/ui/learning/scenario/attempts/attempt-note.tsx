@@ -1,5 +1,5 @@
 // Tells the student whether a run counts: before it, during it and after it.
-import { useEffect, useState, type ReactNode } from "react"
+import { useEffect, useRef, useState, type ReactNode, type Ref } from "react"
 import { valueAt } from "../../../../core/base/json-path.ts"
 import {
   attemptsMax,
@@ -35,11 +35,16 @@ import { attemptText } from "./text.ts"
 interface NoteProps {
   readonly title: string
   readonly sentences: readonly (string | false | undefined)[]
+  readonly ref?: Ref<HTMLDivElement>
   readonly children?: ReactNode
 }
 
-const Note = ({ title, sentences, children }: NoteProps): ReactNode => (
-  <div className="mb-3 grid gap-1.5 rounded-card border border-line-strong p-2.5 text-small" data-testid="attempt-note">
+const Note = ({ title, sentences, ref, children }: NoteProps): ReactNode => (
+  <div
+    ref={ref}
+    className="mb-3 scroll-mt-4 grid gap-1.5 rounded-card border border-line-strong p-2.5 text-small"
+    data-testid="attempt-note"
+  >
     <output>
       <strong className="block font-semibold">{title}</strong> {sentences.filter(Boolean).join(" ")}
     </output>
@@ -113,6 +118,12 @@ const showsSolutions = ({ script }: Scenario): boolean =>
 export function AttemptNote({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }): ReactNode {
   const run = useLoggedRun(scenarioRun)
   const hasDebrief = useWorld(({ exam }) => !exam || (exam.allowed.includes("solutions") && "taskList" in scenarioRun))
+  const note = useRef<HTMLDivElement>(null)
+  // The button that ends a run is at the bottom of the pane. The question of a cause takes the focus by itself.
+  const isResultShown = scenarioRun.endedAt !== undefined && !scenarioRun.diagnosis
+  useEffect(() => {
+    if (isResultShown) note.current?.scrollIntoView({ block: "nearest" })
+  }, [isResultShown])
   if (!run) return null
   const { assignment, record } = run
   const debt = hintDebtOf(assignment, record)
@@ -127,10 +138,12 @@ export function AttemptNote({ scenarioRun }: { readonly scenarioRun: ScenarioRun
           sentences: [
             record.score && attemptText("over>points", { ...withoutPoints(record.score, debt) }),
             attemptText("over>rest"),
+            assignment.counts === "last" && !practiceReason(run, nextRun(record.draw)) && attemptText("counts>last"),
           ],
         }
   return (
     <Note
+      ref={note}
       title={title}
       sentences={[...sentences, debtText, isWithheld && attemptText(`debrief>${debriefRule(assignment)}`)]}
     >

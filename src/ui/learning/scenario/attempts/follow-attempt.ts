@@ -28,6 +28,8 @@ function follow(): void {
     ? view.taskList?.tasks.some(({ review }) => review !== undefined) === true
     : view.curtain !== "down" && view.status !== "broken"
   const change: Partial<RunRecord> = {
+    // A hint that is read after the attempt helps in the next one too.
+    hints: { ...record.hints, ...openedHints(view) },
     ...(isOpen(run, record) && (hasEnded || !inHistory(state)) && progressOf(view, run)),
     ...(isOpen(run, record) && hasEnded && { endedAt: nextLogTime() }),
     ...(showsAnswer && record.answerSeenAt === undefined && { answerSeenAt: nextLogTime() }),
@@ -39,17 +41,18 @@ function follow(): void {
 
 const asJson = (record: RunRecord): Json => record as unknown as Json
 
+/** The cost of each hint that is open on the current branch, by index. */
+const openedHints = ({ hints }: ScenarioRunView): Readonly<Record<string, number>> =>
+  Object.fromEntries(hints.flatMap(({ hint, cost, text }) => (text === undefined ? [] : [[hint, cost]])))
+
 function progressOf(view: ScenarioRunView, { record, runs }: LoggedRun): Partial<RunRecord> {
   const { attempt, endedAt, status, points, pointsMax } = view
-  const opened = Object.fromEntries(
-    view.hints.flatMap(({ hint, cost, text }) => (text === undefined ? [] : [[hint, cost]])),
-  )
+  const opened = openedHints(view)
   const ofDraw = runs.filter(({ assignment, draw }) => assignment === record.assignment && draw === record.draw)
   const read = new Map(ofDraw.flatMap(({ hints = {} }) => Object.entries(hints)))
   return {
     ...(attempt && { inputs: { ...attempt.inputs, ...(endedAt !== undefined && { endedAt }) } }),
     ...(!wasEndedByHand(view) && { score: { points, pointsMax, passed: status === "passed" } }),
-    hints: { ...record.hints, ...opened },
     hintDebt: [...read].reduce((sum, [hint, cost]) => (hint in opened ? sum : sum + cost), 0),
   }
 }
