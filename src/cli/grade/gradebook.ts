@@ -9,8 +9,8 @@ import {
   sourceByName,
   totalSource,
   type Target,
-} from "../../worker/grading/gradebook/fill.ts"
-import { readGradebook, type Gradebook, type GradeColumn } from "../../worker/grading/gradebook/formats.ts"
+} from "../../worker/grading/sheets/gradebook/fill.ts"
+import { readGradebook, type Gradebook, type GradeColumn } from "../../worker/grading/sheets/gradebook/formats.ts"
 import type { ClassSheet, Column } from "../../worker/protocol/class-sheet.ts"
 import { CliError, reasonOf } from "../errors.ts"
 import { checkOutputFile } from "../record-target.ts"

@@ -7,5 +7,5 @@ import { provideQuickJs } from "../../machine/javascript/binary.ts"
 
 provideQuickJs(() => readFileSync(createRequire(import.meta.url).resolve("quickjs-wasi/quickjs.wasm")))
 fc.configureGlobal({ seed: Number(process.env["ORRERY_TEST_SEED"] ?? 1) })
-// `orrery grade` would otherwise write to the cache folder of whoever runs the tests.
+// `orrery grade` would otherwise write to the developer's own cache folder.
 process.env["ORRERY_CACHE_DIR"] = fileURLToPath(new URL("../../../e2e/output/cache", import.meta.url))

@@ -24,7 +24,7 @@ const weight = scalar(
 )
 const due = scalar({ type: "string" }, readDue, "a date such as 2027-03-05 or 2027-03-05 17:00 +01:00")
 
-export const attemptFields = {
+const attemptFields = {
   attempts: optional(
     described("The number of attempts. Further runs are practice. Default: unlimited", integerShape(1, 100)),
   ),

@@ -17,7 +17,7 @@ import type { Upload } from "../../tools/editor/files/uploads.ts"
 import { pace, readScenario } from "../../cluster/engine/connection.ts"
 import { loadArchive } from "./archive.ts"
 import { gradedCourse } from "./graded-course.ts"
-import { forgetVerifications, startCachedGrader, startVerifier } from "./graders.ts"
+import { forgetVerifications, startGrader, startVerifier } from "./graders.ts"
 import { chooseGradebook, forgetGradebook } from "./gradebook-file.ts"
 import { createStore } from "zustand/vanilla"
 import type { Scenario } from "../../navigation/destination.ts"
@@ -191,7 +191,7 @@ async function gradeResults(scenario: Scenario, submissions: readonly Submission
     (loaded) => ({ archive: loaded, failed: false }),
     () => ({ archive: undefined, failed: true }),
   )
-  const grades = await gradeAll({ scenario, archive }, submissions, { ...pool, start: startCachedGrader })
+  const grades = await gradeAll({ scenario, archive }, submissions, { ...pool, start: startGrader })
   const mayNeedArchive = failed && grades.some((grade) => grade.status === "flagged" || "earlier" in grade)
   grading.setState({
     grades,

@@ -10,8 +10,8 @@ import {
   sourceByName,
   totalSource,
   type FilledGradebook,
-} from "../../../worker/grading/gradebook/fill.ts"
-import { readGradebook, type Gradebook } from "../../../worker/grading/gradebook/formats.ts"
+} from "../../../worker/grading/sheets/gradebook/fill.ts"
+import { readGradebook, type Gradebook } from "../../../worker/grading/sheets/gradebook/formats.ts"
 import type { ClassSheet } from "../../../worker/protocol/class-sheet.ts"
 import { downloadText } from "../../platform/download.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"

@@ -5,7 +5,7 @@ import type { Grader } from "../../../worker/grading/sheets/pool.ts"
 import { startWorker } from "../../../worker/session/start-worker.ts"
 import type { Verification, VerifyRequest } from "../../../worker/protocol/class-sheet.ts"
 
-export function startGrader<Request, Response>(): Grader<Request, Response> {
+function startThread<Request, Response>(): Grader<Request, Response> {
   const worker = startWorker()
   return {
     grade: (request) =>
@@ -21,14 +21,14 @@ export function startGrader<Request, Response>(): Grader<Request, Response> {
 const remembered = new Map<string, object>()
 
 /** Remembers its results until the page is reloaded, so that adding a late file does not replay the whole class again. */
-export const startCachedGrader = <Request, Response extends object>(): Grader<Request, Response> =>
-  cachedGrader<Request, Response>(startGrader, {
+export const startGrader = <Request, Response extends object>(): Grader<Request, Response> =>
+  cachedGrader<Request, Response>(startThread, {
     // Released versions are large and never change.
     keyOf: (request) => bytesToHex(sha256(utf8ToBytes(JSON.stringify({ ...request, released: undefined })))),
     get: (key) => remembered.get(key) as Response | undefined,
     set: (key, response) => remembered.set(key, response),
   })
 
-export const startVerifier = (): Grader<VerifyRequest, Verification> => startCachedGrader()
+export const startVerifier = (): Grader<VerifyRequest, Verification> => startGrader()
 
 export const forgetVerifications = (): void => remembered.clear()

@@ -1,6 +1,7 @@
 import { useEffect, useState } from "react"
+import { useStore } from "zustand"
 import { useSavedClusters } from "../../cluster/saving/cluster-list.ts"
-import { assignmentsIn, library, useLibrary } from "../course/library.ts"
+import { assignmentsIn, library } from "../course/library.ts"
 import { useStudent } from "../course/student.ts"
 import { currentWork } from "../course/work.ts"
 
@@ -8,13 +9,18 @@ import { currentWork } from "../course/work.ts"
 export function useCorrections(): readonly string[] {
   const [ids, setIds] = useState<readonly string[]>([])
   const hasWork = useSavedClusters(({ clusters }) => clusters.length > 0)
-  const [state, student] = [useLibrary(), useStudent()]
+  const student = useStudent()
+  const [catalog, imported] = [
+    useStore(library, (state) => state.catalog),
+    useStore(library, (state) => state.imported),
+  ]
   useEffect(() => {
-    if (!hasWork || assignmentsIn(state).length === 0) return undefined
+    const assignments = assignmentsIn({ catalog, imported, error: undefined })
+    if (!hasWork || assignments.length === 0) return undefined
     let isCurrent = true
     const find = async (): Promise<void> => {
       const { correctedAssignments } = await import("./corrections.ts")
-      const found = await correctedAssignments(assignmentsIn(library.getState()), { ...(await currentWork()), student })
+      const found = await correctedAssignments(assignments, { ...(await currentWork()), student })
       if (isCurrent) setIds(found)
     }
     // Offline, the course cannot have changed.
@@ -22,6 +28,6 @@ export function useCorrections(): readonly string[] {
     return () => {
       isCurrent = false
     }
-  }, [hasWork, state.catalog, state.imported, student])
+  }, [hasWork, catalog, imported, student])
   return ids
 }

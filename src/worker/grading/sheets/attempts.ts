@@ -19,7 +19,7 @@ export type PlannedRun = Pick<RunRecord, "draw" | "startedAt"> & Partial<Pick<Ru
 
 export type PracticeReason = "otherDraw" | "sawAnswer" | "noAttemptsLeft"
 
-/** Another name or another seed of the course gives other work, whose attempts are counted anew. */
+/** Another name or another seed of the course gives other work, which has its own attempts. */
 export const drawOf = ({ seed }: RunAssignment, student: string): string => `${seed}/${normalizeStudent(student)}`
 
 export const attemptsMax = ({ counts, attempts = Infinity }: Terms): number => (counts === "first" ? 1 : attempts)

@@ -118,6 +118,7 @@ const showsSolutions = ({ script }: Scenario): boolean =>
 export function AttemptNote({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }): ReactNode {
   const run = useLoggedRun(scenarioRun)
   const hasDebrief = useWorld(({ exam }) => !exam || (exam.allowed.includes("solutions") && "taskList" in scenarioRun))
+  const [shownAt] = useState(Date.now)
   const note = useRef<HTMLDivElement>(null)
   // The button that ends a run is at the bottom of the pane. The question of a cause takes the focus by itself.
   const isResultShown = scenarioRun.endedAt !== undefined && !scenarioRun.diagnosis
@@ -147,7 +148,7 @@ export function AttemptNote({ scenarioRun }: { readonly scenarioRun: ScenarioRun
       title={title}
       sentences={[...sentences, debtText, isWithheld && attemptText(`debrief>${debriefRule(assignment)}`)]}
     >
-      {isWithheld && debriefAccess(run, record.draw, Date.now()) === "onRequest" && <DebriefRequest />}
+      {isWithheld && debriefAccess(run, record.draw, shownAt) === "onRequest" && <DebriefRequest />}
     </Note>
   )
 }

@@ -1,7 +1,7 @@
 // A CSV file that is written back as it came: with its delimiter, its line endings and all of its rows.
 import { parse } from "csv-parse/browser/esm/sync"
-import { decodeText, isDecodable } from "../../../core/base/decode-text.ts"
-import { refusal, success, type Result } from "../../../core/base/result.ts"
+import { decodeText, isDecodable } from "../../../../core/base/decode-text.ts"
+import { refusal, success, type Result } from "../../../../core/base/result.ts"
 
 export type Row = readonly string[]
 

@@ -1,7 +1,7 @@
 // Pairs the students of a class sheet with those of a gradebook. It never guesses between two of them.
-import { groupBy } from "../../../core/base/group.ts"
-import { normalizeStudent, withoutAccents } from "../../../core/base/student-name.ts"
-import type { StudentRow } from "../../protocol/class-sheet.ts"
+import { groupBy } from "../../../../core/base/group.ts"
+import { normalizeStudent, withoutAccents } from "../../../../core/base/student-name.ts"
+import type { StudentRow } from "../../../protocol/class-sheet.ts"
 import type { Gradebook, ListedStudent } from "./formats.ts"
 
 export interface Pair {

@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
-import { assert } from "../../../core/base/assert.ts"
-import type { Account, ClassSheet, Column, StudentRow } from "../../protocol/class-sheet.ts"
+import { assert } from "../../../../core/base/assert.ts"
+import type { Account, ClassSheet, Column, StudentRow } from "../../../protocol/class-sheet.ts"
 import { fillGradebook, sourceByName, totalSource, type FilledGradebook } from "./fill.ts"
 import { readGradebook } from "./formats.ts"
 
 const fixture = (name: string): string =>
-  readFileSync(new URL(`../../fixtures/gradebooks/${name}.csv`, import.meta.url), "utf8")
+  readFileSync(new URL(`../../../fixtures/gradebooks/${name}.csv`, import.meta.url), "utf8")
 const canvas = fixture("canvas")
 const assignments: readonly Column[] = [{ id: "spaces", kind: "lesson", title: "Namespaces" }]
 

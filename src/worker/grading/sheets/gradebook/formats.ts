@@ -1,6 +1,6 @@
 // Finds the students and the grade columns in the files that Canvas and Moodle export.
-import { refusal, success, type Result } from "../../../core/base/result.ts"
-import type { Account } from "../../protocol/class-sheet.ts"
+import { refusal, success, type Result } from "../../../../core/base/result.ts"
+import type { Account } from "../../../protocol/class-sheet.ts"
 import { readTables, type Row, type Table } from "./table.ts"
 
 export interface GradeColumn {
