@@ -136,11 +136,11 @@ export class ClassFolder {
     const read = existsSync(file) ? readStudentFile(await readFile(file, "utf8")) : undefined
     if (read?.ok === false)
       await rename(file, join(this.path, ".class/removed", `${member.file}.damaged-${Date.now()}`))
-    return read?.ok ? read.value : { progress: noProgress, clusters: [] }
+    return read?.ok ? read.value : { progress: noProgress, runs: [], clusters: [] }
   }
 
   /** The text of a hand-in file. */
-  workText({ name }: Member, { progress, clusters }: StoredWork): string {
+  workText({ name }: Member, { progress, runs, clusters }: StoredWork): string {
     return JSON.stringify({
       kind: "OrreryHandIn",
       version: 1,
@@ -150,6 +150,7 @@ export class ClassFolder {
       createdAt: Date.now(),
       lessons: progress.journeys,
       results: progress.scenarios,
+      runs,
       clusters,
     })
   }

@@ -132,6 +132,14 @@ describe("work", () => {
     expect(await clustersOf(ada.code)).toHaveLength(3)
   })
 
+  it("keeps the attempts that a browser has forgotten", async () => {
+    const ada = await student("Ada")
+    const run = (startedAt: number) => ({ assignment: "outage", scenario: "outage", draw: "ada", startedAt, number: 1 })
+    await ada.store([], { runs: [run(1)] })
+    await ada.store([], { runs: [run(2)] })
+    expect(await (await download(ada.code)).json()).toMatchObject({ runs: [run(1), run(2)] })
+  })
+
   it("is asked for again if its file was damaged", async () => {
     const ada = await student("Ada")
     await ada.store([cluster("a", ["ls"])])

@@ -1,16 +1,18 @@
 import { groupBy } from "../../core/base/group.ts"
 import { mergeProgress } from "../../teaching/lessons/progress.ts"
 import type { StudentFile } from "../../worker/grading/sheets/hand-in.ts"
+import { mergeRunRecords } from "../../worker/grading/sheets/run-records.ts"
 import { supersedes } from "../../worker/grading/sheets/runs.ts"
 import type { HandedInCluster } from "../../worker/protocol/class-sheet.ts"
 
-export type StoredWork = Pick<StudentFile, "progress" | "clusters">
+export type StoredWork = Pick<StudentFile, "progress" | "runs" | "clusters">
 
 /** Adds what a student has sent to what is stored. Nothing that was stored is lost, even if their browser has deleted it. */
 export function mergeWork(stored: StoredWork, sent: StoredWork): StoredWork {
   const saves = groupBy([...stored.clusters, ...sent.clusters], ({ id }) => id)
   return {
     progress: mergeProgress(sent.progress, stored.progress),
+    runs: mergeRunRecords(stored.runs, sent.runs),
     clusters: [...saves.values()].flatMap((all) => all.reduce(withSave, [])),
   }
 }

@@ -8,6 +8,7 @@ import { compareWith, generateIn, takesBaseline } from "./baseline.ts"
 import { meets, type Bench, type Measurement } from "./bench.ts"
 import { firstVisit } from "./benches/first-visit.ts"
 import { liveClass } from "./benches/live-class.ts"
+import { term } from "./benches/term.ts"
 import { classSheet } from "./benches/class-sheet.ts"
 import { freshClone } from "./benches/clone.ts"
 import { grading } from "./benches/grading.ts"
@@ -48,6 +49,7 @@ const benches: readonly Bench[] = [
   grading,
   classSheet,
   liveClass,
+  term,
   ...serve,
   ...terminal,
   ...traffic,

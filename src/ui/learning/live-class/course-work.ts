@@ -8,16 +8,19 @@ import { library, loadLibrary } from "../course/library.ts"
 import { progressStore } from "../course/progress.ts"
 import { studentStore } from "../course/student.ts"
 import { gradableIn, handInFile } from "../home/hand-in-file.ts"
-import { incidentNames } from "../home/incident-names.ts"
+import { incidentNameOf } from "../scenario/attempts/plan-run.ts"
+import { runLog } from "../course/run-log.ts"
 
 /** The ids of the drills, incidents and exams, by the names under which their clusters are saved. */
 export async function scenarioAssignments(
   assignments: readonly Assignment[],
   student: string,
 ): Promise<ReadonlyMap<string, string>> {
-  const incidents = await incidentNames(assignments, student)
-  const scenarios = assignments.filter(({ kind }) => kind !== "lesson")
-  return new Map(scenarios.map((each) => [incidents.get(each.id) ?? savedNameOf(each), each.id]))
+  const ids = new Map<string, string>()
+  for (const each of assignments)
+    if (each.kind !== "lesson")
+      ids.set(each.kind === "incident" ? await incidentNameOf(each, student) : savedNameOf(each), each.id)
+  return ids
 }
 
 /** The student's hand-in file, as of the latest save. */
@@ -33,6 +36,7 @@ export async function courseWork(): Promise<HandIn> {
   const isLesson = (id: string): boolean => assignments.some((each) => each.kind === "lesson" && each.name === id)
   const own = {
     ...all,
+    records: runLog.getState().filter((run) => assignments.some(({ id }) => id === run.assignment)),
     lessons: all.lessons.filter(({ id }) => isLesson(id)),
     runs: all.runs.filter((run) => scenarios.has(scenarioNameIn(run))),
   }

@@ -6,6 +6,7 @@ import { savedClusters } from "../../cluster/saving/cluster-list.ts"
 import { saveUnlessFailed } from "../../cluster/saving/save.ts"
 import { classAddress, connectToClass, downloadWork, type ClassConnection } from "../../platform/class-connection.ts"
 import { progressStore } from "../course/progress.ts"
+import { runLog } from "../course/run-log.ts"
 import { studentStore } from "../course/student.ts"
 import { courseWork } from "./course-work.ts"
 import { setHandRaised, setSharing, type Membership } from "./membership.ts"
@@ -67,7 +68,7 @@ export class Sharing {
       onOffline: () => this.#endSession("offline"),
     })
     this.#unsubscribe = [
-      ...[savedClusters, progressStore, studentStore].map((store) =>
+      ...[savedClusters, progressStore, runLog, studentStore].map((store) =>
         store.subscribe(() => this.#sendWorkAfter(workMillis)),
       ),
       latestReport.subscribe(() => (this.#reportTimer ??= setTimeout(() => this.#sendReport(), reportMillis))),

@@ -21,6 +21,9 @@ export function scriptIn(cluster: Cluster): JsonObject {
   return isObject(script) ? script : {}
 }
 
+/** The `startedAt` of a run of an assignment, which its record has too; 0 for any other run. */
+export const attemptStartIn = (cluster: Cluster): number => numberAt(startIn(cluster), "attempt", "startedAt")
+
 /** The name of the scenario in an activity; "" for the sandbox and for lessons. */
 export const scenarioOfActivity = (activity = ""): string => /^(?:scenario|exam)\/([^/]+)/.exec(activity)?.[1] ?? ""
 
