@@ -68,7 +68,7 @@ test("a recorded solution passes the check, and the link opens the scenario with
   await expect(field(page, "Command 1")).toHaveValue("kubectl set image deployment/nginx nginx=nginx:1.27")
   await field(page, "At").fill("1m")
   await openTab(page, "Check")
-  await expect(page.getByTestId("check-summary")).toHaveText("Doing nothing fails and the solution passes.", {
+  await expect(page.getByTestId("check-summary")).toContainText("Doing nothing fails and the solution passes.", {
     timeout: 60_000,
   })
 
@@ -108,7 +108,48 @@ test("the manual's incident with commits passes the check @long", async ({ page 
   await button(page, "Add a command").click()
   await field(page, "Command 1").fill("cd app && git pull && git revert --no-edit HEAD && git push")
   await openTab(page, "Check")
-  await expect(page.getByTestId("check-summary")).toHaveText("Doing nothing fails and the solution passes.", {
+  await expect(page.getByTestId("check-summary")).toContainText("Doing nothing fails and the solution passes.", {
     timeout: 300_000,
+  })
+})
+
+test("forms start a fault on a condition and aim it at the node of some Pods", async ({ page }) => {
+  await page.goto("./?page=builder")
+  await scriptBadRelease(page)
+  await button(page, "Add step").click()
+  await button(page, "Power is cut").click()
+  await page.getByLabel("Trigger").selectOption("When a condition holds")
+  await page.getByLabel("Condition", { exact: true }).selectOption("A workload has gained ready replicas")
+  await field(page, "More than").fill("4")
+  await page.getByLabel("Target").selectOption("The node of these Pods")
+  await field(page, "Label selector").fill("tier=web")
+  await expect(yaml(page)).toHaveValue(/when: workload\('Deployment', 'nginx', 'default'\).ready > 4/)
+  await expect(yaml(page)).toHaveValue(/\{\{ pods\('tier=web'\)\[0\].node \}\}/)
+  await expect(button(page, /the node of tier=web/)).toBeVisible()
+  await page.getByLabel("Trigger").selectOption("After another step")
+  await expect(yaml(page)).toHaveValue(/after: release/)
+  await expect(yaml(page)).not.toHaveValue(/when: workload/)
+})
+
+test("the check warns of a lazy repair, and names a command that does not end @long", async ({ page }) => {
+  await page.goto("./?page=builder")
+  await button(page, "From an example").click()
+  await page.getByTestId("example-web").click()
+  await openTab(page, "Faults")
+  await button(page, "Run a command").click()
+  await field(page, "Command").fill("kubectl set image deployment/nginx nginx=nginx:0.0; kubectl delete rs --all")
+  await openTab(page, "Goals")
+  await button(page, "A condition of your own").click()
+  await yaml(page).fill(
+    (await yaml(page).inputValue()).replace(
+      /goals:[^]*/,
+      'goals:\n  - {name: quiet, since: change, within: 1m, stable: 10s, expect: "pods().all(p, p.ready)"}\n',
+    ),
+  )
+  await openTab(page, "Check")
+  await expect(page.getByTestId("lazy-repairs")).toContainText("Scaling down to zero passes.", { timeout: 60_000 })
+  await yaml(page).fill((await yaml(page).inputValue()).replace("kubectl set image", "yes; kubectl set image"))
+  await expect(page.getByTestId("check-summary")).toContainText(/finish. this command did not end.*: yes;/i, {
+    timeout: 60_000,
   })
 })

@@ -1,5 +1,5 @@
 // @slow
-import { mkdirSync, writeFileSync } from "node:fs"
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { expect, test, type FrameLocator, type Page } from "@playwright/test"
 import { inflateSync, strFromU8, zipSync } from "fflate"
@@ -11,6 +11,7 @@ import { skipSlowMotion } from "./support/engine-driver.ts"
 import { clickControl, expectAccessible } from "./support/page.ts"
 import { Terminal } from "./support/terminal.ts"
 import { closeServers, openPackage, serve } from "./support/hosting.ts"
+import { createCourse } from "../src/cli/course/new-course.ts"
 
 test.beforeEach(({ page }) => skipSlowMotion(page))
 
@@ -171,6 +172,28 @@ test("a preview shows a saved change @long", async ({ page }) => {
   await expectSecondTask(page)
   writeFileSync(join(directory, "notes/lesson.md"), course["notes/lesson.md"].replace("a second", "another"))
   await expect(page.getByTestId("lesson-text")).toContainText("Create another ConfigMap.")
+})
+
+test("a preview of a course keeps its lesson or scenario open, with the new text @long", async ({ page }, info) => {
+  const folder = info.outputPath("course")
+  createCourse(folder)
+  const save = (file: string, from: string | RegExp, to: string): void =>
+    writeFileSync(join(folder, file), readFileSync(join(folder, file), "utf8").replace(from, to))
+  await page.goto(`${await serve(previewSite(readSite("e2e/output/site"), folder, () => undefined))}?page=course`)
+  await page.getByTestId("assignment-scaling").click()
+  await expect(page.getByTestId("lesson-text")).toContainText("Deployment")
+  save("scaling/lesson.md", /\n---\n/, "\n---\nA new sentence.\n\n")
+  await expect(page.getByTestId("lesson-text")).toContainText("A new sentence.")
+
+  await page.getByTestId("lessons").click()
+  await page.getByTestId("assignment-outage").click()
+  await expect(page.getByText("Users cannot reach")).toBeVisible()
+  save("drills/outage.yaml", "Users cannot", "Customers cannot")
+  await expect(page.getByText("Customers cannot reach")).toBeVisible()
+  save("drills/outage.yaml", "minutes:", "minuets:")
+  await expect(page.getByText(/minuets/).first()).toBeVisible()
+  save("drills/outage.yaml", "minuets:", "minutes:")
+  await expect(page.getByText("Customers cannot reach")).toBeVisible()
 })
 
 const stored = (page: Page): Promise<unknown> => page.evaluate("[API.cmi.core.lesson_status, API.cmi.core.score.raw]")

@@ -8,6 +8,8 @@ import { solutionFileOf, takeLab, type PageOutcome } from "../teaching/lessons/l
 import type { LabRun } from "../world/scenarios/lab/runs.ts"
 import { CliError } from "./errors.ts"
 import { lessonProblemText } from "./site/course.ts"
+import { scriptRunBy } from "../teaching/lessons/labs/scripts.ts"
+import { didNotEnd } from "../world/cluster/work-limit.ts"
 
 interface Row {
   /** "?" is for what only the author can judge. */
@@ -42,9 +44,17 @@ const setupRow = (run: LabRun): Row =>
     ? { sign: "?", text: `${run.file} is still running after five minutes` }
     : { sign: "✗", text: `the set-up fails in ${run.file}`, details: failureOf(run).lines }
 
+/** The text may show a command that the learner is meant to interrupt, or an answer that only looks like a command. */
+function endlessRow({ hasSolution }: PageOutcome, line: string): Row {
+  const script = scriptRunBy(line)
+  return script === undefined
+    ? { sign: hasSolution ? "✗" : "?", text: `this command ${didNotEnd}`, details: line.trim().split("\n") }
+    : { sign: "✗", text: `${script} ${didNotEnd}` }
+}
+
 function rowsOf(page: PageOutcome): readonly Row[] {
   const { failedSetup, gaps, standIns, failedCommands, verify } = page
-  const rows = failedSetup.map(setupRow)
+  const rows = [...failedSetup.map(setupRow), ...page.endless.map((line) => endlessRow(page, line))]
   if (gaps.length > 0) rows.push({ sign: "✗", text: "its commands need something that Orrery lacks", details: gaps })
   if (standIns.length > 0) rows.push({ sign: "?", text: "its images are not all simulated", details: standIns })
   if (failedCommands.length > 0 && verify?.after.exit !== 0)
@@ -54,17 +64,21 @@ function rowsOf(page: PageOutcome): readonly Row[] {
   const pitfalls = [...new Set([...page.pitfalls, ...(verify ? pitfallsOfRun(verify.after) : [])])]
   if (hasFailed && pitfalls.length > 0)
     rows.push({ sign: "?", text: "it may fail on a real cluster too", details: pitfalls })
-  if (!verify && !page.hasCommands && !["intro", "finish"].includes(page.id))
+  if (!verify && !page.hasCommands && page.endless.length === 0 && !["intro", "finish"].includes(page.id))
     rows.push({ sign: "?", text: "has no commands and no verify script, so nothing was tried" })
   if (page.isAbandoned) rows.push({ sign: "?", text: "the cluster is too busy to check the rest; try it in the page" })
   return rows.length > 0 ? rows : [{ sign: "✓", text: "runs, and has no verify script" }]
 }
 
-function verifyRow({ id, hasSolution }: PageOutcome, { before, after }: NonNullable<PageOutcome["verify"]>): Row {
+function verifyRow(
+  { id, hasSolution }: PageOutcome,
+  { passesAtFirst, after }: NonNullable<PageOutcome["verify"]>,
+): Row {
   const { file } = after
   const commands = hasSolution ? solutionFileOf(id) : "the commands in the text"
+  if (after.status === "late") return { sign: "✗", text: `${file} did not end within five minutes after ${commands}` }
   if (after.exit === 0)
-    return before.exit === 0
+    return passesAtFirst
       ? { sign: "?", text: `${file} passes before anything is done` }
       : { sign: "✓", text: `${file} fails at first, and passes after ${commands}` }
   const { kind, lines: details } = failureOf(after)

@@ -21,6 +21,7 @@ import { checkLiterally, literalName } from "./check-literally.ts"
 import { checkLab } from "./check-lab.ts"
 import { checkExperiment } from "../world/experiments/check-experiment.ts"
 import { problemInExperiment } from "../teaching/lessons/read/experiment.ts"
+import { failingIfEndless } from "./check-endless.ts"
 
 export interface CheckOptions extends Pick<Observer, "onCommand"> {
   readonly seeds: number
@@ -31,10 +32,10 @@ export interface CheckOptions extends Pick<Observer, "onCommand"> {
 }
 
 /** Checks the lesson in a folder and prints the results. Returns the exit code. */
-export function checkLesson(
-  folder: string,
-  { seeds, only, verbose, onCommand, pauseSeconds = 0 }: CheckOptions,
-): number {
+export const checkLesson = (folder: string, options: CheckOptions): number =>
+  failingIfEndless(() => checkFolder(folder, options))
+
+function checkFolder(folder: string, { seeds, only, verbose, onCommand, pauseSeconds = 0 }: CheckOptions): number {
   const files = filesIn(folder)
   if (isLab(files)) return checkLab(folder, files, verbose)
   const lesson = readLesson(files)

@@ -39,15 +39,17 @@ import type { ClusterHistory } from "../../world/history/contract.ts"
 import { historyOfRun } from "../../world/history/read-history.ts"
 import { siblingFiles } from "./sibling-files.ts"
 import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
+import { attemptsBeside, checkScenario } from "../course/check-scenario.ts"
 
 const usage = `Usage: orrery scenario run FILE [--seeds N] [--from SEED] [--with SOLUTION] [--json] [--record FILE]
+       orrery scenario check FILE [--seeds N]
        orrery scenario grade SCENARIO RESULT... [--out FILE.csv] [--csv | --json]
        orrery scenario copy FILE --out DIR|FILE.zip`
 
 /** `orrery scenario`: runs a scenario with one or more seeds, or grades students' results. */
 export const scenarioCommand: Command = {
   name: "scenario",
-  summary: "Run a scenario, or grade students' results",
+  summary: "Run or check a scenario, or grade students' results",
   help: `${usage}
 
 run: runs a scenario and reports whether its goals are met.
@@ -59,6 +61,14 @@ run: runs a scenario and reports whether its goals are met.
   --record FILE    Save a recording of the first run that fails
 
 Exits with 1 if a goal fails, and with 2 if a file is invalid.
+
+check: checks one scenario as "orrery course check" does. Each
+NAME.solution*.yaml beside it must pass. Doing nothing and each
+NAME.wrong-*.yaml must not. It warns if a lazy repair, such as a restart, passes.
+
+  --seeds N        Number of seeds to check (default: 3)
+
+Exits with 1 if a check fails, and with 2 if a file is invalid.
 
 grade: replays each RESULT (a result file, recording, link, folder or zip)
 against SCENARIO and reports points, time, hints and forbidden actions. SCENARIO
@@ -78,12 +88,32 @@ out. It has no solutions, explanations, debrief or comments.
   --out PATH       A folder, or a file that ends in .zip`,
   run: (args) =>
     reportingErrors("scenario", () => {
+      if (args[0] === "check") return check(args.slice(1))
       if (args[0] === "grade") return grade(args.slice(1))
       if (args[0] === "copy") return copy(args.slice(1))
       const options = read(args)
       const opened = open(options)
       return "scenario" in opened ? runScenario(options, opened) : fail(opened)
     }),
+}
+
+function check(args: readonly string[]): number {
+  const { values, positionals } = parseFlags({
+    args: [...args],
+    allowPositionals: true,
+    options: { seeds: { type: "string", default: "3" } },
+  })
+  const [file, extra] = positionals
+  if (file === undefined || extra !== undefined) throw new CliError(`expected one scenario file\n${usage}`)
+  const count = integerFlag("seeds", values.seeds, 1, 1_000)
+  const opened = open({ file, solution: undefined })
+  if (!("scenario" in opened)) return fail(opened)
+  const { scenario, fileWarnings } = opened
+  const [attempts, own] = [attemptsBeside(file), { file, source: textOf(file) }]
+  const seeds = Array.from({ length: count }, (_, i) => scenario.seed + i)
+  console.log(`${text(scenario.script["title"]) || scenario.name} (${file})`)
+  for (const warning of fileWarnings) console.error(`warning: ${warning}`)
+  return checkScenario(seeds.map((seed) => ({ label: `seed ${seed}`, scenario, seed, attempts, own })))
 }
 
 function grade(args: readonly string[]): number | Promise<number> {
@@ -139,7 +169,7 @@ function read(args: readonly string[]): Options {
   })
   const [verb, file, extra] = positionals
   if (verb !== "run" || file === undefined || extra !== undefined)
-    throw new CliError(`expected "run" and one scenario file, or "grade" or "copy"\n${usage}`)
+    throw new CliError(`expected "run" and one scenario file, or "check", "grade" or "copy"\n${usage}`)
   const seeds = integerFlag("seeds", values.seeds, 1, 100_000)
   const from = values.from === undefined ? undefined : integerFlag("from", values.from, 0, seedMax - seeds)
   if (values.record !== undefined) checkRecordTarget(values.record)

@@ -1,15 +1,16 @@
-import { readdirSync } from "node:fs"
-import { basename, dirname, join } from "node:path"
+import { dirname, join } from "node:path"
 import { nearest } from "../../core/base/spelling.ts"
 import { assignmentsOf, builtinPrefix, isBuiltinKey, type Draw } from "../../teaching/lessons/assignments.ts"
 import type { Assignment, LessonAssignment, Library, ScenarioAssignment } from "../../teaching/lessons/contract.ts"
 import { checkLesson } from "../check-lesson.ts"
 import { CliError } from "../errors.ts"
-import { builtinLessons, filesIn } from "../lesson-folders.ts"
+import { builtinLessons } from "../lesson-folders.ts"
 import { manifestProblems } from "../manifests.ts"
 import { warningsBesideLessons } from "../site/course.ts"
 import { drawAssignment, scenarioOf, seedOf } from "./draw.ts"
-import { tryScenario, type Attempt } from "./try-scenario.ts"
+import { attemptsBeside, checkScenario } from "./check-scenario.ts"
+import type { Attempt } from "./try-scenario.ts"
+import { fileAt } from "../../teaching/lessons/paths.ts"
 
 type Assigned = Exclude<Assignment, LessonAssignment>
 
@@ -60,29 +61,22 @@ function checkAssignment(
   const ownPath = "key" in assignment && !isBuiltinKey(assignment.key) ? join(directory, assignment.key) : undefined
   const origin = ownPath ?? `${"pool" in assignment ? "generated" : "built-in"} ${assignment.kind} ${assignment.id}`
   console.log(`${assignment.title} (${origin})`)
-  const failures = new Map<string, string[]>()
-  const warnings = new Set<string>()
-  for (const student of students) {
+  const samples = students.map((student) => {
     const draw = drawAssignment(course, withSolutions(assignment), student)
-    const scenario = scenarioOf(draw)
-    const invalid = ownPath === undefined ? [] : manifestErrors(draw, dirname(ownPath))
-    for (const error of invalid) console.error(error)
-    if (invalid.length > 0) return 2
-    const attempts = "pool" in assignment ? solutionOf(draw) : attemptsBeside(assignment, directory)
-    const source = ownPath === undefined ? undefined : { file: ownPath, source: draw.files[draw.file] ?? "" }
-    const tried = tryScenario(scenario, seedOf(draw, scenario, student), attempts, source)
-    for (const { label, problems } of tried.rows) {
-      const line = problems.length > 0 ? [`${student}: ${problems.join("; ")}`] : []
-      failures.set(label, [...(failures.get(label) ?? []), ...line])
-    }
-    for (const warning of tried.warnings) warnings.add(warning)
-  }
-  for (const [label, lines] of failures) {
-    console.log(`  ${lines.length === 0 ? "✓" : "✗"} ${label} ${students.length - lines.length}/${students.length}`)
-    for (const line of lines) console.log(`      ${line}`)
-  }
-  for (const warning of warnings) console.error(`warning: ${warning}`)
-  return [...failures.values()].some((lines) => lines.length > 0) ? 1 : 0
+    return { student, draw, scenario: scenarioOf(draw) }
+  })
+  const invalid = ownPath === undefined ? [] : samples.flatMap(({ draw }) => manifestErrors(draw, dirname(ownPath)))
+  for (const error of new Set(invalid)) console.error(error)
+  if (invalid.length > 0) return 2
+  return checkScenario(
+    samples.map(({ student, draw, scenario }) => ({
+      label: student,
+      scenario,
+      seed: seedOf(draw, scenario, student),
+      attempts: "pool" in assignment ? solutionOf(draw) : attemptsOf(assignment, directory),
+      own: ownPath === undefined ? undefined : { file: ownPath, source: draw.files[draw.file] ?? "" },
+    })),
+  )
 }
 
 const manifestErrors = ({ file, files }: Draw, directory: string): readonly string[] =>
@@ -97,21 +91,12 @@ const withSolutions = (assignment: Assigned): Assigned =>
     : assignment
 
 const solutionOf = ({ solution, files }: Draw): readonly Attempt[] =>
-  solution === undefined ? [] : [{ file: "the repair", text: solution, files, isSolution: true }]
+  solution === undefined
+    ? []
+    : [{ file: "the repair", text: solution, readFile: (name) => fileAt(files, name), isSolution: true }]
 
-/** NAME.solution*.yaml and NAME.wrong-*.yaml. Of a built-in scenario, only the first solution. */
-function attemptsBeside({ key }: ScenarioAssignment, directory: string): readonly Attempt[] {
-  const path = isBuiltinKey(key) ? join(builtinLessons, key.slice(builtinPrefix.length)) : join(directory, key)
-  const stem = basename(path).replace(/\.\w+$/, "")
-  const pattern = isBuiltinKey(key) ? /^\.solution\.yaml$/ : /^\.(solution|wrong-).*(ya?ml|json)$/
-  const names = readdirSync(dirname(path))
-    .filter((name) => name.startsWith(stem) && pattern.test(name.slice(stem.length)))
-    .toSorted()
-  const files = names.length > 0 ? filesIn(dirname(path)) : {}
-  return names.map((name) => ({
-    file: name,
-    text: files[name] ?? "",
-    files,
-    isSolution: name.startsWith(`${stem}.solution`),
-  }))
-}
+/** Of a built-in scenario, only the first solution. */
+const attemptsOf = ({ key }: ScenarioAssignment, directory: string): readonly Attempt[] =>
+  isBuiltinKey(key)
+    ? attemptsBeside(join(builtinLessons, key.slice(builtinPrefix.length)), /^\.solution\.yaml$/)
+    : attemptsBeside(join(directory, key))

@@ -1,19 +1,20 @@
 // Takes a drill or exam as students would: with its solutions, with its wrong answers, and by doing nothing.
 import { minutes, seconds, type Micros } from "../../core/base/time.ts"
 import { auditedRun, runTimeoutOf } from "../../world/cluster/batch-runner.ts"
-import { boot, type HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
+import { bootForCheck, type HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
 import { problemText, readSolution, warningText, type ScenarioFile } from "../../world/cluster/scenario-file.ts"
-import type { Files } from "../../teaching/lessons/contract.ts"
 import type { TaskView } from "../../world/scenarios/task-view.ts"
 import { runTimeline } from "./scenario-mistakes.ts"
 import type { ScenarioRunView } from "../../world/scenarios/view.ts"
+import { tryLazyRepairs, type LazyResult } from "../../world/cluster/lazy-repairs.ts"
+import { builder } from "../../messages/builder.ts"
 
 /** A file in the format of a solution. */
 export interface Attempt {
   readonly file: string
   readonly text: string
-  /** The files that it may refer to. */
-  readonly files: Files
+  /** Reads a file that it refers to. */
+  readonly readFile: (name: string) => string | undefined
   /** Whether it must pass. Otherwise it must not. */
   readonly isSolution: boolean
 }
@@ -30,7 +31,7 @@ interface Tried {
   readonly warnings: readonly string[]
 }
 
-interface Source {
+export interface Source {
   readonly file: string
   readonly source: string
 }
@@ -40,9 +41,22 @@ const rowOf = (what: string, expected: string, problems: Problems): Row => ({
   problems,
 })
 
-/** `own` is the file of an author's scenario. Another one that has a solution file is not tried by doing nothing. */
-export function tryScenario(scenario: ScenarioFile, seed: number, attempts: readonly Attempt[], own?: Source): Tried {
-  const start = boot(scenario.topology)
+const lazyWarning = ({ repair, line }: LazyResult): string =>
+  `${builder.check.lazy[repair]} ${builder.check.lazyAdvice}\n  ${line}`
+
+/**
+ * `own` is the file of an author's scenario. Another one that has a solution file is not tried by doing nothing. Lazy
+ * repairs are tried only with the first seed.
+ */
+export function tryScenario(
+  scenario: ScenarioFile,
+  seed: number,
+  attempts: readonly Attempt[],
+  own?: Source,
+  isFirst = true,
+): Tried {
+  const booted = bootForCheck(scenario.topology)
+  const start = booted.fork()
   const hasTasks = "tasks" in scenario.script
   const warnings: string[] = []
   const rows = attempts.map((attempt) =>
@@ -67,6 +81,8 @@ export function tryScenario(scenario: ScenarioFile, seed: number, attempts: read
   const whole = auditedRun(hasTasks && own ? runTimeline(start.fork(), scenario) : idle)
   if (whole?.status === "broken" && (whole.mistakeAt !== undefined || !hasSolution)) return failedSetup(whole)
   const tried = hasTasks ? tryTasks(start, tasksOf(idle), hasSolution) : judgeIdleDrill(idle, hasSolution)
+  const triesLazily = own && isFirst && idle.scenarioRun?.status !== "passed"
+  const lazy = triesLazily ? [...tryLazyRepairs(booted, scenario.script, seed)].filter(({ passes }) => passes) : []
   return {
     rows: [...tried.rows, ...rows],
     warnings: own
@@ -75,7 +91,7 @@ export function tryScenario(scenario: ScenarioFile, seed: number, attempts: read
             .filter(({ path }) => path.startsWith("timeline"))
             .map((each) => warningText(each, own, undefined)),
           ...warnings,
-          ...tried.warnings.map((warning) => `${own.file}: ${warning}`),
+          ...[...tried.warnings, ...lazy.map(lazyWarning)].map((warning) => `${own.file}: ${warning}`),
         ]
       : [],
   }
@@ -89,8 +105,8 @@ function tryAttempt(
   attempt: Attempt,
   warn: (error: string) => void,
 ): Problems {
-  const { file, text, files, isSolution } = attempt
-  const read = readSolution(text, (name) => (Object.hasOwn(files, name) ? files[name] : undefined), scenario)
+  const { file, text, readFile, isSolution } = attempt
+  const read = readSolution(text, readFile, scenario)
   if ("problems" in read) return read.problems.map((problem) => problemText(file, problem))
   cluster.sendToRunner({ type: "play/start", script: read.script, seed })
   const { scenarioRun: run } = runToEnd(cluster, { ...scenario, script: read.script })

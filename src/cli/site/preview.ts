@@ -66,17 +66,24 @@ addEventListener("DOMContentLoaded", () => {
   document.body.append(Object.assign(document.createElement("pre"), errors))
 })`
 
-function withReload(site: SiteFiles, version: string, problems: readonly string[]): SiteFiles {
-  // The page removes ?lesson= from its address, but a lesson that is finished or invalid needs it to reopen.
-  const script = `{
-  const opened = location.pathname + (location.search === "?lesson=" ? "" : location.search)
+/**
+ * A reload resumes a lesson at its step, with the new text. A scenario's run keeps the text that it started with, so the
+ * scenario is opened again instead. An exam and an invalid scenario have no address, and get the latest one that was seen.
+ */
+const reloadScript = (version: string): string => `{
+  let named = location.search
   const timer = setInterval(async () => {
     const latest = await fetch("preview-version.txt").then((response) => response.text(), () => "${version}")
+    if (location.search !== "" || history.state?.sandbox !== undefined) named = location.search
     if (latest === "${version}") return
     clearInterval(timer)
-    location.replace(opened)
+    if (new URLSearchParams(named).has("scenario")) history.replaceState(null, "", location.pathname + named)
+    location.reload()
   }, 500)
 }`
+
+function withReload(site: SiteFiles, version: string, problems: readonly string[]): SiteFiles {
+  const script = reloadScript(version)
   const page = String(site.get("index.html")).replace("</head>", '<script src="preview.js"></script></head>')
   return new Map([...site].filter(([path]) => path !== "sw.js"))
     .set("index.html", Buffer.from(page))

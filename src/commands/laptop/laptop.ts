@@ -95,6 +95,7 @@ const missingProgramHints: Readonly<Record<string, string>> = {
 export const packagingTools: Machine["programs"] = {
   helm: { run: withNotices(helm), readsAll: readsValues },
   kustomize: { run: (call) => kustomize(call, helm) },
+  argocd: { run: argocd, readsAll: readsValues },
 }
 
 /** The machine on which the learner works. */
@@ -112,7 +113,6 @@ export const laptop: Machine = {
     kubectl: { run: withNotices(kubectl), readsAll: readsManifest, plugins: pluginCommands },
     ...packagingTools,
     git,
-    argocd: { run: argocd, readsAll: readsValues },
     operator: { run: operatorTool },
     "redis-cli": { run: laptopRedisCli },
     "xdg-open": { run: xdgOpen },

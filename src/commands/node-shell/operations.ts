@@ -39,6 +39,7 @@ import { nodeFiles, podsFolder } from "./files.ts"
 import { hasHaproxy } from "./haproxy.ts"
 import { sendToInit } from "./systemd/daemons.ts"
 import { maskOf } from "../../core/sim/unit-masks.ts"
+import { isWorkstation } from "../../machine/terminal/downloads.ts"
 
 declare module "../../core/sim/types.ts" {
   interface Messages {
@@ -52,6 +53,7 @@ export interface NodeFacts {
   /** False in clusters of profile 1 and on machines without a kubelet: they have neither kubeadm's files nor packages. */
   readonly hasKubeadm: boolean
   readonly hasHaproxy: boolean
+  readonly isWorkstation: boolean
   readonly packages: Readonly<Record<PackageName, InstalledPackage>>
   readonly listedMinors: readonly number[]
   readonly runtimePackages: readonly RuntimePackage[]
@@ -68,6 +70,7 @@ const operations = {
     address: ownAddress(context),
     hasKubeadm: !context.firstRelease && context.processes.some(({ name }) => name === "kubelet"),
     hasHaproxy: hasHaproxy(context),
+    isWorkstation: isWorkstation(context),
     packages: Object.fromEntries(
       packageNames.map((name) => [name, installedPackage(context.disk, name)]),
     ) as NodeFacts["packages"],

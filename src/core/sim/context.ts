@@ -135,6 +135,10 @@ export class ActorContext implements Context {
     return this.#kernel.hosts
   }
 
+  get meter(): Context["meter"] {
+    return this.#kernel.setup.meter
+  }
+
   get scratch(): Map<string | number, unknown> {
     return this.#kernel.scratchOf(this.actor)
   }

@@ -1,7 +1,19 @@
 import type { Json } from "../base/json.ts"
 import type { Micros } from "../base/time.ts"
 import type { Actor, RandomSeed, Host } from "./host.ts"
-import type { ActorId, Body, Event, EventId, Evidence, Fabric, HostId, HostSpec, Program, State } from "./types.ts"
+import type {
+  ActorId,
+  Body,
+  Event,
+  EventId,
+  Evidence,
+  Fabric,
+  HostId,
+  HostSpec,
+  Meter,
+  Program,
+  State,
+} from "./types.ts"
 import type { Table } from "../base/table.ts"
 import type { CommitDraft } from "../git/drafts.ts"
 import type { CommitDating } from "./commit-times.ts"
@@ -51,6 +63,7 @@ export interface Setup {
   readonly unhashed?: true
   /** Set in a copy that an actor has asked for (see `fork.ts`). */
   readonly isCopy?: true
+  readonly meter?: Meter | undefined
   /**
    * Freezes every message as it is sent, and makes components assert their invariants. Tests and the randomized runs in
    * `swarm/` turn it on.

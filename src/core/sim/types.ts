@@ -156,6 +156,7 @@ export interface Context {
    * `flows.ts`.
    */
   readonly scratch: Map<string | number, unknown>
+  readonly meter: Meter | undefined
   readonly disk: Disk
   /**
    * The host kernel's network state: interfaces, routes, rules and tracked connections. All of the host's processes
@@ -421,4 +422,10 @@ export interface Fabric {
   refuse(stack: Context, event: Event): void
   /** Cleans up after a process exits on a live host, and notifies its peers as the operating system would. */
   ended(stack: Context, state: State): void
+}
+
+/** Is told how much work each command line does. It changes no state, but may throw to stop the simulation. */
+export interface Meter {
+  begin(context: Context, session: string, line: string): void
+  spend(context: Context, session: string, steps: number): void
 }

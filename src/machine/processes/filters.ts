@@ -10,6 +10,7 @@ import { wake, type Host } from "./host.ts"
 import { inputMax, takeInput, tooMuchInput } from "./input.ts"
 import { completeCommand, isPipeFull, writeCommandOutput } from "./lifecycle.ts"
 import { commandOf, update, type Activity } from "./table.ts"
+import { spend, stepsOfCommand, stepsOfText } from "./work.ts"
 
 /** The time between two reads of an endless device. */
 const devicePause = millis(10)
@@ -58,6 +59,7 @@ export function resumeFilter(host: Host, id: number, activity: Extract<Activity,
   const isEndless = endlessDeviceOf(command.input ?? table.active.get(id)?.shell.input) !== undefined
   const text = takeInput(host, id)
   if (text === undefined) return update(table, id, { activity })
+  spend(host, id, stepsOfCommand + stepsOfText(text ?? ""))
   const all = activity.held + (text ?? "")
   if (all.length > inputMax) return completeCommand(host, id, failed(command.argv[0] ?? "", tooMuchInput))
   // The held text has no line break. Searching it again on every read of an endless line would take quadratic time.

@@ -7,6 +7,7 @@ import type { Descriptors, Outcome } from "../shell/state.ts"
 import { cancelTimers, wake, type Host } from "./host.ts"
 import { appendInput, closeInput, tooMuchInput, unreadLength } from "./input.ts"
 import { processesWhere, update, updateShell, type Process, type ProcessTable } from "./table.ts"
+import { spend, stepsOfText, stepsOfWaiting } from "./work.ts"
 
 /** A pipe's buffer size. A shell that writes to a fuller pipe pauses. */
 const pipeMax = 64_000
@@ -58,6 +59,7 @@ function writeToPipe(host: Host, id: number, reader: number, text: string): void
 export function writeCommandOutput(host: Host, id: number, chunk: OutputChunk): void {
   const { foreground, shell } = host.table.active.get(id) ?? {}
   if (!foreground || !shell || chunk.text === "") return
+  spend(host, id, stepsOfText(chunk.text))
   if (chunk.fd === 2) host.onCommandError?.(id, chunk.text)
   const { state, output, failed } = writeOutput(shell, foreground.descriptors, chunk, host.files(shell.directory))
   if (state !== shell) update(host.table, id, { shell: state })
@@ -68,6 +70,7 @@ export function writeCommandOutput(host: Host, id: number, chunk: OutputChunk): 
 /** Ends a foreground command that had to be waited for. The shell then continues or exits. */
 export function completeCommand(host: Host, id: number, outcome: Outcome): void {
   if (!host.table.active.get(id)?.foreground) return
+  spend(host, id, stepsOfWaiting)
   const micros = host.reap()
   if (applyOutcome(host, id, outcome)) wake(host, id, micros + (host.takeIoWait?.() ?? 0))
 }
@@ -76,6 +79,7 @@ export function completeCommand(host: Host, id: number, outcome: Outcome): void 
 export function applyOutcome(host: Host, id: number, outcome: Outcome): boolean {
   const { foreground, shell } = host.table.active.get(id) ?? {}
   if (!foreground || !shell) return false
+  spend(host, id, stepsOfText(outcome.output ?? ""))
   if (outcome.errors) host.onCommandError?.(id, outcome.errors)
   host.onCommandEnded?.(id, outcome.code)
   stopForeground(host, id)

@@ -33,6 +33,7 @@ import {
 } from "./lifecycle.ts"
 import { kill, pkill } from "./signals.ts"
 import { add, commandOf, isReplaced, update, type Process } from "./table.ts"
+import { spend, stepsOfCommand } from "./work.ts"
 
 /** The number of commands that a shell runs before it pauses to let simulated time pass. */
 const commandsMax = 10
@@ -87,10 +88,11 @@ export function runProcess(host: Host, id: number): void {
     const ioWait = host.takeIoWait?.() ?? 0
     if (ioWait > 0) return wake(host, id, ioWait)
     const { script, shell } = process
-    const { state, output, wants } = advance(script, shell, host.files(shell.directory), {
+    const { state, output, wants, steps } = advance(script, shell, host.files(shell.directory), {
       now: host.context.now,
       process: id,
     })
+    spend(host, id, steps + stepsOfCommand)
     update(table, id, { shell: state, needsInput: false })
     for (const chunk of output) writeProcessOutput(host, id, chunk)
     if (wants.type === "pause" || !table.active.has(id)) break

@@ -104,10 +104,12 @@ export function advance(
   before: ShellState,
   files: ShellFiles,
   { now, process }: Pick<ShellState, "now" | "process"> = before,
-): Progress {
+): Progress & { readonly steps: number } {
   let state: ShellState = { ...before, now, process, startedAt: before.startedAt ?? now }
   const output: OutputChunk[] = []
-  for (let i = 0, size = 0; i < stepsMax && size < outputMax; i++) {
+  let steps = 0
+  for (let size = 0; steps < stepsMax && size < outputMax;) {
+    steps++
     const ready = handlePendingSignal(state)
     const step = scriptOf(ready, script)[ready.at]
     const next = withExitTrap(
@@ -116,9 +118,9 @@ export function advance(
     state = deepFreeze(next.wants.type === "read" ? waitingForInput(state) : next.state)
     output.push(...next.output)
     size += next.output.reduce((sum, { text }) => sum + text.length, 0)
-    if (next.wants.type !== "pause") return { state, output, wants: next.wants }
+    if (next.wants.type !== "pause") return { state, output, wants: next.wants, steps }
   }
-  return { state, output, wants: { type: "pause" } }
+  return { state, output, wants: { type: "pause" }, steps }
 }
 
 /**

@@ -13,11 +13,16 @@ export const downloadsFolder = "/var/cache/downloads"
 export const publicRepositoriesPath = "/etc/.public-chart-repositories"
 
 /** A machine's copy of a URL, and what to tell the user if it only stands in for the real file. */
+export interface LocalCopy {
+  readonly text: string
+  readonly notice: string
+}
+
 export function localCopyOf(
   url: string,
   files: Pick<FileSystem, "read" | "isDirectory">,
   context: Context,
-): { readonly text: string; readonly notice: string } | undefined {
+): LocalCopy | undefined {
   // The laptops of earlier profiles lack this folder, and their recordings contain the downloads.
   if (!files.isDirectory(publishedFolder)) return undefined
   const saved = files.read(`${downloadsFolder}/${downloadNameOf(url)}`)

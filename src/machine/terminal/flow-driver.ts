@@ -261,7 +261,8 @@ function performLocally(
       const copy =
         request.type === "file" &&
         isUrl(request.path) &&
-        localCopyOf(request.path, terminal.host.files("/"), terminal.context)
+        (localCopyOf(request.path, terminal.host.files("/"), terminal.context) ??
+          terminal.machine.standInAt?.(request.path))
       if (copy) {
         writeCommandOutput(terminal.host, number, { fd: 2, text: copy.notice })
         return { now: copy.text }

@@ -7,6 +7,7 @@ import type { Effect } from "./effects.ts"
 import type { Resident, StartResident } from "./resident.ts"
 import type { Shell, TerminalState } from "./types.ts"
 import type { NetworkEffect, NetworkRun } from "./network/effects.ts"
+import type { LocalCopy } from "./downloads.ts"
 
 /** The result of a terminal command: a common result, or opening an editor or clearing the screen. */
 export type TerminalCommandResult =
@@ -66,6 +67,8 @@ export interface Machine {
   readonly resident?: Resident
   /** Performs an operation that a program requests of the machine, such as starting a systemd unit. */
   readonly perform?: (context: Context, operation: string, args: readonly unknown[]) => unknown
+  /** What it gets in place of a URL of which it has no copy. */
+  readonly standInAt?: (url: string) => LocalCopy | undefined
   /** What Orrery has to say about the changes that a command line has made. */
   readonly noticesAfterLine?: (context: Context) => string
   /** `kill` or `pkill` for a process that the terminal has not started. Undefined if none matches. */

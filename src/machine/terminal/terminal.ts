@@ -152,6 +152,7 @@ function promptForMore(terminal: Terminal, run: string, partialLine: string): vo
 
 function begin(terminal: Terminal, run: string, line: string, stdin?: string): void {
   terminal.context.because({ say: "terminal/line", about: { run, line: line.trimEnd() }, read: [] })
+  terminal.context.meter?.begin(terminal.context, run, line)
   const record = terminal.state.runs.get(run)
   const hints = pasteHints(line)
   if (record && hints !== "") terminal.state.runs.set(run, Object.freeze({ ...record, hints }))

@@ -4,6 +4,7 @@ import type { Files } from "../../teaching/lessons/contract.ts"
 import type { Micros } from "../../core/base/time.ts"
 import type { Saved } from "./time.ts"
 import type { ClusterHistory } from "../../world/history/contract.ts"
+import type { LazyResult } from "../../world/cluster/lazy-repairs.ts"
 
 /** The files of a scenario that is being written. */
 export interface DraftFiles {
@@ -55,7 +56,7 @@ export interface SolutionWritten {
   readonly omitted: readonly string[]
 }
 
-/** Asks a worker of its own to run a draft on `seeds` seeds, without its solution and with it. */
+/** Asks a worker of its own to run a draft on `seeds` seeds, without its solution and with it, and then to try lazy repairs. */
 export interface DraftCheckRequest {
   readonly type: "check-draft"
   readonly draft: DraftFiles
@@ -87,4 +88,7 @@ export interface CheckRun {
   readonly history?: ClusterHistory
 }
 
-export type DraftCheckResponse = { readonly type: "run"; readonly run: CheckRun } | { readonly type: "done" }
+export type DraftCheckResponse =
+  | { readonly type: "run"; readonly run: CheckRun }
+  | { readonly type: "lazy"; readonly result: LazyResult }
+  | { readonly type: "done" }

@@ -6,27 +6,39 @@ import { isReady, type Pod } from "../../core/api/kinds/core/pod/types.ts"
 import { kinds } from "../../world/scenarios/conditions/objects.ts"
 import { runForAuthor } from "../../world/cluster/scenario-trial.ts"
 import { BatchRunner } from "../../world/cluster/batch-runner.ts"
-import type { HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
-import { readSolution } from "../../world/cluster/scenario-file.ts"
+import { bootForCheck, type HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
+import { readSolution, type ScenarioFile } from "../../world/cluster/scenario-file.ts"
 import type { CheckRun, DraftFiles } from "../protocol/builder.ts"
 import { filesOf } from "./inspect-draft.ts"
 import { goalTitle } from "../../core/base/goal-title.ts"
 import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
 import { foldHistory } from "../../world/history/fold.ts"
 import { historyOfRun } from "../../world/history/read-history.ts"
+import { tryLazyRepairs, type LazyResult } from "../../world/cluster/lazy-repairs.ts"
 
 /** The runs of a valid draft, seed by seed. */
 export function* checkDraft(draft: DraftFiles, seeds: number): Generator<CheckRun> {
-  const read = readJudgedScenario(draft.scenario, filesOf(draft))
-  if ("problems" in read) throw new Error(read.problems[0]?.message)
-  const { topology, script, seed: first } = read.scenario
-  const solved = draft.solution.trim() === "" ? undefined : readSolution(draft.solution, filesOf(draft), read.scenario)
+  const scenario = scenarioOf(draft)
+  const { topology, script, seed: first } = scenario
+  const solved = draft.solution.trim() === "" ? undefined : readSolution(draft.solution, filesOf(draft), scenario)
   if (solved && "problems" in solved) throw new Error(solved.problems[0]?.message)
   const runner = new BatchRunner(topology)
   for (let seed = first; seed < first + seeds; seed++) {
     yield { ...runOnce(runner, script, seed, seed === first), isSolved: false }
     if (solved) yield { ...runOnce(runner, solved.script, seed, seed === first), isSolved: true }
   }
+}
+
+/** The lazy repairs of a valid draft, on its first seed. */
+export function* tryDraftLazily(draft: DraftFiles): Generator<LazyResult> {
+  const { topology, script, seed } = scenarioOf(draft)
+  yield* tryLazyRepairs(bootForCheck(topology), script, seed)
+}
+
+function scenarioOf(draft: DraftFiles): ScenarioFile {
+  const read = readJudgedScenario(draft.scenario, filesOf(draft))
+  if ("problems" in read) throw new Error(read.problems[0]?.message)
+  return read.scenario
 }
 
 function runOnce(runner: BatchRunner, script: JsonObject, seed: number, isDrawn: boolean): Omit<CheckRun, "isSolved"> {

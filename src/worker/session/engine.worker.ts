@@ -15,7 +15,7 @@ import { RemoteShard } from "../shards/remote-shard.ts"
 import type { WorkerEnvironment } from "./environment.ts"
 import type { Shard, ShardSetup } from "../shards/shard.ts"
 import type { Visibility } from "./visibility.ts"
-import { grade, verify, testManifest, checkDraft } from "./batch-jobs.on-demand.ts"
+import { grade, verify, testManifest, checkDraft, tryDraftLazily } from "./batch-jobs.on-demand.ts"
 import type { DownloadParts } from "../protocol/downloads.ts"
 import { downloadAllParts } from "./download-parts.ts"
 
@@ -98,7 +98,12 @@ function runManifestTest({ manifest, seeds }: ManifestTestRequest): void {
 
 function runDraftCheck({ draft, seeds }: DraftCheckRequest): void {
   const respond = (message: DraftCheckResponse): void => self.postMessage(message)
-  for (const run of checkDraft(draft, seeds)) respond({ type: "run", run })
+  let isIdleFailing = true
+  for (const run of checkDraft(draft, seeds)) {
+    respond({ type: "run", run })
+    isIdleFailing &&= run.isSolved || run.verdict === "failed"
+  }
+  if (isIdleFailing) for (const result of tryDraftLazily(draft)) respond({ type: "lazy", result })
   respond({ type: "done" })
 }
 

@@ -5,7 +5,7 @@ import type { Problem } from "../../core/base/shape/shape.ts"
 import { minutes, seconds, type Micros } from "../../core/base/time.ts"
 import type { ScenarioRunView } from "../scenarios/view.ts"
 import type { Recording } from "../../core/sim/recording.ts"
-import { boot, type HeadlessCluster } from "./headless-cluster.ts"
+import { bootForCheck, type HeadlessCluster } from "./headless-cluster.ts"
 import type { Topology } from "./topology.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 
@@ -64,13 +64,13 @@ export function auditedRun(cluster: HeadlessCluster): ScenarioRunView | undefine
 
 /**
  * Runs scenarios without a UI. The constructor simulates a cluster's first minute once, and each run starts from a copy
- * of that cluster.
+ * of that cluster. A run can throw an `EndlessCommand`.
  */
 export class BatchRunner {
   readonly #booted: HeadlessCluster
 
   constructor(topology: Topology) {
-    this.#booted = boot(topology)
+    this.#booted = bootForCheck(topology)
   }
 
   /**

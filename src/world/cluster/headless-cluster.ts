@@ -24,6 +24,7 @@ import { laptopOf, scenarioRunnerOf, terminalAt } from "./hosts.ts"
 import { readerOfKernel } from "./cluster-reader.ts"
 import type { Topology } from "./topology.ts"
 import { commitsField } from "../../core/sim/commit-times.ts"
+import { WorkLimit } from "./work-limit.ts"
 
 /**
  * The default interval between the checks of `runUntil`. It equals the interval at which the scenario runner evaluates
@@ -53,6 +54,9 @@ export function boot(topology: Topology): HeadlessCluster {
   return new HeadlessCluster(topology, { moment, lines: 0 })
 }
 
+/** Like {@link boot}, for an author's check. Running this cluster or a copy of it can throw an `EndlessCommand`. */
+export const bootForCheck = (topology: Topology): HeadlessCluster => boot(topology).fork(new WorkLimit())
+
 export const setupOf = (topology: Topology): Setup => ({
   ...openCluster(topology, { epochMicros, shards: 1 }).setup,
   unhashed: true,
@@ -62,19 +66,25 @@ export const setupOf = (topology: Topology): Setup => ({
 export class HeadlessCluster {
   readonly #topology: Topology
   readonly #world: World
+  readonly #limit: WorkLimit | undefined
   #lines = 0
   #events = 0
 
   /** Creates a new cluster, or resumes one from a checkpoint. */
-  constructor(topology: Topology, from?: { readonly moment: WorldCheckpoint; readonly lines: number }) {
+  constructor(
+    topology: Topology,
+    from?: { readonly moment: WorldCheckpoint; readonly lines: number },
+    limit?: WorkLimit,
+  ) {
     this.#topology = topology
-    this.#world = new World(setupOf(topology), from ? { from: from.moment } : {})
+    this.#world = new World({ ...setupOf(topology), meter: limit }, from ? { from: from.moment } : {})
+    this.#limit = limit
     this.#lines = from?.lines ?? 0
   }
 
   /** An independent copy of the cluster in its current state. */
-  fork(): HeadlessCluster {
-    return new HeadlessCluster(this.#topology, { moment: this.#world.checkpoint(), lines: this.#lines })
+  fork(limit = this.#limit && new WorkLimit(this.#limit)): HeadlessCluster {
+    return new HeadlessCluster(this.#topology, { moment: this.#world.checkpoint(), lines: this.#lines }, limit)
   }
 
   get topology(): Topology {
@@ -84,6 +94,11 @@ export class HeadlessCluster {
   /** How many events it has simulated: a measure of its cost that is the same on every computer. */
   get events(): number {
     return this.#events
+  }
+
+  /** In a check, the work that the shells of containers have done. A few events can hide much of it. */
+  get containerSteps(): number {
+    return this.#limit?.containerSteps ?? 0
   }
 
   get now(): Micros {

@@ -24,6 +24,9 @@ export function labSetup(topology: Topology): (spec: HostSpec) => HostSpec {
     "/root/.vimrc": "set expandtab\nset tabstop=2\nset shiftwidth=2\n",
     // Scripts and `watch` do not expand aliases.
     "/usr/local/bin/k": '#!/bin/bash\nexec kubectl "$@"\n',
+    // Installation guides expect these two directories.
+    "/usr/share/keyrings/debian-archive-keyring.gpg": "",
+    "/etc/apt/keyrings/kubernetes-apt-keyring.gpg": "",
     "/usr/local/bin/launch.sh": waitForNodes,
   }
   return (spec) => {

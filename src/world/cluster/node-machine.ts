@@ -18,6 +18,8 @@ import { localClusterTools } from "../../commands/laptop/local-clusters/index.ts
 import { forwardOperation, setForwardedPorts } from "../../commands/laptop/local-clusters/ports.ts"
 import { kubeadmWith } from "../../commands/kubeadm/kubeadm.on-demand.ts"
 import { programOnDemand } from "../../machine/terminal/on-demand.ts"
+import { toolDownloadAt } from "../../commands/node-shell/installers/downloads.ts"
+import { packageCommands } from "../../commands/node-shell/installers/package-commands.ts"
 
 /** A node's shell, with a kubeadm that installs this cluster's add-ons. */
 export const nodeMachine: Machine = {
@@ -31,13 +33,14 @@ export const nodeMachine: Machine = {
 /** A node on which the learner works, as in a lab. It also has the laptop's main tools. */
 export const workstation: Machine = {
   ...nodeMachine,
-  commands: { ...nodeMachine.commands, hostnamectl },
+  commands: { ...nodeMachine.commands, ...packageCommands, hostnamectl },
   programs: {
     ...nodeMachine.programs,
     ...packagingTools,
     ...localClusterTools,
     kubectl: { ...nodeKubectl, run: withNotices(nodeKubectl.run) },
   },
+  standInAt: toolDownloadAt,
   isUninstalled: (command, context) => command !== "docker" && node.isUninstalled?.(command, context) === true,
   perform: (context, operation, args) => {
     if (operation === openOperation) return `Open ${String(args[0])} in the Browser pane.`
@@ -49,7 +52,7 @@ export const workstation: Machine = {
   absent: {
     ...node.absent,
     ...Object.fromEntries(
-      ["git", "go", "make", "k3s", "pip", "pip3", "python", "snap", "tmux"].map((name) => [name, "not simulated"]),
+      ["git", "go", "make", "k3s", "pip", "pip3", "python", "tmux"].map((name) => [name, "not simulated"]),
     ),
   },
 }

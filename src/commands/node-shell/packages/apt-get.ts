@@ -12,6 +12,7 @@ import { packagesToRemove, removeRuntimePackages } from "./removal.ts"
 import { aptFailed, candidateOf, isPackage, listedReleases, otherPackage, packageVersion } from "./repository.ts"
 import { debianContainerd, installRuntimePackages, isRuntimePackage, missingPackages } from "./runtime-packages.ts"
 import { systemPackages } from "./system-packages.ts"
+import { isToolPackage, toolAt } from "../installers/tools.ts"
 
 const yesOptions = ["-y", "--yes", "--assume-yes"]
 const ignoredOptions = ["-q", "-qq", "--quiet", "--no-install-recommends"]
@@ -41,7 +42,7 @@ export function* aptGet({ argv }: ProgramArgs, node: NodeFacts): NetworkRun<numb
   const [verb = "", ...operands] = argv.filter((word) => !word.startsWith("-"))
   const other = options.find((option) => !knownOptions.includes(option))
   if (other !== undefined) return yield* fail(`the option ${other} is not simulated`)
-  if (verb === "update") return yield* update()
+  if (verb === "update") return yield* update(node)
   if (verb === "install") return yield* install(operands, options, node)
   if (verb === "upgrade" && operands.length === 0) return yield* upgrade(options, node)
   if (verb === "reinstall") return yield* install(operands, [...options, "--reinstall"], node)
@@ -56,7 +57,7 @@ function* fail(message: string): NetworkRun<number> {
 }
 
 /** Fetches the package list of each repository that a file in `sources.list.d` names. */
-function* update(): NetworkRun<number> {
+function* update(node: NodeFacts): NetworkRun<number> {
   const minors = new Set<number>()
   const names = yield* readFolder(sourcesFolder)
   for (const name of "problem" in names ? [] : names.filter((each) => each.endsWith(".list"))) {
@@ -68,6 +69,10 @@ function* update(): NetworkRun<number> {
       if (url === undefined) return yield* fail(`Malformed line ${index + 1} in source list ${path} (type)`)
       const minor = availableMinors.find((each) => repositoryOf(each) === url)
       if (minor === undefined) {
+        if (node.isWorkstation && toolAt(url)) {
+          yield* printError(`Orrery: skipping ${url}. Its tools are already installed, in other versions.\n`)
+          continue
+        }
         const known = availableMinors.map((each) => `v1.${each}`).join(", ")
         return yield* fail(`the repository ${url} in ${path} is not simulated; pkgs.k8s.io has ${known} here`)
       }
@@ -90,7 +95,10 @@ function* install(operands: readonly string[], options: readonly string[], node:
     const [given = "", version] = operand.split("=", 2)
     const name = given === debianContainerd ? "containerd.io" : given
     if (dockerParts.includes(name)) continue
-    if (systemPackages.includes(name)) {
+    if (
+      systemPackages.includes(name) ||
+      (node.isWorkstation && isToolPackage(name) && !isPackage(name) && !isRuntimePackage(name))
+    ) {
       yield* print(`${name} is already the newest version.\n`)
       continue
     }

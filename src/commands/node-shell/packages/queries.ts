@@ -67,10 +67,14 @@ const dpkgHeader = `Desired=Unknown/Install/Remove/Purge/Hold
 +++-==============-============-============-=================================
 `
 
-/** `dpkg -l [PATTERN...]` */
+/** `dpkg -l [PATTERN...]` and `dpkg --print-architecture` */
 export function* dpkg({ argv: [option, ...patterns] }: ProgramArgs, { packages }: NodeFacts): NetworkRun<number> {
+  if (option === "--print-architecture") {
+    yield* print("amd64\n")
+    return 0
+  }
   if (option !== "-l" && option !== "--list") {
-    yield* printError("dpkg: only -l is simulated\n")
+    yield* printError("dpkg: only -l and --print-architecture are simulated\n")
     return 2
   }
   const other = patterns.find((pattern) => !packageNames.some((name) => matches(pattern, name)))

@@ -27,6 +27,7 @@ import { recordGap, reportedCode } from "./stand-in/gaps.ts"
 import { hasKill } from "./userland.ts"
 import { isListed } from "./tools/listed.ts"
 import { inspectsProgram } from "./stand-in/probed-files.ts"
+import { quoted } from "../../shell/quote.ts"
 
 const sessionOf = ({ from, tag }: Pick<ExecCaller, "from" | "tag">): string => `${from}/${tag}`
 
@@ -91,6 +92,7 @@ export function begin(
   }
   // If the main process is a server, it is not in the table, but its PID is taken.
   if (processes.next === initPid) processes.next = mainPidOf(config) + (caller ? 1 : 0)
+  if (caller && !caller.isProbeOrHook) context.meter?.begin(context, session, quoted(argv))
   const open = (caller ? caller.session : config.reads)?.stdin === true
   const id = add(processes, {
     parent: 0,

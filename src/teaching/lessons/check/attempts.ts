@@ -1,6 +1,6 @@
 import type { JsonObject } from "../../../core/base/json.ts"
 import { minutes, type Micros } from "../../../core/base/time.ts"
-import { boot, type HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
+import { bootForCheck, type HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
 import { readTopology } from "../../../world/cluster/topology.ts"
 import type { Files, Lesson, Problem } from "../contract.ts"
 import { readActions, splitAtRepair, type Action } from "./actions.ts"
@@ -47,7 +47,7 @@ export function* runAttempts(
   observer: Observer = {},
 ): Generator<readonly string[]> {
   const topology = readTopology(lesson.cluster)
-  const booted = "error" in topology ? topology.error : boot(topology)
+  const booted = "error" in topology ? topology.error : bootForCheck(topology)
   for (const seed of seeds) {
     const cluster = typeof booted === "string" ? booted : orFailure(() => setUp(booted, lesson.script, seed))
     yield attempts.map((attempt) =>
@@ -59,7 +59,7 @@ export function* runAttempts(
 /** Runs `use` in the cluster that the lesson starts with. Returns the error if that cannot be set up. */
 export function inStartingCluster<T>(lesson: Lesson, use: (cluster: HeadlessCluster) => T): T | string {
   const topology = readTopology(lesson.cluster)
-  return "error" in topology ? topology.error : orFailure(() => use(setUp(boot(topology), lesson.script, 1)))
+  return "error" in topology ? topology.error : orFailure(() => use(setUp(bootForCheck(topology), lesson.script, 1)))
 }
 
 /** Applies the lesson's manifests in a copy of the cluster, with randomness drawn from the seed. */

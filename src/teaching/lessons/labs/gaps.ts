@@ -11,6 +11,7 @@ import { problemInIndex, type LabIndex } from "./index-file.ts"
 import { filesOfAsset } from "./scripts.ts"
 import { standInRepository } from "../../../commands/helm/repository.ts"
 import { urlsIn } from "./references.ts"
+import { isToolDownload } from "../../../commands/node-shell/installers/downloads.ts"
 
 export interface ShownCode {
   readonly text: string
@@ -72,7 +73,7 @@ function gapsOfSource(
       const { addon, limits = "" } = standInFor(url, { inLab: true }) ?? {}
       if (addon)
         return [gap(url, `Orrery installs its own ${addon} add-on in place of the published one. ${limits}`.trim())]
-      return kind === "script"
+      return kind === "script" && !isToolDownload(url)
         ? [gap(url, `A script cannot download ${url}, and the lab's downloads folder has no copy.`)]
         : []
     }),

@@ -45,6 +45,10 @@ function run(files: Files, file: string, how: "bash" | "source", suffix = ""): L
   return copy(files, file, controlPlane, path, quoted([how, path]) + suffix)
 }
 
+/** The lab's script that a command line runs, if it is one of those above. */
+export const scriptRunBy = (line: string): string | undefined =>
+  new RegExp(`&& (?:bash|source) '?${scriptsFolder}/([^'|]+)`).exec(line)?.[1]?.trim()
+
 function copiesOf(files: Files, asset: Asset): readonly LabCommand[] {
   const { host, target, chmod } = asset
   const directory = target.startsWith("/") ? target : `/root/${target.replace(/^(~|\$HOME)/, "")}`

@@ -1,14 +1,15 @@
 // Takes a lab as a learner would, for `lesson check`. Nothing is ever downloaded.
 import { minutes, seconds } from "../../../core/base/time.ts"
 import { gapsIn, programMissingIn } from "../../../machine/terminal/line-report.ts"
-import type { HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
+import type { CommandResult, HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
 import { isBusy, isFailedSetup, type LabRun } from "../../../world/scenarios/lab/runs.ts"
-import type { Files, Lesson } from "../contract.ts"
+import type { Block, Files, Lesson } from "../contract.ts"
 import { fileAt } from "../paths.ts"
 import { controlPlane } from "./environment.ts"
 import { commandsIn, commandsOnPage, type Command } from "./page-commands.ts"
 import { pitfallsOf } from "./pitfalls.ts"
 import { standInsIn } from "./run-details.ts"
+import { EndlessCommand, orEndless } from "../../../world/cluster/work-limit.ts"
 
 const readingTime = seconds(2)
 const settlingTime = seconds(40)
@@ -18,7 +19,8 @@ const commandTimeout = minutes(3)
 const watchingTime = seconds(10)
 /** Some labs start busy loops on purpose, which would keep the check running for many minutes. */
 const eventsMax = 400_000
-const endless =
+const containerStepsMax = 5_000_000
+const untilCtrlC =
   /^\s*(watch|while true)\b|\s(-w|--watch|--follow)(\s|$)|\b(logs|tail|journalctl)\b.* -f\b| port-forward |kubectl proxy/
 
 export interface PageOutcome {
@@ -29,6 +31,8 @@ export interface PageOutcome {
   readonly standIns: readonly string[]
   /** The commands that failed for another reason, which a lab may intend. */
   readonly failedCommands: readonly string[]
+  /** The command lines that reached the limit on their work, including those that run a script. */
+  readonly endless: readonly string[]
   /** Possible reasons, if the page fails. */
   readonly pitfalls: readonly string[]
   readonly hasCommands: boolean
@@ -36,8 +40,8 @@ export interface PageOutcome {
   readonly hasSolution: boolean
   /** Whether the check stopped on this page, because the cluster is too busy. */
   readonly isAbandoned: boolean
-  /** The verify script's runs, without and with the commands. */
-  readonly verify?: { readonly before: LabRun; readonly after: LabRun }
+  /** The verify script's result without the commands, and its run after them. */
+  readonly verify?: { readonly passesAtFirst: boolean; readonly after: LabRun }
 }
 
 export const solutionFileOf = (page: string): string => `solutions/${page}.sh`
@@ -56,37 +60,47 @@ function check(cluster: HeadlessCluster, goal: string): LabRun {
 /** Checks again after a while, because Pods may still be starting. */
 function checkPatiently(cluster: HeadlessCluster, goal: string): LabRun {
   const first = check(cluster, goal)
-  if (first.exit === 0) return first
+  if (first.exit === 0 || first.status === "late") return first
   cluster.run(settlingTime)
   return check(cluster, goal)
 }
 
+type TakenPage = Omit<PageOutcome, "failedSetup">
+
+const untried = (id: string): TakenPage => ({
+  id,
+  gaps: [],
+  standIns: [],
+  failedCommands: [],
+  endless: [],
+  pitfalls: [],
+  hasCommands: true,
+  hasSolution: false,
+  isAbandoned: true,
+})
+
 /** Goes through every page, whether or not the one before it passed. */
 export function takeLab(
-  lesson: Lesson,
-  files: Files,
-  cluster: HeadlessCluster,
-  log?: (text: string) => void,
-): readonly PageOutcome[] {
-  const pages = [...takePages(lesson, files, cluster, log)]
-  // A slow script reports its failures only when it ends, which may be several pages later.
-  const failed = cluster.scenarioRun?.labRuns?.filter(isFailedSetup) ?? []
-  return pages.map((page) => ({ ...page, failedSetup: failed.filter(({ step }) => step === page.id) }))
-}
-
-function* takePages(
   { steps }: Lesson,
   files: Files,
-  cluster: HeadlessCluster,
+  start: HeadlessCluster,
   log?: (text: string) => void,
-): Generator<Omit<PageOutcome, "failedSetup">> {
+): readonly PageOutcome[] {
+  let cluster = start
   let loggedInTo = controlPlane
-  const isOverBudget = (): boolean => cluster.events > eventsMax
+  const isOverBudget = (): boolean => cluster.events > eventsMax || cluster.containerSteps > containerStepsMax
 
-  function enter({ line, host = loggedInTo, terminal = 1, stdin = "" }: Command): {
-    readonly output: string
-    readonly problem: string
-  } {
+  /** If the action starts a command that does not end, the check goes on without the action. */
+  function undoneIfEndless<T>(action: () => T): T | EndlessCommand {
+    const before = cluster.fork()
+    const result = orEndless(action)
+    if (!(result instanceof EndlessCommand)) return result
+    if (result.begunAt <= before.now) throw result
+    cluster = before
+    return result
+  }
+
+  function enter({ line, host = loggedInTo, terminal = 1, stdin = "" }: Command): CommandResult {
     // The input of each command is closed, so an interactive ssh session is followed here.
     const [, destination] = /^\s*ssh (?:root@)?(\w+)\s*$/.exec(line) ?? []
     if (destination !== undefined || line.trim() === "exit") loggedInTo = destination ?? controlPlane
@@ -94,34 +108,42 @@ function* takePages(
     const isEditor = /^\s*(sudo )?(vim?|nano|(kubectl|k)\b.* edit) /.test(line)
     cluster.runUntil(
       () => progress().hasEnded || isOverBudget(),
-      isEditor || endless.test(line) ? watchingTime : commandTimeout,
+      isEditor || untilCtrlC.test(line) ? watchingTime : commandTimeout,
     )
     const { output, problem, hasEnded } = progress()
     // A server or a watch in another terminal is meant to keep running.
     if (!hasEnded && terminal === 1) cluster.interrupt(host)
     log?.(`${host}$ ${line}\n${output}`.trimEnd())
     cluster.run(readingTime)
-    if (hasEnded || terminal !== 1 || endless.test(line)) return { output, problem }
+    if (hasEnded || terminal !== 1 || untilCtrlC.test(line)) return { output, problem }
     return { output, problem: isEditor ? "it opens an editor" : "it did not end, and the check stopped it" }
   }
 
-  for (const [index, step] of steps.entries()) {
-    if (step.type !== "mark") continue
-    const { id } = step
+  function takePage(id: string, blocks: readonly Block[]): TakenPage {
     log?.(`--- ${id}`)
     cluster.sendToRunner({ type: "play/mark", name: id })
     const setup = awaitScripts(cluster, id)
     for (const { file, report } of setup) log?.(`[${file}]\n${report?.output ?? ""}`.trimEnd())
     cluster.run(readingTime)
     const isChecked = steps.some((each) => each.type === "check" && each.goal === id)
-    const before = isChecked ? check(cluster.fork(), id) : undefined
+    // A verify script may wait for the learner's work, so it need not end yet.
+    const before = isChecked ? orEndless(() => check(cluster.fork(), id)) : undefined
     const solution = fileAt(files, solutionFileOf(id))
-    const blocks = id === "finish" ? [] : (steps[index + 1]?.blocks ?? [])
     const commands =
       solution === undefined ? commandsOnPage(blocks, isChecked) : commandsIn(solution).map((line) => ({ line }))
-    const results = commands.flatMap((command) => (isOverBudget() ? [] : [{ ...command, ...enter(command) }]))
+    const endless: string[] = []
+    const results = commands.flatMap((command) => {
+      if (isOverBudget()) return []
+      const result = undoneIfEndless(() => enter(command))
+      if (!(result instanceof EndlessCommand)) return [{ ...command, ...result }]
+      endless.push(command.line)
+      return []
+    })
     const isAbandoned = isOverBudget()
-    yield {
+    const after = isChecked && !isAbandoned ? undoneIfEndless(() => checkPatiently(cluster, id)) : undefined
+    if (after instanceof EndlessCommand) endless.push(after.line)
+    const passesAtFirst = !(before instanceof EndlessCommand) && before?.exit === 0
+    return {
       id,
       gaps: [...new Set(results.flatMap(({ output }) => gapsIn(output)))],
       standIns: [
@@ -130,12 +152,22 @@ function* takePages(
       failedCommands: results
         .filter(({ output, problem }) => problem !== "" && gapsIn(output).length === 0)
         .map(({ line, problem }) => `${line.split("\n")[0]}: ${problem.split("\n")[0]}`),
+      endless,
       pitfalls: results.flatMap(({ line, output }) => pitfallsOf(line, programMissingIn(output))),
       hasCommands: commands.length > 0,
       hasSolution: solution !== undefined,
       isAbandoned,
-      ...(before && !isAbandoned && { verify: { before, after: checkPatiently(cluster, id) } }),
+      ...(after && !(after instanceof EndlessCommand) && { verify: { passesAtFirst, after } }),
     }
-    if (isAbandoned) return
   }
+
+  const pages: TakenPage[] = []
+  for (const [index, step] of steps.entries()) {
+    if (step.type !== "mark" || pages.at(-1)?.isAbandoned) continue
+    const page = orEndless(() => takePage(step.id, step.id === "finish" ? [] : (steps[index + 1]?.blocks ?? [])))
+    pages.push(page instanceof EndlessCommand ? { ...untried(step.id), endless: [page.line] } : page)
+  }
+  // A slow script reports its failures only when it ends, which may be several pages later.
+  const failed = cluster.scenarioRun?.labRuns?.filter(isFailedSetup) ?? []
+  return pages.map((page) => ({ ...page, failedSetup: failed.filter(({ step }) => step === page.id) }))
 }

@@ -4,12 +4,14 @@ import { createStore } from "zustand/vanilla"
 import { startWorker } from "../../../worker/session/start-worker.ts"
 import type { CheckRun, DraftCheckRequest, DraftCheckResponse } from "../../../worker/protocol/builder.ts"
 import type { Model } from "./model.ts"
+import type { LazyResult } from "../../../world/cluster/lazy-repairs.ts"
 
 export const checkSeeds = 3
 
 export interface Check {
   readonly key: string
   readonly runs: readonly CheckRun[]
+  readonly lazy: readonly LazyResult[]
   readonly state: "running" | "done" | "stopped"
   readonly error: string
 }
@@ -57,11 +59,14 @@ export const stopCheck = (error = ""): void =>
 
 export function startCheck(model: Model): void {
   stopWorker()
-  checkStore.setState({ key: checkKey(model), runs: [], state: "running", error: "" }, true)
+  checkStore.setState({ key: checkKey(model), runs: [], lazy: [], state: "running", error: "" }, true)
   worker = startWorker()
   worker.onmessage = ({ data }: MessageEvent<DraftCheckResponse>) =>
-    update(({ runs }) => (data.type === "run" ? { runs: [...runs, data.run] } : { state: "done" }))
-  worker.onerror = ({ message }) => stopCheck(message)
+    update(({ runs, lazy }) => {
+      if (data.type === "done") return { state: "done" }
+      return data.type === "run" ? { runs: [...runs, data.run] } : { lazy: [...lazy, data.result] }
+    })
+  worker.onerror = ({ message }) => stopCheck(message.replace(/^(Uncaught )?Error: /, ""))
   worker.postMessage({ type: "check-draft", draft: model.draft, seeds: checkSeeds } satisfies DraftCheckRequest)
 }
 

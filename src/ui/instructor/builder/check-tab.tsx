@@ -38,12 +38,13 @@ export function CheckTab({ model }: ModelProps): ReactNode {
     )
   return (
     <Section title={t("check>title")} about={t("check>about", { count: checkSeeds })} controls={controls}>
-      <output className="grid" data-testid="check-summary">
+      <output className="grid gap-2" data-testid="check-summary">
         {model.problems.length > 0 ? (
           t(obstacleOf(model))
         ) : (
           <Summary check={check} total={checkSeeds * (model.solution.length > 0 ? 2 : 1)} />
         )}
+        {check?.state === "done" && <LazyRepairs check={check} />}
       </output>
       {check?.runs.some(({ verdict }) => verdict !== "broken") && <Results runs={check.runs} />}
     </Section>
@@ -57,7 +58,7 @@ function Summary({ check, total }: { readonly check: Check | undefined; readonly
     return (
       <span className={`${box} border-line`}>
         <progress value={done} max={total} className="h-1.5 w-32" aria-hidden="true" />
-        {t("check>running", { done, total })}
+        {done < total ? t("check>running", { done, total }) : t("check>tryingLazy")}
       </span>
     )
   }
@@ -72,6 +73,28 @@ function Summary({ check, total }: { readonly check: Check | undefined; readonly
       {check.state === "stopped"
         ? t("check>stopped", { error: failedDownloadIn(check.error) ? t("check>notDownloaded") : check.error })
         : t(`check>${findingOf(check)}`, { why, step: suspectStepOf(check.runs) })}
+    </span>
+  )
+}
+
+function LazyRepairs({ check: { lazy } }: { readonly check: Check }): ReactNode {
+  const passing = lazy.filter(({ passes }) => passes)
+  if (lazy.length === 0) return null
+  if (passing.length === 0) return <span className="text-small text-muted">{t("check>lazyFail")}</span>
+  return (
+    <span className="flex gap-2 rounded-card border border-not-ready px-2.5 py-1.5" data-testid="lazy-repairs">
+      <TriangleAlert size={16} aria-hidden="true" className="mt-0.5 shrink-0 text-not-ready" />
+      <span className="grid gap-1">
+        {passing.map(({ repair, line }) => (
+          <span key={repair}>
+            <span className="font-medium">{t(`check>lazy>${repair}`)}</span>{" "}
+            <code translate="no" className="block font-mono text-small text-muted wrap-anywhere">
+              {line}
+            </code>{" "}
+          </span>
+        ))}
+        {t("check>lazyAdvice")}
+      </span>
     </span>
   )
 }

@@ -4,7 +4,7 @@ import type { JsonObject } from "../../../core/base/json.ts"
 import { text, textAt } from "../../../core/base/json-path.ts"
 import { textOf } from "../../../messages/format.ts"
 import { FaultFields, faultName, newFault } from "../../learning/scenario/fault-fields.tsx"
-import { asOptions, DurationField, Fields, SelectField, TextField } from "../../widgets/form-fields.tsx"
+import { DurationField, Fields, SelectField, TextField } from "../../widgets/form-fields.tsx"
 import { ActionFields } from "./action-fields.tsx"
 import { stepAddition } from "./additions.ts"
 import { t } from "./builder-text.ts"
@@ -14,10 +14,12 @@ import { durationText, editSpec, itemsOf, namesOf, objectOf, references, removeI
 import { editManifest, useView, closeStepForm, openAddedStep } from "./view-store.ts"
 import type { Edit } from "./yaml-edit.ts"
 import { ReleaseFields } from "./release-fields.tsx"
-import { moveEdits, readRelease, releaseAddition, releasesOf } from "./release.ts"
+import { readRelease, releaseAddition, releasesOf } from "./release.ts"
 import { addApplyStep } from "./sources.ts"
 import type { FaultFacts } from "../../../worker/protocol/lesson.ts"
 import { imageCommit } from "./incident-additions.ts"
+import { canHitNodeOfPods, MachineTarget } from "./machine-target.tsx"
+import { StartFields } from "./start-fields.tsx"
 
 export function FaultsTab({ model }: ModelProps): ReactNode {
   const index = useView(({ step }) => step) ?? -1
@@ -185,33 +187,13 @@ function StepForm({
       controls={<RemoveButton name={name} onRemove={remove} />}
     >
       <Fields>
-        {"when" in step ? (
-          <TextField
-            className="sm:col-span-2"
-            label={t("faults>when")}
-            isCode
-            value={text(step["when"])}
-            onChange={(value) => edit([["when"], value])}
-          />
-        ) : "after" in step ? (
-          <SelectField
-            label={t("faults>after")}
-            value={text(step["after"])}
-            options={asOptions(names.slice(0, index))}
-            onChange={(value) => edit([["after"], value])}
-          />
-        ) : (
-          <DurationField
-            label={t("faults>at")}
-            value={step["at"]}
-            onChange={(value) => editSpec(...moveEdits(spec, index, value))}
-          />
-        )}
+        <StartFields model={model} step={step} index={index} />
         {facts && (
           <FaultFields
             facts={facts}
             targets={targets}
             fault={objectOf(step["fault"])}
+            {...(canHitNodeOfPods(facts) && { Target: MachineTarget })}
             onChange={(path, value) => edit([["fault", ...path], value])}
           />
         )}

@@ -63,9 +63,12 @@ export function alertAddition(kind: AlertKind, spec: JsonObject): readonly Edit[
 
 /** Renames an alert, or removes it if there is no new name. `openWhen` follows. */
 export function alertRenaming(spec: JsonObject, index: number, name: string | undefined): readonly Edit[] {
-  const opens = spec["openWhen"] === whenFiring(namesOf(itemsOf(spec, "alerts"))[index] ?? "")
+  const condition = whenFiring(namesOf(itemsOf(spec, "alerts"))[index] ?? "")
+  const steps = itemsOf(spec, "timeline").flatMap((step, i): readonly Edit[] =>
+    name !== undefined && step["when"] === condition ? [[["timeline", i, "when"], whenFiring(name)]] : [],
+  )
   const own: Edit = name === undefined ? [["alerts", index], undefined] : [["alerts", index, "name"], name]
-  return opens ? [own, [["openWhen"], name && whenFiring(name)]] : [own]
+  return spec["openWhen"] === condition ? [own, [["openWhen"], name && whenFiring(name)], ...steps] : [own, ...steps]
 }
 
 export const repositoriesOf = (spec: JsonObject): readonly JsonObject[] =>

@@ -20,6 +20,7 @@ import { RequestTicks } from "../../widgets/history/count-rows.tsx"
 import { barHeight } from "../../widgets/history/rows.ts"
 import type { TimeScale } from "../../widgets/history/scale.ts"
 import { useSize } from "../../widgets/use-size.ts"
+import { readNodeOfPods } from "./node-of-pods.ts"
 
 const joined = (...parts: readonly (string | false)[]): string => parts.filter(Boolean).join(" · ")
 
@@ -27,6 +28,8 @@ function stepBar({ spec, faults }: Model, step: JsonObject, index: number, selec
   const fault = objectOf(step["fault"])
   const lasts = faults.some(({ kind, once }) => kind === fault["kind"] && !once)
   const { names, zones, selector, image } = objectOf(fault["target"])
+  const pods = readNodeOfPods(objectOf(fault["target"]))
+  const named = pods ? [t("timeline>nodeOf", { selector: pods.selector })] : listOf(names)
   const start = startOf(itemsOf(spec, "timeline"), text(step["name"]))
   const action = objectOf(step["do"])
   const release = readRelease(action)
@@ -36,7 +39,7 @@ function stepBar({ spec, faults }: Model, step: JsonObject, index: number, selec
     text: joined(
       start === undefined && t("timeline>conditional"),
       (release ? undefined : commandOf(action)) ?? (text(action["say"]) || stepTitle(step)),
-      [...listOf(names), ...listOf(zones), image ?? selector, action["apply"], release?.image]
+      [...named, ...listOf(zones), image ?? selector, action["apply"], release?.image]
         .map(text)
         .filter(Boolean)
         .join(", "),

@@ -1,5 +1,5 @@
 // The fields of a fault, derived from its entry in the fault registry and from what the cluster contains.
-import type { ReactNode } from "react"
+import type { ComponentType, ReactNode } from "react"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { text } from "../../../core/base/json-path.ts"
 import { textOf } from "../../../messages/format.ts"
@@ -60,7 +60,7 @@ export function newFault(facts: FaultFacts, targets: FaultTargets): JsonObject {
   return { kind, ...(target && { target }) }
 }
 
-interface Props {
+export interface FaultFieldsProps {
   readonly facts: FaultFacts
   readonly targets: FaultTargets
   readonly fault: JsonObject
@@ -68,9 +68,13 @@ interface Props {
 }
 
 /** The duration, target and settings, as cells of the enclosing `Fields`. */
-export function FaultFields(props: Props): ReactNode {
+export function FaultFields({
+  Target,
+  ...props
+}: FaultFieldsProps & { readonly Target?: ComponentType<FaultFieldsProps> }): ReactNode {
   const t = useText()
   const { facts, fault, targets, onChange } = props
+  const TargetFields = Target ?? (facts.targets === "pods" ? PodTarget : NamedTarget)
   return (
     <>
       {!facts.once && (
@@ -81,7 +85,7 @@ export function FaultFields(props: Props): ReactNode {
           onChange={(value) => onChange(["duration"], value)}
         />
       )}
-      {facts.targets === "pods" ? <PodTarget {...props} /> : <NamedTarget {...props} />}
+      <TargetFields {...props} />
       {Object.entries(facts.settings).map(([name, schema]) => (
         <Setting
           key={`${facts.kind} ${name}`}
@@ -107,7 +111,7 @@ export function changedFault(
   return withField(fault, field, isObject(inner) && Object.keys(inner).length === 0 ? undefined : inner) ?? {}
 }
 
-function Count({ fault, onChange }: Props): ReactNode {
+function Count({ fault, onChange }: FaultFieldsProps): ReactNode {
   const t = useText()
   const target = objectOf(fault["target"])
   const field = "percent" in target ? "percent" : "count"
@@ -123,15 +127,35 @@ function Count({ fault, onChange }: Props): ReactNode {
   )
 }
 
-function PodTarget(props: Props): ReactNode {
-  const t = useText()
+function PodTarget(props: FaultFieldsProps): ReactNode {
   const { fault, targets, onChange } = props
-  const target = objectOf(fault["target"])
+  return (
+    <>
+      <PodFields
+        targets={targets}
+        target={objectOf(fault["target"])}
+        onChange={(target) => onChange(["target"], target)}
+      />
+      <Count {...props} />
+    </>
+  )
+}
+
+interface PodProps {
+  readonly targets: FaultTargets
+  readonly target: JsonObject
+  readonly onChange: (target: JsonObject) => void
+}
+
+/** Chooses Pods by their workload, or by a selector and a namespace. */
+export function PodFields({ targets, target, onChange }: PodProps): ReactNode {
+  const t = useText()
+  const set = (field: string, value: string): void => onChange(withField(target, field, unlessEmpty(value)) ?? {})
   const keyOf = ({ namespace = "default", selector }: JsonObject): string => `${text(namespace)}/${text(selector)}`
   const choose = (key: string): void => {
     const chosen = targets.pods.find((pods) => keyOf(pods) === key)
     const { namespace: _namespace, names: _names, ...rest } = target
-    if (chosen) onChange(["target"], { ...rest, ...podTarget(chosen) })
+    if (chosen) onChange({ ...rest, ...podTarget(chosen) })
   }
   const isListed = targets.pods.some((pods) => keyOf(pods) === keyOf(target))
   const options = targets.pods.map((pods) => [keyOf(pods), pods.label] as const)
@@ -161,22 +185,21 @@ function PodTarget(props: Props): ReactNode {
         label={t("scenario>form>selector")}
         isCode
         value={text(target["selector"])}
-        onChange={(value) => onChange(["target", "selector"], unlessEmpty(value))}
+        onChange={(value) => set("selector", value)}
       />
       <TextField
         label={t("scenario>form>namespace")}
         placeholder="default"
         value={text(target["namespace"])}
         suggestions={unique(targets.pods.map(({ namespace }) => namespace))}
-        onChange={(value) => onChange(["target", "namespace"], unlessEmpty(value))}
+        onChange={(value) => set("namespace", value)}
       />
-      <Count {...props} />
     </>
   )
 }
 
 /** Machines, zones or images. */
-function NamedTarget(props: Props): ReactNode {
+export function NamedTarget(props: FaultFieldsProps): ReactNode {
   const t = useText()
   const { facts, fault, targets, onChange } = props
   const target = objectOf(fault["target"])
