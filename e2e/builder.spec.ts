@@ -116,9 +116,9 @@ test("the manual's incident with commits passes the check @long", async ({ page 
 test("forms start a fault on a condition and aim it at the node of some Pods", async ({ page }) => {
   await page.goto("./?page=builder")
   await scriptBadRelease(page)
-  await button(page, "Add step").click()
+  await button(page, "Add fault").click()
   await button(page, "Power is cut").click()
-  await page.getByLabel("Trigger").selectOption("When a condition holds")
+  await page.getByLabel("Trigger").selectOption("On a condition")
   await page.getByLabel("Condition", { exact: true }).selectOption("A workload has gained ready replicas")
   await field(page, "More than").fill("4")
   await page.getByLabel("Target").selectOption("The node of these Pods")

@@ -175,11 +175,12 @@ test("a preview shows a saved change @long", async ({ page }) => {
 })
 
 test("a preview of a course keeps its lesson or scenario open, with the new text @long", async ({ page }, info) => {
-  const folder = info.outputPath("course")
+  const folder = info.outputPath("new-course")
   createCourse(folder)
   const save = (file: string, from: string | RegExp, to: string): void =>
     writeFileSync(join(folder, file), readFileSync(join(folder, file), "utf8").replace(from, to))
   await page.goto(`${await serve(previewSite(readSite("e2e/output/site"), folder, () => undefined))}?page=course`)
+  await enterName(page)
   await page.getByTestId("assignment-scaling").click()
   await expect(page.getByTestId("lesson-text")).toContainText("Deployment")
   save("scaling/lesson.md", /\n---\n/, "\n---\nA new sentence.\n\n")
@@ -191,6 +192,7 @@ test("a preview of a course keeps its lesson or scenario open, with the new text
   save("drills/outage.yaml", "Users cannot", "Customers cannot")
   await expect(page.getByText("Customers cannot reach")).toBeVisible()
   save("drills/outage.yaml", "minutes:", "minuets:")
+  await expect(page.getByText("Customers cannot reach")).toBeHidden()
   await expect(page.getByText(/minuets/).first()).toBeVisible()
   save("drills/outage.yaml", "minuets:", "minutes:")
   await expect(page.getByText("Customers cannot reach")).toBeVisible()

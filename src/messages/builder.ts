@@ -197,7 +197,7 @@ export const builder = {
     name: "Name",
     nameExpected: "Use letters or digits, and a name that no other has.",
     trigger: "Trigger",
-    triggers: { at: "At a time", after: "After another step", when: "When a condition holds" },
+    triggers: { at: "At a time", after: "After another step", when: "On a condition" },
     condition: "Condition",
     ownCondition: "A condition of your own",
     conditions: {

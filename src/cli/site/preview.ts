@@ -67,17 +67,21 @@ addEventListener("DOMContentLoaded", () => {
 })`
 
 /**
- * A reload resumes a lesson at its step, with the new text. A scenario's run keeps the text that it started with, so the
- * scenario is opened again instead. An exam and an invalid scenario have no address, and get the latest one that was seen.
+ * Reloads the page at the place that the author chose last. That is not always its address: an exam has none, and an
+ * invalid file can lead to the course home. A lesson resumes at its step. A scenario's run would keep the text that it
+ * started with, so the scenario is opened anew.
  */
 const reloadScript = (version: string): string => `{
-  let named = location.search
+  let place = location.search
+  let hasActed = false
+  for (const type of ["click", "keydown", "popstate"]) addEventListener(type, () => (hasActed = true), true)
   const timer = setInterval(async () => {
     const latest = await fetch("preview-version.txt").then((response) => response.text(), () => "${version}")
-    if (location.search !== "" || history.state?.sandbox !== undefined) named = location.search
+    if (hasActed && (location.search !== "" || history.state?.sandbox !== undefined)) place = location.search
     if (latest === "${version}") return
     clearInterval(timer)
-    if (new URLSearchParams(named).has("scenario")) history.replaceState(null, "", location.pathname + named)
+    if (place !== location.search || new URLSearchParams(place).has("scenario"))
+      history.replaceState(null, "", location.pathname + place)
     location.reload()
   }, 500)
 }`

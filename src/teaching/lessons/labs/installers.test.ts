@@ -103,7 +103,7 @@ argocd version --client`,
 curl -L https://github.com/etcd-io/etcd/releases/download/\${ETCD_VER}/etcd-\${ETCD_VER}-linux-amd64.tar.gz -o /tmp/etcd.tar.gz
 mkdir -p /tmp/etcd && tar xzvf /tmp/etcd.tar.gz -C /tmp/etcd --strip-components=1
 tar xf /tmp/etcd.tar.gz && mv etcd-\${ETCD_VER}-linux-amd64/etcd* /usr/local/bin/
-etcd --version
+/usr/local/bin/etcd --version | grep "etcd Version: 3"
 /tmp/etcd/etcdctl version`,
     "etcdctl version: 3.6",
   ],

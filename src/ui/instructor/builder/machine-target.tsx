@@ -1,12 +1,12 @@
 // The target of a fault on machines: those that the author chooses, or the node of some Pods.
 import type { ReactNode } from "react"
+import { text } from "../../../core/base/json-path.ts"
+import type { FaultFacts } from "../../../worker/protocol/lesson.ts"
 import { NamedTarget, newFault, PodFields, type FaultFieldsProps } from "../../learning/scenario/fault-fields.tsx"
 import { SelectField } from "../../widgets/form-fields.tsx"
 import { t } from "./builder-text.ts"
 import { nodeOfPods, readNodeOfPods } from "./node-of-pods.ts"
 import { objectOf } from "./spec.ts"
-import { text } from "../../../core/base/json-path.ts"
-import type { FaultFacts } from "../../../worker/protocol/lesson.ts"
 
 export const canHitNodeOfPods = ({ kind, targets, roles }: FaultFacts): boolean =>
   targets === "machines" && roles.includes("worker") && kind !== "ZoneOutage"
@@ -21,6 +21,7 @@ export function MachineTarget(props: FaultFieldsProps): ReactNode {
   return (
     <>
       <SelectField
+        className="sm:col-span-2"
         label={t("faults>target")}
         hint={pods && t("faults>nodeOfPodsHint")}
         value={pods ? "nodeOfPods" : "machines"}

@@ -177,13 +177,7 @@ export function Timeline({ model }: ModelProps): ReactNode {
     >
       <div aria-hidden="true" className={`sticky top-0 z-10 h-5 items-end bg-surface text-tiny text-muted ${laneGrid}`}>
         <span />
-        <div className="flex">
-          {ticks.map((seconds) => (
-            <span key={seconds} className="min-w-0 flex-1 overflow-hidden border-l border-line pl-1">
-              {durationText(seconds)}
-            </span>
-          ))}
-        </div>
+        <AxisLabels ticks={ticks} />
       </div>
       {past.map(lane)}
       {steps.map(lane)}
@@ -221,6 +215,26 @@ export function Timeline({ model }: ModelProps): ReactNode {
         <RequestsLane key={i} run={run} span={axis.span} ticks={ticks.length} />
       ))}
     </section>
+  )
+}
+
+const labelPixels = 44
+
+/** Labels as many of the ticks as there is room for. */
+function AxisLabels({ ticks }: { readonly ticks: readonly number[] }): ReactNode {
+  const [width, ref] = useSize("clientWidth")
+  const stride = width > 0 ? Math.ceil((labelPixels * ticks.length) / width) : 1
+  return (
+    <div ref={ref} className="flex">
+      {ticks.map((seconds, i) => (
+        <span
+          key={seconds}
+          className={`w-0 flex-1 whitespace-nowrap ${i % stride === 0 ? "border-l border-line" : ""}`}
+        >
+          {i % stride === 0 && i + stride <= ticks.length && <span className="pl-1">{durationText(seconds)}</span>}
+        </span>
+      ))}
+    </div>
   )
 }
 
