@@ -69,7 +69,7 @@ addEventListener("DOMContentLoaded", () => {
 /**
  * Reloads the page at the place that the author chose last. That is not always its address: an exam has none, and an
  * invalid file can lead to the course home. A lesson resumes at its step. A scenario's run would keep the text that it
- * started with, so the scenario is opened anew.
+ * started with, so the scenario is opened again.
  */
 const reloadScript = (version: string): string => `{
   let place = location.search

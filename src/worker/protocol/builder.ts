@@ -6,6 +6,8 @@ import type { Saved } from "./time.ts"
 import type { ClusterHistory } from "../../world/history/contract.ts"
 import type { LazyResult } from "../../world/cluster/lazy-repairs.ts"
 
+export type { LazyResult }
+
 /** The files of a scenario that is being written. */
 export interface DraftFiles {
   readonly scenario: string

@@ -86,7 +86,7 @@ const podNamespacesIn = (cluster: HeadlessCluster): readonly string[] => [
 ]
 
 /** The steps to which a student reacts: those that change the cluster, and those that open a goal. */
-function cuesOf(script: JsonObject): readonly string[] {
+function noticedStepsOf(script: JsonObject): readonly string[] {
   const opening = new Set(listAt(script, "goals").map((goal) => textAt(goal, "since")))
   const changes = (step: JsonObject): boolean =>
     "fault" in step ||
@@ -112,12 +112,13 @@ function verdictTimeOf(script: JsonObject): number {
  */
 export function* tryLazyRepairs(booted: HeadlessCluster, script: JsonObject, seed: number): Generator<LazyResult> {
   if ("tasks" in script) return
-  const cues = cuesOf(script)
-  const cuesGiven = ({ scenarioRun }: HeadlessCluster): number =>
-    scenarioRun?.steps.filter(({ name }) => cues.includes(name)).length ?? 0
+  const noticed = noticedStepsOf(script)
+  const stepsStarted = ({ scenarioRun }: HeadlessCluster): number =>
+    scenarioRun?.steps.filter(({ name }) => noticed.includes(name)).length ?? 0
   const first = booted.fork()
   first.sendToRunner({ type: "play/start", script, seed })
-  const isDue = (): boolean => first.scenarioRun?.status === "playing" && (cues.length === 0 || cuesGiven(first) > 0)
+  const isDue = (): boolean =>
+    first.scenarioRun?.status === "playing" && (noticed.length === 0 || stepsStarted(first) > 0)
   first.runUntil(() => first.hasEnded || isDue(), runTimeoutOf(script), pollInterval)
   const lastStepAt = (first.scenarioRun?.startedAt ?? first.now) + longestOf(listAt(script, "timeline"), "at")
   const addonNamespaces = podNamespacesIn(booted)
@@ -126,14 +127,14 @@ export function* tryLazyRepairs(booted: HeadlessCluster, script: JsonObject, see
   for (const repair of Object.keys(repairs) as readonly LazyRepair[]) {
     const cluster = first.fork()
     let [line, seen] = ["", -1]
-    while (!cluster.hasEnded && cuesGiven(cluster) > seen) {
+    while (!cluster.hasEnded && stepsStarted(cluster) > seen) {
       if (cluster.runUntil(() => cluster.hasEnded, reactionTime, pollInterval)) break
-      seen = cuesGiven(cluster)
+      seen = stepsStarted(cluster)
       const workloads = workloadsIn(cluster).filter(({ namespace }) => isOwn(namespace))
       const next = repairs[repair](workloads, podNamespacesIn(cluster).filter(isOwn))
       if (next !== "") cluster.start((line = next))
       const waitingTime = (Math.max(0, lastStepAt - cluster.now) + verdictTimeOf(script)) as Micros
-      cluster.runUntil(() => cluster.hasEnded || cuesGiven(cluster) > seen, waitingTime, pollInterval)
+      cluster.runUntil(() => cluster.hasEnded || stepsStarted(cluster) > seen, waitingTime, pollInterval)
     }
     yield { repair, line, passes: line !== "" && cluster.scenarioRun?.status === "passed" }
   }

@@ -23,7 +23,7 @@ export class EndlessCommand extends Error {
   }
 }
 
-export const didNotEnd = `did not end within the check's limit of ${stepsMax.toLocaleString("en-US")} steps`
+export const didNotEnd = `did not end within the check's limit of ${stepsMax / 1_000},000 steps`
 
 /** The action's result, or the command that stopped it. */
 export function orEndless<T>(action: () => T): T | EndlessCommand {

@@ -23,7 +23,7 @@ export interface Tool {
 const kubernetesVersion = formatRelease(simulatedRelease)
 
 // kubeadm and the kubelet are left out. A lab downloads those to change their version, which a stand-in would not do.
-export const tools: readonly Tool[] = [
+const tools: readonly Tool[] = [
   {
     programs: ["kubectl"],
     version: kubernetesVersion,

@@ -2,9 +2,8 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import { startWorker } from "../../../worker/session/start-worker.ts"
-import type { CheckRun, DraftCheckRequest, DraftCheckResponse } from "../../../worker/protocol/builder.ts"
+import type { CheckRun, DraftCheckRequest, DraftCheckResponse, LazyResult } from "../../../worker/protocol/builder.ts"
 import type { Model } from "./model.ts"
-import type { LazyResult } from "../../../world/cluster/lazy-repairs.ts"
 
 export const checkSeeds = 3
 
