@@ -70,15 +70,12 @@ function rowsOf(page: PageOutcome): readonly Row[] {
   return rows.length > 0 ? rows : [{ sign: "✓", text: "runs, and has no verify script" }]
 }
 
-function verifyRow(
-  { id, hasSolution }: PageOutcome,
-  { passesAtFirst, after }: NonNullable<PageOutcome["verify"]>,
-): Row {
+function verifyRow({ id, hasSolution }: PageOutcome, { before, after }: NonNullable<PageOutcome["verify"]>): Row {
   const { file } = after
   const commands = hasSolution ? solutionFileOf(id) : "the commands in the text"
   if (after.status === "late") return { sign: "✗", text: `${file} did not end within five minutes after ${commands}` }
   if (after.exit === 0)
-    return passesAtFirst
+    return before?.exit === 0
       ? { sign: "?", text: `${file} passes before anything is done` }
       : { sign: "✓", text: `${file} fails at first, and passes after ${commands}` }
   const { kind, lines: details } = failureOf(after)

@@ -40,8 +40,8 @@ export interface PageOutcome {
   readonly hasSolution: boolean
   /** Whether the check stopped on this page, because the cluster is too busy. */
   readonly isAbandoned: boolean
-  /** The verify script's result without the commands, and its run after them. */
-  readonly verify?: { readonly passesAtFirst: boolean; readonly after: LabRun }
+  /** The verify script's runs, without and with the commands. The first is missing if it reached the limit on its work. */
+  readonly verify?: { readonly before: LabRun | undefined; readonly after: LabRun }
 }
 
 export const solutionFileOf = (page: string): string => `solutions/${page}.sh`
@@ -127,7 +127,7 @@ export function takeLab(
     cluster.run(readingTime)
     const isChecked = steps.some((each) => each.type === "check" && each.goal === id)
     // A verify script may wait for the learner's work, so it need not end yet.
-    const before = isChecked ? orEndless(() => check(cluster.fork(), id)) : undefined
+    const first = isChecked ? orEndless(() => check(cluster.fork(), id)) : undefined
     const solution = fileAt(files, solutionFileOf(id))
     const commands =
       solution === undefined ? commandsOnPage(blocks, isChecked) : commandsIn(solution).map((line) => ({ line }))
@@ -142,7 +142,7 @@ export function takeLab(
     const isAbandoned = isOverBudget()
     const after = isChecked && !isAbandoned ? undoneIfEndless(() => checkPatiently(cluster, id)) : undefined
     if (after instanceof EndlessCommand) endless.push(after.line)
-    const passesAtFirst = !(before instanceof EndlessCommand) && before?.exit === 0
+    const before = first instanceof EndlessCommand ? undefined : first
     return {
       id,
       gaps: [...new Set(results.flatMap(({ output }) => gapsIn(output)))],
@@ -157,7 +157,7 @@ export function takeLab(
       hasCommands: commands.length > 0,
       hasSolution: solution !== undefined,
       isAbandoned,
-      ...(after && !(after instanceof EndlessCommand) && { verify: { passesAtFirst, after } }),
+      ...(after && !(after instanceof EndlessCommand) && { verify: { before, after } }),
     }
   }
 
