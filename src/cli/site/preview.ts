@@ -66,17 +66,28 @@ addEventListener("DOMContentLoaded", () => {
   document.body.append(Object.assign(document.createElement("pre"), errors))
 })`
 
-function withReload(site: SiteFiles, version: string, problems: readonly string[]): SiteFiles {
-  // The page removes ?lesson= from its address, but a lesson that is finished or invalid needs it to reopen.
-  const script = `{
-  const opened = location.pathname + (location.search === "?lesson=" ? "" : location.search)
+/**
+ * Reloads the page at the place that the author chose last. That is not always its address: an exam has none, and an
+ * invalid file can lead to the course home. A lesson resumes at its step. A scenario's run would keep the text that it
+ * started with, so the scenario is opened again.
+ */
+const reloadScript = (version: string): string => `{
+  let place = location.search
+  let hasActed = false
+  for (const type of ["click", "keydown", "popstate"]) addEventListener(type, () => (hasActed = true), true)
   const timer = setInterval(async () => {
     const latest = await fetch("preview-version.txt").then((response) => response.text(), () => "${version}")
+    if (hasActed && (location.search !== "" || history.state?.sandbox !== undefined)) place = location.search
     if (latest === "${version}") return
     clearInterval(timer)
-    location.replace(opened)
+    if (place !== location.search || new URLSearchParams(place).has("scenario"))
+      history.replaceState(null, "", location.pathname + place)
+    location.reload()
   }, 500)
 }`
+
+function withReload(site: SiteFiles, version: string, problems: readonly string[]): SiteFiles {
+  const script = reloadScript(version)
   const page = String(site.get("index.html")).replace("</head>", '<script src="preview.js"></script></head>')
   return new Map([...site].filter(([path]) => path !== "sw.js"))
     .set("index.html", Buffer.from(page))

@@ -20,6 +20,7 @@ import { RequestTicks } from "../../widgets/history/count-rows.tsx"
 import { barHeight } from "../../widgets/history/rows.ts"
 import type { TimeScale } from "../../widgets/history/scale.ts"
 import { useSize } from "../../widgets/use-size.ts"
+import { readNodeOfPods } from "./node-of-pods.ts"
 
 const joined = (...parts: readonly (string | false)[]): string => parts.filter(Boolean).join(" · ")
 
@@ -27,6 +28,8 @@ function stepBar({ spec, faults }: Model, step: JsonObject, index: number, selec
   const fault = objectOf(step["fault"])
   const lasts = faults.some(({ kind, once }) => kind === fault["kind"] && !once)
   const { names, zones, selector, image } = objectOf(fault["target"])
+  const pods = readNodeOfPods(objectOf(fault["target"]))
+  const named = pods ? [t("timeline>nodeOf", { selector: pods.selector })] : listOf(names)
   const start = startOf(itemsOf(spec, "timeline"), text(step["name"]))
   const action = objectOf(step["do"])
   const release = readRelease(action)
@@ -36,7 +39,7 @@ function stepBar({ spec, faults }: Model, step: JsonObject, index: number, selec
     text: joined(
       start === undefined && t("timeline>conditional"),
       (release ? undefined : commandOf(action)) ?? (text(action["say"]) || stepTitle(step)),
-      [...listOf(names), ...listOf(zones), image ?? selector, action["apply"], release?.image]
+      [...named, ...listOf(zones), image ?? selector, action["apply"], release?.image]
         .map(text)
         .filter(Boolean)
         .join(", "),
@@ -174,13 +177,7 @@ export function Timeline({ model }: ModelProps): ReactNode {
     >
       <div aria-hidden="true" className={`sticky top-0 z-10 h-5 items-end bg-surface text-tiny text-muted ${laneGrid}`}>
         <span />
-        <div className="flex">
-          {ticks.map((seconds) => (
-            <span key={seconds} className="min-w-0 flex-1 overflow-hidden border-l border-line pl-1">
-              {durationText(seconds)}
-            </span>
-          ))}
-        </div>
+        <AxisLabels ticks={ticks} />
       </div>
       {past.map(lane)}
       {steps.map(lane)}
@@ -218,6 +215,26 @@ export function Timeline({ model }: ModelProps): ReactNode {
         <RequestsLane key={i} run={run} span={axis.span} ticks={ticks.length} />
       ))}
     </section>
+  )
+}
+
+const labelPixels = 44
+
+/** Labels as many of the ticks as there is room for. */
+function AxisLabels({ ticks }: { readonly ticks: readonly number[] }): ReactNode {
+  const [width, ref] = useSize("clientWidth")
+  const stride = width > 0 ? Math.ceil((labelPixels * ticks.length) / width) : 1
+  return (
+    <div ref={ref} className="flex">
+      {ticks.map((seconds, i) => (
+        <span
+          key={seconds}
+          className={`w-0 flex-1 whitespace-nowrap ${i % stride === 0 ? "border-l border-line" : ""}`}
+        >
+          {i % stride === 0 && i + stride <= ticks.length && <span className="pl-1">{durationText(seconds)}</span>}
+        </span>
+      ))}
+    </div>
   )
 }
 
