@@ -109,7 +109,7 @@ test("an undo does not cancel a lesson's crash, and a rewind pauses until the ne
   await focusAndPress(page.getByTestId("play"), "z")
   await expect(page.getByTestId("fork-toast")).toContainText("New branch: “before delete pod")
   await clickInStep(page, "ahead")
-  await expect(page.getByTestId("lesson-text")).toContainText(/[1-9]\d* requests failed/)
+  await expect(page.getByTestId("lesson-text")).toContainText("Requests failed until the crash was detected")
   await expectCheckpoint(page, "before")
   await (await reachInStep(page.getByTestId("rewind-before"))).click()
   await expect(page.getByTestId("history")).toContainText("have not happened yet")

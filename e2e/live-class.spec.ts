@@ -237,6 +237,11 @@ test("behind an HTTPS proxy, a student shares only the course, and gets it back 
     await expect(other.getByTestId("syllabus-total")).toContainText("50%")
     await expect(page.getByTestId("class-button")).toHaveText("Work not sent")
 
+    await other.getByRole("button", { name: "Change name" }).click()
+    await other.getByTestId("student-name").fill("Bo")
+    await other.keyboard.press("Enter")
+    await expect(other.getByTestId("class-button")).toHaveText("Work not sent")
+
     await other.goto(`${proxy.url}?page=class`)
     await expect(other.getByRole("alert")).toContainText("Only the instructor can see the board")
     await other.goto(server.boardLink)

@@ -26,7 +26,9 @@ export const liveClass = {
   handRaised: "Lower hand",
   title: "Your class",
   known: "You have joined as {{name}}.",
-  otherName: "The class still knows you as {{name}}, because another student has your new name.",
+  otherName:
+    "This browser joined as {{name}}, and now has another name, so no work is sent. To join under the new name, leave the class first.",
+  useName: "Use the name {{name}} again",
   code: "Write down your personal code. With it, you get your work back in another browser, or if the class's address changes. Keep it to yourself.",
   status: {
     shared: "Class: your work is shared",
@@ -44,7 +46,7 @@ export const liveClass = {
   },
   refused: {
     unknownCode:
-      "This class does not know your personal code. Check it with your instructor, or join as a new student.",
+      "This class does not know your personal code. Ask your instructor. To start as a new student, leave the class and join again.",
     unknownClass: "This is not the class's code. Check your instructor's link.",
     nameTaken:
       "Another student has joined under this name. If that was you, choose “I have joined before”. Otherwise add an initial or a number.",
@@ -69,7 +71,8 @@ export const liveClass = {
   },
   stop: "Stop sharing",
   resume: "Share my work from here",
-  joinAgain: "Join again",
+  leave: "Leave the class",
+  leaveHint: "This browser forgets your personal code. Your work stays here and with your instructor.",
   close: "Close",
 } as const
 

@@ -2,13 +2,15 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { readFile, rename, rm } from "node:fs/promises"
 import { join } from "node:path"
+import type { JsonObject } from "../../core/base/json.ts"
 import { orreryVersion } from "../../core/base/orrery-version.ts"
-import { optional, record } from "../../core/base/shape/record.ts"
+import { record } from "../../core/base/shape/record.ts"
 import { text } from "../../core/base/shape/scalars.ts"
 import { list, type Shape, type Shaped } from "../../core/base/shape/shape.ts"
 import { withoutAccents } from "../../core/base/student-name.ts"
 import { noProgress } from "../../teaching/lessons/progress.ts"
 import { readStudentFile } from "../../worker/grading/sheets/hand-in.ts"
+import type { Report } from "../../worker/protocol/live-class.ts"
 import { CliError } from "../errors.ts"
 import { randomToken } from "../serve/token.ts"
 import { randomCode } from "./codes.ts"
@@ -18,6 +20,7 @@ import { parseAs, parseObject, reportShape } from "./read-message.ts"
 
 const word = text({ max: 100, pattern: /^[\w-]+$/ })
 const originsMax = 100
+const originLengthMax = 300
 
 const settingsShape = record({
   id: word,
@@ -27,7 +30,7 @@ const settingsShape = record({
   /** The code in the students' link. */
   classCode: word,
   /** Where students have reached the class. A page from an earlier address may send its work to the current one. */
-  origins: list(text({ max: 300 }), { max: originsMax }),
+  origins: list(text({ max: originLengthMax }), { max: originsMax }),
 })
 
 const memberShape = record({
@@ -36,19 +39,20 @@ const memberShape = record({
   code: word,
   /** The name of their hand-in file, without its extension. */
   file: word,
-  /** The id of the browser that sent work last. */
-  browser: optional(word),
-  report: optional(reportShape),
+  /** The id of the browser that joined last. */
+  browser: word,
 })
 
 export type ClassSettings = Shaped<typeof settingsShape>
-export type Member = Shaped<typeof memberShape>
+export type Member = Shaped<typeof memberShape> & { readonly report?: Report | undefined }
+
+export const newBrowserId = (): string => randomCode(8)
 
 /** A new student. Only ASCII letters and digits of the name reach the path. */
 export function newMember(name: string): Member {
   const id = randomCode(8).toLowerCase()
   const words = withoutAccents(name).match(/[a-z\d]+/g) ?? ["student"]
-  return { id, name, code: randomCode(12), file: `${words.join("-").slice(0, 40)}-${id}` }
+  return { id, name, code: randomCode(12), browser: newBrowserId(), file: `${words.join("-").slice(0, 40)}-${id}` }
 }
 
 export class ClassFolder {
@@ -66,7 +70,7 @@ export class ClassFolder {
     for (const name of ["students", "removed"]) mkdirSync(join(path, ".class", name), { recursive: true, mode: 0o700 })
     const file = join(path, ".class/class.json")
     const settings = existsSync(file)
-      ? readAs(settingsShape, file)
+      ? readAs(settingsShape, file, readObject(file))
       : { id: randomCode(12), course, token: randomToken(), classCode: randomCode(6), origins: [] }
     if (settings.course !== course && settings.course !== "")
       throw new CliError(`${path} holds the work of the course ${settings.course}. Choose another folder with --out.`)
@@ -87,7 +91,7 @@ export class ClassFolder {
 
   async addOrigin(origin: string): Promise<void> {
     const { origins } = this.#settings
-    if (origins.includes(origin)) return
+    if (origins.includes(origin) || origin.length > originLengthMax) return
     this.#settings = { ...this.#settings, origins: [...origins, origin].slice(-originsMax) }
     await this.#writeSettings()
   }
@@ -102,7 +106,7 @@ export class ClassFolder {
     const folder = join(this.path, ".class/students")
     return readdirSync(folder)
       .filter((name) => /^\w+\.json$/.test(name))
-      .map((name) => readAs(memberShape, join(folder, name)))
+      .map((name) => readMember(join(folder, name)))
   }
 
   writeMember(member: Member): Promise<void> {
@@ -130,13 +134,15 @@ export class ClassFolder {
     return stats && { bytes: stats.size, storedAt: Math.round(stats.mtimeMs) }
   }
 
-  /** A damaged file is set aside. The student's browser then sends its work again. */
+  /** Sets a damaged file aside, and rejects. The student's page then connects again, and sends all its work. */
   async readWork(member: Member): Promise<StoredWork> {
     const file = this.workFile(member)
-    const read = existsSync(file) ? readStudentFile(await readFile(file, "utf8")) : undefined
-    if (read?.ok === false)
-      await rename(file, join(this.path, ".class/removed", `${member.file}.damaged-${Date.now()}`))
-    return read?.ok ? read.value : { progress: noProgress, runs: [], clusters: [] }
+    if (!existsSync(file)) return { progress: noProgress, runs: [], clusters: [] }
+    const read = readStudentFile(await readFile(file, "utf8"))
+    if (read.ok) return read.value
+    const aside = join(this.path, ".class/removed", `${member.file}.damaged-${Date.now()}`)
+    await rename(file, aside)
+    throw new Error(`${read.error}. It was moved to ${aside}`)
   }
 
   /** The text of a hand-in file. */
@@ -156,8 +162,16 @@ export class ClassFolder {
   }
 }
 
-function readAs<T>(shape: Shape<T>, file: string): T {
-  const value = parseAs(shape, parseObject(readFileSync(file, "utf8")))
+const readObject = (file: string): JsonObject => parseObject(readFileSync(file, "utf8")) ?? {}
+
+/** A report that cannot be read is dropped, because the student's page sends it again. */
+function readMember(file: string): Member {
+  const { report, ...member } = readObject(file)
+  return { ...readAs(memberShape, file, member), report: parseAs(reportShape, report) }
+}
+
+function readAs<T>(shape: Shape<T>, file: string, content: JsonObject): T {
+  const value = parseAs(shape, content)
   if (value === undefined) throw new CliError(`${file} is damaged. Restore it from a backup, or delete it.`)
   return value
 }

@@ -57,14 +57,14 @@ afterEach(async () => {
 const tryJoin = (name: string) => postJoin(site, { classCode: settings.classCode.toLowerCase(), name })
 
 async function student(name: string) {
-  const { code } = (await tryJoin(name)) as Joined
-  const client = new ClassClient<ToStudent>(site, code)
+  const joined = (await tryJoin(name)) as Joined
+  const client = new ClassClient<ToStudent>(site, joined)
   await client.next()
   const store = (clusters: readonly object[], file: object = {}) => {
     client.send({ type: "work", file: { ...handIn(name, clusters), ...file } })
     return client.next()
   }
-  return { code, client, store }
+  return { ...joined, client, store }
 }
 
 const cluster = (id: string, lines: readonly string[], end = 10) => ({
@@ -102,7 +102,7 @@ const statusWithHost = (host: string) =>
 describe("work", () => {
   it("is on the disk as a hand-in file when it is acknowledged", async () => {
     const ada = await student("Ada")
-    expect(await ada.store([cluster("a", ["ls"])])).toEqual({ type: "stored", name: "Ada" })
+    expect(await ada.store([cluster("a", ["ls"])])).toEqual({ type: "stored" })
     const { students, unreadable } = groupByStudent(filesAt(path), "spring")
     expect(unreadable).toEqual([])
     expect(students).toMatchObject([{ name: "Ada", flags: [], clusters: [{ cluster: cluster("a", ["ls"]) }] }])
@@ -114,10 +114,10 @@ describe("work", () => {
     const before = settings
     await restart()
     expect([settings.token, settings.classCode]).toEqual([before.token, before.classCode])
-    expect(await new ClassClient(site, ada.code).next()).toEqual({
+    expect(await new ClassClient(site, ada).next()).toEqual({
       type: "welcome",
       stamps: { a: stampOf(cluster("a", ["ls"]).saved) },
-      isBehind: false,
+      hasWork: true,
     })
   })
 
@@ -144,7 +144,9 @@ describe("work", () => {
     const ada = await student("Ada")
     await ada.store([cluster("a", ["ls"])])
     writeFileSync(join(path, readdirSync(path).find((name) => name.startsWith("ada")) ?? ""), "{")
-    expect(await new ClassClient(site, ada.code).next()).toEqual({ type: "welcome", stamps: {}, isBehind: false })
+    expect(await ada.store([])).toEqual({ type: "refused", reason: "notStored" })
+    expect(problems).toEqual([expect.stringContaining("It was moved to")])
+    expect(await new ClassClient(site, ada).next()).toEqual({ type: "welcome", stamps: {}, hasWork: false })
     expect(readdirSync(join(path, ".class/removed"))).toHaveLength(1)
   })
 
@@ -160,9 +162,12 @@ describe("work", () => {
     const ada = await student("Ada")
     await ada.store([cluster("a", ["ls"])])
     const typed = ada.code.toLowerCase().replace(/..../, "$&-")
-    expect(await postJoin(site, { code: typed })).toEqual({ type: "joined", name: "Ada", code: ada.code })
-    expect(await new ClassClient(site, ada.code, { browser: "second" }).next()).toMatchObject({ isBehind: true })
+    const second = (await postJoin(site, { code: typed })) as Joined
+    expect(second).toMatchObject({ name: "Ada", code: ada.code })
+    expect(await new ClassClient(site, second).next()).toMatchObject({ hasWork: true })
     expect(await ada.client.next()).toEqual({ type: "refused", reason: "otherBrowser" })
+    await restart()
+    expect(await new ClassClient(site, ada).next()).toEqual({ type: "refused", reason: "otherBrowser" })
   })
 })
 
@@ -171,9 +176,9 @@ describe("a student", () => {
     const [ada, eve] = [await student("Ada Lovelace"), await student("Eve")]
     await ada.store([cluster("a", ["mine"])])
     expect(await tryJoin(" ada  LOVELACE")).toEqual({ type: "refused", reason: "nameTaken" })
-    expect(await eve.store([cluster("a", ["mine", "rm"])], { student: "Ada Lovelace" })).toMatchObject({ name: "Eve" })
+    await eve.store([cluster("a", ["mine", "rm"])], { student: "Ada Lovelace" })
     expect(await clustersOf(ada.code)).toEqual([cluster("a", ["mine"])])
-    expect(await eve.store([], { student: "Eve B." })).toMatchObject({ name: "Eve B." })
+    expect(groupByStudent(filesAt(path)).students.map(({ name }) => name)).toEqual(["Ada Lovelace", "Eve"])
   })
 
   it("can read only their own work", async () => {
@@ -206,15 +211,19 @@ describe("a student", () => {
     expect(await tryJoin("A\u001b[2Jda")).toMatchObject({ name: "A [2Jda" })
   })
 
-  it.each(["", "{}", "[]", '{"type":"work"}', '{"type":"report","now":1,"report":{"scores":{"__proto__":1}}}'])(
-    "who sends %j is refused, and the class goes on",
-    async (text) => {
-      const [ada, eve] = [await student("Ada"), await student("Eve")]
-      eve.client.send(text)
-      expect(await eve.client.next()).toEqual({ type: "refused", reason: "invalid" })
-      expect(await ada.store([])).toMatchObject({ type: "stored" })
-    },
-  )
+  it.each([
+    "",
+    "{}",
+    "[]",
+    '{"type":"work"}',
+    '{"type":"report","now":1,"report":{"answers":{},"scores":{"a":{"points":1e999,"pointsMax":1,"passed":true}}}}',
+    '{"type":"report","now":1,"report":{"scores":{"__proto__":1}}}',
+  ])("who sends %j is refused, and the class goes on", async (text) => {
+    const [ada, eve] = [await student("Ada"), await student("Eve")]
+    eve.client.send(text)
+    expect(await eve.client.next()).toEqual({ type: "refused", reason: "invalid" })
+    expect(await ada.store([])).toMatchObject({ type: "stored" })
+  })
 })
 
 describe("the board", () => {
@@ -259,17 +268,17 @@ describe("origins", () => {
     })
     expect(joining.status).toBe(403)
     for (const credential of [code, settings.token])
-      expect(await new ClassClient(site, credential, { origin }).ended).toContain("403")
+      expect(await new ClassClient(site, credential, origin).ended).toContain("403")
     expect(await statusWithHost("other.example")).toBe(403)
     expect(await statusWithHost("192.168.1.20:4180")).toBe(200)
   })
 
   it("lets only a student's page connect from the class's earlier address", async () => {
-    const { code } = await student("Ada")
+    const ada = await student("Ada")
     const { origin } = new URL(site)
     await restart()
-    expect(await new ClassClient(site, code, { origin }).next()).toMatchObject({ type: "welcome" })
-    expect(await new ClassClient(site, settings.token, { origin }).ended).toContain("403")
+    expect(await new ClassClient(site, ada, origin).next()).toMatchObject({ type: "welcome" })
+    expect(await new ClassClient(site, settings.token, origin).ended).toContain("403")
   })
 
   it("accepts the address of a proxy, and puts it in the links", async () => {
@@ -305,10 +314,19 @@ describe("limits", () => {
     expect(await clustersOf(ada.code)).toEqual(large("a", 2_000))
   })
 
+  it("of clusters keep the file readable", async () => {
+    const ada = await student("Ada")
+    await ada.store(Array.from({ length: 1_000 }, (_, i) => cluster(`c${i}`, [])))
+    expect(await ada.store([cluster("more", [])])).toEqual({ type: "refused", reason: "workTooLarge" })
+    expect(await clustersOf(ada.code)).toHaveLength(1_000)
+    const branches = Array.from({ length: 21 }, (_, id) => ({ id, inputs: [] }))
+    expect(await ada.store([{ id: "c1", saved: { branches } }])).toEqual({ type: "refused", reason: "invalid" })
+  })
+
   it("of messages and tabs affect only that student", async () => {
     await restart({ messagesPerMinute: 5, tabsPerStudent: 1 })
     const [ada, bo] = [await student("Ada"), await student("Bo")]
-    expect(await new ClassClient(site, bo.code).next()).toEqual({ type: "refused", reason: "tooManyTabs" })
+    expect(await new ClassClient(site, bo).next()).toEqual({ type: "refused", reason: "tooManyTabs" })
     for (let i = 0; i < 6; i++) ada.client.send({ type: "report", now: 1, report: { scores: {}, answers: {} } })
     expect(await ada.client.next()).toEqual({ type: "refused", reason: "tooFast" })
     expect(await bo.store([])).toMatchObject({ type: "stored" })

@@ -111,9 +111,11 @@ export class ClassSockets {
       // A page waits for the answer before it sends more work.
       if (isStoring) return tab.close("tooFast")
       isStoring = true
-      const reason = await roster.store(student, tab, message.work)
+      const reason = await roster.store(student, message.work)
       isStoring = false
-      tab.send(reason ? { type: "refused", reason } : { type: "stored", name: student.member.name })
+      // Its next connection learns what the disk really has.
+      if (reason === "notStored") return tab.close(reason)
+      tab.send(reason ? { type: "refused", reason } : { type: "stored" })
     }
     socket.on("message", (data) => void receive(data.toString("utf8")).catch(() => tab.close("invalid")))
     socket.on("close", () => roster.disconnect(student, tab))

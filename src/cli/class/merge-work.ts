@@ -17,8 +17,10 @@ export function mergeWork(stored: StoredWork, sent: StoredWork): StoredWork {
   }
 }
 
-/** The latest comes first. A cluster that went on differently in two browsers is kept twice. */
+const savesMax = 10
+
+/** The latest comes first. A cluster that went on differently, as after a branch was deleted, is kept several times. */
 function withSave(kept: readonly HandedInCluster[], save: HandedInCluster): readonly HandedInCluster[] {
   const others = kept.filter(({ saved }) => !supersedes(save.saved, saved))
-  return others.some(({ saved }) => supersedes(saved, save.saved)) ? others : [save, ...others]
+  return others.some(({ saved }) => supersedes(saved, save.saved)) ? others : [save, ...others].slice(0, savesMax)
 }

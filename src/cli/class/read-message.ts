@@ -1,5 +1,7 @@
 // Validates what pages send. Each function returns undefined for anything else.
 import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import { listAt } from "../../core/base/json-path.ts"
+import { branchesMax } from "../../world/cluster/recording/limits.ts"
 import { optional, record } from "../../core/base/shape/record.ts"
 import { booleanShape, integerShape, oneOf, text } from "../../core/base/shape/scalars.ts"
 import { dictionary, scalar, type Shape } from "../../core/base/shape/shape.ts"
@@ -12,7 +14,11 @@ const reportCharactersMax = 100_000
 
 const id = text({ max: 100 })
 const count = integerShape(0, Number.MAX_SAFE_INTEGER)
-const points = scalar({ type: "number" }, (value) => (typeof value === "number" ? value : undefined), "a number")
+const points = scalar(
+  { type: "number" },
+  (value) => (typeof value === "number" && Number.isFinite(value) ? value : undefined),
+  "a number",
+)
 const byId = <T>(shape: Shape<T>): Shape<Readonly<Record<string, T>>> =>
   dictionary(shape, { name: /^(?!__proto__$).{1,100}$/, max: 1_000 })
 
@@ -46,7 +52,7 @@ export function parseObject(content: string): JsonObject | undefined {
 }
 
 /** A name on one line, without the characters that control a terminal or reorder text. */
-export const cleanName = (name: string): string =>
+const cleanName = (name: string): string =>
   name
     .replaceAll(/[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu, " ")
     .replaceAll(/\s+/g, " ")
@@ -75,8 +81,13 @@ export function readStudentMessage(content: string): ReadStudentMessage | undefi
     return content.length > reportCharactersMax ? undefined : parseAs(reportMessage, value)
   const { file } = value
   const read = isObject(file) && file["kind"] === "OrreryHandIn" ? readStudentFile(JSON.stringify(file)) : undefined
-  return read?.ok ? { type: "work", work: read.value } : undefined
+  return read?.ok && isPlausible(read.value) ? { type: "work", work: read.value } : undefined
 }
+
+/** What no page sends could take the server very long to merge. */
+const isPlausible = ({ clusters }: StudentFile): boolean =>
+  new Set(clusters.map((each) => each.id)).size === clusters.length &&
+  clusters.every(({ saved }) => listAt(saved, "branches").length <= branchesMax)
 
 const boardMessage = record({ type: oneOf("lowerHand", "remove"), student: id })
 

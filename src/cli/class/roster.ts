@@ -1,5 +1,5 @@
 import { normalizeStudent } from "../../core/base/student-name.ts"
-import type { StudentFile } from "../../worker/grading/sheets/hand-in.ts"
+import { clustersMax, type StudentFile } from "../../worker/grading/sheets/hand-in.ts"
 import {
   normalizeCode,
   stampOf,
@@ -13,10 +13,9 @@ import {
 } from "../../worker/protocol/live-class.ts"
 import { reasonOf } from "../errors.ts"
 import { isSameToken } from "../serve/token.ts"
-import { newMember, type ClassFolder, type Member } from "./class-folder.ts"
+import { newBrowserId, newMember, type ClassFolder, type Member } from "./class-folder.ts"
 import { writeDurably } from "./durable-file.ts"
 import { mergeWork } from "./merge-work.ts"
-import { cleanName } from "./read-message.ts"
 
 /** One open page of a student. */
 export interface Tab {
@@ -77,7 +76,7 @@ export class Roster {
   async join(request: JoinRequest): Promise<Joined | Refusal> {
     if ("code" in request) {
       const known = this.withCode(request.code)
-      return known ? joined(known) : "unknownCode"
+      return known ? this.#takeOver(known) : "unknownCode"
     }
     if (!isSameToken(normalizeCode(request.classCode), this.#folder.settings.classCode)) return "unknownClass"
     if (this.#isTaken(request.name)) return "nameTaken"
@@ -90,8 +89,20 @@ export class Roster {
   }
 
   /** A student works in one browser at a time, so that their work does not go on in two ways. */
+  async #takeOver(student: Student): Promise<Joined | Refusal> {
+    const browser = newBrowserId()
+    const refusal = await this.#write(student, async () => {
+      await this.#folder.writeMember({ ...student.member, browser })
+      student.member = { ...student.member, browser }
+    })
+    if (refusal) return refusal
+    for (const tab of student.tabs) this.#dismiss(student, tab, "otherBrowser")
+    this.onChange(student.member.id)
+    return joined(student)
+  }
+
   async connect(student: Student, tab: Tab): Promise<void> {
-    for (const other of student.tabs) if (other.browser !== tab.browser) this.#dismiss(student, other, "otherBrowser")
+    if (tab.browser !== student.member.browser) return tab.close("otherBrowser")
     if (student.tabs.size >= this.#limits.tabsPerStudent) return tab.close("tooManyTabs")
     student.tabs.add(tab)
     this.onChange(student.member.id)
@@ -101,7 +112,7 @@ export class Roster {
       tab.send({
         type: "welcome",
         stamps: Object.fromEntries(clusters.toReversed().map(({ id, saved }) => [id, stampOf(saved)])),
-        isBehind: student.stats !== undefined && student.member.browser !== tab.browser,
+        hasWork: student.stats !== undefined,
       })
     })
     if (refusal) tab.close(refusal)
@@ -138,20 +149,15 @@ export class Roster {
   }
 
   /** Resolves once the work is on the disk, or with the reason why it is not. */
-  async store(student: Student, { browser }: Tab, sent: StudentFile): Promise<Refusal | undefined> {
+  async store(student: Student, sent: StudentFile): Promise<Refusal | undefined> {
     const { course } = this.#folder.settings
     if (sent.course !== "" && sent.course !== course) return "invalid"
     student.refusal = await this.#write(student, async () => {
-      const name = cleanName(sent.student)
-      const isRenamed = name !== "" && !this.#isTaken(name, student)
-      const isChanged = browser !== student.member.browser || (isRenamed && name !== student.member.name)
-      if (isRenamed) student.member = { ...student.member, name }
-      const text = this.#folder.workText(student.member, mergeWork(await this.#folder.readWork(student.member), sent))
-      const refusal = this.#sizeRefusal(student, Buffer.byteLength(text))
+      const work = mergeWork(await this.#folder.readWork(student.member), sent)
+      const text = this.#folder.workText(student.member, work)
+      const refusal =
+        work.clusters.length > clustersMax ? "workTooLarge" : this.#sizeRefusal(student, Buffer.byteLength(text))
       if (refusal) return refusal
-      student.member = { ...student.member, browser }
-      // First, so that another browser never misses that it is behind.
-      if (isChanged) await this.#folder.writeMember(student.member)
       await writeDurably(this.#folder.workFile(student.member), text)
       student.stats = this.#folder.workStats(student.member)
       return undefined
@@ -197,11 +203,9 @@ export class Roster {
     this.onChange(student.member.id)
   }
 
-  #isTaken(name: string, except?: Student): boolean {
+  #isTaken(name: string): boolean {
     const requested = normalizeStudent(name)
-    return [...this.#students.values()].some(
-      (each) => each !== except && normalizeStudent(each.member.name) === requested,
-    )
+    return [...this.#students.values()].some(({ member }) => normalizeStudent(member.name) === requested)
   }
 
   #sizeRefusal(student: Student, bytes: number): Refusal | undefined {
@@ -229,4 +233,4 @@ export class Roster {
   }
 }
 
-const joined = ({ member: { name, code } }: Student): Joined => ({ type: "joined", name, code })
+const joined = ({ member: { name, code, browser } }: Student): Joined => ({ type: "joined", name, code, browser })

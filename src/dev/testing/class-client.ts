@@ -24,7 +24,9 @@ export class ClassClient<Received extends Message> {
   /** Resolves to the close code, or to the error of a refused handshake. */
   readonly ended: Promise<string>
 
-  constructor(site: string, credential: string, { browser = "first", origin = new URL(site).origin } = {}) {
+  /** `as` is a student who has joined, or the instructor's token. */
+  constructor(site: string, as: Joined | string, origin = new URL(site).origin) {
+    const { code: credential, browser } = typeof as === "string" ? { code: as, browser: "board" } : as
     const url = new URL(classPaths.socket, site).href.replace(/^http/, "ws")
     this.#socket = new WebSocket(url, [socketProtocol, credential, browser], { origin })
     this.#socket.on("message", (data) => {

@@ -66,6 +66,8 @@ export interface Joined {
   readonly name: string
   /** The student's personal code, which is their credential. */
   readonly code: string
+  /** The id of this browser. Only the one that joined last can connect. */
+  readonly browser: string
 }
 
 /** What the student's page says about them. Times are in milliseconds since 1970, by the sender's clock. */
@@ -103,11 +105,9 @@ export type ToStudent =
       readonly type: "welcome"
       /** The {@link stampOf} each stored cluster, by its id. */
       readonly stamps: Readonly<Record<string, string>>
-      /** Whether another browser has sent work since this one did. */
-      readonly isBehind: boolean
+      readonly hasWork: boolean
     }
-  /** `name` is not the one that was sent if another student has that. */
-  | { readonly type: "stored"; readonly name: string }
+  | { readonly type: "stored" }
   | { readonly type: "lowerHand" }
   | { readonly type: "alive" }
   | Refused

@@ -51,7 +51,7 @@ class ScriptedStudent {
   readonly reportedAt = new Map<string, number>()
   readonly name: string
   readonly #work: HandIn
-  #code = ""
+  #joined: Joined | undefined
 
   constructor(name: string, work: HandIn) {
     this.name = name
@@ -59,8 +59,8 @@ class ScriptedStudent {
   }
 
   async work({ site, classCode }: Server, changes: number, firstChange: number): Promise<void> {
-    this.#code ||= ((await postJoin(site, { classCode, name: this.name })) as Joined).code
-    const client = new ClassClient<ToStudent>(site, this.#code)
+    this.#joined ??= (await postJoin(site, { classCode, name: this.name })) as Joined
+    const client = new ClassClient<ToStudent>(site, this.#joined)
     await client.next()
     for (let change = firstChange; change < firstChange + changes; change++) {
       const next = sleep(changeMillis)

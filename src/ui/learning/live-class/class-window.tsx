@@ -1,12 +1,11 @@
 import { useState, type ReactNode } from "react"
 import { useStore } from "zustand"
-import { normalizeStudent } from "../../../core/base/student-name.ts"
 import { codeText } from "../../../worker/protocol/live-class.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { Window } from "../../widgets/window.tsx"
-import { useStudent } from "../course/student.ts"
+import { setStudent } from "../course/student.ts"
 import { Field } from "./field.tsx"
-import { setSharing, type Membership } from "./membership.ts"
+import { joinClass, leaveClass, stopSharing, useHasOtherName, type Membership } from "./membership.ts"
 import { SharedNotice } from "./shared-notice.tsx"
 import { moveTo, sharingState } from "./sharing.ts"
 import { refusalText, t } from "./text.ts"
@@ -14,43 +13,60 @@ import { refusalText, t } from "./text.ts"
 interface Props {
   readonly member: Membership
   readonly close: () => void
-  readonly onJoinAgain: () => void
 }
 
 /** The student's personal code, and whether their work has arrived. */
-export function ClassWindow({ member: { code, isSharing }, close, onJoinAgain }: Props): ReactNode {
-  const student = useStudent()
-  const { status, refusal, name = student } = useStore(sharingState)
-  const isOwnName = normalizeStudent(name) === normalizeStudent(student)
+export function ClassWindow({ member, close }: Props): ReactNode {
+  const { name, code, isSharing } = member
+  const { status, refusal, movingTo } = useStore(sharingState)
+  const hasOtherName = useHasOtherName(member)
+  const [problem, setProblem] = useState<Awaited<ReturnType<typeof joinClass>>>()
+  const refused = problem ?? refusal
+  const toggle = (): void => (isSharing ? stopSharing() : void joinClass({ code }).then(setProblem))
   return (
     <Window
       title={t("title")}
-      about={t(isOwnName ? "known" : "otherName", { name })}
+      about={t(hasOtherName ? "otherName" : "known", { name })}
       className="w-[min(520px,calc(100vw-24px))] overflow-y-auto wrap-anywhere"
       testId="class-window"
       close={close}
     >
       <div className="mt-3 grid gap-3">
-        <p>{t("code")}</p>
-        <p translate="no" className="font-mono text-[22px] font-semibold select-all" data-testid="personal-code">
-          {codeText(code)}
-        </p>
-        <output className={refusal ? "text-failed" : ""} data-testid="class-status">
-          {refusal ? refusalText(refusal) : t(`about>${isSharing ? status : "stopped"}`)}
-        </output>
-        {isSharing && status === "offline" && !refusal && <MoveForm />}
-        <SharedNotice />
+        {!hasOtherName && (
+          <>
+            <p>{t("code")}</p>
+            <p translate="no" className="font-mono text-[22px] font-semibold select-all" data-testid="personal-code">
+              {codeText(code)}
+            </p>
+            <p className={refused ? "text-failed" : ""} data-testid="class-status">
+              {refused ? <output>{refusalText(refused)}</output> : t(`about>${isSharing ? status : "stopped"}`)}
+            </p>
+            {isSharing && (movingTo !== undefined || (status === "offline" && !refusal)) && <MoveForm />}
+            <SharedNotice />
+          </>
+        )}
         <ButtonRow>
           <Button variant="primary" onClick={close}>
             {t("close")}
           </Button>
-          {refusal === "unknownCode" && (
-            <Button variant="secondary" onClick={onJoinAgain}>
-              {t("joinAgain")}
+          {hasOtherName ? (
+            <Button variant="secondary" disappears onClick={() => setStudent(name)}>
+              {t("useName", { name })}
+            </Button>
+          ) : (
+            <Button variant={isSharing ? "quiet" : "secondary"} onClick={toggle}>
+              {t(isSharing ? "stop" : "resume")}
             </Button>
           )}
-          <Button variant={isSharing ? "quiet" : "secondary"} onClick={() => setSharing(!isSharing)}>
-            {t(isSharing ? "stop" : "resume")}
+          <Button
+            className="ml-auto"
+            title={t("leaveHint")}
+            onClick={() => {
+              close()
+              leaveClass()
+            }}
+          >
+            {t("leave")}
           </Button>
         </ButtonRow>
       </div>

@@ -1,6 +1,7 @@
 // The part of a student's work that belongs to the site's course. Nothing else is sent to the class.
 import { assignmentsOf, savedNameOf } from "../../../teaching/lessons/assignments.ts"
 import type { Assignment } from "../../../teaching/lessons/contract.ts"
+import { codeInName } from "../../../teaching/practice/incidents/code.ts"
 import { scenarioNameIn } from "../../../worker/grading/sheets/runs.ts"
 import type { HandIn } from "../../../worker/protocol/class-sheet.ts"
 import { clusterStore } from "../../cluster/saving/cluster-list.ts"
@@ -36,6 +37,9 @@ export async function courseWork(): Promise<HandIn> {
   const isLesson = (id: string): boolean => assignments.some((each) => each.kind === "lesson" && each.name === id)
   const own = {
     ...all,
+    results: Object.fromEntries(
+      Object.entries(progress.scenarios).filter(([name]) => codeInName(name) === undefined || scenarios.has(name)),
+    ),
     records: runLog.getState().filter((run) => assignments.some(({ id }) => id === run.assignment)),
     lessons: all.lessons.filter(({ id }) => isLesson(id)),
     runs: all.runs.filter((run) => scenarios.has(scenarioNameIn(run))),

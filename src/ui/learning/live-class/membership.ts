@@ -1,6 +1,8 @@
 // Whether the student has joined the class in this browser.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
+import { textAt } from "../../../core/base/json-path.ts"
+import { normalizeStudent } from "../../../core/base/student-name.ts"
 import { isObject } from "../../../core/base/json.ts"
 import {
   classPaths,
@@ -11,16 +13,13 @@ import {
 } from "../../../worker/protocol/live-class.ts"
 import { classAddress } from "../../platform/class-connection.ts"
 import { classId } from "../../platform/class-site.ts"
-import { randomId } from "../../platform/random-id.ts"
 import { storage } from "../../platform/storage.ts"
-import { setStudent } from "../course/student.ts"
+import { setStudent, useStudent } from "../course/student.ts"
 
-export interface Membership {
-  /** The personal code. */
-  readonly code: string
-  /** Tells this browser from the student's others. */
-  readonly browser: string
+export interface Membership extends Pick<Joined, "name" | "code" | "browser"> {
   readonly isSharing: boolean
+  /** Whether the server may have work from another browser that this one lacks. */
+  readonly isBehind: boolean
   readonly handRaisedAt?: number | undefined
 }
 
@@ -30,10 +29,11 @@ const key = `class/${classId}`
 function load(): Membership | undefined {
   const stored = storage.getJson(key)
   if (!isObject(stored)) return undefined
-  const { code, browser, isSharing, handRaisedAt } = stored
-  if (typeof code !== "string" || typeof browser !== "string" || !/^\w+ \w+$/.test(`${code} ${browser}`))
-    return undefined
-  return { code, browser, isSharing: isSharing === true, ...(typeof handRaisedAt === "number" && { handRaisedAt }) }
+  const [name, code, browser] = [textAt(stored, "name"), textAt(stored, "code"), textAt(stored, "browser")]
+  if (!/^\w+ \w+$/.test(`${code} ${browser}`)) return undefined
+  const { isSharing, isBehind, handRaisedAt } = stored
+  const hand = typeof handRaisedAt === "number" && { handRaisedAt }
+  return { name, code, browser, isSharing: isSharing === true, isBehind: isBehind === true, ...hand }
 }
 
 export const membership = createStore<Membership | undefined>()(load)
@@ -52,7 +52,21 @@ function change(changes: Partial<Membership>): void {
   if (current) store({ ...current, ...changes })
 }
 
-export const setSharing = (isSharing: boolean): void => change({ isSharing, handRaisedAt: undefined })
+export const stopSharing = (): void => change({ isSharing: false, handRaisedAt: undefined })
+
+export const noteCaughtUp = (): void => change({ isBehind: false })
+
+/** Forgets the personal code. The work stays, here and on the server. */
+export function leaveClass(): void {
+  storage.removeItem(key)
+  membership.setState(undefined, true)
+}
+
+/** On a shared computer, the next student's work must not be sent as that of the one who joined. */
+export function useHasOtherName(member: Membership | undefined): boolean {
+  const student = useStudent()
+  return member !== undefined && normalizeStudent(member.name) !== normalizeStudent(student)
+}
 
 export const setHandRaised = (isRaised: boolean): void => change({ handRaisedAt: isRaised ? Date.now() : undefined })
 
@@ -66,6 +80,7 @@ export async function joinClass(request: JoinRequest): Promise<Refusal | "unreac
     .catch(() => undefined)
   if (answer?.type !== "joined") return answer?.reason ?? "unreachable"
   setStudent(answer.name)
-  store({ code: answer.code, browser: randomId(), isSharing: true })
+  const { name, code, browser } = answer
+  store({ name, code, browser, isSharing: true, isBehind: "code" in request })
   return undefined
 }

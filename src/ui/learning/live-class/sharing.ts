@@ -9,15 +9,13 @@ import { progressStore } from "../course/progress.ts"
 import { runLog } from "../course/run-log.ts"
 import { studentStore } from "../course/student.ts"
 import { courseWork } from "./course-work.ts"
-import { setHandRaised, setSharing, type Membership } from "./membership.ts"
+import { membership, noteCaughtUp, setHandRaised, stopSharing, type Membership } from "./membership.ts"
 import { unsentWork, type Sent } from "./unsent-work.ts"
 
 interface SharingState {
   readonly status: "connecting" | "sending" | "sent" | "offline" | "stopped"
   /** Why the connection or the latest work was refused. */
   readonly refusal: Refusal | undefined
-  /** The name under which the server stores the work. */
-  readonly name: string | undefined
   /** The class's new address, which opens once the work has arrived there. */
   readonly movingTo: URL | undefined
 }
@@ -25,7 +23,6 @@ interface SharingState {
 export const sharingState = createStore<SharingState>()(() => ({
   status: "connecting",
   refusal: undefined,
-  name: undefined,
   movingTo: undefined,
 }))
 
@@ -91,19 +88,15 @@ export class Sharing {
   #receive(message: ToStudent): void {
     const session = this.#session
     if (message.type === "welcome") {
-      // At a new address, the page there gets what this browser lacks.
-      const isBehind = message.isBehind && !this.#movingTo
-      this.#session = { sent: { stamps: message.stamps, progress: "" }, isBehind, isBusy: false, isOutdated: false }
-      sharingState.setState({ status: "sending", refusal: undefined })
+      const { stamps, hasWork } = message
+      this.#session = { sent: { stamps, progress: "" }, hasWork, isBusy: false, isOutdated: false }
+      sharingState.setState({ refusal: undefined })
       this.#sendReport()
       this.#sendWorkAfter(0)
     } else if (message.type === "lowerHand") setHandRaised(false)
-    else if (message.type === "stored") {
-      sharingState.setState({ name: message.name })
-      session?.answer?.(undefined)
-    } else if (message.type === "refused") {
-      // Two browsers would otherwise take the connection from each other for ever.
-      if (message.reason === "otherBrowser") setSharing(false)
+    else if (message.type === "stored") session?.answer?.(undefined)
+    else if (message.type === "refused") {
+      if (message.reason === "otherBrowser") stopSharing()
       sharingState.setState({ refusal: message.reason })
       session?.answer?.(message.reason)
     }
@@ -120,6 +113,7 @@ export class Sharing {
     const session = this.#session
     if (!session) return
     session.isOutdated = true
+    sharingState.setState({ status: "sending" })
     if (session.isBusy) return
     session.isBusy = true
     session.timer = setTimeout(() => void this.#catchUp(session), millis)
@@ -130,16 +124,20 @@ export class Sharing {
     const isSent = await this.#sendWork(session).catch(() => false)
     if (session !== this.#session) return
     session.isBusy = false
-    sharingState.setState({ status: isSent ? "sent" : "sending" })
-    if (isSent && this.#movingTo)
+    sharingState.setState({ status: isSent && !session.isOutdated ? "sent" : "sending" })
+    // A cluster that is too large can be handed in only from this address.
+    if (isSent && this.#movingTo && !sharingState.getState().refusal)
       return location.assign(new URL(`?${linkParameters.rejoin}#${this.#member.code}`, this.#movingTo))
     if (!isSent || session.isOutdated) this.#sendWorkAfter(isSent ? workMillis : retryMillis)
   }
 
   /** Resolves to whether the server has stored all that can be sent. */
   async #sendWork(session: Session): Promise<boolean> {
-    if (session.isBehind) await this.#restore(await downloadWork(this.#member.code))
-    session.isBehind = false
+    // When the class moves, the page at its new address gets what this browser lacks.
+    if (membership.getState()?.isBehind && !this.#movingTo) {
+      if (session.hasWork) await this.#restore(await downloadWork(this.#member.code))
+      noteCaughtUp()
+    }
     if (this.#movingTo) await saveUnlessFailed()
     const work = await courseWork()
     while (session === this.#session) {
@@ -159,8 +157,7 @@ export class Sharing {
 /** What holds for one connection. */
 interface Session {
   sent: Sent
-  /** Whether the server has work from another browser. */
-  isBehind: boolean
+  readonly hasWork: boolean
   /** Whether work is being sent, or is about to be. */
   isBusy: boolean
   /** Whether the work has changed since it was read. */

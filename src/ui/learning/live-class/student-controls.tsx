@@ -13,7 +13,7 @@ import { useIsActiveTab } from "./active-tab.ts"
 import { ClassWindow } from "./class-window.tsx"
 import { downloadCourse } from "./download-course.ts"
 import { JoinWindow } from "./join-window.tsx"
-import { membership, setHandRaised, useMembership, type Membership } from "./membership.ts"
+import { membership, setHandRaised, useHasOtherName, useMembership, type Membership } from "./membership.ts"
 import { setReport, Sharing, sharingState, type RestoreWork } from "./sharing.ts"
 import { t } from "./text.ts"
 import { useReport } from "./use-report.ts"
@@ -23,6 +23,7 @@ const declinedKey = `class/${classId}/declined`
 /** A student's part in a live class: joining, the raised hand, and sending their work. */
 export function StudentControls({ restore }: { readonly restore: RestoreWork }): ReactNode {
   const member = useMembership()
+  const isSharing = !useHasOtherName(member) && member?.isSharing === true
   const catalog = useStore(library, (state) => state.catalog)
   const [open, setOpen] = useState<"join" | "class" | undefined>(() =>
     membership.getState() || tabStorage.getItem(declinedKey) !== null ? undefined : "join",
@@ -36,14 +37,12 @@ export function StudentControls({ restore }: { readonly restore: RestoreWork }):
   return (
     <>
       <ClassSlot.Content fallbackClassName="hidden">
-        {member?.isSharing && <HandButton isRaised={member.handRaisedAt !== undefined} />}
+        {member && isSharing && <HandButton isRaised={member.handRaisedAt !== undefined} />}
         <StatusButton member={member} onClick={() => setOpen(member ? "class" : "join")} />
       </ClassSlot.Content>
       {open === "join" && <JoinWindow close={decline} onJoined={(isNew) => setOpen(isNew ? "class" : undefined)} />}
-      {open === "class" && member && (
-        <ClassWindow member={member} close={() => setOpen(undefined)} onJoinAgain={() => setOpen("join")} />
-      )}
-      {member?.isSharing && catalog && <Sender member={member} catalog={catalog} restore={restore} />}
+      {open === "class" && member && <ClassWindow member={member} close={() => setOpen(undefined)} />}
+      {member && isSharing && catalog && <Sender member={member} catalog={catalog} restore={restore} />}
     </>
   )
 }
@@ -92,8 +91,9 @@ function StatusButton({
   readonly member?: Membership | undefined
   readonly onClick: () => void
 }): ReactNode {
+  const hasOtherName = useHasOtherName(member)
   const status = useStore(sharingState, ({ status: own, refusal }) => {
-    if (refusal) return "refused"
+    if (refusal !== undefined || hasOtherName) return "refused"
     if (!member?.isSharing) return "stopped"
     return own === "offline" ? own : "shared"
   })

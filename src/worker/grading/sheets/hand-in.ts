@@ -6,7 +6,7 @@ import type { HandedInCluster, RunRecord } from "../../protocol/class-sheet.ts"
 import { studentMax } from "../../protocol/grading.ts"
 import { readRunRecords } from "./run-records.ts"
 
-const clustersMax = 1_000
+export const clustersMax = 1_000
 
 /** The contents of a student's file. Its recordings are validated when they are replayed. */
 export interface StudentFile {

@@ -23,7 +23,8 @@ export function mergeClusters(
     }
     let { id } = cluster
     for (let copy = 1; isTaken(id); copy++) id = `${cluster.id}-${copy}`
-    ids.set(cluster.id, id)
+    // Of several saves of one cluster, the file of a live class has the latest first.
+    if (!ids.has(cluster.id)) ids.set(cluster.id, id)
     if (known.has(id)) continue
     known.set(id, { ...cluster, id })
     added.push({ ...cluster, id })
