@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test, type Page } from "@playwright/test"
 import { previewSite } from "../src/cli/site/preview.ts"
-import { readSite } from "../src/tooling/site/files.ts"
+import { readSite, type SiteFiles } from "../src/tooling/site/files.ts"
 import { skipSlowMotion } from "./support/engine-driver.ts"
 import { closeServers, serve } from "./support/hosting.ts"
 import { expectAccessible } from "./support/page.ts"
@@ -12,8 +12,15 @@ import { Terminal } from "./support/terminal.ts"
 test.beforeEach(({ page }) => skipSlowMotion(page))
 test.afterEach(closeServers)
 
+let site: SiteFiles
+
+function publish(directory: string): void {
+  site = previewSite(readSite("e2e/output/site"), directory, () => undefined)()
+}
+
 async function openCourse(page: Page, directory: string): Promise<string> {
-  const url = await serve(previewSite(readSite("e2e/output/site"), directory, () => undefined))
+  publish(directory)
+  const url = await serve(() => site)
   await page.goto(url)
   await page.getByTestId("student-name").fill("Zoë Müller")
   await page.getByTestId("student-name").press("Enter")
@@ -72,8 +79,8 @@ spec:
   title: Namespaces
   cluster: {profile: 3, zones: 1, nodes: 1}
   goals:
-  - {name: a, within: 10m, points: 2, expect: "exists('Namespace', 'a')"}
-  - {name: b, within: 10m, points: 2, expect: "exists('Namespace', 'b')"}
+  - {name: a, within: 10m, stable: 1s, points: 2, expect: "exists('Namespace', 'a')"}
+  - {name: b, within: 10m, stable: 1s, points: 2, expect: "exists('Namespace', 'b')"}
   hints: [{cost: 1, text: Create a.}]
   debrief: Both were missing.
 `
@@ -102,20 +109,23 @@ test("the debrief waits for the last attempt, a rewind earns nothing, and the po
 
   await page.getByRole("button", { name: "Start attempt 2" }).click()
   await expect(note).toContainText(/Attempt 2 of 3.*cost 1 point here too/)
-  await run(page, "kubectl create namespace a")
+  await run(page, "sleep 2; kubectl create namespace a")
   await expect(page.getByTestId("goal-a")).toHaveAttribute("data-state", "passed")
   await pressTwice(page, "Give up")
   await pressTwice(page, "Show the debrief")
   await expect(page.getByText("Both were missing")).toBeVisible()
   await page.getByTestId("to-beginning").click()
-  await (await new Terminal(page).open()).submit("kubectl create namespace a; kubectl create namespace b")
+  await (await new Terminal(page).open()).submit("sleep 2; kubectl create namespace a; kubectl create namespace b")
   await page.getByTestId("go-on").click()
   await expect(page.getByTestId("verdict")).toContainText("4 of 4")
   await expect(note).toContainText("It earned 1 of 4 points")
   await page.getByTestId("lessons").click()
   await expect(item).toContainText("1/4")
   await expect(item).not.toContainText("may change")
+  await page.goto("about:blank")
   writeFileSync(join(directory, "spaces.yaml"), drill.replace("'b'", "'c'"))
+  publish(directory)
+  await page.goto(`${url}?page=course`)
   await expect(item).toContainText("your points may change")
 
   await handInAndGrade(page, url)
