@@ -61,6 +61,7 @@ export const branches = {
   save: "Save name",
   compare: "Compare {{name}} with the current branch",
   delete: "Delete {{name}}",
+  graded: "{{name}} is graded, so it cannot be deleted",
   deleteSure: "Delete branch?",
   close: "Close",
   tree: "Branch timeline",

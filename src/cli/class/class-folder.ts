@@ -34,7 +34,7 @@ const settingsShape = record({
 })
 
 const memberShape = record({
-  id: word,
+  id: text({ max: 8, pattern: /^[a-z\d]+$/ }),
   name: text({ max: 100 }),
   code: word,
   /** The name of their hand-in file, without its extension. */

@@ -12,7 +12,22 @@ export async function writeDurably(path: string, content: string): Promise<void>
     throw error
   }
   await rename(temporary, path)
-  await syncFolder(dirname(path))
+  await syncFolderSoon(dirname(path))
+}
+
+/** By folder: the sync that has not begun yet, and the one before it. */
+const syncs = new Map<string, { next: Promise<void> | undefined; last: Promise<void> }>()
+
+/** One sync of a folder covers all files that were renamed before it began, so a class that saves at once shares a few. */
+function syncFolderSoon(path: string): Promise<void> {
+  const state = syncs.get(path) ?? { next: undefined, last: Promise.resolve() }
+  syncs.set(path, state)
+  const begin = (): Promise<void> => {
+    state.next = undefined
+    return syncFolder(path)
+  }
+  state.next ??= state.last = state.last.then(begin, begin)
+  return state.next
 }
 
 /** Windows cannot open a folder. */

@@ -5,7 +5,7 @@ import { branchesMax } from "../../world/cluster/recording/limits.ts"
 import { optional, record } from "../../core/base/shape/record.ts"
 import { booleanShape, integerShape, oneOf, text } from "../../core/base/shape/scalars.ts"
 import { dictionary, scalar, type Shape } from "../../core/base/shape/shape.ts"
-import { readStudentFile, type StudentFile } from "../../worker/grading/sheets/hand-in.ts"
+import { readParsedFile, type StudentFile } from "../../worker/grading/sheets/hand-in.ts"
 import { studentMax } from "../../worker/protocol/grading.ts"
 import { failureTextMax, type BoardMessage, type JoinRequest, type Report } from "../../worker/protocol/live-class.ts"
 
@@ -80,7 +80,7 @@ export function readStudentMessage(content: string): ReadStudentMessage | undefi
   if (value?.["type"] !== "work")
     return content.length > reportCharactersMax ? undefined : parseAs(reportMessage, value)
   const { file } = value
-  const read = isObject(file) && file["kind"] === "OrreryHandIn" ? readStudentFile(JSON.stringify(file)) : undefined
+  const read = isObject(file) && file["kind"] === "OrreryHandIn" ? readParsedFile(file) : undefined
   return read?.ok && isPlausible(read.value) ? { type: "work", work: read.value } : undefined
 }
 

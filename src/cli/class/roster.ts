@@ -32,7 +32,7 @@ export interface Student {
 }
 
 /** How many students' files are read or written at once, which bounds the server's memory. */
-const lanes = 4
+const lanes = 8
 
 /** The students of a class, and what they have sent. It knows nothing of HTTP. */
 export class Roster {
@@ -226,7 +226,7 @@ export class Roster {
         return (error as NodeJS.ErrnoException).code === "ENOSPC" ? "diskFull" : "notStored"
       }
     }
-    const lane = (id.codePointAt(0) ?? 0) % lanes
+    const lane = Number.parseInt(id, 36) % lanes
     const result = (this.#queues[lane] ?? Promise.resolve()).then(attempt)
     this.#queues[lane] = result
     return result

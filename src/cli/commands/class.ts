@@ -1,4 +1,5 @@
 import { isAbsolute, relative, resolve } from "node:path"
+import { setFlagsFromString } from "node:v8"
 import { renderUnicodeCompact } from "uqr"
 import { ClassFolder } from "../class/class-folder.ts"
 import { ClassServer } from "../class/class-server.ts"
@@ -48,6 +49,9 @@ async function teach(args: readonly string[]): Promise<number> {
   const out = readOut(values.out, directory)
   const site = directory === undefined ? builtSite() : buildCourseSite(directory)
   const folder = await ClassFolder.open(out, courseIdOf(site))
+  // On a laptop with much RAM, V8 would let the garbage of parsed messages grow to hundreds of megabytes.
+  setFlagsFromString("--optimize-for-size")
+  setFlagsFromString("--semi-space-growth-factor=1")
   const log = (problem: string): void => console.error(`orrery class: ${problem}`)
   const server = new ClassServer(site, folder, { ...options, log })
   try {

@@ -52,6 +52,8 @@ export interface RunRecord extends AttemptStamp {
 export interface AttemptInputs {
   readonly count: number
   readonly hash: string
+  /** Another branch can have the same inputs at other times. */
+  readonly branch?: number | undefined
   readonly endedAt?: number | undefined
 }
 

@@ -12,6 +12,8 @@ import { scenarioOf } from "../../../worker/fixtures/exam.ts"
 import { bootedCluster, savedOf } from "../../../worker/fixtures/lesson-attempt.ts"
 import { debriefAccess, drawOf } from "../../../worker/grading/sheets/attempts.ts"
 import { gradeClass } from "../../../worker/grading/sheets/class-sheet.ts"
+import { cutToAttempt } from "../../../worker/grading/attempt-cut.ts"
+import { mergeRunRecords } from "../../../worker/grading/sheets/run-records.ts"
 import { inputDigest } from "../../../worker/history/input-digest.ts"
 import type { HandIn, RunRecord, StudentRow } from "../../../worker/protocol/class-sheet.ts"
 import type { SavedCluster } from "../../cluster/saving/cluster-store.ts"
@@ -124,6 +126,36 @@ test("what is done in a cluster after a later run has replaced its attempt earns
   const left = { ...record, endedAt: undefined, score: undefined, inputs: { count: 2, hash: inputDigest(inputs) } }
   const file = fileOf(library, [{ cluster, record: left }, take(2, "", { answerSeenAt: 22 })])
   expect(await rowOf(library, file)).toMatchObject({ work: [{ points: 1, flags: [] }] })
+})
+
+test("a branch that repeats the attempt's commands, sooner or with another manifest, is not the attempt", () => {
+  const apply = (at: number, stdin: string) => ({
+    at,
+    number: 1,
+    to: 1,
+    body: { type: "terminal/line", line: "apply", stdin },
+  })
+  const branches = [apply(9, "wrong"), apply(9, "right"), apply(2, "wrong")].map((input, id) => ({
+    id,
+    ...(id > 0 && { parent: 0 }),
+    shared: 0,
+    end: 20,
+    inputs: [input],
+  }))
+  const attempt = { count: 1, hash: inputDigest(branches[0]!.inputs as never), endedAt: 10 }
+  const cut = (shown: number, branch?: number) =>
+    cutToAttempt({ branches, branch: shown } as never, { ...attempt, branch })
+  expect([cut(1)?.branch, cut(2, 0)?.branch]).toEqual([0, 0])
+})
+
+test("the older record of an open attempt does not replace the newer", () => {
+  const open = (count: number, hints = {}) => ({
+    ...one.record,
+    endedAt: undefined,
+    inputs: { count, hash: "" },
+    hints,
+  })
+  expect(mergeRunRecords([open(20, { 0: 2 })], [open(2)])).toMatchObject([{ inputs: { count: 20 }, hints: { 0: 2 } }])
 })
 
 test.each([

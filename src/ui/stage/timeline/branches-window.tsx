@@ -1,6 +1,8 @@
 import * as Dialog from "@radix-ui/react-dialog"
 import { Check, GitCompareArrows, PencilLine, Trash2, X } from "lucide-react"
 import { useMemo, useState, type KeyboardEvent, type ReactNode } from "react"
+import { useStore } from "zustand"
+import { gradedBranch } from "../../view-state/graded-branch.ts"
 import { deleteBranch, renameBranch } from "../../cluster/engine/connection.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { compareWith } from "../../cluster/engine/compared-branch.ts"
@@ -135,6 +137,7 @@ function RowButtons({
   readonly rename: () => void
 }) {
   const t = useText()
+  const isGraded = useStore(gradedBranch) === id
   const [isConfirming, setConfirming] = useState(false)
   const toCompare = (): void => {
     compareWith(id)
@@ -162,7 +165,8 @@ function RowButtons({
       {!shown && !isConfirming && (
         <IconButton
           icon={Trash2}
-          label={t("branches>delete", { name })}
+          label={t(isGraded ? "branches>graded" : "branches>delete", { name })}
+          disabled={isGraded}
           className="!size-7"
           onClick={() => setConfirming(true)}
           data-testid={`delete-branch-${id}`}

@@ -114,7 +114,9 @@ export function shownResult(
       run.score ? [{ ...withoutPoints(run.score, hintDebtOf(assignment, run)), endedAt: timeOf(run) }] : [],
     )
   // A restored hand-in file puts the result that it showed into the progress.
-  const isOwn = stored !== undefined && !runsOf(history).some((run) => timeOf(run) === stored.endedAt)
+  const isOwn =
+    stored !== undefined &&
+    !runsOf(history).some(({ startedAt, endedAt }) => [startedAt, endedAt].includes(stored.endedAt))
   return [...(isOwn ? [stored] : []), ...results].toSorted(
     (a, b) => Number(b.passed) - Number(a.passed) || shareOf(b) - shareOf(a),
   )[0]

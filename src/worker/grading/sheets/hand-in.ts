@@ -30,6 +30,11 @@ const howToHandIn = "ask the student to choose Hand in on the course home"
 export function readStudentFile(text: string): Result<StudentFile> {
   const file = parseObject(text)
   if (!file) return refusal(isHandIn(text) ? "the file is damaged or incomplete" : `not a hand-in file; ${howToHandIn}`)
+  return readParsedFile(file)
+}
+
+/** {@link readStudentFile}, after the text was parsed. */
+export function readParsedFile(file: JsonObject): Result<StudentFile> {
   const { kind, version, lessons, recording } = file
   if (kind !== "OrreryHandIn" && kind !== "ExamResult")
     return refusal(`${"journeys" in file ? "an export of progress, " : ""}not a hand-in file; ${howToHandIn}`)

@@ -15,7 +15,7 @@ const recordShape = record({
   draw: text({ max: 2_000 }),
   startedAt: wallMillis,
   number: count,
-  inputs: optional(record({ count, hash: text({ max: 100 }), endedAt: optional(count) })),
+  inputs: optional(record({ count, hash: text({ max: 100 }), branch: optional(count), endedAt: optional(count) })),
   score: optional(record({ points: count, pointsMax: count, passed: booleanShape })),
   hints: optional(dictionary(count, { name: /^\d{1,3}$/, max: 100 })),
   hintDebt: optional(count),
@@ -32,15 +32,17 @@ export function readRunRecords(value: unknown): readonly RunRecord[] {
   return entries.filter(isRecord).map((entry) => recordShape.parse(entry))
 }
 
-/** Of several records of one run, the one that ended first wins, and else the one in the later list. */
+/** Of several records of one run, the one that ended first wins, then the one with more inputs, and else the one in the later list. */
 export function mergeRunRecords(...lists: readonly (readonly RunRecord[])[]): readonly RunRecord[] {
   const merged = new Map<string, RunRecord>()
   for (const run of lists.flat()) {
     const key = `${run.assignment}/${run.startedAt}`
     const known = merged.get(key) ?? run
-    const isFurther = (run.endedAt ?? Infinity) <= (known.endedAt ?? Infinity)
+    const [end, knownEnd] = [run.endedAt ?? Infinity, known.endedAt ?? Infinity]
+    const isFurther = end === knownEnd ? (run.inputs?.count ?? 0) >= (known.inputs?.count ?? 0) : end < knownEnd
+    const hints = (known.hints ?? run.hints) && { hints: { ...known.hints, ...run.hints } }
     const answerSeenAt = Math.min(run.answerSeenAt ?? Infinity, known.answerSeenAt ?? Infinity)
-    merged.set(key, { ...(isFurther ? run : known), ...(answerSeenAt < Infinity && { answerSeenAt }) })
+    merged.set(key, { ...(isFurther ? run : known), ...hints, ...(answerSeenAt < Infinity && { answerSeenAt }) })
   }
   return [...merged.values()]
 }

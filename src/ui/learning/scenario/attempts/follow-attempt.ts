@@ -6,6 +6,7 @@ import type { ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
 import { openDebrief } from "../../../cluster/engine/connection.ts"
 import { inHistory, world } from "../../../cluster/engine/world.ts"
 import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
+import { protectBranch } from "../../../view-state/graded-branch.ts"
 import { assignmentsIn, library } from "../../course/library.ts"
 import { changeRun, nextLogTime, runLog } from "../../course/run-log.ts"
 import { wasEndedByHand } from "../grading-caveat.ts"
@@ -21,6 +22,7 @@ function follow(): void {
   const state = world.getState()
   const view = state.scenarioRun
   const run = loggedRun(view?.attempt?.startedAt, assignmentsIn(library.getState()), runLog.getState())
+  protectBranch(run?.record.inputs?.branch)
   if (!view || !run || currentCluster.getState().until !== undefined) return
   const { record } = run
   const hasEnded = view.endedAt !== undefined && view.status !== "broken"
@@ -51,7 +53,9 @@ function progressOf(view: ScenarioRunView, { record, runs }: LoggedRun): Partial
   const ofDraw = runs.filter(({ assignment, draw }) => assignment === record.assignment && draw === record.draw)
   const read = new Map(ofDraw.flatMap(({ hints = {} }) => Object.entries(hints)))
   return {
-    ...(attempt && { inputs: { ...attempt.inputs, ...(endedAt !== undefined && { endedAt }) } }),
+    ...(attempt && {
+      inputs: { ...attempt.inputs, branch: world.getState().branch, ...(endedAt !== undefined && { endedAt }) },
+    }),
     ...(!wasEndedByHand(view) && { score: { points, pointsMax, passed: status === "passed" } }),
     hintDebt: [...read].reduce((sum, [hint, cost]) => (hint in opened ? sum : sum + cost), 0),
   }
