@@ -50,7 +50,7 @@ async function teach(args: readonly string[]): Promise<number> {
   const site = directory === undefined ? builtSite() : buildCourseSite(directory)
   const folder = await ClassFolder.open(out, courseIdOf(site))
   // On a laptop with much RAM, V8 would let the garbage of parsed messages grow to hundreds of megabytes.
-  setFlagsFromString("--optimize-for-size")
+  setFlagsFromString("--heap-growing-percent=50")
   setFlagsFromString("--semi-space-growth-factor=1")
   const log = (problem: string): void => console.error(`orrery class: ${problem}`)
   const server = new ClassServer(site, folder, { ...options, log })
