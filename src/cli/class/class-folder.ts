@@ -9,14 +9,14 @@ import { text } from "../../core/base/shape/scalars.ts"
 import { list, type Shape, type Shaped } from "../../core/base/shape/shape.ts"
 import { withoutAccents } from "../../core/base/student-name.ts"
 import { noProgress } from "../../teaching/lessons/progress.ts"
-import { readStudentFile } from "../../worker/grading/sheets/hand-in.ts"
+import { parseObject, readStudentFile } from "../../worker/grading/sheets/hand-in.ts"
 import type { Report } from "../../worker/protocol/live-class.ts"
 import { CliError } from "../errors.ts"
 import { randomToken } from "../serve/token.ts"
 import { randomCode } from "./codes.ts"
 import { writeDurably } from "./durable-file.ts"
 import type { StoredWork } from "./merge-work.ts"
-import { parseAs, parseObject, reportShape } from "./read-message.ts"
+import { parseAs, reportShape } from "./read-message.ts"
 
 const word = text({ max: 100, pattern: /^[\w-]+$/ })
 const originsMax = 100

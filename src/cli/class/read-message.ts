@@ -1,11 +1,11 @@
 // Validates what pages send. Each function returns undefined for anything else.
-import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import { isObject, type Json } from "../../core/base/json.ts"
 import { listAt } from "../../core/base/json-path.ts"
 import { branchesMax } from "../../world/cluster/recording/limits.ts"
 import { optional, record } from "../../core/base/shape/record.ts"
 import { booleanShape, integerShape, oneOf, text } from "../../core/base/shape/scalars.ts"
 import { dictionary, scalar, type Shape } from "../../core/base/shape/shape.ts"
-import { readParsedFile, type StudentFile } from "../../worker/grading/sheets/hand-in.ts"
+import { parseObject, readParsedFile, type StudentFile } from "../../worker/grading/sheets/hand-in.ts"
 import { studentMax } from "../../worker/protocol/grading.ts"
 import { failureTextMax, type BoardMessage, type JoinRequest, type Report } from "../../worker/protocol/live-class.ts"
 
@@ -41,15 +41,6 @@ export const reportShape: Shape<Report> = record({
 
 export const parseAs = <T>(shape: Shape<T>, value: Json | undefined): T | undefined =>
   value !== undefined && shape.problems(value, "").length === 0 ? shape.parse(value) : undefined
-
-export function parseObject(content: string): JsonObject | undefined {
-  try {
-    const value = JSON.parse(content) as Json
-    return isObject(value) ? value : undefined
-  } catch {
-    return undefined
-  }
-}
 
 /** A name on one line, without the characters that control a terminal or reorder text. */
 const cleanName = (name: string): string =>

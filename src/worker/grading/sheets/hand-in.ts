@@ -75,7 +75,8 @@ export function readParsedFile(file: JsonObject): Result<StudentFile> {
   })
 }
 
-function parseObject(text: string): JsonObject | undefined {
+/** Undefined for anything but a JSON object. */
+export function parseObject(text: string): JsonObject | undefined {
   try {
     const value = JSON.parse(text.trim()) as Json
     return isObject(value) ? value : undefined
