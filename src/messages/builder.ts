@@ -1,5 +1,6 @@
 /** The scenario builder's interface. It is loaded with the builder. */
 export const builder = {
+  added: { goal: "Goal added.", step: "Step added." },
   tabs: {
     label: "Steps",
     cluster: "Cluster",

@@ -19,5 +19,10 @@ export function TimeWarning({ minutes, atFirst }: Props): ReactNode {
   // A warning that was due from the start would overstate the time.
   const [initial] = useState(minutes)
   const isDue = minutes !== undefined && minutes !== initial
-  return <output className="sr-only">{isDue ? t("time>littleTime", { count: minutes }) : atFirst}</output>
+  // An empty `output` would be read as "status bar".
+  return (
+    <span aria-live="polite" className="sr-only">
+      {isDue ? t("time>littleTime", { count: minutes }) : atFirst}
+    </span>
+  )
 }

@@ -1,8 +1,10 @@
 // Screen readers disagree about a live region that arrives with its text, and about one that has buttons in it. In
 // screen reader mode, the page therefore silences its own regions, and speaks their new lines through the announcer.
 // An element with `data-spoken`, such as a lesson's step, is spoken once when it arrives. One with
-// `data-spoken-changes` is a live region only in this mode.
+// `data-spoken-changes` is a live region only in this mode. One with `data-feedback` says what a task lacks: at once when
+// a button with `data-asks-feedback` is pressed, and otherwise only if the task is not solved a moment later.
 import { announce, prepareAnnouncements } from "../../platform/announce.ts"
+import { isInBackground, isReplaying } from "../../stage/narrator/attention.ts"
 import { asSpeech, liveRegion, spokenLines } from "./spoken-text.ts"
 
 /** Lets a region's text settle, and a change of focus be spoken first. */
@@ -11,6 +13,8 @@ const delayMillis = 400
 const counterGapMillis = 2_000
 
 const valueMillis = 2_000
+/** Feedback that nobody asked for waits this long. For as long after a request, it does not wait. */
+const feedbackMillis = 5_000
 
 interface Spoken {
   readonly lines: readonly string[]
@@ -34,6 +38,9 @@ export function speakLiveRegions(): () => void {
   const spoken = new WeakMap<Element, Spoken>()
   const postponed = new WeakSet<Element>()
   const changed = new Set<Element>()
+  /** When each region with feedback began to wait. */
+  const waiting = new WeakMap<Element, number>()
+  let askedAt = -Infinity
   let timer: ReturnType<typeof setTimeout> | undefined
 
   const silenceWithin = (root: Element): readonly Element[] => {
@@ -50,8 +57,38 @@ export function speakLiveRegions(): () => void {
   const regionAround = (node: Node | null): Element | undefined =>
     node === null ? undefined : silenced.has(node as Element) ? (node as Element) : regionAround(node.parentNode)
 
+  const mustWait = (region: Element): boolean => {
+    if (isReplaying()) return !region.matches("[data-here]")
+    if (!region.matches("[data-feedback]")) return false
+    const now = performance.now()
+    const since = waiting.get(region) ?? now
+    const waits = now - since < feedbackMillis && now - askedAt > feedbackMillis
+    if (waits) waiting.set(region, since)
+    else waiting.delete(region)
+    return waits
+  }
+  /** Every request gets an answer: the feedback, even if it is the same again, or else the task's status. */
+  const onClick = ({ target }: MouseEvent): void => {
+    const button = target instanceof Element ? target.closest("[data-asks-feedback]") : null
+    if (!button) return
+    askedAt = performance.now()
+    const task = button.closest("li") ?? document.querySelector("[data-here]")
+    const status = button.closest("[data-task-actions]")
+    const feedback = (): Element | null | undefined => task?.querySelector("[data-feedback]")
+    const shown = feedback()
+    if (shown) {
+      spoken.delete(shown)
+      changed.add(shown)
+      timer ??= setTimeout(flush, delayMillis)
+    } else if (status) setTimeout(() => feedback() ?? announce(asSpeech(spokenLines(status))), delayMillis)
+  }
+
   /** The lines of a region that are to be spoken now. */
   const takeNews = (region: Element): readonly string[] => {
+    if (mustWait(region)) {
+      changed.add(region)
+      return []
+    }
     const before = spoken.get(region)
     if (before && region.matches("[data-spoken]")) return []
     const lines = spokenLines(region)
@@ -69,7 +106,10 @@ export function speakLiveRegions(): () => void {
       return []
     }
     spoken.set(region, { lines, at: performance.now() })
-    return fresh
+    // A button's label is news only when it changes.
+    if (!before && region.closest("button")) return []
+    const title = region.getAttribute("data-spoken-title")
+    return title === null ? fresh : [title, ...fresh]
   }
   const flush = (): void => {
     timer = undefined
@@ -79,8 +119,9 @@ export function speakLiveRegions(): () => void {
     const audible = inOrder.filter(
       (each) => each.isConnected && !each.closest("[data-quiet], [data-diagram-area] [inert]"),
     )
+    const news = audible.flatMap(takeNews)
     // A screen reader may drop one of several messages that arrive together.
-    announce(asSpeech(audible.flatMap(takeNews)))
+    if (!isInBackground()) announce(asSpeech(news))
     if (changed.size > 0) timer = setTimeout(flush, delayMillis)
   }
 
@@ -99,7 +140,9 @@ export function speakLiveRegions(): () => void {
     else spoken.set(region, { lines: spokenLines(region), at: 0 })
   timer = setTimeout(flush, delayMillis)
   observer.observe(document.body, { subtree: true, childList: true, characterData: true })
+  addEventListener("click", onClick, true)
   return () => {
+    removeEventListener("click", onClick, true)
     observer.disconnect()
     clearTimeout(timer)
     for (const [region, own] of silenced) region.ariaLive = own

@@ -8,6 +8,7 @@ import { speakIndentation } from "./indentation.ts"
 import { keepFocus } from "./keep-focus.ts"
 import { speakLiveRegions } from "./live-regions.ts"
 import { announceNextAction, goToTaskButtons } from "./next-action.ts"
+import { speakRuns } from "./run-speech.ts"
 
 const keys: Readonly<Record<string, () => void>> = { F8: sayChanges, "Shift+F8": describeCluster, F9: goToTaskButtons }
 
@@ -28,6 +29,7 @@ export function ModeControls(): ReactNode {
   const narration = useSettings((state) => state.narration)
   useEffect(speakLiveRegions, [])
   useEffect(startNarrator, [])
+  useEffect(speakRuns, [])
   useEffect(speakIndentation, [])
   useEffect(keepFocus, [])
   useEffect(announceNextAction, [])

@@ -1,4 +1,4 @@
-// A lesson's buttons stay below its text, many tab stops from where a screen reader user works.
+// A task's buttons are many tab stops from where a screen reader user works.
 import { announce } from "../../platform/announce.ts"
 import { speechText as t } from "../../widgets/speech-text.ts"
 
@@ -6,10 +6,14 @@ const pollMillis = 1_500
 
 const primaryButton = (): HTMLElement | null => document.querySelector("[data-task-actions] [data-primary]:enabled")
 
-/** Goes to the task's main button, or else to its first one. */
+/** Goes to the task's main button, or else to its first control. */
 export function goToTaskButtons(): void {
-  const button = primaryButton() ?? document.querySelector<HTMLElement>("[data-task-actions] button:enabled")
-  button?.focus()
+  const control =
+    primaryButton() ??
+    document.querySelector<HTMLElement>("[data-task-actions] :is(button, select, input):enabled") ??
+    document.querySelector<HTMLElement>("[data-pane=task] [data-primary]:enabled")
+  if (control) control.focus()
+  else announce(t("mode>noButton"))
 }
 
 /** Names each new main button, after the text that came with it. Returns a function that stops it. */

@@ -26,7 +26,7 @@ import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
 export function Palette() {
   const t = useText()
   const [query, setQuery] = useState("")
-  const [activeIndex, setActiveIndex] = useState(0)
+  const [activeIndex, setActiveIndex] = useState<number>()
   const [confirming, setConfirming] = useState<Entry>()
   const chosen = useRef<Entry>(undefined)
   const texts = useContentEntries(t)
@@ -39,7 +39,7 @@ export function Palette() {
     [t, texts],
   )
   const found = useMemo(() => find(entries, targets, query), [entries, targets, query])
-  const at = Math.min(activeIndex, found.length - 1)
+  const at = Math.min(activeIndex ?? 0, found.length - 1)
   const run = (entry: Entry | undefined): void => {
     if (!entry) return
     if (entry.destructive && confirming !== entry) return setConfirming(entry)
@@ -75,7 +75,8 @@ export function Palette() {
             role="combobox"
             aria-expanded="true"
             aria-controls="palette-list"
-            aria-activedescendant={found[at] && `palette-${at}`}
+            // A screen reader that arrives on an option misses the field, and takes letters for its own commands.
+            aria-activedescendant={activeIndex === undefined ? undefined : found[at] && `palette-${at}`}
             aria-label={t("palette>title")}
             placeholder={t("palette>hint")}
             value={query}

@@ -90,7 +90,7 @@ export function OpeningProgress() {
       <progress
         className="mt-1 h-1.5 w-64 max-w-full accent-accent"
         {...(until !== undefined && { max: Math.max(1, until), value: Math.min(now, until) })}
-        aria-label={label}
+        aria-hidden="true"
       />
     </div>
   )

@@ -22,6 +22,7 @@ import { draftName, draftOfText } from "./sources.ts"
 import { listOf } from "./spec.ts"
 import { TextTab } from "./text-tab.tsx"
 import { Timeline } from "./timeline.tsx"
+import { useSpokenForm } from "./use-spoken-form.ts"
 import { openTab, showNotice, tabNames, useTab, useView, type TabName, closeNotice } from "./view-store.ts"
 import { YamlPane } from "./yaml-pane.tsx"
 import { Button } from "../../widgets/button.tsx"
@@ -87,6 +88,7 @@ function Draft(): ReactNode {
   useEffect(() => {
     document.getElementById("builder-form")?.scrollTo({ top: 0 })
   }, [shown])
+  useSpokenForm(shown, listOf(model.spec["goals"]).length, listOf(model.spec["timeline"]).length)
   return (
     <div
       className="relative flex h-full flex-col bg-canvas one-pane:block one-pane:overflow-y-auto"

@@ -194,7 +194,16 @@ export function Timeline({ model }: ModelProps): ReactNode {
       {goals.map(lane)}
       <Lane
         ticks={0}
-        label={<AddLink onClick={() => openTab("goals", { goal: undefined })}>{t("timeline>addGoal")}</AddLink>}
+        label={
+          <AddLink
+            onClick={() => {
+              openTab("goals", { goal: undefined })
+              focusForm()
+            }}
+          >
+            {t("timeline>addGoal")}
+          </AddLink>
+        }
       >
         <p
           id="builder-timeline-keys"

@@ -90,3 +90,6 @@ export function LessonLink({ lesson, ...rest }: ComponentProps<"a"> & { readonly
   const { parameter, target } = targetOf(lesson)
   return <SiteLink {...rest} href={pageLink(parameter, target)} onOpen={() => openLesson(lesson.id)} />
 }
+
+/** Separates two lines of a link, which a screen reader would run together. */
+export const Pause = (): ReactNode => <span className="sr-only">, </span>

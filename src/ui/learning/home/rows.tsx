@@ -8,7 +8,7 @@ import { SiteLink } from "../../widgets/site-link.tsx"
 import { importedAs, lessonsIn, useLibrary } from "../course/library.ts"
 import { remaining } from "../course/overview.ts"
 import { pageLink, targetOf } from "../course/page-link.ts"
-import { clickableCard, LessonLink, StatusIcon, useLessonStatus } from "./parts.tsx"
+import { clickableCard, LessonLink, Pause, StatusIcon, useLessonStatus } from "./parts.tsx"
 import { TitleText } from "./title-text.tsx"
 import { openScenario, returnToScenario } from "../../navigation/links.ts"
 import { newSeed } from "../scenario/runner/actions.ts"
@@ -20,7 +20,10 @@ export const CardGrid = ({ children }: { readonly children: ReactNode }): ReactN
 )
 
 const Facts = ({ facts }: { readonly facts: readonly (string | false | undefined)[] }): ReactNode => (
-  <span className="mt-0.5 block text-small text-muted">{facts.filter(Boolean).join(" · ")}</span>
+  <span className="mt-0.5 block text-small text-muted">
+    <Pause />
+    {facts.filter(Boolean).join(" · ")}
+  </span>
 )
 
 /** A lesson's summary, duration, status and unfinished prerequisites. */
@@ -35,7 +38,10 @@ export function LessonFacts({ lesson }: { readonly lesson: LessonTitle }): React
     .join("; ")
   return (
     <>
-      <span className="block">{summary}</span>
+      <span className="block">
+        <Pause />
+        {summary}
+      </span>
       <Facts
         facts={[
           minutes > 0 && t("lesson>minutes", { minutes }),

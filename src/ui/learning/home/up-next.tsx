@@ -11,7 +11,7 @@ import { SiteLink } from "../../widgets/site-link.tsx"
 import { remaining } from "../course/overview.ts"
 import { pageLink } from "../course/page-link.ts"
 import { Orbits } from "./orbits.tsx"
-import { card, clickableCard, LessonLink } from "./parts.tsx"
+import { card, clickableCard, LessonLink, Pause } from "./parts.tsx"
 import { openScenario, returnToScenario } from "../../navigation/links.ts"
 
 interface Props {
@@ -117,7 +117,10 @@ function Offer({ icon: Icon, title, about, ...link }: OfferProps): ReactNode {
       </span>
       <span className="min-w-0 flex-1">
         <span className="block text-[15px] leading-6 font-semibold">{title}</span>
-        <span className="block text-muted">{about}</span>
+        <span className="block text-muted">
+          <Pause />
+          {about}
+        </span>
       </span>
       <ChevronRight size={16} aria-hidden="true" className="shrink-0 text-muted" />
     </SiteLink>

@@ -127,7 +127,13 @@ function Feedback({ children, ...task }: FeedbackProps): ReactNode {
       <TaskFeedback {...task} isAsked={isShown} />
       <ButtonRow>
         {!isShown && (
-          <Button variant="secondary" disappears onClick={() => setIsShown(true)} data-testid="check">
+          <Button
+            variant="secondary"
+            disappears
+            onClick={() => setIsShown(true)}
+            data-asks-feedback
+            data-testid="check"
+          >
             {t("lesson>check>ask")}
           </Button>
         )}

@@ -88,7 +88,7 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
               </Button>
             )}
             {!failed && !isOneClick && (
-              <Button variant="secondary" onClick={ask} data-testid="check">
+              <Button variant="secondary" onClick={ask} data-asks-feedback data-testid="check">
                 {t("lesson>check>ask")}
               </Button>
             )}

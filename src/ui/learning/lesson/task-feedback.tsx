@@ -93,6 +93,7 @@ export const Note = ({ children }: { readonly children: ReactNode }): ReactNode 
   <output
     ref={scrollIntoView}
     className="appear rounded-lg border border-l-3 border-line border-l-not-ready bg-canvas px-3 py-2"
+    data-feedback
     data-testid="why-not"
   >
     {children}

@@ -3,6 +3,7 @@ import { useEffect, useState, type ReactNode } from "react"
 import { choicesOf, type Attempt, type Item } from "../../../teaching/practice/questions/attempt.ts"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { TimeWarning, warningMinutes } from "../../widgets/time-warning.tsx"
+import { speechText } from "../../widgets/speech-text.ts"
 import { useText } from "../../widgets/text.ts"
 import { changeCurrentItem, showQuestion, submitAttempt } from "./attempt-store.ts"
 import { questionNamed } from "./questions.ts"
@@ -108,7 +109,7 @@ function Countdown({ deadline }: { readonly deadline: number }): ReactNode {
   }, [now, deadline])
   return (
     <span>
-      <span role="timer" className="tabular-nums">
+      <span role="timer" aria-label={speechText("run>left", { count: Math.ceil(left / 60) })} className="tabular-nums">
         {t("quiz>timeLeft", { time: `${Math.floor(left / 60)}:${String(left % 60).padStart(2, "0")}` })}
       </span>
       <TimeWarning minutes={warningMinutes(left)} atFirst={t("time>clockRuns")} />

@@ -82,9 +82,9 @@ function Row({ goal, isRevealed, isDescribed }: RowProps) {
           )}
         </p>
         {state === "open" && <TimeWarning minutes={warning} />}
-        <output className="sr-only">
+        <span aria-live="polite" className="sr-only">
           {(state === "passed" || state === "failed") && `${goalTitle(name, goal.title)}: ${status}`}
-        </output>
+        </span>
         {state === "failed" && (
           <div className="text-small" data-spoken>
             <GoalFeedback goal={name} why={why} />
@@ -107,12 +107,18 @@ function Row({ goal, isRevealed, isDescribed }: RowProps) {
           </details>
         )}
         {state === "open" && explains && !showsReason && goal.mode === "Eventually" && !goal.awaitsMitigation && (
-          <Button disappears className="-ml-2" onClick={() => setShowsReason(true)} data-testid="why-not">
+          <Button
+            disappears
+            className="-ml-2"
+            onClick={() => setShowsReason(true)}
+            data-asks-feedback
+            data-testid="why-not"
+          >
             {t("scenario>goals>why")}
           </Button>
         )}
         {state === "open" && showsReason && goal.holdsSince === undefined && (
-          <output className="appear mt-1 block text-small">
+          <output className="appear mt-1 block text-small" data-feedback>
             <GoalFeedback goal={name} why={why} otherwise={t("scenario>goals>unknown")} />
           </output>
         )}

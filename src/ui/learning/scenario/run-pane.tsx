@@ -128,7 +128,7 @@ function Clock({
   if (isReadOnly)
     return <p className="text-small text-muted">{t(isExam ? "incident>readOnly" : "incident>beforeCall")}</p>
   return (
-    <div className="grid gap-2">
+    <div className="grid gap-2" data-task-actions>
       <p className="text-small text-muted tabular-nums" data-testid="play-clock">
         {incident !== undefined && `${t("incident>code", { code: incident })} · `}
         {t("scenario>since", { time })}

@@ -1,8 +1,9 @@
 import { useState, type ReactNode } from "react"
 import type { TaskListView } from "../../../worker/protocol/scenario.ts"
-import { never, type Micros } from "../../../core/base/time.ts"
+import { minutes, never, type Micros } from "../../../core/base/time.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { occasionOf } from "./exam-occasion.ts"
+import { speechText } from "../../widgets/speech-text.ts"
 import { useText } from "../../widgets/text.ts"
 import { elapsedText } from "../../platform/time.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
@@ -16,16 +17,21 @@ export function TaskClock({ list: { name, deadline, submittedAt } }: { readonly 
   const time = useWorld(({ now }) =>
     deadline === never ? undefined : elapsedText(Math.max(0, deadline - now) as Micros).slice(1),
   )
+  const minutesLeft = useWorld(({ now }) => (deadline === never ? 0 : Math.ceil((deadline - now) / minutes(1))))
   const warning = useWorld(({ now }) => warningMinutes((deadline - now) / 1_000_000))
   const isPaused = useWorld(({ playing }) => !playing)
   const isGrading = useWorld(({ now }) => submittedAt !== undefined || now >= deadline)
   return (
-    <div className="sticky -top-4 z-10 grid gap-2 border-b border-line bg-canvas py-2">
+    <div className="sticky -top-4 z-10 grid gap-2 border-b border-line bg-canvas py-2" data-task-actions>
       {isGrading ? (
         <output>{t("exam>tasks>grading")}</output>
       ) : (
         <div className="flex items-center justify-between gap-2">
-          <p role="timer" className="text-[15px] font-semibold tabular-nums">
+          <p
+            role="timer"
+            aria-label={time === undefined ? t("exam>tasks>noLimit") : speechText("run>left", { count: minutesLeft })}
+            className="text-[15px] font-semibold tabular-nums"
+          >
             {time === undefined ? t("exam>tasks>noLimit") : t("exam>tasks>left", { time })}
             {isPaused && <span className="font-normal text-muted"> · {t("exam>paused")}</span>}
           </p>

@@ -1,6 +1,7 @@
 import { Flag, Repeat } from "lucide-react"
 import { useEffect, useRef, type ReactNode } from "react"
 import type { TaskListView, TaskReview, TaskView } from "../../../worker/protocol/scenario.ts"
+import { speechText } from "../../widgets/speech-text.ts"
 import { useText } from "../../widgets/text.ts"
 import { markTasks, useTaskMarks } from "./task-marks.ts"
 import { Button } from "../../widgets/button.tsx"
@@ -60,6 +61,8 @@ function TaskRow({ task, number, onReopen }: RowProps): ReactNode {
           </h3>
         </summary>
         <div
+          // It is spoken when it arrives, so it is mounted again whenever it opens.
+          key={String(isOpen)}
           // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- it is no form
           role="group"
           aria-label={`${number}. ${title}`}
@@ -67,12 +70,13 @@ function TaskRow({ task, number, onReopen }: RowProps): ReactNode {
           className="grid grid-cols-1 gap-2.5 pb-3 outline-none"
           data-here={isOpen || undefined}
           data-spoken={isOpen || undefined}
+          data-spoken-title={speechText("run>task", { number, title })}
         >
           {domain !== "" && <p className="text-small text-muted">{domain}</p>}
           <TaskText text={text} />
           <TaskLinks task={task} />
           {points === undefined && (
-            <Button icon={Flag} className="-ml-2 justify-self-start" onClick={toggleFlag}>
+            <Button icon={Flag} className="-ml-2 justify-self-start" onClick={toggleFlag} data-unspoken>
               {t(isFlagged ? "exam>tasks>unflag" : "exam>tasks>flag")}
             </Button>
           )}

@@ -1,6 +1,9 @@
 // Tells a screen reader what a sighted user sees change: first for the cluster's users, then on the drawn cards.
+import { seconds } from "../../../core/base/time.ts"
 import { lineText } from "../../../messages/format.ts"
 import { world, type World } from "../../cluster/engine/world.ts"
+import { currentScreen } from "../../navigation/navigate.ts"
+import { hidesCluster } from "../../navigation/screen.ts"
 import { announce } from "../../platform/announce.ts"
 import { diagramView } from "../../view-state/diagram-view.ts"
 import { settings } from "../../view-state/settings.ts"
@@ -9,6 +12,7 @@ import { currentDisplay } from "../diagram/direction.ts"
 import { drawn, isCard } from "../diagram/drawn.ts"
 import { idsNamed } from "../diagram/named.ts"
 import { sentences } from "../diagram/scene.ts"
+import { isInBackground, isReplaying } from "./attention.ts"
 import { cardChanges, describeCards, nameOf, type Picture } from "./cards.ts"
 import { describeSites, describeVisit, nextSites, siteChanges, type Sites } from "./users.ts"
 
@@ -32,6 +36,10 @@ const millisPerWord = 350
 const pauseMillis = 1_500
 const unaskedSentencesMax = 3
 const askedSentencesMax = 12
+/** An action that is revealed later than this is not news. */
+const actionAgeMax = seconds(5)
+/** A scenario's command that is longer than this is not read out. */
+const commandLengthMax = 160
 
 const viewKey = (): string => {
   const { view } = diagramView.getState()
@@ -64,6 +72,21 @@ function changesBetween(before: Moment, after: Moment): readonly string[] {
   return cardChanges({ before: before.picture, after: after.picture, exists: (key) => keys.has(key), isSameView })
 }
 
+function actionText(action: World["marks"][number]): string {
+  const isScript = action.say === "play/entered" && String(action.about["line"]).length > commandLengthMax
+  return isScript ? t("script") : lineText(action)
+}
+
+/** The state of an incident's alerts. */
+function describeAlerts({ diagram: { incidentAlerts } }: World): readonly string[] {
+  if (!incidentAlerts) return []
+  if (incidentAlerts.length === 0) return [t("alert>none")]
+  return incidentAlerts.flatMap(({ name, state, summaries }) => [
+    t(`alert>${state}`, { name }),
+    ...(state === "firing" ? summaries.slice(0, 1).map((summary) => sentences(summary)) : []),
+  ])
+}
+
 class Narrator {
   #now = blank
   /** The moments that the narrator last spoke of, unasked and on request. */
@@ -72,6 +95,8 @@ class Narrator {
   #position = world.getState()
   #busyUntil = 0
   #settledAt = 0
+  #wasSilent = false
+  #lastAction = ""
 
   poll(): void {
     const state = world.getState()
@@ -84,20 +109,33 @@ class Narrator {
     const picture = currentPicture(state)
     const sites = nextSites(hasJumped ? blank.sites : this.#now.sites, state)
     this.#now = { picture, sites, notes: notesOn(picture, state), view }
+    const wasSilent = this.#wasSilent
+    this.#wasSilent = isReplaying() || isInBackground() || hidesCluster(currentScreen())
     // After a rewind, or in another cluster, nothing counts as a change.
-    if (hasJumped) this.#told = this.#asked = blank
-    else this.#reportActions(state, earlier)
+    if (hasJumped) {
+      this.#told = this.#asked = blank
+      this.#lastAction = ""
+    }
+    if (this.#wasSilent || wasSilent) return
+    if (!hasJumped) this.#reportActions(state, earlier)
     if (isSettled && !state.skipping && performance.now() >= this.#busyUntil) this.#reportChanges()
   }
 
   /** The result of what the user has just done is spoken at every level. */
   #reportActions({ marks, browser, scenarioRun }: World, earlier: World): void {
-    const lastId = earlier.marks.at(-1)?.id ?? 0
+    const lastId = Math.max(0, ...earlier.marks.map(({ id }) => id))
     // Like the caption, it keeps back what the learner is to diagnose.
-    const action = marks.findLast(({ id, tone }) => id > lastId && tone === "learner" && currentDisplay().showsCauses)
+    const latest = marks.findLast(
+      ({ id, at, tone }) =>
+        id > lastId && at >= earlier.now - actionAgeMax && tone === "learner" && currentDisplay().showsCauses,
+    )
+    // The log may be sent again, with new IDs.
+    const key = latest ? `${latest.at} ${lineText(latest)}` : this.#lastAction
+    const action = key === this.#lastAction ? undefined : latest
+    this.#lastAction = key
     // A scenario's pane speaks its own messages, and the terminal the result of a command.
     if (action?.say === "play/said") announce(scenarioRun?.isOfLesson ? String(action.about["text"]) : "")
-    else if (action && !document.activeElement?.closest("[data-testid=terminal]")) announce(lineText(action))
+    else if (action && !document.activeElement?.closest("[data-testid=terminal]")) announce(actionText(action))
     const visit = browser.visits.at(-1)
     if (visit && !browser.autoRefresh && visit.number > (earlier.browser.visits.at(-1)?.number ?? 0))
       announce(describeVisit(visit, browser.page))
@@ -127,7 +165,9 @@ class Narrator {
 
   describe(): void {
     const { sites, notes, picture } = this.#now
-    this.#answer([...describeSites(sites), ...notes, ...(picture.size > 0 ? describeCards(picture) : [t("noCards")])])
+    const alerts = describeAlerts(world.getState())
+    const cards = picture.size > 0 ? describeCards(picture) : alerts.length > 0 ? [] : [t("noCards")]
+    this.#answer([...describeSites(sites), ...alerts, ...notes, ...cards])
   }
 
   #answer(all: readonly string[]): void {

@@ -1,6 +1,6 @@
 // The document in which simulated pages are shown. Links can carry other people's HTML, so three things confine it:
 // - The frame is sandboxed. It has an origin of its own, and cannot open windows or navigate the page around it.
-// - Its content security policy loads nothing from a network, and runs only the script below.
+// - Its content security policy loads nothing from a network, and runs only the scripts below.
 // - The HTML is sanitized first (see sanitize.ts).
 
 /** What the frame's script reports: a followed link, or a submitted form. */
@@ -55,11 +55,29 @@ addEventListener("submit", (event) => {
 
 export const frameScriptHash = "sha256-x7P6aMLVRitUVmgzslmKW4w4IUSP2upeALGCpwz1Am0="
 
+/** A key of Orrery's that was pressed in the frame. */
+export interface FrameKey {
+  readonly key: string
+  readonly shiftKey: boolean
+}
+
+/** Reports the keys that work in every pane. It is separate, so that pages still show where a host allows only the first hash. */
+export const keyScript = `
+addEventListener("keydown", (event) => {
+  const { key, shiftKey } = event
+  if (!["F6", "F8", "F9"].includes(key) || event.altKey) return
+  event.preventDefault()
+  parent.postMessage({ key, shiftKey }, "*")
+})
+`
+
+export const keyScriptHash = "sha256-usOnIyNJyxbKBCKRk6Mec82/Tpy2LDyetf+fUP5cOww="
+
 export const frameSandbox = "allow-scripts allow-forms"
 
 const policy = [
   "default-src 'none'",
-  `script-src '${frameScriptHash}'`,
+  `script-src '${frameScriptHash}' '${keyScriptHash}'`,
   "style-src 'unsafe-inline'",
   "img-src data:",
   "font-src data:",
@@ -67,4 +85,4 @@ const policy = [
   "form-action 'none'",
 ].join("; ")
 
-export const frameDocument = `<!doctype html><meta http-equiv="Content-Security-Policy" content="${policy}"><script>${frameScript}</script>`
+export const frameDocument = `<!doctype html><meta http-equiv="Content-Security-Policy" content="${policy}"><script>${frameScript}</script><script>${keyScript}</script>`

@@ -6,7 +6,7 @@ import { act } from "../../cluster/engine/connection.ts"
 import { refuse } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
 import { Strip } from "../../widgets/strip.tsx"
-import { frameDocument, frameSandbox, type FrameNavigation } from "./frame-document.ts"
+import { frameDocument, frameSandbox, type FrameKey, type FrameNavigation } from "./frame-document.ts"
 import { safePage } from "./sanitize.ts"
 
 /** The request for a link or a form on the page at `base`. Undefined if it does not lead to a web address. */
@@ -33,8 +33,13 @@ export function PageView({ page }: { readonly page: Page }): ReactNode {
     shownUrl.current = url
   }, [html, url, frameLoads])
   useEffect(() => {
-    const onMessage = ({ source, data }: MessageEvent<FrameNavigation>): void => {
+    const onMessage = ({ source, data }: MessageEvent<FrameNavigation | FrameKey>): void => {
       if (source === null || source !== frame.current?.contentWindow) return
+      if ("key" in data) {
+        const { key, shiftKey } = data
+        if (/^F\d$/.test(key)) document.body.dispatchEvent(new KeyboardEvent("keydown", { key, shiftKey }))
+        return
+      }
       const input = inputFor(url, data)
       if (input) act(input)
       else refuse({ message: t("browser>notWebLink") })

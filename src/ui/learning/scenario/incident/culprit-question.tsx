@@ -38,6 +38,8 @@ export function CulpritQuestion({ past, causeCount, onAnswer }: Props): ReactNod
       >
         <p>{t("incident>culprit>task", { count: causeCount })}</p>
         <select
+          // A screen reader keeps the old text of the selected option.
+          key={String(suspects === undefined)}
           aria-label={t("incident>culprit>question")}
           value={chosen}
           className="w-full rounded-card border border-line-strong bg-canvas px-1.5 py-1.5"

@@ -17,6 +17,7 @@ import { startNewIncident, usePreloadedIncident } from "../runner/next-incident.
 import { Debrief } from "../debrief.tsx"
 import { TextWithCode } from "../../../widgets/text-with-code.tsx"
 import { TimeLink } from "../time-link.tsx"
+import { speechText } from "../../../widgets/speech-text.ts"
 import { useText } from "../../../widgets/text.ts"
 import { spanText } from "../../../platform/time.ts"
 import { CauseQuestion } from "./cause-question.tsx"
@@ -44,7 +45,8 @@ export function IncidentDebrief({ scenarioRun, diagnosis }: Props): ReactNode {
   const [playCount, setPlayCount] = useState(diagnosed === undefined ? 1 : 0)
   if (diagnosed === undefined)
     return (
-      <div tabIndex={-1} className="outline-none" data-here data-spoken>
+      // Without the key, the debrief would reuse this element, and be spoken whole.
+      <div key="question" tabIndex={-1} className="outline-none" data-here data-spoken data-task-actions>
         {culprits.length > 0 ? (
           <CulpritQuestion
             past={{ from: healthyTimeOf(scenarioRun), to: openedAt }}
@@ -63,6 +65,7 @@ export function IncidentDebrief({ scenarioRun, diagnosis }: Props): ReactNode {
       <output>
         <strong>{t(diagnosed ? "incident>right" : "incident>wrong")}</strong> {named}{" "}
         {t("incident>lost", { count: requests.failed, all: requests.answered + requests.failed })}
+        <span className="sr-only"> {speechText("run>debrief")}</span>
       </output>
       <ButtonRow>
         {code && (

@@ -60,9 +60,9 @@ function Progress({ script }: { readonly script: JsonObject }): ReactNode {
   const simulated = useWorld((state) => (isBeforeOpening(state) ? state.now : 0))
   const expected = headStart + (parseDuration(textAt(script, "past")) ?? 0) + usualAlertDelay
   return (
-    <label className="grid gap-2 pt-1 text-small text-muted">
+    <div className="grid gap-2 pt-1 text-small text-muted">
       {t("incident>preparing")}
-      <progress value={simulated} max={expected} className="h-1 w-full accent-accent" />
-    </label>
+      <progress value={simulated} max={expected} className="h-1 w-full accent-accent" aria-hidden="true" />
+    </div>
   )
 }

@@ -40,7 +40,10 @@ export function PracticeActions({
     onward,
   ]
   return (
-    <div className="task-band grid shrink-0 grid-cols-[minmax(0,1fr)_auto] items-end gap-x-1 gap-y-2 py-3 compact:gap-y-1 compact:py-2">
+    <div
+      className="task-band grid shrink-0 grid-cols-[minmax(0,1fr)_auto] items-end gap-x-1 gap-y-2 py-3 compact:gap-y-1 compact:py-2"
+      data-task-actions
+    >
       <output className="col-span-2 min-h-4 pr-22 text-body text-muted" data-testid="standing">
         {statusText(t, props)}
       </output>

@@ -4,6 +4,8 @@ import { blocksOf, type Table } from "./tables.ts"
 
 const linesMax = 8
 const charactersMax = 700
+/** Saying that fewer lines are left out takes as long as reading them. */
+const omittedMin = 3
 
 /** `-o wide` adds these columns, which are nearly always empty. */
 const rareColumns: readonly string[] = ["NOMINATED NODE", "READINESS GATES"]
@@ -40,15 +42,17 @@ export function newLines(before: readonly string[], after: readonly string[]): r
   })
 }
 
-/** The start of a long output, and how much is left. */
+/** The start of a long output, how much is left out, and its last line. */
 export function summaryOf(lines: readonly string[]): string {
   let characters = 0
-  const spoken = lines.slice(0, linesMax).filter((line, i) => (characters += line.length) <= charactersMax || i === 0)
-  const left = lines.length - spoken.length
-  return [
-    ...spoken.map((line) => line.slice(0, charactersMax)),
-    ...(left > 0 ? [t("terminal>more", { count: left })] : []),
-  ]
+  const start = lines.slice(0, linesMax).filter((line, i) => (characters += line.length) <= charactersMax || i === 0)
+  const omitted = lines.length - start.length - 1
+  const spoken =
+    omitted < omittedMin
+      ? lines
+      : [...start, t("terminal>more", { count: omitted }), t("terminal>last", { line: lines.at(-1) ?? "" })]
+  return spoken
+    .map((line) => line.slice(0, charactersMax))
     .map((line) => (/[.:?!]$/.test(line) ? line : `${line}.`))
     .join(" ")
 }

@@ -104,7 +104,10 @@ describe("speech", () => {
   })
 
   test("says how much of a long output is left", () => {
-    expect(summaryOf(Array.from({ length: 30 }, (_, i) => `line ${i}`))).toMatch(/line 7\. 22 more lines\. Press/)
+    expect(summaryOf(Array.from({ length: 30 }, (_, i) => `line ${i}`))).toMatch(
+      /line 7\. 21 more lines\. Press .* Last line: line 29\.$/,
+    )
+    expect(summaryOf(Array.from({ length: 11 }, (_, i) => `line ${i}`))).toMatch(/line 8\. line 9\. line 10\.$/)
   })
 
   test("repeats a line that is printed again, but not one in which only an age has changed", () => {
