@@ -7,8 +7,10 @@ import { announce, prepareAnnouncements } from "../../platform/announce.ts"
 import { isInBackground, isReplaying } from "../../stage/narrator/attention.ts"
 import { asSpeech, liveRegion, spokenLines } from "./spoken-text.ts"
 
-/** Lets a region's text settle, and a change of focus be spoken first. */
+/** Lets a region's text settle. */
 const delayMillis = 400
+/** A screen reader drops a message that it gets together with a change of focus. */
+const focusMillis = 800
 /** A region in which only numbers change, such as a counter, speaks at most this often. */
 const counterGapMillis = 2_000
 
@@ -41,6 +43,7 @@ export function speakLiveRegions(): () => void {
   /** When each region with feedback began to wait. */
   const waiting = new WeakMap<Element, number>()
   let askedAt = -Infinity
+  let focusedAt = -Infinity
   let timer: ReturnType<typeof setTimeout> | undefined
 
   const silenceWithin = (root: Element): readonly Element[] => {
@@ -66,6 +69,9 @@ export function speakLiveRegions(): () => void {
     if (waits) waiting.set(region, since)
     else waiting.delete(region)
     return waits
+  }
+  const onFocus = (): void => {
+    focusedAt = performance.now()
   }
   /** Every request gets an answer: the feedback, even if it is the same again, or else the task's status. */
   const onClick = ({ target }: MouseEvent): void => {
@@ -109,10 +115,12 @@ export function speakLiveRegions(): () => void {
     // A button's label is news only when it changes.
     if (!before && region.closest("button")) return []
     const title = region.getAttribute("data-spoken-title")
-    return title === null ? fresh : [title, ...fresh]
+    return title === null || fresh.length === 0 ? fresh : [title, ...fresh]
   }
   const flush = (): void => {
-    timer = undefined
+    const wait = focusedAt + focusMillis - performance.now()
+    timer = wait > 0 ? setTimeout(flush, wait) : undefined
+    if (wait > 0) return
     for (const region of silenced.keys()) if (!region.isConnected) silenced.delete(region)
     const inOrder = [...changed].toSorted((a, b) => (speaksBefore(a, b) ? -1 : 1))
     changed.clear()
@@ -141,8 +149,10 @@ export function speakLiveRegions(): () => void {
   timer = setTimeout(flush, delayMillis)
   observer.observe(document.body, { subtree: true, childList: true, characterData: true })
   addEventListener("click", onClick, true)
+  addEventListener("focusin", onFocus)
   return () => {
     removeEventListener("click", onClick, true)
+    removeEventListener("focusin", onFocus)
     observer.disconnect()
     clearTimeout(timer)
     for (const [region, own] of silenced) region.ariaLive = own

@@ -1,6 +1,7 @@
 // A task's buttons are many tab stops from where a screen reader user works.
 import { announce } from "../../platform/announce.ts"
 import { speechText as t } from "../../widgets/speech-text.ts"
+import { moveAudibly } from "./panes.ts"
 
 const pollMillis = 1_500
 
@@ -12,7 +13,7 @@ export function goToTaskButtons(): void {
     primaryButton() ??
     document.querySelector<HTMLElement>("[data-task-actions] :is(button, select, input):enabled") ??
     document.querySelector<HTMLElement>("[data-pane=task] [data-primary]:enabled")
-  if (control) control.focus()
+  if (control) moveAudibly(() => control.focus())
   else announce(t("mode>noButton"))
 }
 

@@ -1,4 +1,5 @@
 // Moves the focus between the panes, which each layout marks with `data-pane` or as a tab panel.
+import { settings } from "../../view-state/settings.ts"
 
 /** In order of preference. */
 const entrances = [
@@ -32,6 +33,26 @@ export function shownPanes(): readonly Element[] {
   return panes.length > 0 ? panes : [...document.querySelectorAll("header, main")]
 }
 
+const stopoverMillis = 250
+
+/**
+ * Moves the focus with `move`. Orca says nothing of the first element that gets the focus after the diagram or a frame,
+ * so from there the focus goes by way of an empty one.
+ */
+export function moveAudibly(move: () => void): void {
+  if (!settings.getState().screenReader || !document.activeElement?.closest("iframe, [role=application]")) return move()
+  const stopover = document.createElement("span")
+  stopover.className = "sr-only top-0"
+  stopover.tabIndex = -1
+  stopover.textContent = "\u00A0"
+  document.body.append(stopover)
+  stopover.focus()
+  setTimeout(() => {
+    move()
+    stopover.remove()
+  }, stopoverMillis)
+}
+
 /** Goes to the next pane, or with a `step` of -1 to the previous one. */
 export function moveToPane(step: 1 | -1): void {
   const panes = shownPanes()
@@ -39,8 +60,10 @@ export function moveToPane(step: 1 | -1): void {
   const place = document.activeElement === document.body ? getSelection()?.anchorNode : document.activeElement
   const current = panes.findIndex((pane) => pane.contains(place ?? null))
   const start = current < 0 && step < 0 ? 0 : current
-  for (let moves = 1; moves <= panes.length; moves++) {
-    const next = panes.at((start + step * moves) % panes.length)
-    if (next && enterPane(next)) return
-  }
+  moveAudibly(() => {
+    for (let moves = 1; moves <= panes.length; moves++) {
+      const next = panes.at((start + step * moves) % panes.length)
+      if (next && enterPane(next)) return
+    }
+  })
 }

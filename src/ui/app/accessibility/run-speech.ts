@@ -7,14 +7,22 @@ import { inHistory, world } from "../../cluster/engine/world.ts"
 import { currentCluster } from "../../cluster/saving/current-cluster.ts"
 import { currentScreen, navigation } from "../../navigation/navigate.ts"
 import { hidesCluster } from "../../navigation/screen.ts"
-import { announce } from "../../platform/announce.ts"
 import { isInBackground, isReplaying } from "../../stage/narrator/attention.ts"
 import { speechText as t } from "../../widgets/speech-text.ts"
 import { enterPane } from "./panes.ts"
 import { asSpeech } from "./spoken-text.ts"
 
-/** After the change of focus, and before the pane's own regions. */
-const delayMillis = 200
+const keptMillis = 5_000
+
+/** As the page's first region, the text is spoken before what arrives with it, such as an incident's alerts. */
+function speakFirst(lines: readonly string[]): void {
+  const region = document.createElement("p")
+  region.className = "sr-only top-0"
+  region.dataset["spoken"] = ""
+  region.textContent = asSpeech(lines)
+  document.body.prepend(region)
+  setTimeout(() => region.remove(), keptMillis)
+}
 
 function briefingOf({ title, goals, taskList }: ScenarioRunView, now: number): readonly string[] {
   const minutesUntil = (time: number): number => Math.max(1, Math.round((time - now) / minutes(1)))
@@ -44,7 +52,7 @@ function enterTask(): void {
 /** The closing question replaces the list of goals before that can speak. */
 function sayLastGoal({ goals }: ScenarioRunView): void {
   const last = goals.toSorted((a, b) => (a.decidedAt ?? 0) - (b.decidedAt ?? 0)).at(-1)
-  if (last) announce(asSpeech([`${goalTitle(last.name, last.title)}: ${translateMessage("scenario>goals>passed")}`]))
+  if (last) speakFirst([`${goalTitle(last.name, last.title)}: ${translateMessage("scenario>goals>passed")}`])
 }
 
 /** Returns a function that stops it. */
@@ -60,7 +68,7 @@ export function speakRuns(): () => void {
     if (run.status === "playing" && key !== briefed) {
       briefed = key
       enterTask()
-      setTimeout(() => announce(asSpeech(briefingOf(run, state.now))), delayMillis)
+      speakFirst(briefingOf(run, state.now))
     }
     if (isOpen && key === briefed && run.status === "passed" && run.diagnosis) sayLastGoal(run)
     isOpen = run.status === "playing"

@@ -75,7 +75,7 @@ export function Palette() {
             role="combobox"
             aria-expanded="true"
             aria-controls="palette-list"
-            // A screen reader that arrives on an option misses the field, and takes letters for its own commands.
+            // With an active option from the start, a screen reader does not name the field.
             aria-activedescendant={activeIndex === undefined ? undefined : found[at] && `palette-${at}`}
             aria-label={t("palette>title")}
             placeholder={t("palette>hint")}

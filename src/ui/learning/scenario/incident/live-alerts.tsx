@@ -89,8 +89,10 @@ function Alert({ name, state, summaries, firedAt, lastFiringAt, entry }: Inciden
       {summaries.map((summary) => (
         <p key={summary}>{summary}</p>
       ))}
-      <output className="block text-small text-muted tabular-nums">
-        <span className="sr-only">{name}: </span>
+      <output className="block text-small text-muted tabular-nums" data-spoken-title={name}>
+        <span className="sr-only" data-unspoken>
+          {name}:{" "}
+        </span>
         {t(`incident>alert>${state}`, { from: clockText(epoch, firedAt), until: clockText(epoch, lastFiringAt) })}
       </output>
     </div>
