@@ -2,6 +2,7 @@
 const keptMillis = 10_000
 
 let region: HTMLElement | undefined
+let last = ""
 
 /** Screen readers ignore a live region that arrives together with its text, so call this well before `announce`. */
 export function prepareAnnouncements(): HTMLElement {
@@ -18,7 +19,9 @@ export function prepareAnnouncements(): HTMLElement {
 export function announce(text: string): void {
   if (text.trim() === "") return
   const message = document.createElement("p")
-  message.textContent = text
+  // Orca drops a message that equals the previous one.
+  last = text === last ? `${text}\u00A0` : text
+  message.textContent = last
   prepareAnnouncements().append(message)
   setTimeout(() => message.remove(), keptMillis)
 }
