@@ -7,11 +7,11 @@ const delayMillis = 400
 
 /** Tells a screen reader of a new goal or step, and the heading of the form whenever `shown` changes. */
 export function useSpokenForm(shown: string, goals: number, steps: number): void {
-  const told = useRef({ shown: "", goals, steps })
+  const reported = useRef({ shown: "", goals, steps })
   useEffect(() => {
     const timer = setTimeout(() => {
-      const before = told.current
-      told.current = { shown, goals, steps }
+      const before = reported.current
+      reported.current = { shown, goals, steps }
       const heading = document.querySelector("#builder-form h2")?.textContent ?? ""
       const news = [
         goals > before.goals ? t("added>goal") : "",
