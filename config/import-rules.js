@@ -92,7 +92,7 @@ const directions = [
         ]),
         "^src/worker/session/(handle|start-worker|sandboxed-worker|visibility)\\.ts$",
         "^src/teaching/why/contract\\.ts$",
-        "^src/teaching/lessons/(assignments|code-blocks|content|direction|progress|realign|renames|wording|standing|step-ids|contract|experiment-answer|expressions|lesson-state|recall|recap|rewind|completion|unaided|versions|choices|runs|labs/folder|labs/pitfalls|labs/run-details|panels/contract|translation/catalog)\\.ts$",
+        "^src/teaching/lessons/(assignments|code-blocks|content|direction|progress|realign|renames|wording|standing|step-ids|step-title|contract|experiment-answer|expressions|lesson-state|recall|recap|rewind|completion|unaided|versions|choices|runs|labs/folder|labs/pitfalls|labs/run-details|panels/contract|translation/catalog)\\.ts$",
         "^src/world/scenarios/direction\\.ts$",
       ],
     },

@@ -235,7 +235,7 @@ test("behind an HTTPS proxy, a student shares only the course, and gets it back 
     await other.getByLabel("Your personal code").fill(code.toLowerCase())
     await other.keyboard.press("Enter")
     await expect(other.getByTestId("syllabus-total")).toContainText("50%")
-    await expect(page.getByTestId("class-button")).toHaveText("Work not sent")
+    await expect(page.getByTestId("class-status")).toContainText("is now used in another browser")
 
     await other.getByRole("button", { name: "Change name" }).click()
     await other.getByTestId("student-name").fill("Bo")

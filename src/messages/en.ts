@@ -2,6 +2,8 @@ import { attempts } from "./attempts.ts"
 import { classSheet } from "./class-sheet.ts"
 import { gradebook } from "./gradebook.ts"
 import { initialMessages } from "./initial.ts"
+import { lecture } from "./lecture.ts"
+import { quiz } from "./quiz.ts"
 import { what } from "./purposes.ts"
 import { requestPath } from "./request-path.ts"
 
@@ -10,4 +12,4 @@ import { requestPath } from "./request-path.ts"
  * simulation emits, such as "pod/created". `noticed` uses the same keys, and names the component or user that a line is
  * attributed to.
  */
-export const en = { ...initialMessages, attempts, classSheet, gradebook, requestPath, what } as const
+export const en = { ...initialMessages, attempts, classSheet, gradebook, lecture, quiz, requestPath, what } as const

@@ -17,7 +17,7 @@ export const gradebook = {
   download: "Download the filled gradebook",
   report: {
     onlyInSheet: "Handed in work, but not found in the gradebook",
-    ambiguous: "Not filled in, because the name fits several students",
+    ambiguous: "Not filled in, because the name fits several students, or several hand-ins fit one student",
     onlyInGradebook: "In the gradebook, but no work was found",
     replaced: "Grades that were replaced",
     kept: "Cells that were kept",

@@ -14,7 +14,6 @@ import { glossaryLabels, help } from "./help.ts"
 import { incident } from "./incident.ts"
 import { practice } from "./practice.ts"
 import { kinds } from "./kinds.ts"
-import { lecture } from "./lecture.ts"
 import { lesson } from "./lesson.ts"
 import { line, noticed } from "./lines.ts"
 import { live } from "./live.ts"
@@ -22,7 +21,6 @@ import { action, panel } from "./machines.ts"
 import { addons } from "./network.ts"
 import { command, example, explorer, inspector } from "./objects.ts"
 import { app, dock, failure, field, late, palette, theme } from "./page.ts"
-import { quiz } from "./quiz.ts"
 import { refused } from "./refused.ts"
 import { entranceLabels } from "./entrance-labels.ts"
 import { resilience } from "./resilience.ts"
@@ -85,14 +83,12 @@ export const initialMessages = {
   practice,
   kinds,
   knowledge,
-  lecture,
   lesson,
   course,
   command,
   example,
   explorer,
   inspector,
-  quiz,
   resilience,
   savedWork,
   scenario,

@@ -1,12 +1,9 @@
+import { entranceLabels } from "./entrance-labels.ts"
+
 /** Text for moments, lectures and their exports. */
 export const lecture = {
-  title: "Lecture",
+  ...entranceLabels.lecture,
   about: "Name moments of this recording, then step through them with a clicker.",
-  add: "Add a moment to the lecture",
-  start: "Start the lecture",
-  edit: "Edit the lecture's moments…",
-  exportImages: "Export the lecture's moments as images",
-  exportAnimation: "Export an animation (GIF)…",
   goTo: "Go to a moment",
   unnamed: "Moment {{number}}",
   tooMany: "A lecture can have at most {{count}} moments",

@@ -5,7 +5,8 @@ export const liveClass = {
     title: "Join the class",
     about: "Your instructor is running this course live, and can follow your work if you join.",
     name: "Your name",
-    nameHint: "Your drills and exams so far were drawn for {{name}}. Another name gets other ones.",
+    nameHint:
+      "Your points in drills, incidents and exams belong to the name {{name}}. Under another name you lose them.",
     classCode: "Class code",
     classCodeHint: "It is at the end of your instructor's link.",
     submit: "Join and share my work",
@@ -22,6 +23,8 @@ export const liveClass = {
     work: "Your answers, hints and points, and every command and manifest in this course's lessons, drills and exams, including earlier work",
     not: "The sandbox and other courses are not shared. The work is stored on your instructor's computer, and they may show it to the class.",
   },
+  removed:
+    "You are no longer in this class: your instructor has removed you, or has started a new class. Leave, and then you can join again.",
   hand: "Raise hand",
   handRaised: "Lower hand",
   title: "Your class",
@@ -45,15 +48,15 @@ export const liveClass = {
     stopped: "You have stopped sharing. Your instructor keeps what was sent before.",
   },
   refused: {
-    unknownCode:
-      "This class does not know your personal code. Ask your instructor. To start as a new student, leave the class and join again.",
+    unknownCode: "This class does not know that personal code. Check it, or ask your instructor.",
     unknownClass: "This is not the class's code. Check your instructor's link.",
     nameTaken:
       "Another student has joined under this name. If that was you, choose “I have joined before”. Otherwise add an initial or a number.",
     classFull: "The class is full, with {{students}} students. Ask your instructor.",
     tooFast: "The server has received too many requests from you, and accepts more in a minute.",
     tooManyTabs: "The class is open in {{tabsPerStudent}} other tabs. Close some of them.",
-    otherBrowser: "Your personal code is now used in another browser, so the work in this one is not sent.",
+    otherBrowser:
+      "Your personal code is now used in another browser, so the work in this one is not sent. Before you start an attempt here, share your work from here again, or it may not count.",
     messageTooLarge:
       "One of your clusters is larger than {{messageMegabytes}} MB, and was not sent. To submit it, choose Hand in on the course home.",
     workTooLarge:
@@ -72,7 +75,9 @@ export const liveClass = {
   stop: "Stop sharing",
   resume: "Share my work from here",
   leave: "Leave the class",
-  leaveHint: "This browser forgets your personal code. Your work stays here and with your instructor.",
+  leaveHint:
+    "This browser will forget your personal code, and you need it to return under this name. Your work stays here and with your instructor.",
+  leaveNow: "Leave and forget my code",
   close: "Close",
 } as const
 

@@ -1,9 +1,8 @@
+import { entranceLabels } from "./entrance-labels.ts"
+
 /** The multiple-choice exam. */
 export const quiz = {
-  title: "KCNA-style exam",
-  offer: "Multiple-choice questions on Kubernetes and cloud native concepts, with explanations.",
-  best: "Your best result: {{points}} of {{all}}.",
-  open: "Open exam",
+  ...entranceLabels.quiz,
   close: "Close",
   rules:
     "{{questions}} questions in {{minutes}} minutes, each with one right answer. You pass with {{percent}}%. Your answers are saved as you go, and the clock keeps running if you close this window.",

@@ -3,7 +3,7 @@ import { request } from "node:http"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterEach, beforeEach, describe, expect, it } from "vitest"
-import { ClassClient, postJoin } from "../../dev/testing/class-client.ts"
+import { ClassClient, postJoin } from "../../worker/fixtures/class-client.ts"
 import { groupByStudent } from "../../worker/grading/sheets/students.ts"
 import { classLimits, stampOf } from "../../worker/protocol/live-class.ts"
 import type { BoardStudent, ClassLimits, Joined, ToBoard, ToStudent } from "../../worker/protocol/live-class.ts"
@@ -175,7 +175,8 @@ describe("a student", () => {
   it("cannot take another's name, or store work under it", async () => {
     const [ada, eve] = [await student("Ada Lovelace"), await student("Eve")]
     await ada.store([cluster("a", ["mine"])])
-    expect(await tryJoin(" ada  LOVELACE")).toEqual({ type: "refused", reason: "nameTaken" })
+    for (const name of [" ada  LOVELACE", "Lovelace, Ada"])
+      expect(await tryJoin(name)).toEqual({ type: "refused", reason: "nameTaken" })
     await eve.store([cluster("a", ["mine", "rm"])], { student: "Ada Lovelace" })
     expect(await clustersOf(ada.code)).toEqual([cluster("a", ["mine"])])
     expect(groupByStudent(filesAt(path)).students.map(({ name }) => name)).toEqual(["Ada Lovelace", "Eve"])

@@ -1,4 +1,4 @@
-import { normalizeStudent } from "../../core/base/student-name.ts"
+import { normalizeStudent, sortedWords } from "../../core/base/student-name.ts"
 import { clustersMax, type StudentFile } from "../../worker/grading/sheets/hand-in.ts"
 import {
   normalizeCode,
@@ -204,8 +204,8 @@ export class Roster {
   }
 
   #isTaken(name: string): boolean {
-    const requested = normalizeStudent(name)
-    return [...this.#students.values()].some(({ member }) => normalizeStudent(member.name) === requested)
+    const requested = nameKey(name)
+    return [...this.#students.values()].some(({ member }) => nameKey(member.name) === requested)
   }
 
   #sizeRefusal(student: Student, bytes: number): Refusal | undefined {
@@ -232,5 +232,8 @@ export class Roster {
     return result
   }
 }
+
+/** Names that a gradebook cannot tell apart have the same key. */
+const nameKey = (name: string): string => sortedWords(normalizeStudent(name)) || normalizeStudent(name)
 
 const joined = ({ member: { name, code, browser } }: Student): Joined => ({ type: "joined", name, code, browser })

@@ -11,3 +11,12 @@ export const withoutAccents = (student: string): string =>
     .normalize("NFD")
     .replaceAll(/[\u0300-\u036f]/g, "")
     .replaceAll(/\P{ASCII}/gu, (letter) => plainLetters[letter] ?? letter)
+
+/** The same for "Müller, Zoë" and "Zoë Müller". */
+export const sortedWords = (name: string): string =>
+  name
+    .replaceAll(/['’]/g, "")
+    .split(/[^\p{L}\p{M}\p{N}]+/u)
+    .filter((word) => word !== "")
+    .toSorted()
+    .join(" ")

@@ -1,4 +1,4 @@
-import { withoutExamMode } from "./without-exam-mode.ts"
+import { withoutExamMode } from "./sheets/without-exam-mode.ts"
 import { textAt, listAt } from "../../core/base/json-path.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"

@@ -61,7 +61,10 @@ function SiteHeader({ current }: { readonly current: PageName | undefined }): Re
   return (
     <header className="flex h-10 shrink-0 items-center gap-3 border-b border-line bg-surface px-3 max-[520px]:gap-0.5 max-[350px]:px-1.5">
       <Title />
-      <nav aria-label={t("course>site")} className="flex h-full min-w-0 flex-1">
+      <nav
+        aria-label={t("course>site")}
+        className="flex h-full min-w-0 flex-1 overflow-x-auto whitespace-nowrap [scrollbar-width:none] *:-outline-offset-2"
+      >
         {listedPages.map((name) => (
           <SiteLink
             key={name}

@@ -1,6 +1,7 @@
 import { supersedes } from "../../../worker/grading/sheets/runs.ts"
 import { clusterStore } from "../../cluster/saving/cluster-list.ts"
 import { currentCluster } from "../../cluster/saving/current-cluster.ts"
+import { dismissNotice, shownNotice } from "../../cluster/saving/notices.ts"
 import { readBackup } from "../saved-work/backup/format.ts"
 import { restoreBackup } from "../saved-work/backup/restore.ts"
 
@@ -14,4 +15,6 @@ export async function restoreWork(text: string): Promise<void> {
     if (own && !isOpen && supersedes(cluster.saved, own.saved)) await clusterStore.put(cluster)
   }
   await restoreBackup(text)
+  // The student has used no backup. Any other notice reports a problem.
+  if (shownNotice.getState()?.say === "restored") dismissNotice()
 }

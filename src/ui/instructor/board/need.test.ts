@@ -48,6 +48,7 @@ it("groups students by step, and then by mistake", () => {
   const groups = stuckGroups(students, now)
   expect(groups.map(({ mistakes }) => mistakes.map((each) => each.students.map(({ name }) => name)))).toEqual([
     [["failed earlier", "failed"], ["slow"]],
+    [["hand"]],
     [["on another step"]],
   ])
 })

@@ -30,7 +30,8 @@ export function byNeed(students: readonly BoardStudent[], now: number): readonly
 }
 
 export interface StuckGroup {
-  readonly place: Place
+  /** Undefined for raised hands outside the assignments. */
+  readonly place: Place | undefined
   readonly count: number
   /** The commonest first. `text` is the first student's feedback, and undefined for those without a failed check. */
   readonly mistakes: readonly { readonly text: string | undefined; readonly students: readonly BoardStudent[] }[]
@@ -40,13 +41,13 @@ export interface StuckGroup {
 export function stuckGroups(students: readonly BoardStudent[], now: number): readonly StuckGroup[] {
   const stuck = byNeed(students, now).flatMap((student) => {
     const { place } = student.report
-    return place && !place.isDone && needsHelp(needOf(student, now)) ? [{ student, place }] : []
+    return needsHelp(needOf(student, now)) ? [{ student, place }] : []
   })
-  const steps = groupBy(stuck, ({ place }) => JSON.stringify([place.assignment, place.step])).values()
+  const steps = groupBy(stuck, ({ place }) => JSON.stringify([place?.assignment, place?.step])).values()
   return [...steps]
     .flatMap((all): StuckGroup[] => {
-      const mistakes = [...groupBy(all, ({ place }) => mistakeKey(place.failure ?? "")).values()]
-        .map((same) => ({ text: same[0]?.place.failure, students: same.map(({ student }) => student) }))
+      const mistakes = [...groupBy(all, ({ place }) => mistakeKey(place?.failure ?? "")).values()]
+        .map((same) => ({ text: same[0]?.place?.failure, students: same.map(({ student }) => student) }))
         .toSorted((a, b) => Number(!a.text) - Number(!b.text) || b.students.length - a.students.length)
       return all[0] ? [{ place: all[0].place, count: all.length, mistakes }] : []
     })

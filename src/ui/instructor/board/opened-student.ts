@@ -1,7 +1,7 @@
 // The student whose cluster the instructor has opened from the board.
 import { createStore } from "zustand/vanilla"
 import { readStudentFile } from "../../../worker/grading/sheets/hand-in.ts"
-import { withoutExamMode } from "../../../worker/grading/without-exam-mode.ts"
+import { withoutExamMode } from "../../../worker/grading/sheets/without-exam-mode.ts"
 import type { BoardStudent, Place } from "../../../worker/protocol/live-class.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
 import { isListable } from "../../cluster/saving/cluster-store.ts"

@@ -21,7 +21,7 @@ export function StuckSteps({ students, assignments, now }: ClassProps & { readon
       {groups.length === 0 && <p className="text-muted">{t("stuck>none")}</p>}
       <ul className="grid grid-cols-[repeat(auto-fill,minmax(min(100%,30rem),1fr))] items-start gap-3 empty:hidden">
         {groups.map((group) => (
-          <Step key={`${group.place.assignment} ${group.place.step}`} group={group} assignments={assignments} />
+          <Step key={`${group.place?.assignment} ${group.place?.step}`} group={group} assignments={assignments} />
         ))}
       </ul>
     </section>
@@ -53,6 +53,7 @@ function Step({ group, assignments }: Pick<ClassProps, "assignments"> & { readon
               <Button
                 key={student.id}
                 variant="secondary"
+                disabled={!group.place}
                 {...(student.report.handRaisedAt !== undefined && { icon: Hand })}
                 aria-label={t("students>openOf", { name: nameOf(student) })}
                 title={t("students>open")}

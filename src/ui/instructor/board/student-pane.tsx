@@ -6,6 +6,7 @@ import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { useBoard, useNames } from "./board-store.ts"
 import { CommandList } from "./command-list.tsx"
 import { openStudent, type OpenedStudent } from "./opened-student.ts"
+import { Statement } from "./statement.tsx"
 import { t } from "./text.ts"
 import { useAssignments, usePlaceText } from "./use-course.ts"
 
@@ -44,6 +45,7 @@ export function StudentPane({ opened }: { readonly opened: OpenedStudent }): Rea
         <p className="empty:hidden">{task}</p>
         <p className="text-small text-muted">{t("replay>copy")}</p>
       </div>
+      <Statement />
       {place.failure !== undefined && (
         <p className="rounded-lg border border-l-3 border-line border-l-not-ready px-3 py-2">
           <span className="font-semibold">{t("replay>failure")}</span> <TextWithCode text={place.failure} />

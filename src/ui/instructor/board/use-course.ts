@@ -12,6 +12,7 @@ import { loadLibrary, useLibrary } from "../../learning/course/library.ts"
 import { partName } from "../../learning/lesson/part-name.ts"
 import { partsOf } from "../../learning/lesson/parts.ts"
 import { loadLesson } from "../../learning/lesson/runner/load-lesson.ts"
+import { t } from "./text.ts"
 
 export function useAssignments(): readonly Assignment[] {
   const { catalog } = useLibrary()
@@ -45,11 +46,12 @@ interface PlaceText {
   readonly task: string
 }
 
-export function usePlaceText({ assignment: id, step }: Place, assignments: readonly Assignment[]): PlaceText {
+export function usePlaceText(place: Place | undefined, assignments: readonly Assignment[]): PlaceText {
+  const { assignment: id, step = "" } = place ?? {}
   const assignment = assignments.find((each) => each.id === id)
   const lesson = useLesson(assignment)
   return useMemo(() => {
-    const title = assignment?.title ?? ""
+    const title = assignment?.title ?? t("students>nowhere")
     if (!lesson) return { name: title, task: "" }
     const index = stepIds(lesson).indexOf(step)
     const parts = partsOf(lesson)

@@ -21,18 +21,20 @@ export function ClassWindow({ member, close }: Props): ReactNode {
   const { status, refusal, movingTo } = useStore(sharingState)
   const hasOtherName = useHasOtherName(member)
   const [problem, setProblem] = useState<Awaited<ReturnType<typeof joinClass>>>()
+  const [isLeaving, setLeaving] = useState(false)
+  const isRemoved = refusal === "unknownCode"
   const refused = problem ?? refusal
   const toggle = (): void => (isSharing ? stopSharing() : void joinClass({ code }).then(setProblem))
   return (
     <Window
       title={t("title")}
-      about={t(hasOtherName ? "otherName" : "known", { name })}
+      about={isRemoved ? t("removed") : t(hasOtherName ? "otherName" : "known", { name })}
       className="w-[min(520px,calc(100vw-24px))] overflow-y-auto wrap-anywhere"
       testId="class-window"
       close={close}
     >
       <div className="mt-3 grid gap-3">
-        {!hasOtherName && (
+        {!hasOtherName && !isRemoved && (
           <>
             <p>{t("code")}</p>
             <p translate="no" className="font-mono text-[22px] font-semibold select-all" data-testid="personal-code">
@@ -45,6 +47,7 @@ export function ClassWindow({ member, close }: Props): ReactNode {
             <SharedNotice />
           </>
         )}
+        <output className="font-medium empty:hidden">{isLeaving && t("leaveHint")}</output>
         <ButtonRow>
           <Button variant="primary" onClick={close}>
             {t("close")}
@@ -60,13 +63,13 @@ export function ClassWindow({ member, close }: Props): ReactNode {
           )}
           <Button
             className="ml-auto"
-            title={t("leaveHint")}
             onClick={() => {
+              if (!isLeaving && !isRemoved) return setLeaving(true)
               close()
               leaveClass()
             }}
           >
-            {t("leave")}
+            {t(isLeaving ? "leaveNow" : "leave")}
           </Button>
         </ButtonRow>
       </div>

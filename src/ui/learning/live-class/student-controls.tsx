@@ -30,6 +30,15 @@ export function StudentControls({ restore }: { readonly restore: RestoreWork }):
   )
   useEffect(() => void loadLibrary(), [])
   useEffect(() => void (catalog && downloadCourse(catalog)), [catalog])
+  const isRemoved = useStore(sharingState, ({ refusal }) => refusal === "unknownCode")
+  // Work that is done from now on would not arrive, so the header's icon is not enough.
+  useEffect(
+    () =>
+      sharingState.subscribe(({ refusal }, before) => {
+        if (refusal === "otherBrowser" && before.refusal !== refusal) setOpen("class")
+      }),
+    [],
+  )
   const decline = (): void => {
     tabStorage.setItem(declinedKey, "yes")
     setOpen(undefined)
@@ -37,7 +46,7 @@ export function StudentControls({ restore }: { readonly restore: RestoreWork }):
   return (
     <>
       <ClassSlot.Content fallbackClassName="hidden">
-        {member && isSharing && <HandButton isRaised={member.handRaisedAt !== undefined} />}
+        {member && isSharing && !isRemoved && <HandButton isRaised={member.handRaisedAt !== undefined} />}
         <StatusButton member={member} onClick={() => setOpen(member ? "class" : "join")} />
       </ClassSlot.Content>
       {open === "join" && <JoinWindow close={decline} onJoined={(isNew) => setOpen(isNew ? "class" : undefined)} />}

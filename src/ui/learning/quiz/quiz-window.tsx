@@ -11,6 +11,11 @@ import { closeOverlay } from "../../navigation/links.ts"
 import { timeLimitWith } from "../../../teaching/practice/questions/attempt.ts"
 import { useExtraTime } from "../course/extra-time.ts"
 import { ExtraTimeNote, UntimedChoice } from "../course/extra-time-note.tsx"
+import { addMessages } from "../../../messages/format.ts"
+import { quiz as quizMessages } from "../../../messages/quiz.ts"
+
+// These messages load with this code.
+addMessages("quiz", quizMessages)
 
 /** The multiple-choice exam: its introduction, its questions, or the review of the latest attempt. */
 export function QuizWindow(): ReactNode {

@@ -1,6 +1,6 @@
 // Pairs the students of a class sheet with those of a gradebook. It never guesses between two of them.
 import { groupBy } from "../../../../core/base/group.ts"
-import { normalizeStudent, withoutAccents } from "../../../../core/base/student-name.ts"
+import { normalizeStudent, sortedWords, withoutAccents } from "../../../../core/base/student-name.ts"
 import type { StudentRow } from "../../../protocol/class-sheet.ts"
 import type { Gradebook, ListedStudent } from "./formats.ts"
 
@@ -17,20 +17,11 @@ export interface Matches {
   readonly onlyInGradebook: readonly ListedStudent[]
 }
 
-/** The same for "Müller, Zoë" and "Zoë Müller". */
-const wordsOf = (name: string): string =>
-  name
-    .replaceAll(/['’]/g, "")
-    .split(/[^\p{L}\p{M}\p{N}]+/u)
-    .filter((word) => word !== "")
-    .toSorted()
-    .join(" ")
-
 /** The strictest comparison that finds anyone decides. */
 const comparisons: readonly ((listed: ListedStudent, name: string) => boolean)[] = [
   ({ codes }, name) => codes.some((code) => normalizeStudent(code) === normalizeStudent(name)),
-  (listed, name) => wordsOf(normalizeStudent(listed.name)) === wordsOf(normalizeStudent(name)),
-  (listed, name) => wordsOf(withoutAccents(listed.name)) === wordsOf(withoutAccents(name)),
+  (listed, name) => sortedWords(normalizeStudent(listed.name)) === sortedWords(normalizeStudent(name)),
+  (listed, name) => sortedWords(withoutAccents(listed.name)) === sortedWords(withoutAccents(name)),
 ]
 
 /** A student types the name in their file, so it is used only if their account does not say who they are. */
@@ -40,7 +31,7 @@ function candidatesFor({ student, account }: StudentRow, { platform, students }:
   // Only Moodle gives a student another id in each assignment.
   if (byId.length > 0 || (own?.platform === "Canvas" && !own.isAnonymous)) return byId
   const name = account?.platform === "Moodle" && !account.isAnonymous ? account.name : student
-  if (wordsOf(name) === "") return []
+  if (sortedWords(name) === "") return []
   for (const isSame of comparisons) {
     const found = students.filter((listed) => isSame(listed, name))
     if (found.length > 0) return found

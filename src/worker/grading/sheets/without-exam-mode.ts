@@ -1,4 +1,4 @@
-import type { Input, Saved } from "../../core/sim/recording.ts"
+import type { Input, Saved } from "../../../core/sim/recording.ts"
 
 /** A student's recording as the instructor opens it. */
 export function withoutExamMode({ hash: _hash, sitting: _sitting, ...saved }: Saved<string>): Saved<string> {
