@@ -8,7 +8,7 @@ import { filesAt } from "../../../cli/grade/sources.ts"
 import { groupByStudent } from "../../../worker/grading/sheets/students.ts"
 import type { HandIn } from "../../../worker/protocol/class-sheet.ts"
 import type { Joined, ToBoard, ToStudent } from "../../../worker/protocol/live-class.ts"
-import { ClassClient, postJoin } from "../../../worker/fixtures/class-client.ts"
+import { ClassClient, postJoin } from "../../../cli/class/fixtures/class-client.ts"
 import type { Bench } from "../bench.ts"
 import { thisCheckout } from "../built-site.ts"
 

@@ -1,4 +1,3 @@
-import "./messages.ts"
 import { useState, type ReactNode } from "react"
 import { micros } from "../../../core/base/time.ts"
 import type { Text } from "../../../messages/format.ts"

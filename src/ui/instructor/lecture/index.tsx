@@ -1,21 +1,34 @@
 // Where lectures appear in the page. Everything else in this folder is loaded on demand.
 import { Flag } from "lucide-react"
 import type { ReactNode } from "react"
+import { addMessages } from "../../../messages/format.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { lazyComponent } from "../../widgets/lazy.tsx"
 import { useLecture } from "../../view-state/lecture.ts"
 import { useText } from "../../widgets/text.ts"
 import { BarMenu } from "../../widgets/bar-button.tsx"
 
+async function withMessages<T>(part: Promise<T>): Promise<T> {
+  const [loaded, { lecture }] = await Promise.all([part, import("../../../messages/lecture.ts")])
+  addMessages("lecture", lecture)
+  return loaded
+}
+
 const onDemand = { heavy: true }
-const LectureMenu = lazyComponent(async () => (await import("./lecture-menu.tsx")).LectureMenu, onDemand)
-export const LectureItems = lazyComponent(async () => (await import("./lecture-menu.tsx")).LectureItems, {
+const LectureMenu = lazyComponent(async () => (await withMessages(import("./lecture-menu.tsx"))).LectureMenu, onDemand)
+export const LectureItems = lazyComponent(async () => (await withMessages(import("./lecture-menu.tsx"))).LectureItems, {
   ...onDemand,
   placeholder: "late>coming",
 })
-const MomentsDialog = lazyComponent(async () => (await import("./moments-dialog.tsx")).MomentsDialog, onDemand)
-const AnimationDialog = lazyComponent(async () => (await import("./animation-dialog.tsx")).AnimationDialog, onDemand)
-const Stage = lazyComponent(async () => (await import("./stage.tsx")).Stage, onDemand)
+const MomentsDialog = lazyComponent(
+  async () => (await withMessages(import("./moments-dialog.tsx"))).MomentsDialog,
+  onDemand,
+)
+const AnimationDialog = lazyComponent(
+  async () => (await withMessages(import("./animation-dialog.tsx"))).AnimationDialog,
+  onDemand,
+)
+const Stage = lazyComponent(async () => (await withMessages(import("./stage.tsx"))).Stage, onDemand)
 
 /** The timeline's menu, once the history has a lecture. */
 export function LectureButton(): ReactNode {

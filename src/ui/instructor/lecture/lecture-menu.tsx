@@ -1,4 +1,3 @@
-import "./messages.ts"
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import type { ReactNode } from "react"
 import { lectureActions } from "../../tools/actions/lecture-actions.ts"

@@ -1,4 +1,3 @@
-import "./messages.ts"
 import { ArrowDown, ArrowUp, CircleQuestionMark } from "lucide-react"
 import { useEffect, useEffectEvent, useState, type ReactNode } from "react"
 import { momentLimits, type Moment } from "../../../worker/protocol/lecture.ts"

@@ -1,6 +1,5 @@
 // The frame around the diagram during a lecture or an export. It is rendered inside the diagram's area, and
 // lecture.css makes room for it.
-import "./messages.ts"
 import { useEffect, useLayoutEffect, useRef, type ReactNode } from "react"
 import { useStore } from "zustand"
 import { setDirection } from "../../stage/diagram/direction.ts"
