@@ -49,19 +49,24 @@ function Step({ group, assignments }: Pick<ClassProps, "assignments"> & { readon
             {text === undefined ? t("stuck>noFailure") : <TextWithCode text={text} />}
           </p>
           <ButtonRow>
-            {students.map((student) => (
-              <Button
-                key={student.id}
-                variant="secondary"
-                disabled={!group.place}
-                {...(student.report.handRaisedAt !== undefined && { icon: Hand })}
-                aria-label={t("students>openOf", { name: nameOf(student) })}
-                title={t("students>open")}
-                onClick={() => void openStudent(student.id)}
-              >
-                <bdi translate="no">{nameOf(student)}</bdi>
-              </Button>
-            ))}
+            {students.map((student) =>
+              !group.place ? (
+                <bdi key={student.id} translate="no" className="mr-3 font-medium">
+                  {nameOf(student)}
+                </bdi>
+              ) : (
+                <Button
+                  key={student.id}
+                  variant="secondary"
+                  {...(student.report.handRaisedAt !== undefined && { icon: Hand })}
+                  aria-label={t("students>openOf", { name: nameOf(student) })}
+                  title={t("students>open")}
+                  onClick={() => void openStudent(student.id)}
+                >
+                  <bdi translate="no">{nameOf(student)}</bdi>
+                </Button>
+              ),
+            )}
           </ButtonRow>
         </div>
       ))}
