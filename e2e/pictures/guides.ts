@@ -157,7 +157,8 @@ export const guides = {
     await why(setup)
   },
   teaching: courseHome,
-  "live-class": (setup: Setup): Promise<void> => classBoard(setup, (board) => saveAndClose(board, "class-board")),
+  "live-class": (setup: Setup): Promise<void> =>
+    classBoard(setup, (board) => saveAndClose(board, "class-board", board.getByTestId("stuck-step"))),
   authoring: newLesson,
   contributing: firstTest,
 }
