@@ -24,8 +24,8 @@ const usualSizes: Readonly<Record<SizedPane, () => number>> = {
   browser: () => clamp(240, innerWidth * (isArrangedFor("project") ? 0.18 : 0.25), 500),
   // The inspector's drawer, below a task or the editor.
   panel: () => innerHeight * (isArrangedFor("sandbox") ? 0.58 : sharedHeight()),
-  // On a laptop, ten rows of the terminal, and more for troubleshooting. Rounding must not cost the tenth.
-  dock: () => clamp(160, innerHeight * (isArrangedFor("scenario") ? 0.4 : 0.32) + 1, 400),
+  // On a laptop, ten rows of the terminal, and more for troubleshooting.
+  dock: () => clamp(160, innerHeight * (isArrangedFor("scenario") ? 0.4 : 0.32), 400),
   // The editor below a task.
   editor: () => innerHeight * sharedHeight(),
 }

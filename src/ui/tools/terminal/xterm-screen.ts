@@ -173,6 +173,8 @@ export class XtermScreen {
     this.#terminal.write("", () => {
       this.#terminal.resize(columns, size.rows)
       this.#session.resized.after(columns, size.rows)
+      // The element may have returned to its earlier size in the meantime.
+      this.#resize()
     })
   }
 
