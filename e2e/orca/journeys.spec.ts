@@ -34,6 +34,9 @@ async function enter(orca: Orca, page: Page, line: string): Promise<void> {
 test("the first lesson tells of the shop's outage (needs Orca)", async ({ reader: { orca, open } }) => {
   const page = await open("/?lesson=start")
   await orca.expectSpeech(/Can you take the shop down/)
+  // A listener acts only after the step has been read. What changes while the engine starts is not narrated.
+  const clock = page.getByTestId("clock")
+  for (let tick = 0; tick < 4; tick++) await clock.filter({ hasNotText: await clock.innerText() }).waitFor()
   const task = page.locator("[data-task-actions]")
   await task.getByRole("button", { name: "Delete Pod" }).press("Enter")
   await orca.expectSpeech(/A new Pod of shop/, /Task completed/, /The other two Pods served its visitors/)
