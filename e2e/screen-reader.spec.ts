@@ -36,6 +36,9 @@ test("a lesson speaks its steps, its commands' output and what the diagram draws
   await announcements.expect(/Hint 1\. Tab completes names/)
   await enter(page, "kubectl get pods -o wide")
   await announcements.expect(/web-\S+, ready 1\/1, status Running, restarts 0, age \w+, ip 10\./)
+  await page.keyboard.press("Shift+F9")
+  await announcements.expect(/Note the Pods' names and IP addresses.*Hint 1/)
+  await expect(commandLine(page)).toBeFocused()
   await page.keyboard.press("Shift+Tab")
   await expect(page.getByRole("heading", { name: "kubectl get pods -o wide" })).toBeFocused()
   await expect(page.getByTestId("transcript").getByRole("rowheader")).toHaveCount(3)
@@ -54,6 +57,16 @@ test("a lesson speaks its steps, its commands' output and what the diagram draws
   await page.keyboard.press("Shift+F8")
   await announcements.expect(/Deployment web: \d\/3 ready/)
   expect(announcements.all.join("\n")).not.toMatch(/kube-system|csi-node|kindnet|Goal \w+ passed/)
+})
+
+test("a lesson's set-up is not narrated @slow", async ({ page }) => {
+  const announcements = await Announcements.record(page)
+  await page.addInitScript(() => localStorage.setItem("orrery.settings", '{"screenReader":true}'))
+  // Without its prebuilt opening, the lesson is set up in the page.
+  await page.route("**/openings/**", (route) => route.abort())
+  await page.goto("/?lesson=start")
+  await announcements.expect(/Can you take the shop down/, /F9 goes to the button Delete Pod/)
+  expect(announcements.all.join("\n")).not.toMatch(/control plane component|Pods? of shop/)
 })
 
 test("a short outage is spoken, although the narrator has just spoken of Pods @slow", async ({ page }) => {

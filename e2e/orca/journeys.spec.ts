@@ -1,12 +1,15 @@
 // @long
+import { cpSync, writeFileSync } from "node:fs"
 import { expect, test as base, type Page } from "@playwright/test"
+import { Announcements } from "../support/announcements.ts"
 import { missingPrograms, Orca } from "./orca.ts"
 
 const test = base.extend<{ reader: { orca: Orca; open: (url: string) => Promise<Page> } }>({
-  reader: async ({ baseURL }, provide) => {
+  reader: async ({ baseURL }, provide, testInfo) => {
     const orca = new Orca()
     try {
       const page = await orca.start(baseURL ?? "")
+      const announcements = await Announcements.record(page)
       await page.addInitScript(() => localStorage.setItem("orrery.settings", '{"screenReader":true}'))
       const open = async (url: string): Promise<Page> => {
         await page.goto(url)
@@ -15,6 +18,11 @@ const test = base.extend<{ reader: { orca: Orca; open: (url: string) => Promise<
         return page
       }
       await provide({ orca, open })
+      // These tell whether the page or Orca lost a message.
+      if (testInfo.status !== testInfo.expectedStatus) {
+        writeFileSync(testInfo.outputPath("announced.txt"), announcements.all.join("\n"))
+        cpSync(orca.logPath, testInfo.outputPath("orca.log"))
+      }
     } finally {
       await orca.stop()
     }
@@ -89,7 +97,7 @@ test("an exam says that its clock runs, and kubectl edit can be used (needs Orca
   await expect(page.getByTestId("tasks").getByRole("heading")).toHaveCount(16)
   await enter(orca, page, "kubectl edit namespace default")
   await orca.expectSpeech(/Editing .* for a terminal command/)
-  orca.press("ctrl+End", "Up")
+  orca.press("ctrl+End")
   await orca.expectSpeech(/phase( colon|:) Active/)
   orca.press("ctrl+Return")
   await orca.expectSpeech(/Edit cancelled, no changes made/)

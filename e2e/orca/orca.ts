@@ -17,6 +17,7 @@ export const missingPrograms = (): readonly string[] => programs.filter((program
 export class Orca {
   readonly #home = mkdtempSync(join(tmpdir(), "orrery-orca-"))
   readonly #utterances = join(this.#home, "utterances")
+  readonly logPath = join(this.#home, "log")
   readonly #children: ChildProcess[] = []
   readonly #env: Record<string, string> = {
     PATH: process.env["PATH"] ?? "",
@@ -26,6 +27,7 @@ export class Orca {
     GSETTINGS_BACKEND: "memory",
     ACCESSIBILITY_ENABLED: "1",
     ORCA_UTTERANCES: this.#utterances,
+    ORCA_LOG: this.logPath,
   }
   #browser: Browser | undefined
   #checkedCount = 0

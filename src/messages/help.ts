@@ -62,7 +62,8 @@ export const help = {
   },
   podsHint: "Hover over an object to pick out its connections.",
   accessibility: "Accessibility",
-  screenReaderKeys: "F6 moves between the panes. F8 says what has changed, and Shift+F8 describes the cluster.",
+  screenReaderKeys:
+    "F6 moves between the panes. F8 says what has changed, Shift+F8 describes the cluster, and Shift+F9 repeats the task.",
   singleKeys: "Single-key shortcuts",
   singleKeysHint: "Turn these off if you use speech input or trigger them by accident.",
 } as const

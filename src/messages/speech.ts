@@ -8,6 +8,8 @@ export const speech = {
     level: { all: "Users and the cluster", users: "Users only", off: "Only when asked" },
     changes: "What changed? (F8)",
     describe: "Describe the cluster (Shift+F8)",
+    repeat: "Repeat the task (Shift+F9)",
+    noTask: "No task is shown.",
     manual: "Keys and help",
   },
   users: {

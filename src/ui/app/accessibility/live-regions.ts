@@ -60,6 +60,8 @@ export function speakLiveRegions(): () => void {
     node === null ? undefined : silenced.has(node as Element) ? (node as Element) : regionAround(node.parentNode)
 
   const mustWait = (region: Element): boolean => {
+    // A step is spoken only once, and has no lines while it is hidden.
+    if (region.matches("[data-here]") && !spoken.has(region) && !region.checkVisibility()) return true
     if (isReplaying()) return !region.matches("[data-here]")
     if (!region.matches("[data-feedback]")) return false
     const now = performance.now()

@@ -8,9 +8,15 @@ import { speakIndentation } from "./indentation.ts"
 import { keepFocus } from "./keep-focus.ts"
 import { speakLiveRegions } from "./live-regions.ts"
 import { announceNextAction, goToTaskButtons } from "./next-action.ts"
+import { repeatTask } from "./repeat-task.ts"
 import { speakRuns } from "./run-speech.ts"
 
-const keys: Readonly<Record<string, () => void>> = { F8: sayChanges, "Shift+F8": describeCluster, F9: goToTaskButtons }
+const keys: Readonly<Record<string, () => void>> = {
+  F8: sayChanges,
+  "Shift+F8": describeCluster,
+  F9: goToTaskButtons,
+  "Shift+F9": repeatTask,
+}
 
 function listenForKeys(): () => void {
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -56,6 +62,9 @@ export function ModeControls(): ReactNode {
       </Button>
       <Button variant="secondary" onClick={describeCluster}>
         {t("mode>describe")}
+      </Button>
+      <Button variant="secondary" onClick={repeatTask}>
+        {t("mode>repeat")}
       </Button>
       <a href={manualUrl("keyboard")} target="_blank" rel="noreferrer" className="text-accent underline">
         {t("mode>manual")}

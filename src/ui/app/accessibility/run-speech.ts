@@ -24,7 +24,8 @@ function speakFirst(lines: readonly string[]): void {
   setTimeout(() => region.remove(), keptMillis)
 }
 
-function briefingOf({ title, goals, taskList }: ScenarioRunView, now: number): readonly string[] {
+/** An exam's time left, or a scenario's title and open goals. */
+export function briefingOf({ title, goals, taskList }: ScenarioRunView, now: number): readonly string[] {
   const minutesUntil = (time: number): number => Math.max(1, Math.round((time - now) / minutes(1)))
   if (taskList) return taskList.deadline === never ? [] : [t("run>left", { count: minutesUntil(taskList.deadline) })]
   const open = goals.filter(({ decidedAt }) => decidedAt === undefined)

@@ -12,7 +12,7 @@ import { currentDisplay } from "../diagram/direction.ts"
 import { drawn, isCard } from "../diagram/drawn.ts"
 import { idsNamed } from "../diagram/named.ts"
 import { sentences } from "../diagram/scene.ts"
-import { isInBackground, isReplaying } from "./attention.ts"
+import { isInBackground, isReplaying, isSettingUp } from "./attention.ts"
 import { cardChanges, describeCards, nameOf, type Picture } from "./cards.ts"
 import { describeSites, describeVisit, nextSites, siteChanges, type Sites } from "./users.ts"
 
@@ -108,23 +108,24 @@ class Narrator {
     const earlier = this.#position
     this.#position = state
     const hasJumped = state.booted !== earlier.booted || state.now < earlier.now
+    const startsOver = hasJumped || isSettingUp()
     const view = viewKey()
-    if (hasJumped || view !== this.#now.view) this.#settledAt = performance.now() + settleMillis
+    if (startsOver || view !== this.#now.view) this.#settledAt = performance.now() + settleMillis
     const isSettled = performance.now() >= this.#settledAt
     const picture = currentPicture(state)
-    const sites = nextSites(hasJumped ? blank.sites : this.#now.sites, state)
+    const sites = nextSites(startsOver ? blank.sites : this.#now.sites, state)
     this.#now = { picture, sites, notes: notesOn(picture, state), view }
     const wasSilent = this.#wasSilent
     this.#wasSilent = isReplaying() || isInBackground() || hidesCluster(currentScreen())
-    // After a rewind, or in another cluster, nothing counts as a change.
-    if (hasJumped) {
+    // After a rewind, in another cluster or during a set-up, nothing counts as a change.
+    if (startsOver) {
       this.#told = this.#asked = blank
       this.#toldSites = blank.sites
       this.#lastAction = ""
     }
     if (this.#wasSilent || wasSilent) return
     if (!hasJumped) this.#reportActions(state, earlier)
-    if (state.skipping) return
+    if (state.skipping || startsOver) return
     if (performance.now() >= this.#sitesBusyUntil) this.#reportSites()
     if (isSettled && performance.now() >= this.#busyUntil) this.#reportCards()
   }

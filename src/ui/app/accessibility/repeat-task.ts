@@ -1,0 +1,25 @@
+// A screen reader discards its waiting messages when a key is pressed or when it falls behind, and the page cannot tell.
+import { world } from "../../cluster/engine/world.ts"
+import { currentScreen } from "../../navigation/navigate.ts"
+import { hidesCluster } from "../../navigation/screen.ts"
+import { announce } from "../../platform/announce.ts"
+import { speechText as t } from "../../widgets/speech-text.ts"
+import { briefingOf } from "./run-speech.ts"
+import { asSpeech, liveRegion, spokenLines } from "./spoken-text.ts"
+
+function currentBriefing(): readonly string[] {
+  const { scenarioRun: run, now } = world.getState()
+  return run?.status === "playing" && !run.isOfLesson ? briefingOf(run, now) : []
+}
+
+/** The open step or task, followed by its hints, feedback and result. */
+function currentTask(): readonly string[] {
+  const task = document.querySelector("[data-here]")
+  return task ? [task, ...task.querySelectorAll(liveRegion)].flatMap(spokenLines) : []
+}
+
+/** Says again what the learner has to do, without moving the focus. */
+export function repeatTask(): void {
+  const lines = hidesCluster(currentScreen()) ? [] : [...currentBriefing(), ...currentTask()]
+  announce(lines.length > 0 ? asSpeech(lines) : t("mode>noTask"))
+}
