@@ -13,6 +13,7 @@ import {
 } from "../pod-workers/sync-requests.ts"
 import type { ContainerConfigResult } from "./container-config.ts"
 import type { Delays } from "../../../machine/containers/delays.ts"
+import type { RuntimeContainer } from "../../../machine/containers/runtime/records.ts"
 import { stopContainer } from "./stop-containers.ts"
 import type { FailedHook } from "../pod-workers/state.ts"
 import type { SyncFailure } from "../pod-workers/resync.ts"
@@ -26,7 +27,7 @@ interface Started {
  * Starts the planned containers one at a time: ephemeral containers, init containers, then regular containers. Like the
  * other generators here, it acts by yielding requests to the kubelet (see `pod-workers/sync-requests.ts`).
  */
-export function* startContainers({ pod, actions }: SyncView, delays: Delays): SyncFlow<Started> {
+export function* startContainers({ pod, actions, runtime }: SyncView, delays: Delays): SyncFlow<Started> {
   const { spec } = pod
   const isStarting = actions.ephemeralToStart.length + actions.initToStart.length + actions.toStart.length > 0
   if (isStarting && spec.imagePullSecrets?.length) yield* fetchPullSecrets()
@@ -34,6 +35,7 @@ export function* startContainers({ pod, actions }: SyncView, delays: Delays): Sy
     pod,
     container: container as Container,
     path: containerFieldPath(pod, container?.name ?? ""),
+    exited: runtime.containers.find(({ name, state }) => name === container?.name && state === "exited"),
   })
   let changed = false
   let failure: SyncFailure | undefined
@@ -79,14 +81,20 @@ interface Starting {
   readonly container: Container
   /** The container's fieldPath in Events. */
   readonly path: string
+  /**
+   * The latest instance that had exited when the sync began. If a probe has just killed the container, this is the one
+   * before it, so the restart is immediate until the back-off exceeds the container's lifetime. Upstream: doBackOff.
+   */
+  readonly exited: RuntimeContainer | undefined
 }
 
 function* startOne(starting: Starting, delays: Delays): SyncFlow<Outcome> {
-  const { container, path } = starting
+  const { container, path, exited } = starting
   const { name } = container
   const wait = yield* request<{ readonly leftMicros: number; readonly event: string } | null>({
     type: "hold off",
     container: name,
+    exited,
   })
   if (wait) {
     yield* request({ type: "event", kind: "Warning", reason: "BackOff", message: wait.event, container: path })

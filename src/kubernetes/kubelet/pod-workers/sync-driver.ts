@@ -22,7 +22,13 @@ import { ensureProbes, forgetProbes, probeResult, triggerReadinessProbes } from 
 import { everyContainer, isHostNetwork } from "../kuberuntime/restart-policy.ts"
 import { podMemoryLimit } from "../kuberuntime/pod-resources.ts"
 import { callRuntime, stopByRuntime, sendToRuntime } from "../kuberuntime/runtime-client.ts"
-import { imageIn, latest, podIn, processIn } from "../../../machine/containers/runtime/records.ts"
+import {
+  imageIn,
+  latest,
+  podIn,
+  processIn,
+  type RuntimeContainer,
+} from "../../../machine/containers/runtime/records.ts"
 import { setTerminalStatus, setSandboxReady, updatePodStatus } from "../status/status-manager.ts"
 import type { Worker } from "./state.ts"
 import { terminationMessageSourceOf } from "../../../machine/containers/runtime/termination-message.ts"
@@ -212,7 +218,7 @@ function onContainer(
       state.pods.failures.delete(`${uid}/${request.container}`)
       return now(ensureProbes(state, context, worker))
     case "hold off":
-      return now(checkRestartBackoff(state, context, worker, containerOf(pod, request.container)))
+      return now(checkRestartBackoff(state, context, worker, containerOf(pod, request.container), request.exited))
     case "reset":
       return now(sendToRuntime(context, { type: "cri/RemoveContainer", uid, ids: request.ids }))
     case "signal":
@@ -320,9 +326,9 @@ function checkRestartBackoff(
   context: Context,
   { uid, pod }: Worker,
   container: Container,
+  record: RuntimeContainer | undefined,
 ): { leftMicros: number; event: string } | undefined {
-  const record = latest(podIn(context.disk, uid), container.name)
-  if (record?.state !== "exited") return undefined
+  if (!record) return undefined
   const { name, namespace = "" } = pod.metadata
   const key = `${backoffKeyPrefix(pod)}${container.name}/${container.image ?? ""}`
   const since = record.finishedAt ?? context.now

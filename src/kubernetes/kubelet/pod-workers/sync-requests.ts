@@ -7,7 +7,7 @@ import type { Hooks } from "../lifecycle/hooks.ts"
 import type { PodActions } from "../kuberuntime/pod-plan.ts"
 import type { SyncFailure } from "./resync.ts"
 import type { PulledImage } from "../../../machine/containers/runtime/cri.ts"
-import type { RuntimePod } from "../../../machine/containers/runtime/records.ts"
+import type { RuntimeContainer, RuntimePod } from "../../../machine/containers/runtime/records.ts"
 
 /**
  * A request that a Pod's sync, a generator flow (see `core/sim/flows.ts`), yields to its kubelet. Requests that call the
@@ -18,7 +18,7 @@ import type { RuntimePod } from "../../../machine/containers/runtime/records.ts"
  * - "image": returns an {@link ImageView}.
  * - `"pull trouble"`: records a failed image pull and increases its back-off.
  * - "failure": records why a container could not start, for its status.
- * - "hold off": returns the container's remaining restart back-off, if any.
+ * - "hold off": returns the container's remaining restart back-off, if any, counted from the end of `exited`.
  * - "reset": removes container instances for RestartAllContainers.
  * - "until ended": waits up to `micros` for containers to exit, and returns whether all did.
  */
@@ -53,7 +53,7 @@ export type SyncRequest =
   | { readonly type: "failure"; readonly container: string; readonly reason: string; readonly message: string }
   /** "runs": the container's process has started. "started": its postStart hook has finished too. */
   | { readonly type: "runs" | "started"; readonly container: string }
-  | { readonly type: "hold off"; readonly container: string }
+  | { readonly type: "hold off"; readonly container: string; readonly exited: RuntimeContainer | undefined }
   | { readonly type: "reset"; readonly ids: readonly string[] }
   | { readonly type: "signal"; readonly ids: readonly string[] }
   | { readonly type: "kill"; readonly ids: readonly string[] }
