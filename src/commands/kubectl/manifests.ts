@@ -232,8 +232,9 @@ function manifestOf(
     return `the namespace from the provided object ${goQuote(own)} does not match the namespace ${goQuote(call.namespace)}. You must pass '--namespace=${own}' to perform this operation.`
   }
   const namespace = kind.namespaced ? own || call.namespace : ""
-  const { namespace: _given, ...others } = metadata
-  const object = namespace === own ? value : { ...value, metadata: { ...others, ...(namespace && { namespace }) } }
+  const { namespace: given, ...others } = metadata
+  const object =
+    given === (namespace || undefined) ? value : { ...value, metadata: { ...others, ...(namespace && { namespace }) } }
   return { kind, namespace, name: text("name"), object, source, document }
 }
 

@@ -44,6 +44,8 @@ export function* parseResourceArgs(call: Call, args: readonly string[]): Run<Res
   if (hasPairs) return { type: "objects", objects: yield* pairs(call, args) }
   const kinds = yield* kindsOf(call, types)
   if (names.length === 0) return { type: "kinds", kinds }
+  // Names may follow a list of kinds, but not a category such as `all`.
+  if (kinds.length > 1 && !types.includes(",")) throw commandError("you must specify only one resource")
   return { type: "objects", objects: kinds.flatMap((kind) => names.map((name) => targetOf(call, kind, name))) }
 }
 

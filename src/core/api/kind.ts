@@ -38,6 +38,8 @@ export interface Kind<T extends ApiObject = ApiObject> extends ResourceType {
   readonly generationFrom: readonly string[]
   /** Whether a create request may set the status, as for a Node. Otherwise the status is dropped. */
   readonly keepsStatusOnCreate: boolean
+  /** Whether Kubernetes stores a new object without its default status, so that the first update always changes it. */
+  readonly isStoredWithoutStatus: boolean
   /** Whether a PUT to a missing name creates the object (Lease, Event, Service, Endpoints…). */
   readonly allowCreateOnUpdate: boolean
   /** Whether a PUT without a resourceVersion overwrites the object. */
@@ -221,6 +223,7 @@ export function defineKind<T extends ApiObject>(options: KindOptions<T>): Kind<T
     nameFormat: "subdomain",
     generationFrom: [],
     keepsStatusOnCreate: false,
+    isStoredWithoutStatus: false,
     allowCreateOnUpdate: false,
     allowUnconditionalUpdate: true,
     simulated: true,

@@ -6,7 +6,7 @@ import { prepareForUpdate, validateObject } from "../../core/api/strategy.ts"
 import { warningsOf } from "../../core/api/warnings/index.ts"
 import { equalJson } from "../../core/base/json.ts"
 import type { Operation } from "../etcd/transaction.ts"
-import type { Revision } from "../etcd/key-value.ts"
+import type { KeyValue, Revision } from "../etcd/key-value.ts"
 import { admit } from "./admission/plugin.ts"
 import { callEtcd, cached, eventLease, instantNow, runStep, type RequestFlow, type MaybeFlow } from "./server-calls.ts"
 import { attributesOf, type Exchange } from "./exchange.ts"
@@ -60,7 +60,7 @@ function* tryToWrite(exchange: Exchange, key: string, decide: Decide): RequestFl
   const { resource } = exchange
   let current = yield* cached(key)
   let fresh = false
-  let needsNewKey = false
+  let mustRewrite = false
   for (let tries = 0; tries < triesMax; tries++) {
     const converted: ApiObject | Status | undefined = current && (yield* inServedVersion(exchange, current))
     if (converted && isFailure(converted)) return converted
@@ -69,14 +69,14 @@ function* tryToWrite(exchange: Exchange, key: string, decide: Decide): RequestFl
     const kept: boolean =
       change !== undefined &&
       !isFailure(change) &&
-      (change.type === "keep" || (!needsNewKey && isUnchanged(change, served)))
+      (change.type === "keep" || (!mustRewrite && isUnchanged(change, served)))
     if (!fresh && (kept || change === undefined || isFailure(change))) {
       const read = yield* callEtcd({ type: "range", key })
       if (isFailure(read)) return read
       fresh = true
       const newest: ApiObject | undefined = read.kvs[0] && objectOf(read.kvs[0])
-      needsNewKey = read.kvs.some((kv) => isStale(exchange.config.encryption, kv))
-      if (kept && !needsNewKey && newest && newest === current) return { object: newest, done: "kept" }
+      mustRewrite = read.kvs.some((kv) => isOutdated(exchange, kv))
+      if (kept && !mustRewrite && newest && newest === current) return { object: newest, done: "kept" }
       current = newest
       continue
     }
@@ -89,6 +89,10 @@ function* tryToWrite(exchange: Exchange, key: string, decide: Decide): RequestFl
   }
   return conflict(resource.name, exchange.info.name)
 }
+
+/** Whether the same object would now be stored as other bytes, so that even an update without changes is written. */
+const isOutdated = ({ config, resource }: Exchange, stored: KeyValue): boolean =>
+  isStale(config.encryption, stored) || (resource.kind.isStoredWithoutStatus && stored.version === 1)
 
 /** Whether a put would change nothing. Such a write is skipped, and the object keeps its resourceVersion. */
 function isUnchanged(change: Change, served: ApiObject | undefined): boolean {

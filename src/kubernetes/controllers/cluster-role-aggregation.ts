@@ -1,8 +1,13 @@
 import { objectPath } from "../../core/api/path.ts"
 import { aggregatedRules } from "../../core/api/rbac/aggregation.ts"
 import type { Role } from "../../core/api/rbac/policy.ts"
-import { equalJson } from "../../core/base/json.ts"
+import { equalJson, isObject } from "../../core/base/json.ts"
 import { readOf, settled, sources, type Controller } from "./runtime/contract.ts"
+
+const hasRulesOfOtherManager = ({ metadata }: Role): boolean =>
+  (metadata.managedFields ?? []).some(
+    ({ manager, fieldsV1 }) => manager !== "kube-controller-manager" && isObject(fieldsV1) && "f:rules" in fieldsV1,
+  )
 
 /** Keeps the rules of a ClusterRole with an `aggregationRule` equal to those of the ClusterRoles that it selects. */
 export const clusterRoleAggregation: Controller = {
@@ -26,6 +31,8 @@ export const clusterRoleAggregation: Controller = {
     if (!role?.aggregationRule) return settled
     const rules = aggregatedRules(role, view.list<Role>("clusterRoles"))
     if (equalJson(rules, role.rules ?? [])) return settled
+    // Upstream uses server-side apply, in which an empty list leaves another manager's rules in place.
+    if (rules.length === 0 && hasRulesOfOtherManager(role)) return settled
     const body = { ...role, rules }
     return {
       type: "write",

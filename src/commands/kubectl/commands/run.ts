@@ -90,9 +90,10 @@ const imagePattern =
 const attaches = ({ flags }: Call): boolean => flags.bool("attach", flags.bool("stdin"))
 
 function check(call: Call): void {
-  const { flags, args, dash } = call
+  const { flags, args } = call
   const wrong = (message: string): CommandError => usageError("run", message)
-  if (args.length === 0 || dash === 0) throw wrong("NAME is required for run")
+  // kubectl 1.36 also takes the name from after `--`.
+  if (args.length === 0) throw wrong("NAME is required for run")
   const image = flags.text("image")
   if (image === "") throw commandError("--image is required")
   if (!imagePattern.test(image)) throw commandError(`Invalid image name ${goQuote(image)}: invalid reference format`)

@@ -42,6 +42,7 @@ export const persistentVolumeClaim = defineKind<Claim>({
     wide("VolumeMode", ({ spec }) => spec?.volumeMode ?? "<unset>"),
   ],
   defaults: claimDefaults,
+  isStoredWithoutStatus: true,
   prepareForCreate(draft) {
     claimDefaults(draft)
     if (draft.spec) alignSources(draft.spec, undefined)
