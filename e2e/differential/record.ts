@@ -70,15 +70,17 @@ export async function record(reference: Reference, seed: number, nodes: boolean)
     const mix = nodes ? [...workloads, "nodes", "nodes", "nodes"] : (mixes[seed % mixes.length] ?? [])
     const steps: Step[] = []
     let before: Objects = new Map()
+    const firstMs = Date.now()
     while (steps.length < stepCount) {
       const command = drawCommand(
         { random, namespace, objects: [...before.values()] },
         steps.length < startCount ? ["start"] : mix,
       )
+      const atMs = Date.now() - firstMs
       const result = await reference.kubectl(command, namespace, folder)
       const endedMs = Date.now()
       const after = await settle(reference, namespace, before)
-      steps.push({ ...command, ...result, restMs: Date.now() - endedMs, changes: changesOf(before, after) })
+      steps.push({ ...command, ...result, atMs, restMs: Date.now() - endedMs, changes: changesOf(before, after) })
       before = after
     }
     await run(`delete namespace ${namespace} --wait=${nodes}`)

@@ -80,7 +80,11 @@ export async function replay(booted: Cluster, { seed, steps }: Session): Promise
   )
   const expected: Record<string, JsonObject | null> = {}
   const findings: Finding[] = []
+  const firstSeconds = cluster.now
   for (const [index, step] of steps.entries()) {
+    // The real kubectl takes longer to start. Without catching up, retries would fall between other commands.
+    const behindMs = Math.round((step.atMs ?? 0) - (cluster.now - firstSeconds) * 1000)
+    if (behindMs > 0) await cluster.advance(`${behindMs}ms`)
     const before = objectsOf(cluster, namespace)
     const result = await kubectl(cluster, step).catch((cause: unknown) => {
       throw new Error(`step ${seed}.${index} stopped the simulation`, { cause })

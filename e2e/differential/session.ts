@@ -20,6 +20,8 @@ export interface Result {
 }
 
 export interface Step extends Command, Result {
+  /** When the command began, counted from the first one. Not every recording has it. */
+  readonly atMs?: number
   /** How long the cluster was given to come to rest. */
   readonly restMs: number
   /** By UID, the objects that had changed when the cluster came to rest. Null means deleted. */

@@ -37,14 +37,17 @@ export const authReconcile: Command = {
     if (call.args.length > 0) throw commandError("no arguments are allowed")
     if (!call.flags.given("filename")) throw commandError("must specify one of -f and -k")
     const { manifests, failures } = yield* readManifests(call, true)
-    for (const manifest of manifests) if (manifest.kind.group === rbacGroup) yield* reconcile(call, manifest)
+    for (const manifest of manifests) {
+      // Objects of other groups are skipped, but must still be decodable.
+      const desired = asTyped(manifest.kind, manifest.object)
+      if (manifest.kind.group === rbacGroup) yield* reconcile(call, manifest, desired as RbacObject)
+    }
     if (failures.length > 0) throw new CommandError(failures)
   },
 }
 
-function* reconcile(call: Call, manifest: Manifest): Run<void> {
+function* reconcile(call: Call, manifest: Manifest, desired: RbacObject): Run<void> {
   const { kind, namespace, name } = manifest
-  const desired = asTyped(kind, manifest.object) as RbacObject
   if (kind.namespaced && !desired.metadata.namespace)
     throw commandError(
       "resource name may not be empty\nOrrery: kubectl 1.36 reconciles a Role or RoleBinding only if its manifest has metadata.namespace",

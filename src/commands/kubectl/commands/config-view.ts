@@ -2,7 +2,7 @@ import type { Json, JsonObject } from "../../../core/base/json.ts"
 import { encodeBase64 } from "../../../core/api/schema/scalars.ts"
 import { print, readFile, type Run } from "../../../machine/command-kit/effects.ts"
 import { outputFlag, type Command } from "../command.ts"
-import { commandError } from "../../../machine/command-kit/errors.ts"
+import { commandError, usageError } from "../../../machine/command-kit/errors.ts"
 import { asObject } from "../kubeconfig-change.ts"
 import { readKubeconfig, withResolvedPaths, type Kubeconfig, type Named } from "../kubeconfig.ts"
 import { printResult, printerOf } from "../printers.ts"
@@ -19,7 +19,8 @@ export const configView: Command = {
     { name: "raw", type: "bool" },
   ],
   *run(call) {
-    const { flags } = call
+    const { flags, args } = call
+    if (args.length > 0) throw usageError("config view", `unexpected arguments: [${args.join(" ")}]`)
     if (!flags.bool("merge", true))
       throw commandError("--merge=false is not simulated: name one file with --kubeconfig")
     const read = yield* readKubeconfig(flags, true)

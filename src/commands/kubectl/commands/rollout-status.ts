@@ -23,6 +23,8 @@ export const rolloutStatus: Command = {
   ],
   *run(call) {
     if (call.args.length === 0 && !call.flags.given("filename")) throw commandError("required resource not specified")
+    const revision = call.flags.int("revision", 0)
+    if (revision < 0) throw commandError(`revision must be a positive integer: ${revision}`)
     yield* eachSubjectOrNone(call, call.args, (subject) => status(call, subject))
   },
 }

@@ -73,7 +73,7 @@ interface Changes {
  * input.
  */
 function split(args: readonly string[]): { readonly resources: readonly string[]; readonly words: readonly string[] } {
-  const isVariable = (word: string): boolean => word.includes("=") || word.endsWith("-")
+  const isVariable = (word: string): boolean => word.includes("=", 1) || word.endsWith("-")
   const first = args.findIndex(isVariable)
   if (first < 0) return { resources: args, words: [] }
   const words = args.slice(first)

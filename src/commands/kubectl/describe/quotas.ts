@@ -2,6 +2,7 @@ import type { ILimitRange, IResourceQuota } from "kubernetes-models/v1"
 import type { Namespace } from "../../../core/api/kinds/core/namespace.ts"
 import type { Served } from "../../../core/api/meta.ts"
 import { byText } from "../../../core/api/go-json.ts"
+import { formatQuantity, parseQuantity, quantityOf, wholeValue } from "../../../core/base/quantity.ts"
 import { plainDescriber, listRelated, type Describer } from "./describer.ts"
 import { conditionLines, headLines, metaLines, type Lines } from "./text.ts"
 
@@ -13,7 +14,7 @@ const quotaDescriber = plainDescriber<Quota>("ResourceQuota", "", false, (quota)
   ...scopeLines(quota, "", " "),
   "Resource\tUsed\tHard",
   "--------\t----\t----",
-  ...amountLines(quota, ""),
+  ...amountLines(quota, "", inFormatOf),
 ])
 
 const scopeTexts: Readonly<Record<string, string>> = {
@@ -37,10 +38,16 @@ function scopeLines({ spec }: Quota, space: string, bullet: string): Lines {
       ]
 }
 
-const amountLines = ({ status }: Quota, space: string): Lines =>
+/** The used amount with the same kind of suffix as its limit: 288Mi of 1G is 301989888. */
+function inFormatOf(used: string, hard: string): string {
+  const format = parseQuantity(hard)?.format
+  return parseQuantity(used)?.format === format ? used : formatQuantity(quantityOf(wholeValue(used), format))
+}
+
+const amountLines = ({ status }: Quota, space: string, usedText: typeof inFormatOf = (used) => used): Lines =>
   Object.entries(status?.hard ?? {})
     .toSorted(([a], [b]) => byText(a, b))
-    .map(([name, hard]) => `${space}${name}\t${status?.used?.[name] ?? "0"}\t${hard}`)
+    .map(([name, hard]) => `${space}${name}\t${usedText(String(status?.used?.[name] ?? 0), String(hard))}\t${hard}`)
 
 const limitTitles = [
   "Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio",

@@ -41,7 +41,9 @@ export const resourceQuota: Controller = {
             .filter(({ status }) => limitedBy(status?.hard ?? {}, counter).length > 0)
         : []
     const isLess = before && counter && quotas.length > 0 && usesLess(counter, before, object, view.instant)
-    return [...(isNew ? [key] : []), ...(isLess ? quotas.map(keyOf) : [])]
+    // Upstream's RequiresQuotaReplenish compares pointers, so every update of a claim counts.
+    const needsRecount = isLess || source === "persistentVolumeClaims"
+    return [...(isNew ? [key] : []), ...(needsRecount ? quotas.map(keyOf) : [])]
   },
   reconcile(key, view) {
     const quota = view.get<Quota>("resourceQuotas", key)

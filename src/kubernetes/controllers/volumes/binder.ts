@@ -102,8 +102,9 @@ function handToProvisioner(claim: Claim, provisioner: string): Plan {
 
 function syncClaim(key: string, view: View): Plan {
   const claim = view.get<Claim>("persistentVolumeClaims", key)
-  if (!claim || claim.metadata.deletionTimestamp) return settled
+  if (!claim) return settled
   if (claim.spec?.volumeName && claim.metadata.annotations?.[boundMark]) return syncBoundClaim(claim, view)
+  if (claim.metadata.deletionTimestamp) return settled
   const own = view.get<StorageClass>("storageClasses", storageClassOf(claim))
   const volume = volumeFor(claim, view.list<Volume>("persistentVolumes"))
   // A WaitForFirstConsumer claim is bound only to a volume that is reserved for it, for example by the scheduler, or

@@ -1,5 +1,7 @@
 import type { Pod, Volume } from "../../../core/api/kinds/core/pod/types.ts"
 import { millis, seconds, type Micros } from "../../../core/base/time.ts"
+import { isBelowUnsimulatedDirectory } from "../../../machine/containers/files/unsimulated-paths.ts"
+import { normalizePath } from "../../../machine/containers/files/filesystem.ts"
 import { request, sleep, type SyncFlow } from "../pod-workers/sync-requests.ts"
 import type { SyncFailure } from "../pod-workers/resync.ts"
 import { typeOfVolume, type Mounted } from "./pod-volumes.ts"
@@ -19,7 +21,10 @@ const retryMax = seconds(122)
 export function* mountVolumes(pod: Pod, isNew: boolean, isRepeated = false): SyncFlow<SyncFailure | undefined> {
   const { volumes = [] } = pod.spec
   if (volumes.length === 0) return undefined
-  if (isNew) yield* warnOfUnsimulatedVolumes()
+  if (isNew) {
+    yield* warnOfUnsimulatedVolumes()
+    yield* warnOfUncheckedHostPaths(volumes)
+  }
   const startedAt = yield* request<Micros>({ type: "now" })
   const reported = new Set<string>()
   for (let wait: number = retryFirst; ;) {
@@ -54,6 +59,16 @@ function* tryAll(): SyncFlow<Mounted["failures"]> {
   while (fetched) fetched = yield* request<boolean>({ type: "token" })
   const { failures } = yield* request<Mounted>({ type: "mount" })
   return failures
+}
+
+/** Records a warning for each hostPath that must exist, where the simulated node cannot tell whether it does. */
+function* warnOfUncheckedHostPaths(volumes: readonly Volume[]): SyncFlow<void> {
+  for (const { name, hostPath } of volumes) {
+    if (!hostPath?.type || hostPath.type.endsWith("OrCreate")) continue
+    if (!isBelowUnsimulatedDirectory(normalizePath(hostPath.path))) continue
+    const message = `volume ${name}: the type check of ${hostPath.path} is not simulated; on a real node, the mount fails if the path is missing`
+    yield* request({ type: "event", kind: "Warning", reason: "NotSimulated", message })
+  }
 }
 
 /** Records one warning for the volumes whose types are not simulated. */

@@ -19,5 +19,9 @@ const files = `/lib /usr/lib /etc/shadow /etc/sudoers /etc/profile /etc/bash.bas
 /** A container sees that it is a socket, but cannot connect to it. */
 export const isRuntimeSocket = (path: string): boolean => /^(\/var)?\/run\/containerd\/containerd\.sock$/.test(path)
 
+/** Whether a real node has such a path is unknown. */
+export const isBelowUnsimulatedDirectory = (path: string): boolean =>
+  !isRuntimeSocket(path) && directories.some((directory) => path.startsWith(`${directory}/`))
+
 export const isUnsimulatedHostPath = (path: string): boolean =>
   files.includes(path) || directories.some((directory) => `${path}/`.startsWith(`${directory}/`))
