@@ -52,6 +52,8 @@ test("a lesson speaks its steps, its commands' output and what the diagram draws
     /Task completed/,
     /The Deployment's ReplicaSet had 2 of 3 Pods/,
   )
+  await page.keyboard.press("Shift+F9")
+  await announcements.expect(/Note the Pods' names.*Task completed.*ReplicaSet had 2 of 3 Pods/)
   await page.keyboard.press("F9")
   await expect(page.getByRole("button", { name: "Continue" })).toBeFocused()
   await page.keyboard.press("Shift+F8")

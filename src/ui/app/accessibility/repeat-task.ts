@@ -5,17 +5,17 @@ import { hidesCluster } from "../../navigation/screen.ts"
 import { announce } from "../../platform/announce.ts"
 import { speechText as t } from "../../widgets/speech-text.ts"
 import { briefingOf } from "./run-speech.ts"
-import { asSpeech, liveRegion, spokenLines } from "./spoken-text.ts"
+import { allSpokenLines, asSpeech } from "./spoken-text.ts"
 
 function currentBriefing(): readonly string[] {
   const { scenarioRun: run, now } = world.getState()
   return run?.status === "playing" && !run.isOfLesson ? briefingOf(run, now) : []
 }
 
-/** The open step or task, followed by its hints, feedback and result. */
+/** The open step or task, with its hints, feedback and result. */
 function currentTask(): readonly string[] {
   const task = document.querySelector("[data-here]")
-  return task ? [task, ...task.querySelectorAll(liveRegion)].flatMap(spokenLines) : []
+  return task ? allSpokenLines(task) : []
 }
 
 /** Says again what the learner has to do, without moving the focus. */

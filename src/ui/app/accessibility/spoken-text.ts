@@ -1,7 +1,8 @@
 /** Elements whose changes a screen reader speaks politely. An alert is left to it. */
 export const liveRegion = "output, [role=status], [aria-live=polite], [data-spoken], [data-spoken-changes]"
 
-const unspoken = `${liveRegion}, [role=alert], [role=timer], [aria-hidden=true], [aria-live=off], textarea, select, svg, [data-unspoken]`
+const neverSpoken = "[role=timer], [aria-hidden=true], textarea, select, svg, [data-unspoken]"
+const spokenSeparately = `${liveRegion}, [role=alert], [aria-live=off]`
 
 /** A button in a sentence, such as a glossary term, is part of it. Others are controls. */
 const isControl = (element: Element): boolean => element.matches("button") && !element.closest("p, li, td, label")
@@ -14,7 +15,13 @@ function cellText(cell: HTMLTableCellElement, text: string): string {
 }
 
 /** An element's text as it would be read out, in lines. Live regions inside it speak for themselves. */
-export function spokenLines(root: Element): readonly string[] {
+export const spokenLines = (root: Element): readonly string[] =>
+  linesWithout(root, `${neverSpoken}, ${spokenSeparately}`)
+
+/** Like {@link spokenLines}, but with the text of the live regions. */
+export const allSpokenLines = (root: Element): readonly string[] => linesWithout(root, neverSpoken)
+
+function linesWithout(root: Element, unspoken: string): readonly string[] {
   const textOf = (node: Node): string => {
     if (!(node instanceof Element)) return node.nodeType === Node.TEXT_NODE ? (node.textContent ?? "") : ""
     const { display } = getComputedStyle(node)
