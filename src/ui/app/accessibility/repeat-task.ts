@@ -15,7 +15,9 @@ function currentBriefing(): readonly string[] {
 /** The open step or task, with its hints, feedback and result. */
 function currentTask(): readonly string[] {
   const task = document.querySelector("[data-here]")
-  return task ? allSpokenLines(task) : []
+  if (!task) return []
+  const title = task.getAttribute("data-spoken-title")
+  return [...(title ? [title] : []), ...allSpokenLines(task)]
 }
 
 /** Says again what the learner has to do, without moving the focus. */
