@@ -140,3 +140,17 @@ test("a full journal drops its oldest entries, and still knows the states that t
   expect(journal.entries.size).toBe(journalLimits.entries)
   expect(historyOf(cluster, 60)).toMatchObject({ keptSince, lanes: [{ spans: [{ state: "Ready", from: keptSince }] }] })
 })
+
+test("a rollout is stuck from its progress deadline until it is undone", () => {
+  const cluster = clusterWith(1)
+  cluster.enter(`kubectl patch deployment web -p '{"spec":{"progressDeadlineSeconds":20}}'`)
+  cluster.enter("kubectl set image deployment/web web=nginx:1.91")
+  cluster.run(seconds(30))
+  cluster.enter("kubectl rollout undo deployment/web")
+  cluster.run(seconds(10))
+  expect(historyOf(cluster).lanes.find(({ type }) => type === "workload")?.spans).toMatchObject([
+    { look: "completed" },
+    { look: "failed", detail: "Rollout stuck: ProgressDeadlineExceeded" },
+    { look: "completed" },
+  ])
+})

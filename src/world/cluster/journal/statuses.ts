@@ -29,15 +29,23 @@ export function objectStatus(kernel: KernelApi, object: JsonObject, before: Stat
       const [holder] = textAt(object, "spec", "holderIdentity").split("_")
       return holder ? { state: `Leader: ${holder}`, look: "completed" } : { state: "No leader", look: "notReady" }
     }
-    default: {
-      const state = `replicas: ${numberAt(object, "spec", "replicas")}`
-      // Each attempt names another Pod.
-      const refusal = textAt(conditionOf(object, "ReplicaFailure"), "message").replace(/^pods "[^"]*" is /, "")
-      return refusal === ""
-        ? { state, look: "completed" }
-        : { state, look: "failed", detail: `FailedCreate: ${refusal}`.slice(0, detailLengthMax) }
-    }
+    default:
+      return workloadStatus(object)
   }
+}
+
+function workloadStatus(workload: JsonObject): Status {
+  const state = `replicas: ${numberAt(workload, "spec", "replicas")}`
+  const isStuck = textAt(conditionOf(workload, "Progressing"), "reason") === "ProgressDeadlineExceeded"
+  // Each attempt names another Pod.
+  const refusal = textAt(conditionOf(workload, "ReplicaFailure"), "message").replace(/^pods "[^"]*" is /, "")
+  const detail = [
+    ...(isStuck ? ["Rollout stuck: ProgressDeadlineExceeded"] : []),
+    ...(refusal === "" ? [] : [`FailedCreate: ${refusal}`]),
+  ].join("; ")
+  return detail === ""
+    ? { state, look: "completed" }
+    : { state, look: "failed", detail: detail.slice(0, detailLengthMax) }
 }
 
 function podStatus(kernel: KernelApi, pod: Pod, before: Status | undefined): Status {
