@@ -20,3 +20,12 @@ test("the advice about a rollback is true whichever other release runs", () => {
     "The code of proxy 3.17.2 is at fault. Run 3.16.6, the last release that worked.",
   )
 })
+
+test("a kube-proxy of another version is refused with a reason", () => {
+  const name = "control-plane-services-down"
+  const task = load(readFileSync(`lessons/practice/tasks/cka/${name}.yaml`, "utf8")) as JsonObject
+  expect(withErrata({ tasks: [{ ...task, name }] })).toHaveProperty(
+    "tasks.0.checks.0.unless.0.say",
+    expect.stringContaining("v1.36, like the control plane"),
+  )
+})

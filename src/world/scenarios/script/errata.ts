@@ -26,6 +26,22 @@ const withRightAdvice = (task: JsonObject): JsonObject =>
     ? (JSON.parse(JSON.stringify(task).replace(mediumAdvice.wrong, mediumAdvice.right)) as JsonObject)
     : task
 
+/** A task refused a working kube-proxy of another version without saying why. */
+const proxyVersionAdvice: JsonObject = {
+  when: "workload('DaemonSet', 'kube-proxy', 'kube-system').containers.exists(c, c.image.contains('kube-proxy:v') && !c.image.contains(':v1.36.'))",
+  say: "The image of kube-proxy must be a release of v1.36, like the control plane. An older one can work, but a repair should not change the version.",
+}
+
+function withProxyVersionAdvice(task: JsonObject): JsonObject {
+  if (task["name"] !== "control-plane-services-down") return task
+  const lacksAdvice = (check: JsonObject): boolean =>
+    textAt(check, "expect").includes("kube-proxy:v1.36.") && !("unless" in check)
+  const checks = listAt(task, "checks").map((check) =>
+    lacksAdvice(check) ? { ...check, unless: [proxyVersionAdvice] } : check,
+  )
+  return checks.length > 0 ? { ...task, checks } : task
+}
+
 /** These requirements refused the removal of the setting that caused an incident. Each is a part of its feedback. */
 const withdrawn = [
   "must still choose its nodes by the label",
@@ -65,7 +81,11 @@ function isIncident(script: JsonObject): boolean {
 
 export function withErrata(script: Json): Json {
   if (!isObject(script)) return script
-  if ("tasks" in script) return { ...script, tasks: listAt(script, "tasks").map(withRightTitle).map(withRightAdvice) }
+  if ("tasks" in script)
+    return {
+      ...script,
+      tasks: listAt(script, "tasks").map(withRightTitle).map(withRightAdvice).map(withProxyVersionAdvice),
+    }
   if (!isIncident(script)) return script
   const goals = listAt(script, "goals").map((goal) => withAlertMeasure(script, withRightRollbackAdvice(amended(goal))))
   const debrief = textAt(script, "debrief").replace(swap.wrong, swap.right)
