@@ -3,6 +3,7 @@ import type { Micros } from "../../../core/base/time.ts"
 import type { Question, Explanation } from "../../../teaching/why/contract.ts"
 import { why } from "../../cluster/engine/connection.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
+import { onRewindBefore } from "./navigate.ts"
 
 /**
  * After `slowMillis` without an answer, a loading message appears. After `verySlowMillis`, the engine is presumably
@@ -22,7 +23,7 @@ export interface ExplanationState {
   readonly askedAt: Micros
 }
 
-/** The explanation for a question, as of the time when it was asked. On another branch, it is asked again. */
+/** The explanation for a question, as of the time when it was asked. After a rewind or on another branch, it is asked again. */
 export function useExplanation(question: Question): ExplanationState & { readonly again: () => void } {
   const branch = useWorld((state) => state.branch)
   const [asking, setAsking] = useState(0)
@@ -31,6 +32,7 @@ export function useExplanation(question: Question): ExplanationState & { readonl
     explanation: undefined,
     askedAt: world.getState().now,
   }))
+  const again = (): void => setAsking((count) => count + 1)
   useEffect(() => {
     let open = true
     const askedAt = world.getState().now
@@ -44,11 +46,13 @@ export function useExplanation(question: Question): ExplanationState & { readonl
       if (explained?.isInterrupted) update("interrupted")
       else update(explained ? "answered" : "lost", explained?.explanation)
     })
+    const stopListening = onRewindBefore(askedAt, again)
     return () => {
+      stopListening()
       open = false
       done()
     }
     // oxlint-disable-next-line react/exhaustive-deps -- a new question remounts this component through its key
   }, [asking, branch])
-  return { ...answer, again: () => setAsking((count) => count + 1) }
+  return { ...answer, again }
 }
