@@ -105,6 +105,17 @@ test("a saved cluster is kept if a part of the engine cannot be downloaded when 
   await expect(page.getByTestId("card-pods/default/kept")).toBeVisible()
 })
 
+test("an incident that lacks a download says only that @long", async ({ page, context }) => {
+  await context.route("**/engine-part-*", (route) => route.abort())
+  await page.goto("/?scenario=incident-b1-7")
+  await expect(page.getByTestId("course-error")).toContainText("could not be downloaded")
+  await expect(page.getByRole("alert")).toHaveCount(1)
+  await context.route("**/engine.worker-*", (route) => route.abort())
+  await page.goto("/?scenario=incident-b1-7")
+  await expect(page.getByTestId("failure")).toContainText("failed to load")
+  await expect(page.getByTestId("scenario-pane")).not.toContainText("Starting")
+})
+
 test("without a service worker, commands still run after the connection is lost", async ({ page, context }) => {
   await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, "serviceWorker"))
   const missing = new Set(readdirSync("e2e/output/site/assets").filter((name) => name.startsWith("engine-part")))

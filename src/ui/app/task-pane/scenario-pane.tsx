@@ -23,6 +23,7 @@ import { useStore } from "zustand"
 import { lastReadScenario } from "../../tools/editor/scenario-files.ts"
 import { ExtraTimeNote, TimeFactorLabel } from "../../learning/course/extra-time-note.tsx"
 import { isTimed, timeFactorFor } from "../../learning/scenario/time-factor.ts"
+import { WaitingForCluster } from "../../widgets/waiting.tsx"
 
 /** The scenario pane: an introduction, or the run in progress. A lesson's run gets only the instructor tools. */
 export function ScenarioPane(): ReactNode {
@@ -93,7 +94,7 @@ export function ScenarioPane(): ReactNode {
         ) : scenarioRun ? (
           <RunPane key={`${scenarioRun.number} ${scenarioRun.begunAt}`} scenarioRun={scenarioRun} />
         ) : (
-          preparing && <p className="text-muted">{t("scenario>preparing")}</p>
+          preparing && <WaitingForCluster text={t("scenario>preparing")} className="text-muted" />
         )}
         {!chosen && !broken && !preparing && !scenarioRun?.asksCause && !isGraded && (
           <div className="not-first:mt-5">

@@ -1,6 +1,6 @@
 import type { Problem } from "../../../teaching/lessons/contract.ts"
 import { useText } from "../../widgets/text.ts"
-import { Waiting } from "../../widgets/waiting.tsx"
+import { WaitingForCluster } from "../../widgets/waiting.tsx"
 import { useLessonStore } from "./lesson-store.ts"
 import { LessonView } from "./lesson-view.tsx"
 import { notStarted, useProgress } from "../course/progress.ts"
@@ -42,7 +42,7 @@ export function LessonPane() {
           {"problems" in screen && <Problems problems={screen.problems} />}
           {lesson && lessonRecord.walk.open === 0 && <OpeningText lesson={lesson} />}
           {preparing && (
-            <Waiting
+            <WaitingForCluster
               text={t(lesson ? "lesson>setting" : "lesson>reading")}
               className="px-4 py-3 text-muted"
               data-testid="preparing"

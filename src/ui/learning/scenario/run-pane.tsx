@@ -28,6 +28,7 @@ import { waitFor } from "./runner/wait.ts"
 import { seconds } from "../../../core/base/time.ts"
 import { clearHighlight, showHighlight } from "../../stage/diagram/highlight.ts"
 import { fastForwardSpeed, reveal, takeHint } from "./runner/actions.ts"
+import { WaitingForCluster } from "../../widgets/waiting.tsx"
 
 /**
  * The pane for a scenario run: its status, messages, goals and hints, and the faults and commands that it has executed.
@@ -53,9 +54,11 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
   return (
     <div className={`grid grid-cols-1 ${alerts ? "gap-3" : "gap-4"}`}>
       {status === "setting" ? (
-        <p className="text-muted" data-testid="setting">
-          {t(scenarioRun.hasPast ? "incident>preparing" : "scenario>preparing")}
-        </p>
+        <WaitingForCluster
+          text={t(scenarioRun.hasPast ? "incident>preparing" : "scenario>preparing")}
+          className="text-muted"
+          data-testid="setting"
+        />
       ) : (
         status !== "playing" && <Verdict scenarioRun={scenarioRun} />
       )}

@@ -5,11 +5,13 @@ import type { LessonRead } from "../../../../worker/protocol/lesson.ts"
 import { archiveOf, bundleOf, importedAs, lessonsIn, library, loadLibrary } from "../../course/library.ts"
 import { readLesson } from "../../../cluster/engine/connection.ts"
 import { progressStore } from "../../course/progress.ts"
+import { reportFailedDownload } from "../../course/failed-download.ts"
 
 /** Loads the latest version of a lesson. */
 export async function loadLesson(folder: string): Promise<LessonRead | undefined> {
   const files = await bundleOf(folder)
   const read = files && (await readLesson(files, requestedLanguage()))
+  if (files && !read) reportFailedDownload()
   const id = importedAs(folder)?.lesson?.id
   return read?.lesson && id !== undefined ? { ...read, lesson: { ...read.lesson, id } } : read
 }
@@ -33,7 +35,10 @@ export async function releasedVersions(latest: Lesson): Promise<readonly Lesson[
   const released: Lesson[] = []
   for (const { release, files } of archive) {
     const lesson = (await readLesson(files, requestedLanguage()))?.lesson
-    if (!lesson) return undefined
+    if (!lesson) {
+      reportFailedDownload()
+      return undefined
+    }
     released.push({ ...lesson, release })
   }
   return released

@@ -58,6 +58,8 @@ export function IncidentPreview({ script }: { readonly script: JsonObject }): Re
 function Progress({ script }: { readonly script: JsonObject }): ReactNode {
   const t = useText()
   const simulated = useWorld((state) => (isBeforeOpening(state) ? state.now : 0))
+  const hasStopped = useWorld(({ failed }) => failed !== undefined)
+  if (hasStopped) return null
   const expected = headStart + (parseDuration(textAt(script, "past")) ?? 0) + usualAlertDelay
   return (
     <div className="grid gap-2 pt-1 text-small text-muted">

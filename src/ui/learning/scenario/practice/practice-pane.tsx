@@ -5,7 +5,7 @@ import { PaneHeader } from "../../course/pane-header.tsx"
 import { useDirectionSource } from "../../../stage/diagram/direction.ts"
 import { useWorld } from "../../../cluster/engine/world.ts"
 import { useText } from "../../../widgets/text.ts"
-import { Waiting } from "../../../widgets/waiting.tsx"
+import { WaitingForCluster } from "../../../widgets/waiting.tsx"
 import { PracticeTask } from "./practice-task.tsx"
 import { SessionProgress, useSession } from "./session.tsx"
 import { SessionSummary } from "./session-summary.tsx"
@@ -31,7 +31,7 @@ export function PracticePane(): ReactNode {
         {session && <SessionProgress session={session} />}
       </header>
       {coming || !run?.taskList || run.status === "setting" ? (
-        <Waiting text={t("practice>preparing")} className="lesson-text px-(--gutter) py-4 text-muted" />
+        <WaitingForCluster text={t("practice>preparing")} className="lesson-text px-(--gutter) py-4 text-muted" />
       ) : session && isFinished ? (
         <SessionSummary session={session} onClose={() => setIsFinished(false)} />
       ) : (

@@ -24,6 +24,7 @@ import { isTaskSetName, taskSetFile } from "../../practice/task-sets.ts"
 import type { Assignment, DrillTitle, Files, LessonAssignment } from "../../../../teaching/lessons/contract.ts"
 import type { ScenarioChoice, ScenarioSource } from "../../../navigation/destination.ts"
 import type { InvalidScenario } from "../../../navigation/screen.ts"
+import { reportFailedDownload } from "../../course/failed-download.ts"
 
 type Assigned = Exclude<Assignment, LessonAssignment>
 
@@ -57,7 +58,8 @@ async function readNamed(name: string, needsStudent: boolean): Promise<ChosenSce
   if (assignment) return readAssigned(assignment, needsStudent)
   if (isIncidentName(name)) {
     const { file, files } = await incidentFiles(name)
-    return asIncident(await readFile(file, files))
+    const incident = await readFile(file, files)
+    return incident && asIncident(incident)
   }
   if (!isTaskSetName(name)) {
     reportIfUnknown(name)
@@ -91,9 +93,11 @@ async function asIncident(read: ChosenScenario): Promise<ChosenScenario> {
   return { ...read, startsAtOnce: !needsNotice && !isExam(read.source.scenario) }
 }
 
-async function readFile(file: string, files: Files, seed?: number): Promise<ChosenScenario> {
+async function readFile(file: string, files: Files, seed?: number): Promise<ChosenScenario | undefined> {
   const text = files[file] ?? ""
-  const { scenario, problems = [] } = (await readWithFiles(text, files)) ?? {}
+  const read = await readWithFiles(text, files)
+  if (!read && reportFailedDownload()) return undefined
+  const { scenario, problems = [] } = read ?? {}
   if (!scenario) return { invalid: { file, text, problems } }
   // An exam keeps the seed in its file, because grading derives each student's seed from it.
   return { source: { text, scenario: seed === undefined || isExam(scenario) ? scenario : { ...scenario, seed } } }
