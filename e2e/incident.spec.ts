@@ -110,6 +110,9 @@ test("an incident of edition 1 hides its cause, passes when repaired, and is deb
 
   await page.reload()
   await expect(page.getByTestId("incident-debrief")).toBeVisible({ timeout: 60_000 })
+  await pane.getByRole("button", { name: "Run again" }).click()
+  await expect(pane.getByTestId("play-clock")).toBeVisible({ timeout: 60_000 })
+  await expect(pane).toContainText("Alert: nearly all requests")
 
   await page.getByTestId("lessons").click()
   await page.getByText("Your record: 1 of 1 resolved").click()

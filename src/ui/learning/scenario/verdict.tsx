@@ -1,5 +1,5 @@
 import { CircleCheck, CircleX, Flag, RotateCcw } from "lucide-react"
-import { useEffect, useState } from "react"
+import { useEffect, useState, type ReactNode } from "react"
 import { goalTitle } from "../../../core/base/goal-title.ts"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import { inHistory, useWorld } from "../../cluster/engine/world.ts"
@@ -37,7 +37,6 @@ export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
   const isPast = useWorld(inHistory)
   const [seed, setSeed] = useState(1)
   const isAssigned = assignmentsIn(useLibrary()).some((each) => each.kind === "drill" && each.title === title)
-  const logged = useLoggedRun(scenarioRun)
   const isGraded = useIsGradedRun()
   const caveat = useGradingCaveat(isAssigned && points > 0, endedAt)
   const failed = goals.find(({ name }) => name === why)
@@ -82,13 +81,7 @@ export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
           <Button icon={RotateCcw} variant="primary" onClick={() => scrubTo(startedAt)} data-testid="to-beginning">
             {t("scenario>start")}
           </Button>
-          {logged ? (
-            <NextRunButton run={logged} />
-          ) : (
-            <Button onClick={() => runAgain()} data-testid="again">
-              {t("scenario>again")}
-            </Button>
-          )}
+          <RunAgainButton scenarioRun={scenarioRun} />
           {!scenarioRun.isWithheld && (
             <Button onClick={() => runAgain(newSeed())} data-testid="again-new-seed">
               {t(isAssigned ? "course>practiseNewSeed" : "course>runNewSeed")}
@@ -125,4 +118,16 @@ function useGradingCaveat(isGraded: boolean, endedAt: number | undefined): Gradi
     })
   }, [isGraded, endedAt])
   return isGraded && found?.endedAt === endedAt ? found?.caveat : undefined
+}
+
+/** Starts the same scenario in a new cluster. */
+export function RunAgainButton({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }): ReactNode {
+  const t = useText()
+  const logged = useLoggedRun(scenarioRun)
+  if (logged) return <NextRunButton run={logged} />
+  return (
+    <Button onClick={() => runAgain()} data-testid="again">
+      {t("scenario>again")}
+    </Button>
+  )
 }

@@ -28,6 +28,7 @@ import { causeAnswerId, culpritAnswerId } from "../../../../worker/protocol/chan
 import { healthyTimeOf } from "../../../tools/actions/show-changes.ts"
 import { CulpritQuestion } from "./culprit-question.tsx"
 import { Replay } from "./replay.tsx"
+import { RunAgainButton } from "../verdict.tsx"
 
 interface Props {
   readonly scenarioRun: ScenarioRunView
@@ -73,6 +74,7 @@ export function IncidentDebrief({ scenarioRun, diagnosis }: Props): ReactNode {
             {t("incident>next")}
           </Button>
         )}
+        <RunAgainButton scenarioRun={scenarioRun} />
         {code && <ShareResult code={code} scenarioRun={scenarioRun} />}
         {beganAt !== undefined && (
           <Button icon={RotateCcw} onClick={() => setPlayCount(playCount + 1)}>
