@@ -131,6 +131,15 @@ test("a second tab offers to take an exam over, not to start it again @long", as
   await terminal.expectText(/mine +Active/)
 })
 
+test("an exam's address ignores the same drill in another tab @long", async ({ page, context }) => {
+  await page.goto("/?scenario=no-scheduler")
+  await page.getByTestId("play-scenario").click()
+  await expect(page.getByRole("button", { name: "Run to the end" })).toBeVisible()
+  const second = await context.newPage()
+  await second.goto("/?scenario=no-scheduler&exam")
+  await expect(second.getByRole("button", { name: "Start exam" })).toBeVisible()
+})
+
 test("when two tabs ask for a drill at once, one of them gets it and keeps it playing @long", async ({
   page,
   context,

@@ -9,3 +9,5 @@ export const scenarioActivity = (name: string): string => `scenario/${name}`
 /** An attempt must not start with the answers of an earlier attempt, or of another student at this computer. */
 export const examActivity = (name: string, student: string, attempt: number): string =>
   `exam/${name}/${student}/${attempt}`
+
+export const isExamActivity = (activity: string): boolean => activity.startsWith("exam/")

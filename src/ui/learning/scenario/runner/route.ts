@@ -17,6 +17,8 @@ import type { RouteContext } from "../../../navigation/navigate.ts"
 import { scenarioOfActivity } from "../../../../worker/grading/sheets/runs.ts"
 import { activityIn } from "../../../cluster/saving/cluster-store.ts"
 import { scenarioFiles } from "../../../tools/editor/scenario-files.ts"
+import { isExamActivity } from "../../../cluster/saving/activity.ts"
+import { isExam } from "../../../navigation/shown-exam.ts"
 
 /** Shows a scenario's start page, or runs it. */
 export async function routeScenario(
@@ -47,7 +49,10 @@ export async function routeScenario(
 /** The cluster of the scenario's latest run among those that other tabs have. */
 async function runInOtherTab(scenario: Scenario): Promise<string | undefined> {
   if (isEmbedded) return undefined
-  const runs = (await refreshClusters()).filter((cluster) => scenarioOfActivity(activityIn(cluster)) === scenario.name)
+  // A drill can also be taken as an exam, and neither continues the other.
+  const isSameWork = (activity: string): boolean =>
+    scenarioOfActivity(activity) === scenario.name && isExamActivity(activity) === isExam(scenario)
+  const runs = (await refreshClusters()).filter((cluster) => isSameWork(activityIn(cluster)))
   for (const { id } of runs) if (await isInOtherTab(id)) return id
   return undefined
 }
