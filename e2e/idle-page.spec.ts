@@ -90,6 +90,14 @@ test("the clock stops while the course home covers the cluster", async ({ page, 
   await workAt(page, leftAt + 3)
 })
 
+test("the clock stops behind a drill's start page @long", async ({ page }) => {
+  await page.addInitScript(countWork)
+  await page.goto("/?scenario=no-scheduler")
+  await expect(page.getByTestId("play-scenario")).toBeVisible()
+  await page.waitForTimeout(8_000)
+  expect((await workAt(page, 0)).now).toBeLessThan(62)
+})
+
 test("an idle sandbox draws about one frame a second, with heartbeats and etcd's revision", async ({
   page,
   baseURL,

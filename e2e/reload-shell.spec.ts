@@ -1,6 +1,6 @@
 // @slow
 import { monaco } from "./support/editor.ts"
-import { test } from "./support/fixtures.ts"
+import { expect, test } from "./support/fixtures.ts"
 import { Terminal } from "./support/terminal.ts"
 
 test("a reload during an edit keeps the shell's directory, variables and aliases", async ({
@@ -33,4 +33,14 @@ test("a reload of a playing cluster interrupts the command of every terminal @lo
   await terminal.expectText(/\^C\nlearner@laptop:\/tmp\$$/)
   await terminal.run("rm ~/ticks; sleep 2; test -e ~/ticks || echo stopped $A")
   await terminal.expectText("stopped 2")
+})
+
+test("a reload keeps History open @long", async ({ page }) => {
+  await page.goto("/?sandbox")
+  const terminal = await new Terminal(page).open()
+  await terminal.submit("kubectl run web --image=nginx")
+  await terminal.expectText("pod/web created")
+  await page.getByRole("tab", { name: "History" }).click()
+  await page.reload()
+  await expect(page.getByRole("tab", { name: "History", selected: true })).toBeVisible()
 })

@@ -24,6 +24,8 @@ import { classId } from "../../platform/class-site.ts"
 import { reportCovered } from "../../../worker/session/visibility.ts"
 import { navigation } from "../../navigation/navigate.ts"
 import { startSite } from "./start-site.ts"
+import { hidesCluster } from "../../navigation/screen.ts"
+import { keepViewThroughReloads } from "./keep-view.ts"
 
 export { loadLanguage } from "../../learning/course/language.ts"
 
@@ -49,9 +51,10 @@ export function startPage(handle: EngineHandle, engineDownload?: Promise<void>):
   listenForShortcuts()
   keepDraft()
   connect(engine)
-  navigation.subscribe(({ screen }) => reportCovered(screen.type === "page"))
+  navigation.subscribe(({ screen }) => reportCovered(hidesCluster(screen)))
   // Until the engine has answered, other downloads would compete with it for the network and the CPU.
   void startSite()
+    .then(keepViewThroughReloads)
     .then(nextFrame)
     .then(() => new Promise((resolve) => setTimeout(resolve, firstActionMillis)))
     .then(() => {
