@@ -70,3 +70,11 @@ test("the view is read, and an unknown one is ignored", () => {
 test("a manifest loses its CRLF line ends", () => {
   expect(readAddress("#manifest=a%0D%0Ab").manifest).toBe("a\nb")
 })
+
+test.each([
+  ["1.5", 1.5],
+  ["0.5", undefined],
+  ["", undefined],
+])("reads the extra time %j as %s", (text, factor) => {
+  expect(readAddress(`#extra-time=${text}`).timeFactor).toBe(factor)
+})

@@ -6,6 +6,7 @@ import { latestProfile } from "../../worker/protocol/time.ts"
 import { diagramViews } from "../../teaching/lessons/contract.ts"
 import { themes, type Theme } from "../view-state/settings.ts"
 import { tabs, type Tab } from "../view-state/panes.ts"
+import { parseTimeFactor } from "../../core/base/time-factor.ts"
 
 /**
  * The host page's options for an embed. They are passed in the fragment of the frame's URL, which is never sent to a
@@ -51,6 +52,8 @@ export interface EmbedOptions {
   readonly lesson: string | undefined
   /** The name of a built-in scenario, or a scenario's text. */
   readonly scenario: string | undefined
+  /** The reader's extra time in that scenario. */
+  readonly timeFactor?: number | undefined
   /** The text of an experiment, and the name of the file with its first run. */
   readonly experiment?: string | undefined
   readonly preview?: string | undefined
@@ -107,6 +110,7 @@ export function readAddress(fragment: string): EmbedOptions {
     restore: params.has("restore") || undefined,
     lesson,
     scenario,
+    timeFactor: parseTimeFactor(text("extra-time") ?? ""),
     view: diagramViews.find((view) => view === params.get("view")),
     diagram: directionIn(params),
     browser: url === undefined ? undefined : { url, autoRefresh: params.has("auto-refresh") },

@@ -41,6 +41,7 @@ import { packageHost } from "../platform/package-host.ts"
 import { arrangePanesByActivity } from "../app/layout/arrange.ts"
 import { DockedApp } from "./docked/docked-app.tsx"
 import { followCommands } from "./docked/follow-commands.ts"
+import { setExtraTime } from "../learning/course/extra-time.ts"
 
 /** Starts an embedded cluster with the options in the frame's URL. */
 export async function startEmbed(handle: EngineHandle): Promise<void> {
@@ -57,6 +58,7 @@ export async function startEmbed(handle: EngineHandle): Promise<void> {
   await loadLanguage(packageHost ? undefined : options.language)
   if (options.isDocked) arrangePanes("docked")
   setTheme(options.theme)
+  if (options.timeFactor !== undefined) setExtraTime(options.timeFactor)
   if (options.panes[0]) showSheet(options.panes[0])
   if (packageHost) arrangePanesByActivity()
   startMessages()

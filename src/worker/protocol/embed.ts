@@ -66,6 +66,8 @@ export interface ClusterAttributes {
   readonly browser?: string
   /** Reloads that address every second. */
   readonly "auto-refresh"?: boolean
+  /** Multiplies a scenario's time limits by a factor from 1 to 10. Other values are ignored. */
+  readonly "extra-time"?: number
 
   /** The view of the diagram to open with. The default is `cluster`, and a lesson can switch to another. */
   readonly view?: ClusterView
