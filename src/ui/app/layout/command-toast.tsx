@@ -1,4 +1,4 @@
-import { Check, X } from "lucide-react"
+import { Check } from "lucide-react"
 import { useEffect, useState } from "react"
 import { useCommands, type LoggedCommand } from "../../cluster/engine/command-log.ts"
 import { useCompact } from "../../platform/use-compact.ts"
@@ -7,6 +7,7 @@ import { UndoCommand } from "../../stage/timeline/undo-toast.tsx"
 import { openCommands } from "../../cluster/engine/terminal-tabs.ts"
 import { isGuided } from "../../view-state/panes.ts"
 import { useSettings } from "../../view-state/settings.ts"
+import { DismissButton } from "../../widgets/dismiss-button.tsx"
 
 const shownMillis = 6_000
 
@@ -50,15 +51,7 @@ export function CommandToast() {
         <CommandOutput command={last} />
       </button>
       <UndoCommand command={last.line} />
-      <button
-        type="button"
-        aria-label={t("commands>away")}
-        title={t("commands>away")}
-        className="inline-flex size-6 shrink-0 items-center justify-center rounded text-muted hover:bg-hover hover:text-text"
-        onClick={() => setDismissedId(id)}
-      >
-        <X size={14} aria-hidden="true" />
-      </button>
+      <DismissButton label={t("commands>away")} onClick={() => setDismissedId(id)} />
     </output>
   )
 }

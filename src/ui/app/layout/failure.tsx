@@ -1,4 +1,4 @@
-import { OctagonAlert, X } from "lucide-react"
+import { OctagonAlert } from "lucide-react"
 import { failedDownloadIn, type Download } from "../../../worker/protocol/downloads.ts"
 import type { Failed } from "../../../worker/protocol/protocol.ts"
 import { useWorld, dismissRefusal } from "../../cluster/engine/world.ts"
@@ -8,6 +8,7 @@ import { restartBeforeFailure, tryAgain } from "../../cluster/opening/restart.ts
 import { useText } from "../../widgets/text.ts"
 import { Facts } from "../../widgets/section.tsx"
 import { Button } from "../../widgets/button.tsx"
+import { DismissButton } from "../../widgets/dismiss-button.tsx"
 
 /** Explains why the simulation has stopped, and how to continue. */
 export function Failure() {
@@ -127,14 +128,7 @@ export function Refusal() {
         <strong className="font-semibold">{t("refused>title")}:</strong> {refused.message}
         {refused.next && `. ${t(`refused>next>${refused.next}`)}`}
       </p>
-      <button
-        type="button"
-        aria-label={t("refused>dismiss")}
-        className="inline-flex size-6 shrink-0 items-center justify-center rounded text-muted hover:bg-hover"
-        onClick={dismissRefusal}
-      >
-        <X size={14} aria-hidden="true" />
-      </button>
+      <DismissButton label={t("refused>dismiss")} onClick={dismissRefusal} />
     </div>
   )
 }

@@ -1,4 +1,3 @@
-import { X } from "lucide-react"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
 import { useDelayedFlag } from "../../platform/use-delayed-flag.ts"
@@ -11,6 +10,7 @@ import { awaitedIncident } from "../../navigation/screen.ts"
 import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
 import { dismissNotice, shownNotice, type Notice } from "../../cluster/saving/notices.ts"
 import { isAwaitingEngine } from "../../cluster/opening/with-previews.ts"
+import { DismissButton } from "../../widgets/dismiss-button.tsx"
 
 /** The notices about work that may be lost. */
 const offersBackup: ReadonlySet<Notice["say"]> = new Set([
@@ -52,14 +52,7 @@ export function SavedClusterNotice() {
           {t("share>notice>back")}
         </button>
       )}
-      <button
-        type="button"
-        aria-label={t("share>notice>dismiss")}
-        className="inline-flex size-6 shrink-0 items-center justify-center rounded text-muted hover:bg-hover hover:text-text"
-        onClick={dismissNotice}
-      >
-        <X size={14} aria-hidden="true" />
-      </button>
+      <DismissButton label={t("share>notice>dismiss")} onClick={dismissNotice} />
     </div>
   )
 }

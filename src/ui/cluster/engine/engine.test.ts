@@ -4,6 +4,7 @@ import type { Frame, Hop, HostView, EventLogLine } from "../../../worker/protoco
 import { ModelClock } from "./model-clock.ts"
 import { traceMillis, Traffic } from "./traffic.ts"
 import { linesMax, linesUpToNow, merge, world } from "./world.ts"
+import { emptyFrameAt } from "../fixtures/empty-views.ts"
 
 const host: HostView = {
   name: "node-1",
@@ -14,29 +15,7 @@ const host: HostView = {
   cut: false,
   processes: [],
 }
-const emptyFrame: Frame = {
-  type: "frame",
-  now: seconds(1),
-  playing: true,
-  skipping: false,
-  actualSpeed: 1,
-  eventsHandled: 1,
-  branch: 1,
-  end: seconds(1),
-  resetLines: false,
-  timeline: undefined,
-  traffic: undefined,
-  scenarioRun: undefined,
-  hosts: [],
-  nodes: [],
-  pods: [],
-  resources: [],
-  objects: [],
-  hops: [],
-  lines: [],
-  gone: [],
-  following: { on: false, factor: 0, until: micros(0) },
-}
+const emptyFrame: Frame = emptyFrameAt(seconds(1))
 const line = (id: number, interesting: boolean): EventLogLine => ({
   id,
   at: seconds(id),

@@ -1,9 +1,10 @@
-import { GitBranch, X } from "lucide-react"
+import { GitBranch } from "lucide-react"
 import { useEffect, useRef, useState } from "react"
 import type { BranchView } from "../../../worker/protocol/time.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
 import { showBranch } from "./show-branch.ts"
+import { DismissButton } from "../../widgets/dismiss-button.tsx"
 
 const shownMillis = 10_000
 
@@ -33,14 +34,7 @@ export function ForkToast() {
           {t("branches>back", { name: parent.name })}
         </button>
       )}
-      <button
-        type="button"
-        aria-label={t("branches>dismiss")}
-        className="inline-flex size-6 shrink-0 items-center justify-center rounded text-muted hover:bg-hover hover:text-text"
-        onClick={dismiss}
-      >
-        <X size={14} aria-hidden="true" />
-      </button>
+      <DismissButton label={t("branches>dismiss")} onClick={dismiss} />
     </output>
   )
 }

@@ -11,6 +11,7 @@ import { connect } from "../../cluster/engine/connection.ts"
 import { linesUpToNow, world } from "../../cluster/engine/world.ts"
 import { continueHere, startDrag, endDrag, rewindTo, scrub, scrubTo, toNext, toPresent, toPrevious } from "./scrub.ts"
 import { navigation } from "../../navigation/navigate.ts"
+import { emptyFrameAt } from "../../cluster/fixtures/empty-views.ts"
 
 let requests: WorkerRequest[] = []
 let respond: (response: WorkerResponse) => void = () => undefined
@@ -22,29 +23,7 @@ const engine: EngineHandle = {
   listen: (listener) => ((respond = listener), () => undefined),
 }
 
-const emptyFrame: Frame = {
-  type: "frame",
-  now: seconds(100),
-  playing: true,
-  skipping: false,
-  actualSpeed: 1,
-  eventsHandled: 1,
-  branch: 1,
-  end: seconds(100),
-  resetLines: false,
-  timeline: undefined,
-  traffic: undefined,
-  scenarioRun: undefined,
-  hosts: [],
-  nodes: [],
-  pods: [],
-  resources: [],
-  objects: [],
-  hops: [],
-  lines: [],
-  gone: [],
-  following: { on: false, factor: 0, until: micros(0) },
-}
+const emptyFrame: Frame = emptyFrameAt(seconds(100))
 const line = (id: number, at: number): EventLogLine => ({
   id,
   at: seconds(at),

@@ -1,4 +1,3 @@
-import { X } from "lucide-react"
 import { use, useState, type ReactNode } from "react"
 import { togglePlaying } from "../../cluster/engine/connection.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
@@ -6,6 +5,7 @@ import { settings } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
 import { Press, Strip } from "../../widgets/strip.tsx"
 import { DraftContext, useDraft, dismissApplied } from "./draft.ts"
+import { DismissButton } from "../../widgets/dismiss-button.tsx"
 
 interface Props {
   readonly hasProblemList: boolean
@@ -50,15 +50,7 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
             press={() => setWantsOutput(!wantsOutput)}
           />
         )}
-        <button
-          type="button"
-          aria-label={t("editor>result>dismiss")}
-          title={t("editor>result>dismiss")}
-          className="inline-flex size-6 items-center justify-center rounded text-muted hover:bg-hover hover:text-text"
-          onClick={() => dismissApplied(store)}
-        >
-          <X size={14} aria-hidden="true" />
-        </button>
+        <DismissButton label={t("editor>result>dismiss")} onClick={() => dismissApplied(store)} />
       </div>
       <pre
         hidden={isRepeat && !wantsOutput}

@@ -2,26 +2,14 @@ import { expect, it } from "vitest"
 import { micros, seconds } from "../../../core/base/time.ts"
 import type { FlowView } from "../../../worker/protocol/traffic.ts"
 import { serviceRateOf } from "./service-rates.ts"
+import { emptyFlow } from "../../cluster/fixtures/empty-views.ts"
 
 const flow = (id: string, target: string, rest: Partial<FlowView> = {}): readonly [string, FlowView] => [
   id,
   {
+    ...emptyFlow,
     id,
     target,
-    rate: 10,
-    path: "/",
-    timeoutMillis: 2_000,
-    from: "inside",
-    keepAlive: false,
-    startedAt: micros(0),
-    stopped: false,
-    sent: 0,
-    answered: 0,
-    failed: 0,
-    open: 0,
-    unsent: 0,
-    reset: true,
-    paths: [],
     spans: [
       {
         at: seconds(55),

@@ -6,6 +6,7 @@ import { translateMessage } from "../../../messages/format.ts"
 import { mergeFlows, noFlows } from "../../cluster/engine/flows.ts"
 import { seriesOf, recentStatsOf, latencyText, outcomeText, rowsOf, shareText } from "./stats.ts"
 import { flowHistory } from "./flow-history.ts"
+import { emptyFlow } from "../../cluster/fixtures/empty-views.ts"
 
 openCatalogue()
 
@@ -19,25 +20,7 @@ const span = (at: number, ok: number, errors: Readonly<Record<string, number>> =
   endpoints: {},
   failing: {},
 })
-const flow = (spans: readonly SpanView[], reset = false): FlowView => ({
-  id: "web",
-  target: "web",
-  rate: 10,
-  path: "/",
-  timeoutMillis: 2_000,
-  from: "inside",
-  keepAlive: false,
-  startedAt: micros(0),
-  stopped: false,
-  sent: 0,
-  answered: 0,
-  failed: 0,
-  open: 0,
-  unsent: 0,
-  reset,
-  spans,
-  paths: [],
-})
+const flow = (spans: readonly SpanView[], reset = false): FlowView => ({ ...emptyFlow, reset, spans })
 
 it("summarizes the last ten seconds", () => {
   expect(
