@@ -19,7 +19,10 @@ function scrollToTarget(element: HTMLElement | null): void {
   const scroll = (): void => {
     const scroller = element?.closest("[data-scroller]")
     if (!element || !scroller || targets.get(scroller) !== element) return
-    const [inner, outer] = [element.getBoundingClientRect(), scroller.getBoundingClientRect()]
+    // An empty outcome is not displayed, and would report its place as the top of the window.
+    const shown = element.getClientRects().length > 0 ? element : element.parentElement
+    if (!shown) return
+    const [inner, outer] = [shown.getBoundingClientRect(), scroller.getBoundingClientRect()]
     const margin = "part" in element.dataset ? 0 : marginPixels
     const below = Math.max(0, inner.bottom + margin - outer.bottom)
     scroller.scrollBy({ top: Math.min(below, inner.top - margin - outer.top) })
