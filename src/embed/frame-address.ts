@@ -1,8 +1,6 @@
 /** Reads a file that is not plain UTF-8, or throws an error that names its encoding. */
 export type Decode = (file: string, content: ArrayBuffer) => string | Promise<string>
 
-/** Attributes that hold a text or the URL of one. */
-const textAttributes = ["manifest", "scenario", "recording", "experiment"]
 /** Attributes that are passed to the frame unchanged, and only if present, because an empty value can have a meaning. */
 const plainAttributes =
   "seed profile nodes lang panes link lesson view browser show facts messages wording causes history preview include exclude camera metrics workload query callouts auto-refresh extra-time loop bare dock shell persist files"
@@ -12,14 +10,16 @@ const lengthMax = 2e6
 /** The parameters of an element's frame, with the files that its attributes name. */
 export async function frameParameters(element: HTMLElement, decode: Decode): Promise<URLSearchParams> {
   const parameters = new URLSearchParams({ host: origin })
-  for (const name of textAttributes) parameters.set(name, await textOf(element.getAttribute(name) ?? "", decode))
+  // These attributes hold a text or the URL of one.
+  for (const name of ["manifest", "scenario", "recording", "experiment"])
+    parameters.set(name, await textOf(element.getAttribute(name) ?? "", decode))
   for (const { name, value } of element.attributes)
     if (plainAttributes.split(" ").includes(name)) parameters.set(name, value)
   const all = [...document.querySelectorAll<HTMLElement>("orrery-cluster")]
   if (document.querySelectorAll("orrery-cluster:not([sandbox])").length > 1) parameters.set("share-engine", "")
   // A screen reader tells the embeds of a page apart by their names, or else by their numbers.
-  const number = all.length > 1 ? all.indexOf(element) + 1 : 0
-  parameters.set("label", element.title || element.getAttribute("label") || `${number || ""}`)
+  const number = all.length > 1 ? `${all.indexOf(element) + 1}` : ""
+  parameters.set("label", element.title || element.getAttribute("label") || number)
   parameters.set("source", sourceOf(element))
   if (`${parameters}`.length > lengthMax) throw new Error("too long")
   return parameters
