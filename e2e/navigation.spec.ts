@@ -119,6 +119,7 @@ test("a second tab offers to take an exam over, not to start it again @long", as
   await page.goto(address)
   await page.getByLabel("Your name or code").fill("Student A")
   await page.getByRole("button", { name: "Start exam" }).click()
+  await expect(page.getByRole("button", { name: "Leave exam" })).toBeVisible()
   const first = await new Terminal(page).open()
   await first.submit("kubectl create namespace mine")
   await first.expectText("namespace/mine created")
@@ -126,9 +127,19 @@ test("a second tab offers to take an exam over, not to start it again @long", as
   await second.goto(address)
   await second.getByRole("button", { name: "Continue here" }).click()
   await expect(page.getByTestId("other-tab")).toBeVisible()
+  await expect(second.getByRole("button", { name: "Leave exam" })).toBeVisible()
   const terminal = await new Terminal(second).open()
   await terminal.submit("kubectl get namespace mine")
   await terminal.expectText(/mine +Active/)
+})
+
+test("an exam's address ignores the same drill in another tab @long", async ({ page, context }) => {
+  await page.goto("/?scenario=no-scheduler")
+  await page.getByTestId("play-scenario").click()
+  await expect(page.getByRole("button", { name: "Run to the end" })).toBeVisible()
+  const second = await context.newPage()
+  await second.goto("/?scenario=no-scheduler&exam")
+  await expect(second.getByRole("button", { name: "Start exam" })).toBeVisible()
 })
 
 test("when two tabs ask for a drill at once, one of them gets it and keeps it playing @long", async ({
