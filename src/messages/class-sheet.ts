@@ -13,6 +13,8 @@ export const classSheet = {
     predictions: "Wrong predictions",
     gradebook: "Gradebook",
   },
+  unreadable_one: "{{count}} file could not be read. The reason is under Flagged.",
+  unreadable_other: "{{count}} files could not be read. The reasons are under Flagged.",
   otherCourse:
     "None of this work belongs to the course on this page. Drop the scenario that it is for, or open or import your course first.",
   assignment: "Assignment",

@@ -45,6 +45,11 @@ test("grade prints the sheet of a zip, and writes it for a spreadsheet over noth
   expect(await gradeCommand.run([...args, write("roster.csv", "name\n")])).toBe(2)
 })
 
+test("grade suggests --course if no work belongs to the built-in course", async () => {
+  await gradeCommand.run([zip])
+  expect(console.error).toHaveBeenCalledWith(expect.stringMatching(/belongs to the built-in course.*--course DIR/))
+})
+
 test("scenario grade takes its runs from hand-in files, and adds a byte order mark only to the file", async () => {
   const out = join(folder, "quiz.csv")
   expect(await scenarioCommand.run(["grade", join(folder, "course/quiz.yaml"), zip, "--csv", "--out", out])).toBe(0)

@@ -1,5 +1,5 @@
 import { availableParallelism } from "node:os"
-import { classCsv, classJson, isFlagged } from "../../worker/grading/sheets/class-report.ts"
+import { classCsv, classJson, hasNoWork, isFlagged } from "../../worker/grading/sheets/class-report.ts"
 import { gradeClass } from "../../worker/grading/sheets/class-sheet.ts"
 import { forSpreadsheet } from "../../worker/grading/sheets/csv.ts"
 import { cachedGrader } from "../../worker/grading/sheets/cached-grader.ts"
@@ -87,6 +87,12 @@ async function grade(args: readonly string[]): Promise<number> {
       console.error(`warning: --accept ${id}: no work was done on such an earlier version`)
   if (format === "csv") console.log(forSpreadsheet(classCsv(sheet)).trimEnd())
   else console.log(format === "json" ? classJson(sheet) : classTable(sheet))
+  if (sheet.students.length > 0 && hasNoWork(sheet))
+    console.error(
+      `warning: none of this work belongs to ${values.course ?? "the built-in course"}. Name its course with --course DIR`,
+    )
+  else if (values.course === undefined)
+    console.error("This sheet is for the built-in course. For your own, add --course DIR")
   if (out !== undefined) writeSpreadsheet(out, classCsv(sheet))
   const filled = plan && writeGradebook(plan, sheet)
   if (filled) console[format === "table" ? "log" : "error"](`\n${filled.report}`)

@@ -1,5 +1,6 @@
 import { accountOf } from "../../../worker/grading/sheets/accounts.ts"
 import { readAuthorFile } from "../../platform/author-files.ts"
+import { hasNoWork } from "../../../worker/grading/sheets/class-report.ts"
 import { gradeClass } from "../../../worker/grading/sheets/class-sheet.ts"
 import { gradeAll } from "../../../worker/grading/sheets/result-sheet.ts"
 import {
@@ -187,11 +188,10 @@ async function regrade(): Promise<void> {
   const sorted = submissions.toSorted((a, b) => a.file.localeCompare(b.file))
   if (scenario) return gradeResults(scenario, sorted.filter(isSubmission))
   const sheet = await gradeClass(await gradedCourse(accepted), sorted, { ...pool, start: startVerifier })
-  const isEmpty = sheet.students.every(({ work }) => work.length === 0)
   grading.setState({
     sheet,
     progress: undefined,
-    problems: isEmpty ? [translateMessage("classSheet>otherCourse")] : [],
+    problems: hasNoWork(sheet) ? [translateMessage("classSheet>otherCourse")] : [],
   })
 }
 

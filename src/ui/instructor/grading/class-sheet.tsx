@@ -30,6 +30,9 @@ export function ClassSheetView({ sheet }: { readonly sheet: ClassSheet }): React
         labelOf={(each) => t(`classSheet>view>${each}`, counts)}
         onShow={setView}
       />
+      {view === "students" && sheet.unreadable.length > 0 && (
+        <p className="text-small text-muted">{t("classSheet>unreadable", { count: sheet.unreadable.length })}</p>
+      )}
       {view === "students" && <ClassTable sheet={sheet} />}
       {view === "flags" && <FlagList sheet={sheet} />}
       {view === "versions" && <EarlierVersions sheet={sheet} />}

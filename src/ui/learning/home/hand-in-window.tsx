@@ -118,6 +118,7 @@ export function HandInWindow({ close }: { readonly close: () => void }): ReactNo
               caveat !== undefined,
             )
           })}
+          {!work && <p className="p-2.5 text-muted">{t("late>coming")}</p>}
           {work?.lessons.length === 0 && work.runs.length === 0 && (
             <p className="p-2.5 text-muted">{t("handIn>nothing")}</p>
           )}

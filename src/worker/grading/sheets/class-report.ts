@@ -14,6 +14,9 @@ export const remarksOf = (row: StudentRow, type: "flags" | "notes"): readonly st
 
 export const isFlagged = (row: StudentRow): boolean => remarksOf(row, "flags").length > 0
 
+/** Whether no work matches an assignment, which suggests that the wrong course was used. */
+export const hasNoWork = ({ students }: ClassSheet): boolean => students.every(({ work }) => work.length === 0)
+
 export const passedCount = ({ work }: StudentRow): number => work.filter(({ passed }) => passed).length
 
 /** Programs read the released columns, so these follow them, and only for assignments that have a value. */
