@@ -9,7 +9,7 @@ import { ownAddress } from "../../../machine/net/host-network.ts"
 import type { HttpGet, HttpStep } from "../../../machine/net/http-get.ts"
 import { requestLocally } from "../../../machine/net/local.ts"
 import type { TlsHello, WebRequest } from "../../../machine/net/web.ts"
-import type { PortTarget } from "./target.ts"
+import type { PortTarget, ProbeTarget } from "./target.ts"
 
 /** A reply to a probe or a hook, or the failure of a connection that left the node. */
 export type Reply = Outcome | ExchangeFailed
@@ -19,6 +19,13 @@ const isNodeLoopback = (host: string): boolean => isLoopbackName(host) || host =
 /** The address on which the server of that host listens. A Pod with `hostNetwork` listens on the node's. */
 export const addressOf = (context: Context, host: string): string =>
   isNodeLoopback(host) || host === context.hostName ? ownAddress(context) : host
+
+/** Whether a handler connects to an address that is neither the Pod's nor the node's. */
+export function isRemoteTarget(context: Context, target: ProbeTarget, podAddress: string): boolean {
+  if (!("host" in target)) return false
+  const address = addressOf(context, target.host)
+  return address !== podAddress && address !== ownAddress(context) && parseAddress(address)?.family === 4
+}
 
 /** The control plane's ports are known to serve TLS, which saves a handshake for each of its probes. */
 const controlPlanePorts: readonly number[] = [6443, 10_257, 10_259]
@@ -41,7 +48,7 @@ export function connect(
   }
   const request = { ...(target.type === "get" ? payloadOf(target, purpose) : connection), ...sender }
   // A name is never bound, so its request is refused, and `dialError` reports the failed lookup.
-  const isRemote = address !== podAddress && address !== own && parseAddress(address)?.family === 4
+  const isRemote = isRemoteTarget(context, target, podAddress)
   if (isRemote) exchange(context, own, { protocol: "tcp", address, port }, request)
   else requestLocally(context, { ...request, ...local })
   return isRemote

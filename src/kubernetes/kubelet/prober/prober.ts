@@ -8,7 +8,7 @@ import type { Worker } from "../pod-workers/state.ts"
 import { explain } from "../pod-workers/evidence.ts"
 import { probeKey, type ProbeKind, type ProbeWorker } from "./state.ts"
 import { targetOf, type ProbeTarget } from "./target.ts"
-import { addressOf, connect, dialError, stepAfter, type Reply } from "./connection.ts"
+import { addressOf, connect, dialError, isRemoteTarget, stepAfter, type Reply } from "./connection.ts"
 import { execError } from "../kuberuntime/exec-error.ts"
 import { everyContainer } from "../kuberuntime/restart-policy.ts"
 import { refusedCall, sendToRuntime } from "../kuberuntime/runtime-client.ts"
@@ -202,7 +202,7 @@ export function onProbeTimer(
   if (worker.kind !== "startup" && startup && startup.result !== "success") return update
   if (isInInitialDelay(context, probe, worker)) return update
   if (target.type === "invalid") return { ...errored(worker, target.error), changed: update !== undefined }
-  if (context.conditionOf(process) === "hung") {
+  if (context.conditionOf(process) === "hung" && !isRemoteTarget(context, target, podAddress)) {
     if (context.armed(`late/${key}`) === undefined) armTimeout(context, key, probe)
     return update
   }
@@ -298,7 +298,10 @@ export function onProbeOutcome(state: KubeletState, context: Context, reply: Rep
 export function wakeProbes(state: KubeletState, context: Context, actor: number, isThawed: boolean): void {
   for (const [key, worker] of state.pods.probes.workers.entries()) {
     if (worker.id === "" || processIn(context.disk, worker.uid, worker.id) !== actor) continue
-    const { probe } = resolveProbe(state, context, key) ?? {}
+    const resolved = resolveProbe(state, context, key)
+    // A probe of another host does not wait for this process, and must keep its timeout.
+    if (resolved && isRemoteTarget(context, resolved.target, resolved.podAddress)) continue
+    const probe = resolved?.probe
     const waited = context.armed(`late/${key}`) !== undefined
     context.cancel(`late/${key}`)
     if (probe)

@@ -1,4 +1,5 @@
 // nginx's master process: start-up, reloads, proxying and logs.
+import { parseAddress } from "../../../../core/base/cidr.ts"
 import type { WebResponse } from "../../../net/web.ts"
 import { parentOf, type FileSystem } from "../../files/filesystem.ts"
 import { mountAt } from "../../files/mounts.ts"
@@ -208,7 +209,8 @@ function forward(server: Nginx, request: IncomingHttp, routed: Proxied, peers: r
     {
       type: "call",
       // nginx's own resolver applies no search domains.
-      host: resolves ? name.replace(/(?<=[a-z])$/i, ".") : (server.memory.loaded?.addresses[name] ?? name),
+      host:
+        resolves && !parseAddress(name) ? name.replace(/\.?$/, ".") : (server.memory.loaded?.addresses[name] ?? name),
       port,
       limitMicros: delayOf(scope.proxyTimeoutMicros),
       request: {

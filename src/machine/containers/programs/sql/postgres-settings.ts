@@ -33,20 +33,22 @@ export function settingsOf({ config: { argv, env, mounts }, files }: SqlServer):
     ),
   )
   const directory = given.get("data_directory") ?? env["PGDATA"] ?? ""
-  const lines = (files.read(given.get("config_file") ?? `${directory}/postgresql.conf`) ?? "").split("\n")
+  // The real initdb creates this file, so it never counts as missing.
+  const defaultFile = `${directory}/postgresql.conf`
+  const file = given.get("config_file") ?? defaultFile
+  const lines = (files.read(file) ?? "").split("\n")
   const inFile = lines.map((line) => line.replace(/#.*/, "").trim()).filter(Boolean)
   const values = new Map([...inFile.map(assignmentOf), ...given])
   // The default is localhost. It is the image's own file that makes it "*".
-  const hasOwnFile = given.has("config_file") || mounts.some(({ path }) => path === `${directory}/postgresql.conf`)
+  const hasOwnFile = file !== defaultFile || mounts.some(({ path }) => path === defaultFile)
   const addresses = values.get("listen_addresses") ?? (hasOwnFile ? "localhost" : "*")
   const port = values.get("port") ?? (env["PGPORT"] || "5432")
-  const file = given.get("config_file")
   // "-c name=value" as one argument makes the space a part of the name.
   const spaced = options.values("c").find((each) => each.startsWith(" "))
   const errors = [
     options.notice === "" && options.rest.length > 0 && `postgres: invalid argument: "${options.rest[0]}"`,
     spaced !== undefined && `FATAL:  unrecognized configuration parameter "${spaced.split("=")[0]}"`,
-    file !== undefined &&
+    file !== defaultFile &&
       files.read(file) === undefined &&
       `postgres: could not access the server configuration file "${file}": ${whyUnreadable(files, file)}`,
     !isPort(port) && `FATAL:  invalid value for parameter "port": "${port}"`,
