@@ -41,7 +41,8 @@ function isInline(text: string): boolean {
 /** An inline text or name as it is, or the content of the file at a URL relative to the page. */
 export async function textOf(text: string, decode: Decode): Promise<string> {
   if (isInline(text) || /\.zip($|[?#])/i.test(text)) return text
-  const answer = await fetch(new URL(text, document.baseURI))
+  // A reload does not revalidate fetched files, so an author would not see their edit.
+  const answer = await fetch(text, { cache: "no-cache" })
   if (!answer.ok) throw new Error(`${text}: ${answer.status}`)
   const plain = await answer.clone().text()
   return /[\0\ufffd]/.test(plain) ? decode(text, await answer.arrayBuffer()) : plain

@@ -6,7 +6,7 @@ export const poster = {
   title: "A simulated Kubernetes cluster that runs in this page",
   start: "Start the cluster",
   starting: "Starting the cluster...",
-  unread: "A file for this cluster failed to load. Reload the page, or report this to its author: ",
+  unread: "A file for this cluster did not load. Reload the page, or report this error: ",
   blocked: "This page's Content Security Policy blocks the cluster. Its author must allow:",
   silent: "or its script did not load",
   notLoaded: "was blocked or did not load",

@@ -91,7 +91,11 @@ function check(source: ExperimentSource, seeds: number): number {
   const { errors, warnings } = checkExperiment(source, {
     seeds,
     onChecked: ({ values, runs }) =>
-      console.log([valuesText(values), ...runs.map((run) => runResultsText(run) || run.status)].join("\n  ")),
+      console.log(
+        [valuesText(values), ...runs.map((run, i) => `run ${i + 1}: ${runResultsText(run) || run.status}`)].join(
+          "\n  ",
+        ),
+      ),
   })
   for (const warning of warnings) console.error(`warning: ${warning}`)
   if (errors.length === 0) console.log(`${source.file}: ok`)
@@ -101,8 +105,10 @@ function check(source: ExperimentSource, seeds: number): number {
 function preview(setup: ExperimentSetup, out: string | undefined): number {
   if (!out?.endsWith(".json")) throw new CliError("--out must name a .json file")
   const run = runForAuthor(setup)
-  if (run.problems.length === 0) writeFileSync(out, writePreview({ experiment: setup.experiment, run }))
-  return report(run.problems)
+  if (run.problems.length > 0) return report(run.problems)
+  writeFileSync(out, writePreview({ experiment: setup.experiment, run }))
+  console.log(`Wrote ${out}`)
+  return 0
 }
 
 function report(errors: readonly string[]): number {

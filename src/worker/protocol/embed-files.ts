@@ -18,7 +18,7 @@ export async function downloadBeside(source: string, url: string): Promise<Downl
     const { href, pathname } = new URL(url)
     const isInside = url === source || (href.startsWith(new URL(".", source).href) && !/\.\.%/.test(pathname))
     if (!isInside) return { error: "outside the folder" }
-    const response = await fetch(href, { signal: AbortSignal.timeout(60_000) })
+    const response = await fetch(href, { cache: "no-cache", signal: AbortSignal.timeout(60_000) })
     if (!response.ok) return { error: `HTTP ${response.status}` }
     const reader = response.body?.getReader()
     const chunks: BlobPart[] = []

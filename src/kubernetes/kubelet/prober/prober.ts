@@ -89,6 +89,8 @@ export function ensureProbes(state: KubeletState, context: Context, { uid, pod }
         })
       const record = latest(podIn(context.disk, uid), container.name)
       if (record?.state !== "running" || record.id === known.id) continue
+      // A timeout of the previous instance must not count against this one.
+      context.cancel(`late/${key}`)
       const fresh = put(state, key, {
         ...known,
         id: record.id,
