@@ -3,7 +3,6 @@ import type { Micros } from "../../../core/base/time.ts"
 import type { Question, Explanation } from "../../../teaching/why/contract.ts"
 import { why } from "../../cluster/engine/connection.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
-import { onRewindBefore } from "./navigate.ts"
 
 /**
  * After `slowMillis` without an answer, a loading message appears. After `verySlowMillis`, the engine is presumably
@@ -23,7 +22,7 @@ export interface ExplanationState {
   readonly askedAt: Micros
 }
 
-/** The explanation for a question, as of the time when it was asked. After a rewind or on another branch, it is asked again. */
+/** The explanation for a question, as of the time when it was asked. On another branch, it is asked again. */
 export function useExplanation(question: Question): ExplanationState & { readonly again: () => void } {
   const branch = useWorld((state) => state.branch)
   const [asking, setAsking] = useState(0)
@@ -32,7 +31,6 @@ export function useExplanation(question: Question): ExplanationState & { readonl
     explanation: undefined,
     askedAt: world.getState().now,
   }))
-  const again = (): void => setAsking((count) => count + 1)
   useEffect(() => {
     let open = true
     const askedAt = world.getState().now
@@ -46,13 +44,11 @@ export function useExplanation(question: Question): ExplanationState & { readonl
       if (explained?.isInterrupted) update("interrupted")
       else update(explained ? "answered" : "lost", explained?.explanation)
     })
-    const stopListening = onRewindBefore(askedAt, again)
     return () => {
-      stopListening()
       open = false
       done()
     }
     // oxlint-disable-next-line react/exhaustive-deps -- a new question remounts this component through its key
   }, [asking, branch])
-  return { ...answer, again }
+  return { ...answer, again: () => setAsking((count) => count + 1) }
 }
