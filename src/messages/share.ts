@@ -49,7 +49,7 @@ export const share = {
   drop: "Drop manifests, a folder or a recording to open them",
   close: "Close",
   loadingEngine: "Loading the simulator…",
-  preparing: "Opening the recording…",
+  preparing: "Opening the cluster…",
   running: "Replaying the recording: {{now}} of {{until}}…",
   stoodStill: "the simulation stopped responding during replay",
   notice: {

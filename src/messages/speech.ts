@@ -3,6 +3,9 @@ export const speech = {
   mode: {
     offer: "To hear the terminal and the editor, check Screen reader mode at the top of the page.",
     next: "F9 goes to the button {{label}}.",
+    nextField: "F9 goes to the answer.",
+    choice: "Choice: {{text}}",
+    selectedChoice: "Selected choice: {{text}}",
     noButton: "There is no task with a button here.",
     narration: "Narration",
     level: { all: "Users and the cluster", users: "Users only", off: "Only when asked" },

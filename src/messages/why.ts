@@ -201,7 +201,8 @@ export const whyMessages = {
   checked: checkedMessages,
   unchecked: "Nothing was checked: the object does not exist, or its kind has no health checks.",
   nothing: "No cause found.",
-  nothingHint: "It does not exist at this time, has existed since the cluster started, or its cause is no longer recorded.",
+  nothingHint:
+    "It does not exist at this time, has existed since the cluster started, or its cause is no longer recorded.",
   nothingChosen: "Select a Pod, a machine or another object, then try again.",
   failed: "The cause could not be determined.",
   interrupted: "Tracing stopped, because you moved to another time.",

@@ -13,6 +13,7 @@ export function FocusEscapeHint({ isBrief = false }: { readonly isBrief?: boolea
     <span className="flex min-w-0 flex-1 items-center justify-end gap-1 px-1 text-tiny whitespace-nowrap text-muted">
       <span
         className="hidden h-5 flex-wrap items-center justify-end gap-x-1 gap-y-2 overflow-hidden group-has-focus-visible/field:flex max-[640px]:!hidden"
+        data-unspoken
         data-testid="way-out"
       >
         {/* This empty element holds the first line, so that any part of the hint that does not fit wraps to a second line, which is clipped. */}

@@ -7,12 +7,29 @@ const pollMillis = 1_500
 
 const primaryButton = (): HTMLElement | null => document.querySelector("[data-task-actions] [data-primary]:enabled")
 
-/** Goes to the task's main button, or else to its first control. */
+/** The first field of the question that a button submits, if it has no answer yet. */
+function unansweredField(button: HTMLElement | null): HTMLInputElement | undefined {
+  const form = button instanceof HTMLButtonElement ? button.form : null
+  const fields = [...(form?.querySelectorAll("input") ?? [])]
+  return fields.some((field) => (field.type === "radio" ? field.checked : field.value !== "")) ? undefined : fields[0]
+}
+
+/** An open question, the task's main button, or else its first control. */
+const nextControl = (): HTMLElement | null =>
+  unansweredField(primaryButton()) ??
+  primaryButton() ??
+  document.querySelector<HTMLElement>("[data-task-actions] :is(button, select, input):enabled") ??
+  document.querySelector<HTMLElement>(":is([data-pane=task], [data-start-page]) [data-primary]:enabled")
+
+/** Says where F9 leads, or "" if nowhere. */
+export function nextActionText(): string {
+  const control = nextControl()
+  if (!control) return ""
+  return control.matches("button") ? t("mode>next", { label: control.textContent }) : t("mode>nextField")
+}
+
 export function goToTaskButtons(): void {
-  const control =
-    primaryButton() ??
-    document.querySelector<HTMLElement>("[data-task-actions] :is(button, select, input):enabled") ??
-    document.querySelector<HTMLElement>(":is([data-pane=task], [data-start-page]) [data-primary]:enabled")
+  const control = nextControl()
   if (control) moveAudibly(() => control.focus())
   else announce(t("mode>noButton"))
 }
@@ -25,7 +42,7 @@ export function announceNextAction(): () => void {
     const button = primaryButton()
     if (button && button === seen && button !== named) {
       named = button
-      if (button !== document.activeElement) announce(t("mode>next", { label: button.textContent }))
+      if (button !== document.activeElement) announce(nextActionText())
     }
     seen = button
   }, pollMillis)

@@ -4,17 +4,18 @@ import { currentScreen } from "../../navigation/navigate.ts"
 import { hidesCluster } from "../../navigation/screen.ts"
 import { announce } from "../../platform/announce.ts"
 import { speechText as t } from "../../widgets/speech-text.ts"
+import { nextActionText } from "./next-action.ts"
 import { briefingOf } from "./run-speech.ts"
 import { allSpokenLines, asSpeech } from "./spoken-text.ts"
 
-function currentBriefing(): readonly string[] {
+function examTimeLeft(): readonly string[] {
   const { scenarioRun: run, now } = world.getState()
-  return run?.status === "playing" && !run.isOfLesson ? briefingOf(run, now) : []
+  return run?.status === "playing" && run.taskList ? briefingOf(run, now) : []
 }
 
-/** The open step or task, with its hints, feedback and result. */
+/** The open step or task, with its hints, feedback and result. A scenario has no steps, so its whole pane counts. */
 function currentTask(): readonly string[] {
-  const task = document.querySelector("[data-here]")
+  const task = document.querySelector("[data-here]") ?? document.querySelector("[data-pane=task]")
   if (!task) return []
   const title = task.getAttribute("data-spoken-title")
   return [...(title ? [title] : []), ...allSpokenLines(task)]
@@ -22,6 +23,6 @@ function currentTask(): readonly string[] {
 
 /** Says again what the learner has to do, without moving the focus. */
 export function repeatTask(): void {
-  const lines = hidesCluster(currentScreen()) ? [] : [...currentBriefing(), ...currentTask()]
-  announce(lines.length > 0 ? asSpeech(lines) : t("mode>noTask"))
+  const lines = hidesCluster(currentScreen()) ? [] : [...examTimeLeft(), ...currentTask()]
+  announce(lines.length > 0 ? `${asSpeech(lines)} ${nextActionText()}` : t("mode>noTask"))
 }

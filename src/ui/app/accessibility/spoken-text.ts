@@ -1,3 +1,5 @@
+import { speechText as t } from "../../widgets/speech-text.ts"
+
 /** Elements whose changes a screen reader speaks politely. An alert is left to it. */
 export const liveRegion = "output, [role=status], [aria-live=polite], [data-spoken], [data-spoken-changes]"
 
@@ -29,6 +31,9 @@ function linesWithout(root: Element, unspoken: string): readonly string[] {
     if (isHidden || (node !== root && (node.matches(unspoken) || isControl(node)))) return ""
     const text = [...node.childNodes].map(textOf).join("")
     if (node instanceof HTMLTableCellElement) return cellText(node, text)
+    const radio = node.matches("label") ? node.querySelector<HTMLInputElement>("[type=radio]") : null
+    // Without this, a wrong choice would sound like a statement.
+    if (radio) return `\n${t(radio.checked ? "mode>selectedChoice" : "mode>choice", { text: text.trim() })}\n`
     return display.startsWith("inline") || display === "contents" ? text : `\n${text}\n`
   }
   return textOf(root)

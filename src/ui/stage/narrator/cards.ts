@@ -22,6 +22,8 @@ export interface Comparison {
   readonly exists: (key: string) => boolean
   /** False when cards have come and gone because the view has changed. */
   readonly isSameView: boolean
+  /** The Pods that were known before, drawn or not. A hidden namespace has none. */
+  readonly earlierPods?: readonly GraphObject[]
 }
 
 type PodState = Exclude<GraphObject["look"], "none"> | "unscheduled" | "restarted" | "gone"
@@ -108,8 +110,13 @@ function descriptionChange(id: string, before: DrawnCard | undefined, { descript
 }
 
 /** Machines come first, because they are usually the cause. Then Pods, and then other objects. */
-export function cardChanges({ before, after, exists, isSameView }: Comparison): readonly string[] {
-  const kept = [...after].filter(([id]) => isSameView || before.has(id))
+export function cardChanges({ before, after, exists, isSameView, earlierPods = [] }: Comparison): readonly string[] {
+  // A lesson often changes the view just as a Pod is replaced.
+  const isNewPod = ({ object }: DrawnCard): boolean =>
+    object?.role === "pod" &&
+    earlierPods.some(({ namespace }) => namespace === object.namespace) &&
+    !earlierPods.some(({ key }) => key === object.key)
+  const kept = [...after].filter(([id, card]) => isSameView || before.has(id) || isNewPod(card))
   const gone = [...before].flatMap(([id, { object }]) =>
     isSameView && object && !object.missing && !after.has(id) && !exists(id) ? [object] : [],
   )

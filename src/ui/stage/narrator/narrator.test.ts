@@ -64,6 +64,13 @@ describe("changes of cards", () => {
     expect(changes([], [old], { isSameView: false })).toEqual([])
   })
 
+  test("tell of a Pod that was created while the view changed", () => {
+    const after = picture([old, pod("web-a-x", "starting", "node-2")])
+    expect(
+      cardChanges({ before: picture([]), after, exists: () => true, isSameView: false, earlierPods: [old] }),
+    ).toEqual(["A new Pod of web on node-2 is starting."])
+  })
+
   test("say only what is new about a machine", () => {
     const machine = (description: string) => new Map([["node-1", { description }]])
     const before = machine("node-1, node. Node status: Ready. The machine is running.")

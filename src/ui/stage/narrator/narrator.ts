@@ -19,6 +19,7 @@ import { describeSites, describeVisit, nextSites, siteChanges, type Sites } from
 /** What is shown at one moment. */
 interface Moment {
   readonly picture: Picture
+  readonly graph?: World["diagram"]["graph"]
   readonly sites: Sites
   /** What the lesson's callouts say. */
   readonly notes: readonly string[]
@@ -72,7 +73,14 @@ const notesOn = (picture: Picture, { hosts }: World): readonly string[] =>
 function changesBetween(before: Moment, after: Moment): readonly string[] {
   const keys = new Set(world.getState().diagram.graph?.objects.map(({ key }) => key))
   const isSameView = before.view === after.view
-  return cardChanges({ before: before.picture, after: after.picture, exists: (key) => keys.has(key), isSameView })
+  const earlierPods = before.graph?.objects.filter(({ role }) => role === "pod") ?? []
+  return cardChanges({
+    before: before.picture,
+    after: after.picture,
+    exists: (key) => keys.has(key),
+    isSameView,
+    earlierPods,
+  })
 }
 
 function actionText(action: World["marks"][number]): string {
@@ -114,7 +122,7 @@ class Narrator {
     const isSettled = performance.now() >= this.#settledAt
     const picture = currentPicture(state)
     const sites = nextSites(startsOver ? blank.sites : this.#now.sites, state)
-    this.#now = { picture, sites, notes: notesOn(picture, state), view }
+    this.#now = { picture, graph: state.diagram.graph, sites, notes: notesOn(picture, state), view }
     const wasSilent = this.#wasSilent
     this.#wasSilent = isReplaying() || isInBackground() || hidesCluster(currentScreen())
     // After a rewind, in another cluster or during a set-up, nothing counts as a change.

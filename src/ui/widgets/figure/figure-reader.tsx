@@ -32,6 +32,8 @@ export function FigureReader(props: Props): ReactNode {
   const id = useId()
   const [chosen, setChosen] = useState<Cursor>()
   const [isShown, setIsShown] = useState(false)
+  // A screen reader speaks each change of the focused element's description, and a live graph's changes all the time.
+  const [heldSentences, holdSentences] = useState<readonly string[]>()
   const cursor = withinFigure(rows, chosen ?? { row: "", at: start }, from, until)
   const show = (next: Cursor): void => {
     setChosen(next)
@@ -54,7 +56,7 @@ export function FigureReader(props: Props): ReactNode {
   return (
     <div className="pointer-events-none absolute inset-0" data-no-export>
       <p id={`${id}-summary`} className="sr-only" data-testid="figure-summary">
-        {description.sentences.join(" ")}
+        {(heldSentences ?? description.sentences).join(" ")}
       </p>
       <div
         // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a range input has neither rows nor uneven steps
@@ -67,8 +69,14 @@ export function FigureReader(props: Props): ReactNode {
         aria-valuenow={cursor.at}
         aria-valuetext={textAt(cursor)}
         className="size-full rounded"
-        onFocus={() => show(cursor)}
-        onBlur={() => setIsShown(false)}
+        onFocus={() => {
+          holdSentences(description.sentences)
+          show(cursor)
+        }}
+        onBlur={() => {
+          holdSentences(undefined)
+          setIsShown(false)
+        }}
         onKeyDown={onKeyDown}
       />
       <span id={`${id}-keys`} hidden>
