@@ -16,6 +16,8 @@ export interface HttpGet {
   readonly isConnected?: true
   /** The number of redirects that led here. */
   readonly redirects?: number
+  /** For a hook's retry without TLS, the host and port that did not speak HTTPS. */
+  readonly fallbackFrom?: string
 }
 
 /** The request to send next, or the client's error. With neither, the response is final. */
@@ -47,13 +49,7 @@ function afterHandshake(get: HttpGet, { tls }: TlsReply, isHook: boolean): HttpS
     }
   if (!isHook) return { error: `Get "${get.url}": http: server gave HTTP response to HTTPS client` }
   const { authorization: _secret, ...headers } = get.headers
-  return {
-    next: { ...get, headers, url: get.url.replace("https", "http") },
-    warning: {
-      reason: "LifecycleHTTPFallback",
-      message: `request to HTTPS lifecycle hook ${get.host}:${get.port} got HTTP response, retry with HTTP succeeded`,
-    },
-  }
+  return { next: { ...get, headers, url: get.url.replace("https", "http"), fallbackFrom: `${get.host}:${get.port}` } }
 }
 
 function afterResponse(get: HttpGet, { status, headers, body }: WebResponse): HttpStep {
@@ -72,5 +68,6 @@ function afterResponse(get: HttpGet, { status, headers, body }: WebResponse): Ht
   // Only a relative redirect keeps a custom Host header.
   const sent = authority === undefined ? get.headers : { ...get.headers, host: authority }
   const url = `${scheme}://${authority ?? ownAuthority}${path}`
-  return { next: { type: "get", url, host: get.host, port: Number(port), path, headers: sent, redirects } }
+  const { isConnected: _wasConnected, ...kept } = get
+  return { next: { ...kept, url, port: Number(port), path, headers: sent, redirects } }
 }

@@ -158,9 +158,16 @@ export function onHookOutcome(
   if (!get) return finishHook(state, context, flow, id, execFailure(context, wait, id, reply))
   const { next, error, warning } = stepAfter(context, get, reply, true)
   if (warning) warn(wait.uid, warning)
-  if (!next) return finishHook(state, context, flow, id, error)
-  sendRequest(state, context, flow, id, next)
-  return undefined
+  if (next) {
+    sendRequest(state, context, flow, id, next)
+    return undefined
+  }
+  if (error === undefined && get.fallbackFrom !== undefined)
+    warn(wait.uid, {
+      reason: "LifecycleHTTPFallback",
+      message: `request to HTTPS lifecycle hook ${get.fallbackFrom} got HTTP response, retry with HTTP succeeded`,
+    })
+  return finishHook(state, context, flow, id, error)
 }
 
 function execFailure(context: Context, wait: HookWait, id: string, reply: Reply): string | undefined {
