@@ -77,6 +77,7 @@ export const lesson = {
     right: "Your prediction was right",
     near: "Your prediction was close",
     wrong: "Not what you predicted",
+    afterSkip: "You skipped a task, so your cluster may not match this explanation.",
   },
   experiment: {
     spokenPlace: "F6 goes to its settings. Its results follow them.",

@@ -4,6 +4,7 @@ import {
   begin,
   guess,
   isAtEnd,
+  followsSkippedTask,
   isHidden,
   finishStep,
   withValues,
@@ -72,6 +73,19 @@ test("hides the explanation of a skipped goal", () => {
     past: { [check]: how },
   })
   expect([state("done"), state("skipped")].map((each) => isHidden(lesson, each, explain))).toEqual([false, true])
+})
+
+test("a prediction's explanation is marked if an earlier task was skipped", () => {
+  const prediction = steps.find((step) => step.type === "predict")!
+  const check = steps.find((step) => step.type === "check")!
+  const isMarked = (explained: string, skipped: number) =>
+    followsSkippedTask(
+      { ...lesson, steps: [prediction, check, { type: "explain", for: explained, blocks: [] }, check] },
+      { ...begin(lesson)[0], past: { [skipped]: "skipped" } },
+      2,
+    )
+  expect([0, 1, 3].map((skipped) => isMarked(prediction.id, skipped))).toEqual([false, true, false])
+  expect(isMarked("an-experiment", 1)).toBe(false)
 })
 
 test("completes only the waiting step, and lets the learner change a guess afterwards", () => {

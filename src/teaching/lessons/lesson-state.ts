@@ -169,6 +169,13 @@ export function isHidden({ steps }: Lesson, { past }: LessonState, step: Step): 
   return steps.some((each, index) => past[index] === "skipped" && isExplained(each, index))
 }
 
+/** Whether a step explains a prediction about a cluster that lacks the work of a skipped task. */
+export function followsSkippedTask({ steps }: Lesson, { past }: LessonState, position: number): boolean {
+  const step = steps[position]
+  if (step?.type !== "explain" || !steps.some((each) => each.type === "predict" && each.id === step.for)) return false
+  return steps.slice(0, position).some(({ type }, index) => type === "check" && past[index] === "skipped")
+}
+
 export type Verdict = "right" | "near" | "wrong"
 
 /**

@@ -14,16 +14,20 @@ export function Explanation({
   explain,
   outcome,
   values,
+  mayDiffer,
 }: {
   readonly explain: Extract<Step, { type: "explain" }>
   readonly outcome: ReturnType<typeof verdictIn>
   readonly values: Values
+  /** Whether the text may not hold for this cluster. */
+  readonly mayDiffer: boolean
 }) {
   const t = useText()
   const Icon = outcome && icons[outcome.verdict]
   const feedback = outcome?.prediction.choices.find(({ id }) => id === outcome.guess)?.feedback ?? []
   return (
     <div className="grid grid-cols-1 gap-3">
+      {mayDiffer && <p className="text-body text-muted">{t("lesson>explain>afterSkip")}</p>}
       {outcome && Icon && (
         <div
           className="rounded-card border border-line bg-canvas px-2.5 py-2"

@@ -1,7 +1,7 @@
 import { useMemo } from "react"
 import { unreachable } from "../../../core/base/assert.ts"
 import type { Lesson, Step } from "../../../teaching/lessons/contract.ts"
-import { isHidden, verdictIn } from "../../../teaching/lessons/lesson-state.ts"
+import { followsSkippedTask, isHidden, verdictIn } from "../../../teaching/lessons/lesson-state.ts"
 import { AttackCard } from "./attack.tsx"
 import { Checklist } from "./checklist.tsx"
 import { Debrief } from "./debrief.tsx"
@@ -63,7 +63,14 @@ export function OneStep({
     case "run":
       return <Watching lesson={lesson} step={index} run={step} values={values} waits={waits} lasted={lasted[index]} />
     case "explain":
-      return <Explanation explain={step} outcome={verdictIn(lesson, walk, step.for)} values={values} />
+      return (
+        <Explanation
+          explain={step}
+          outcome={verdictIn(lesson, walk, step.for)}
+          values={values}
+          mayDiffer={followsSkippedTask(lesson, walk, index)}
+        />
+      )
     case "attack":
       return <AttackCard lesson={lesson} step={index} attack={step} record={lessonRecord} waits={waits} />
     case "experiment":
