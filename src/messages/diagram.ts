@@ -30,7 +30,7 @@ export const diagram = {
     noCluster: "No cluster yet.",
     kubeadm: "Run `ssh {{host}}` in the terminal, then `kubeadm init --help`.",
     apply: "Apply the nginx example",
-    guide: "Start the first lesson",
+    guide: "Take a lesson",
   },
   outside: {
     spoken: "{{name}}: {{is}}.",

@@ -1,9 +1,10 @@
 // Where a visit begins if its address names nothing.
+import { lessonStatus } from "../../../teaching/lessons/completion.ts"
 import { firstLesson } from "../../../teaching/lessons/content.ts"
 import { library } from "../../learning/course/library.ts"
 import { folderOf } from "../../learning/lesson/runner/load-lesson.ts"
 import { hasOpening } from "../../learning/lesson/runner/openings.ts"
-import { lessonWithCluster } from "../../learning/course/progress.ts"
+import { lessonWithCluster, progressStore } from "../../learning/course/progress.ts"
 import { courseHome, type Destination } from "../../navigation/destination.ts"
 import { isLessonActivity } from "../../cluster/saving/activity.ts"
 import { clustersToContinue } from "../../cluster/opening/choose-cluster.ts"
@@ -24,8 +25,9 @@ export async function lastVisit(): Promise<Destination> {
   return resumes ? { type: "lesson", id: lesson } : start
 }
 
-/** The first lesson. A site with a syllabus shows that instead, since it sets its own order. */
+/** The first lesson, until it is completed. A site with a syllabus shows that instead, since it sets its own order. */
 export async function courseStart(): Promise<Destination> {
+  if (lessonStatus(progressStore.getState().lessons[firstLesson]) === "completed") return courseHome
   // A site with openings has the built-in course, which has no syllabus.
   const hasFirstLesson = hasOpening(firstLesson) || (await folderOf(firstLesson)) !== undefined
   return hasFirstLesson && !library.getState().catalog?.syllabus ? { type: "lesson", id: firstLesson } : courseHome

@@ -58,7 +58,7 @@ export function InlineEditor({ original, source, file, at }: Props): ReactNode {
   }
   return (
     <InlineFrame store={store} textKey={key} isEdited={text !== original} onApply={apply} onSave={() => void save()}>
-      <span className="truncate text-small text-muted">
+      <span className="truncate text-small text-muted" data-unspoken={file === undefined || undefined}>
         {file === undefined ? t("editor>editable") : <code translate="no">{file}</code>}
       </span>
       {onLaptop === text && <Check size={14} aria-label={t("editor>saved")} className="shrink-0 text-ready" />}
