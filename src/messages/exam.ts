@@ -81,9 +81,9 @@ export const extraTime = {
   },
 } as const
 
-/** The grade sheet. */
+/** The class sheet. */
 export const grading = {
-  title: "Grade results",
+  title: "Class sheet: grade students' work",
   about: "Each student's work is replayed against your copy of the course or scenario. No file leaves this computer.",
   drop: "Drop the students' hand-in files, a folder, or the zip from Moodle or Canvas here to get the class sheet. To grade the result files of one scenario, also drop its file and manifests, or choose it from the list.",
   choose: "Choose files",
@@ -97,7 +97,7 @@ export const grading = {
     "Earlier versions of this scenario could not be loaded, so results from an earlier release of Orrery may have the wrong points. Go online and add the files again.",
   files_one: "{{count}} result",
   files_other: "{{count}} results",
-  progress: "Graded {{done}} of {{total}}",
+  progress: "Runs graded: {{done}} of {{total}}",
   unreadable: "the file cannot be read",
   student: "Student",
   points: "Points",
@@ -108,7 +108,7 @@ export const grading = {
   status: { ok: "OK", flagged: "Flagged", error: "Not graded" },
   open: "Open run",
   openOf: "Open run: {{name}}",
-  back: "Back to the grade sheet",
+  back: "Back to the class sheet",
   viewing: "Last opened: {{name}}",
   csv: "Download CSV",
   json: "Download JSON",

@@ -75,9 +75,9 @@ against SCENARIO and reports points, time, hints and forbidden actions. SCENARIO
 is a file, or the name of a built-in drill, exam or incident, such as no-names,
 ckad-a48213 or incident-a2-48213. For a whole course, see "orrery grade".
 
-  --out FILE.csv   Also write the grade sheet for a spreadsheet
-  --csv            Print the grade sheet as CSV, for programs
-  --json           Print the grade sheet as JSON
+  --out FILE.csv   Also write the class sheet for a spreadsheet
+  --csv            Print the class sheet as CSV, for programs
+  --json           Print the class sheet as JSON
 
 Exits with 1 if a result is flagged or unreadable, and with 2 if the scenario
 is invalid.

@@ -33,6 +33,6 @@ test(
       ',a.json,error,,,,,,,,,,"not a valid result, recording or link: is not JSON"',
       "b,b.json,ok,passed,5,5,5,5,0,0,0,1520613916,",
     ])
-    expect(progress).toHaveBeenLastCalledWith("Graded 2 of 2\n")
+    expect(progress).toHaveBeenLastCalledWith("Graded 2 of 2 runs\n")
   },
 )

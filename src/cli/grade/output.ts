@@ -21,7 +21,7 @@ export function readOutput({ csv, json, out }: { csv?: boolean; json?: boolean; 
   if (csv && json) throw new CliError("use either --csv or --json")
   if (out !== undefined && !/\.csv$/i.test(out)) throw new CliError(`--out: ${out} must end in .csv`)
   if (out !== undefined)
-    checkOutputFile("--out", out, "a grade sheet", (text) => /^\uFEFF?student,(file|account),/.test(text))
+    checkOutputFile("--out", out, "a class sheet", (text) => /^\uFEFF?student,(file|account),/.test(text))
   return { format: csv ? "csv" : json ? "json" : "table", out }
 }
 
@@ -35,7 +35,9 @@ const progressLinesMax = 50
 /** A terminal gets one line that changes, and a log a limited number of lines. */
 export function reportProgress(done: number, total: number): void {
   if (!process.stderr.isTTY && done < total && done % Math.ceil(total / progressLinesMax) !== 0) return
-  process.stderr.write(`Graded ${done} of ${total}${process.stderr.isTTY && done < total ? "\r" : "\n"}`)
+  process.stderr.write(
+    `Graded ${done} of ${total} ${total === 1 ? "run" : "runs"}${process.stderr.isTTY && done < total ? "\r" : "\n"}`,
+  )
 }
 
 /** Rows of cells as lines with aligned columns. */

@@ -69,7 +69,7 @@ export interface GradeRequest {
   readonly submission: Submission
 }
 
-/** One row of the grade sheet. */
+/** One row of the class sheet. */
 export type Grade = GradedRun | { readonly file: string; readonly status: "error"; readonly error: string }
 
 /** What a replay found. Times are simulated seconds since the scenario's clock started. */

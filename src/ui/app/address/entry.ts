@@ -26,7 +26,7 @@ export interface Entry {
 
 /** Undefined while something is loading and has no name yet. */
 export function entryOf({ screen, overlay }: NavigationState): Entry | undefined {
-  if (overlay === "grade") return { query: "?grade", title: translateMessage("grading>title") }
+  if (overlay === "grade") return { query: "?grade", title: translateMessage("classSheet>title") }
   if (overlay === "quiz") return { query: `?quiz=${quizName}`, title: translateMessage("quiz>title") }
   switch (screen.type) {
     case "page":

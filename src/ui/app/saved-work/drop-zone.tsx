@@ -12,7 +12,7 @@ async function openDropped({ files, items }: DataTransfer): Promise<void> {
   // A cluster run by `orrery serve` cannot be replaced by a recording, so treat every file as a manifest.
   if (isLive) return dropItems(items)
   const dropped = [...files].map((each) => ({ name: each.name, file: each }))
-  // If several files include an exam result, add them all to the grade sheet. A single result file is opened below as a
+  // If several files include an exam result, add them all to the class sheet. A single result file is opened below as a
   // recording, which continues that exam.
   if (dropped.length > 1 && dropped.some(({ name }) => /\.(result|hand-in)\b.*\.json$/.test(name)))
     return (await import("../../instructor/grading/actions.ts")).addFiles(dropped)

@@ -46,7 +46,7 @@ interface Grading {
   readonly sheet: ClassSheet | undefined
 }
 
-/** The grade sheet. It lasts until the page is reloaded. */
+/** The class sheet. It lasts until the page is reloaded. */
 export const grading = createStore<Grading>()(() => ({
   files: {},
   scenarioFile: undefined,

@@ -169,6 +169,7 @@ function Details({ row, column }: Selection): ReactNode {
   const { flags, notes } = work ?? row
   const missed = work?.steps.filter(({ passed }) => !passed) ?? []
   const { run } = work ?? {}
+  const lessonTitle = column?.kind === "lesson" ? column.title : undefined
   return (
     <>
       <h3 className="font-semibold">{labelOf(row)}</h3>
@@ -200,7 +201,11 @@ function Details({ row, column }: Selection): ReactNode {
         </p>
       ))}
       {run && (
-        <Button variant="secondary" className="justify-self-start" onClick={() => openRun(run, labelOf(row))}>
+        <Button
+          variant="secondary"
+          className="justify-self-start"
+          onClick={() => void openRun(run, labelOf(row), lessonTitle)}
+        >
           {t("grading>open")}
         </Button>
       )}

@@ -101,7 +101,7 @@ function Row({ grade, goals, scoreColumns }: RowProps): ReactNode {
             variant="secondary"
             className="whitespace-nowrap"
             aria-label={t("grading>openOf", { name: run.student || run.file })}
-            onClick={() => openRun(run.run, run.student || run.file)}
+            onClick={() => void openRun(run.run, run.student || run.file)}
           >
             {t("grading>open")}
           </Button>

@@ -18,7 +18,7 @@ import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { openGrading } from "../../navigation/links.ts"
 import { closeGrading, viewedRun } from "./viewed-run.ts"
 
-/** The grade sheet, or the way back to it. */
+/** The class sheet, or the way back to it. */
 export function GradingWindow({ isOpen }: { readonly isOpen: boolean }): ReactNode {
   const t = useText()
   const viewing = useStore(viewedRun) ?? ""
@@ -42,7 +42,7 @@ export function GradingWindow({ isOpen }: { readonly isOpen: boolean }): ReactNo
       : sheet && { name: "class-sheet", csv: () => classCsv(sheet), json: () => classJson(sheet) }
   return (
     <Window
-      title={t(sheet ? "classSheet>title" : "grading>title")}
+      title={t("classSheet>title")}
       {...(!sheet && { about: t("grading>about") })}
       className={`flex flex-col gap-2 overflow-y-auto ${sheet ? "h-dvh w-[min(1600px,calc(100vw-24px))]" : "w-[min(1040px,calc(100vw-24px))]"}`}
       testId="grading"
@@ -56,7 +56,12 @@ export function GradingWindow({ isOpen }: { readonly isOpen: boolean }): ReactNo
         </output>
       </Sources>
       {progress && (
-        <progress aria-label={t("grading>title")} className="h-1.5 w-full" value={progress.done} max={progress.total} />
+        <progress
+          aria-label={t("classSheet>title")}
+          className="h-1.5 w-full"
+          value={progress.done}
+          max={progress.total}
+        />
       )}
       {problems.length > 0 && (
         <p role="alert" className="whitespace-pre-line text-failed">

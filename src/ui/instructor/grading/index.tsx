@@ -6,7 +6,7 @@ import { viewedRun } from "./viewed-run.ts"
 
 const GradingWindow = lazyComponent(async () => (await import("./grading-window.tsx")).GradingWindow, { heavy: true })
 
-/** Loads the grade sheet when it is first opened. */
+/** Loads the class sheet when it is first opened. */
 export function Grading(): ReactNode {
   const isOpen = useStore(navigation, ({ overlay }) => overlay === "grade")
   const isViewingRun = useStore(viewedRun) !== undefined

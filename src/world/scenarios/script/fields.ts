@@ -323,7 +323,7 @@ const check = record({
 })
 
 const task = record({
-  name: described("Its name in grade sheets", name),
+  name: described("Its name in class sheets", name),
   title: described("The task's heading", text({ max: 200 })),
   domain: optional(described("The subject area. The result adds up the points of each", text({ max: 200 }))),
   text: described('Each line is a paragraph, or a list item if it starts with "- ". Backticks mark code', prose),
