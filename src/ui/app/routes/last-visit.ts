@@ -27,7 +27,7 @@ export async function lastVisit(): Promise<Destination> {
 
 /** The first lesson, until it is completed. A site with a syllabus shows that instead, since it sets its own order. */
 export async function courseStart(): Promise<Destination> {
-  if (lessonStatus(progressStore.getState().lessons[firstLesson]) === "completed") return courseHome
+  if (lessonStatus(progressStore.getState().journeys[firstLesson]) === "completed") return courseHome
   // A site with openings has the built-in course, which has no syllabus.
   const hasFirstLesson = hasOpening(firstLesson) || (await folderOf(firstLesson)) !== undefined
   return hasFirstLesson && !library.getState().catalog?.syllabus ? { type: "lesson", id: firstLesson } : courseHome
