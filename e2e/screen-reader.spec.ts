@@ -2,7 +2,7 @@ import type { Page } from "@playwright/test"
 import { Announcements } from "./support/announcements.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
-import { expectAccessible, savePicture } from "./support/page.ts"
+import { expectAccessible, savePicture, showTool } from "./support/page.ts"
 
 async function turnOnMode(page: Page): Promise<void> {
   const firstStop = page.locator("#root").locator("a[href], button, input, [tabindex='0']").first()
@@ -171,7 +171,7 @@ test("an incident begins with its goals, and an exam with its time and first tas
   await page.keyboard.press("F8")
   await announcements.expect(/The alert DataStale is firing/)
   await page.keyboard.press("Shift+F9")
-  await announcements.expect(/DataStale.*Publish fresh data/)
+  await announcements.expect(/Goal, within \d+ minutes: Publish fresh data\..*DataStale/)
 
   const summary = page.getByTestId("figure-summary").first()
   const graph = summary.locator("+ [role=slider]")
@@ -191,4 +191,24 @@ test("a page that refreshes keeps the focus of a screen reader @slow", async ({ 
   const clock = page.getByTestId("clock")
   for (let tick = 0; tick < 8; tick++) await clock.filter({ hasNotText: await clock.innerText() }).waitFor()
   await expect(link).toBeFocused()
+})
+
+test("an outage replaces a page only once a screen reader has left it @slow", async ({ page, cluster }) => {
+  await turnOnMode(page)
+  await cluster.run("kubectl apply -f shop.yaml", 40)
+  await showTool(page, "browser")
+  await cluster.act({ type: "browser/open", url: "http://node-1:30080/" }, 2)
+  await cluster.act({ type: "browser/auto-refresh", on: true }, 2)
+  const shop = page.frameLocator("[data-testid=browser-page]")
+  // The response to the reader's own request is shown at once.
+  await shop.getByRole("button", { name: "Add to cart: Moon lamp" }).press("Enter")
+  await cluster.advanceUntil(shop.getByRole("cell", { name: "Moon lamp" }))
+  const link = shop.getByRole("link", { name: "Stargazer" })
+  await link.focus()
+
+  await cluster.run("kubectl scale deployment shop-web --replicas=0")
+  await expect(page.getByTestId("browser")).toContainText("No answer")
+  await expect(link).toBeFocused()
+  await page.keyboard.press("F6")
+  await expect(page.getByTestId("browser-page")).toBeHidden()
 })

@@ -144,6 +144,7 @@ function finish(state: BrowserState, context: Context, { page, cookies }: Loaded
   show(state, {
     page: { ...page, isTunnelled: state.tunnelled.some((range) => isInRange(page.address, range)) },
     loading: undefined,
+    ...(state.tab.loading !== undefined && { requestedVisit: page.visit.number }),
     visits: [...state.tab.visits, page.visit].slice(-browserLimits.visits),
   })
 }

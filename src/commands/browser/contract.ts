@@ -79,6 +79,8 @@ export interface BrowserTab {
   readonly autoRefresh: boolean
   /** The latest visits, oldest first. */
   readonly visits: readonly Visit[]
+  /** The number of the latest visit that was not an automatic refresh. */
+  readonly requestedVisit?: number
   /** When a command such as `minikube service` last opened a page. */
   readonly launchedAt?: Micros
 }

@@ -21,7 +21,7 @@ export function TimeWarning({ minutes, atFirst }: Props): ReactNode {
   const isDue = minutes !== undefined && minutes !== initial
   // An empty `output` would be read as "status bar".
   return (
-    <span aria-live="polite" className="sr-only">
+    <span aria-live="polite" className="sr-only" data-unspoken>
       {isDue ? t("time>littleTime", { count: minutes }) : atFirst}
     </span>
   )

@@ -25,7 +25,9 @@ const nextControl = (): HTMLElement | null =>
 export function nextActionText(): string {
   const control = nextControl()
   if (!control) return ""
-  return control.matches("button") ? t("mode>next", { label: control.textContent }) : t("mode>nextField")
+  return control.matches("button")
+    ? t("mode>next", { label: control.ariaLabel ?? control.textContent })
+    : t("mode>nextField")
 }
 
 export function goToTaskButtons(): void {

@@ -8,9 +8,10 @@ import { nextActionText } from "./next-action.ts"
 import { briefingOf } from "./run-speech.ts"
 import { allSpokenLines, asSpeech } from "./spoken-text.ts"
 
-function examTimeLeft(): readonly string[] {
+/** The time left and the open goals. They come first, because an incident's pane is long. */
+function briefing(): readonly string[] {
   const { scenarioRun: run, now } = world.getState()
-  return run?.status === "playing" && run.taskList ? briefingOf(run, now) : []
+  return run?.status === "playing" && !run.isOfLesson ? briefingOf(run, now) : []
 }
 
 /** The open step or task, with its hints, feedback and result. A scenario has no steps, so its whole pane counts. */
@@ -23,6 +24,6 @@ function currentTask(): readonly string[] {
 
 /** Says again what the learner has to do, without moving the focus. */
 export function repeatTask(): void {
-  const lines = hidesCluster(currentScreen()) ? [] : [...examTimeLeft(), ...currentTask()]
+  const lines = hidesCluster(currentScreen()) ? [] : [...briefing(), ...currentTask()]
   announce(lines.length > 0 ? `${asSpeech(lines)} ${nextActionText()}` : t("mode>noTask"))
 }

@@ -1,5 +1,5 @@
 import { GitBranch } from "lucide-react"
-import type { ComponentProps, ReactNode } from "react"
+import type { ReactNode } from "react"
 import { pace } from "../../cluster/engine/connection.ts"
 import { inHistory, useWorld } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
@@ -10,6 +10,7 @@ import { PageView } from "./page-view.tsx"
 import { ResponseBar } from "./response-bar.tsx"
 import { ResponseStrip } from "./response-strip.tsx"
 import { StartPage } from "./start-page.tsx"
+import { useShownPage } from "./use-shown-page.ts"
 
 /** The browser on the simulated laptop. Its state is the engine's, so it rewinds with everything else. */
 export function BrowserPane(): ReactNode {
@@ -21,7 +22,7 @@ export function BrowserPane(): ReactNode {
       <AddressBar tab={tab} />
       <TimeNotice isWaiting={tab.loading !== undefined} />
       <div className="flex min-h-0 flex-1 flex-col" aria-busy={tab.loading !== undefined}>
-        {page ? <PageContent page={page} /> : <StartPage />}
+        {page ? <PageContent /> : <StartPage />}
       </div>
       {page && <ResponseBar page={page} />}
       {autoRefresh && <ResponseStrip visits={visits} />}
@@ -29,18 +30,13 @@ export function BrowserPane(): ReactNode {
   )
 }
 
-/** The top of the open page, without controls. */
-export function PagePreview(): ReactNode {
-  const page = useWorld(({ browser }) => browser.page)
-  return page && <PageContent page={page} />
+/** The open page, without controls. */
+export function PageContent(): ReactNode {
+  const page = useShownPage()
+  if (!page) return null
+  const { url, result } = page.visit
+  return typeof result === "string" ? <ErrorPage url={url} error={result} /> : <PageView page={page} />
 }
-
-const PageContent = ({ page }: ComponentProps<typeof PageView>): ReactNode =>
-  typeof page.visit.result === "string" ? (
-    <ErrorPage url={page.visit.url} error={page.visit.result} />
-  ) : (
-    <PageView page={page} />
-  )
 
 function TimeNotice({ isWaiting }: { readonly isWaiting: boolean }): ReactNode {
   const t = useText()

@@ -13,7 +13,7 @@ const ResponseStrip = lazyComponent(async () => (await import("./response-strip.
   heavy: true,
 })
 
-const PagePreview = lazyComponent(async () => (await import("./browser-pane.tsx")).PagePreview, {
+const PagePreview = lazyComponent(async () => (await import("./browser-pane.tsx")).PageContent, {
   silent: true,
   heavy: true,
 })

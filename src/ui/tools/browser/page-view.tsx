@@ -3,15 +3,11 @@ import { useEffect, useMemo, useRef, useState, type ReactNode } from "react"
 import { resolveUrl } from "../../../core/base/url.ts"
 import type { BrowserInput, Page } from "../../../worker/protocol/browser.ts"
 import { act } from "../../cluster/engine/connection.ts"
-import { refuse, world } from "../../cluster/engine/world.ts"
-import { settings } from "../../view-state/settings.ts"
+import { refuse } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
 import { Strip } from "../../widgets/strip.tsx"
 import { frameDocument, frameSandbox, type FrameKey, type FrameNavigation } from "./frame-document.ts"
 import { safePage } from "./sanitize.ts"
-
-/** A page that arrives this soon after a link or a form was used counts as its response. */
-const navigationMillis = 3_000
 
 /** The request for a link or a form on the page at `base`. Undefined if it does not lead to a web address. */
 function inputFor(base: string, { link, method, form }: FrameNavigation): BrowserInput | undefined {
@@ -29,22 +25,12 @@ export function PageView({ page }: { readonly page: Page }): ReactNode {
   const [frameLoads, setFrameLoads] = useState(0)
   const { html, omitted } = useMemo(() => safePage(page), [page])
   const { url } = page.visit
-  const navigatedAt = useRef(-Infinity)
   const shownUrl = useRef<string>(undefined)
   // An unchanged page is not shown again, so that a refresh keeps what was typed into its form.
   useEffect(() => {
-    if (frameLoads === 0) return undefined
-    const show = (): void => {
-      frame.current?.contentWindow?.postMessage({ html, keepScroll: shownUrl.current === url }, "*")
-      shownUrl.current = url
-    }
-    const isRefresh = shownUrl.current === url && performance.now() - navigatedAt.current > navigationMillis
-    const isBeingRead = settings.getState().screenReader && document.activeElement === frame.current
-    // A new document would send a screen reader back to its top, so a refresh waits until the focus leaves the frame.
-    if (isRefresh && isBeingRead && world.getState().browser.autoRefresh)
-      addEventListener("focusin", show, { once: true })
-    else show()
-    return () => removeEventListener("focusin", show)
+    if (frameLoads === 0) return
+    frame.current?.contentWindow?.postMessage({ html, keepScroll: shownUrl.current === url }, "*")
+    shownUrl.current = url
   }, [html, url, frameLoads])
   useEffect(() => {
     const onMessage = ({ source, data }: MessageEvent<FrameNavigation | FrameKey>): void => {
@@ -54,7 +40,6 @@ export function PageView({ page }: { readonly page: Page }): ReactNode {
         if (/^F\d$/.test(key)) document.body.dispatchEvent(new KeyboardEvent("keydown", { key, shiftKey }))
         return
       }
-      navigatedAt.current = performance.now()
       const input = inputFor(url, data)
       if (input) act(input)
       else refuse({ message: t("browser>notWebLink") })
@@ -73,6 +58,7 @@ export function PageView({ page }: { readonly page: Page }): ReactNode {
         sandbox={frameSandbox}
         srcDoc={frameDocument}
         className="min-h-0 w-full flex-1 bg-white [color-scheme:light]"
+        data-web-page
         data-testid="browser-page"
         onLoad={() => setFrameLoads((count) => count + 1)}
       />
