@@ -87,7 +87,7 @@ async function grade(args: readonly string[]): Promise<number> {
       console.error(`warning: --accept ${id}: no work was done on such an earlier version`)
   if (format === "csv") console.log(forSpreadsheet(classCsv(sheet)).trimEnd())
   else console.log(format === "json" ? classJson(sheet) : classTable(sheet))
-  if (sheet.students.length > 0 && hasNoWork(sheet))
+  if (hasNoWork(sheet))
     console.error(
       `warning: none of this work belongs to ${values.course ?? "the built-in course"}. Name its course with --course DIR`,
     )

@@ -15,7 +15,8 @@ export const remarksOf = (row: StudentRow, type: "flags" | "notes"): readonly st
 export const isFlagged = (row: StudentRow): boolean => remarksOf(row, "flags").length > 0
 
 /** Whether no work matches an assignment, which suggests that the wrong course was used. */
-export const hasNoWork = ({ students }: ClassSheet): boolean => students.every(({ work }) => work.length === 0)
+export const hasNoWork = ({ students }: ClassSheet): boolean =>
+  students.length > 0 && students.every(({ work }) => work.length === 0)
 
 export const passedCount = ({ work }: StudentRow): number => work.filter(({ passed }) => passed).length
 
