@@ -58,9 +58,9 @@ test("results/no-endpoints.json is graded against the released version of its ow
   expect(await gradeAgainstChanged("no-names", result)).toMatchObject({ status: "flagged", points: 0 })
 })
 
-test("course/: the lesson passes its check in three ways", async () => {
+test("course/: the lesson passes its check", async () => {
   const { code, output } = await run(lessonCommand, "check", fixturePath("course/10-own-image"), "--seeds", "1")
-  expect(output.match(/✓ \S+/g)).toEqual(["✓ doing", "✓ solve.txt", "✓ wrong-note-only.txt"])
+  expect(output.match(/✓ \S+/g)).toEqual(["✓ doing", "✓ solve.txt", "✓ wrong-note-only.txt", "✓ literal"])
   expect(code).toBe(0)
 })
 

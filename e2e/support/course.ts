@@ -27,6 +27,10 @@ export async function skipStep(page: Page): Promise<void> {
   const current = await reachInStep(page.getByTestId("way").locator("[data-status=current]"))
   const step = page.getByTestId((await current.getAttribute("data-testid")) ?? "")
   await clickControl(page, (await page.locator("[data-here] [data-step=run]").isVisible()) ? "ahead" : "leave-out")
+  // A run can depend on a task that was skipped.
+  const missed = page.getByTestId("missed")
+  await expect(step.and(page.locator(":not([data-status=current])")).or(missed)).toBeAttached()
+  if (await missed.isVisible()) await page.getByTestId("leave-out").click()
   await expect(step).not.toHaveAttribute("data-status", "current")
 }
 

@@ -173,7 +173,10 @@ export function isHidden({ steps }: Lesson, { past }: LessonState, step: Step): 
 export function followsSkippedTask({ steps }: Lesson, { past }: LessonState, position: number): boolean {
   const step = steps[position]
   if (step?.type !== "explain" || !steps.some((each) => each.type === "predict" && each.id === step.for)) return false
-  return steps.slice(0, position).some(({ type }, index) => type === "check" && past[index] === "skipped")
+  const earlier = steps.slice(0, position)
+  // An experiment has a cluster of its own.
+  if (earlier.findLast(waits)?.type === "experiment") return false
+  return earlier.some(({ type }, index) => type === "check" && past[index] === "skipped")
 }
 
 export type Verdict = "right" | "near" | "wrong"
