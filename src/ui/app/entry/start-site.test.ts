@@ -255,6 +255,14 @@ test.each([
   expect(page.readLastPosition(page.state().id)).toMatchObject(position)
 })
 
+test("a tab that closes just after its cluster was restored still counts as playing", async () => {
+  const page = await loadPage(savedCluster("a"))
+  await page.respond(booted, opened)
+  page.show({ hosts, playing: false })
+  browser.window.dispatchEvent(new Event("pagehide"))
+  expect(page.readLastPosition("a")).toMatchObject({ playing: true })
+})
+
 describe("opening", () => {
   test.each([true, false])(
     "the tab's own cluster restores playing: %s, and says nothing of a new engine",

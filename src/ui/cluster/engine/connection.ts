@@ -47,6 +47,7 @@ import { speedAway, traceSpeedMin } from "../../view-state/speed.ts"
 import { FrameScheduler, isBooting } from "./frame-scheduler.ts"
 import { ModelClock } from "./model-clock.ts"
 import { shownHops } from "../../view-state/packet-categories.ts"
+import { PendingPlayback } from "./pending-playback.ts"
 import { PendingRequests, type CommandResult, type OutputListener, type RunOptions } from "./pending-requests.ts"
 import { Traffic } from "./traffic.ts"
 import {
@@ -77,6 +78,7 @@ export const traffic = new Traffic()
 export const clock = new ModelClock()
 
 const pendingRequests = new PendingRequests()
+const pendingPlayback = new PendingPlayback()
 const responseListeners = new Set<(response: WorkerResponse) => void>()
 const frameListeners = new Set<() => void>()
 const inputListeners = new Set<() => void>()
@@ -169,8 +171,12 @@ export function onInput(listener: () => void): () => void {
 
 export function pace(playing: boolean, speed: number): void {
   showSpeed(speed)
+  pendingPlayback.request(playing)
   handle?.send({ type: "pace", playing, speed })
 }
+
+/** Whether the simulation plays, counting a request that no frame shows yet. */
+export const isSetToPlay = (): boolean => pendingPlayback.playing ?? world.getState().playing
 
 /** Toggles playback. During a fast-forward (`skipping`), it pauses. */
 export function togglePlaying(): void {
@@ -436,12 +442,14 @@ function onMessage(response: WorkerResponse): void {
       resetWorld(response)
       traffic.clear()
       clock.clear()
+      pendingPlayback.clear()
       frameScheduler.soon()
       return pendingRequests.abandon()
     case "arrived":
     case "changed":
       return frameScheduler.soon()
     case "frame":
+      pendingPlayback.onFrame(response.playing)
       return applyFrame(response)
     case "output":
       // Request another frame, because the engine may have more output queued.

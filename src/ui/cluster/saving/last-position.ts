@@ -3,6 +3,7 @@ import type { Micros } from "../../../core/base/time.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
 import { storage } from "../../platform/storage.ts"
 import { isListable, type SavedCluster } from "./cluster-store.ts"
+import { isSetToPlay } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { currentCluster, isRunningCluster } from "./current-cluster.ts"
 
@@ -66,9 +67,9 @@ export function resumed({ id, saved: session }: SavedCluster): Saved {
 /** Stores the position that the page shows, unless the cluster has yet to reach its saved time. */
 export function saveShownPosition(): void {
   const { id, until } = currentCluster.getState()
-  const { branch, now, end, playing, scenarioRun, hosts } = world.getState()
+  const { branch, now, end, scenarioRun, hosts } = world.getState()
   if (id === "" || !isRunningCluster(id) || until !== undefined || hosts.size === 0) return
   // A debrief replays its incident. Reopened in the past, the incident would look unsolved.
-  const position = scenarioRun?.diagnosis && now < end ? { now: end, playing: false } : { now, playing }
+  const position = scenarioRun?.diagnosis && now < end ? { now: end, playing: false } : { now, playing: isSetToPlay() }
   saveLastPosition(id, { branch, ...position, isAtEnd: position.now >= end })
 }
