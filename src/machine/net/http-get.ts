@@ -16,8 +16,8 @@ export interface HttpGet {
   readonly isConnected?: true
   /** The number of redirects that led here. */
   readonly redirects?: number
-  /** For a hook's retry without TLS, the host and port that did not speak HTTPS. */
-  readonly fallbackFrom?: string
+  /** For a hook's retry without TLS, the host and port that did not speak HTTPS, and the error of that request. */
+  readonly fallbackFrom?: { readonly address: string; readonly error: string }
 }
 
 /** The request to send next, or the client's error. With neither, the response is final. */
@@ -47,9 +47,11 @@ function afterHandshake(get: HttpGet, { tls }: TlsReply, isHook: boolean): HttpS
           `TLS is not simulated for the server on port ${get.port}, so the handshake is assumed to succeed. On a real cluster, scheme HTTPS fails if the server speaks plain HTTP`,
         )),
     }
-  if (!isHook) return { error: `Get "${get.url}": http: server gave HTTP response to HTTPS client` }
+  const error = `Get "${get.url}": http: server gave HTTP response to HTTPS client`
+  if (!isHook) return { error }
   const { authorization: _secret, ...headers } = get.headers
-  return { next: { ...get, headers, url: get.url.replace("https", "http"), fallbackFrom: `${get.host}:${get.port}` } }
+  const fallbackFrom = { address: `${get.host}:${get.port}`, error }
+  return { next: { ...get, headers, url: get.url.replace("https", "http"), fallbackFrom } }
 }
 
 function afterResponse(get: HttpGet, { status, headers, body }: WebResponse): HttpStep {

@@ -117,10 +117,13 @@ function sendRequest({ pods }: KubeletState, context: Context, flow: number, id:
   if (!wait) return
   pods.hooks.set(flow, deepFreeze({ ...wait, requests: { ...wait.requests, [id]: get } }))
   if (!connect(context, get, podAddressOf(context, wait.uid), "lifecycle", `${tagPrefix}${flow}/${id}`)) return
-  const error = `Get "${get.url}": dial tcp ${get.host}:${get.port}: connect: connection timed out`
+  const error = reportedError(get, `Get "${get.url}": dial tcp ${get.host}:${get.port}: connect: connection timed out`)
   const late: HookTimer = { type: "hook/slept", flow, id, error }
   context.timer(sleepOf(flow, id), (context.now + connectMicros) as Micros, late)
 }
+
+/** If a retry without TLS fails too, the kubelet reports the error of the HTTPS request. */
+const reportedError = ({ fallbackFrom }: HttpGet, error: string): string => fallbackFrom?.error ?? error
 
 /** The start of the hook's failure message. The error is appended when it fails. */
 function failurePrefixOf(
@@ -162,12 +165,13 @@ export function onHookOutcome(
     sendRequest(state, context, flow, id, next)
     return undefined
   }
-  if (error === undefined && get.fallbackFrom !== undefined)
+  if (error !== undefined) return finishHook(state, context, flow, id, reportedError(get, error))
+  if (get.fallbackFrom)
     warn(wait.uid, {
       reason: "LifecycleHTTPFallback",
-      message: `request to HTTPS lifecycle hook ${get.fallbackFrom} got HTTP response, retry with HTTP succeeded`,
+      message: `request to HTTPS lifecycle hook ${get.fallbackFrom.address} got HTTP response, retry with HTTP succeeded`,
     })
-  return finishHook(state, context, flow, id, error)
+  return finishHook(state, context, flow, id, undefined)
 }
 
 function execFailure(context: Context, wait: HookWait, id: string, reply: Reply): string | undefined {
@@ -194,19 +198,10 @@ export function hooksEndedWith(state: KubeletState, context: Context, id: string
   const { hooks } = state.pods
   return hooks.keys().flatMap((flow) => {
     const wait = hooks.get(flow)
-    return wait?.left.includes(id)
-      ? (finishHook(
-          state,
-          context,
-          flow,
-          id,
-          wait.last
-            ? undefined
-            : wait.requests?.[id]
-              ? `Get "${wait.requests[id].url}": EOF`
-              : exitError(wait, id, 137, ""),
-        ) ?? [])
-      : []
+    if (!wait?.left.includes(id)) return []
+    const get = wait.requests?.[id]
+    const error = get ? reportedError(get, `Get "${get.url}": EOF`) : exitError(wait, id, 137, "")
+    return finishHook(state, context, flow, id, wait.last ? undefined : error) ?? []
   })
 }
 
