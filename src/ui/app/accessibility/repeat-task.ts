@@ -1,7 +1,8 @@
 // A screen reader discards its waiting messages when a key is pressed or when it falls behind, and the page cannot tell.
 import { world } from "../../cluster/engine/world.ts"
+import { shownRun } from "../../learning/scenario/shown-run.ts"
 import { currentScreen } from "../../navigation/navigate.ts"
-import { hidesCluster } from "../../navigation/screen.ts"
+import { hidesCluster, isOpening } from "../../navigation/screen.ts"
 import { announce } from "../../platform/announce.ts"
 import { speechText as t } from "../../widgets/speech-text.ts"
 import { nextActionText } from "./next-action.ts"
@@ -10,8 +11,9 @@ import { allSpokenLines, asSpeech } from "./spoken-text.ts"
 
 /** The time left and the open goals. They come first, because an incident's pane is long. */
 function briefing(): readonly string[] {
-  const { scenarioRun: run, now } = world.getState()
-  return run?.status === "playing" && !run.isOfLesson ? briefingOf(run, now) : []
+  // While a screen opens, the engine may still have the previous run.
+  const run = isOpening(currentScreen()) ? undefined : shownRun()
+  return run?.status === "playing" && !run.isOfLesson ? briefingOf(run, world.getState().end) : []
 }
 
 /** The open step or task, with its hints, feedback and result. A scenario has no steps, so its whole pane counts. */

@@ -1,7 +1,6 @@
 import { useEffect, type ReactNode } from "react"
 import { textAt } from "../../../core/base/json-path.ts"
 import { parseCode, scenarioNameOf } from "../../../teaching/practice/incidents/code.ts"
-import { inHistory, useWorld } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
 import { ExamStart } from "../../learning/exam/exam-start.tsx"
 import { isExam } from "../../navigation/shown-exam.ts"
@@ -12,6 +11,7 @@ import { ScenarioIntro } from "../../learning/scenario/intro.tsx"
 import { Instructor } from "../../learning/scenario/instructor.tsx"
 import { IncidentPreview } from "../../learning/scenario/incident/preview.tsx"
 import { RunPane } from "../../learning/scenario/run-pane.tsx"
+import { useShownRun } from "../../learning/scenario/shown-run.ts"
 import { titleIn, useScenarioStore } from "../../learning/scenario/scenario-store.ts"
 import { drillsIn, loadLibrary, useLibrary } from "../../learning/course/library.ts"
 import { BuilderRunBar } from "../../instructor/builder/run-bar.tsx"
@@ -104,17 +104,4 @@ export function ScenarioPane(): ReactNode {
       </section>
     </div>
   )
-}
-
-/** The run to show. After a rewind this is its latest state, so that the outcome stays visible. */
-function useShownRun() {
-  const scenarioRun = useWorld((state) => state.scenarioRun)
-  const isPast = useWorld(inHistory)
-  const branch = useWorld((state) => state.branch)
-  const latest = useScenarioStore((state) => state.latest)
-  return isPast &&
-    latest?.branch === branch &&
-    (scenarioRun === undefined || latest.scenarioRun.begunAt === scenarioRun.begunAt)
-    ? latest.scenarioRun
-    : scenarioRun
 }
