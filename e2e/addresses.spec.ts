@@ -63,7 +63,7 @@ test("skipping everything completes nothing, and Back and reload continue the in
   await page.goto(`${site}?lesson=rbac`)
   const steps = page.getByTestId("way").getByRole("listitem")
   await expect(steps.first()).toBeVisible()
-  for (const _ of await steps.all()) await skipStep(page)
+  for (const _ of await steps.all()) await skipStep(page, { mayMiss: true })
   await expect(await reachInStep(page.getByTestId("earned"))).toContainText("not completed")
   await expectAccessibleWithForcedColors(page)
   await page.getByTestId("step-1").click()

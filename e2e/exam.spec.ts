@@ -1,6 +1,6 @@
 import { expect, test, type Page } from "@playwright/test"
 import { openCourseHome } from "./support/course.ts"
-import { downloadText, expectAccessible } from "./support/page.ts"
+import { downloadText, expectAccessible, savePicture } from "./support/page.ts"
 import { Terminal } from "./support/terminal.ts"
 
 const scenario = `apiVersion: orrery.dev/v1alpha1
@@ -119,6 +119,8 @@ test("a student hands in a lesson, and the class sheet counts only what its repl
   await expectAccessible(page)
   await sheet.getByRole("button", { name: "Open run" }).click()
   await expect(page.getByRole("banner")).toContainText(/desired state/i)
+  await expect(page.getByTestId("editor")).toBeHidden()
+  await savePicture(page, "class-sheet-run")
   await page.getByRole("button", { name: "Back to the class sheet" }).click()
   await sheet.getByRole("button", { name: "Wrong predictions" }).click()
   await expect(sheet.locator("tbody tr")).toHaveText([/2 of 2.*Three Pods, with the same names/])

@@ -97,6 +97,11 @@ test("the introductory lesson and the start of the next work by keyboard @long",
   await expect(page.locator("[data-here]")).toBeFocused()
   await pressButton(page, "Continue")
   await expect(shop(page)).toContainText("Welcome to nginx")
+
+  // The sandbox no longer leads to the completed lesson.
+  await clickControl(page, "menu-sandbox")
+  await page.getByTestId("hint-guide").click()
+  await expect(page.getByTestId("hand-in")).toBeVisible()
 })
 
 test("an undo does not cancel a lesson's crash, and a rewind pauses until the next action @long", async ({ page }) => {

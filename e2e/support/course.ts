@@ -22,15 +22,19 @@ export async function clickInStep(page: Page, testId: string): Promise<void> {
   await (await reachInStep(page.getByTestId(testId))).click()
 }
 
-/** Skips the current task or question, or skips ahead in a run, and waits for the next step. */
-export async function skipStep(page: Page): Promise<void> {
+/**
+ * Skips the current task or question, or skips ahead in a run, and waits for the next step. `mayMiss` also skips a run
+ * that fails because an earlier task was skipped.
+ */
+export async function skipStep(page: Page, { mayMiss = false } = {}): Promise<void> {
   const current = await reachInStep(page.getByTestId("way").locator("[data-status=current]"))
   const step = page.getByTestId((await current.getAttribute("data-testid")) ?? "")
   await clickControl(page, (await page.locator("[data-here] [data-step=run]").isVisible()) ? "ahead" : "leave-out")
-  // A run can depend on a task that was skipped.
-  const missed = page.getByTestId("missed")
-  await expect(step.and(page.locator(":not([data-status=current])")).or(missed)).toBeAttached()
-  if (await missed.isVisible()) await page.getByTestId("leave-out").click()
+  if (mayMiss) {
+    const missed = page.getByTestId("missed")
+    await expect(step.and(page.locator(":not([data-status=current])")).or(missed)).toBeAttached()
+    if (await missed.isVisible()) await page.getByTestId("leave-out").click()
+  }
   await expect(step).not.toHaveAttribute("data-status", "current")
 }
 

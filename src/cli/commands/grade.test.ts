@@ -50,6 +50,11 @@ test("grade suggests --course if no work belongs to the built-in course", async 
   expect(console.error).toHaveBeenCalledWith(expect.stringMatching(/belongs to the built-in course.*--course DIR/))
 })
 
+test("grade does not blame the course if no file can be read", async () => {
+  await gradeCommand.run([write("cut-off.json", "{")])
+  expect(vi.mocked(console.error).mock.calls.join()).not.toContain("none of this work")
+})
+
 test("scenario grade takes its runs from hand-in files, and adds a byte order mark only to the file", async () => {
   const out = join(folder, "quiz.csv")
   expect(await scenarioCommand.run(["grade", join(folder, "course/quiz.yaml"), zip, "--csv", "--out", out])).toBe(0)

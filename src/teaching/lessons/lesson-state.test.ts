@@ -88,6 +88,19 @@ test("a prediction's explanation is marked if an earlier task was skipped", () =
   expect(isMarked("an-experiment", 1)).toBe(false)
 })
 
+test("a skipped task does not affect the explanation of an experiment, which has its own cluster", () => {
+  const prediction = steps.find((step) => step.type === "predict")!
+  const check = steps.find((step) => step.type === "check")!
+  const explain = { type: "explain", for: prediction.id, blocks: [] } as const
+  const isMarkedAfter = (type: "experiment" | "run") =>
+    followsSkippedTask(
+      { ...lesson, steps: [check, prediction, { ...check, type } as never, explain] },
+      { ...begin(lesson)[0], past: { 0: "skipped" } },
+      3,
+    )
+  expect([isMarkedAfter("run"), isMarkedAfter("experiment")]).toEqual([true, false])
+})
+
 test("completes only the waiting step, and lets the learner change a guess afterwards", () => {
   const [first] = begin(lesson)
   expect(finishStep(lesson, first, 3, "done")).toEqual([first, []])

@@ -43,7 +43,7 @@ export type Destination =
   | { readonly type: "page"; readonly page: Page }
   | { readonly type: "sandbox" }
   | { readonly type: "example"; readonly name: string; readonly applies: boolean }
-  /** The first lesson, or the syllabus of a site that has one. */
+  /** The first lesson. It is the course home once that lesson is completed, and on a site with a syllabus. */
   | { readonly type: "course-start" }
   | { readonly type: "lesson"; readonly id: string; readonly restart?: boolean }
   /** A scenario's start page, if it has one. */

@@ -1,4 +1,5 @@
 import { createStore } from "zustand/vanilla"
+import { currentCluster } from "../../cluster/saving/current-cluster.ts"
 import { recordingFrom } from "../../navigation/destination.ts"
 import { closeOverlay } from "../../navigation/links.ts"
 import { navigate } from "../../navigation/navigate.ts"
@@ -10,10 +11,12 @@ export const viewedRun = createStore<string | undefined>()(() => undefined)
 
 /** A drill or an exam opens with its own pane. A lesson's cluster opens in the sandbox, and needs a `title`. */
 export async function openRun(run: Saved, student: string, title?: string): Promise<void> {
-  const opening = navigate({ ...recordingFrom({ type: "file", text: JSON.stringify(run) }), ...(title && { title }) })
+  const recording = recordingFrom({ type: "file", text: JSON.stringify(run) })
+  const opening = navigate({ ...recording, ...(title && { title }) })
   viewedRun.setState(student, true)
+  await opening
   // The editor holds the instructor's own text, which would look like the student's.
-  if (await opening) closePane("editor")
+  if (currentCluster.getState().id === recording.id) closePane("editor")
 }
 
 export function closeGrading(): void {
