@@ -22,7 +22,7 @@ const readmes = filesMatching(
 ).map((path) => renderPage(path, readText(path)))
 
 /** Files of the site that the build generates. */
-const generated = ["public/licenses.html", "public/embed.d.ts"]
+const generated = ["public/licenses.html"]
 
 function isBroken({ path, anchor }: Link): boolean {
   if (!existsSync(join(repository, path))) return !generated.includes(path)
