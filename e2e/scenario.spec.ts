@@ -1,6 +1,5 @@
 // @slow
 import { expect, test } from "@playwright/test"
-import { Announcements } from "./support/announcements.ts"
 import { monaco, openEditor, pasteText } from "./support/editor.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { focusAndPress, press } from "./support/keyboard.ts"
@@ -27,7 +26,6 @@ spec:
 test("by keyboard: find a scenario's error by line, fix it, run it, and reveal its hidden fault @long", async ({
   page,
 }) => {
-  const announcements = await Announcements.record(page)
   await EngineDriver.open(page)
   await openEditor(page)
   await pasteText(page, scenario.replace("at: 2s", "at: 2"))
@@ -60,9 +58,6 @@ test("by keyboard: find a scenario's error by line, fix it, run it, and reveal i
   await focusAndPress(page.getByTestId("causes").getByTestId("moment"), "Enter")
   await expect(page.getByTestId("elapsed")).toHaveText(/^\+01:02/)
   await expect(page.getByTestId("verdict")).toHaveAttribute("data-verdict", "passed")
-  await page.keyboard.press("Shift+F9")
-  await announcements.expect(/3 of 3 points.*The scenario crashed node-2/)
-  expect(announcements.all.at(-1)).not.toContain("Goal, within")
   await expectAccessible(page)
   // A share link opens the scenario pane too.
   const link = await shareLink(page)

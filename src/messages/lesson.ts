@@ -68,7 +68,7 @@ export const lesson = {
     arrived: "{{time}} later",
     passed: "Skipped.",
     missed:
-      "What this step was meant to show did not happen. The cluster may have been changed, or an earlier task skipped. Rewind to undo your latest changes, or skip this step.",
+      "What this step was meant to show did not happen. The cluster may have been changed, or an earlier task skipped. Rewind to undo your latest changes, or skip this step. A rewind keeps what you did in earlier tasks.",
   },
   explain: {
     title: "What happened",
