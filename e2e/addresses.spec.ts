@@ -89,7 +89,7 @@ test("skipping everything completes nothing, and Back and reload continue the in
 
   await openCourseHome(page)
   await expect(page.getByTestId("lesson-rbac")).toContainText("Tasks skipped")
-  await expect(page.getByTestId("course-progress")).toContainText(/^0 of/)
+  await expect(page.getByTestId("course-progress")).toContainText(/ 0 of \d+ lessons/)
   await expect(page.getByTestId("exam-coverage")).toContainText(/0 of \d+ mastered/)
   await expectAccessibleWithForcedColors(page)
   await savePicture(page, "course-home")

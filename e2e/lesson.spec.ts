@@ -100,12 +100,13 @@ test("a run whose event does not happen says so, and a rewind undoes the change 
   page,
 }) => {
   await page.goto("/?lesson=ingress")
+  await page.getByTestId("choice-c").check()
+  await page.getByTestId("guess").click()
+  await expect(page.getByTestId("check")).toBeVisible()
   await skipStep(page)
   const terminal = await new Terminal(page).open()
   await terminal.expectPrompt()
   await terminal.run("kubectl apply -f /opt/addons/ingress-nginx.yaml")
-  await page.getByTestId("choice-c").check()
-  await page.getByTestId("guess").click()
   await page.getByTestId("ahead").click()
   await expect(page.getByTestId("missed")).toBeVisible()
   await expect(page.getByTestId("verdict-alone")).toBeHidden()

@@ -212,3 +212,30 @@ test("an outage replaces a page only once a screen reader has left it @slow", as
   await page.keyboard.press("F6")
   await expect(page.getByTestId("browser-page")).toBeHidden()
 })
+
+test("after a rewind, a finished scenario's goal is not repeated as open @long", async ({ page }) => {
+  const announcements = await Announcements.record(page)
+  await page.route("/silence.yaml", (route) =>
+    route.fulfill({
+      body: `apiVersion: orrery.dev/v1alpha1
+kind: Scenario
+metadata: {name: silence}
+spec:
+  title: A silent node
+  timeline: [{name: crash, at: 2s, fault: {kind: NodeCrash, target: {names: [node-2]}}}]
+  goals: [{name: noticed, within: 3m, expect: "node('node-2').ready == 'Unknown'", points: 3}]
+`,
+    }),
+  )
+  await page.goto("/?scenario=/silence.yaml")
+  await turnOnMode(page)
+  await page.getByRole("button", { name: "Run scenario" }).press("Enter")
+  await announcements.expect(/Goal, within 3 minutes/)
+  await page.getByTestId("decide").press("Enter")
+  await expect(page.getByTestId("verdict")).toHaveAttribute("data-verdict", "passed")
+  await page.getByTestId("causes").getByTestId("moment").press("Enter")
+  await expect(page.getByTestId("elapsed")).toHaveText(/^\+01:02/)
+  await page.keyboard.press("Shift+F9")
+  await announcements.expect(/3 of 3 points.*The scenario crashed node-2/)
+  expect(announcements.all.at(-1)).not.toContain("Goal, within")
+})
