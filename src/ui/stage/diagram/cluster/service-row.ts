@@ -15,29 +15,41 @@ import { label } from "./row-label.ts"
 const detailedMax = 3
 const serviceWidth = { detailed: 176, max: 320 }
 const routeWidth = 210
+/** Without padding. The wide card has the rate and the share of successes on one line. */
+const usersWidth = { narrow: 96, wide: 160 }
 const serviceGap = 10
 /** Between the columns, by level of detail. */
 const columnGaps = [36, 28, 20, 20, 16]
+
+interface Column {
+  readonly cards: readonly Card[]
+  readonly width: number
+}
 
 /** The way in for requests: users, Gateways, routes and Services. Returns the height. */
 export function placeServices(sheet: Sheet, facts: ClusterFacts, area: Area): number {
   const { density } = sheet
   const gap = columnGaps[density.level] ?? 0
-  const columnOf = (role: "gateway" | "route"): { readonly cards: readonly Card[]; readonly width: number } => {
+  const columnOf = (role: "gateway" | "route"): Column => {
     const cards = sheet.shows("routes")
       ? summarise(facts, withRole(facts, role)).shown.map((each) => objectCard(sheet, each))
       : []
     const needed = sheet.holdLoosely(`${role} width`, Math.max(0, ...cards.map((card) => sheet.naturalWidth(card))), 6)
     return { cards, width: density.level >= level.tight ? Math.min(routeWidth, needed) : routeWidth }
   }
-  const columns = [
-    { cards: sheet.shows("users") ? usersCards(sheet, facts) : [], width: 96 + 2 * density.padX },
-    columnOf("gateway"),
-    columnOf("route"),
-  ].filter(({ cards }) => cards.length > 0)
-  const widthLeft = columns.reduce((left, { width }) => left - width - gap, area.width)
+  const widthBeside = (columns: readonly Column[]): number =>
+    columns.reduce((left, { width }) => left - width - gap, area.width)
+  const routes = [columnOf("gateway"), columnOf("route")].filter(({ cards }) => cards.length > 0)
+  // When height is short, the users take the width that the Services do not need.
+  const spareWidth = widthBeside(routes) - withRole(facts, "service").length * (serviceWidth.detailed + serviceGap)
+  const isWide = density.level >= level.dense && spareWidth >= usersWidth.wide + 2 * density.padX + gap
+  const users = {
+    cards: sheet.shows("users") ? usersCards(sheet, facts, isWide) : [],
+    width: (isWide ? usersWidth.wide : usersWidth.narrow) + 2 * density.padX,
+  }
+  const columns = users.cards.length > 0 ? [users, ...routes] : routes
   // In a narrow pane everything in front of the Services shares one column, with room for wires at its left.
-  const isStacked = widthLeft < serviceWidth.detailed && columns.length > 1
+  const isStacked = widthBeside(columns) < serviceWidth.detailed && columns.length > 1
   const stacked = {
     cards: columns.flatMap(({ cards }) => cards),
     width: Math.min(routeWidth, (area.width - gap) / 2 - 10),
@@ -54,12 +66,13 @@ export function placeServices(sheet: Sheet, facts: ClusterFacts, area: Area): nu
   )
 }
 
-function usersCards(sheet: Sheet, { hosts, requests, named }: ClusterFacts): readonly Card[] {
+function usersCards(sheet: Sheet, { hosts, requests, named }: ClusterFacts, isWide: boolean): readonly Card[] {
   const { t, display } = sheet
   const { total, hasFailedLookups, failedCount = 0 } = requests
   if (!total && !sheet.isPicked("users") && !isNamed(named, "users")) return []
+  const rate = total ? serviceRateText(t, total) : t("views>cluster>noTraffic")
   const notes = present(
-    ...(total ? serviceRateText(t, total) : t("views>cluster>noTraffic")).split(", "),
+    ...(isWide ? [rate] : rate.split(", ")),
     total?.failed === 0 && failedCount > 0 && t("service>failedEarlier", { number: failedCount }),
     hasFailedLookups && display.showsCauses && t("traffic>kind>dns"),
   )
