@@ -43,7 +43,10 @@ test("the installed tarball is under 40 MB, runs with npx and builds a site @lon
   // The package does not contain these files, so the CLI derives them.
   for (const path of [
     "course/index.js",
+    "editions/tasks-1.js",
     "manual/git.html",
+    "manual/search.js",
+    "scenario-archive/no-names.js",
     "sandboxed.js",
     "sandboxed-quickjs.js",
     "sandboxed-schemas.js",

@@ -1,5 +1,5 @@
-// The course's files repeat each other, so the package ships them as one compressed file, with the manual's pages and
-// the sandboxed copy of the page's code. The installed CLI unpacks it.
+// The course's files repeat each other, so the package ships them as one compressed file, with the manual, the
+// content of earlier releases and the sandboxed copy of the page's code. The installed CLI unpacks it.
 import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib"
 import type { SiteFiles } from "./files.ts"
 
@@ -9,7 +9,10 @@ export const packedCourseName = "course.json.br"
 export const isCourseFile = (path: string): boolean => /^(course|openings)\//.test(path)
 
 /** `files` in package.json leaves these out. */
-const isPacked = (path: string): boolean => isCourseFile(path) || /^(sandboxed\.js|manual\/[^/]+\.html)$/.test(path)
+const isPacked = (path: string): boolean =>
+  isCourseFile(path) ||
+  /^(editions|scenario-archive)\//.test(path) ||
+  /^(sandboxed\.js|manual\/[^/]+\.html|manual\/search\.js)$/.test(path)
 
 export function packCourse(site: SiteFiles): Buffer {
   const texts = [...site].filter(([path]) => isPacked(path)).map(([path, content]) => [path, String(content)])
