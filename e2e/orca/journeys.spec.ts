@@ -82,7 +82,8 @@ test("an incident's graph tells when the errors began (needs Orca)", async ({ re
   await graph.focus()
   await orca.expectSpeech(/then rose to/, /commits are marked/)
   orca.press("Home")
-  await orca.expectSpeech(/0( percent|%)/)
+  // The graph begins before the first scrape.
+  await orca.expectSpeech(/12:01:\d\d\. no value/)
 })
 
 test("an exam says that its clock runs, and kubectl edit can be used (needs Orca)", async ({
