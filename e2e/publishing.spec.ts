@@ -294,7 +294,7 @@ test("an imported syllabus asks for a name once, and draws from it @long", async
   await expect(page.getByTestId("course-error")).toContainText("Enter your name first")
   await enterName(page)
   await page.getByTestId("assignment-tidy").click()
-  await expect(page.getByTestId("scenario-seed")).toHaveValue("209205192")
+  await expect(page.getByText("Attempt 1: counts for your course")).toBeVisible()
   await page.getByTestId("play-scenario").click()
   await expect(page.getByText("Delete the ConfigMap blue")).toBeVisible()
   await run(page, "kubectl delete configmap blue")
