@@ -47,6 +47,16 @@ const unlimitedSteps = 0x7fffffff
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
+/** A seek replays thousands of short messages, and allocating a buffer for each is slow. */
+const scratch = new Uint8Array(16_384)
+const bytesPerCodeUnitMax = 3
+
+/** The result is valid until the next call. */
+function utf8Of(text: string): Uint8Array {
+  if (text.length * bytesPerCodeUnitMax > scratch.length) return encoder.encode(text)
+  return scratch.subarray(0, encoder.encodeInto(text, scratch).written)
+}
+
 /** By memory limit, which is compiled into a module. */
 const modules = new Map<number, object>()
 
@@ -225,7 +235,7 @@ export class QuickJs {
   }
 
   #write(text: string): [address: number, length: number] {
-    const bytes = encoder.encode(text)
+    const bytes = utf8Of(text)
     const address = this.#exports.wasm_malloc(bytes.length + 1)
     const { memory } = this
     memory.set(bytes, address)
