@@ -110,4 +110,4 @@ function idleNodes(nodes: number, more: Pick<Bench, "speedup" | "long">): Bench 
   }
 }
 
-export const idle: readonly Bench[] = [idleCluster, idleNodes(1_000, { speedup: 6 }), idleNodes(5_000, { long: true })]
+export const idle: readonly Bench[] = [idleCluster, idleNodes(1_000, { speedup: 1 }), idleNodes(5_000, { long: true })]
