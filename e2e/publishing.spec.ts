@@ -299,6 +299,7 @@ test("an imported syllabus asks for a name once, and draws from it @long", async
   await expect(page.getByText("Delete the ConfigMap blue")).toBeVisible()
   await run(page, "kubectl delete configmap blue")
   await expect(page.getByTestId("own-commands")).toBeVisible()
+  await expect.poll(() => page.evaluate(() => localStorage.getItem("orrery.runs"))).toContain('"draw":"2026/student 1"')
   await page.getByTestId("lessons").click()
   await expect(page.getByTestId("syllabus-progress")).toHaveText("1 of 7 assignments completed")
   await page.goto("/?scenario=final")

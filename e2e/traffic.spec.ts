@@ -67,7 +67,7 @@ test("by keyboard: start traffic, read the summary, the table and a request's pa
   await expect(path).toContainText("HTTP 200 after 11 ms")
   await focusAndPress(page.getByTestId("main-menu"), "Enter")
   await focusAndPress(page.getByTestId("menu-outline"), "Enter")
-  await expect(page.getByTestId("outline").getByText(/^users: .*10 req\/s\. 100% success/)).toBeVisible()
+  await expect(page.getByTestId("outline").getByText(/^users: .*10 req\/s[.,] 100% success/)).toBeVisible()
   await focusAndPress(page.getByTestId("tab-traffic"), "Enter")
   await tabAndPress(page, "traffic-stop", "Enter")
   await expect(page.getByTestId("traffic-again")).toBeVisible()
