@@ -7,7 +7,10 @@ declare const WebAssembly: {
   Module: new (bytes: Uint8Array) => object
   Instance: new (module: object, imports: object) => { readonly exports: unknown }
 }
-declare const TextEncoder: new () => { encode(text: string): Uint8Array }
+declare const TextEncoder: new () => {
+  encode(text: string): Uint8Array
+  encodeInto(text: string, bytes: Uint8Array): { written: number }
+}
 declare const TextDecoder: new () => { decode(bytes: Uint8Array): string }
 
 /** The address of a JavaScript value in the interpreter's memory. */
