@@ -4,10 +4,9 @@ import { bootForCheck, type HeadlessCluster } from "../../../world/cluster/headl
 import { readTopology } from "../../../world/cluster/topology.ts"
 import type { Files, Lesson, Problem } from "../contract.ts"
 import { readActions, splitAtRepair, type Action } from "./actions.ts"
+import { AttemptPlayer } from "./attempt-player.ts"
 import { CheckFailure, orFailure } from "./failure.ts"
-import { Learner } from "./learner.ts"
 import type { Observer } from "./observer.ts"
-import { perform } from "./perform.ts"
 
 const setupTimeout = minutes(5)
 const solutionTimeout = minutes(20)
@@ -50,10 +49,18 @@ export function* runAttempts(
   const booted = "error" in topology ? topology.error : bootForCheck(topology)
   for (const seed of seeds) {
     const cluster = typeof booted === "string" ? booted : orFailure(() => setUp(booted, lesson.script, seed))
-    yield attempts.map((attempt) =>
-      typeof cluster === "string" ? cluster : orFailure(() => run(lesson, cluster.fork(), attempt, observer)),
-    )
+    yield typeof cluster === "string"
+      ? attempts.map(() => cluster)
+      : runAll(new AttemptPlayer(lesson, cluster), attempts, observer)
   }
+}
+
+function runAll(player: AttemptPlayer, attempts: readonly Attempt[], observer: Observer): readonly string[] {
+  const errorOf = (attempt: Attempt): string => orFailure(() => run(player, attempt, observer))
+  // The main solution goes first, because the other attempts branch off from it.
+  const main = attempts.find(({ file }) => file === "solve.txt")
+  const mainError = main ? errorOf(main) : ""
+  return attempts.map((attempt) => (attempt === main ? mainError : errorOf(attempt)))
 }
 
 /** Runs `use` in the cluster that the lesson starts with. Returns the error if that cannot be set up. */
@@ -72,18 +79,16 @@ function setUp(booted: HeadlessCluster, script: JsonObject, seed: number): Headl
   return cluster
 }
 
-function run(lesson: Lesson, cluster: HeadlessCluster, attempt: Attempt, observer: Observer): string {
+function run(player: AttemptPlayer, attempt: Attempt, observer: Observer): string {
   observer.log?.(`--- ${attempt.file || "doing nothing"}`)
   const onCommand = isSolution(attempt) ? observer.onCommand : undefined
   const habits = { ...attempt, isIdle: attempt.actions.length === 0 }
-  const learner = Learner.begin(lesson, cluster, habits, { ...observer, onCommand })
   const actions = isSolution(attempt) ? attempt.actions : splitAtRepair(attempt.actions)[0]
-  for (const action of actions) perform(learner, action)
+  const learner = player.play(actions, habits, { ...observer, onCommand })
   if (isSolution(attempt)) learner.wait(solutionTimeout)
   // Waiting cannot complete the lesson after a mistake in an earlier task.
   else if (attempt.file === "" || learner.isAtLastTask) learner.wait()
-  const mistake = cluster.scenarioRun?.toleratedMistake
-  if (mistake) return mistake.message
+  if (learner.scriptError !== undefined) return learner.scriptError
   if (!isSolution(attempt)) return learner.isDone ? "passes" : ""
   if (attempt.file === "solve.txt") for (const warning of learner.warnings) observer.warnOfScript?.(warning)
   if (!learner.isDone) return `does not pass: ${learner.status}`

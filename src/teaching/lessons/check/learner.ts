@@ -52,6 +52,7 @@ export class Learner {
   /** The cluster as it was when the latest task opened. */
   #taskStart: HeadlessCluster | undefined
   #pausedAt: number | undefined
+  #scriptErrorBeforeRewind: string | undefined
   #stage: HeadlessCluster
   #walk: LessonState = { open: 0, past: {}, guesses: {}, values: {} }
 
@@ -70,11 +71,13 @@ export class Learner {
   }
 
   /** A learner at the same place, in a copy of the cluster. */
-  fork(habits: Habits = this.#habits): Learner {
-    const copy = new Learner(this.lesson, this.#stage.fork(), habits, this.#observer)
+  fork(habits: Habits = this.#habits, observer: Observer = this.#observer): Learner {
+    const copy = new Learner(this.lesson, this.#stage.fork(), habits, observer)
     for (const [name, cluster] of this.#marks) copy.#marks.set(name, cluster)
+    for (const [name, wasSeen] of this.#highlights) copy.#highlights.set(name, wasSeen)
     copy.#walk = this.#walk
     copy.#pausedAt = this.#pausedAt
+    copy.#scriptErrorBeforeRewind = this.#scriptErrorBeforeRewind
     copy.#taskStart = this.#taskStart
     return copy
   }
@@ -110,6 +113,11 @@ export class Learner {
     return this.#stage.warnings
   }
 
+  /** A mistake in the lesson's script that the page would tolerate, on this branch or an earlier one. */
+  get scriptError(): string | undefined {
+    return this.#scriptErrorBeforeRewind ?? this.#stage.scenarioRun?.toleratedMistake?.message
+  }
+
   get unseenHighlights(): readonly string[] {
     return [...this.#highlights].flatMap(([key, seen]) => (seen ? [] : [key]))
   }
@@ -142,6 +150,7 @@ export class Learner {
   rewind(mark: string): boolean {
     const marked = this.#marks.get(mark)
     if (!marked) return false
+    this.#scriptErrorBeforeRewind = this.scriptError
     this.#stage = marked.fork()
     this.awaitSetup(mark)
     return true

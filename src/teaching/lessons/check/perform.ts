@@ -20,25 +20,28 @@ const readingTime = seconds(5)
 /** The command that the coach offers in place of one that has failed. */
 export type Coach = (cluster: HeadlessCluster, failed: RanCommand) => string | undefined
 
+/** Called when `follow` arrives at the task for a goal, which is where `follow until` that goal would stop. */
+type OnArrival = (goal: string) => void
+
 /** Does one line of an attempt. Throws a {@link CheckFailure} if that fails. */
-export function perform(learner: Learner, action: Action): void {
+export function perform(learner: Learner, action: Action, onArrival?: OnArrival): void {
   if (!["follow", "wait", "answer"].includes(action.type)) {
     learner.readOn()
     learner.pause()
   }
-  const problem = tryAction(learner, action)
+  const problem = tryAction(learner, action, onArrival)
   if (problem !== "") throw new CheckFailure(`line ${action.line}, ${action.text}: ${problem}`)
 }
 
 /** Returns why the action failed, or "". */
-export function tryAction(learner: Learner, action: Action): string {
+export function tryAction(learner: Learner, action: Action, onArrival?: OnArrival): string {
   switch (action.type) {
     case "command":
       return learner.command(action.command, { host: action.host }).problem
     case "apply":
       return learner.command("kubectl apply -f -", { stdin: action.manifest }).problem
     case "follow":
-      return follow(learner, action.until)
+      return follow(learner, action.until, onArrival)
     case "wait":
       return learner.awaitGoal() ? "" : learner.status
     case "attack":
@@ -80,11 +83,15 @@ export function tryAction(learner: Learner, action: Action): string {
 }
 
 /** Runs the commands and manifests of the text and its hints, up to the task for the goal `until` or to the end. */
-function follow(learner: Learner, until: string | undefined): string {
+function follow(learner: Learner, until: string | undefined, onArrival?: OnArrival): string {
   if (learner.goals.length > 0 && learner.hasPassed) learner.leaveStep()
   const start = Math.max(-1, ...Object.keys(learner.walk.past).map(Number)) + 1
   for (const [position, step] of [...learner.lesson.steps.entries()].slice(start)) {
-    if ((step.type === "check" && step.goal === until) || (step.type === "attack" && step.id === until)) return ""
+    if (step.type === "check" || step.type === "attack") {
+      const goal = step.type === "check" ? step.goal : step.id
+      if (goal === until) return ""
+      onArrival?.(goal)
+    }
     const opensTask = step.type === "check" && groupAt(learner.lesson, position)[0] === position
     if (opensTask) learner.pause()
     // The editor has nothing to show until the set-up has created its object.
