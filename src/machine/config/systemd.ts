@@ -1,5 +1,6 @@
 // A service's settings and commands, from its unit file and drop-ins. https://man7.org/linux/man-pages/man5/systemd.service.5.html
 import { linkTarget } from "../../core/base/link-text.ts"
+import { memoised } from "../../core/base/memo.ts"
 import { refusal, success, type Result } from "../../core/base/result.ts"
 import { prefixEnd } from "../../core/base/table.ts"
 import { readThroughLinks } from "../shell/links.ts"
@@ -91,7 +92,17 @@ const sections: ReadonlyMap<string, string> = new Map([
   ["WantedBy", "Install"],
 ])
 
-export function settingsIn(text: string): readonly UnitSetting[] {
+const cachedFilesMax = 100
+const cachedLengthMax = 10_000
+
+/** Cached, because a goal's `preserve` reads each kubelet's unit ten times a second. */
+export const settingsIn: (text: string) => readonly UnitSetting[] = memoised(
+  parseSettings,
+  cachedFilesMax,
+  cachedLengthMax,
+)
+
+function parseSettings(text: string): readonly UnitSetting[] {
   let section: string | undefined
   return linesIn(text).flatMap((line) => {
     section = /^\s*\[(.*)\]\s*$/.exec(line)?.[1] ?? section

@@ -5,6 +5,7 @@ import { asText, type Vocabulary, type VocabularyFunction } from "../../../core/
 import { NoValue } from "../../../core/cel/values.ts"
 import { listOf, type RecordType, type Type } from "../../../core/cel/types.ts"
 import { isObject, type Json } from "../../../core/base/json.ts"
+import { textAt } from "../../../core/base/json-path.ts"
 import { memoised } from "../../../core/base/memo.ts"
 import { parseQuantity } from "../../../core/base/quantity.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
@@ -236,8 +237,8 @@ const functions: Vocabulary<EvalContext>["functions"] = {
     run: fromEtcd((store, now, reason = "") =>
       store
         .objects(kinds.events)
-        .map((event) => eventFacts.of(event, now))
-        .filter((event) => event["reason"] === reason),
+        .filter((event) => textAt(event, "reason") === reason)
+        .map((event) => eventFacts.of(event, now)),
     ),
   },
   traffic: {
