@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { openCatalogue } from "../../../messages/catalogue.ts"
 import type { GraphObject } from "../../../worker/protocol/diagram.ts"
-import { nextAvailability, type Availability } from "./availability.ts"
+import { nextAvailability, resultsMax, type Availability } from "./availability.ts"
 
 openCatalogue()
 const { cardChanges } = await import("./cards.ts")
@@ -10,7 +10,7 @@ const { cardChanges } = await import("./cards.ts")
 function statesOf(results: string): string {
   let state: Availability | undefined
   const all = results.split("").map((result) => result === "+")
-  const states = all.map((_, i) => (state = nextAvailability(state, all.slice(0, i + 1))))
+  const states = all.map((_, i) => (state = nextAvailability(state, all.slice(0, i + 1).slice(-resultsMax))))
   return states.filter((each, i) => each && each !== states[i - 1]).join(" ")
 }
 
@@ -19,7 +19,11 @@ test.each([
   ["++++++-++++++++++", "up"],
   ["++++++--+++-++-+", "up failing"],
   ["++++++-++-++-++-++-++++++++", "up failing up"],
-  ["+++-+--+-+--+---+--------", "up failing down"],
+  ["+++-+--+-+--+---+---------", "up failing down"],
+  ["++++++----+++++++----+++++++----++", "up down up down up down up"],
+  ["++++++-+-----+----------+---+------------++---------+-", "up failing"],
+  ["++++++-+-+++++-++++++++++-+++-++++++++++++--+++++++++-", "up failing"],
+  [`++++++-+-----+------------+${"-".repeat(90)}++`, "up failing down up"],
 ])("a site with the results %s is %s", (results, states) => expect(statesOf(results)).toBe(states))
 
 const pod = (name: string, look: GraphObject["look"], node: string, rest: Partial<GraphObject> = {}): GraphObject => ({

@@ -5,7 +5,7 @@ import type { SpanView } from "../../../worker/protocol/traffic.ts"
 import type { World } from "../../cluster/engine/world.ts"
 import { hasFailed, resultText, serverOf, versionOf } from "../../tools/browser/visit-text.ts"
 import { speechText as t } from "../../widgets/speech-text.ts"
-import { nextAvailability, type Availability } from "./availability.ts"
+import { nextAvailability, resultsMax, type Availability } from "./availability.ts"
 
 interface Site {
   /** The host and path of a page, or the target of simulated traffic. */
@@ -59,7 +59,7 @@ export function nextSites(before: Sites, { browser, traffic, now }: Pick<World, 
   }
   const running = [...traffic.values()].filter(({ stopped }) => !stopped)
   for (const [target, own] of groupBy(running, (flow) => flow.target)) {
-    const spans = own.flatMap((flow) => flow.spans.filter(({ at }) => at < now).slice(-recentVisits))
+    const spans = own.flatMap((flow) => flow.spans.filter(({ at }) => at < now).slice(-resultsMax))
     const byTime = groupBy(
       spans.toSorted((a, b) => a.at - b.at),
       ({ at }) => String(at),
@@ -69,8 +69,11 @@ export function nextSites(before: Sites, { browser, traffic, now }: Pick<World, 
   const latest = browser.visits.at(-1)
   if (browser.autoRefresh && latest) {
     const address = addressOf(latest)
-    const visits = browser.visits.filter((visit) => addressOf(visit) === address).slice(-recentVisits)
-    const versions = visits.filter((visit) => !hasFailed(visit)).map(versionOf)
+    const visits = browser.visits.filter((visit) => addressOf(visit) === address).slice(-resultsMax)
+    const versions = visits
+      .slice(-recentVisits)
+      .filter((visit) => !hasFailed(visit))
+      .map(versionOf)
     const results = visits.map((visit) => !hasFailed(visit))
     add(address, titleOf(browser.page), results, [...new Set(versions)].filter((each) => each !== "").toSorted())
   }
