@@ -86,6 +86,7 @@ test("a student takes an exam from a link, and the instructor grades it and open
   ])
   expect(await downloadText(page.getByRole("button", { name: "Download CSV" }))).toContain("\n'=1+1,b.json,flagged,")
   await page.getByRole("button", { name: "Open run: Student A" }).click()
+  await expect(page.getByText("Last opened: Student A")).toBeVisible()
   await expect(page.getByTestId("verdict")).toHaveAttribute("data-verdict", "passed")
   await expect(page.getByTestId("causes")).toContainText("kubelet on node-2")
 })

@@ -26,7 +26,7 @@ export function GradingWindow({ isOpen }: { readonly isOpen: boolean }): ReactNo
   if (!isOpen)
     return (
       <div className="fixed right-3 bottom-14 z-40 grid max-w-72 gap-1.5 rounded-card border border-line bg-surface p-2 shadow-lg">
-        <p className="truncate text-small">{t("grading>viewing", { name: viewing })}</p>
+        {viewing !== "" && <p className="truncate text-small">{t("grading>viewing", { name: viewing })}</p>}
         <Button variant="primary" onClick={openGrading}>
           {t("grading>back")}
         </Button>
