@@ -190,10 +190,17 @@ export class Kernel implements KernelApi {
   step(until: Micros = never): Event | undefined {
     while (this.#queue.nextAt < until) {
       const event = this.#queue.peek()
-      this.#awaitedFork()?.run(Infinity)
+      this.runAwaitedFork(Infinity)
       if (this.#handleNext()) return event
     }
     return undefined
+  }
+
+  /** If the next event waits for a copy, handles up to `eventsMax` of its events. Returns whether it still waits. */
+  runAwaitedFork(eventsMax: number): boolean {
+    const fork = this.#awaitedFork()
+    fork?.run(eventsMax)
+    return fork !== undefined && !fork.ended
   }
 
   /**

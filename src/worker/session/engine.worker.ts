@@ -30,11 +30,12 @@ let isWatched = false
 let isHidden = false
 
 provideQuickJs(downloadQuickJs)
-onBlocked((isBlocked) => {
-  const ping: Ping = { type: "ping", ...(isBlocked && { blocked: true }) }
+onBlocked((isBlocked) => sendPing({ type: "ping", ...(isBlocked && { blocked: true }) }))
+
+function sendPing(ping: Ping): void {
   if (isWatched) self.postMessage(ping)
   guests.ping(ping)
-})
+}
 
 const taskChannel = new MessageChannel()
 const waiting: (() => void)[] = []
@@ -58,6 +59,7 @@ const env: WorkerEnvironment = {
     const timer = setTimeout(action, millis)
     return () => clearTimeout(timer)
   },
+  reportProgress: () => sendPing({ type: "ping" }),
   isHidden: () => isHidden,
   // An iframe without an origin cannot start a second worker.
   workers: ({ nodes }) => (nodes > nodesPerWorkerMax && location.protocol !== "blob:" ? 2 : 1),

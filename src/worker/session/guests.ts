@@ -26,7 +26,7 @@ export class Guests {
     this.#guests.set(guest, { port, dispatcher })
   }
 
-  /** Tells every guest that a download blocks the worker, or no longer does. */
+  /** Tells every guest that the worker is alive, or that a download blocks it. */
   ping(ping: Ping): void {
     for (const { port } of this.#guests.values()) port.postMessage(ping)
   }

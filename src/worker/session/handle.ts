@@ -9,7 +9,7 @@ const pingMillis = 1_000
  */
 const unansweredMax = 15
 
-/** A liveness ping, and its reply. A healthy engine replies promptly, whatever it is doing. */
+/** A liveness ping, and its reply. A healthy engine replies promptly, or sends pings unasked while it is busy. */
 export interface Ping {
   readonly type: "ping"
   /** Set by the engine before a synchronous download. It cannot reply until that ends, and then sends another ping. */

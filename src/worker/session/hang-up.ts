@@ -3,7 +3,7 @@ import type { Micros } from "../../core/base/time.ts"
 import { hostOf, slotOf, type ActorId } from "../../core/sim/types.ts"
 import { submit } from "./inputs.ts"
 import type { RequestOf } from "./request-categories.ts"
-import { eventsPerPoll, type SessionState } from "./session-state.ts"
+import type { SessionState } from "./session-state.ts"
 import { interrupted } from "./terminal-output.ts"
 import { terminalStateOf } from "./terminal-state.ts"
 
@@ -49,10 +49,7 @@ async function freeShell(state: SessionState, run: string): Promise<string | und
 }
 
 /** A node takes a microsecond to pass an input on to its console. */
-async function forwardToConsole({ history }: SessionState): Promise<void> {
-  const until = (history.now + 1) as Micros
-  while (await history.advance(until, eventsPerPoll));
-}
+const forwardToConsole = (state: SessionState): Promise<void> => state.advanceTo((state.history.now + 1) as Micros)
 
 /** Only the worker that simulates a machine knows. Interrupting a command that has ended has no effect. */
 function mayBeRunning({ history }: SessionState, terminal: ActorId, run: string): boolean {

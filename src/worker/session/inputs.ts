@@ -10,7 +10,7 @@ import { ExamClock } from "./exam-clock.ts"
 import { findExam } from "./exam-mode.ts"
 import { nextStepFor } from "./refusals.ts"
 import type { RequestOf } from "./request-categories.ts"
-import { eventsPerPoll, type SessionState } from "./session-state.ts"
+import type { SessionState } from "./session-state.ts"
 import { inputOfRequest, sizeOfInput } from "./terminal-input.ts"
 
 export function act(state: SessionState, request: RequestOf<"act">): Promise<void> {
@@ -57,7 +57,7 @@ export async function submit(
   // Handle the action even while paused, which advances time by one microsecond.
   // The laptop takes another to pass an input on to its browser.
   const handledAt = isBrowserInput(body) ? ((at + 1) as Micros) : at
-  while (await state.history.advance(handledAt, eventsPerPoll));
+  await state.advanceTo(handledAt)
   if (!state.timing.isSkipping) state.observed.poll(true)
   state.timing.acted(follow && !state.whyNot({ type: "follow", on: true }), state.history.now)
 }

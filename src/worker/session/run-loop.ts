@@ -54,8 +54,9 @@ export class RunLoop {
   }
 
   async step(): Promise<void> {
-    const { history, observed, timing } = this.#state
+    const { env, history, observed, timing } = this.#state
     timing.halt(history.now)
+    while (history.local.kernel.runAwaitedFork(eventsPerPoll)) env.reportProgress?.()
     await history.step()
     observed.poll(false)
   }

@@ -9,7 +9,7 @@ import { encodeLink } from "../history/link.ts"
 import { withoutNotes } from "../protocol/lecture.ts"
 import type { RequestOf } from "./request-categories.ts"
 import type { RunLoop } from "./run-loop.ts"
-import { eventsPerPoll, type SessionState } from "./session-state.ts"
+import type { SessionState } from "./session-state.ts"
 import { SnapshotWriter } from "./snapshot-writer.ts"
 
 /** Writes a session as a saved cluster, a recording, a link or an exam's result. */
@@ -98,8 +98,7 @@ export class Saving {
    */
   async #hash(): Promise<string> {
     const { history } = this.#state
-    const { now } = history
-    if (!this.#state.isStopped) while (await history.advance(now, eventsPerPoll));
+    if (!this.#state.isStopped) await this.#state.advanceTo(history.now)
     return history.hash()
   }
 }

@@ -1,4 +1,5 @@
 import type { JsonObject } from "../../core/base/json.ts"
+import type { Micros } from "../../core/base/time.ts"
 import type { Moment, Recording } from "../../core/sim/recording.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
 import type { Topology } from "../../world/cluster/topology.ts"
@@ -99,6 +100,17 @@ export class SessionState {
    */
   drain(): void {
     this.outbox.add(this.history.local.kernel.takeOutputs())
+  }
+
+  /**
+   * Runs the world through `until`. Even a microsecond can take long, because a goal's test may run in it. This does not
+   * yield, so no other world can open in the middle of a request.
+   */
+  async advanceTo(until: Micros, onPoll?: () => void): Promise<void> {
+    while (await this.history.advance(until, eventsPerPoll)) {
+      onPoll?.()
+      this.env.reportProgress?.()
+    }
   }
 
   recording(): JsonObject {

@@ -44,6 +44,7 @@ export interface RepeatedInput {
 const silenceMax = seconds(35)
 const pauseMax = millis(900)
 const stride = millis(50)
+const eventsPerYield = 2_000
 /** The cluster itself may take this much longer than the copy did. */
 const latencyMargin = millis(300)
 
@@ -139,7 +140,8 @@ export class CopiedCommand {
       const due = this.#laterInputs.filter(({ at }) => at <= stop)
       this.#laterInputs = this.#laterInputs.slice(due.length)
       for (const { at, number, to, body } of due) kernel.input(Math.max(at, kernel.now + 1) as Micros, number, to, body)
-      kernel.run((stop + 1) as Micros)
+      // A goal's test can make one stride very long.
+      while (kernel.run((stop + 1) as Micros, eventsPerYield) >= eventsPerYield) await turn()
       const outputs = (kernel.takeOutputs() as readonly (TerminalOutput | null)[]).filter(
         (output): output is TerminalOutput => output?.run === this.#run,
       )

@@ -7,7 +7,7 @@ import { terminalAt } from "../../../world/cluster/hosts.ts"
 import type { TerminalRequest } from "../../protocol/protocol.ts"
 import { enter, submit } from "../inputs.ts"
 import type { RequestOf } from "../request-categories.ts"
-import { eventsPerPoll, type SessionState } from "../session-state.ts"
+import type { SessionState } from "../session-state.ts"
 import { inputOfRequest } from "../terminal-input.ts"
 import { terminalStateOf } from "../terminal-state.ts"
 import { startInCopy } from "./copied-command.on-demand.ts"
@@ -175,7 +175,7 @@ export class PastCommands {
       if (input.seenFor === undefined) break
       await send(input)
       const until = micros(history.now + 1 + input.seenFor)
-      while (await history.advance(until, eventsPerPoll)) observed.poll(false)
+      await state.advanceTo(until, () => observed.poll(false))
       state.drain()
     }
     outbox.expect(request.run, terminal, enteredAfter)

@@ -1,0 +1,37 @@
+// @slow
+import { expect, test } from "vitest"
+import { micros, seconds } from "../../core/base/time.ts"
+import { FakePage } from "../fixtures/page.ts"
+import type { WorkerRequest } from "../protocol/protocol.ts"
+
+const script = { goals: [{ name: "lasts", expect: "elapsed > duration('1s')", test: [{ wait: "3m" }] }] }
+
+/** Stops in the microsecond before the goal's test. */
+async function beforeTest(): Promise<FakePage> {
+  const page = await new FakePage(1).boot(1, { nodes: 1 })
+  page.send({ type: "play", input: { type: "play/start", script } })
+  let before = await page.frame()
+  const start = before.now - (before.now % seconds(1))
+  for (let tick = 1; tick < 300; tick++) {
+    page.send({ type: "seek", at: micros(start + tick * 100_000), beyond: true })
+    const after = await page.frame()
+    if (after.eventsHandled - before.eventsHandled > 2_000) {
+      page.send({ type: "seek", at: before.now })
+      await page.advance()
+      return page
+    }
+    before = after
+  }
+  throw new Error("The goal's test did not run.")
+}
+
+test.each<WorkerRequest>([{ type: "run", run: "a", line: "true", follow: false }, { type: "step" }])(
+  "the engine does not look hung while the request $type waits for a goal's test",
+  async (request) => {
+    const page = await beforeTest()
+    const { progressReports } = page
+    page.send({ type: "fork", name: "now" }, request)
+    await page.advance()
+    expect(page.progressReports - progressReports).toBeGreaterThan(10)
+  },
+)
