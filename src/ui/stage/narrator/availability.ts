@@ -8,8 +8,9 @@ export const resultsMax = 60
 const upRunMin = 2
 /** Failures in a row that make a site down. A site that has lost one of three servers often fails twice. */
 const downRunMin = 3
-/** The bounds of the run that ends intermittent failures. */
-const longRun = { min: 8, max: 30 }
+/** A site that fails some requests has short runs of both kinds, so it takes a longer one to leave that state. */
+const longRunMin = 8
+const longRunMax = 30
 
 /** The state after these results, oldest first, in which true is a success. Undefined while there are too few. */
 export function nextAvailability(
@@ -19,15 +20,17 @@ export function nextAvailability(
   const runs = runsIn(results)
   const latest = runs.at(-1)
   if (!latest) return before
-  const isAlternating = runsIn(results.slice(-longRun.min)).length > 3
-  const isolatedResults = runs.slice(1, -1).filter(({ length }) => length === 1)
-  const isIntermittent = isAlternating || isolatedResults.length > 1 || (before === "failing" && runs.length > 1)
-  if (isIntermittent && latest.length < convincingLength(runs, latest.isSuccess)) return "failing"
+  const lastHealthy = runs.findLastIndex(({ isSuccess, length }) => isSuccess && length >= longRunMin)
+  const earlier = runs.slice(lastHealthy + 1, -1)
+  const isAlternating = runsIn(results.slice(-longRunMin)).length > 3
+  const singleSuccesses = earlier.filter(({ isSuccess, length }) => isSuccess && length === 1)
+  const isIntermittent = isAlternating || singleSuccesses.length > 1 || (before === "failing" && runs.length > 1)
+  if (isIntermittent && latest.length < (latest.isSuccess ? longRunMin : failuresForOutage(earlier))) return "failing"
   if (latest.length < (latest.isSuccess ? upRunMin : downRunMin)) return before
   return latest.isSuccess ? "up" : "down"
 }
 
-/** Equal results in a row. */
+/** Successes or failures in a row. */
 interface Run {
   readonly isSuccess: boolean
   length: number
@@ -43,11 +46,8 @@ function runsIn(results: readonly boolean[]): readonly Run[] {
   return runs
 }
 
-/**
- * A site that fails four requests in five often fails ten in a row, so a run means a change only if it is three times
- * as long as the earlier ones. The first run does not count, because it may be from before the failures began.
- */
-function convincingLength(runs: readonly Run[], isSuccess: boolean): number {
-  const earlier = runs.slice(1, -1).filter((run) => run.isSuccess === isSuccess)
-  return Math.min(longRun.max, Math.max(longRun.min, ...earlier.map(({ length }) => 3 * length)))
+/** A site that fails four requests in five often fails ten in a row, so an outage must far exceed its earlier runs. */
+function failuresForOutage(earlier: readonly Run[]): number {
+  const lengths = earlier.filter(({ isSuccess }) => !isSuccess).map(({ length }) => 3 * length)
+  return Math.min(longRunMax, Math.max(longRunMin, ...lengths))
 }

@@ -22,7 +22,8 @@ test.each([
   ["+++-+--+-+--+---+---------", "up failing down"],
   ["++++++----+++++++----+++++++----++", "up down up down up down up"],
   ["++++++-+-----+----------+---+------------++---------+-", "up failing"],
-  ["++++++-+-+++++-++++++++++-+++-++++++++++++--+++++++++-", "up failing"],
+  ["+++-++++++++++++++++++++-+", "up"],
+  ["+++-+-+-++++++-++++++++-----++", "up failing up down up"],
   [`++++++-+-----+------------+${"-".repeat(90)}++`, "up failing down up"],
 ])("a site with the results %s is %s", (results, states) => expect(statesOf(results)).toBe(states))
 
