@@ -25,13 +25,17 @@ async function beforeTest(): Promise<FakePage> {
   throw new Error("The goal's test did not run.")
 }
 
-test.each<WorkerRequest>([{ type: "run", run: "a", line: "true", follow: false }, { type: "step" }])(
-  "the engine does not look hung while the request $type waits for a goal's test",
-  async (request) => {
-    const page = await beforeTest()
-    const { progressReports } = page
-    page.send({ type: "fork", name: "now" }, request)
-    await page.advance()
-    expect(page.progressReports - progressReports).toBeGreaterThan(10)
-  },
-)
+const branch = { type: "fork", name: "now" } as const
+const command = { type: "run", run: "a", line: "true", shell: "main", follow: false } as const
+
+test.each<[string, WorkerRequest[]]>([
+  ["a command", [branch, command]],
+  ["a command in the past", [command]],
+  ["a single step", [branch, { type: "step" }]],
+])("the engine does not look hung while %s waits for a goal's test", async (_, requests) => {
+  const page = await beforeTest()
+  const { progressReports } = page
+  page.send(...requests)
+  await page.advance()
+  expect(page.progressReports - progressReports).toBeGreaterThan(10)
+})

@@ -15,6 +15,7 @@ import { WriteWatch } from "./writes.ts"
 export type EnteredLine = Extract<TerminalInput, { readonly type: "terminal/line" }>
 
 export interface CopyOptions {
+  readonly reportProgress: (() => void) | undefined
   readonly kernel: Kernel
   /** The recorded inputs that the cluster has yet to receive. */
   readonly laterInputs: readonly Input[]
@@ -44,7 +45,7 @@ export interface RepeatedInput {
 const silenceMax = seconds(35)
 const pauseMax = millis(900)
 const stride = millis(50)
-const eventsPerYield = 2_000
+const eventsPerReport = 200
 /** The cluster itself may take this much longer than the copy did. */
 const latencyMargin = millis(300)
 
@@ -64,10 +65,11 @@ export class CopiedCommand {
   readonly #watch: WriteWatch
   readonly #run: string
   readonly #earlierListings: ReadonlySet<TimedListing>
+  readonly #reportProgress: CopyOptions["reportProgress"]
   #laterInputs: readonly Input[]
   #outputs: TerminalOutput[] = []
 
-  constructor({ kernel, laterInputs, terminal, shell }: CopyOptions, line: EnteredLine) {
+  constructor({ kernel, laterInputs, terminal, shell, reportProgress }: CopyOptions, line: EnteredLine) {
     const checkpoint = kernel.checkpoint()
     const events = checkpoint.events
       .filter(({ from }) => from !== outside)
@@ -76,6 +78,7 @@ export class CopiedCommand {
     this.#watch = new WriteWatch(this.#kernel)
     this.#laterInputs = laterInputs
     this.#run = line.run
+    this.#reportProgress = reportProgress
     this.#earlierListings = new Set(listingsIn(kernel).flat())
     this.terminal = terminal
     this.startedAt = kernel.now
@@ -140,8 +143,7 @@ export class CopiedCommand {
       const due = this.#laterInputs.filter(({ at }) => at <= stop)
       this.#laterInputs = this.#laterInputs.slice(due.length)
       for (const { at, number, to, body } of due) kernel.input(Math.max(at, kernel.now + 1) as Micros, number, to, body)
-      // A goal's test can make one stride very long.
-      while (kernel.run((stop + 1) as Micros, eventsPerYield) >= eventsPerYield) await turn()
+      this.#runUntil((stop + 1) as Micros)
       const outputs = (kernel.takeOutputs() as readonly (TerminalOutput | null)[]).filter(
         (output): output is TerminalOutput => output?.run === this.#run,
       )
@@ -168,12 +170,17 @@ export class CopiedCommand {
     return !this.hasEnded && !this.hasWritten
   }
 
+  /** A goal's test can make even a microsecond take long. */
+  #runUntil(end: Micros): void {
+    while (this.#kernel.run(end, eventsPerReport) >= eventsPerReport) this.#reportProgress?.()
+  }
+
   /** An empty line starts a node's console, and gives a new shell its initial state. */
   #openShell(shell: Shell | undefined): void {
     const kernel = this.#kernel
     const empty = { type: "terminal/line", run: shellName, line: "", shell: shellName } as const
     kernel.input(plus(kernel.now, micros(1)), inputsMax, this.terminal, empty)
-    kernel.run(plus(kernel.now, micros(10)))
+    this.#runUntil(plus(kernel.now, micros(10)))
     const actor = terminalActorOf(kernel, this.terminal)
     const own = actor && kernel.ownActor(kernel.ownHost(hostOf(this.terminal)), slotOf(actor.id))
     if (own && shell) (own.state as TerminalState).shells.set(shellName, shell)
