@@ -70,6 +70,24 @@ test.describe("Monaco", () => {
   })
 })
 
+test("the editor accepts a custom kind once its definition exists", async ({ page, cluster }) => {
+  await openEditor(page)
+  await pasteText(page, "{apiVersion: example.com/v1, kind: Widget, metadata: {name: a}}")
+  const problem = page.getByTestId("problems").getByText(/no matches for kind/)
+  await expect(problem).toBeVisible()
+  await cluster.apply(`
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: widgets.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {kind: Widget, plural: widgets}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+`)
+  await expect(problem).toBeHidden()
+})
+
 test("the draft survives closing the editor and a reload, and can be restored after loading an example @long", async ({
   page,
   cluster,

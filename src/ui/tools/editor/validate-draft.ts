@@ -37,6 +37,8 @@ export async function validate(store: DraftStore): Promise<void> {
   else setValidation(store, marksOf(checked, outcomes(state), createFieldLocator(text)), checked)
 }
 
+const definitionsIn = ({ ofPlural }: World): object | undefined => ofPlural.get("customresourcedefinitions")
+
 const validateAfterMillis = 250
 
 /** Validates the text while it is edited, and returns the cleanup. */
@@ -53,6 +55,10 @@ export function watchDraft(store = draft): () => void {
     // Validate again when a cluster is opened, because opening one cancels a validation in progress.
     world.subscribe((state, before) => {
       if ((state.booted && state.booted !== before.booted) || isUnaided(state) !== isUnaided(before)) schedule()
+    }),
+    // A command, a rewind or a replay can add or remove the definition of the text's kind.
+    world.subscribe((state, before) => {
+      if (definitionsIn(state) !== definitionsIn(before)) schedule()
     }),
   ]
   void validate(store)
