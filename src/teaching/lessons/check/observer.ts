@@ -10,7 +10,7 @@ export interface RanCommand extends CommandOptions, CommandResult {
   readonly walk: LessonState
 }
 
-/** Receives a check's output other than its verdict. */
+/** Receives a check's output other than its verdict. Without `log`, what attempts have in common is reported once. */
 export interface Observer {
   /** Commands with their output, and the values in the text. */
   readonly log?: (text: string) => void
