@@ -273,6 +273,21 @@ test.describe("on a phone", () => {
     await expectAccessible(page)
     await savePicture(page, "terminal-phone")
   })
+
+  test("typing returns to the prompt from the scrollback", async ({ page, cluster }) => {
+    await page.getByTestId("tab-terminal").click()
+    const field = page.getByTestId("plain-line")
+    const rows = page.locator(".xterm-rows")
+    await field.fill("seq 200")
+    await focusAndPress(field, "Enter")
+    await new Terminal(page, cluster).waitForOutput(/199\s+200\s+learner/)
+    await expect(rows).toContainText("learner@laptop")
+    await page.locator(".xterm-screen").hover()
+    await page.mouse.wheel(0, -600)
+    await expect(rows).not.toContainText("learner@laptop")
+    await field.fill("echo back")
+    await expect(rows).toContainText("echo back")
+  })
 })
 
 test("keys typed while the terminal or the palette loads are delivered to it @long", async ({ page }) => {

@@ -54,6 +54,7 @@ export class XtermScreen {
   readonly #page: Page
   readonly #endColours: () => void
   readonly #endStyles: () => void
+  readonly #unsubscribe: () => void
   /** An embed is too narrow for most tables. */
   readonly #wideOutput: WideOutput | undefined
   readonly #sizes = new ResizeObserver(() => this.#resize())
@@ -96,6 +97,10 @@ export class XtermScreen {
     this.#terminal.attachCustomKeyEventHandler((event) => this.#handlesKey(event))
     this.element.addEventListener("paste", (event) => this.#onPaste(event), { capture: true })
     this.#terminal.onData((data) => session.press(data))
+    // xterm returns to the prompt for its own keys, but not for a phone's input field or an inserted command.
+    this.#unsubscribe = session.status.subscribe(({ text }, before) => {
+      if (text !== before.text) this.#terminal.scrollToBottom()
+    })
     this.#sizes.observe(this.element)
     this.#endColours = onColoursChange(() => (this.#terminal.options.theme = terminalTheme()))
     this.redraw()
@@ -133,6 +138,7 @@ export class XtermScreen {
     this.#sizes.disconnect()
     this.#endColours()
     this.#endStyles()
+    this.#unsubscribe()
     this.#session.detach()
     this.#terminal.dispose()
     this.element.remove()
