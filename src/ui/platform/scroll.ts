@@ -54,3 +54,10 @@ export function keepInView(element: HTMLElement | null): void {
   if (element && scroller && element.getBoundingClientRect().top < scroller.getBoundingClientRect().bottom)
     scrollIntoView(element)
 }
+
+/** Whether an element's top edge is within its `[data-scroller]`. */
+export function isStartInView(element: HTMLElement): boolean {
+  const outer = element.closest("[data-scroller]")?.getBoundingClientRect()
+  const { top } = element.getBoundingClientRect()
+  return outer !== undefined && top >= outer.top && top < outer.bottom
+}

@@ -3,10 +3,10 @@ import { BrowserPreview, BrowserResponses } from "../../tools/browser/index.tsx"
 import { CaptionStrip } from "../../stage/diagram/caption.tsx"
 import { Dock } from "../dock/dock.tsx"
 import { useWorld } from "../../cluster/engine/world.ts"
-import { keepInView } from "../../platform/scroll.ts"
+import { isStartInView, keepInView } from "../../platform/scroll.ts"
 import { useIsOnePane } from "../../platform/use-compact.ts"
 import { listedTabs, paneOf, type Tab } from "../../view-state/panes.ts"
-import { settings, useSettings, setSheetInUse, showSheet } from "../../view-state/settings.ts"
+import { settings, useSettings, setSheetInUse, showSheet, type Settings } from "../../view-state/settings.ts"
 import { MaximizeButton } from "../../widgets/pane-bar.tsx"
 import { NoticesSlot } from "../../widgets/slot.tsx"
 import { DiagramArea } from "./diagram-area.tsx"
@@ -26,6 +26,13 @@ function markSheetInUse(): void {
   if (settings.getState().isSheetInUse) return
   keepInView(document.querySelector("[data-lesson] [data-task]"))
   setSheetInUse(true)
+}
+
+/** A tool that opens takes room from the task pane, which must not hide the result that the learner is reading. */
+function keepResultInView({ sheet, isSheetInUse }: Settings, before: Settings): void {
+  if (sheet === before.sheet && isSheetInUse === before.isSheetInUse) return
+  const result = document.querySelector<HTMLElement>("[data-task-result]")
+  if (result && isStartInView(result)) keepInView(result)
 }
 
 /** Resizing when a button gets the focus would move it before its click event, so only text fields count here. */
@@ -50,6 +57,7 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
   useEffect(() => {
     if (isTaskTab) showSheet("lesson")
   }, [isTaskTab, arrangement])
+  useEffect(() => settings.subscribe(keepResultInView), [])
   const surfaces = hasDiagram
     ? (["diagram", ...listedTabs(panes)] as const)
     : listedTabs(panes).filter((tab) => only.includes(tab))

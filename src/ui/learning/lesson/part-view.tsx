@@ -68,7 +68,7 @@ export function PartView({ lesson, record, part, index, name, isFinished }: Prop
         >
           {render(part.tasks)}
           {isFinished ? (
-            <div ref={holdInView} className={`${column} empty:hidden`} aria-live="polite">
+            <div ref={holdInView} className={`${column} empty:hidden`} aria-live="polite" data-task-result>
               {areSolved(lesson, part, record.walk) && <Success lesson={lesson} record={record} tasks={part.tasks} />}
               {render(part.results)}
             </div>

@@ -1,6 +1,7 @@
 import { RotateCcw, Undo2 } from "lucide-react"
 import { useEffect, useId, useRef, useState, type ReactNode } from "react"
 import { useStore } from "zustand"
+import { useCompact } from "../../platform/use-compact.ts"
 import { Button } from "../../widgets/button.tsx"
 import { FocusEscapeHint } from "../../widgets/focus-escape-hint.tsx"
 import { useText } from "../../widgets/text.ts"
@@ -45,10 +46,14 @@ export function InlineFrame({
   const [beforeReset] = useKeptText(beforeResetOf(textKey))
   const { Large, cursor, requestLoad } = useLargeEditor()
   const frame = useRef<HTMLDivElement>(null)
+  const footer = useRef<HTMLDivElement>(null)
   const failure = useStore(store, ({ applied }) => (applied?.finished.exit ? applied : undefined))
-  // The error sticks to the bottom of the pane, where it would cover the text that it is about.
+  // A long error must not cover the few lines of an object, or a phone's small pane.
+  const showsWholeResult = (useCompact() && failure !== undefined) || isObject
+  // Otherwise the error sticks to the bottom of the pane, where it would cover the text that it is about.
   useEffect(() => {
-    if (failure && !isObject) frame.current?.scrollIntoView({ block: "nearest" })
+    if (!failure || isObject) return
+    for (const { current } of [frame, footer]) current?.scrollIntoView({ block: "nearest" })
   }, [failure, isObject])
   return (
     <DraftContext value={store}>
@@ -64,12 +69,14 @@ export function InlineFrame({
         <div className="isolate" onFocusCapture={onFocusText}>
           {Large ? <Large cursor={cursor} fits /> : <PlainEditor problemsId={problemsId} fits />}
         </div>
-        {/* A long error must not cover the few lines of an object. */}
-        <div className={`bottom-0 bg-surface ${isObject ? "not-has-[output,ul]:sticky" : "sticky"}`}>
+        <div
+          ref={footer}
+          className={`bottom-0 bg-surface ${showsWholeResult ? "not-has-[output,ul]:sticky" : "sticky"}`}
+        >
           <LimitNotice />
           {/* The author's text may be wrong on purpose, or may be a patch. */}
           {isEdited && <Problems id={problemsId} hasSummary={false} />}
-          <Result hasProblemList={isEdited} showsCommand={!isObject} grows={isObject} />
+          <Result hasProblemList={isEdited} showsCommand={!isObject} grows={showsWholeResult} />
           <div className="flex items-center gap-1.5 border-t border-line py-1 pr-1 pl-3">
             {children}
             <FocusEscapeHint isBrief />
