@@ -13,6 +13,7 @@ cluster: {profile: 4, zones: 1, nodes: 1}
 scenario: scenario.yaml
 goals: [{id: made, expect: "exists('Namespace', 'a')"}]
 ---
+::mark{id="start"}
 :::check{goal="made"}
 Create the namespace.
 :::
@@ -34,4 +35,19 @@ test("a lesson goes on after a malformed step, but fails its check", () => {
   })
   expect(status).toBe("playing")
   expect([...runAttempts(lesson, attemptsIn(files).attempts, [1])].join()).toContain("step typo is malformed")
+})
+
+test.each([
+  ["before", "run 60s\nrewind start"],
+  ["after", "rewind start\nrun 60s"],
+])("a check finds a malformed step that runs only %s a rewind", (_, detour) => {
+  const lesson = readLesson({ ...files, "scenario.yaml": files["scenario.yaml"].replace("at: 0s", "at: 50s") })
+  assert(!("problems" in lesson), JSON.stringify(lesson))
+  const errorAfter = (actions: string) => {
+    const { attempts } = attemptsIn({ "solve.txt": `${actions}\n$ kubectl create namespace a` })
+    const solutions = attempts.filter(({ file }) => file === "solve.txt")
+    return [...runAttempts(lesson, solutions, [1])].join()
+  }
+  expect(errorAfter("rewind start")).toBe("")
+  expect(errorAfter(detour)).toContain("step typo is malformed")
 })
