@@ -315,6 +315,12 @@ describe("in a lesson", () => {
     expect(coach(line, { lesson: { conditions, snippets } })).toBeUndefined()
   })
 
+  test("accepts the deletion of the object that the task edits, but not of its namesake", () => {
+    const lesson = { snippets: [block("curl web", { place: "later" })], editedObject: "service/web" }
+    expect(coach("kubectl delete service web", { lesson })).toBeUndefined()
+    expect(coach("kubectl delete deployment web", { lesson })?.fixes).toMatchObject([{ type: "undo" }])
+  })
+
   test.each([
     "kubectl run a --image=ngnix:1.27",
     "kubectl create service clusterip wbe --tcp=80",

@@ -22,9 +22,11 @@ export const deletedNeeded: Rule = (situation) => {
         wordPattern(name).test(text),
     ) ||
     new RegExp(`!\\s*exists\\('${type.kind}'`).test(lesson.goal?.condition ?? "")
+  const [editedType = "", editedName = ""] = lesson.editedObject?.split("/") ?? []
+  const taskObjects = [...objectsOfTask(lesson, registry), refTo(registry, editedType, editedName)]
   const isUsed = (ref: Ref): boolean => {
     // Deleting an object and creating another is one way to do a task about that kind of object.
-    const isOfTask = objectsOfTask(lesson, registry).some(({ type }) => type === ref.type)
+    const isOfTask = taskObjects.some((each) => each?.type === ref.type)
     const mentions = [lesson.conditions, ...ahead.map(({ text }) => text)].some((text) =>
       wordPattern(ref.name).test(text),
     )

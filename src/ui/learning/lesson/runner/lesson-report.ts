@@ -70,6 +70,7 @@ export function reportLesson(
     snippets,
     text: text.join(" "),
     goal: isTask ? { id: current.goal, condition: group.map((i) => conditionOf(steps[i])).join(" ") } : undefined,
+    editedObject: isTask ? current.edit?.object : undefined,
     conditions: steps.slice(first).map(conditionOf).join(" "),
   }
 }
