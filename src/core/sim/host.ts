@@ -4,6 +4,7 @@ import type { Json } from "../base/json.ts"
 import { Table } from "../base/table.ts"
 import type { Micros } from "../base/time.ts"
 import { cloneDisk, newDisk, type DiskState } from "./disk.ts"
+import type { FailAtStart } from "./inputs.ts"
 import type { Stream } from "./random.ts"
 import { actorId, type ActorId, type Event, type HostId, type HostSpec, type State } from "./types.ts"
 
@@ -80,6 +81,8 @@ export interface Host {
   stopped: readonly string[]
   /** Those of `stopped` that a command on the machine has stopped. Unlike a fault, that lasts only until the next boot. */
   stoppedUntilBoot?: readonly string[]
+  /** The processes that fail from their start, with one list for each active fault. */
+  failAtStart?: readonly FailAtStart[]
   /** When each boot after the first began. */
   restartedAt?: readonly Micros[]
   held: Table<number, Event> | undefined

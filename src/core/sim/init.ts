@@ -39,6 +39,12 @@ export function bootHost(kernel: KernelApi, host: Host, delay: Micros): void {
   toInit(kernel, host, delay, { type: "init/boot", life: host.incarnation })
 }
 
+/** Applies the faults that were waiting for a process to start. */
+export function onProcessSpawned(kernel: KernelApi, host: Host, actor: Actor): void {
+  const mustFail = host.failAtStart?.some(({ processes }) => processes.some((name) => isNamed(actor, name)))
+  if (mustFail) impair(kernel, host, actor, true)
+}
+
 /** Handles a unit that exited or was killed. Init restarts it after its restart delay, unless it was stopped. */
 export function onUnitExited(kernel: KernelApi, host: Host, actor: Actor): void {
   notifyStateChange(kernel, host, actor, "unit/ended")
@@ -68,6 +74,11 @@ export function hostEvent(kernel: KernelApi, host: Host, event: Event): boolean 
   if (host.condition === "up" && passToUnit(kernel, host, body, isInput)) return true
   if (isDiskDelay(body)) {
     setDelay(host.disk, body)
+    return true
+  }
+  if (body.type === "process/fail-at-start") {
+    const others = host.failAtStart?.filter(({ id }) => id !== body.id) ?? []
+    host.failAtStart = Object.freeze(body.processes.length > 0 ? [...others, body] : others)
     return true
   }
   if (!isHostInput(body) && !isInitBody(body)) return false
@@ -168,7 +179,7 @@ function applyInput(kernel: KernelApi, host: Host, input: HostInput): void {
       return resumeProcess(kernel, host, input.process)
     case "process/fail":
     case "process/mend":
-      return impair(kernel, host, input.process, input.type === "process/fail")
+      return impair(kernel, host, processNamed(kernel, host, input.process), input.type === "process/fail")
     default:
       return unreachable(input)
   }
@@ -327,8 +338,7 @@ function resumeProcess(kernel: KernelApi, host: Host, name: string): void {
   notifyStateChange(kernel, host, actor, "process/continued")
 }
 
-function impair(kernel: KernelApi, host: Host, name: string, failing: boolean): void {
-  const actor = processNamed(kernel, host, name)
+function impair(kernel: KernelApi, host: Host, actor: Actor | undefined, failing: boolean): void {
   const body: Impaired = { type: "process/impaired", failing }
   if (actor)
     kernel.emit(host, {
@@ -407,13 +417,16 @@ function processNamed(kernel: KernelApi, host: Host, name: string, condition?: A
   const slot = host.actors.findIndex(
     (actor) =>
       actor !== undefined &&
-      (actor.name === name || (isObject(actor.config) && actor.config["alias"] === name)) &&
+      isNamed(actor, name) &&
       actor.slot !== 0 &&
       actor.condition !== "ended" &&
       (condition === undefined || actor.condition === condition),
   )
   return slot < 0 ? undefined : kernel.ownActor(host, slot)
 }
+
+const isNamed = (actor: Actor, name: string): boolean =>
+  actor.name === name || (isObject(actor.config) && actor.config["alias"] === name)
 
 const fileManagedProcess = (host: Host, name: string): FileManagedProcess | undefined =>
   host.spec.fileManaged?.find((each) => each.name === name)

@@ -23,6 +23,16 @@ export type HostInput =
   | { readonly type: "process/fail" | "process/mend"; readonly process: string }
 
 /**
+ * Makes processes with these names fail from their start, as after `process/fail`. It replaces the list with the same
+ * `id`, and does not affect running processes.
+ */
+export interface FailAtStart {
+  readonly type: "process/fail-at-start"
+  readonly id: string
+  readonly processes: readonly string[]
+}
+
+/**
  * Reseeds all random streams on every host at one instant, so that runs from the same starting state can turn out
  * differently.
  */
@@ -44,7 +54,7 @@ export type InitBody =
 
 declare module "./types.ts" {
   interface Messages {
-    kernelInputs: HostInput | ReseedInput | InitBody
+    kernelInputs: HostInput | FailAtStart | ReseedInput | InitBody
   }
 }
 

@@ -19,7 +19,7 @@ import {
   type RandomSeed,
   type Host,
 } from "./host.ts"
-import { bootHost, onUnitExited, hostEvent, launchHost, hostLostOutput, removeHost } from "./init.ts"
+import { bootHost, onProcessSpawned, onUnitExited, hostEvent, launchHost, hostLostOutput, removeHost } from "./init.ts"
 import { isReseedInput } from "./inputs.ts"
 import type { Draft, KernelApi, Observer, Setup, Tap } from "./kernel-api.ts"
 import { EventQueue } from "./queue.ts"
@@ -376,6 +376,7 @@ export class Kernel implements KernelApi {
     const actor = newActor({ id: actorId(host.id, slot), slot, name, program, config, parent }, this.#age)
     host.actors.push(actor)
     this.begin(host, actor)
+    onProcessSpawned(this, host, actor)
     return actor.id
   }
 

@@ -52,20 +52,55 @@ export function injectIntoPods(ctx: RunContext, step: string, action: FaultActio
       .filter((process) => !state.affected.includes(process))
     for (const process of fresh) sendInput(ctx, fault.inject(processOf(process), settings))
     if (fresh.length > 0) remember([...state.affected, ...fresh].slice(-affectedMax))
+    if (fault.announce)
+      announce(
+        ctx,
+        step,
+        fault,
+        pods.flatMap((pod) => targetedContainers(ctx, pod, fault, action)),
+      )
   }
+}
+
+/** Tells the machines when the containers that a fault targets have changed. */
+function announce(ctx: RunContext, step: string, fault: ContainerFault, containers: readonly string[]): void {
+  const state = ctx.runState.steps.get(step)
+  const before = state?.announced ?? []
+  if (!state || equalJson(containers, before)) return
+  for (const input of announcements(lineName(ctx.runState, step), fault, before, containers)) sendInput(ctx, input)
+  ctx.runState.steps.set(step, deepFreeze({ ...state, announced: containers }))
+}
+
+function announcements(
+  id: string,
+  fault: ContainerFault,
+  before: readonly string[],
+  after: readonly string[],
+): readonly FaultInput[] {
+  const hosts = new Set([...before, ...after].map((container) => processOf(container).host))
+  const processes = after.map(processOf)
+  return [...hosts].flatMap((host) => {
+    const names = processes.filter((process) => process.host === host).map(({ name }) => name)
+    return fault.announce?.(host, id, Object.freeze(names)) ?? []
+  })
 }
 
 /** The inputs that undo {@link injectIntoPods}. */
 export function release(
   ctx: RunContext,
   step: string,
-  { affected }: StepState,
+  { affected, announced = [] }: StepState,
   fault: PodFault,
   settings: unknown,
 ): readonly FaultInput[] {
   if ("command" in fault) return []
-  if ("effect" in fault) return removeRule({ id: lineName(ctx.runState, step) })
-  return affected.flatMap((process) => fault.release?.(processOf(process), settings) ?? [])
+  const id = lineName(ctx.runState, step)
+  if ("effect" in fault) return removeRule({ id })
+  return [
+    ...announcements(id, fault, announced, []),
+    // An announced container may have started without showing in its Pod's status yet.
+    ...[...affected, ...announced].flatMap((process) => fault.release?.(processOf(process), settings) ?? []),
+  ]
 }
 
 /** The Pods at the other end of a network fault; undefined if it applies to all traffic. */
@@ -92,8 +127,8 @@ export function peersOf(
 const addressesOf = (pods: readonly JsonObject[]): readonly string[] =>
   pods.map((pod) => textAt(pod, "status", "podIP")).filter((address) => address !== "")
 
-/** The containers of a Pod that have run for long enough, each as "HOST PROCESS CONTAINER-ID". */
-function running(
+/** The containers of a Pod that a fault hits, each as "HOST PROCESS". A Pod without a machine has none. */
+function targetedContainers(
   ctx: RunContext,
   pod: JsonObject,
   fault: ContainerFault,
@@ -101,16 +136,20 @@ function running(
 ): readonly string[] {
   const host = hostOf(ctx, pod)
   if (host === undefined) return []
+  return containersOf(pod)
+    .filter((container) => runsImage(container, target) && (fault.selects?.(container, settings) ?? true))
+    .map((container) => `${host} ${nameOf(pod)}/${textAt(container, "name")}`)
+}
+
+/** The targeted containers of a Pod that have run for long enough, each as "HOST PROCESS CONTAINER-ID". */
+function running(ctx: RunContext, pod: JsonObject, fault: ContainerFault, action: FaultAction): readonly string[] {
   const now = ctx.reader.epochMicros + ctx.context.now
-  const chosen = containersOf(pod).filter(
-    (container) => runsImage(container, target) && (fault.selects?.(container, settings) ?? true),
-  )
+  const targeted = targetedContainers(ctx, pod, fault, action)
   return listAt(pod, "status", "containerStatuses").flatMap((status) => {
     const since = parseInstant(textAt(status, "state", "running", "startedAt"))
     const isDue = since !== undefined && now >= since + fault.afterMicros
-    return isDue && chosen.some(({ name }) => name === status["name"])
-      ? [`${host} ${nameOf(pod)}/${textAt(status, "name")} ${textAt(status, "containerID")}`]
-      : []
+    const container = targeted.find((each) => each.endsWith(`/${textAt(status, "name")}`))
+    return isDue && container !== undefined ? [`${container} ${textAt(status, "containerID")}`] : []
   })
 }
 

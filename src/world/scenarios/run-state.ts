@@ -188,6 +188,8 @@ export interface StepState {
    * rule.
    */
   readonly affected: readonly string[]
+  /** The containers that their machines have been told to hit when they start, each as "HOST PROCESS". */
+  readonly announced?: readonly string[]
   /** Whether its fault began before any Pod ran the image that it targets. */
   readonly awaitsPods?: true
   readonly recoversAt: Micros | undefined

@@ -133,6 +133,11 @@ export interface ContainerFault<W = unknown> extends OnPods<W> {
   /** The delay after a container starts before the fault is injected into it. */
   readonly afterMicros: Micros
   inject(process: Process, settings: W): FaultInput
+  /**
+   * Tells a machine which processes to hit as they start. `inject` follows only once the Pod's status shows a new
+   * container, which is after its first probe.
+   */
+  announce?(host: HostId, id: string, processes: readonly string[]): FaultInput
   /** Undoes the fault for a process that still exists. */
   release?(process: Process, settings: W): FaultInput
 }

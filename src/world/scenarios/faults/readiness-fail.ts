@@ -1,4 +1,5 @@
 import { seconds } from "../../../core/base/time.ts"
+import { actorId } from "../../../core/sim/types.ts"
 import { noSettings, toProcess } from "./actions.ts"
 import type { ContainerFault } from "./fault.ts"
 import { containersOf, hasProbe } from "./pods.ts"
@@ -15,5 +16,6 @@ export const readinessFail: ContainerFault = {
       ? undefined
       : "has no HTTP readiness probe, so it may stay Ready",
   inject: (process) => toProcess(process, "process/fail"),
+  announce: (host, id, processes) => ({ to: actorId(host, 0), body: { type: "process/fail-at-start", id, processes } }),
   release: (process) => toProcess(process, "process/mend"),
 }
