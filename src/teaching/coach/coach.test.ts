@@ -315,10 +315,11 @@ describe("in a lesson", () => {
     expect(coach(line, { lesson: { conditions, snippets } })).toBeUndefined()
   })
 
-  test("accepts the deletion of the object that the task edits, but not of its namesake", () => {
-    const lesson = { snippets: [block("curl web", { place: "later" })], editedObject: "service/web" }
+  test("accepts the deletion of the object that the task edits, but not of others", () => {
+    const lesson = { snippets: [block("curl web till.shop", { place: "later" })], editedObject: "service/web" }
     expect(coach("kubectl delete service web", { lesson })).toBeUndefined()
-    expect(coach("kubectl delete deployment web", { lesson })?.fixes).toMatchObject([{ type: "undo" }])
+    for (const other of ["deployment web", "service till -n shop"])
+      expect(coach(`kubectl delete ${other}`, { lesson })?.fixes).toMatchObject([{ type: "undo" }])
   })
 
   test.each([

@@ -23,10 +23,11 @@ export const deletedNeeded: Rule = (situation) => {
     ) ||
     new RegExp(`!\\s*exists\\('${type.kind}'`).test(lesson.goal?.condition ?? "")
   const [editedType = "", editedName = ""] = lesson.editedObject?.split("/") ?? []
-  const taskObjects = [...objectsOfTask(lesson, registry), refTo(registry, editedType, editedName)]
+  const edited = refTo(registry, editedType, editedName)
   const isUsed = (ref: Ref): boolean => {
     // Deleting an object and creating another is one way to do a task about that kind of object.
-    const isOfTask = taskObjects.some((each) => each?.type === ref.type)
+    const isOfTask = objectsOfTask(lesson, registry).some(({ type }) => type === ref.type)
+    const isEdited = ref.type === edited?.type && ref.name === edited.name
     const mentions = [lesson.conditions, ...ahead.map(({ text }) => text)].some((text) =>
       wordPattern(ref.name).test(text),
     )
@@ -34,7 +35,7 @@ export const deletedNeeded: Rule = (situation) => {
       (each) => each.type === ref.type && each.name === ref.name && each.namespace !== ref.namespace,
     )
     const isChecked = objectsOfCondition(lesson.conditions, registry).some((each) => isSame(each, ref))
-    return !isOfTask && (isChecked || (mentions && !isStray))
+    return !isOfTask && !isEdited && (isChecked || (mentions && !isStray))
   }
   const ref = [...output.matchAll(deleted)]
     .flatMap(
