@@ -45,7 +45,7 @@ export interface RepeatedInput {
 const silenceMax = seconds(35)
 const pauseMax = millis(900)
 const stride = millis(50)
-const eventsPerReport = 200
+const eventsPerSlice = 200
 /** The cluster itself may take this much longer than the copy did. */
 const latencyMargin = millis(300)
 
@@ -143,7 +143,7 @@ export class CopiedCommand {
       const due = this.#laterInputs.filter(({ at }) => at <= stop)
       this.#laterInputs = this.#laterInputs.slice(due.length)
       for (const { at, number, to, body } of due) kernel.input(Math.max(at, kernel.now + 1) as Micros, number, to, body)
-      this.#runUntil((stop + 1) as Micros)
+      while (this.#runSlice((stop + 1) as Micros)) await turn()
       const outputs = (kernel.takeOutputs() as readonly (TerminalOutput | null)[]).filter(
         (output): output is TerminalOutput => output?.run === this.#run,
       )
@@ -170,9 +170,11 @@ export class CopiedCommand {
     return !this.hasEnded && !this.hasWritten
   }
 
-  /** A goal's test can make even a microsecond take long. */
-  #runUntil(end: Micros): void {
-    while (this.#kernel.run(end, eventsPerReport) >= eventsPerReport) this.#reportProgress?.()
+  /** Returns whether events remain before `end`. A goal's test can make even a microsecond take many slices. */
+  #runSlice(end: Micros): boolean {
+    const hasMore = this.#kernel.run(end, eventsPerSlice) >= eventsPerSlice
+    if (hasMore) this.#reportProgress?.()
+    return hasMore
   }
 
   /** An empty line starts a node's console, and gives a new shell its initial state. */
@@ -180,7 +182,8 @@ export class CopiedCommand {
     const kernel = this.#kernel
     const empty = { type: "terminal/line", run: shellName, line: "", shell: shellName } as const
     kernel.input(plus(kernel.now, micros(1)), inputsMax, this.terminal, empty)
-    this.#runUntil(plus(kernel.now, micros(10)))
+    const end = plus(kernel.now, micros(10))
+    while (this.#runSlice(end)) continue
     const actor = terminalActorOf(kernel, this.terminal)
     const own = actor && kernel.ownActor(kernel.ownHost(hostOf(this.terminal)), slotOf(actor.id))
     if (own && shell) (own.state as TerminalState).shells.set(shellName, shell)
