@@ -22,6 +22,8 @@ test.each([
   ["+++-+--+-+--+---+---------", "up failing down"],
   ["++++++----+++++++----+++++++----++", "up down up down up down up"],
   ["++++++-+-----+----------+---+------------++---------+-", "up failing"],
+  // Eight successes count as a recovery even here, because waiting longer would announce real recoveries late.
+  ["++++++-+-+++++-++++++++++-+++-++++++++++++--+++++++++-", "up failing up failing up"],
   ["+++-++++++++++++++++++++-+", "up"],
   ["+++-+-+-++++++-++++++++-----++", "up failing up down up"],
   [`++++++-+-----+------------+${"-".repeat(90)}++`, "up failing down up"],

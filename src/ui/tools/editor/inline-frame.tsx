@@ -50,7 +50,7 @@ export function InlineFrame({
   const failure = useStore(store, ({ applied }) => (applied?.finished.exit ? applied : undefined))
   // A long error must not cover the few lines of an object, or a phone's small pane.
   const showsWholeResult = (useCompact() && failure !== undefined) || isObject
-  // Otherwise the error sticks to the bottom of the pane, where it would cover the text that it is about.
+  // Shows the error together with as much as possible of the text that it is about.
   useEffect(() => {
     if (!failure || isObject) return
     for (const { current } of [frame, footer]) current?.scrollIntoView({ block: "nearest" })
