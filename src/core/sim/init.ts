@@ -1,9 +1,17 @@
 import { assert, unreachable } from "../base/assert.ts"
 import { isObject, type Json } from "../base/json.ts"
+import { textAt } from "../base/json-path.ts"
 import { millis, plus, seconds, type Micros } from "../base/time.ts"
 import { diskReaderOf, isDiskDelay, loseUnsynced, moveFile, newDisk, setDelay } from "./disk.ts"
 import { hold, type Actor, type Host } from "./host.ts"
-import { isHostInput, isInitBody, isMachineInput, type HostInput, type InitBody } from "./inputs.ts"
+import {
+  isHostInput,
+  isInitBody,
+  isMachineInput,
+  type HostInput,
+  type InitBody,
+  type ProcessSelector,
+} from "./inputs.ts"
 import type { KernelApi } from "./kernel-api.ts"
 import {
   actorId,
@@ -41,7 +49,7 @@ export function bootHost(kernel: KernelApi, host: Host, delay: Micros): void {
 
 /** Applies the faults that were waiting for a process to start. */
 export function onProcessSpawned(kernel: KernelApi, host: Host, actor: Actor): void {
-  const mustFail = host.failAtStart?.some(({ processes }) => processes.some((name) => isNamed(actor, name)))
+  const mustFail = host.failAtStart?.some(({ processes }) => processes.some((selector) => isSelected(actor, selector)))
   if (mustFail) impair(kernel, host, actor, true)
 }
 
@@ -168,18 +176,18 @@ function applyInput(kernel: KernelApi, host: Host, input: HostInput): void {
     case "host/start":
       return host.condition === "down" ? applyInput(kernel, host, { type: "host/restart" }) : undefined
     case "process/kill":
-      return killProcess(kernel, host, input.process)
+      return killProcess(kernel, host, input)
     case "process/stop":
       return stopProcess(kernel, host, input.process)
     case "process/start":
       return startProcess(kernel, host, input.process)
     case "process/hang":
-      return hangProcess(kernel, host, input.process, input.only)
+      return hangProcess(kernel, host, input, input.only)
     case "process/resume":
-      return resumeProcess(kernel, host, input.process)
+      return resumeProcess(kernel, host, input)
     case "process/fail":
     case "process/mend":
-      return impair(kernel, host, processNamed(kernel, host, input.process), input.type === "process/fail")
+      return impair(kernel, host, findProcess(kernel, host, input), input.type === "process/fail")
     default:
       return unreachable(input)
   }
@@ -281,8 +289,8 @@ function resumeHost(kernel: KernelApi, host: Host): void {
   thaw(kernel, host, host)
 }
 
-function killProcess(kernel: KernelApi, host: Host, name: string): void {
-  const actor = processNamed(kernel, host, name)
+function killProcess(kernel: KernelApi, host: Host, selector: ProcessSelector): void {
+  const actor = findProcess(kernel, host, selector)
   if (actor && host.condition !== "down") kernel.end(host, actor.id, 137)
 }
 
@@ -322,16 +330,16 @@ function stopProcess(kernel: KernelApi, host: Host, name: string): void {
   toInit(kernel, host, graceMicros, { type: "init/force", process: name, life: actor.incarnation })
 }
 
-function hangProcess(kernel: KernelApi, host: Host, name: string, only?: readonly string[]): void {
-  const actor = processNamed(kernel, host, name, "running")
+function hangProcess(kernel: KernelApi, host: Host, selector: ProcessSelector, only?: readonly string[]): void {
+  const actor = findProcess(kernel, host, selector, "running")
   if (!actor) return
   if (only) actor.ignores = only
   else actor.condition = "hung"
   notifyStateChange(kernel, host, actor, "process/halted")
 }
 
-function resumeProcess(kernel: KernelApi, host: Host, name: string): void {
-  const actor = processNamed(kernel, host, name, "hung")
+function resumeProcess(kernel: KernelApi, host: Host, selector: ProcessSelector): void {
+  const actor = findProcess(kernel, host, selector, "hung")
   if (!actor) return
   actor.condition = "running"
   thaw(kernel, host, actor)
@@ -410,14 +418,19 @@ function actorNamed(kernel: KernelApi, host: Host, name: string): Actor | undefi
 }
 
 /**
- * The first live process with that name or alias, optionally in a given condition. It may have been started by init or
+ * The first live process that is selected, optionally in a given condition. It may have been started by init or
  * by another process.
  */
-function processNamed(kernel: KernelApi, host: Host, name: string, condition?: Actor["condition"]): Actor | undefined {
+function findProcess(
+  kernel: KernelApi,
+  host: Host,
+  selector: ProcessSelector,
+  condition?: Actor["condition"],
+): Actor | undefined {
   const slot = host.actors.findIndex(
     (actor) =>
       actor !== undefined &&
-      isNamed(actor, name) &&
+      isSelected(actor, selector) &&
       actor.slot !== 0 &&
       actor.condition !== "ended" &&
       (condition === undefined || actor.condition === condition),
@@ -425,8 +438,10 @@ function processNamed(kernel: KernelApi, host: Host, name: string, condition?: A
   return slot < 0 ? undefined : kernel.ownActor(host, slot)
 }
 
-const isNamed = (actor: Actor, name: string): boolean =>
-  actor.name === name || (isObject(actor.config) && actor.config["alias"] === name)
+function isSelected({ name, config }: Actor, { process, tags = {} }: ProcessSelector): boolean {
+  const isNamed = name === process || (isObject(config) && config["alias"] === process)
+  return isNamed && Object.entries(tags).every(([tag, value]) => textAt(config, "processTags", tag) === value)
+}
 
 const fileManagedProcess = (host: Host, name: string): FileManagedProcess | undefined =>
   host.spec.fileManaged?.find((each) => each.name === name)

@@ -10,26 +10,31 @@ export type HostInput =
   | { readonly type: "host/reimage" }
   /** Powers the host on, if it is off. */
   | { readonly type: "host/start" }
-  | {
-      readonly type: "process/kill" | "process/stop" | "process/start" | "process/resume"
-      readonly process: string
-    }
+  | ({ readonly type: "process/kill" | "process/stop" | "process/start" | "process/resume" } & ProcessSelector)
   /** With `only`, the process keeps running, but ignores messages of those types until it ends. */
-  | { readonly type: "process/hang"; readonly process: string; readonly only?: readonly string[] }
+  | ({ readonly type: "process/hang"; readonly only?: readonly string[] } & ProcessSelector)
   /**
    * `process/fail` simulates the loss of a dependency, and `process/mend` its return. In between, a server responds
    * with errors.
    */
-  | { readonly type: "process/fail" | "process/mend"; readonly process: string }
+  | ({ readonly type: "process/fail" | "process/mend" } & ProcessSelector)
+
+/** Selects a process of a host. */
+export type ProcessSelector = {
+  /** Its name, or the `alias` in its configuration. */
+  readonly process: string
+  /** Tells processes of the same name apart. Each tag must be among the `processTags` in the configuration. */
+  readonly tags?: Readonly<Record<string, string>>
+}
 
 /**
- * Makes processes with these names fail from their start, as after `process/fail`. It replaces the list with the same
+ * Makes the selected processes fail from their start, as after `process/fail`. It replaces the list with the same
  * `id`, and does not affect running processes.
  */
 export interface FailAtStart {
   readonly type: "process/fail-at-start"
   readonly id: string
-  readonly processes: readonly string[]
+  readonly processes: readonly ProcessSelector[]
 }
 
 /**

@@ -6,9 +6,9 @@ import { faults } from "./faults/index.ts"
 import { containersOf } from "./faults/pods.ts"
 import { sendInput, endRun, holds, reportProblem, textOf, type RunContext } from "./run-context.ts"
 import type { StepState } from "./run-state.ts"
-import { hostOf, nameOf, peersOf, release, injectIntoPods } from "./pod-faults.ts"
+import { peersOf, release, injectIntoPods } from "./pod-faults.ts"
 import { isGiven, type FaultAction } from "./script/actions.ts"
-import { machinesOf, noMatch, podsOf, pickRandom, unknownTargetIn } from "./targets.ts"
+import { hostOf, machinesOf, nameOf, noMatch, podsOf, pickRandom, unknownTargetIn } from "./targets.ts"
 import { warnOfStep } from "./warnings.ts"
 
 const none = Object.freeze([])
@@ -242,14 +242,11 @@ export function reinject(ctx: RunContext, { cue: step, hosts }: Reinject): void 
 }
 
 /** The inputs that undo a fault. */
-function recoveryInputs(
-  ctx: RunContext,
-  { name, action: { kind, settings }, state }: ActiveFault,
-): readonly FaultInput[] {
-  const fault = faults[kind]
+function recoveryInputs(ctx: RunContext, { name, action, state }: ActiveFault): readonly FaultInput[] {
+  const fault = faults[action.kind]
   return fault.hits === "machines"
-    ? fault.end(scopeOf(ctx, name, state), settings)
-    : release(ctx, name, state, fault, settings)
+    ? fault.end(scopeOf(ctx, name, state), action.settings)
+    : release(ctx, name, state, fault, action)
 }
 
 /**

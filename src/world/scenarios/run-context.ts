@@ -1,3 +1,4 @@
+import { deepFreeze } from "../../core/base/freeze.ts"
 import { plus, type Micros } from "../../core/base/time.ts"
 import type { TerminalInput } from "../../machine/shell/terminal.ts"
 import { actorId, type Context, type HostId } from "../../core/sim/types.ts"
@@ -41,7 +42,7 @@ export const runContextOf = (
 const inputDelayMicros = 1_000 as Micros
 
 export function sendInput({ context }: Pick<RunContext, "context">, { to, body }: FaultInput): void {
-  context.send(to, 0, plus(context.now, inputDelayMicros), Object.freeze(body))
+  context.send(to, 0, plus(context.now, inputDelayMicros), deepFreeze(body))
 }
 
 interface LineOptions {

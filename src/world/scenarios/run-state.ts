@@ -16,6 +16,7 @@ import type { FlowSpec } from "../traffic/flows.ts"
 import type { EntranceQuery } from "./script/traffic.ts"
 import type { OutageQuestion, OutageWatch } from "./incident/outage-state.ts"
 import type { TimeFactor } from "../../core/base/time-factor.ts"
+import type { TargetedContainer } from "./faults/fault.ts"
 
 /** The request counts of a stream of simulated user traffic (a flow) since it began. Frozen. */
 interface FlowCount {
@@ -188,8 +189,8 @@ export interface StepState {
    * rule.
    */
   readonly affected: readonly string[]
-  /** The containers that their machines have been told to hit when they start, each as "HOST PROCESS". */
-  readonly announced?: readonly string[]
+  /** The containers that their machines have been told to hit when they start. */
+  readonly announced?: readonly TargetedContainer[]
   /** Whether its fault began before any Pod ran the image that it targets. */
   readonly awaitsPods?: true
   readonly recoversAt: Micros | undefined

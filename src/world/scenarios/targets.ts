@@ -6,6 +6,7 @@ import { matches } from "../../core/api/selectors.ts"
 import { text, textAt } from "../../core/base/json-path.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import type { HostId } from "../../core/sim/types.ts"
+import { hostNamed } from "./agent-client.ts"
 import { kinds } from "./conditions/objects.ts"
 import type { Fault, Machine, MachineFault, PodFault } from "./faults/fault.ts"
 import { textOf, type RunContext } from "./run-context.ts"
@@ -46,6 +47,12 @@ export function machinesOf(
 export const runsImage = (container: JsonObject, { image }: Target): boolean =>
   image === undefined || isSameImage(textAt(container, "image"), image)
 
+export const nameOf = (pod: JsonObject): string => textAt(pod, "metadata", "name")
+
+/** The machine that a Pod is bound to. */
+export const hostOf = ({ context }: RunContext, pod: JsonObject): HostId | undefined =>
+  hostNamed(context, textAt(pod, "spec", "nodeName"))
+
 /** All Pods that currently match a target, ignoring its `count` and `percent`. */
 export function podsOf(
   ctx: RunContext,
@@ -78,7 +85,6 @@ export function withReplacements(
   pods: readonly JsonObject[],
   since: number,
 ): readonly string[] {
-  const nameOf = (pod: JsonObject): string => textAt(pod, "metadata", "name")
   const staying = pods.filter((pod) => textAt(pod, "metadata", "deletionTimestamp") === "")
   const names = new Set(staying.map(nameOf))
   if (chosen.every((name) => names.has(name))) return chosen

@@ -1,6 +1,6 @@
 import { notifyLocally, type LocalNotification } from "../../net/local.ts"
 import { processWatch, type Context, type Program } from "../../../core/sim/types.ts"
-import { processIn } from "../runtime/records.ts"
+import { podIn, processIn } from "../runtime/records.ts"
 import { countMemory, setLoad } from "./accounting.ts"
 import { cgroupsOf, nodeResourcesOf, storeCgroup, storeNodeResources, type Cgroup, type Load } from "./cgroups.ts"
 import { availableMemory, isOverLimit, nextMemoryEvent, oomVictim } from "./memory.ts"
@@ -8,18 +8,22 @@ import { nodeStorageOf } from "./storage.ts"
 import { isShortOfPids } from "./pids.ts"
 import { setImpairment, type Impairment } from "../impairments.ts"
 
-/** A fault adds a load to the container named "POD/CONTAINER" or, without `load`, removes it. */
-export interface LoadFault {
-  readonly type: "resources/load"
+interface ContainerName {
+  /** "POD/CONTAINER" */
   readonly process: string
+  readonly namespace: string
+}
+
+/** A fault adds a load to a container or, without `load`, removes it. */
+export interface LoadFault extends ContainerName {
+  readonly type: "resources/load"
   readonly name: string
   readonly load?: Load
 }
 
-/** A fault impairs the container named "POD/CONTAINER" or, without `impairment`, stops doing so. */
-export interface ImpairmentFault {
+/** A fault impairs a container or, without `impairment`, stops doing so. */
+export interface ImpairmentFault extends ContainerName {
   readonly type: "resources/impair"
-  readonly process: string
   readonly name: string
   readonly impairment?: Impairment
 }
@@ -65,13 +69,17 @@ export function reportUsage(context: Context, details: Pick<UsageReport, "oomVic
   notifyLocally(context, report)
 }
 
-function injectLoad(context: Context, { process, name, load }: LoadFault): void {
-  for (const group of cgroupsOf(context.disk)) if (group.name === process) setLoad(context, group.container, name, load)
+const containerIds = ({ disk }: Context, { process, namespace }: ContainerName): readonly string[] =>
+  cgroupsOf(disk)
+    .filter(({ name, uid }) => name === process && podIn(disk, uid).sandboxes[0]?.namespace === namespace)
+    .map(({ container }) => container)
+
+function injectLoad(context: Context, fault: LoadFault): void {
+  for (const id of containerIds(context, fault)) setLoad(context, id, fault.name, fault.load)
 }
 
-function impair({ disk }: Context, { process, name, impairment }: ImpairmentFault): void {
-  for (const group of cgroupsOf(disk))
-    if (group.name === process) setImpairment(disk, group.container, name, impairment)
+function impair(context: Context, fault: ImpairmentFault): void {
+  for (const id of containerIds(context, fault)) setImpairment(context.disk, id, fault.name, fault.impairment)
 }
 
 function fillDisk(context: Context, { name, percent }: FillFault): void {

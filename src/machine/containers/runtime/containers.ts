@@ -143,11 +143,12 @@ export function startContainer(
     // The process of a Kubernetes component is named after its binary. The alias lets an injected fault find it by Pod
     // and container name, like any other container.
     const alias = launched.processName === undefined ? {} : { alias: requested.name }
+    const processTags = { namespace: sandboxes[0]?.namespace ?? "", image: container.asked }
     if (launched.notice) writeOutput(context, process, launched.notice)
     const actor = context.spawn(
       launched.processName ?? requested.name,
       launched.program,
-      deepFreeze(isObject(launched.config) ? { ...launched.config, ...alias } : {}),
+      deepFreeze(isObject(launched.config) ? { ...launched.config, ...alias, processTags } : { processTags }),
     )
     state.running.set(actor, Object.freeze({ uid, id }))
     const applied = {

@@ -15,9 +15,9 @@ export const toHosts = (machines: readonly Machine[], body: FaultInput["body"]):
   machines.map(({ id }) => ({ to: actorId(id, 0), body }))
 
 export const toProcess = (
-  { host, name }: Process,
+  { host, name, namespace }: Process,
   type: Extract<HostInput, { readonly process: string }>["type"],
-): FaultInput => ({ to: actorId(host, 0), body: { type, process: name } as HostInput })
+): FaultInput => ({ to: actorId(host, 0), body: { type, process: name, tags: { namespace } } as HostInput })
 
 const fabric = 0 as ActorId
 

@@ -13,11 +13,17 @@ export function containerImpairment<W extends ContainerChoice>(
   impairmentOf: (settings: W) => Impairment,
   cannot: (pod: JsonObject, settings: W) => string | undefined,
 ): ContainerFault<W> {
-  const input = ({ host, name: process }: Process, given: W, isActive: boolean): FaultInput => {
+  const input = ({ host, name: process, namespace }: Process, given: W, isActive: boolean): FaultInput => {
     const impairment = impairmentOf(given)
     // Faults with different settings add up, and end independently.
     const name = JSON.stringify(impairment)
-    const body: ImpairmentFault = { type: "resources/impair", process, name, ...(isActive && { impairment }) }
+    const body: ImpairmentFault = {
+      type: "resources/impair",
+      process,
+      namespace,
+      name,
+      ...(isActive && { impairment }),
+    }
     return { to: actorId(host, 0), body }
   }
   return {

@@ -12,8 +12,8 @@ export function containerLoad<W extends ContainerChoice>(
   settings: Shape<W>,
   loadOf: (settings: W) => Load,
 ): ContainerFault<W> {
-  const setLoad = ({ host, name: process }: Process, load?: Load): FaultInput => {
-    const body: LoadFault = { type: "resources/load", process, name, ...(load ? { load } : {}) }
+  const setLoad = ({ host, name: process, namespace }: Process, load?: Load): FaultInput => {
+    const body: LoadFault = { type: "resources/load", process, namespace, name, ...(load ? { load } : {}) }
     return { to: actorId(host, 0), body }
   }
   return {

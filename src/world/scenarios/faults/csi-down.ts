@@ -9,8 +9,8 @@ const frozen = (program: string): ContainerFault => ({
   needsCloud: true,
   settings: noSettings,
   afterMicros: seconds(0),
-  inject: ({ host }) => toProcess({ host, name: program }, "process/hang"),
-  release: ({ host }) => toProcess({ host, name: program }, "process/resume"),
+  inject: (process) => toProcess({ ...process, name: program }, "process/hang"),
+  release: (process) => toProcess({ ...process, name: program }, "process/resume"),
 })
 
 /** No volume is created, attached, detached, expanded or deleted. Mounted volumes keep working. */

@@ -15,6 +15,6 @@ export const dnsFailure: ContainerFault = {
   everywhere: true,
   settings: noSettings,
   afterMicros: seconds(0),
-  inject: ({ host }) => toProcess({ host, name: program }, "process/hang"),
-  release: ({ host }) => toProcess({ host, name: program }, "process/resume"),
+  inject: (process) => toProcess({ ...process, name: program }, "process/hang"),
+  release: (process) => toProcess({ ...process, name: program }, "process/resume"),
 }

@@ -82,37 +82,6 @@ test("a partition follows a replaced Pod, and drops pings too", () => {
   expect([ping("far"), ping("near")]).toEqual(["", expect.stringContaining("exit 1")])
 })
 
-describe("ReadinessFail", () => {
-  const failing = (target: JsonObject) => ({ at: "0s", fault: { kind: "ReadinessFail", target, duration: "25s" } })
-  const api = { selector: "app=api" }
-
-  test.each<[string, JsonObject]>([
-    ["ContainerKill", web],
-    ["PodKill", web],
-    ["PodKill", { ...web, count: 1 }],
-    ["PodKill", api],
-  ])("keeps the new container unready after %s of %j, until it ends", (kind, target) => {
-    const pods = `pods('${String(target["selector"])}').filter(p, !p.terminating)`
-    const run = runScript(
-      lab,
-      [failing(target), { at: "2s", fault: { kind, target } }],
-      { mode: "Never", within: "24s", expect: `elapsed > duration('8s') && ${pods}.exists(p, p.ready)` },
-      { within: "60s", expect: `elapsed > duration('25s') && ${pods}.exists(p, p.ready)` },
-    )
-    expect(run.scenarioRun).toMatchObject({ status: "passed", why: "" })
-  })
-
-  test.each<[string, JsonObject]>([
-    ["after its end", { at: "26s", fault: { kind: "ContainerKill", target: api } }],
-    ["with another image", { at: "2s", do: { kubectl: "set image statefulset/api main=nginx" } }],
-  ])("spares a container of the same name that starts %s", (_, step) => {
-    const isServing = "since('step-1') > duration('15s') && http('far', 'http://' + pods('app=api')[0].ip).ok"
-    const steps = [failing({ ...api, image: "orrery.dev/server" }), step]
-    const run = runScript(lab, steps, { since: "step-1", within: "20s", expect: isServing })
-    expect(run.scenarioRun?.status).toBe("passed")
-  })
-})
-
 describe("overlapping faults", () => {
   const crash = { kind: "NodeCrash", target: node2 }
   const cut = { kind: "PodPartition", target: web }

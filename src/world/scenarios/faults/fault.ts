@@ -18,10 +18,14 @@ export interface Machine {
 }
 
 /** The process of a running container. */
-export interface Process {
+export type Process = {
   readonly host: HostId
   readonly name: string
+  readonly namespace: string
 }
+
+/** A container of a Pod that has a machine. It may not have started yet. */
+export type TargetedContainer = Process & { readonly image: string }
 
 /** The resolved targets of an active fault, and its ID. */
 export interface FaultScope {
@@ -134,10 +138,10 @@ export interface ContainerFault<W = unknown> extends OnPods<W> {
   readonly afterMicros: Micros
   inject(process: Process, settings: W): FaultInput
   /**
-   * Tells a machine which processes to hit as they start. `inject` follows only once the Pod's status shows a new
+   * Tells a machine which containers to hit as they start. `inject` follows only once the Pod's status shows a new
    * container, which is after its first probe.
    */
-  announce?(host: HostId, id: string, processes: readonly string[]): FaultInput
+  announce?(host: HostId, id: string, containers: readonly TargetedContainer[]): FaultInput
   /** Undoes the fault for a process that still exists. */
   release?(process: Process, settings: W): FaultInput
 }

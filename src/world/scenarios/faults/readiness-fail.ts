@@ -16,6 +16,9 @@ export const readinessFail: ContainerFault = {
       ? undefined
       : "has no HTTP readiness probe, so it may stay Ready",
   inject: (process) => toProcess(process, "process/fail"),
-  announce: (host, id, processes) => ({ to: actorId(host, 0), body: { type: "process/fail-at-start", id, processes } }),
+  announce(host, id, containers) {
+    const processes = containers.map(({ name, namespace, image }) => ({ process: name, tags: { namespace, image } }))
+    return { to: actorId(host, 0), body: { type: "process/fail-at-start", id, processes } }
+  },
   release: (process) => toProcess(process, "process/mend"),
 }

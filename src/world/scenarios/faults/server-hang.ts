@@ -15,8 +15,8 @@ export const serverHang: ContainerFault = {
   once: true,
   settings: noSettings,
   afterMicros: seconds(0),
-  inject({ host, name }) {
-    const body: HostInput = { type: "process/hang", process: name, only: requests }
+  inject({ host, name, namespace }) {
+    const body: HostInput = { type: "process/hang", process: name, tags: { namespace }, only: requests }
     return { to: actorId(host, 0), body }
   },
 }

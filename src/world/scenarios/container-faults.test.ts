@@ -1,0 +1,74 @@
+// @slow
+import { describe, expect, test } from "vitest"
+import type { JsonObject } from "../../core/base/json.ts"
+import { faultLab, runScript } from "../../dev/testing/fault-lab.ts"
+
+const lab = faultLab()
+const web = { selector: "app=web" }
+
+describe("ReadinessFail", () => {
+  const failing = (target: JsonObject) => ({ at: "0s", fault: { kind: "ReadinessFail", target, duration: "25s" } })
+  const api = { selector: "app=api" }
+
+  test.each([
+    ["ContainerKill", web],
+    ["PodKill", web],
+    ["PodKill", { ...web, count: 1 }],
+    ["PodKill", api],
+  ])("keeps the new container unready after %s of %j, until it ends", (kind, target) => {
+    const pods = `pods('${target.selector}').filter(p, !p.terminating)`
+    const run = runScript(
+      lab,
+      [failing(target), { at: "2s", fault: { kind, target } }],
+      { mode: "Never", within: "24s", expect: `elapsed > duration('8s') && ${pods}.exists(p, p.ready)` },
+      { within: "60s", expect: `elapsed > duration('25s') && ${pods}.exists(p, p.ready)` },
+    )
+    expect(run.scenarioRun).toMatchObject({ status: "passed", why: "" })
+  })
+
+  test.each<[string, JsonObject]>([
+    ["after its end", { at: "26s", fault: { kind: "ContainerKill", target: api } }],
+    ["with another image", { at: "2s", do: { kubectl: "set image statefulset/api main=nginx" } }],
+  ])("spares a container of the same name that starts %s", (_, step) => {
+    const isServing = "since('step-1') > duration('15s') && http('far', 'http://' + pods('app=api')[0].ip).ok"
+    const steps = [failing({ ...api, image: "orrery.dev/server" }), step]
+    const run = runScript(lab, steps, { since: "step-1", within: "20s", expect: isServing })
+    expect(run.scenarioRun?.status).toBe("passed")
+  })
+
+  test("ends for a container that left the target before its status showed it running", () => {
+    const overrides = `{"spec": {"containers": [{"name": "late", "image": "nginx", "lifecycle": {"postStart": {"sleep": {"seconds": 10}}}}]}}`
+    const steps = [
+      failing(web),
+      { at: "1s", do: { kubectl: `run late --image=nginx -l app=web --overrides='${overrides}'` } },
+      { at: "7s", do: { kubectl: "label pod late app=late --overwrite" } },
+    ]
+    const status = "http('far', 'http://' + pods('app=late')[0].ip).status"
+    const goals = [`${status} == 503`, `elapsed > duration('25s') && ${status} == 200`]
+    const run = runScript(lab, steps, ...goals.map((goal) => ({ within: "30s", expect: goal })))
+    expect(run.scenarioRun).toMatchObject({ status: "passed", why: "" })
+  })
+})
+
+describe("of two Pods with one name on one node", () => {
+  const cluster = lab.fork()
+  const spec = `{"spec": {"nodeName": "node-1", "containers": [{"name": "main", "image": "nginx", "resources": {"limits": {"memory": "32Mi"}}}]}}`
+  for (const namespace of ["first", "second"])
+    cluster.command(`kubectl create namespace ${namespace}; sleep 1
+      kubectl run twin -n ${namespace} --image=nginx --overrides='${spec}'; sleep 5`)
+  const twinIn = (namespace: string) => `pods('run=twin', '${namespace}')[0]`
+  const isHit = (pod: string) => `${pod}.restarts > 0 || !http('far', 'http://' + ${pod}.ip).ok`
+
+  test.each(["ContainerKill", "ReadinessFail", "ServerHang", "MemoryLeak"])(
+    "%s hits only that of its namespace",
+    (kind) => {
+      const run = runScript(
+        cluster,
+        [{ at: "0s", fault: { kind, target: { names: ["twin"], namespace: "second" } } }],
+        { within: "40s", expect: isHit(twinIn("second")) },
+        { mode: "Never", within: "40s", expect: isHit(twinIn("first")) },
+      )
+      expect(run.scenarioRun).toMatchObject({ status: "passed", why: "" })
+    },
+  )
+})
