@@ -1,15 +1,14 @@
 import { expect, test } from "vitest"
+import { readArchive } from "../../../src/tooling/archive/store.ts"
 import { differencesOf } from "./check-corpus.ts"
 import { corrections, ofKind, recordingNamed, recordings } from "./files.ts"
 
-test.each([
-  ["0.1.0", 40],
-  ["0.2.0", 68],
-  ["0.3.0", 75],
-])("the corpus has every lesson, drill and exam of %s", (release, lessons) => {
+test.each(readArchive("lessons"))("the corpus has every lesson, drill and exam of $release", ({ release, content }) => {
+  const scenarios = readArchive("scenarios").find((each) => each.release === release)?.content ?? {}
   const count = (kind: string): number =>
     ofKind(kind).filter((name) => name.startsWith(`${release}/`) && !name.endsWith("-before-rewind")).length
-  expect([count("lessons"), count("drills"), count("exams")]).toEqual([lessons, 24, 2])
+  expect(count("lessons")).toBe(Object.keys(content).length)
+  expect(count("drills") + count("exams")).toBe(Object.keys(scenarios).length)
 })
 
 test("each correction names a recording and gives a reason", () => {
