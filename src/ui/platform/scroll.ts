@@ -9,13 +9,23 @@ const targets = new WeakMap<Element, HTMLElement>()
  * element that does not fit. The element's own `scrollIntoView` would also scroll the page around an embed.
  */
 export function scrollIntoView(element: HTMLElement | null): void {
+  setTarget(element)
+}
+
+/** Like `scrollIntoView`, for feedback that nobody asked for. It never pushes a `[data-being-read]` out of view. */
+export function scrollUnasked(element: HTMLElement | null): void {
+  const beingRead = element?.closest("[data-scroller]")?.querySelectorAll<HTMLElement>("[data-being-read]") ?? []
+  setTarget(element, [...beingRead].find(isStartInView))
+}
+
+function setTarget(element: HTMLElement | null, kept?: HTMLElement): void {
   const scroller = element?.closest("[data-scroller]")
   if (!element || !scroller || element.parentElement?.closest("[data-no-autoscroll]")) return
   targets.set(scroller, element)
-  scrollToTarget(element)
+  scrollToTarget(element, kept)
 }
 
-function scrollToTarget(element: HTMLElement | null): void {
+function scrollToTarget(element: HTMLElement | null, kept?: HTMLElement): void {
   const scroll = (): void => {
     const scroller = element?.closest("[data-scroller]")
     if (!element || !scroller || targets.get(scroller) !== element) return
@@ -25,7 +35,8 @@ function scrollToTarget(element: HTMLElement | null): void {
     const [inner, outer] = [shown.getBoundingClientRect(), scroller.getBoundingClientRect()]
     const margin = "part" in element.dataset ? 0 : marginPixels
     const below = Math.max(0, inner.bottom + margin - outer.bottom)
-    scroller.scrollBy({ top: Math.min(below, inner.top - margin - outer.top) })
+    const top = Math.min(inner.top, kept?.getBoundingClientRect().top ?? Infinity)
+    scroller.scrollBy({ top: Math.min(below, top - margin - outer.top) })
   }
   // The buttons below the scroller change in the same render, and an editor above it a little later.
   requestAnimationFrame(scroll)

@@ -89,8 +89,11 @@ export function Editor() {
               <PlainEditor problemsId={problemsId} />
             )}
           </div>
-          {hasAids && <Problems id={problemsId} hasSummary={isSandbox} />}
-          <Result hasProblemList={hasAids} />
+          {/* Even a low pane keeps some lines of the text that the errors are about. */}
+          <div className="flex max-h-2/3 flex-col">
+            {hasAids && <Problems id={problemsId} hasSummary={isSandbox} />}
+            <Result hasProblemList={hasAids} />
+          </div>
         </div>
       </div>
       <CoachNote place="editor" />

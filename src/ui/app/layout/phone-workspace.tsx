@@ -106,7 +106,8 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
             {hasTask && !isTaskTab && <MaximizeButton pane={paneOf(shown)} />}
           </Dock>
         </div>
-        <NoticesSlot.Place className="notices inset-x-1 top-7" />
+        {/* On the editor's toolbar, Undo would lie exactly on Apply. */}
+        <NoticesSlot.Place className={`notices inset-x-1 ${shown === "editor" ? "top-17" : "top-7"}`} />
         {hasDiagram && shown === "diagram" && !isOnePane && <TimeBar />}
       </div>
     </main>

@@ -8,7 +8,7 @@ import type { GoalQuestion, GoalReport } from "../../../worker/protocol/scenario
 import { useProgress } from "../course/progress.ts"
 import { onInput } from "../../cluster/engine/connection.ts"
 import { inHistory, useWorld } from "../../cluster/engine/world.ts"
-import { scrollIntoView } from "../../platform/scroll.ts"
+import { scrollIntoView, scrollUnasked } from "../../platform/scroll.ts"
 import { useText } from "../../widgets/text.ts"
 import { FeedbackText } from "../../tools/why/goal-feedback.tsx"
 import { useGoalReport } from "../../tools/why/use-goal-report.ts"
@@ -57,7 +57,7 @@ export function TaskFeedback({ lesson, step, goal: name, isAsked, onStage }: Pro
   if (!isUnmet || !(isAsked || hasNews)) return null
   return (
     // The note grows when the attempt has settled, and is then scrolled into view again.
-    <Note key={String(hasNews)}>
+    <Note key={String(hasNews)} isAsked={isAsked}>
       <FeedbackText why={why} report={report} otherwise={t("lesson>check>whyUnknown")} />
       {state === "open" && hasTried && offersRestart(lesson.steps[step]) && (
         <Button
@@ -89,9 +89,14 @@ function questionAt(lesson: Lesson, step: number, goal: string, values: LessonSt
   return { goal, after: lesson.steps.slice(0, first).flatMap(goalsIn), given }
 }
 
-export const Note = ({ children }: { readonly children: ReactNode }): ReactNode => (
+interface NoteProps {
+  readonly isAsked?: boolean
+  readonly children: ReactNode
+}
+
+export const Note = ({ isAsked = true, children }: NoteProps): ReactNode => (
   <output
-    ref={scrollIntoView}
+    ref={isAsked ? scrollIntoView : scrollUnasked}
     className="appear rounded-lg border border-l-3 border-line border-l-not-ready bg-canvas px-3 py-2"
     data-feedback
     data-testid="why-not"

@@ -48,8 +48,9 @@ export function InlineFrame({
   const frame = useRef<HTMLDivElement>(null)
   const footer = useRef<HTMLDivElement>(null)
   const failure = useStore(store, ({ applied }) => (applied?.finished.exit ? applied : undefined))
+  const hasCompactError = useCompact() && failure !== undefined
   // A long error must not cover the few lines of an object, or a phone's small pane.
-  const showsWholeResult = (useCompact() && failure !== undefined) || isObject
+  const showsWholeResult = hasCompactError || isObject
   // Shows the error together with as much as possible of the text that it is about.
   useEffect(() => {
     if (!failure || isObject) return
@@ -71,11 +72,12 @@ export function InlineFrame({
         </div>
         <div
           ref={footer}
+          data-being-read={hasCompactError || undefined}
           className={`bottom-0 bg-surface ${showsWholeResult ? "not-has-[output,ul]:sticky" : "sticky"}`}
         >
           <LimitNotice />
           {/* The author's text may be wrong on purpose, or may be a patch. */}
-          {isEdited && <Problems id={problemsId} hasSummary={false} />}
+          {isEdited && <Problems id={problemsId} hasSummary={false} grows={hasCompactError} />}
           <Result hasProblemList={isEdited} showsCommand={!isObject} grows={showsWholeResult} />
           <div className="flex items-center gap-1.5 border-t border-line py-1 pr-1 pl-3">
             {children}

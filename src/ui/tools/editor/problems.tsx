@@ -1,5 +1,5 @@
 import { Check } from "lucide-react"
-import { use, useRef } from "react"
+import { use, useRef, type ReactNode } from "react"
 import { gapWords, topicOfField } from "../../../core/base/manual-topics.ts"
 import { ManualLink } from "../../widgets/manual-link.tsx"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
@@ -14,8 +14,15 @@ import { groupMarks, type MarkGroup } from "./group-marks.ts"
 /** The most problems listed. */
 const shownMax = 50
 
+interface Props {
+  readonly id: string
+  readonly hasSummary?: boolean
+  /** Whether a long list takes the room that it needs, instead of scrolling. */
+  readonly grows?: boolean
+}
+
 /** The list of problems in the text. Each links to its line. */
-export function Problems({ id, hasSummary = true }: { readonly id: string; readonly hasSummary?: boolean }) {
+export function Problems({ id, hasSummary = true, grows = false }: Props): ReactNode {
   const marks = useDraft((state) => state.marks)
   const isValidated = useDraft(isManifest) && hasSummary
   if (!isValidated && marks.length === 0) return null
@@ -23,12 +30,14 @@ export function Problems({ id, hasSummary = true }: { readonly id: string; reado
     <div
       id={id}
       aria-live="polite"
-      className="shrink-0 border-t border-line bg-surface text-small"
+      className="flex min-h-7 flex-col border-t border-line bg-surface text-small"
       data-testid="problems"
     >
       {isValidated && <Summary />}
       {marks.length > 0 && (
-        <ul className={`overflow-y-auto ${isValidated ? "pb-1" : "py-1"} max-h-[16vh] compact:max-h-16`}>
+        <ul
+          className={`overflow-y-auto ${isValidated ? "pb-1" : "py-1"} ${grows ? "" : "max-h-[16vh] compact:max-h-16"}`}
+        >
           {groupMarks(marks)
             .slice(0, shownMax)
             .map((group) => (

@@ -16,7 +16,7 @@ interface Props {
 
 /**
  * Shows the output of the last Apply. If an Apply is waiting because the simulation is paused, says so and offers a
- * Play button. Output that only repeats the list of problems above it is shown on request.
+ * Play button. Errors that only repeat the list of problems above them are shown on request.
  */
 export function Result({ hasProblemList, showsCommand = true, grows = false }: Props): ReactNode {
   const t = useText()
@@ -34,15 +34,16 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
     )
   if (!applied) return null
   const { line, exit, stdout, stderr } = applied.finished
-  const isRepeat = hasProblemList && applied.isListed && stdout === ""
+  const isRepeat = hasProblemList && applied.isListed
+  const showsAll = !isRepeat || wantsOutput
   return (
-    <output className="block shrink-0 border-t border-line bg-canvas" data-testid="result" data-exit={exit}>
+    <output className="flex min-h-8 flex-col border-t border-line bg-canvas" data-testid="result" data-exit={exit}>
       <div className="flex items-center gap-2 px-3 py-1 text-small">
         <span className={`text-small font-medium ${exit === 0 ? "" : "text-failed"}`}>
           {t(exit === 0 ? "editor>result>done" : "editor>result>failed")}
         </span>
         <code translate="no" className="min-w-0 flex-1 wrap-anywhere text-tiny text-muted">
-          {showsCommand && (!isRepeat || wantsOutput) && line}
+          {showsCommand && showsAll && line}
         </code>
         {isRepeat && (
           <Press
@@ -53,7 +54,7 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
         <DismissButton label={t("editor>result>dismiss")} onClick={() => dismissApplied(store)} />
       </div>
       <pre
-        hidden={isRepeat && !wantsOutput}
+        hidden={!showsAll && stdout === ""}
         translate="no"
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
@@ -61,7 +62,11 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
         className={`overflow-y-auto px-3 pb-2 text-small leading-[17px] break-words whitespace-pre-wrap ${grows ? "" : "max-h-44 compact:max-h-28"}`}
       >
         {stdout}
-        {stderr !== "" && <span className="text-failed">{stderr}</span>}
+        {stderr !== "" && (
+          <span hidden={!showsAll} className="text-failed">
+            {stderr}
+          </span>
+        )}
       </pre>
     </output>
   )

@@ -1,0 +1,86 @@
+// @slow
+import { expect, test } from "@playwright/test"
+import { openEditor, pasteText } from "./support/editor.ts"
+import { EngineDriver } from "./support/engine-driver.ts"
+import { savePicture } from "./support/page.ts"
+
+test.use({ viewport: { width: 390, height: 664 } })
+
+const partlyValid = `apiVersion: v1
+kind: ConfigMap
+metadata: {name: valid}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: wbe}}
+    spec:
+      containers: [{name: Web_1, image: nginx}]
+`
+
+test("the errors of an Apply leave room for the manifest", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 480 })
+  const cluster = await EngineDriver.open(page)
+  await openEditor(page)
+  await pasteText(page, partlyValid)
+  await page.getByTestId("apply").click()
+  const result = page.getByTestId("result")
+  await cluster.advanceUntil(result)
+  await expect(result.getByText("configmap/valid created")).toBeVisible()
+  await expect(result.getByText("is invalid")).toBeHidden()
+  await savePicture(page, "small-editor-errors")
+  await result.getByRole("button", { name: "Show output" }).click()
+  await expect(result.getByText("is invalid")).toBeInViewport()
+  expect((await page.getByTestId("plain-editor").boundingBox())?.height).toBeGreaterThan(50)
+})
+
+test("the offer to undo an Apply does not cover its button", async ({ page }) => {
+  const cluster = await EngineDriver.open(page)
+  await openEditor(page)
+  await pasteText(page, partlyValid)
+  const [apply, toast] = [page.getByTestId("apply"), page.getByTestId("undo-toast")]
+  const buttonBottom = await apply.evaluate((button) => button.getBoundingClientRect().bottom)
+  await apply.click()
+  await cluster.advanceUntil(toast)
+  await expect.poll(async () => (await toast.boundingBox())?.y).toBeGreaterThanOrEqual(buttonBottom)
+})
+
+const lesson = `---
+id: refused
+title: A refused manifest
+minutes: 1
+cluster: {nodes: 1}
+start: []
+goals:
+- id: web
+  expect: exists('Deployment', 'web')
+  unless: [{when: "true", say: ${"The Deployment does not exist. ".repeat(12)}}]
+---
+:::check{goal="web"}
+Correct the manifest, and apply it.
+
+\`\`\`yaml example
+${partlyValid}\`\`\`
+:::
+`
+
+test("a task's feedback scrolls an error away only on request", async ({ page }) => {
+  await page
+    .context()
+    .route("/refused/**", (route) =>
+      route.fulfill(route.request().url().endsWith("lesson.md") ? { body: lesson } : { status: 404 }),
+    )
+  await page.goto("/?lesson=/refused/lesson.md")
+  await page.getByTestId("manifest").getByTestId("editor-field").fill(partlyValid.replace("Web_1", "web"))
+  await page.getByTestId("manifest").getByTestId("apply").click()
+  const [error, feedback] = [page.getByText("Apply reported errors"), page.getByTestId("why-not")]
+  await expect(feedback).toBeInViewport()
+  await savePicture(page, "small-editor-feedback")
+  await expect(error).toBeInViewport()
+  await page.getByRole("button", { name: "Check", exact: true }).click()
+  await expect(error).not.toBeInViewport()
+  await expect(feedback).toBeInViewport()
+})
