@@ -10,7 +10,8 @@ export type HostInput =
   | { readonly type: "host/reimage" }
   /** Powers the host on, if it is off. */
   | { readonly type: "host/start" }
-  | ({ readonly type: "process/kill" | "process/stop" | "process/start" | "process/resume" } & ProcessSelector)
+  | { readonly type: "process/stop" | "process/start"; readonly process: string }
+  | ({ readonly type: "process/kill" | "process/resume" } & ProcessSelector)
   /** With `only`, the process keeps running, but ignores messages of those types until it ends. */
   | ({ readonly type: "process/hang"; readonly only?: readonly string[] } & ProcessSelector)
   /**

@@ -48,6 +48,27 @@ describe("ReadinessFail", () => {
     const run = runScript(lab, steps, ...goals.map((goal) => ({ within: "30s", expect: goal })))
     expect(run.scenarioRun).toMatchObject({ status: "passed", why: "" })
   })
+
+  test("warns that it had no effect on a Pod that was deleted before it ever ran", () => {
+    const steps = [
+      { at: "0s", do: { kubectl: "run broken --image=nginx:nope" } },
+      { ...failing({ selector: "run=broken" }), at: "2s" },
+      { at: "5s", do: { kubectl: "delete pod broken" } },
+    ]
+    const run = runScript(lab, steps, { expect: "elapsed > duration('30s')" })
+    expect(JSON.stringify(run.warnings)).toContain("ReadinessFail had no effect")
+  })
+
+  test("still hits a new container after another such fault on its machine has ended", () => {
+    const steps = [
+      failing(api),
+      { at: "1s", fault: { kind: "ReadinessFail", target: api, duration: "1s" } },
+      { at: "3s", fault: { kind: "ContainerKill", target: api } },
+    ]
+    const isReady = "elapsed > duration('8s') && pods('app=api').exists(p, p.ready)"
+    const run = runScript(lab, steps, { mode: "Never", within: "24s", expect: isReady })
+    expect(run.scenarioRun).toMatchObject({ status: "passed", why: "" })
+  })
 })
 
 describe("of two Pods with one name on one node", () => {
@@ -71,4 +92,13 @@ describe("of two Pods with one name on one node", () => {
       expect(run.scenarioRun).toMatchObject({ status: "passed", why: "" })
     },
   )
+
+  test("the end of a fault releases only that of its namespace", () => {
+    const steps = Object.entries({ first: "60s", second: "5s" }).map(([namespace, duration]) => ({
+      at: "0s",
+      fault: { kind: "ReadinessFail", target: { names: ["twin"], namespace }, duration },
+    }))
+    const onlyFirst = `elapsed > duration('8s') && (${isHit(twinIn("first"))}) && !(${isHit(twinIn("second"))})`
+    expect(runScript(cluster, steps, { within: "15s", expect: onlyFirst }).scenarioRun?.status).toBe("passed")
+  })
 })

@@ -10,8 +10,8 @@ import type { StepState } from "./run-state.ts"
 import type { FaultAction } from "./script/actions.ts"
 import { hostOf, nameOf, runsImage } from "./targets.ts"
 
-/** The maximum number of affected processes that a fault remembers. */
-const affectedMax = 500
+/** A fault remembers its current containers, and at most this many earlier ones. */
+const rememberedMax = 500
 
 interface Injection {
   readonly id: string
@@ -19,7 +19,7 @@ interface Injection {
   readonly fault: ContainerFault
 }
 
-type HitContainers = Pick<StepState, "affected" | "announced">
+type HitContainers = Pick<StepState, "affected" | "announced" | "withdrawn">
 
 /** Hits the containers that are new since the last call. Returns undefined if nothing has changed. */
 export function injectIntoContainers(
@@ -29,7 +29,9 @@ export function injectIntoContainers(
   pods: readonly JsonObject[],
 ): HitContainers | undefined {
   const { fault, action } = injection
-  const fresh = pods.flatMap((pod) => running(ctx, injection, pod)).filter((key) => !before.affected.includes(key))
+  const current = new Set(pods.flatMap((pod) => running(ctx, injection, pod)))
+  const known = new Set(before.affected)
+  const fresh = [...current].filter((key) => !known.has(key))
   for (const key of fresh) sendInput(ctx, fault.inject(processOf(key), action.settings))
 
   const earlier = before.announced ?? []
@@ -38,19 +40,20 @@ export function injectIntoContainers(
   for (const input of updates) sendInput(ctx, input)
   if (fresh.length === 0 && updates.length === 0) return undefined
 
-  // A container can start and leave the target before its Pod's status shows it. It must still be released.
-  const dropped = earlier.filter((container) => !announced.some((each) => equalJson(each, container)))
-  const affected = [...before.affected, ...fresh, ...dropped.map((container) => keyOf(container))]
-  return { affected: affected.slice(-affectedMax), announced }
+  const hit = [...before.affected, ...fresh]
+  const affected = hit.filter((key, i) => current.has(key) || i >= hit.length - rememberedMax)
+  const announcedKeys = new Set(announced.map(keyOf))
+  const withdrawn = [...(before.withdrawn ?? []), ...earlier].filter((each) => !announcedKeys.has(keyOf(each)))
+  return { affected, announced, withdrawn: withdrawn.slice(-rememberedMax) }
 }
 
 /** The inputs that undo {@link injectIntoContainers}. */
 export function releaseContainers(
   injection: Injection,
-  { affected, announced = [] }: HitContainers,
+  { affected, announced = [], withdrawn = [] }: HitContainers,
 ): readonly FaultInput[] {
   const { fault, action } = injection
-  const processes = [...affected.map(processOf), ...announced]
+  const processes = [...affected.map(processOf), ...withdrawn, ...announced]
   return [
     ...announcements(injection, announced, []),
     ...processes.flatMap((process) => fault.release?.(process, action.settings) ?? []),
@@ -85,7 +88,7 @@ function targetedContainers(
     .map((container) => ({ host, namespace, name: processName(pod, container), image: textAt(container, "image") }))
 }
 
-/** The keys of a Pod's targeted containers that have run for long enough. */
+/** The keys of a Pod's targeted containers that have run for long enough. A restarted container has a new key. */
 function running(ctx: RunContext, injection: Injection, pod: JsonObject): readonly string[] {
   const now = ctx.reader.epochMicros + ctx.context.now
   const targeted = targetedContainers(ctx, injection, pod)
@@ -93,13 +96,11 @@ function running(ctx: RunContext, injection: Injection, pod: JsonObject): readon
     const since = parseInstant(textAt(status, "state", "running", "startedAt"))
     const isDue = since !== undefined && now >= since + injection.fault.afterMicros
     const container = targeted.find(({ name }) => name === processName(pod, status))
-    return isDue && container ? [keyOf(container, textAt(status, "containerID"))] : []
+    return isDue && container ? [`${keyOf(container)} ${textAt(status, "containerID")}`] : []
   })
 }
 
-/** Identifies one run of a container in `affected`. */
-const keyOf = ({ host, namespace, name }: Process, containerId = ""): string =>
-  `${host} ${namespace} ${name} ${containerId}`
+const keyOf = ({ host, namespace, name }: Process): string => `${host} ${namespace} ${name}`
 
 function processOf(key: string): Process {
   const [host = "", namespace = "", name = ""] = key.split(" ")

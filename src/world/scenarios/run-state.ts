@@ -191,6 +191,8 @@ export interface StepState {
   readonly affected: readonly string[]
   /** The containers that their machines have been told to hit when they start. */
   readonly announced?: readonly TargetedContainer[]
+  /** Announced containers that have left the target. They may have been hit before their Pod's status showed them. */
+  readonly withdrawn?: readonly TargetedContainer[]
   /** Whether its fault began before any Pod ran the image that it targets. */
   readonly awaitsPods?: true
   readonly recoversAt: Micros | undefined

@@ -16,7 +16,7 @@ export const toHosts = (machines: readonly Machine[], body: FaultInput["body"]):
 
 export const toProcess = (
   { host, name, namespace }: Process,
-  type: Extract<HostInput, { readonly process: string }>["type"],
+  type: "process/kill" | "process/hang" | "process/resume" | "process/fail" | "process/mend",
 ): FaultInput => ({ to: actorId(host, 0), body: { type, process: name, tags: { namespace } } as HostInput })
 
 const fabric = 0 as ActorId
