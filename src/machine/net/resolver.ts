@@ -1,5 +1,6 @@
 import { parseAddress } from "../../core/base/cidr.ts"
 import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import { memoised } from "../../core/base/memo.ts"
 
 /** The cluster DNS Service's address and domain: the kubelet's --cluster-dns and --cluster-domain. */
 export const clusterDns = Object.freeze({ address: "10.96.0.10", domain: "cluster.local" })
@@ -23,7 +24,7 @@ const ndotsMax = 15
 const attemptsMax = 5
 const timeoutMax = 30
 
-export function parseResolvConf(text: string): ResolverConfig {
+export const parseResolvConf = memoised((text): ResolverConfig => {
   const lines = text.split("\n").map((line) => line.trim().split(/\s+/))
   const all = (key: string): readonly string[] =>
     lines.filter(([first]) => first === key).flatMap(([, ...rest]) => rest)
@@ -39,7 +40,7 @@ export function parseResolvConf(text: string): ResolverConfig {
     ...(tries ? { attempts: tries } : {}),
     ...(timeout ? { timeoutSeconds: timeout } : {}),
   }
-}
+})
 
 /** The names to query in order until one resolves. An IPv4 address gives its reverse-lookup name. */
 export function candidatesOf(name: string, { search, ndots }: ResolverConfig): readonly string[] {
@@ -55,14 +56,21 @@ export function candidatesOf(name: string, { search, ndots }: ResolverConfig): r
  */
 export const skipsSearch = (osRelease: string): boolean => /^ID=alpine$/m.test(osRelease)
 
-/** Looks up a name's IPv4 address in /etc/hosts. */
-export function inHosts(text: string, name: string): string | undefined {
-  for (const line of text.split("\n")) {
-    const [address, ...names] = line.replace(/#.*/, "").trim().split(/\s+/)
-    if (address && parseAddress(address)?.family === 4 && names.includes(name)) return address
-  }
-  return undefined
+interface HostsEntry {
+  readonly address: string
+  readonly names: readonly string[]
 }
+
+const parseHosts = memoised((text): readonly HostsEntry[] =>
+  text.split("\n").flatMap((line) => {
+    const [address, ...names] = line.replace(/#.*/, "").trim().split(/\s+/)
+    return address && parseAddress(address)?.family === 4 ? [{ address, names }] : []
+  }),
+)
+
+/** Looks up a name's IPv4 address in /etc/hosts. */
+export const inHosts = (text: string, name: string): string | undefined =>
+  parseHosts(text).find(({ names }) => names.includes(name))?.address
 
 /** The DNS record types that clients look up. The cluster has no IPv6 addresses, so an AAAA query finds no records. */
 export type RecordType = "A" | "AAAA" | "CNAME" | "SRV"

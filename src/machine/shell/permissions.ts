@@ -1,4 +1,5 @@
 // File modes and owners, as commands see them.
+import { memoised } from "../../core/base/memo.ts"
 import { deviceText } from "./devices.ts"
 import { sizeOfText } from "./large-files.ts"
 
@@ -119,9 +120,8 @@ const usualAccounts = {
   group: "root:x:0:\ndaemon:x:1:\nbin:x:2:\nsys:x:3:\nwww-data:x:33:\nusers:x:100:\nnobody:x:65534:\n",
 }
 
-export function accountsOf(files: Pick<Files, "read">, database: "passwd" | "group"): readonly Account[] {
-  const lines = (files.read(`/etc/${database}`) ?? usualAccounts[database]).split("\n")
-  return lines.flatMap((line) => {
+function parseAccounts(text: string, database: "passwd" | "group"): readonly Account[] {
+  return text.split("\n").flatMap((line) => {
     const [name = "", , id, fourth = ""] = line.split(":")
     if (id === undefined) return []
     return database === "passwd"
@@ -129,6 +129,15 @@ export function accountsOf(files: Pick<Files, "read">, database: "passwd" | "gro
       : [{ name, id: Number(id), gid: Number(id), members: fourth.split(",") }]
   })
 }
+
+/** A server looks up its workers' account for every request. */
+const parsers = {
+  passwd: memoised((text) => parseAccounts(text, "passwd")),
+  group: memoised((text) => parseAccounts(text, "group")),
+}
+
+export const accountsOf = (files: Pick<Files, "read">, database: "passwd" | "group"): readonly Account[] =>
+  parsers[database](files.read(`/etc/${database}`) ?? usualAccounts[database])
 
 /** The name of a user or group; undefined if the id has no entry. */
 export const nameOf = (files: Pick<Files, "read">, database: "passwd" | "group", id: number): string | undefined =>
