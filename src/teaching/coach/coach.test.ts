@@ -316,7 +316,8 @@ describe("in a lesson", () => {
   })
 
   test("accepts the deletion of the object that the task edits, but not of others", () => {
-    const lesson = { snippets: [block("curl web till.shop", { place: "later" })], editedObject: "service/web" }
+    const editedObjects = [{ object: "service/till", namespace: "staging" }, { object: "service/web" }]
+    const lesson = { snippets: [block("curl web till.shop", { place: "later" })], editedObjects }
     expect(coach("kubectl delete service web", { lesson })).toBeUndefined()
     for (const other of ["deployment web", "service till -n shop"])
       expect(coach(`kubectl delete ${other}`, { lesson })?.fixes).toMatchObject([{ type: "undo" }])

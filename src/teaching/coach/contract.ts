@@ -44,8 +44,8 @@ export interface LessonReport {
   readonly text: string
   /** The id of the goal that the learner is working on, and the source of its condition. */
   readonly goal?: { readonly id: string; readonly condition: string } | undefined
-  /** The object that the task opens in its editor, as in "deployment/web". */
-  readonly editedObject?: string | undefined
+  /** The objects that the task or its requirements open in an editor, as in "deployment/web". */
+  readonly editedObjects?: readonly { readonly object: string; readonly namespace?: string }[]
   /** The source of the conditions of this and all later steps. */
   readonly conditions: string
 }

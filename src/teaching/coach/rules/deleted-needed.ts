@@ -22,12 +22,14 @@ export const deletedNeeded: Rule = (situation) => {
         wordPattern(name).test(text),
     ) ||
     new RegExp(`!\\s*exists\\('${type.kind}'`).test(lesson.goal?.condition ?? "")
-  const [editedType = "", editedName = ""] = lesson.editedObject?.split("/") ?? []
-  const edited = refTo(registry, editedType, editedName)
+  const edited = (lesson.editedObjects ?? []).flatMap(({ object, namespace }) => {
+    const [type = "", name = ""] = object.split("/")
+    return refTo(registry, type, name, namespace) ?? []
+  })
   const isUsed = (ref: Ref): boolean => {
     // Deleting an object and creating another is one way to do a task about that kind of object.
     const isOfTask = objectsOfTask(lesson, registry).some(({ type }) => type === ref.type)
-    const isEdited = ref.type === edited?.type && ref.name === edited.name
+    const isEdited = edited.some((each) => isSame(each, ref))
     const mentions = [lesson.conditions, ...ahead.map(({ text }) => text)].some((text) =>
       wordPattern(ref.name).test(text),
     )

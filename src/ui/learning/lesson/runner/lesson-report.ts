@@ -1,4 +1,4 @@
-import type { Block, Lesson, Step } from "../../../../teaching/lessons/contract.ts"
+import type { Block, EditedObject, Lesson, Step } from "../../../../teaching/lessons/contract.ts"
 import { filledIn, inlinesIn } from "../../../../teaching/lessons/expressions.ts"
 import { goalsIn, groupAt, waiting, waits } from "../../../../teaching/lessons/lesson-state.ts"
 import { isObject, type JsonObject } from "../../../../core/base/json.ts"
@@ -8,6 +8,7 @@ import type { LessonRecord } from "../../../../teaching/lessons/progress.ts"
 import { codeIn } from "../../../../teaching/lessons/code-blocks.ts"
 
 const hintsOf = (step: Step): readonly (readonly Block[])[] => ("hints" in step ? step.hints : [])
+const editedIn = (step: Step | undefined): EditedObject | undefined => (step?.type === "check" ? step.edit : undefined)
 
 /** A goal's condition, followed by the named values that it uses. */
 function sourceOf(goal: JsonObject, script: JsonObject): string {
@@ -70,7 +71,7 @@ export function reportLesson(
     snippets,
     text: text.join(" "),
     goal: isTask ? { id: current.goal, condition: group.map((i) => conditionOf(steps[i])).join(" ") } : undefined,
-    editedObject: isTask ? current.edit?.object : undefined,
+    editedObjects: isTask ? group.flatMap((i) => editedIn(steps[i]) ?? []) : [],
     conditions: steps.slice(first).map(conditionOf).join(" "),
   }
 }
