@@ -1,8 +1,10 @@
 import { matchesGlob } from "node:path"
 import { defineConfig, type TestUserConfig } from "vitest/config"
+import { shareCompileCache } from "./src/tooling/compile-cache.ts"
 import { generate } from "./src/tooling/generate/generate.ts"
 import { currentTier, filesIn, titlesIn } from "./src/tooling/test-tiers.ts"
 
+shareCompileCache()
 generate()
 
 const files = filesIn(currentTier, "{src,e2e}/**/*.test.ts")

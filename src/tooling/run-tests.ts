@@ -3,10 +3,10 @@
 import { spawn } from "node:child_process"
 import { once } from "node:events"
 import { mkdirSync } from "node:fs"
-import { resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { parseArgs } from "node:util"
 import { check } from "./check.ts"
+import { shareCompileCache } from "./compile-cache.ts"
 import { generate } from "./generate/generate.ts"
 import { explainSkipped } from "./skipped-tests.ts"
 import { runPlaywright, runVitest, type Results } from "./test-suites.ts"
@@ -15,8 +15,7 @@ const { values: options } = parseArgs({ options: { all: { type: "boolean" } } })
 const tier = options.all ? "slow" : "quick"
 
 process.chdir(fileURLToPath(new URL("../..", import.meta.url)))
-// Many tests start Node. With this cache, only the first has to strip the engine's types.
-process.env["NODE_COMPILE_CACHE"] ??= resolve("node_modules/.cache/node")
+shareCompileCache()
 mkdirSync("e2e/output", { recursive: true })
 generate()
 
