@@ -86,6 +86,7 @@ test("a control plane component can be stopped and started, and its failure impa
 }) => {
   const id = "control-plane/kube-controller-manager"
   const manager = diagramItem(page, id)
+  await expect(manager).toHaveAccessibleName(/: running\.$/)
   await chooseAction(page, id, "process/stop")
   await cluster.advance(30)
   await expect(manager).toHaveAccessibleName(/stopped/)

@@ -139,7 +139,7 @@ export function componentCard(sheet: Sheet, host: HostView, process: ProcessView
     marks: host.condition === "down" ? ["stale"] : isDown ? ["problem", "dashed"] : isAbsent ? ["dashed"] : [],
     description: sentences(
       t("spoken>component", { name: process.name, host: host.name, condition: conditionText }),
-      isRunning && !showsRevision && note,
+      isRunning && !showsRevision && note !== conditionText && note,
     ),
     rows,
   }
