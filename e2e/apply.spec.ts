@@ -106,6 +106,7 @@ test("errors are reported at their line before and after applying, and the text 
   }
   await apply(cluster)
   await expect(page.getByTestId("result")).toHaveAttribute("data-exit", "1")
+  await page.getByRole("button", { name: "Show output" }).click()
   await expect(page.getByTestId("result")).toContainText("must be no more than 253")
   await expect(problem.filter({ hasText: "must be no more than 253" })).toHaveCount(1)
   await problem.first().click()

@@ -37,6 +37,18 @@ test("the errors of an Apply leave room for the manifest", async ({ page }) => {
   expect((await page.getByTestId("plain-editor").boundingBox())?.height).toBeGreaterThan(50)
 })
 
+test("a partly refused Apply still shows its warnings", async ({ page }) => {
+  const cluster = await EngineDriver.open(page)
+  await openEditor(page)
+  await pasteText(page, partlyValid.replace("ConfigMap", "Endpoints"))
+  await page.getByTestId("apply").click()
+  const result = page.getByTestId("result")
+  await cluster.advanceUntil(result)
+  await expect(result.getByText("Warning: v1 Endpoints is deprecated")).toBeVisible()
+  await expect(result.getByText("is invalid")).toBeHidden()
+  await savePicture(page, "small-editor-warning")
+})
+
 test("the offer to undo an Apply does not cover its button", async ({ page }) => {
   const cluster = await EngineDriver.open(page)
   await openEditor(page)
@@ -74,13 +86,18 @@ test("a task's feedback scrolls an error away only on request", async ({ page })
       route.fulfill(route.request().url().endsWith("lesson.md") ? { body: lesson } : { status: 404 }),
     )
   await page.goto("/?lesson=/refused/lesson.md")
+  const check = page.getByRole("button", { name: "Check", exact: true })
+  const [error, feedback] = [page.getByText("Apply reported errors"), page.getByTestId("why-not")]
+  await check.click()
+  await expect(feedback).toBeInViewport()
   await page.getByTestId("manifest").getByTestId("editor-field").fill(partlyValid.replace("Web_1", "web"))
   await page.getByTestId("manifest").getByTestId("apply").click()
-  const [error, feedback] = [page.getByText("Apply reported errors"), page.getByTestId("why-not")]
+  await expect(feedback.getByTestId("feedback-restart")).toBeAttached()
+  await expect(page.getByTestId("standing")).toHaveText("Not done yet")
   await expect(feedback).toBeInViewport()
   await savePicture(page, "small-editor-feedback")
   await expect(error).toBeInViewport()
-  await page.getByRole("button", { name: "Check", exact: true }).click()
+  await check.click()
   await expect(error).not.toBeInViewport()
   await expect(feedback).toBeInViewport()
 })

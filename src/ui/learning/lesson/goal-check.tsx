@@ -36,7 +36,7 @@ type Goal = ScenarioRunView["goals"][number]
 /** A goal for the learner, with its live status. */
 export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }: Props) {
   const t = useText()
-  const [showsReason, setShowsReason] = useState(false)
+  const [checks, setChecks] = useState(0)
   const [stage, setStage] = useState<GoalReport["stage"]>()
   const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find(({ name }) => name === check.goal))
   const running = useWorld(({ playing, skipping }) => playing || skipping)
@@ -47,7 +47,7 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
   const mark = useWorld(({ scenarioRun }) => (failed ? retryMark(lesson, scenarioRun, step) : undefined))
   const ask = (): void => {
     if (isSlowMotion) follow(false)
-    setShowsReason(true)
+    setChecks(checks + 1)
     emitHostEvent({ type: "check", lesson: lesson.id, goal: check.goal, passed: false })
   }
   return (
@@ -59,13 +59,13 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
       <Hints hints={check.hints} opened={hints} values={values} />
       {skipped && <p className="text-body text-muted">{t("lesson>run>passed")}</p>}
       {!waits && goal?.hasTrial && <PassedTrial key={goal.decidedAt} goal={check.goal} />}
-      {/* In slow motion, the reason is from before the learner's change: goals are evaluated on the cluster's clock. */}
       {waits && (
         <TaskFeedback
           lesson={lesson}
           step={step}
           goal={check.goal}
-          isAsked={showsReason && !isSlowMotion}
+          checks={checks}
+          isOutdated={isSlowMotion}
           onStage={setStage}
         />
       )}

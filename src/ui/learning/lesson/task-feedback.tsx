@@ -21,17 +21,21 @@ interface Props {
   readonly lesson: Lesson
   readonly step: number
   readonly goal: string
-  /** Whether the learner has pressed Check. */
-  readonly isAsked: boolean
+  /** How often the learner has pressed Check. */
+  readonly checks: number
+  /** In slow motion, the reason is from before the learner's change: goals are evaluated on the cluster's clock. */
+  readonly isOutdated?: boolean
   /** Told how far the learner's latest change has got. */
   readonly onStage?: (stage: GoalReport["stage"] | undefined) => void
 }
 
 /** What is still missing in a task. It appears on request, and by itself once an attempt has settled. */
-export function TaskFeedback({ lesson, step, goal: name, isAsked, onStage }: Props): ReactNode {
+export function TaskFeedback({ lesson, step, goal: name, checks, isOutdated = false, onStage }: Props): ReactNode {
   const t = useText()
-  const [hasActed, setHasActed] = useState(false)
-  useEffect(() => onInput(() => setHasActed(true)), [])
+  const [checksAtLastAction, setChecksAtLastAction] = useState<number>()
+  useEffect(() => onInput(() => setChecksAtLastAction(checks)), [checks])
+  const hasActed = checksAtLastAction !== undefined
+  const isAsked = checks > 0 && !isOutdated
   const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find((each) => each.name === name))
   const values = useProgress(({ journeys }) => journeys[lesson.id]?.walk.values)
   const isPast = useWorld(inHistory)
@@ -56,8 +60,8 @@ export function TaskFeedback({ lesson, step, goal: name, isAsked, onStage }: Pro
   const hasNews = report?.stage === "settled" && (why !== "" || report.text !== "" || report.causes.length > 0)
   if (!isUnmet || !(isAsked || hasNews)) return null
   return (
-    // The note grows when the attempt has settled, and is then scrolled into view again.
-    <Note key={String(hasNews)} isAsked={isAsked}>
+    // The note is scrolled into view again on each request, and when it grows because the attempt has settled.
+    <Note key={`${checks} ${hasNews}`} isAsked={checks > (checksAtLastAction ?? 0)}>
       <FeedbackText why={why} report={report} otherwise={t("lesson>check>whyUnknown")} />
       {state === "open" && hasTried && offersRestart(lesson.steps[step]) && (
         <Button
@@ -94,13 +98,17 @@ interface NoteProps {
   readonly children: ReactNode
 }
 
-export const Note = ({ isAsked = true, children }: NoteProps): ReactNode => (
-  <output
-    ref={isAsked ? scrollIntoView : scrollUnasked}
-    className="appear rounded-lg border border-l-3 border-line border-l-not-ready bg-canvas px-3 py-2"
-    data-feedback
-    data-testid="why-not"
-  >
-    {children}
-  </output>
-)
+/** Scrolls into view once, when it appears. */
+export function Note({ isAsked = true, children }: NoteProps): ReactNode {
+  const [wasAsked] = useState(isAsked)
+  return (
+    <output
+      ref={wasAsked ? scrollIntoView : scrollUnasked}
+      className="appear rounded-lg border border-l-3 border-line border-l-not-ready bg-canvas px-3 py-2"
+      data-feedback
+      data-testid="why-not"
+    >
+      {children}
+    </output>
+  )
+}

@@ -47,10 +47,14 @@ export async function applyDraft(store = draft, send = applyText): Promise<void>
   await validate(store).finally(() => endApply(store))
 }
 
-/** The list of problems has every refusal by the API server, and what validation has found before. */
-const listsErrorOf = ({ documents, stderr }: CommandResult, state: Draft): boolean =>
-  (isManifest(state) && documents.some(({ status }) => status !== null)) ||
-  state.marks.some(({ severity, message }) => severity === "error" && stderr.includes(message))
+/** The list of problems has every refusal of an applied document, and what validation has found before. */
+function listsErrorOf({ documents, stderr }: CommandResult, state: Draft): boolean {
+  if (isManifest(state) && documents.some(({ status }) => status !== null)) return true
+  // kubectl prints several causes as a list. Validation cannot find them all, such as a change to an immutable field.
+  const causes = stderr.match(/^\* .*/gm) ?? [stderr]
+  const errors = state.marks.filter(({ severity }) => severity === "error")
+  return causes.every((cause) => errors.some(({ message }) => cause.includes(message)))
+}
 
 async function applyFile(path: string, text: string): Promise<CommandResult | undefined> {
   if (!(await writeFile(path, text))) return undefined

@@ -14,6 +14,9 @@ interface Props {
   readonly grows?: boolean
 }
 
+/** The list of problems does not repeat the API server's warnings. */
+const warningsIn = (stderr: string): string => stderr.match(/^Warning: .*/gm)?.join("\n") ?? ""
+
 /**
  * Shows the output of the last Apply. If an Apply is waiting because the simulation is paused, says so and offers a
  * Play button. Errors that only repeat the list of problems above them are shown on request.
@@ -36,6 +39,7 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
   const { line, exit, stdout, stderr } = applied.finished
   const isRepeat = hasProblemList && applied.isListed
   const showsAll = !isRepeat || wantsOutput
+  const shownStderr = showsAll ? stderr : warningsIn(stderr)
   return (
     <output className="flex min-h-8 flex-col border-t border-line bg-canvas" data-testid="result" data-exit={exit}>
       <div className="flex items-center gap-2 px-3 py-1 text-small">
@@ -54,7 +58,7 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
         <DismissButton label={t("editor>result>dismiss")} onClick={() => dismissApplied(store)} />
       </div>
       <pre
-        hidden={!showsAll && stdout === ""}
+        hidden={!showsAll && stdout === "" && shownStderr === ""}
         translate="no"
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
@@ -62,11 +66,7 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
         className={`overflow-y-auto px-3 pb-2 text-small leading-[17px] break-words whitespace-pre-wrap ${grows ? "" : "max-h-44 compact:max-h-28"}`}
       >
         {stdout}
-        {stderr !== "" && (
-          <span hidden={!showsAll} className="text-failed">
-            {stderr}
-          </span>
-        )}
+        {shownStderr !== "" && <span className="text-failed">{shownStderr}</span>}
       </pre>
     </output>
   )
