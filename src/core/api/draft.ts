@@ -8,10 +8,12 @@ export function draftOf<T>(value: T): T {
   if (typeof value !== "object" || value === null) return value
   if (Array.isArray(value)) return value.map(draftOf) as T
   const copy: Record<string, unknown> = {}
-  for (const key in value) {
+  // With `for...in`, V8 deoptimizes this function again and again.
+  for (const key of Object.keys(value)) {
+    const field = (value as Fields)[key]
     // Interned `fieldsV1` values (the field sets of `managedFields`) are shared instead of copied, because nothing
     // changes them in place.
-    const item = key === "fieldsV1" && isInterned(value[key]) ? value[key] : draftOf(value[key])
+    const item = key === "fieldsV1" && isInterned(field) ? field : draftOf(field)
     // A plain assignment to `__proto__` would set the copy's prototype, so define the property instead.
     if (key === "__proto__")
       Object.defineProperty(copy, key, { value: item, enumerable: true, configurable: true, writable: true })

@@ -165,7 +165,8 @@ export function copyActor(actor: Actor, age: number): Actor {
  */
 export function copyState<S extends State>(state: S): S {
   const copy = { ...state } as Record<string, unknown>
-  for (const key in copy) {
+  // With `for...in`, V8 deoptimizes this function again and again.
+  for (const key of Object.keys(copy)) {
     const value = copy[key]
     if (typeof value !== "object" || value === null) continue
     if (value instanceof Table) copy[key] = value.clone()
