@@ -549,6 +549,7 @@ ckad:
     sed -i 's#"nginx:1.27"#&, readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 45}#' ~/lost-property.yaml
     kubectl apply -f ~/lost-property.yaml
 # Mounts the Secret over /etc
+# The container cannot start, because the runtime cannot create /etc/hosts in a read-only volume.
 - task: config
   wrong: |
     kubectl -n payments create configmap checkout --from-literal=CURRENCY=EUR --from-literal=RETRIES=4
@@ -562,6 +563,19 @@ ckad:
           - name: checkout
             envFrom: [{configMapRef: {name: checkout}}]
             volumeMounts: [{name: terminal, mountPath: /etc}]'
+- task: config
+  wrong: |
+    kubectl -n payments create configmap checkout --from-literal=CURRENCY=EUR --from-literal=RETRIES=4
+    kubectl -n payments create secret generic terminal --from-literal=token=blue-anchor-71
+    kubectl -n payments patch deployment checkout -p '
+    spec:
+      template:
+        spec:
+          volumes: [{name: terminal, secret: {secretName: terminal}}, {name: etc, emptyDir: {}}]
+          containers:
+          - name: checkout
+            envFrom: [{configMapRef: {name: checkout}}]
+            volumeMounts: [{name: etc, mountPath: /etc}, {name: terminal, mountPath: /etc/terminal}]'
   says: hides the image's other files
 # Also names an API group that has no Jobs
 - task: account
