@@ -23,7 +23,7 @@
     echo Version 3 > status/index.html; docker login registry.internal -u release -p example-password; docker build --push -t registry.internal/platform/status:3 status; kubectl create secret docker-registry p --docker-server=https://registry.internal --docker-username=release --docker-password=example-password; echo '{apiVersion: v1, kind: ServiceAccount, metadata: {name: status}, imagePullSecrets: [{name: p}]}' | kubectl apply -f -; kubectl patch deployment status -p 'spec: {template: {spec: {serviceAccountName: status, containers: [{name: web, image: "registry.internal/platform/status:3"}]}}}'
 - goal: private
   wrong: |
-    sed -i 's/Version 2/Version 3/' status/index.html; docker login registry.internal -u release -p example-password; docker build --push -t registry.internal/platform/status:3 status; kubectl create secret docker-registry p --docker-server=https://registry.internal --docker-username=release --docker-password=example-password; kubectl patch deployment status -p 'spec: {template: {spec: {imagePullSecrets: [{name: p}], containers: [{name: web, image: "registry.internal/platform/status:3"}]}}}'
+    echo '<title>Version 3</title><h1>Version 2</h1>' > status/index.html; docker login registry.internal -u release -p example-password; docker build --push -t registry.internal/platform/status:3 status; kubectl create secret docker-registry p --docker-server=https://registry.internal --docker-username=release --docker-password=example-password; kubectl patch deployment status -p 'spec: {template: {spec: {imagePullSecrets: [{name: p}], containers: [{name: web, image: "registry.internal/platform/status:3"}]}}}'
   says: page whose heading says Version 3 yet
 - goal: pinned
   wrong: |

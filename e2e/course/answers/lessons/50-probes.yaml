@@ -3,10 +3,12 @@
   says: Leave START_SECONDS at 40
 - goal: liveness
   wrong: |
+    kubectl wait --for=create deployment/search
     kubectl patch deployment search -p 'spec: {template: {spec: {containers: [{name: server, livenessProbe: {exec: {command: ["false"]}, periodSeconds: 20}}]}}}'
   says: must use port 8080
 - goal: liveness
   valid: |
+    kubectl wait --for=create deployment/search
     kubectl patch deployment search -p 'spec: {template: {spec: {containers: [{name: server, livenessProbe: {exec: {command: [curl, -fs, "localhost:8080"]}}}]}}}'
 - goal: startup
   wrong: |
@@ -32,9 +34,11 @@
     kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: web, readinessProbe: {periodSeconds: 5, timeoutSeconds: 5, failureThreshold: 5, httpGet: {path: readyz, port: 8080}}}]}}}'
 - goal: liveness
   valid: |
+    kubectl wait --for=create deployment/search
     kubectl patch deployment search -p 'spec: {template: {spec: {containers: [{name: server, livenessProbe: {periodSeconds: 60, failureThreshold: 4, httpGet: {path: /, port: 8080}}}]}}}'
 - goal: liveness
   valid: |
+    kubectl wait --for=create deployment/search
     kubectl patch deployment search -p 'spec: {template: {spec: {terminationGracePeriodSeconds: 2, containers: [{name: server, livenessProbe: {httpGet: {port: 8080}}}]}}}'
 - goal: startup
   wrong: |
@@ -46,10 +50,12 @@
   says: hang would not be detected in time
 - goal: liveness
   wrong: |
+    kubectl wait --for=create deployment/search
     kubectl patch deployment search -p 'spec: {template: {spec: {containers: [{name: server, livenessProbe: {initialDelaySeconds: 140, httpGet: {port: 80}}}]}}}'; sleep 115
   says: probe would restart a healthy server too
 - goal: liveness
   wrong: |
+    kubectl wait --for=create deployment/search
     kubectl patch deployment search -p 'spec: {template: {spec: {containers: [{name: server, livenessProbe: {periodSeconds: 50, httpGet: {port: 80}}}]}}}'; sleep 100
   says: probe would restart a healthy server too
 - goal: startup
