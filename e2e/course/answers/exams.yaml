@@ -563,6 +563,7 @@ ckad:
           - name: checkout
             envFrom: [{configMapRef: {name: checkout}}]
             volumeMounts: [{name: terminal, mountPath: /etc}]'
+  says: "no such key: RETRIES"
 - task: config
   wrong: |
     kubectl -n payments create configmap checkout --from-literal=CURRENCY=EUR --from-literal=RETRIES=4

@@ -47,7 +47,7 @@ export async function applyDraft(store = draft, send = applyText): Promise<void>
   await validate(store).finally(() => endApply(store))
 }
 
-/** The list of problems has every refusal of an applied document, and what validation has found before. */
+/** The list of problems has an error for every refused document, and what validation has found before. */
 function listsErrorOf({ documents, stderr }: CommandResult, state: Draft): boolean {
   if (isManifest(state) && documents.some(({ status }) => status !== null)) return true
   // kubectl prints several causes as a list. Validation cannot find them all, such as a change to an immutable field.
