@@ -71,6 +71,20 @@ describe("ReadinessFail", () => {
   })
 })
 
+test.each<[JsonObject, string]>([
+  [{ kind: "LivenessFail" }, "has no HTTP, gRPC or exec liveness probe"],
+  [{ kind: "ReadinessFail" }, "has no HTTP readiness probe, so it may stay Ready"],
+  [{ kind: "MemoryLeak", with: { container: "app" } }, "has no container app"],
+  [{ kind: "PodLatency" }, "uses the host network"],
+])("%j warns of an unsuited Pod that appears after its start", (fault, reason) => {
+  const steps = [
+    { at: "0s", fault: { ...fault, target: { image: "nginx:1.28" }, duration: "20s" } },
+    { at: "2s", do: { kubectl: `run late --image=nginx:1.28 --overrides='{"spec": {"hostNetwork": true}}'` } },
+  ]
+  const run = runScript(lab, steps, { expect: "elapsed > duration('15s')" })
+  expect(run.warnings).toContainEqual({ path: "timeline[0]", message: expect.stringContaining(`Pod late ${reason}`) })
+})
+
 describe("of two Pods with one name on one node", () => {
   const cluster = lab.fork()
   const spec = `{"spec": {"nodeName": "node-1", "containers": [{"name": "main", "image": "nginx", "resources": {"limits": {"memory": "32Mi"}}}]}}`

@@ -6,7 +6,7 @@ import { faults } from "./faults/index.ts"
 import { containersOf } from "./faults/pods.ts"
 import { sendInput, endRun, holds, reportProblem, textOf, type RunContext } from "./run-context.ts"
 import type { StepState } from "./run-state.ts"
-import { peersOf, release, injectIntoPods } from "./pod-faults.ts"
+import { peersOf, release, injectIntoPods, warnOfUnsuitedPods } from "./pod-faults.ts"
 import { isGiven, type FaultAction } from "./script/actions.ts"
 import { hostOf, machinesOf, nameOf, noMatch, podsOf, pickRandom, unknownTargetIn } from "./targets.ts"
 import { warnOfStep } from "./warnings.ts"
@@ -144,12 +144,9 @@ function choosePods(ctx: RunContext, name: string, action: FaultAction, fault: P
   const matching = podsOf(ctx, fault, target)
   const eligible = matching.filter((pod) => fault.cannot?.(pod, settings) === undefined)
   const pods = pickRandom(ctx, name, eligible, target.count, target.percent)
-  for (const pod of matching) {
-    const reason = fault.cannot?.(pod, settings) ?? fault.caveat?.(pod)
-    if (reason === undefined) continue
-    if (eligible.length === 0) return `Pod ${nameOf(pod)} ${reason}`
-    warnOfStep(ctx, name, `Pod ${nameOf(pod)} ${reason}`)
-  }
+  const [first] = matching
+  if (first && eligible.length === 0) return `Pod ${nameOf(first)} ${fault.cannot?.(first, settings)}`
+  warnOfUnsuitedPods(ctx, name, action, fault, matching)
   if (pods.length > 0 && "effect" in fault && peersOf(ctx, action, fault, pods)?.length === 0)
     return "peers matches no Pod on the Pod network"
   const isSubset = target.count !== undefined || target.percent !== undefined

@@ -10,6 +10,7 @@ import { sendInput, startCommand, lineName, type RunContext } from "./run-contex
 import type { StepState } from "./run-state.ts"
 import type { FaultAction } from "./script/actions.ts"
 import { nameOf, podsOf, withReplacements } from "./targets.ts"
+import { warnOfStep } from "./warnings.ts"
 
 /**
  * Applies a fault to the Pods that it targets now. It skips what it has already done, so it can be called on every
@@ -19,7 +20,10 @@ export function injectIntoPods(ctx: RunContext, step: string, action: FaultActio
   const state = ctx.runState.steps.get(step)
   if (!state || !ctx.reader.store) return
   const { target, settings } = action
-  const eligible = podsOf(ctx, fault, target).filter((pod) => fault.cannot?.(pod, settings) === undefined)
+  const matching = podsOf(ctx, fault, target)
+  const eligible = matching.filter((pod) => fault.cannot?.(pod, settings) === undefined)
+  // The first Pods of a target may appear after the fault has started, as in a rollout of its image.
+  if ("effect" in fault || state.affected.length === 0) warnOfUnsuitedPods(ctx, step, action, fault, matching)
   const names = withReplacements(state.names, eligible, ctx.reader.epochMicros + state.at)
   const pods = names.length === 0 ? eligible : eligible.filter((pod) => names.includes(nameOf(pod)))
   const remember = (affected: readonly string[]): void =>
@@ -37,6 +41,20 @@ export function injectIntoPods(ctx: RunContext, step: string, action: FaultActio
   } else {
     const hit = injectIntoContainers(ctx, { id: lineName(ctx.runState, step), action, fault }, state, pods)
     if (hit) ctx.runState.steps.set(step, deepFreeze({ ...state, names, ...hit }))
+  }
+}
+
+/** Warns if the fault cannot act on one of the Pods, or may not have its usual effect there. */
+export function warnOfUnsuitedPods(
+  ctx: RunContext,
+  step: string,
+  { settings }: FaultAction,
+  fault: PodFault,
+  pods: readonly JsonObject[],
+): void {
+  for (const pod of pods) {
+    const reason = fault.cannot?.(pod, settings) ?? fault.caveat?.(pod)
+    if (reason !== undefined) return warnOfStep(ctx, step, `Pod ${nameOf(pod)} ${reason}`)
   }
 }
 

@@ -67,7 +67,7 @@ function stepWarning({ steps, params }: RunState, { name, action }: TimelineStep
   if (!state) return undefined
   if (state.problem !== "") return state.problem.trim()
   if (action.type === "fault" && faults[action.kind].hits === "pods" && state.affected.length === 0)
-    return `${action.kind} had no effect: no container of the target was running${action.target.image === undefined ? "" : ` ${action.target.image}`}`
+    return `${action.kind} had no effect: its target had no running ${action.target.image === undefined ? "" : `${action.target.image} `}container that it could act on`
   const literal = [...state.line.matchAll(/\{\{\s*(\w+)\s*\}\}/g)].find(([, word = ""]) => Object.hasOwn(params, word))
   return literal && `${literal[0]} is not replaced in a shell command: use a kubectl step, or run.node`
 }
