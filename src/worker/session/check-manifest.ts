@@ -14,6 +14,7 @@ import { hintFor } from "../../teaching/coach/manifest/field-hints.ts"
 import { syntaxHint } from "../../teaching/coach/manifest/syntax-hints.ts"
 import { nearest } from "../../core/base/spelling.ts"
 import { readScenarioFile } from "../../world/cluster/scenario-file.ts"
+import type { ObjectFinder } from "../../world/cluster/served.ts"
 import type { DeclaredImage } from "../../machine/containers/images/declared.ts"
 import { standIn } from "../../machine/containers/images/index.ts"
 import type { Checked, CheckedDocument, CheckedProblem } from "../protocol/protocol.ts"
@@ -25,22 +26,24 @@ interface CheckOptions {
   readonly hasHints: boolean
   /** The images that the cluster's lesson or scenario declares. */
   readonly images: readonly DeclaredImage[]
+  /** Finds the object that a document would update. */
+  readonly findLive: ObjectFinder
 }
 
 /**
- * Validates a scenario, or a manifest as if it were applied to an empty cluster with these kinds. It checks the YAML
- * syntax, the kinds, and each object's schema, defaults and validation rules, with Kubernetes' own messages. Checks
- * that need cluster state (missing namespaces, immutable fields) are left to the API server.
+ * Validates a scenario, or a manifest for a cluster with these kinds. It checks the YAML syntax, the kinds, and each
+ * object's schema, defaults and validation rules, with Kubernetes' own messages. Checks that need cluster state
+ * (missing namespaces, immutable fields) are left to the API server.
  */
 export function checkText(
   text: string,
   files: Readonly<Record<string, string>> = {},
   registry: Registry = builtinRegistry,
-  { hasHints = true, images = [] }: Partial<CheckOptions> = {},
+  { hasHints = true, images = [], findLive = () => undefined }: Partial<CheckOptions> = {},
 ): Omit<Checked, "type" | "id"> {
   const { documents, problem } = readToolDocuments(text)
   const checkAll = (): readonly CheckedDocument[] =>
-    documents.map((document, i) => checkDocument(document, i, registry, { hasHints, images }))
+    documents.map((document, i) => checkDocument(document, i, registry, { hasHints, images, findLive }))
   if (problem) {
     const hint = hasHints ? syntaxHint(text, problem, registry)?.text : undefined
     return { syntax: { ...problem, ...(hint && { hint }) }, documents: checkAll() }
@@ -132,7 +135,7 @@ function problemsOf(value: Json, registry: Registry, options: CheckOptions): rea
   const { value: object, unknownFields } = decoded.value
   return [
     ...unknownFields.map((field) => error(field, `unknown field "${field}"`)),
-    ...validationProblems(kind, object),
+    ...validationProblems(kind, object, options),
     ...notes(kind, object, options),
   ]
 }
@@ -158,24 +161,49 @@ function quantityPath(value: Json | undefined, path = ""): string | undefined {
     .find((found) => found !== undefined)
 }
 
-/** Applies the kind's defaults, then returns its validation errors and warnings. */
-function validationProblems(kind: Kind, object: ApiObject): readonly CheckedProblem[] {
+/** Stands in for the uid of a new object. */
+const placeholderUid = "00000000-0000-4000-8000-000000000000"
+
+/** The error about a Job's selector is enough. Those about its labels would ask for the placeholder as their value. */
+function withoutUidErrors(problems: readonly CheckedProblem[]): readonly CheckedProblem[] {
+  const hasSelectorError = problems.some(({ message }) => message.includes("`selector`"))
+  return hasSelectorError ? problems.filter(({ message }) => !message.endsWith(`'${placeholderUid}'`)) : problems
+}
+
+/**
+ * An update may keep values that a new object must not have, such as a Pod's ephemeral containers. So an error is
+ * omitted if the live object would get it too. A Job's selector is checked against the live object's uid.
+ */
+function validationProblems(kind: Kind, object: ApiObject, { findLive }: CheckOptions): readonly CheckedProblem[] {
+  const live = findLive(kind, object.metadata.namespace || "default", object.metadata.name)
+  const uid = live?.metadata.uid ?? placeholderUid
+  const problems = creationProblems(kind, object, uid)
+  if (!live) return withoutUidErrors(problems)
+  if (problems.length === 0) return problems
+  const tolerated = creationProblems(kind, live, uid).filter(({ severity }) => severity === "error")
+  return problems.filter(
+    ({ path, message }) => !tolerated.some((each) => each.path === path && each.message === message),
+  )
+}
+
+/** Applies the kind's defaults, then returns the errors and warnings that it would get as a new object. */
+function creationProblems(kind: Kind, object: ApiObject, uid: string): readonly CheckedProblem[] {
   const draft = draftOf(object)
   if (kind.namespaced) draft.metadata.namespace ||= "default"
   else delete draft.metadata.namespace
   kind.defaults(draft)
   const context = { subresource: "", now: instant(0) }
-  fillServerValues(kind, draft)
+  fillServerValues(kind, draft, uid)
   prepareForCreate(kind, draft, context)
   const errors = validateObject(kind, draft, undefined, context).map(({ field, body }) => error(field, body))
   return [...errors, ...kind.warnings(draft, undefined).map((text) => warning("", text))]
 }
 
 /** Stands in for the values that the API server generates or allocates before it validates a new object. */
-function fillServerValues(kind: Kind, draft: ApiObject): void {
+function fillServerValues(kind: Kind, draft: ApiObject, uid: string): void {
   const { metadata } = draft
   metadata.name ||= metadata.generateName ? generatedName(metadata.generateName, 0) : ""
-  metadata.uid = "00000000-0000-4000-8000-000000000000"
+  metadata.uid = uid
   const spec = kind.kind === "Service" && kind.group === "" ? (draft as Service).spec : undefined
   if (spec && needsHealthPort(spec)) spec.healthCheckNodePort ||= 30_000
 }

@@ -1,6 +1,6 @@
 import { because } from "../../core/base/reason.ts"
 import { terminalAt } from "../../world/cluster/hosts.ts"
-import { resourcesIn } from "../../world/cluster/served.ts"
+import { objectFinder, resourcesIn } from "../../world/cluster/served.ts"
 import { replayBranch } from "../history/branch-replay.ts"
 import { explainFromApi } from "../knowledge/explain-from-api.ts"
 import type { RequestsQuery } from "../protocol/request-path.ts"
@@ -79,7 +79,11 @@ export class Queries {
         return env.respond({ type: "completed", id, ...completeAt(kernel, terminal, request) })
       }
       case "check": {
-        const options = { hasHints: !isAssessed(isExam, observed.scenarioRuns.view), images: topology.images ?? [] }
+        const options = {
+          hasHints: !isAssessed(isExam, observed.scenarioRuns.view),
+          images: topology.images ?? [],
+          findLive: objectFinder(kernel),
+        }
         const checked = checkText(request.text, request.files, resourcesIn(kernel).registry, options)
         return env.respond({ type: "checked", id, ...checked })
       }

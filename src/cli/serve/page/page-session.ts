@@ -16,7 +16,7 @@ import { inputOfRequest } from "../../../worker/session/terminal-input.ts"
 import { interrupted, Outbox } from "../../../worker/session/terminal-output.ts"
 import { engineId } from "../../../world/cluster/engine-id.ts"
 import { laptopOf, terminalAt } from "../../../world/cluster/hosts.ts"
-import { resourcesIn } from "../../../world/cluster/served.ts"
+import { objectFinder, resourcesIn } from "../../../world/cluster/served.ts"
 import { hostOf, slotOf, type ActorId } from "../../../core/sim/types.ts"
 import type { TerminalState } from "../../../machine/terminal/types.ts"
 import type { ObservedCluster } from "./observed-cluster.ts"
@@ -87,7 +87,8 @@ export class PageSession {
       }
       case "check": {
         const { registry } = resourcesIn(kernel)
-        return this.#respond({ type: "checked", id: request.id, ...checkText(request.text, request.files, registry) })
+        const checked = checkText(request.text, request.files, registry, { findLive: objectFinder(kernel) })
+        return this.#respond({ type: "checked", id: request.id, ...checked })
       }
       case "peek":
         return this.#respond({ type: "peeked", id: request.id, ...peekAt(kernel, request.line) })

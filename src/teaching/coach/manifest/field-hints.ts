@@ -158,6 +158,9 @@ function mistypedIn(document: Json, goPath: string, goType: string): string {
   return candidates.map(([path]) => path).toSorted((a, b) => depthOf(a) - depthOf(b))[0] ?? goPath
 }
 
+const generatesSelector = ({ kind, spec }: JsonObject): boolean =>
+  kind === "Job" && isObject(spec) && spec["manualSelector"] !== true
+
 function valueHint(document: JsonObject, message: string): FieldHint | undefined {
   const [, found, path = "", type = ""] = /unmarshal (\w+).* field \w+\.(\S+) of type (\S+)/.exec(message) ?? []
   const field = `\`${path.split(".").at(-1)}\``
@@ -170,6 +173,11 @@ function valueHint(document: JsonObject, message: string): FieldHint | undefined
   if (found === "string" && type.startsWith("int")) return about(`${field} must be a number, without quotes or a unit.`)
   if (found === "string" && /^(v\d|map)/.test(type))
     return about(`${field} needs \`key: value\` lines under it, with a space after each colon.`)
+  if (generatesSelector(document) && /`selector`|must be '[\da-f-]{36}'/.test(message))
+    return {
+      path: "spec.selector",
+      text: "Kubernetes generates a Job's selector. Remove `spec.selector`, and every label whose key ends in `controller-uid` or `job-name`.",
+    }
   if (message.includes("`selector` does not match template `labels`"))
     return { path: "spec.selector", text: "Every label in `spec.selector` must also be in the Pod template's labels." }
   if (message.includes("quantities must match"))
