@@ -3,6 +3,7 @@ import type { Micros } from "../../../core/base/time.ts"
 import { knowledgeLevels, type Knowledge } from "../../../worker/protocol/knowledge.ts"
 import { sendKnowledge } from "../../cluster/engine/connection.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
+import { currentCluster } from "../../cluster/saving/current-cluster.ts"
 import { tabStorage } from "../../platform/storage.ts"
 
 const storageKey = "knowledge"
@@ -13,16 +14,20 @@ export const useKnowledge = (): Knowledge => useWorld(({ knowledge }) => knowled
 export function chooseKnowledge(level: Knowledge): void {
   const { booted, scenarioRun } = world.getState()
   const run = scenarioRun?.begunAt ?? null
-  tabStorage.setItem(storageKey, JSON.stringify({ seed: booted?.seed, level, run }))
+  tabStorage.setItem(
+    storageKey,
+    JSON.stringify({ cluster: currentCluster.getState().id, seed: booted?.seed, level, run }),
+  )
   sendKnowledge(level, run)
 }
 
-/** Repeats this tab's choice when its cluster is opened again, as after a reload. A new cluster forgets it. */
+/** Repeats this tab's choice when its cluster is opened again, as after a reload. Another cluster forgets it. */
 export function restoreKnowledge(): void {
   const { booted } = world.getState()
   const stored = tabStorage.getJson(storageKey)
   if (!booted || !isObject(stored)) return
   const level = knowledgeLevels.find((each) => each === stored["level"])
-  if (!level || booted.until === undefined || booted.seed !== stored["seed"]) return tabStorage.removeItem(storageKey)
+  const isSameCluster = currentCluster.getState().id === stored["cluster"] && booted.seed === stored["seed"]
+  if (!level || booted.until === undefined || !isSameCluster) return tabStorage.removeItem(storageKey)
   sendKnowledge(level, typeof stored["run"] === "number" ? (stored["run"] as Micros) : null)
 }
