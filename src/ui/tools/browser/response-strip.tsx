@@ -76,7 +76,7 @@ export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] })
                     {serverOf(first)}
                   </bdi>
                 ) : (
-                  <bdi className="text-failed">
+                  <bdi className={hasFailed(first) ? "text-failed" : "text-text"}>
                     {typeof first.result === "string" ? t("browser>noAnswer") : first.result}
                   </bdi>
                 )}
