@@ -38,7 +38,7 @@ export const refused = {
     "scenario/past": "this moment is before you were called in, so you can read it but not change it",
     "scenario/preparing": "the scenario is still loading",
     "world/full": "the recording has reached its limit of {{inputs}} actions or {{characters}} characters",
-    "knowledge/hidden": "this shows more of the cluster than the current level does; reveal more above the diagram",
+    "knowledge/hidden": "this shows more of the cluster than the current level does; reveal more below the diagram",
     "exam/off": "this feature is turned off in this exam",
     "paths/off": "the paths of requests are not available in this cluster",
     "live/off": "this feature is not available for a cluster that runs in orrery serve",

@@ -41,6 +41,8 @@ export function whyNot(
   const { branch, branches, isFull, isInPast } = history
   const { type } = request
   if (isStopped) return requestsAfterStop.includes(type) ? undefined : { why: because("world/over"), next: "stopped" }
+  // The page ends slow motion by itself when a command fails, and that reveals nothing.
+  if (type === "follow" && !request.on) return undefined
   if (exam && !isAllowedRequest(exam, request)) return { why: because("exam/off") }
   if (!knowledge.allows(request)) return { why: because("knowledge/hidden") }
   if (type.startsWith("what-if/") && (exam || !allowsWhatIf(branch.inputs))) return { why: because("what-if/off") }
