@@ -49,15 +49,16 @@ test("a partly refused Apply still shows its warnings", async ({ page }) => {
   await savePicture(page, "small-editor-warning")
 })
 
-test("the offer to undo an Apply does not cover its button", async ({ page }) => {
+test("the offer to undo an Apply does not cover the editor", async ({ page }) => {
   const cluster = await EngineDriver.open(page)
   await openEditor(page)
   await pasteText(page, partlyValid)
-  const [apply, toast] = [page.getByTestId("apply"), page.getByTestId("undo-toast")]
-  const buttonBottom = await apply.evaluate((button) => button.getBoundingClientRect().bottom)
-  await apply.click()
+  const toast = page.getByTestId("undo-toast")
+  await page.getByTestId("apply").click()
   await cluster.advanceUntil(toast)
-  await expect.poll(async () => (await toast.boundingBox())?.y).toBeGreaterThanOrEqual(buttonBottom)
+  await expect(toast).toBeInViewport()
+  const editorBottom = await page.getByTestId("editor").evaluate((editor) => editor.getBoundingClientRect().bottom)
+  await expect.poll(async () => (await toast.boundingBox())?.y).toBeGreaterThanOrEqual(editorBottom)
 })
 
 const lesson = `---

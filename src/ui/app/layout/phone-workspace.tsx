@@ -97,7 +97,7 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
       <div className="relative flex min-h-0 min-w-0 flex-1 flex-col">
         {hasDiagram && <SavedClusterNotice />}
         <div
-          className="relative min-h-0 flex-1"
+          className="relative grid min-h-0 flex-1 grid-cols-1 grid-rows-1"
           onClickCapture={markSheetInUse}
           onInputCapture={markSheetInUse}
           onFocusCapture={onSheetFocus}
@@ -105,8 +105,8 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
           <Dock tabs={tabs} shown={shown} diagram={diagram} task={isTaskTab && task}>
             {hasTask && !isTaskTab && <MaximizeButton pane={paneOf(shown)} />}
           </Dock>
-          {/* On the editor's toolbar, Undo would lie exactly on Apply. */}
-          <NoticesSlot.Place className={`notices inset-x-1 ${shown === "editor" ? "top-17" : "top-7"}`} />
+          {/* The editor has no free space that a notice could cover, so notices get a row below it. */}
+          <NoticesSlot.Place className={`notices ${shown === "editor" ? "static! px-1" : "inset-x-1 top-7"}`} />
         </div>
         {hasDiagram && shown === "diagram" && !isOnePane && <TimeBar />}
       </div>
