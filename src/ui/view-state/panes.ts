@@ -36,6 +36,8 @@ export interface Panes {
   readonly sheet: Tab | "diagram"
   /** Whether the user has opened or touched a tool since the lesson's step opened. A phone then gives it more room. */
   readonly isSheetInUse: boolean
+  /** Whether the editor has taken room from the drawer, with which it shares a column. */
+  readonly isEditorEnlarged: boolean
   readonly maximized: PaneName | undefined
   readonly timelineOpen: boolean
 }
@@ -56,6 +58,7 @@ export const initialPanes = (arrangement: Arrangement): Panes => ({
   closedTabs: [],
   sheet: arrangement === "exam" || arrangement === "practice" ? "terminal" : "diagram",
   isSheetInUse: false,
+  isEditorEnlarged: false,
   maximized: undefined,
   timelineOpen: arrangement === "sandbox",
 })
@@ -77,6 +80,7 @@ export const withTab = (panes: Panes, tab: Tab): Panes => ({
   openTabs: [...panes.openTabs.filter((each) => each !== tab), tab],
   sheet: tab,
   isSheetInUse: panes.isSheetInUse || tab !== "lesson",
+  isEditorEnlarged: tab === "editor" || (panes.isEditorEnlarged && paneOf(tab) !== "drawer"),
   maximized: panes.maximized === paneOf(tab) ? panes.maximized : undefined,
 })
 

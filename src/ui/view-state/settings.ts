@@ -171,6 +171,9 @@ export const showSheet = (sheet: Panes["sheet"]): void => settings.setState({ sh
 
 export const setSheetInUse = (isSheetInUse: boolean): void => settings.setState({ isSheetInUse })
 
+export const setEditorEnlarged = (isEditorEnlarged: boolean): void =>
+  settings.setState((state) => (state.isEditorEnlarged === isEditorEnlarged ? state : { isEditorEnlarged }))
+
 export const setTimelineOpen = (timelineOpen: boolean): void => settings.setState({ timelineOpen })
 
 export const setBranchesOpen = (branchesOpen: boolean): void => settings.setState({ branchesOpen })

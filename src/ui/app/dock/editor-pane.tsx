@@ -1,5 +1,5 @@
 import { Undo2 } from "lucide-react"
-import { useId, type DragEvent, type ReactNode } from "react"
+import { useEffect, useId, type DragEvent, type ReactNode } from "react"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useShownExam } from "../../navigation/shown-exam.ts"
 import { lazyComponent } from "../../widgets/lazy.tsx"
@@ -20,7 +20,7 @@ import { TaskBar } from "../../tools/editor/task-bar.tsx"
 import { saveTask } from "../../tools/editor/task.ts"
 import { LimitNotice } from "../../tools/editor/limit-notice.tsx"
 import { useLargeEditor } from "../../tools/editor/use-large-editor.ts"
-import { useSettings } from "../../view-state/settings.ts"
+import { setEditorEnlarged, useSettings } from "../../view-state/settings.ts"
 import { BarMenu } from "../../widgets/bar-button.tsx"
 import { IconButton } from "../../widgets/icon-button.tsx"
 import { saveFile } from "../../tools/editor/files/actions.ts"
@@ -61,6 +61,11 @@ export function Editor() {
   const hasTree = useSettings(({ arrangement }) => arrangement === "project") && taskId === undefined
   const isSandbox = useSettings(({ arrangement }) => arrangement === "sandbox")
   const problemsId = useId()
+  const isRefused = useDraft(({ applied }) => Boolean(applied?.finished.exit))
+  const makeRoomForErrors = (): void => {
+    if (isRefused) setEditorEnlarged(true)
+  }
+  useEffect(makeRoomForErrors, [isRefused])
   return (
     <EditorFrame
       className="@container flex h-full flex-col"
@@ -68,6 +73,8 @@ export function Editor() {
       onSave={saveFile}
       onPointerEnter={requestLoad}
       onFocusCapture={requestLoad}
+      onClickCapture={makeRoomForErrors}
+      onKeyUpCapture={makeRoomForErrors}
       onDropCapture={guardDrop}
       onDragOver={(event) => event.preventDefault()}
       data-testid="editor"

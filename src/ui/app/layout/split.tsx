@@ -2,16 +2,29 @@ import { useLayoutEffect, useRef, type ReactNode } from "react"
 import { Group, Panel, Separator, usePanelRef } from "react-resizable-panels"
 import { resizePane, settings, useSettings, type SizedPane } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
-import { shownTab, type Arrangement } from "../../view-state/panes.ts"
+import { isGuided, shownTab, type Arrangement } from "../../view-state/panes.ts"
 
 const clamp = (min: number, value: number, max: number): number => Math.round(Math.min(max, Math.max(min, value)))
 
 const isArrangedFor = (arrangement: Arrangement): boolean => settings.getState().arrangement === arrangement
 
+const hasEditorAndDrawer = (): boolean =>
+  (["editor", "drawer"] as const).every((pane) => shownTab(settings.getState(), pane) !== undefined)
+
 /** The share of the window's height that a tool below a task gets. */
-function sharedHeight(): number {
-  const hasBoth = (["editor", "drawer"] as const).every((pane) => shownTab(settings.getState(), pane) !== undefined)
-  return hasBoth && !isArrangedFor("project") ? 0.35 : 0.52
+const sharedHeight = (): number => (hasEditorAndDrawer() && !isArrangedFor("project") ? 0.35 : 0.52)
+
+const drawerHeight = (): number => innerHeight * (isArrangedFor("sandbox") ? 0.58 : sharedHeight())
+
+/** What is left of the drawer while the editor has its room, as a share of the window's height. */
+const smallDrawerShare = 0.2
+
+/** The pixels that an enlarged editor takes from the drawer. It takes none in a lesson, whose step may need both. */
+function takenByEditor(): number {
+  const panes = settings.getState()
+  const wasDragged = panes.sizes.panel !== undefined || (panes.sizes.editor !== undefined && !isArrangedFor("sandbox"))
+  const takesRoom = panes.isEditorEnlarged && !wasDragged && hasEditorAndDrawer() && !isGuided(panes)
+  return takesRoom ? drawerHeight() - innerHeight * smallDrawerShare : 0
 }
 
 /** In pixels. */
@@ -23,11 +36,11 @@ const usualSizes: Readonly<Record<SizedPane, () => number>> = {
   files: () => clamp(300, innerWidth * 0.3, 600),
   browser: () => clamp(240, innerWidth * (isArrangedFor("project") ? 0.18 : 0.25), 500),
   // The inspector's drawer, below a task or the editor.
-  panel: () => innerHeight * (isArrangedFor("sandbox") ? 0.58 : sharedHeight()),
+  panel: () => drawerHeight() - takenByEditor(),
   // On a laptop, ten rows of the terminal, and more for troubleshooting.
   dock: () => clamp(160, innerHeight * (isArrangedFor("scenario") ? 0.4 : 0.32), 400),
   // The editor below a task.
-  editor: () => innerHeight * sharedHeight(),
+  editor: () => innerHeight * sharedHeight() + takenByEditor(),
 }
 
 const pixelsOf = (size: SizedPane): number => settings.getState().sizes[size] ?? usualSizes[size]()

@@ -1,9 +1,9 @@
-import type { ReactNode } from "react"
+import type { FocusEvent, ReactNode } from "react"
 import { BrowserTab } from "../../tools/browser/index.tsx"
 import { Editor } from "../dock/editor-pane.tsx"
 import { useDraft } from "../../tools/editor/draft.ts"
 import { useDiagramView } from "../../view-state/diagram-view.ts"
-import { useSettings } from "../../view-state/settings.ts"
+import { setEditorEnlarged, useSettings } from "../../view-state/settings.ts"
 import { useIsPhone, useIsWide } from "../../platform/use-compact.ts"
 import { NoticesSlot, SideSlot, SummarySlot } from "../../widgets/slot.tsx"
 import { DiagramArea } from "./diagram-area.tsx"
@@ -46,7 +46,12 @@ function ThreeRegions(): ReactNode {
   )
   // At the foot of the left column, the inspector neither covers nor moves anything on the stage.
   const drawer = useIsOpen("drawer") && (
-    <aside aria-label={t("panel>title")} className="h-full">
+    <aside
+      aria-label={t("panel>title")}
+      className="h-full"
+      onClickCapture={() => setEditorEnlarged(false)}
+      onFocusCapture={onDrawerFocus}
+    >
       <TabbedPane name="drawer" />
     </aside>
   )
@@ -85,6 +90,11 @@ function ThreeRegions(): ReactNode {
       </Split>
     </main>
   )
+}
+
+/** Only keyboard focus counts. Resizing on pointer down would move a button before its click. */
+function onDrawerFocus({ target }: FocusEvent): void {
+  if (target.matches(":focus-visible")) setEditorEnlarged(false)
 }
 
 /** What is covered stays mounted and keeps its size. */

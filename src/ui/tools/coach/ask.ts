@@ -142,6 +142,8 @@ onHostEvent((event) => {
 
 function watchApply({ applied, applying, path }: Draft, before: Draft): void {
   if (applying && !before.applying) forget()
+  // Dismiss the advice when the refusal is cleared, such as when another text is loaded.
+  if (before.applied?.finished.exit && !applied && coachStore.getState().note?.place === "editor") dismissNote()
   if (!applied || applying || !before.applying) return
   const { line, stdout, stderr, exit } = applied.finished
   // The editor itself refused the text, and has said why.

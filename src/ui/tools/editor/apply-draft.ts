@@ -41,7 +41,8 @@ export async function applyDraft(store = draft, send = applyText): Promise<void>
   activateDraft(store)
   startApply(store)
   const finished = await (path === undefined ? send(text) : applyFile(path, text))
-  showApplied(finished && { text, finished, isListed: listsErrorOf(finished, store.getState()) }, store)
+  const state = store.getState()
+  showApplied(finished && { text, finished, isListed: state.text === text && listsErrorOf(finished, state) }, store)
   world.subscribe(forgetApplied)
   // The Apply ends once its errors are marked, so that what is shown next is not pushed out of view by them.
   await validate(store).finally(() => endApply(store))

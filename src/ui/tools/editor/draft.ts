@@ -157,9 +157,10 @@ export function replaceDraft(text: string): void {
   // Keep an existing `before`, so that after several replacements in a row the user's own text is still the one to
   // restore.
   const { text: current, before = current } = draft.getState()
+  draft.setState(({ marks }) => ({ applied: undefined, marks: marks.filter(({ isFromServer }) => !isFromServer) }))
   if (text === current) return
   replaceText(text)
-  draft.setState({ before: before.trim() === "" ? undefined : before, applied: undefined })
+  draft.setState({ before: before.trim() === "" ? undefined : before })
 }
 
 /** The text that "Restore previous text" offers. It belongs to the scratch tab. */
@@ -171,6 +172,7 @@ export function restorePreviousText(): void {
   const before = restorableText(draft.getState())
   if (before === undefined) return
   setDraftText(before)
+  dismissApplied()
   draft.setState(({ tabs }) => ({ tabs: tabs.filter((tab) => !(isCopy(tab) && tab.text === before)) }))
 }
 
@@ -194,8 +196,15 @@ export const deactivateDraft = (store: DraftStore): void =>
 
 export const setLimitExceeded = (refused: Draft["refused"], store = draft): void => store.setState({ refused })
 
-export const setValidation = (store: DraftStore, marks: Draft["marks"], checked?: Checked): void =>
-  store.setState({ marks, checked })
+const hasServerError = (marks: Draft["marks"]): boolean => marks.some(({ isFromServer }) => isFromServer)
+
+/** The API server's errors are listed while the text is the applied one. Otherwise the Apply's result shows them. */
+export function setValidation(store: DraftStore, marks: Draft["marks"], checked?: Checked): void {
+  const { applied, marks: earlier } = store.getState()
+  const isListed = hasServerError(marks)
+  const hasChanged = applied && isListed !== hasServerError(earlier)
+  store.setState({ marks, checked, ...(hasChanged && { applied: { ...applied, isListed } }) })
+}
 
 export const startApply = (store: DraftStore): void => store.setState({ applying: true, applied: undefined })
 

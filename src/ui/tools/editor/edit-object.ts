@@ -5,6 +5,7 @@ import { refuse } from "../../cluster/engine/world.ts"
 import { yamlText } from "./object-yaml.ts"
 import { showTab } from "../../view-state/settings.ts"
 import { replaceDraft } from "./draft.ts"
+import { focusEditor } from "./reveal.ts"
 
 /** Opens an object's current state in the editor, so that Apply updates it. */
 export async function editObject(object: Commandable): Promise<void> {
@@ -15,6 +16,7 @@ export async function editObject(object: Commandable): Promise<void> {
   const value: unknown = JSON.parse(read.text)
   if (isObject(value)) replaceDraft(yamlText(editable(value)))
   showTab("editor")
+  focusEditor()
 }
 
 const lastApplied = "kubectl.kubernetes.io/last-applied-configuration"

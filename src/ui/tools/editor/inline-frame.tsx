@@ -6,7 +6,15 @@ import { Button } from "../../widgets/button.tsx"
 import { FocusEscapeHint } from "../../widgets/focus-escape-hint.tsx"
 import { useText } from "../../widgets/text.ts"
 import { ApplyButton } from "./apply-button.tsx"
-import { createDraft, deactivateDraft, DraftContext, setDraftText, type Draft, type DraftStore } from "./draft.ts"
+import {
+  createDraft,
+  deactivateDraft,
+  dismissApplied,
+  DraftContext,
+  setDraftText,
+  type Draft,
+  type DraftStore,
+} from "./draft.ts"
 import { EditorFrame } from "./editor-frame.tsx"
 import { beforeResetOf, resetManifests, useKeptText } from "./kept-text.ts"
 import { LimitNotice } from "./limit-notice.tsx"
@@ -47,7 +55,7 @@ export function InlineFrame({
   const { Large, cursor, requestLoad } = useLargeEditor()
   const frame = useRef<HTMLDivElement>(null)
   const footer = useRef<HTMLDivElement>(null)
-  const failure = useStore(store, ({ applied }) => (applied?.finished.exit ? applied : undefined))
+  const failure = useStore(store, ({ applied }) => (applied?.finished.exit ? applied.finished : undefined))
   const hasCompactError = useCompact() && failure !== undefined
   // A long error must not cover the few lines of an object, or a phone's small pane.
   const showsWholeResult = hasCompactError || isObject
@@ -56,6 +64,10 @@ export function InlineFrame({
     if (!failure || isObject) return
     for (const { current } of [frame, footer]) current?.scrollIntoView({ block: "nearest" })
   }, [failure, isObject])
+  const reset = (): void => {
+    resetManifests(textKey, store.getState().path)
+    if (failure) dismissApplied(store)
+  }
   return (
     <DraftContext value={store}>
       <EditorFrame
@@ -83,11 +95,7 @@ export function InlineFrame({
             {children}
             <FocusEscapeHint isBrief />
             {isEdited ? (
-              <Button
-                icon={RotateCcw}
-                onClick={() => resetManifests(textKey, store.getState().path)}
-                data-testid="reset-manifest"
-              >
+              <Button icon={RotateCcw} onClick={reset} data-testid="reset-manifest">
                 {t("editor>reset")}
               </Button>
             ) : (

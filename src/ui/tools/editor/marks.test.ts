@@ -91,9 +91,24 @@ test("marks the whole document for an error without causes", () => {
   expect(
     formatMarks(
       { ...checked, documents: checked.documents.slice(1) },
-      new Map([[1, { message: 'resource mapping not found: no matches for kind "Pods"' }]]),
+      new Map([[1, { code: 400, message: 'resource mapping not found: no matches for kind "Pods"' }]]),
     ),
   ).toEqual(["9:7-11 error no matches for kind"])
+})
+
+test.each([
+  [404, 'namespaces "x" not found'],
+  [403, 'pods is forbidden: User "jane" cannot create resource "pods"'],
+])("lists a refusal with code %i beside the errors that validation found", (code, message) => {
+  expect(formatMarks(checked, new Map([[0, { code, message }]]))).toEqual([
+    `1:1-11 error ${message}`,
+    ...formatMarks(checked, new Map()),
+  ])
+})
+
+test("omits an invalid patch if validation has found the mistake", () => {
+  const refusal = { code: 422, details: { causes: [{ field: "patch", message: "Invalid value" }] } }
+  expect(formatMarks(checked, new Map([[0, refusal]]))).toEqual(formatMarks(checked, new Map()))
 })
 
 test("marks a syntax error where parsing stopped", () => {

@@ -10,6 +10,8 @@ export interface Mark extends TextRange {
   readonly note?: string
   /** The coach's advice, in which `backticks` mark code. */
   readonly hint?: string
+  /** Set if only the API server found the error. Such a mark lasts until the text changes. */
+  readonly isFromServer?: boolean
 }
 
 /** The result of applying each document: the server's error Status, or null. */
@@ -38,6 +40,7 @@ export function marksOf(checked: Checked, outcomes: Outcomes, find: FieldLocator
       ...find(line, path),
       severity: "error" as const,
       message,
+      isFromServer: true,
     })),
   )
   const unreadable = syntax
@@ -60,7 +63,7 @@ export function marksOf(checked: Checked, outcomes: Outcomes, find: FieldLocator
 
 /**
  * Splits the API server's error Status into one error per field. If the Status names no field, its message applies to
- * the whole document, and is omitted if validation (`known`) already found an error there.
+ * the whole document. A failure to decode the text is omitted if validation (`known`) has found an error there.
  */
 function refusals(
   status: JsonObject | null,
@@ -71,8 +74,10 @@ function refusals(
   const causes =
     isObject(details) && Array.isArray(details["causes"]) ? (details["causes"] as readonly JsonObject[]) : []
   const fields = causes.filter(({ field }) => typeof field === "string" && field !== "")
-  if (fields.length === 0)
-    return known.some(({ severity }) => severity === "error") ? [] : [{ path: "", message: textOf(status["message"]) }]
+  // Such a failure is a Bad Request for a new object, and an invalid patch for an existing one.
+  const isUndecodable = status["code"] === 400 || fields.some(({ field }) => field === "patch")
+  if (isUndecodable && known.some(({ severity }) => severity === "error")) return []
+  if (fields.length === 0) return [{ path: "", message: textOf(status["message"]) }]
   return fields.map((cause) => ({
     path: textOf(cause["field"]),
     message: withPath(textOf(cause["field"]), textOf(cause["message"])),

@@ -6,9 +6,11 @@ import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { useSettings } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
 import { DraftContext, useDraft } from "./draft.ts"
-import { isManifest, isScenario } from "./draft-kind.ts"
+import { isManifest } from "./draft-kind.ts"
 import { SeverityIcon } from "./code-field.tsx"
 import { reveal } from "./reveal.ts"
+import { withShortValue } from "./shorten-value.ts"
+import { problemCount, summaryOf } from "./summary.ts"
 import { groupMarks, type MarkGroup } from "./group-marks.ts"
 
 /** The most problems listed. */
@@ -78,7 +80,7 @@ function Problem({ group }: { readonly group: MarkGroup }) {
         <span className="sr-only">{t(`editor>severity>${first.severity}`)}:</span>
         <span className="min-w-0 flex-1 break-words">
           <span className="line-clamp-3" title={message}>
-            {message}
+            {message && withShortValue(message)}
           </span>
           {hasCoach && first.hint && (
             <span className="block text-accent" data-testid="problem-hint">
@@ -101,27 +103,13 @@ function Problem({ group }: { readonly group: MarkGroup }) {
 
 function Summary() {
   const t = useText()
-  const checked = useDraft((state) => state.checked)
-  const problems = useDraft(({ marks }) => marks.filter(({ severity }) => severity !== "info").length)
-  const empty = useDraft(({ text }) => text.trim() === "")
-  const objects = checked?.documents.length ?? 0
-  const isScenarioText = useDraft(isScenario)
-  const fine = checked !== undefined && problems === 0 && objects > 0
-  const words = empty
-    ? t("editor>nothing")
-    : !checked
-      ? t("editor>checking")
-      : problems > 0
-        ? t("editor>problems", { count: problems })
-        : objects > 0
-          ? isScenarioText
-            ? t("editor>playable")
-            : t("editor>fine", { count: objects })
-          : t("editor>nothing")
+  const summary = useDraft(summaryOf)
+  const problems = useDraft(problemCount)
+  const objects = useDraft(({ checked }) => checked?.documents.length ?? 0)
   return (
     <p className="flex items-center gap-1.5 px-3 py-1.5 text-muted" data-testid="judgement">
-      {fine && <Check size={13} aria-hidden="true" className="text-ready" />}
-      {words}
+      {(summary === "fine" || summary === "playable") && <Check size={13} aria-hidden="true" className="text-ready" />}
+      {t(`editor>${summary}`, { count: summary === "problems" ? problems : objects })}
     </p>
   )
 }

@@ -4,6 +4,7 @@ import { useWorld } from "../../cluster/engine/world.ts"
 import { settings } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
 import { Press, Strip } from "../../widgets/strip.tsx"
+import { SeverityIcon } from "./code-field.tsx"
 import { DraftContext, useDraft, dismissApplied } from "./draft.ts"
 import { DismissButton } from "../../widgets/dismiss-button.tsx"
 
@@ -14,8 +15,12 @@ interface Props {
   readonly grows?: boolean
 }
 
-/** The list of problems does not repeat the API server's warnings. */
-const warningsIn = (stderr: string): string => stderr.match(/^Warning: .*/gm)?.join("\n") ?? ""
+const warningLines = /^Warning: .*\n?/gm
+
+/** Errors are added above the rest of the output, which the user may have scrolled. */
+function scrollOutputToTop(errors: HTMLElement | null): void {
+  if (errors?.parentElement) errors.parentElement.scrollTop = 0
+}
 
 /**
  * Shows the output of the last Apply. If an Apply is waiting because the simulation is paused, says so and offers a
@@ -39,15 +44,24 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
   const { line, exit, stdout, stderr } = applied.finished
   const isRepeat = hasProblemList && applied.isListed
   const showsAll = !isRepeat || wantsOutput
-  const shownStderr = showsAll ? stderr : warningsIn(stderr)
+  // The list of problems does not repeat the API server's warnings.
+  const warnings = stderr.match(warningLines) ?? []
+  const errors = showsAll ? stderr.replaceAll(warningLines, "") : ""
+  const maxHeight = showsAll ? "max-h-44 compact:max-h-28" : "max-h-24 compact:max-h-16"
   return (
     <output className="flex min-h-8 flex-col border-t border-line bg-canvas" data-testid="result" data-exit={exit}>
       <div className="flex items-center gap-2 px-3 py-1 text-small">
         <span className={`text-small font-medium ${exit === 0 ? "" : "text-failed"}`}>
           {t(exit === 0 ? "editor>result>done" : "editor>result>failed")}
         </span>
+        {warnings.length > 0 && (
+          <span className="flex shrink-0 items-center gap-1">
+            <SeverityIcon severity="warning" />
+            {t("editor>result>warnings", { count: warnings.length })}
+          </span>
+        )}
         <code translate="no" className="min-w-0 flex-1 wrap-anywhere text-tiny text-muted">
-          {showsCommand && showsAll && line}
+          {showsCommand && !isRepeat && line}
         </code>
         {isRepeat && (
           <Press
@@ -58,15 +72,20 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
         <DismissButton label={t("editor>result>dismiss")} onClick={() => dismissApplied(store)} />
       </div>
       <pre
-        hidden={!showsAll && stdout === "" && shownStderr === ""}
+        hidden={!showsAll && stdout === "" && warnings.length === 0}
         translate="no"
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={t("editor>result>title")}
-        className={`overflow-y-auto px-3 pb-2 text-small leading-[17px] break-words whitespace-pre-wrap ${grows ? "" : "max-h-44 compact:max-h-28"}`}
+        className={`overflow-y-auto px-3 pb-2 text-small leading-[17px] break-words whitespace-pre-wrap ${grows ? "" : maxHeight}`}
       >
+        {errors !== "" && (
+          <span ref={scrollOutputToTop} className="block text-failed">
+            {errors}
+          </span>
+        )}
         {stdout}
-        {shownStderr !== "" && <span className="text-failed">{shownStderr}</span>}
+        <span className="block text-muted">{warnings.join("")}</span>
       </pre>
     </output>
   )

@@ -1,5 +1,5 @@
 import type { EditorChoice } from "../../../worker/protocol/protocol.ts"
-import { closePane, settings, showTab } from "../../view-state/settings.ts"
+import { closePane, setEditorEnlarged, settings, showTab } from "../../view-state/settings.ts"
 import { openTerminal } from "../../cluster/engine/terminal-tabs.ts"
 import { draft, type Draft, type Task, hideTask, setFileTabs, showBuffer, showTask, updateTask } from "./draft.ts"
 import { focusEditor } from "./reveal.ts"
@@ -32,6 +32,7 @@ export function editText(
     if (draft.getState().task?.done !== done) return
     if (edited !== null && !editor.file) rememberEdit(text, edited, world.getState().branch)
     hideTask()
+    setEditorEnlarged(false)
     if (!wasOpen) closePane("editor")
     end(edited)
   }

@@ -15,7 +15,7 @@ function objectIn(text: string): string | undefined {
 }
 
 /** Whether kubectl has opened the text again, with errors at its top. */
-const isReopened = (text: string): boolean => /^# .* was not valid/m.test(text)
+export const isReopened = (text: string): boolean => /^# .* was not valid/m.test(text)
 
 const taskFields = new Set<{ readonly object: string; readonly at: readonly string[] }>()
 
