@@ -70,10 +70,14 @@ test("a program and a result of 0.2.0 work with the installed package @long", ()
   expect(JSON.parse(sheet).results).toMatchObject([{ status: "ok", points: 5 }])
 })
 
-test("a program of 0.3.0 works with the installed package", () => {
-  cpSync("e2e/compat/709eb452/library/program.mjs", join(project, "gitops.mjs"))
-  expect(shell(project, "node gitops.mjs")).toBe("ok\n")
-})
+for (const [version, commit] of [
+  ["0.3.0", "709eb452"],
+  ["0.4.0", "03a42e12"],
+])
+  test(`a program of ${version} works with the installed package`, () => {
+    cpSync(`e2e/compat/${commit}/library/program.mjs`, join(project, `${commit}.mjs`))
+    expect(shell(project, `node ${commit}.mjs`)).toBe("ok\n")
+  })
 
 test("the installed library runs in Node.js, which then exits @long", () => {
   writeFileSync(join(project, "example.mjs"), libraryExample())

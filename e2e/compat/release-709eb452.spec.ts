@@ -3,10 +3,10 @@
 import { expect, test, type Locator, type Page } from "@playwright/test"
 import { readCourse } from "../../src/cli/site/course.ts"
 import { withCourse } from "../../src/tooling/site/course.ts"
-import { readSite, type SiteFiles } from "../../src/tooling/site/files.ts"
+import { readSite } from "../../src/tooling/site/files.ts"
 import { openEditor } from "../support/editor.ts"
 import { skipSlowMotion } from "../support/engine-driver.ts"
-import { closeServers, serve } from "../support/hosting.ts"
+import { closeServers, serve, under } from "../support/hosting.ts"
 import { clickControl } from "../support/page.ts"
 import { timeout } from "../support/timeout.ts"
 import { openWithStorage } from "./open-with-storage.ts"
@@ -18,9 +18,6 @@ test.afterEach(closeServers)
 /** Another engine replays a cluster from its start, here with Argo CD and Prometheus. */
 const afterReplay = { timeout: timeout(90) }
 const query = 'ALERTS{alertname="TwoReplicas"}'
-
-const under = (folder: string, files: SiteFiles): SiteFiles =>
-  new Map([...files].map(([path, content]) => [`${folder}/${path}`, content]))
 
 /** Serves the fixtures, with their course as /autumn/ and the built-in one as /orrery/. */
 function serveOrigin(): Promise<string> {

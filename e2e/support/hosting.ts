@@ -40,6 +40,10 @@ export async function serve(files: () => SiteFiles, host: Host = {}): Promise<st
   return url
 }
 
+/** The files of a site, moved into a folder. */
+export const under = (folder: string, files: SiteFiles): SiteFiles =>
+  new Map([...files].map(([path, content]) => [`${folder}/${path}`, content]))
+
 /** Serves a package in an LMS that keeps its data across reloads, and opens the first item. */
 export async function openPackage(page: Page, library: Library, names: string, timeFactor = 1): Promise<FrameLocator> {
   const files = new Map(await scormPackage(readSite("e2e/output/site"), library, [names], timeFactor))
