@@ -68,7 +68,7 @@ test("a released progress file, which holds no cluster, resumes in a new one", a
   await expect(page.getByTestId("keep-notice")).toContainText("continue in a new one")
 })
 
-test("opening a link evicts nothing, and an unreadable cluster can be downloaded", async ({ page }) => {
+test("opening a link evicts nothing, and a cluster of an unknown format stays in backups", async ({ page }) => {
   const [entry] = Object.values(browserStorage.indexedDB.entries)
   const copies = Array.from({ length: 10 }, (_, i) => [`copy-${i}`, { ...entry, id: `copy-${i}` }] as const)
   await openWithStorage(page, { ...Object.fromEntries(copies), odd: { id: "odd", keptAt: 1, saved: { version: 9 } } })
@@ -76,8 +76,9 @@ test("opening a link evicts nothing, and an unreadable cluster can be downloaded
   await page.goto(`/${fixture("link-delete-pod.txt").trim()}.`)
   await expect(page.getByTestId("clock")).toHaveText("12:01:21")
   await clickControl(page, "clusters")
-  await expect(page.getByTestId("kept")).toHaveCount(14)
-  expect(JSON.parse(await downloadText(page.getByTestId("backup-unreadable")))).toEqual({ version: 9 })
+  await expect(page.getByTestId("kept")).toHaveCount(15)
+  const { clusters } = JSON.parse(await downloadText(page.getByTestId("download-backup")))
+  expect(clusters).toContainEqual({ id: "odd", keptAt: 1, saved: { version: 9 } })
 })
 
 test("the page requests persistent storage and reports a full quota", async ({ page }) => {

@@ -28,7 +28,7 @@ const shapeOf = (value: unknown) =>
   new Set(fieldsOf(value).map((field) => field.replaceAll(/\.\d+/g, "[]").replace(/: ".*"$/, ": string")))
 
 function expectHistory(history: ClusterHistory, expected: ClusterHistory): void {
-  expect([...shapeOf(expected).difference(shapeOf(history))]).toEqual([])
+  expect([...shapeOf(history)]).toEqual(expect.arrayContaining([...shapeOf(expected)]))
   expect(lastStates(history)).toEqual(lastStates(expected))
 }
 

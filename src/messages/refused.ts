@@ -35,6 +35,7 @@ export const refused = {
     problem: "{{problem}}",
     "world/over": "the simulation has stopped",
     "world/opening": "the saved cluster is still loading",
+    "world/newer": "it needs a newer version of Orrery ({{problem}})",
     "scenario/past": "this moment is before you were called in, so you can read it but not change it",
     "scenario/preparing": "the scenario is still loading",
     "world/full": "the recording has reached its limit of {{inputs}} actions or {{characters}} characters",

@@ -20,6 +20,7 @@ export const retiredKeys: ReadonlySet<string> = new Set([
   "service>noEndpoints",
   "service>ready",
   "share>busy",
+  "share>notice>damaged",
   "traffic>chart>ok",
   "traffic>chart>other",
   "traffic>chart>timeout",

@@ -3,6 +3,7 @@ export const share = {
   clusters: "Clusters",
   kept: "Saved in this browser",
   here: "current",
+  unopened: { newer: "needs a newer version", invalid: "cannot be opened", stalled: "did not open" },
   deleted: "this cluster has been deleted.",
   setupStopped: "The simulation stopped during the setup. Try again.",
   otherTab: {
@@ -20,6 +21,7 @@ export const share = {
   sandbox: "Sandbox",
   sandboxWith: "Sandbox: {{subject}}",
   forget: "Delete",
+  confirmForget: "Delete? You cannot hand it in afterwards",
   none: "No saved clusters.",
   file: "Open a file…",
   open: "Share",
@@ -70,16 +72,20 @@ export const share = {
     sandboxBusy:
       "Your latest sandbox cluster is open in another tab, so this tab shows a different one. Menu > Clusters lists them all.",
     lessonClusterMissing:
-      "This lesson's cluster is not in this browser, so you continue in a new one. Your answers are kept, but you may need to repeat earlier changes to the cluster.",
+      "This lesson's cluster is missing or cannot be opened, so you continue in a new one. Your answers are kept, but you may need to repeat earlier changes to the cluster.",
     another_unknown:
       "This cluster was recorded with a different version of Orrery. The replay could not be checked against the original.",
     unreadable:
       "Cannot open this recording: {{message}}. Your cluster is unchanged. If it was shared with you, ask for a new copy.",
-    damaged: "Cannot load the saved cluster: {{message}}. You can download a backup from Menu > Clusters.",
+    needsNewer:
+      "This work needs a newer version of Orrery. Connect to the internet, and reload the page. The work is unchanged, and is included in hand-ins and backups.",
+    unopened: "Cannot open the saved cluster: {{message}}. It is unchanged, and is included in hand-ins and backups.",
+    stalled:
+      "The simulation stopped responding while it opened your work. Nothing is lost. Close other tabs, and open the work again.",
     memory:
       "Browser storage is unavailable, so this cluster will be lost when you close the page. Save it as a file to keep it.",
     evictable:
-      "Your work is saved, but this browser may delete it when disk space is low or after a long time without a visit.",
+      "Your work is saved only in this browser, which may delete it to free space. Safari deletes it after seven days of use without a visit to this site.",
     restored: "Backup restored. Clusters added: {{added}}. Nothing that was here has been replaced.",
     partlyRestored: "Backup restored, except for parts that could not be read: {{parts}}. Clusters added: {{added}}.",
     restoredUnsaved:

@@ -41,19 +41,28 @@ test("every field is read back", () => {
     recaps: [recap("a", "b", 1)],
     scenarios: { a: { ...result(false, 0), seconds: 5 } },
   }
-  expect(read({ ...progress, clusters: [1] })).toEqual({ progress, problems: [], clusters: [1] })
+  expect(read({ ...progress, clusters: [1] })).toEqual({ progress, problems: [], isComplete: true, clusters: [1] })
 })
 
 test.each([
   [{ version: 3 }, /newer release/, ["good"]],
   [{ badges: [] }, /^badges: unknown field/, ["good"]],
   [{ recaps: null }, /^recaps: must be/, ["good"]],
-  [{ journeys: { newer: { ...lesson("", 0), stars: 1 } } }, /unknown field/, ["newer"]],
   [{ journeys: { good: lesson("", 0), bad: { ...lesson("", 0), stars: 1, attempts: -1 } } }, /bad.attempts/, ["good"]],
 ])("a problem is reported, and the rest is kept (%#)", (fields, problem, kept) => {
   const outcome = read({ journeys: { good: lesson("", 0) }, ...fields })
   expect(outcome).toHaveProperty("problems", expect.arrayContaining([expect.stringMatching(problem)]))
   expect(outcome).toHaveProperty("progress.journeys", Object.fromEntries(kept.map((name) => [name, lesson("", 0)])))
+  expect(outcome).toHaveProperty("isComplete", false)
+})
+
+test("a lesson keeps a field that a later release has added", () => {
+  const journeys = { newer: { ...lesson("", 0), stars: 1 } }
+  expect(read({ journeys })).toMatchObject({
+    progress: { journeys },
+    problems: [expect.stringContaining("unknown field")],
+    isComplete: true,
+  })
 })
 
 test.each([{ version: "2" }, { journeys: [] }])("a file with %j is refused", (fields) => {

@@ -88,13 +88,18 @@ export const noProgress: Progress = { version: 2, journeys: {}, recaps: [], scen
 /** The readable part of a progress file. */
 export interface ProgressRead {
   readonly progress: Progress
-  /** The fields and entries that were left out, and why. */
+  /** The fields and entries that were not understood, and why. */
   readonly problems: readonly string[]
+  /** Whether `progress` has everything that was stored, understood or not. */
+  readonly isComplete: boolean
   /** The saved clusters that an export carries, not yet validated. */
   readonly clusters: readonly Json[]
 }
 
-/** Reads progress of any version. An unknown field or a damaged entry is skipped, and the rest is kept. */
+/**
+ * Reads progress of any version. An entry keeps the fields that a later release has added to it. A damaged entry is
+ * skipped, and the rest is kept.
+ */
 export function readProgress(content: string): ProgressRead | { readonly error: string } {
   let value: Json
   try {
@@ -107,17 +112,19 @@ export function readProgress(content: string): ProgressRead | { readonly error: 
 
   const problems = Object.keys(unknown).map((field) => `${field}: unknown field`)
   if (version > noProgress.version) problems.push(`version: ${version} is from a newer release`)
+  let isComplete = problems.length === 0
   function entries<T>(field: string, collection: Json, shape: Shape<T>): (readonly [string, T])[] {
     if (typeof collection !== "object" || collection === null) {
       problems.push(`${field}: must be a mapping or a list`)
+      isComplete = false
       return []
     }
     return Object.entries<Json>(collection).flatMap(([key, entry]) => {
       const found = shape.problems(entry, `${field}.${key}`)
       problems.push(...found.map(({ path, message }) => `${path}: ${message}`))
-      return found.every(({ message }) => message.startsWith("unknown field"))
-        ? [[key, shape.parse(entry)] as const]
-        : []
+      const isReadable = found.every(({ message }) => message.startsWith("unknown field"))
+      isComplete &&= isReadable
+      return isReadable ? [[key, entry as T] as const] : []
     })
   }
   const lessons = entries("journeys", journeys, lessonRecord).map(([lesson, saved]): [string, LessonRecord] => {
@@ -130,7 +137,7 @@ export function readProgress(content: string): ProgressRead | { readonly error: 
     recaps: entries("recaps", recaps, recap).map(([, entry]) => entry),
     scenarios: Object.fromEntries(entries("scenarios", scenarios, scenarioResult)),
   }
-  return { progress, problems, clusters: Array.isArray(clusters) ? clusters : [] }
+  return { progress, problems, isComplete, clusters: Array.isArray(clusters) ? clusters : [] }
 }
 
 /** The ids of the tasks that are done in the current attempt. */

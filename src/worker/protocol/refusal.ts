@@ -41,6 +41,7 @@ export type RefusalReason =
       | "live/off"
       | "live/laptop"
     >
+  | Reason<"world/newer">
   | Reason<"users/none" | "host/none" | "process/none" | "console/none" | "line/long" | "text/long" | "problem">
 
 /** A request was invalid or impossible. Nothing was lost. */

@@ -2,6 +2,7 @@ import { because } from "../../core/base/reason.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { epochMicros } from "../../world/cluster/epoch.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
+import { needsNewerRelease } from "../../world/cluster/recording/newer-release.ts"
 import type { LessonRequest } from "../protocol/lesson.ts"
 import { handleLessonRequest } from "./lesson-reader.ts"
 import type { OpeningRequest, WorkerRequest } from "../protocol/protocol.ts"
@@ -127,7 +128,8 @@ export class Dispatcher {
         const options = { ...savedWorldOptions(saved), openingId: id, snapshot: isOwn ? snapshot : undefined }
         return this.#replace(await Session.open(this.#env, options, opening), before)
       }
-      this.#env.respond({ type: "refused", id, why: because("problem", { problem: read.error }), unopened: true })
+      const why = because(needsNewerRelease(read.error) ? "world/newer" : "problem", { problem: read.error })
+      this.#env.respond({ type: "refused", id, why, unopened: true })
     } catch (error) {
       if (this.#offersRetry(error, request)) return before
       this.#env.respond({ type: "refused", id, why: because("problem", { problem: String(error) }), unopened: true })

@@ -6,7 +6,7 @@ import { currentScreen, isNavigating, navigate, navigation } from "../../navigat
 import { pageOn } from "../../navigation/screen.ts"
 import { clusterStore } from "../../cluster/saving/cluster-list.ts"
 import { currentCluster } from "../../cluster/saving/current-cluster.ts"
-import { fileAsDamaged } from "../../cluster/opening/open-cluster.ts"
+import { reportUnopened } from "../../cluster/opening/open-cluster.ts"
 import { restartFromSave } from "../../cluster/opening/restart.ts"
 
 /** Restarts the cluster from its last save after a hung engine was replaced. */
@@ -17,13 +17,13 @@ export function recoverFromHangs(): void {
 async function recover(): Promise<void> {
   const { id, until } = currentCluster.getState()
   const cluster = await clusterStore.find(id)
-  // A cluster that hung during its replay would hang again.
-  const isDamaged = until !== undefined
-  if (cluster && isDamaged) await fileAsDamaged(cluster, translateMessage("share>stoodStill"))
+  // Restarting a cluster that hung during its replay could repeat the hang for ever.
+  const wasReplaying = until !== undefined
+  if (cluster && wasReplaying) reportUnopened(id, "stalled", translateMessage("share>stoodStill"))
   // A navigation in progress may open a cluster of its own.
   await waitUntil([navigation], () => !isNavigating())
   if (world.getState().booted) return
   const page = pageOn(currentScreen())
-  if (cluster && !isDamaged) restartFromSave(cluster.saved)
+  if (cluster && !wasReplaying) restartFromSave(cluster.saved)
   else await navigate(page ? { type: "page", page } : { type: "sandbox" })
 }

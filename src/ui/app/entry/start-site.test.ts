@@ -43,6 +43,7 @@ async function loadPage(stored?: SavedCluster) {
     ...(await import("../../cluster/saving/current-cluster.ts")),
     ...(await import("../../cluster/saving/last-position.ts")),
     ...(await import("../../cluster/saving/notices.ts")),
+    ...(await import("../../cluster/saving/persistence.ts")),
     ...(await import("../../cluster/opening/restart.ts")),
     ...(await import("../../cluster/saving/save.ts")),
     ...(await import("../../cluster/sharing/sharing.ts")),
@@ -54,6 +55,7 @@ async function loadPage(stored?: SavedCluster) {
     engine,
     state: () => ({
       ...modules.savedClusters.getState(),
+      ...modules.persistence.getState(),
       ...modules.currentCluster.getState(),
       ...modules.navigation.getState(),
       notice: modules.shownNotice.getState(),
@@ -207,7 +209,7 @@ describe("a save", () => {
     fakeDatabases.isBlocked = say === "memory"
     vi.spyOn(navigator.storage, "persist").mockRejectedValue(new Error("missing"))
     const notices = []
-    for (const notice of [{ say: "damaged", values: {} } as const, undefined, undefined]) {
+    for (const notice of [{ say: "unopened", values: {} } as const, undefined, undefined]) {
       browser.unloadPage()
       browser.history.replaceState(null, "", "?sandbox")
       const page = await loadPage()
@@ -215,11 +217,22 @@ describe("a save", () => {
       if (notice) page.showNotice(notice)
       await page.saveNow()
       expect(page.state().notice?.say).not.toBe("evictable")
-      page.openCourseHome()
+      await page.go(page.courseHome)
       notices.push(page.state().notice?.say)
       expect(page.state().isEvictable).toBe(say === "evictable")
     }
-    expect(notices).toEqual(["damaged", say, undefined])
+    expect(notices).toEqual(["unopened", say, undefined])
+  })
+
+  test("remembers that persistent storage was not granted, until it is", async () => {
+    const persist = vi.spyOn(navigator.storage, "persist").mockReturnValueOnce(new Promise(() => {}))
+    await (await loadPage()).saveNow()
+    browser.unloadPage()
+    const page = await loadPage()
+    expect(page.state().isEvictable).toBe(true)
+    await page.respond(opened)
+    await page.saveNow()
+    expect([persist.mock.calls.length, page.state().isEvictable]).toEqual([2, false])
   })
 
   test("asks for persistent storage once, when there is work to lose", async () => {
@@ -305,11 +318,14 @@ describe("opening", () => {
     }
   })
 
-  test("a damaged save turns it into a backup, and starts a new cluster", async () => {
+  test.each([
+    ["problem", "unopened"],
+    ["world/newer", "needsNewer"],
+  ])("a save that is refused as %j leaves it in place, and starts a new cluster", async (say, notice) => {
     const page = await loadPage(savedCluster("a"))
-    await page.respond(refused)
-    expect(page.state().notice?.say).toBe("damaged")
-    expect(await page.clusterStore.backups()).toMatchObject([{ key: "damaged/a" }])
+    await page.respond({ ...refused, why: { ...refused.why, say } })
+    expect(page.state().notice?.say).toBe(notice)
+    expect(await page.clusterStore.all()).toEqual([savedCluster("a")])
     expect(page.sent("boot")).toHaveLength(1)
   })
 
@@ -474,7 +490,7 @@ test("a refused request for a link shows its reason", async () => {
 })
 
 describe("after a hang", () => {
-  test("the cluster resumes from its last save; if the replay hangs too, it becomes a backup", async () => {
+  test("the cluster resumes from its last save; if the replay hangs too, it stays saved", async () => {
     const page = await loadPage()
     const { id } = page.state()
     await page.saveNow()
@@ -482,7 +498,8 @@ describe("after a hang", () => {
     expect(page.state()).toMatchObject({ id, notice: { say: "stoodStill" } })
     await page.respond({ type: "replaced" }, booted)
     expect(page.state().id).not.toBe(id)
-    expect(await page.clusterStore.backups()).toMatchObject([{ key: `damaged/${id}` }])
+    expect(page.state().notice?.say).toBe("stalled")
+    expect(await page.clusterStore.find(id)).toBeDefined()
   })
 
   test("a file that was being read is abandoned for the previous cluster", async () => {
@@ -494,7 +511,7 @@ describe("after a hang", () => {
     expect([page.state().id, page.sent("open").at(-1)]).toMatchObject([id, { from: { type: "saved" } }])
   })
 
-  test("a saved cluster that was waiting its turn opens, and is not filed as damaged", async () => {
+  test("a saved cluster that was waiting its turn opens", async () => {
     const page = await loadPage()
     await page.clusterStore.put(savedCluster("next"))
     await page.go({ type: "cluster", id: "next" })

@@ -2,8 +2,8 @@ import { navigation, setRouter } from "../../navigation/navigate.ts"
 import { answerOtherTabs } from "../routes/other-tabs.ts"
 import { routes } from "../routes/routes.ts"
 import { startAutosave } from "../../cluster/saving/autosave.ts"
-import { savedClusters } from "../../cluster/saving/cluster-list.ts"
 import { dismissNotice, showNoticeOnce, shownNotice } from "../../cluster/saving/notices.ts"
+import { persistence } from "../../cluster/saving/persistence.ts"
 import { setFollowsCourse } from "../../view-state/settings.ts"
 import { confirmLeaving } from "./confirm-leaving.ts"
 import { startHistory } from "../address/history.ts"
@@ -27,6 +27,6 @@ export function startSite(): Promise<unknown> {
 
 /** The warning waits for a page such as the course home, where it interrupts no work. */
 function warnOfEviction({ type }: Screen): void {
-  if (type === "page" && savedClusters.getState().isEvictable) showNoticeOnce("evictable", "eviction-notice-shown")
+  if (type === "page" && persistence.getState().isEvictable) showNoticeOnce("evictable", "eviction-notice-shown")
   else if (shownNotice.getState()?.say === "evictable") dismissNotice()
 }

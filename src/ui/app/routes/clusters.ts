@@ -9,7 +9,7 @@ import { errorText } from "../../platform/error-text.ts"
 import { isLessonActivity } from "../../cluster/saving/activity.ts"
 import { clustersToContinue, openSandboxCluster } from "../../cluster/opening/choose-cluster.ts"
 import { clusterStore } from "../../cluster/saving/cluster-list.ts"
-import { activityIn, isListable, sandboxActivity } from "../../cluster/saving/cluster-store.ts"
+import { activityIn, hasBasicFields, sandboxActivity } from "../../cluster/saving/cluster-store.ts"
 import { currentCluster, isRunningCluster } from "../../cluster/saving/current-cluster.ts"
 import { isSandboxCluster, scenarioIn } from "../../cluster/saving/label.ts"
 import { showNotice } from "../../cluster/saving/notices.ts"
@@ -18,7 +18,7 @@ import { replayNotice } from "../../cluster/opening/replay-notice.ts"
 import { saveUnlessFailed } from "../../cluster/saving/save.ts"
 import { applySharedView } from "../../cluster/sharing/shared-view.ts"
 import { showTab } from "../../view-state/settings.ts"
-import type { DestinationOf } from "../../navigation/destination.ts"
+import { courseHome, type DestinationOf } from "../../navigation/destination.ts"
 
 const openingSandbox = (): Screen => ({ type: "sandbox", status: "opening" })
 
@@ -70,17 +70,17 @@ export async function routeSavedCluster(
   // An earlier attempt at a lesson, or a lesson that was removed, has no progress to show.
   const isPlain = stored && (isSandboxCluster(stored) || isLessonActivity(activityIn(stored)))
   const preferred = screen ?? (isPlain ? "sandbox" : undefined)
-  if (stored && isListable(stored.saved) && !isRunningCluster(id)) {
+  if (stored && hasBasicFields(stored.saved) && !isRunningCluster(id)) {
     const type = scenarioIn(stored).student === "" ? "scenario" : "exam"
     show(preferred === "sandbox" ? openingSandbox() : { type, status: "opening", activity: activityIn(stored) })
   }
   const outcome = await openSavedCluster(id, signal, plays)
   if (outcome === "open") return clusterScreen(preferred)
   if (outcome === "in-other-tab") return inOtherTab(id)
-  if (ifMissing) return redirect(ifMissing)
+  // Starting the assignment again would end the attempt that could not be opened.
+  if (ifMissing) return redirect(outcome === "unopened" && ifMissing.type !== "sandbox" ? courseHome : ifMissing)
   const previous = await openPrevious()
-  // A damaged cluster has its own notice.
-  if (!stored) refuse({ message: translateMessage("share>deleted") })
+  if (outcome === "missing") refuse({ message: translateMessage("share>deleted") })
   return previous
 }
 

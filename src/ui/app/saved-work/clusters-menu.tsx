@@ -5,7 +5,7 @@ import { useText } from "../../widgets/text.ts"
 import { MenuHeading } from "../../widgets/menu.tsx"
 import { download } from "../../platform/download.ts"
 import { chooseBackup } from "../../platform/choose-file.ts"
-import { clusterDetails, clusterName, clusterText } from "../../cluster/saving/label.ts"
+import { clusterDetails, clusterName, clusterText, isSandboxCluster } from "../../cluster/saving/label.ts"
 import type { Backup, SavedCluster } from "../../cluster/saving/cluster-store.ts"
 import { downloadBackup } from "./backup/download.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
@@ -13,6 +13,7 @@ import { MenuItems } from "../../widgets/menu-items.tsx"
 import { menuAction, pageActions } from "../../tools/actions/page-actions.ts"
 import { openCluster } from "../../navigation/links.ts"
 import { clusterStore, deleteCluster, useSavedClusters } from "../../cluster/saving/cluster-list.ts"
+import { usePersistence } from "../../cluster/saving/persistence.ts"
 import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
 
 const item =
@@ -45,7 +46,7 @@ export function ClusterItems(): ReactNode {
 
 function BackupActions(): ReactNode {
   const t = useText()
-  const isEvictable = useSavedClusters((state) => state.isEvictable)
+  const { isEvictable } = usePersistence()
   return (
     <>
       <Dropdown.Separator className="my-1 h-px bg-line" />
@@ -96,6 +97,9 @@ function Cluster({ kept, isHere }: { readonly kept: SavedCluster; readonly isHer
   const t = useText()
   const { id } = kept
   const words = clusterText(t, kept)
+  const failure = useSavedClusters(({ unopened }) => unopened.get(id))
+  const status = isHere ? t("share>here") : failure && t(`share>unopened>${failure}`)
+  const [isConfirming, setConfirming] = useState(false)
   return (
     <div className="flex items-center">
       <Dropdown.Item
@@ -108,19 +112,27 @@ function Cluster({ kept, isHere }: { readonly kept: SavedCluster; readonly isHer
           <span className="line-clamp-2 break-words">{clusterName(t, kept)}</span>
           <span className="truncate text-tiny text-muted">{clusterDetails(t, kept)}</span>
         </span>
-        {isHere && <span className="ml-auto shrink-0 text-tiny text-muted">{t("share>here")}</span>}
+        {status && <span className="ml-auto shrink-0 text-tiny text-muted">{status}</span>}
       </Dropdown.Item>
       {!isHere && (
         <Dropdown.Item
           className={item}
-          aria-label={`${t("share>forget")}: ${words}`}
+          aria-label={`${t(isConfirming ? "share>confirmForget" : "share>forget")}: ${words}`}
           title={t("share>forget")}
+          onBlur={() => setConfirming(false)}
           onSelect={(event) => {
             event.preventDefault()
-            void deleteCluster(id)
+            // The recording of a lesson or a run is what earns its points.
+            if (isConfirming || isSandboxCluster(kept)) void deleteCluster(id)
+            else setConfirming(true)
           }}
         >
-          <Trash2 size={14} aria-hidden="true" className="text-muted" />
+          <Trash2 size={14} aria-hidden="true" className={isConfirming ? "shrink-0 text-failed" : "text-muted"} />
+          {isConfirming && (
+            <span role="alert" className="max-w-40 text-small text-failed">
+              {t("share>confirmForget")}
+            </span>
+          )}
         </Dropdown.Item>
       )}
     </div>

@@ -15,6 +15,7 @@ import { DismissButton } from "../../widgets/dismiss-button.tsx"
 /** The notices about work that may be lost. */
 const offersBackup: ReadonlySet<Notice["say"]> = new Set([
   "evictable",
+  "unopened",
   "full",
   "memory",
   "editorUnsaved",

@@ -1,5 +1,7 @@
 import { useRef, useState, type ReactNode } from "react"
 import { readText } from "../../../core/base/decode-text.ts"
+import { dateText } from "../../cluster/saving/label.ts"
+import { usePersistence } from "../../cluster/saving/persistence.ts"
 import { downloadText } from "../../platform/download.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { useText } from "../../widgets/text.ts"
@@ -13,11 +15,18 @@ import { downloadBackup, restoreBackup } from "./open-file.ts"
 export function ProgressTransfer(): ReactNode {
   const t = useText()
   const file = useRef<HTMLInputElement>(null)
+  const { isEvictable, backedUpAt } = usePersistence()
   const [unreadable] = useState(unreadableProgress)
   return (
     <section className="grid gap-1.5 text-small text-muted">
       <h2 className="text-body font-semibold text-text">{t("course>yourProgress")}</h2>
       <p>{t("savedWork>moving")}</p>
+      {isEvictable && (
+        <p data-testid="last-backup">
+          {t("savedWork>evictable")}{" "}
+          {backedUpAt > 0 ? t("savedWork>lastBackup", { date: dateText(backedUpAt) }) : t("savedWork>noBackup")}
+        </p>
+      )}
       <ButtonRow>
         <Button className="-ml-2" onClick={() => void downloadBackup()} data-testid="progress-save">
           {t("savedWork>downloadBackup")}

@@ -2,7 +2,7 @@
 import { world } from "../engine/world.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { setSelection } from "../../view-state/settings.ts"
-import { clusterStore, refreshClusters } from "../saving/cluster-list.ts"
+import { refreshClusters, savedClusters } from "../saving/cluster-list.ts"
 import { sandboxActivity, type SavedCluster } from "../saving/cluster-store.ts"
 import { currentCluster, isRunningCluster } from "../saving/current-cluster.ts"
 import { isSandboxCluster } from "../saving/label.ts"
@@ -14,10 +14,9 @@ import { previousClusterId } from "../saving/tab-lock.ts"
 /** The saved clusters in the order in which this tab would continue them: its own, and then the most recent. */
 export async function clustersToContinue(): Promise<readonly SavedCluster[]> {
   await savesEnd()
-  const clusters = await refreshClusters()
-  // The list leaves out a damaged one, which the user should hear about.
-  const own = await clusterStore.find(previousClusterId() ?? "")
-  return own ? [own, ...clusters.filter(({ id }) => id !== own.id)] : clusters
+  const { unopened } = savedClusters.getState()
+  const isOwn = ({ id }: SavedCluster): number => Number(id === previousClusterId())
+  return (await refreshClusters()).filter(({ id }) => !unopened.has(id)).toSorted((a, b) => isOwn(b) - isOwn(a))
 }
 
 /** Opens the first of these clusters that is free, or else a new one. Returns those that other tabs have. */

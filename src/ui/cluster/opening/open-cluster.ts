@@ -14,8 +14,8 @@ import { pace } from "../engine/connection.ts"
 import { randomId } from "../../platform/random-id.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { setSelection } from "../../view-state/settings.ts"
-import { clusterStore, refreshClusters } from "../saving/cluster-list.ts"
-import { activityIn, sandboxActivity, type SavedCluster } from "../saving/cluster-store.ts"
+import { clusterStore, markOpened, markUnopened, savedClusters, type OpeningFailure } from "../saving/cluster-list.ts"
+import { activityIn, hasBasicFields, sandboxActivity, type SavedCluster } from "../saving/cluster-store.ts"
 import {
   currentCluster,
   isRunningCluster,
@@ -70,14 +70,14 @@ export const clusterSettles = (signal: AbortSignal): Promise<void> =>
   waitUntil([currentCluster], () => !currentCluster.getState().isBeingReplaced, signal)
 
 /**
- * Opens a saved cluster, unless it is running already. One that is damaged becomes a backup, and counts as missing.
+ * Opens a saved cluster, unless it is running already. One that is "unopened" stays in storage, and has a notice.
  * The first cluster of a page plays if it did before, whatever `plays` says.
  */
 export async function openSavedCluster(
   id: string,
   signal: AbortSignal,
   plays = false,
-): Promise<"open" | "missing" | "in-other-tab"> {
+): Promise<"open" | "missing" | "unopened" | "in-other-tab"> {
   await clusterSettles(signal)
   if (isRunningCluster(id)) return "open"
   if (isEmbedded) return "missing"
@@ -92,18 +92,22 @@ export async function openSavedCluster(
     const outcome = await restore(cluster, isFirst ? (readLastPosition(id)?.playing ?? true) : plays, signal)
     if (outcome.type === "booted") return "open"
     // The engine hung, perhaps on another cluster.
-    if (!outcome.isDamaged) return await openSavedCluster(id, signal, plays)
-    await fileAsDamaged(cluster, outcome.message)
-    return "missing"
+    if (!outcome.failure) return await openSavedCluster(id, signal, plays)
+    reportUnopened(id, outcome.failure, outcome.message)
+    return "unopened"
   } finally {
     lock?.release()
   }
 }
 
-export async function fileAsDamaged(cluster: SavedCluster, message: string): Promise<void> {
-  await clusterStore.moveToBackup(cluster)
-  showNotice({ say: "damaged", values: { message } })
-  await refreshClusters()
+const failureNotices = { newer: "needsNewer", invalid: "unopened", stalled: "stalled" } as const
+
+export function reportUnopened(id: string, failure: OpeningFailure, message: string): void {
+  // A replay that stalls twice would stall every time.
+  const isRepeated = failure === "stalled" && savedClusters.getState().unopened.has(id)
+  const lasting = isRepeated ? "invalid" : failure
+  markUnopened(id, lasting)
+  showNotice({ say: failureNotices[lasting], values: { message } })
 }
 
 function restore(cluster: SavedCluster, plays: boolean, signal: AbortSignal): Promise<OpeningOutcome> {
@@ -117,6 +121,7 @@ function restore(cluster: SavedCluster, plays: boolean, signal: AbortSignal): Pr
   return openSource({ type: "saved", saved, snapshotKey: cluster.id }, identity, signal, {
     isStored: true,
     onReplayed(response) {
+      markOpened(cluster.id)
       // The user's own cluster gets no notice for a new version alone.
       if (response.differences?.length) showNotice(replayNotice(response))
       if (plays && isRunningCluster(cluster.id)) pace(true, 1)
@@ -133,7 +138,7 @@ const isSoon = (now: unknown): boolean => typeof now === "number" && now < minut
  */
 export function isUntouchedSave(saved: Partial<Saved>): boolean {
   const { version, topology, branches, epochMicros: epoch, now, moments } = saved
-  if (moments !== undefined) return false
+  if (moments !== undefined || !hasBasicFields(saved)) return false
   if ((version !== 1 && version !== 2) || !isObject(topology) || Number(topology["profile"]) > latestProfile)
     return false
   const inputCounts = (branches as readonly Partial<SavedBranch>[] | undefined)?.map(({ inputs }) => inputs?.length)

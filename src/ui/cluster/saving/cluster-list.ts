@@ -5,13 +5,16 @@ import { removeLastPosition } from "./last-position.ts"
 import { dropUnwritten } from "./unwritten.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 
+/** "stalled" is a replay during which the engine stopped responding. On a slow device, a second try may succeed. */
+export type OpeningFailure = "newer" | "invalid" | "stalled"
+
 interface ClusterList {
   /** The most recently saved first. */
   readonly clusters: readonly SavedCluster[]
   /** Whether `clusters` has been read from storage. An embed has none to read. */
   readonly isListed: boolean
-  /** Whether the browser has refused persistent storage. */
-  readonly isEvictable: boolean
+  /** The clusters that this page has failed to open, by ID. */
+  readonly unopened: ReadonlyMap<string, OpeningFailure>
 }
 
 export const clusterStore = new ClusterStore()
@@ -20,12 +23,16 @@ export const clusterStore = new ClusterStore()
 export const savedClusters = createStore<ClusterList>()(() => ({
   clusters: [],
   isListed: isEmbedded,
-  isEvictable: false,
+  unopened: new Map(),
 }))
 
 export const useSavedClusters = <T>(select: (state: ClusterList) => T): T => useStore(savedClusters, select)
 
-export const markEvictable = (): void => savedClusters.setState({ isEvictable: true })
+export const markUnopened = (id: string, failure: OpeningFailure): void =>
+  savedClusters.setState(({ unopened }) => ({ unopened: new Map(unopened).set(id, failure) }))
+
+export const markOpened = (id: string): void =>
+  savedClusters.setState(({ unopened }) => ({ unopened: new Map([...unopened].filter(([each]) => each !== id)) }))
 
 export async function refreshClusters(): Promise<readonly SavedCluster[]> {
   const clusters = await clusterStore.all()

@@ -1,7 +1,9 @@
 import { beforeEach, describe, expect, test, vi } from "vitest"
 import { FakeBrowser, savedCluster, withInputs } from "../fixtures/fake-browser.ts"
 import { fakeDatabases } from "../fixtures/fake-databases.ts"
-import { asSavedCluster, ClusterStore } from "./cluster-store.ts"
+import { asSavedCluster, ClusterStore, hasBasicFields, type SavedCluster } from "./cluster-store.ts"
+import { inputBodies } from "./label.ts"
+import { takeBackClusters } from "./take-back.ts"
 import { findSnapshot, storeSnapshot } from "./snapshot-store.ts"
 import { keepUnwritten, recoverUnwritten } from "./unwritten.ts"
 
@@ -85,16 +87,39 @@ test("removing a cluster removes its own originals and snapshot", async () => {
   expect(await findSnapshot("a")).toBeUndefined()
 })
 
-test("a cluster leaves the list only once its backup is written", async () => {
-  const cluster = savedCluster("a")
-  await store.put(cluster)
-  fakeDatabases.entriesMax = 1
-  await store.moveToBackup(cluster)
-  expect(await listed()).toEqual(["a@1"])
-  const tab = await failedToWrite("a")
-  await tab.moveToBackup(cluster)
-  expect(await listed(tab)).toEqual([])
-  expect(await tab.backups()).toMatchObject([{ kind: "unreadable", content: cluster.saved }])
+describe("a cluster that an earlier release has set aside", () => {
+  const withLines = (...lines: string[]) => savedCluster("a", 1, withInputs(...lines.map((line) => ({ line }))))
+  const setAside = (cluster: object) =>
+    fakeDatabases.module.createStore("orrery").set("damaged/a", { damaged: cluster })
+
+  test.each([
+    ["returns to the list", undefined, ["a: x,y"]],
+    ["replaces an earlier save", withLines("x"), ["a: x,y"]],
+    ["gives way to a later save", withLines("x", "y", "z"), ["a: x,y,z"]],
+    ["is kept beside a save with other work", withLines("x", "z"), ["a: x,z", "a-1: x,y"]],
+  ])("%s", async (_, restored, expected) => {
+    if (restored) await store.put(restored)
+    setAside(withLines("x", "y"))
+    await takeBackClusters(store)
+    const linesOf = (cluster: SavedCluster) => inputBodies(cluster).map(({ line }) => line as string)
+    expect((await store.all()).map((each) => `${each.id}: ${linesOf(each).join()}`)).toEqual(expected)
+    expect(await store.backups()).toEqual([])
+  })
+
+  test("is kept beside another save if its format is unknown", async () => {
+    await store.put(withLines("x"))
+    setAside({ id: "a", keptAt: 1, saved: { version: 3 } })
+    await takeBackClusters(store)
+    expect(await listed()).toEqual(["a@1", "a-1@1"])
+  })
+
+  test.each(["storage is full", "another tab has its lock"])("stays there while %s", async (obstacle) => {
+    setAside(withLines("x"))
+    if (obstacle === "storage is full") fakeDatabases.entriesMax = 1
+    else browser.locks.add("orrery/a")
+    await takeBackClusters(store)
+    expect(await store.setAside()).toHaveLength(1)
+  })
 })
 
 test.each([
@@ -103,10 +128,16 @@ test.each([
   { branches: {} },
   { branches: [{ inputs: [] }, {}] },
   { branches: [null] },
-])("a save with %j is only offered for download", async (fields) => {
+])("a save with %j stays in the list", async (fields) => {
   await store.put(savedCluster("a", 1, fields))
+  expect(await listed()).toEqual(["a@1"])
+  expect(hasBasicFields((await store.find("a"))?.saved)).toBe(false)
+})
+
+test("an entry that is not a cluster is only offered for download", async () => {
+  fakeDatabases.module.createStore("orrery").set("a", { id: "a" })
   expect(await listed()).toEqual([])
-  expect(await store.backups()).toMatchObject([{ kind: "unreadable", content: fields }])
+  expect(await store.backups()).toEqual([{ key: "a", kind: "unreadable", content: { id: "a" } }])
 })
 
 test.each([{ id: 1 }, { keptAt: "1" }, { saved: null }, { saved: "" }])(

@@ -22,7 +22,7 @@ export const activityIn = (cluster: Pick<SavedCluster, "activity"> | undefined):
 
 /**
  * Stored data that is only offered for download. An "original" is a cluster as it was before another version of the
- * engine saved over it, and an "unreadable" one could not be opened.
+ * engine saved over it, and an "unreadable" entry is not a cluster at all.
  */
 export interface Backup {
   readonly key: string
@@ -31,8 +31,8 @@ export interface Backup {
 }
 
 /**
- * The clusters saved in IndexedDB, or in memory where that fails. A cluster leaves the list only through `remove` or
- * `moveToBackup`. Entries may be damaged or from another release: the engine validates them when they are opened.
+ * The clusters saved in IndexedDB, or in memory where that fails. A cluster leaves the list only through `remove`, even
+ * if it cannot be opened: another release or another try may succeed, and it still belongs in hand-ins and backups.
  */
 export class ClusterStore {
   /** Saves that have not reached IndexedDB. Written ones are not cached, because another tab may continue them. */
@@ -88,13 +88,13 @@ export class ClusterStore {
     const stored = (await this.#entries()).flatMap(([, value]) => asSavedCluster(value) ?? [])
     const oldestFirst = [...stored, ...unwritten, ...this.unwritten()].toSorted((a, b) => a.keptAt - b.keptAt)
     const all = new Map(oldestFirst.map((cluster) => [cluster.id, cluster]))
-    return [...all.values()].filter(({ saved }) => isListable(saved)).toSorted((a, b) => b.keptAt - a.keptAt)
+    return [...all.values()].toSorted((a, b) => b.keptAt - a.keptAt)
   }
 
   /** Everything in the database that `all` leaves out. */
   async backups(): Promise<readonly Backup[]> {
     return (await this.#entries()).flatMap(([key, value]): Backup[] => {
-      if (isListable(asSavedCluster(value)?.saved)) return []
+      if (asSavedCluster(value)) return []
       const { original, damaged } = isObject(value) ? value : {}
       const content = (asSavedCluster(original ?? damaged ?? value)?.saved ?? value) as Json
       return [{ key, kind: original ? "original" : "unreadable", content }]
@@ -111,13 +111,18 @@ export class ClusterStore {
     await removeSnapshot(id)
   }
 
-  /** Turns a cluster that cannot be opened into a backup. It stays in place if the backup cannot be written. */
-  async moveToBackup(cluster: SavedCluster): Promise<void> {
-    this.#memory.delete(cluster.id)
-    await this.#try(async (store) => {
-      await set(`damaged/${cluster.id}`, { damaged: cluster }, store)
-      await del(cluster.id, store)
+  /** The clusters that releases up to 0.4.0 moved out of the list, because they could not open them. */
+  async setAside(): Promise<readonly SavedCluster[]> {
+    const found = await this.#try(async (store) => {
+      const names = (await keys<string>(store)).filter((key) => key.startsWith(setAsideKey("")))
+      return Promise.all(names.map((key) => get<unknown>(key, store)))
     })
+    return (found ?? []).flatMap((entry) => (isObject(entry) && asSavedCluster(entry["damaged"])) || [])
+  }
+
+  /** Call it only once the list has that cluster again. */
+  async removeSetAside(id: string): Promise<void> {
+    await this.#try((store) => del(setAsideKey(id), store))
   }
 
   async #entries(): Promise<readonly (readonly [string, unknown])[]> {
@@ -137,6 +142,8 @@ export class ClusterStore {
   }
 }
 
+const setAsideKey = (id: string): string => `damaged/${id}`
+
 /** Backs up a stored cluster before a different engine version or save format overwrites it for the first time. */
 async function backUpOriginal({ id, saved }: SavedCluster, store: UseStore): Promise<void> {
   const original: unknown = await get(id, store)
@@ -147,7 +154,7 @@ async function backUpOriginal({ id, saved }: SavedCluster, store: UseStore): Pro
 }
 
 /** Whether a stored session has the fields that the page reads before the engine has validated it. */
-export function isListable(saved: unknown): boolean {
+export function hasBasicFields(saved: unknown): boolean {
   const { branches, now, epochMicros } = isObject(saved) ? saved : {}
   const listsInputs = (branch: unknown): boolean => isObject(branch) && Array.isArray(branch["inputs"])
   return (
@@ -159,7 +166,7 @@ export function isListable(saved: unknown): boolean {
 }
 
 export const hasInputs = (saved: Saved): boolean =>
-  isListable(saved) && saved.branches.some(({ inputs }) => inputs.length > 0)
+  hasBasicFields(saved) && saved.branches.some(({ inputs }) => inputs.length > 0)
 
 /** A stored or imported value as a cluster entry, if it is one. */
 export function asSavedCluster(value: unknown): SavedCluster | undefined {

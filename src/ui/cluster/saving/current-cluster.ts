@@ -5,6 +5,7 @@ import { translateMessage } from "../../../messages/format.ts"
 import { nextRequestId, onResponse, sendOpening } from "../engine/connection.ts"
 import { whyRefused } from "../engine/refusal.ts"
 import { world } from "../engine/world.ts"
+import type { OpeningFailure } from "./cluster-list.ts"
 import { sandboxActivity } from "./cluster-store.ts"
 import { lockCluster, rememberCluster, type ClusterLock } from "./tab-lock.ts"
 import type { Micros } from "../../../core/base/time.ts"
@@ -46,8 +47,8 @@ export function isRunningCluster(id: string): boolean {
 
 export type OpeningOutcome =
   | { readonly type: "booted" }
-  /** `isDamaged` is false if the cluster's data may not be the cause. */
-  | { readonly type: "refused"; readonly message: string; readonly isDamaged: boolean }
+  /** `failure` is undefined if the cluster's data may not be the cause. */
+  | { readonly type: "refused"; readonly message: string; readonly failure: OpeningFailure | undefined }
 
 export interface OpeningOptions {
   /** Whether storage already has what is replayed. It is then not overwritten until the replay has succeeded. */
@@ -104,9 +105,9 @@ export function assignActivity(activity: string): void {
   currentCluster.setState({ activity })
 }
 
-function close(id: OpeningId, message = "", isDamaged = false): void {
+function close(id: OpeningId, message = "", failure?: OpeningFailure): void {
   openings.get(id)?.lock.release()
-  openings.get(id)?.resolve({ type: "refused", message, isDamaged })
+  openings.get(id)?.resolve({ type: "refused", message, failure })
   openings.delete(id)
 }
 
@@ -133,15 +134,16 @@ function onUnopened(response: Refused | Failed): void {
   const opening = response.id === undefined ? undefined : openings.get(response.id)
   if (response.id === undefined || !opening) return
   if (response.type === "failed") opening.status = "failed"
-  else close(response.id, whyRefused(response.why), true)
+  else close(response.id, whyRefused(response.why), response.why.say === "world/newer" ? "newer" : "invalid")
   currentCluster.setState({ isBeingReplaced: isAnyRequested() })
 }
 
 /** The engine that replaces a hung one knows no request. The current cluster keeps its lock, for a restart. */
 function onEngineReplaced(): void {
   const suspects = [...openings.values()].filter(({ status }) => status !== "failed")
+  const failure = suspects.length === 1 ? "stalled" : undefined
   for (const [id, opening] of openings)
-    if (opening.status === "requested") close(id, translateMessage("share>stoodStill"), suspects.length === 1)
+    if (opening.status === "requested") close(id, translateMessage("share>stoodStill"), failure)
     else opening.status = "failed"
   currentCluster.setState({ isBeingReplaced: false })
 }

@@ -1,15 +1,15 @@
-import { textAt } from "../../../core/base/json-path.ts"
+import { listAt, textAt } from "../../../core/base/json-path.ts"
 import { isObject, type JsonObject } from "../../../core/base/json.ts"
 import type { Text } from "../../../messages/format.ts"
-import { activityIn, isListable, sandboxActivity, type SavedCluster } from "./cluster-store.ts"
+import { activityIn, hasBasicFields, sandboxActivity, type SavedCluster } from "./cluster-store.ts"
 
 const nameMax = 60
 
 /** The bodies of a cluster's inputs. The engine has not validated them yet. */
 export const inputBodies = ({ saved }: Pick<SavedCluster, "saved">): readonly JsonObject[] =>
-  saved.branches
-    .flatMap(({ inputs }): readonly unknown[] => inputs)
-    .flatMap((input) => (isObject(input) && isObject(input["body"]) ? [input["body"]] : []))
+  listAt(saved as unknown as JsonObject, "branches")
+    .flatMap((branch) => listAt(branch, "inputs"))
+    .flatMap(({ body }) => (isObject(body) ? [body] : []))
 
 /** The title of the lesson, drill or exam in a cluster, and the exam's student. Each is "" if there is none. */
 export function scenarioIn(cluster: SavedCluster): { readonly title: string; readonly student: string } {
@@ -23,7 +23,9 @@ export function isSandboxCluster(cluster: Pick<SavedCluster, "saved" | "activity
   const startsScenario = ({ type, script }: JsonObject): boolean =>
     type === "play/start" && isObject(script) && Object.keys(script).some((field) => field !== "title")
   return (
-    activityIn(cluster) === sandboxActivity && isListable(cluster.saved) && !inputBodies(cluster).some(startsScenario)
+    activityIn(cluster) === sandboxActivity &&
+    hasBasicFields(cluster.saved) &&
+    !inputBodies(cluster).some(startsScenario)
   )
 }
 
@@ -39,13 +41,13 @@ export function clusterName(t: Text, cluster: SavedCluster, title = scenarioIn(c
 
 const shortened = (name: string): string => (name.length > nameMax ? `${name.slice(0, nameMax - 1)}…` : name)
 
-/** When a cluster was last saved, in the user's locale and time zone. */
-export const savedAtText = ({ keptAt }: SavedCluster): string =>
-  new Date(keptAt).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" })
+/** A real date and time, in the user's locale and time zone. */
+export const dateText = (millis: number): string =>
+  new Date(millis).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" })
 
 /** What tells clusters of one name apart: the date, the number of actions and, for a sandbox, the seed. */
 export function clusterDetails(t: Text, cluster: SavedCluster): string {
-  const values = { date: savedAtText(cluster), inputs: inputBodies(cluster).length, seed: cluster.saved.seed }
+  const values = { date: dateText(cluster.keptAt), inputs: inputBodies(cluster).length, seed: cluster.saved.seed }
   return t(scenarioIn(cluster).title === "" ? "share>itemWithSeed" : "share>item", values)
 }
 

@@ -2,7 +2,7 @@ import { isObject } from "../../../core/base/json.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
 import { storage } from "../../platform/storage.ts"
-import { isListable, type SavedCluster } from "./cluster-store.ts"
+import { hasBasicFields, type SavedCluster } from "./cluster-store.ts"
 import { isSetToPlay } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { currentCluster, isRunningCluster } from "./current-cluster.ts"
@@ -45,7 +45,7 @@ export function readLastPosition(id: string): LastPosition | undefined {
 /** A saved cluster, moved to the position where its tab closed, which may be later than the last save. */
 export function resumed({ id, saved: session }: SavedCluster): Saved {
   const position = readLastPosition(id)
-  if (!position || !isListable(session) || !session.branches.some((branch) => branch.id === position.branch))
+  if (!position || !hasBasicFields(session) || !session.branches.some((branch) => branch.id === position.branch))
     return session
   const { hash: _, outcomes, ...rest } = session
   if (position.branch === session.branch && position.now === session.now) return session

@@ -28,7 +28,9 @@ export interface Notice {
     | "lessonClusterMissing"
     | "runMissing"
     | "sandboxBusy"
-    | "damaged"
+    | "needsNewer"
+    | "unopened"
+    | "stalled"
     | "restarted"
     | "stoodStill"
   readonly values: Readonly<Record<string, string>>
@@ -52,7 +54,9 @@ export function showNoticeOnce(say: Notice["say"], key: string): void {
 }
 
 const lossWarnings: ReadonlySet<Notice["say"] | undefined> = new Set([
-  "damaged",
+  "needsNewer",
+  "unopened",
+  "stalled",
   "evictable",
   "full",
   "memory",

@@ -2,12 +2,13 @@ import { requestSave } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { clusterStore, refreshClusters } from "./cluster-list.ts"
-import { hasInputs, isListable, sandboxActivity, type SavedCluster } from "./cluster-store.ts"
+import { hasInputs, sandboxActivity, type SavedCluster } from "./cluster-store.ts"
 import { currentCluster, isRunningCluster, reachableClusters, type ClusterIdentity } from "./current-cluster.ts"
 import { updateLastPosition } from "./last-position.ts"
 import { showNotice, showNoticeOnce } from "./notices.ts"
 import { requestPersistence } from "./persistence.ts"
 import { lockCluster } from "./tab-lock.ts"
+import { takeBackClusters } from "./take-back.ts"
 import { dropUnwritten, recoverUnwritten } from "./unwritten.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
 
@@ -21,8 +22,9 @@ function track(work: Promise<unknown>): void {
 /** Resolves once `clusterStore` has every save that was requested so far. */
 export const savesEnd = async (): Promise<void> => void (await Promise.all(inProgress))
 
-/** Finishes the saves that earlier pages could not write. */
-export const finishEarlierSaves = (): void => track(recoverUnwritten(clusterStore))
+/** Finishes the saves that earlier pages could not write, and takes back the clusters that they could not open. */
+export const finishEarlierSaves = (): void =>
+  track(recoverUnwritten(clusterStore).then(() => takeBackClusters(clusterStore)))
 
 /**
  * Saves the engine's cluster and returns its data. The engine may switch clusters before it gets the request, so its
@@ -56,5 +58,5 @@ async function storeCluster({ id, activity }: ClusterIdentity, saved: Saved): Pr
   await refreshClusters()
   if (clusterStore.isFull) showNotice({ say: "full", values: {} })
   if (!clusterStore.isPersistent) showNoticeOnce("memory", "said-memory")
-  else if (isListable(saved)) void requestPersistence(cluster)
+  else void requestPersistence(cluster)
 }

@@ -4,7 +4,7 @@ import { readStudentFile } from "../../../worker/grading/sheets/hand-in.ts"
 import { withoutExamMode } from "../../../worker/grading/sheets/without-exam-mode.ts"
 import type { BoardStudent, Place } from "../../../worker/protocol/live-class.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
-import { isListable } from "../../cluster/saving/cluster-store.ts"
+import { hasBasicFields } from "../../cluster/saving/cluster-store.ts"
 import { currentScreen, navigate, navigation } from "../../navigation/navigate.ts"
 import { downloadWork } from "../../platform/class-connection.ts"
 import { errorText } from "../../platform/error-text.ts"
@@ -47,7 +47,7 @@ async function load(id: string): Promise<OpenedStudent | undefined> {
   try {
     const read = student?.storedAt === undefined ? undefined : readStudentFile(await downloadWork(boardToken ?? "", id))
     const saved = read?.ok ? read.value.clusters.find((each) => each.id === place?.cluster)?.saved : undefined
-    if (student && place && isListable(saved))
+    if (student && place && hasBasicFields(saved))
       return { student, place, saved: withoutExamMode(saved as unknown as Saved) }
     showProblem(t("noCluster"))
   } catch (error) {

@@ -3,10 +3,18 @@ import { mergeProgress, noProgress, readProgress } from "../../../teaching/lesso
 
 const stored = new Map<string, string>()
 let onStorage: (event: { readonly key: string }) => void = () => undefined
-vi.stubGlobal("localStorage", {
+const methods = {
   getItem: (key: string) => stored.get(key) ?? null,
   setItem: (key: string, value: string) => void stored.set(key, value),
-})
+  removeItem: (key: string) => void stored.delete(key),
+}
+vi.stubGlobal(
+  "localStorage",
+  new Proxy(methods, {
+    ownKeys: () => [...stored.keys()],
+    getOwnPropertyDescriptor: () => ({ enumerable: true, configurable: true }),
+  }),
+)
 vi.stubGlobal("addEventListener", (_: "storage", listener: typeof onStorage) => void (onStorage = listener))
 const { progressStore, setLessonRecord, unreadableProgress, notStarted } = await import("./progress.ts")
 
@@ -81,3 +89,14 @@ test.each([{}, { here: { ...notStarted, cluster: "open" } }])(
     })
   },
 )
+
+test("a start takes back the progress that another release could not read", async () => {
+  stored.clear()
+  stored.set(key, JSON.stringify({ ...noProgress, journeys: { later: notStarted } }))
+  stored.set("orrery.progress.backup/0", "{")
+  stored.set("orrery.progress.backup/1", JSON.stringify({ ...noProgress, journeys: { dropped: notStarted } }))
+  vi.resetModules()
+  await import("./progress.ts")
+  expect(Object.keys(JSON.parse(stored.get(key) ?? "").journeys)).toEqual(["later", "dropped"])
+  expect([...stored.keys()].filter((name) => name.includes("backup"))).toEqual(["orrery.progress.backup/0"])
+})

@@ -27,26 +27,25 @@ const key = "progress.v2"
  * release would erase any fields there that it does not know.
  */
 const version1Key = "progress"
-const backupKey = (index: number): string => `progress.backup/${index}`
+const backupPrefix = "progress.backup/"
 
 function isFullyReadable(text: string): boolean {
   const read = readProgress(text)
-  return "progress" in read && read.problems.length === 0
-}
-
-function backups(): readonly string[] {
-  const found: string[] = []
-  for (;;) {
-    const text = storage.getItem(backupKey(found.length))
-    if (text === null) return found
-    found.push(text)
-  }
+  return "progress" in read && read.isComplete
 }
 
 /** The original texts of stored progress that could not be read in full. */
 export function unreadableProgress(): readonly string[] {
-  const stored = [version1Key, key].flatMap((name) => storage.getItem(name) ?? [])
-  return [...new Set([...backups(), ...stored])].filter((text) => !isFullyReadable(text))
+  const texts = [...storage.keys(backupPrefix).toSorted(), version1Key, key].flatMap(
+    (name) => storage.getItem(name) ?? [],
+  )
+  return [...new Set(texts)].filter((text) => !isFullyReadable(text))
+}
+
+function backUp(text: string): boolean {
+  let index = 0
+  while (storage.getItem(backupPrefix + index) !== null) index++
+  return storage.setItem(backupPrefix + index, text)
 }
 
 function storedAt(name: string): Progress {
@@ -60,15 +59,23 @@ function load(): Progress {
   return { ...current, journeys: { ...old.journeys, ...current.journeys }, recaps: [...oldRecaps, ...current.recaps] }
 }
 
-function save(progress: Progress): void {
+function save(progress: Progress): boolean {
   const stored = storage.getItem(key)
-  const needsBackup = stored !== null && !isFullyReadable(stored)
-  const isBackedUp = !needsBackup || storage.setItem(backupKey(backups().length), stored)
+  const isBackedUp = stored === null || isFullyReadable(stored) || backUp(stored)
   const isSaved = isBackedUp && storage.setItem(key, JSON.stringify(progress))
   reportSave("progressUnsaved", isSaved)
+  return isSaved
 }
 
-let loaded = load()
+/** Adds the progress that another release backed up because it could not read it, and that this one can read. */
+function withBackups(own: Progress): Progress {
+  const names = storage.keys(backupPrefix).filter((name) => isFullyReadable(storage.getItem(name) ?? ""))
+  const merged = names.map(storedAt).reduce(mergeProgress, own)
+  if (names.length > 0 && save(merged)) for (const name of names) storage.removeItem(name)
+  return merged
+}
+
+let loaded = withBackups(load())
 
 /** The learner's progress, stored on every change and shared between tabs. */
 export const progressStore = createStore<Progress>()(() => loaded)

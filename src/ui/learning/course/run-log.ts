@@ -1,7 +1,7 @@
 // The student's runs of assignments. The log outlasts their clusters, so deleting one gives no attempt back.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { mergeRunRecords, readRunRecords } from "../../../worker/grading/sheets/run-records.ts"
+import { mergeRunRecords, readRunRecords, unreadableRunRecords } from "../../../worker/grading/sheets/run-records.ts"
 import type { RunRecord } from "../../../worker/protocol/class-sheet.ts"
 import { reportSave } from "../../cluster/saving/failed-saves.ts"
 import { storage } from "../../platform/storage.ts"
@@ -18,7 +18,8 @@ export const useRunLog = (): readonly RunRecord[] => useStore(runLog)
 function save(change: (runs: readonly RunRecord[]) => readonly RunRecord[]): void {
   const runs = change(mergeRunRecords(runLog.getState(), stored()))
   runLog.setState(runs, true)
-  reportSave("progressUnsaved", storage.setItem(key, JSON.stringify(runs)), key)
+  const entries = [...unreadableRunRecords(storage.getJson(key)), ...runs]
+  reportSave("progressUnsaved", storage.setItem(key, JSON.stringify(entries)), key)
 }
 
 /** Adds a new run, or the runs of a backup. */

@@ -6,7 +6,7 @@ import { runLog } from "./run-log.ts"
 import type { RunRecord } from "../../../worker/protocol/class-sheet.ts"
 import { studentStore } from "./student.ts"
 import { clusterStore } from "../../cluster/saving/cluster-list.ts"
-import { saveCluster } from "../../cluster/saving/save.ts"
+import { saveCluster, savesEnd } from "../../cluster/saving/save.ts"
 
 /** All of a student's work in one course. A backup holds it whole, and a hand-in file the part that can be graded. */
 export interface Work {
@@ -23,7 +23,7 @@ export interface Work {
 
 /** The work in this browser, with the open cluster as it is now. */
 export async function currentWork(): Promise<Work> {
-  await Promise.all([saveCluster(), loadLibrary()])
+  await Promise.all([saveCluster(), savesEnd(), loadLibrary()])
   const clusters = await clusterStore.all()
   return {
     course: courseIdIn(library.getState()),

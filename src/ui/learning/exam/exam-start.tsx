@@ -5,7 +5,7 @@ import { minutes } from "../../../core/base/time.ts"
 import { studentMax } from "../../../worker/protocol/grading.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import type { SavedCluster } from "../../cluster/saving/cluster-store.ts"
-import { savedAtText } from "../../cluster/saving/label.ts"
+import { dateText } from "../../cluster/saving/label.ts"
 import { descriptionIn } from "../scenario/scenario-store.ts"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { useText } from "../../widgets/text.ts"
@@ -91,7 +91,7 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
         />
       </label>
       <NameWarning typed={student} />
-      {earlier && <p role="alert">{t("exam>earlier", { date: savedAtText(earlier) })}</p>}
+      {earlier && <p role="alert">{t("exam>earlier", { date: dateText(earlier.keptAt) })}</p>}
       <ButtonRow>
         <Button variant="primary" type="submit">
           {t(earlier ? "exam>continueEarlier" : `exam>start>${occasionOf(textAt(script, "taskSet"))}`)}

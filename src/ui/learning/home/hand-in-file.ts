@@ -6,7 +6,7 @@ import type { SavedCluster } from "../../cluster/saving/cluster-store.ts"
 import { resultNameOf } from "../../../teaching/lessons/standing.ts"
 import type { Assignment } from "../../../teaching/lessons/contract.ts"
 import { codeInName } from "../../../teaching/practice/incidents/code.ts"
-import { scriptIn, lessonIn } from "../../../worker/grading/sheets/runs.ts"
+import { scriptIn, lessonIn, scenarioNameIn } from "../../../worker/grading/sheets/runs.ts"
 import { drawOf, shownResult } from "../../../worker/grading/sheets/attempts.ts"
 import type { Work } from "../course/work.ts"
 
@@ -28,8 +28,15 @@ interface LessonWork {
 /** Daily practice, or a task that was reopened from an exam. */
 const isOwnPractice = (script: JsonObject): boolean => "practice" in script && "taskSet" in script
 
+function isRun(cluster: SavedCluster): boolean {
+  const script = scriptIn(cluster)
+  // In the format of a later release, only the activity can be read.
+  if (Object.keys(script).length === 0) return scenarioNameIn(cluster) !== ""
+  const hasResult = "goals" in script || "tasks" in script || "stopWhen" in script
+  return hasResult && !("lesson" in script) && !isOwnPractice(script)
+}
+
 export function gradableIn({ course, progress, clusters, runs: records = [] }: Work): Gradable {
-  const all = clusters.map((cluster) => ({ cluster, script: scriptIn(cluster) }))
   const lessons = Object.entries(progress.journeys).map(([id, record]) => {
     // Releases up to 0.2.0 did not save in which attempt a lesson was completed.
     const mayNeedAll = record.doneAt !== undefined && record.attempts > 1
@@ -40,13 +47,8 @@ export function gradableIn({ course, progress, clusters, runs: records = [] }: W
       clusters: clusters.filter((each) => ids.includes(each.id) || (mayNeedAll && lessonIn(each) === id)),
     }
   })
-  const runs = all.filter(
-    ({ script }) =>
-      !("lesson" in script) &&
-      !isOwnPractice(script) &&
-      ("goals" in script || "tasks" in script || "stopWhen" in script),
-  )
-  return { course, results: progress.scenarios, lessons, runs: runs.map(({ cluster }) => cluster), records }
+  const runs = clusters.filter(isRun)
+  return { course, results: progress.scenarios, lessons, runs, records }
 }
 
 /** Whether the cluster in which a task was passed has been deleted. */

@@ -3,7 +3,7 @@ import { studentMax } from "../../../worker/protocol/grading.ts"
 import { gradingCaveat } from "../scenario/grading-caveat.ts"
 import { assignmentsIn, lessonsIn, useLibrary } from "../course/library.ts"
 import { setStudent, useStudent } from "../course/student.ts"
-import { clusterName, inputBodies, savedAtText, scenarioIn } from "../../cluster/saving/label.ts"
+import { clusterName, dateText, inputBodies, scenarioIn } from "../../cluster/saving/label.ts"
 import { useText } from "../../widgets/text.ts"
 import { Window } from "../../widgets/window.tsx"
 import { gradableIn, handInFile, lacksProof, type Gradable } from "./hand-in-file.ts"
@@ -114,7 +114,7 @@ export function HandInWindow({ close }: { readonly close: () => void }): ReactNo
             return item(
               run.id,
               clusterName(t, run, assigned?.title),
-              caveat ? t(`handIn>${caveat}`) : [standing, savedAtText(run)].filter(Boolean).join(" · "),
+              caveat ? t(`handIn>${caveat}`) : [standing, dateText(run.keptAt)].filter(Boolean).join(" · "),
               caveat !== undefined,
             )
           })}

@@ -7,6 +7,8 @@ import { verdictIn, isTask } from "../../../teaching/lessons/lesson-state.ts"
 import { isGuided, isUnaided } from "../../../teaching/lessons/unaided.ts"
 import { assignmentsIn, lessonsIn, useLibrary } from "../course/library.ts"
 import { competencyNames, lessonAfter, remaining } from "../course/overview.ts"
+import { offerBackup } from "../course/offer-backup.ts"
+import { usePersistence } from "../../cluster/saving/persistence.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { useText } from "../../widgets/text.ts"
 import { useProgress, type LessonRecord } from "../course/progress.ts"
@@ -23,6 +25,8 @@ interface Props {
 export function Earned({ lesson, record }: Props): ReactNode {
   const t = useText()
   const { walk } = record
+  const { isEvictable } = usePersistence()
+  useEffect(offerBackup, [isEvictable])
   const tasks = lesson.steps.flatMap((step, index) => (isTask(step) ? [index] : []))
   const done = tasks.filter((task) => walk.past[task] === "done").length
   const unaided = tasks.filter((task) => isUnaided(lesson, record, task)).length

@@ -26,11 +26,18 @@ const recordShape = record({
 const isRecord = (value: Json): boolean =>
   recordShape.problems(value, "").every(({ message }) => message.startsWith("unknown field"))
 
-/** Leaves out damaged entries. Their runs are then judged by what their recordings say. */
-export function readRunRecords(value: unknown): readonly RunRecord[] {
-  const entries: readonly Json[] = Array.isArray(value) ? value.slice(-recordsMax) : []
-  return entries.filter(isRecord).map((entry) => recordShape.parse(entry))
-}
+const entriesIn = (value: unknown): readonly Json[] => (Array.isArray(value) ? value.slice(-recordsMax) : [])
+
+/**
+ * Leaves out damaged entries. Their runs are then judged by what their recordings say. The others keep the fields that
+ * a later release has added.
+ */
+export const readRunRecords = (value: unknown): readonly RunRecord[] =>
+  entriesIn(value).filter(isRecord) as unknown as readonly RunRecord[]
+
+/** The entries that `readRunRecords` leaves out. Another release may be able to read them. */
+export const unreadableRunRecords = (value: unknown): readonly Json[] =>
+  entriesIn(value).filter((entry) => !isRecord(entry))
 
 /** Of several records of one run, the one that ended first wins, then the one with more inputs, and else the one in the later list. */
 export function mergeRunRecords(...lists: readonly (readonly RunRecord[])[]): readonly RunRecord[] {

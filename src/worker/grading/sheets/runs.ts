@@ -49,8 +49,9 @@ export function isVersionOf(run: Named, { name, script }: Named): boolean {
 export const isRunOf = (cluster: Cluster, scenario: Named): boolean =>
   isVersionOf({ name: scenarioNameIn(cluster), script: scriptIn(cluster) }, scenario)
 
-/** Whether a recording has every input of another, on the same branches. */
+/** Whether a recording has every input of another, on the same branches. An unknown format can only be equal. */
 export function continues(later: object, earlier: object): boolean {
+  if (branchesOf(earlier).length === 0) return equalJson(later as JsonObject, earlier as JsonObject)
   return branchesOf(earlier).every((branch) => {
     const inputs = listAt(branch, "inputs")
     const same = branchesOf(later).find(({ id }) => id === branch["id"])

@@ -72,7 +72,7 @@ test("keeps the editor's texts, and adds the backup's as copies once", () => {
 test.each([
   [{ version: 0 }, { error: "it has no valid version" }],
   [{ clusters: {} }, { value: { skipped: ["clusters"] } }],
-  [{ clusters: [{ ...cluster("a"), saved: {} }] }, { value: { skipped: ["clusters[0]"] } }],
+  [{ clusters: [{ ...cluster("a"), saved: null }] }, { value: { skipped: ["clusters[0]"] } }],
   [{ editor: { tabs: [1] } }, { value: { skipped: ["editor.scratch", "editor.tabs[0]"] } }],
   [{ drafts: [1], settings: [], taskMarks: [1] }, { value: { skipped: ["drafts[0]", "settings", "taskMarks[0]"] } }],
   [{ history: { laptop: [1], node: ["ls", 1] } }, { value: { skipped: ["history.laptop[0]", "history.node[1]"] } }],

@@ -15,6 +15,8 @@ import { storedAttempt } from "../../../learning/quiz/attempt-store.ts"
 import { chosenPath } from "../../../learning/course/chosen-path.ts"
 import { savedQueries } from "../../../view-state/saved-queries.ts"
 import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
+import { dismissNotice, shownNotice } from "../../../cluster/saving/notices.ts"
+import { noteBackup } from "../../../cluster/saving/persistence.ts"
 import { resumed } from "../../../cluster/saving/last-position.ts"
 
 /** Downloads everything as one file, including what could not be stored. */
@@ -43,4 +45,6 @@ export async function downloadBackup(): Promise<void> {
   }
   const day = new Date().toISOString().slice(0, 10)
   download(`orrery-backup-${day}.json`, { ...backupHeader, ...contents } as unknown as Json)
+  noteBackup()
+  if (shownNotice.getState()?.say === "evictable") dismissNotice()
 }

@@ -10,7 +10,7 @@ import { isDraft } from "../../../instructor/builder/draft-store.ts"
 import type { Imported } from "../../../learning/course/library.ts"
 import { isTab } from "../../../tools/editor/files/tab.ts"
 import type { EditorText } from "../../../tools/editor/stored-text.ts"
-import { asSavedCluster, isListable } from "../../../cluster/saving/cluster-store.ts"
+import { asSavedCluster } from "../../../cluster/saving/cluster-store.ts"
 import type { Work } from "../../../learning/course/work.ts"
 import { listAt, textAt } from "../../../../core/base/json-path.ts"
 import { studentMax } from "../../../../worker/protocol/grading.ts"
@@ -110,7 +110,7 @@ const isImport = (value: Json): boolean =>
   importShape.problems(value, "").every(({ message }) => message.startsWith("unknown field"))
 function isCluster(value: Json): boolean {
   const cluster = asSavedCluster(value)
-  return cluster !== undefined && isListable(cluster.saved) && !Number.isNaN(new Date(cluster.keptAt).getTime())
+  return cluster !== undefined && !Number.isNaN(new Date(cluster.keptAt).getTime())
 }
 const isText = (value: Json | undefined): boolean => typeof value === "string"
 const isKeptText = (value: Json): boolean => isObject(value) && isText(value["name"]) && isText(value["text"])

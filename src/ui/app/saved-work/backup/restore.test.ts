@@ -20,7 +20,10 @@ import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
 vi.mock("idb-keyval", async () => (await import("../../../cluster/fixtures/fake-databases.ts")).fakeDatabases.module)
 vi.mock("../../../platform/download.ts")
 // The open cluster is "a". It reaches the store only when it is saved.
-vi.mock("../../../cluster/saving/save.ts", () => ({ saveCluster: () => clusterStore.put(savedCluster("a", 9)) }))
+vi.mock("../../../cluster/saving/save.ts", () => ({
+  saveCluster: () => clusterStore.put(savedCluster("a", 9)),
+  savesEnd: vi.fn(),
+}))
 
 const open = vi.fn<Router["open"]>(() => new Promise(() => undefined))
 setRouter({ open, recover: (error) => Promise.reject(error) })

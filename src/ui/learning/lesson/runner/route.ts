@@ -17,6 +17,7 @@ import { courseHome, type DestinationOf } from "../../../navigation/destination.
 import { inOtherTab, type SettledScreen } from "../../../navigation/screen.ts"
 import { lessonActivity } from "../../../cluster/saving/activity.ts"
 import { ensureCluster } from "../../../cluster/opening/choose-cluster.ts"
+import { savedClusters } from "../../../cluster/saving/cluster-list.ts"
 import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
 import { showNotice } from "../../../cluster/saving/notices.ts"
 import { openSavedCluster } from "../../../cluster/opening/open-cluster.ts"
@@ -59,9 +60,12 @@ export async function routeLesson(
   show({ type: "lesson", status: "opening", lesson })
   const { cluster, walk } = lessonRecordOf(lesson)
   const isBegun = !restart && walk.open > 0
-  const outcome = isBegun && cluster !== "" ? await openSavedCluster(cluster, signal) : "missing"
+  const isLost = (): boolean => savedClusters.getState().unopened.get(cluster) === "invalid"
+  const outcome = isBegun && cluster !== "" && !isLost() ? await openSavedCluster(cluster, signal) : "missing"
   signal.throwIfAborted()
   if (outcome === "in-other-tab") return inOtherTab(cluster)
+  // A newer version or a second try can still continue in that cluster.
+  if (outcome === "unopened" && !isLost()) return redirect(courseHome)
   setLessonRecord(lesson.id, { ...continuedRecord(lesson, lessonRecordOf(lesson)), openedAt: Date.now() })
   creditUnaidedTasks(lesson)
   if (outcome === "open" && hasSetup()) {
@@ -145,8 +149,8 @@ async function startAttempt(
 }
 
 /**
- * Resumes a lesson at the learner's current step in a new cluster. Its own cluster was deleted, or was not included in
- * the file from which the progress was imported.
+ * Resumes a lesson at the learner's current step in a new cluster. Its own cluster was deleted, cannot be opened, or was
+ * not included in the file from which the progress was imported.
  */
 async function resumeInNewCluster(lesson: Lesson, signal: AbortSignal): Promise<SettledScreen> {
   const { attempts, walk } = lessonRecordOf(lesson)

@@ -8,6 +8,7 @@ import { inHistory, world } from "../../../cluster/engine/world.ts"
 import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
 import { protectBranch } from "../../../view-state/graded-branch.ts"
 import { assignmentsIn, library } from "../../course/library.ts"
+import { offerBackup } from "../../course/offer-backup.ts"
 import { changeRun, nextLogTime, runLog } from "../../course/run-log.ts"
 import { wasEndedByHand } from "../grading-caveat.ts"
 import { loggedRun, type LoggedRun } from "./open-run.ts"
@@ -39,6 +40,7 @@ function follow(): void {
   // The change calls this function again.
   if (!equalJson(asJson({ ...record, ...change }), asJson(record))) changeRun(record.startedAt, change)
   else if (view.isWithheld && hasEnded && debriefAccess(run, record.draw, Date.now()) === "open") openDebrief()
+  if (change.endedAt !== undefined) offerBackup()
 }
 
 const asJson = (record: RunRecord): Json => record as unknown as Json

@@ -1,0 +1,6 @@
+/** A later release adds fields, kinds of input, choices and functions, and raises the format's version or the profile. */
+const newerSigns =
+  /unknown field|undeclared reference|not a known input|must be one of|this release reads|^topology\.profile:/
+
+/** Whether an error of `readSaved` means that a later release wrote the recording, and not that it is damaged. */
+export const needsNewerRelease = (error: string): boolean => newerSigns.test(error)
