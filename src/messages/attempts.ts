@@ -40,6 +40,13 @@ export const attempts = {
   showDebrief: "Show the debrief",
   confirmDebrief: "Give up your remaining attempts, and see the debrief?",
   confirmGiveUp: "End this attempt with the points that you have now?",
+  fastForward: {
+    title: "Let the time run out?",
+    about:
+      "If you fast-forward, this run can end before you can react. You then earn no points for the work that is unfinished.",
+    decline: "Keep working",
+    confirm: "Fast-forward",
+  },
   corrected: "Your instructor has changed a check or the set-up since you did this work, so your points may change.",
   listed: { practice: "Practice, which does not count", attempt: "Attempt {{number}}" },
 } as const

@@ -63,6 +63,8 @@ export const scenario = {
     take: "Show hint",
     cost_one: "Show hint (costs {{count}} point)",
     cost_other: "Show hint (costs {{count}} points)",
+    level_one: "Show the whole cluster (costs {{count}} point)",
+    level_other: "Show the whole cluster (costs {{count}} points)",
   },
   direct: {
     title: "Instructor tools",

@@ -72,7 +72,7 @@ function silencedBy(scenarioRun: ScenarioRunView | undefined, host: string, befo
       at < before && machines.includes(host) && isSilencing(act) && (recoveredAt ?? before) >= before,
   )
   if (step) return sentenceOfStep(step)
-  return scenarioRun?.hides ? remark("why/hidden", scenarioRun.startedAt ?? scenarioRun.begunAt) : undefined
+  return scenarioRun?.hasHiddenSteps ? remark("why/hidden", scenarioRun.startedAt ?? scenarioRun.begunAt) : undefined
 }
 
 function isSilencing(act: StepView["act"]): boolean {

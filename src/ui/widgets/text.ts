@@ -17,7 +17,7 @@ const whileListing: Partial<Record<MessageKey, MessageKey>> = {
 
 /** A change of level replaces all of the cluster's facts, so whatever shows these messages is rendered again. */
 const translate: Text = (key, values) =>
-  translateMessage(world.getState().knowledge === "Commands" ? (whileListing[key] ?? key) : key, values)
+  translateMessage(world.getState().policy.level === "Commands" ? (whileListing[key] ?? key) : key, values)
 
 /**
  * Returns the translation function, for use in a React component. The language is chosen before the first render, so

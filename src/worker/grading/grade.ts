@@ -7,6 +7,7 @@ import { writeSaved } from "../../world/cluster/recording/write.ts"
 import type { ScenarioFile } from "../../world/cluster/scenario-file.ts"
 import { answersThatCount, isDiagnosed } from "../../world/scenarios/diagnosed.ts"
 import { allowsPausing, studentSeed } from "../../world/scenarios/exam.ts"
+import { highestLevel } from "../../world/scenarios/knowledge.ts"
 import { clockStartOf, type ScenarioRunView } from "../../world/scenarios/view.ts"
 import type { Input, Saved, Sitting } from "../../core/sim/recording.ts"
 import type { Grade, GradedRun, ScenarioArchive, SelfReported, Submission } from "../protocol/grading.ts"
@@ -178,7 +179,7 @@ const secondsAt = (run: ScenarioRunView, at: Micros): number => Math.max(0, Math
 function score(
   final: ScenarioRunView,
   inputs: readonly Input[],
-): Pick<GradedRun, "points" | "pointsMax" | "goals" | "hints" | "hintCost"> {
+): Pick<GradedRun, "points" | "pointsMax" | "goals" | "hints" | "hintCost" | "levelReached"> {
   const goals = final.goals.map(({ name, state, points, decidedAt }) => ({
     name,
     passed: state === "passed",
@@ -192,7 +193,15 @@ function score(
   const hintCost = hints.reduce((sum, { cost }) => sum + cost, 0)
   const earned = goals.reduce((sum, { points }) => sum + points, 0)
   const costs = hintCost + (final.ownOutages?.cost ?? 0)
-  return { points: Math.max(0, earned - costs), pointsMax: final.pointsMax, goals, hints: hints.length, hintCost }
+  const revealed = hints.flatMap(({ reveals }) => reveals ?? [])
+  return {
+    points: Math.max(0, earned - costs),
+    pointsMax: final.pointsMax,
+    goals,
+    hints: hints.length,
+    hintCost,
+    ...(revealed.length > 0 && { levelReached: highestLevel(...revealed) }),
+  }
 }
 
 const lostPoints = "it was recorded with another version of Orrery, and its replay earns fewer points"

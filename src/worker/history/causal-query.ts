@@ -84,7 +84,10 @@ export class CausalQuery {
         // Pass no machines while a scenario hides its faults, because their real state would reveal them.
         return diagnose(
           request.key,
-          clusterSnapshot(this.#history.local.kernel, scenarioRun?.hides ? [] : await this.#history.machines()),
+          clusterSnapshot(
+            this.#history.local.kernel,
+            scenarioRun?.hasHiddenSteps ? [] : await this.#history.machines(),
+          ),
         )
       case "play":
         return scenarioRun

@@ -42,6 +42,7 @@ export class ScenarioRuns {
   /** The inputs of the current branch, and their digest. */
   #digested: { readonly inputs: readonly Input[]; readonly hash: string } | undefined
   #isDebriefOpen = false
+  #isAfterAnswer = false
   #reported: ScenarioRunView | undefined
   /** How much of each run has been revealed to the user, keyed by the run's number and start time. */
   readonly #revealed = new Map<string, RevealLevel>()
@@ -103,7 +104,8 @@ export class ScenarioRuns {
     const known = attempt?.withholdsDebrief && !this.#isDebriefOpen ? "withheld" : this.#revealed.get(name)
     const view = state && viewScenarioRun(state, kernel.now, known)
     if (view && view.curtain !== "down") this.#revealed.set(name, view.curtain)
-    return view && this.#withAnswersThatCount(attempt ? { ...view, attempt } : view)
+    const assigned = attempt && { attempt, ...(this.#isAfterAnswer && { isAfterAnswer: true as const }) }
+    return view && this.#withAnswersThatCount({ ...view, ...assigned })
   }
 
   #attemptBegunAt(begunAt: number | undefined): ScenarioRunView["attempt"] {
@@ -117,6 +119,11 @@ export class ScenarioRuns {
   /** Stops withholding the debrief. The page decides when, because that depends on the course and on other runs. */
   openDebrief(): void {
     this.#isDebriefOpen = true
+  }
+
+  /** Treats an assigned run as any other. The page decides that too. */
+  allowPractice(): void {
+    this.#isAfterAnswer = true
   }
 
   /** A learner who has answered the debrief's question keeps that answer at every time and on every branch. */

@@ -1,45 +1,31 @@
-// Levels of knowledge are enforced only here: the session filters frames and refuses requests. The page draws what it gets.
+// Removes from each frame what the level of knowledge does not show. The page draws what it gets.
 import type { Micros } from "../../core/base/time.ts"
 import type { DiagramData, DiagramRequest } from "../protocol/diagram.ts"
-import type { KnowledgeRequest } from "../protocol/knowledge.ts"
-import type { EventLogLine, Frame, HostView, WorkerRequest } from "../protocol/protocol.ts"
-import type { ScenarioRunView } from "../protocol/scenario.ts"
+import type { RunPolicy } from "../protocol/policy.ts"
+import type { EventLogLine, Frame, HostView } from "../protocol/protocol.ts"
 import type { TrafficView } from "../protocol/traffic.ts"
-import { highestLevel, type Knowledge } from "../../world/scenarios/knowledge.ts"
+import type { Knowledge } from "../../world/scenarios/knowledge.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import type { TimedListing } from "../../machine/terminal/listings.ts"
 import { keysIn } from "./sightings.ts"
 import { SeenFeed } from "./seen-feed.ts"
 import { optionalAddonNames } from "../../core/base/addons.ts"
 
-type Run = Pick<ScenarioRunView, "begunAt" | "knowledge" | "asksCause">
-
-/** The requests whose answers show more than the lowest level does, with the level that each needs. */
-const requiredLevel: Partial<Record<WorkerRequest["type"], Knowledge>> = {
-  peek: "API",
-  why: "API",
-  compare: "API",
-  survey: "Everything",
-  requests: "Everything",
-  follow: "Everything",
-  "what-if/list": "Everything",
-  "what-if/run": "Everything",
-}
-
 /** The parts of the diagram that are computed from API objects alone, and those that Prometheus would show. */
 const apiParts: DiagramRequest["parts"] = ["desiredPods", "graph", "pod", "history", "metrics"]
 
-/** Decides the level of knowledge, and removes from each frame what that level does not show. */
+interface FilterOptions {
+  readonly level: Knowledge
+  /** When the run began. What earlier commands showed is left out. */
+  readonly begunAt: Micros | null
+  readonly request: DiagramRequest | undefined
+  /** What commands in copies of the cluster have shown. */
+  readonly unrecorded: readonly TimedListing[]
+}
+
 export class KnowledgeFilter {
-  #level: Knowledge = "Everything"
   /** The level of the last frame. */
   #sentLevel: Knowledge = "Everything"
-  /** The current run or, after a rewind to before its start, the run that follows. */
-  #run: Run | undefined
-  #isBeforeRun = false
-  /** The levels that the user chose, and that hints revealed, by when their run began. A rewind does not undo them. */
-  readonly #chosen = new Map<Micros | null, Knowledge>()
-  readonly #revealed = new Map<Micros | null, Knowledge>()
   /** The real state of every machine, to send again when the level changes. */
   readonly #hosts = new Map<string, HostView>()
   #seen = new SeenFeed()
@@ -61,42 +47,18 @@ export class KnowledgeFilter {
     }
   }
 
-  get level(): Knowledge {
-    return this.#level
-  }
-
-  choose({ level, run }: KnowledgeRequest): void {
-    const key = run === null && this.#isBeforeRun ? this.#begunAt : run
-    this.#chosen.set(key, level)
-    this.#revealed.delete(key)
-  }
-
-  /** Sets the level for the current run. Returns whether the next frame must carry everything again. */
-  update(run: Run | undefined, isInPast: boolean): boolean {
-    // Before a run's start, the event log and the timeline would still show its future.
-    // A branch from before an incident's start could be compared with the incident.
-    this.#isBeforeRun = !run && this.#run !== undefined && (isInPast || this.#run.asksCause === true)
-    if (!this.#isBeforeRun) this.#run = run
-    const key = this.#begunAt
-    if (this.#run?.knowledge) this.#revealed.set(key, highestLevel(this.#run.knowledge, this.#revealed.get(key)))
-    // In an incident only hints, which cost points, reveal more.
-    this.#level = highestLevel(this.#revealed.get(key), this.#run?.asksCause ? undefined : this.#chosen.get(key))
-    return this.#level !== this.#sentLevel
-  }
-
-  get #begunAt(): Micros | null {
-    return this.#run?.begunAt ?? null
-  }
-
-  allows({ type }: Pick<WorkerRequest, "type">): boolean {
-    return highestLevel(this.#level, requiredLevel[type] ?? "Commands") === this.#level
+  /** Whether a frame at this level must carry everything again. */
+  isNewLevel(level: Knowledge): boolean {
+    return level !== this.#sentLevel
   }
 
   /** The part of a request that may be computed from the real cluster. */
-  diagramRequest(request: DiagramRequest | undefined): DiagramRequest | undefined {
-    if (this.#level === "Everything" || !request) return request
+  diagramRequest(requested: DiagramRequest, { level, can }: RunPolicy): DiagramRequest {
+    const parts = requested.parts.filter((part) => part !== "history" || can.seeHistory)
+    const request = { ...requested, parts, withoutCauses: !can.seeCauses }
+    if (level === "Everything") return request
     // An engineer on call has dashboards. At this level the page cannot tell that add-ons are installed, to hide them.
-    if (this.#level === "Commands")
+    if (level === "Commands")
       return {
         parts: request.parts.filter((part) => part === "metrics" || part === "history"),
         historyRange: request.historyRange,
@@ -107,14 +69,7 @@ export class KnowledgeFilter {
     return { ...request, parts: request.parts.filter((part) => apiParts.includes(part)), otherBranch: undefined }
   }
 
-  /** `unrecorded` is what commands in copies of the cluster have shown. */
-  filter(
-    frame: Frame,
-    kernel: Kernel,
-    request: DiagramRequest | undefined,
-    unrecorded: readonly TimedListing[] = [],
-  ): Frame {
-    const level = this.#level
+  filter(frame: Frame, kernel: Kernel, { level, begunAt, request, unrecorded }: FilterOptions): Frame {
     const hasChanged = level !== this.#sentLevel
     this.#sentLevel = level
     if (hasChanged) this.#seen = new SeenFeed()
@@ -122,9 +77,9 @@ export class KnowledgeFilter {
     for (const host of frame.hosts) this.#hosts.set(host.name, host)
     const whole = hasChanged ? { ...frame, hosts: [...this.#hosts.values()] } : frame
     if (level === "Everything") return whole
-    const reported = asReportedByApi(whole, level)
+    const reported = asReportedByApi(whole)
     if (level === "API") return reported
-    const seen = this.#seen.take(kernel, this.#begunAt ?? (0 as Micros), request, unrecorded)
+    const seen = this.#seen.take(kernel, begunAt ?? (0 as Micros), request, unrecorded)
     const { diagram: real = {}, ...withoutDiagram } = reported
     const diagram = { ...seen.diagram, ...dashboardsIn(real) }
     return {
@@ -151,7 +106,7 @@ const dashboardsIn = ({ metrics, firingAlerts, incidentAlerts, history }: Diagra
 })
 
 /** It names each field that it keeps, so that a new field of a frame is hidden until it is listed here. */
-function asReportedByApi(frame: Frame, knowledge: Knowledge): Frame {
+function asReportedByApi(frame: Frame): Frame {
   const { type, now, playing, skipping, actualSpeed, eventsHandled, branch, end, timeline, following } = frame
   const { nodes, pods, resources, objects, gone, diagram, files, resetLines, scenarioRun } = frame
   return {
@@ -171,7 +126,6 @@ function asReportedByApi(frame: Frame, knowledge: Knowledge): Frame {
     objects,
     gone,
     resetLines,
-    knowledge,
     ...(diagram && { diagram }),
     ...(files && { files }),
     hosts: frame.hosts.map(unobserved),

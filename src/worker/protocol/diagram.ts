@@ -20,7 +20,7 @@ export interface DiagramRequest {
   readonly withoutPods?: boolean | undefined
   /** Whether the graph lists the images that machines hold. */
   readonly withImages?: boolean | undefined
-  /** Whether objects have only their status, and no `problem`. */
+  /** Whether objects have only their status, and no `problem`. The worker sets it from its policy. */
   readonly withoutCauses?: boolean | undefined
   readonly selection?: string | undefined
   /** The input whose messages the Sequence view shows; by default the latest change. */

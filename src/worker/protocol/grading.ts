@@ -1,5 +1,5 @@
 import type { ScenarioFile } from "../../world/cluster/scenario-file.ts"
-import type { ExamFeature } from "../../world/scenarios/exam.ts"
+import type { Knowledge } from "../../world/scenarios/knowledge.ts"
 import type { Saved } from "./time.ts"
 import type { Score } from "../../teaching/lessons/standing.ts"
 import type { IncidentReport } from "../../world/scenarios/incident/report.ts"
@@ -11,7 +11,6 @@ export { studentMax } from "../../world/cluster/recording/limits.ts"
 /** The exam that is taken in the open cluster. */
 export interface ExamView {
   readonly student: string
-  readonly allowed: readonly ExamFeature[]
   readonly canPause: boolean
 }
 
@@ -88,6 +87,8 @@ export interface GradedRun extends IncidentReport {
   readonly goals: readonly GradedGoal[]
   readonly hints: number
   readonly hintCost: number
+  /** Set if a hint raised the level of knowledge. */
+  readonly levelReached?: Knowledge
   readonly forbidden: readonly ForbiddenAction[]
   readonly warnings: readonly string[]
   /** What turned out differently than in the recording, commands first. Absent if nothing did. */

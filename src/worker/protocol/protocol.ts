@@ -38,7 +38,8 @@ import type {
   TimelineView,
 } from "./time.ts"
 import type { DiagramData, DiagramRequest, Look } from "./diagram.ts"
-import type { Knowledge, KnowledgeRequest, Seen } from "./knowledge.ts"
+import type { KnowledgeRequest, Seen } from "./knowledge.ts"
+import type { DirectionRequest, FastForwardHeld, RunPolicy } from "./policy.ts"
 import type { ExperimentRequest, ExperimentResponse } from "./experiment.ts"
 import type { WhatIfListed, WhatIfRequest, WhatIfStarted } from "./what-if.ts"
 
@@ -83,7 +84,8 @@ export type WorkerRequest =
       readonly from: Source
       readonly snapshot?: SnapshotBytes | undefined
     }
-  | { readonly type: "pace"; readonly playing: boolean; readonly speed: number }
+  /** `mayEndRun` says that the user has confirmed a fast-forward past the policy's `fastUntil`. */
+  | { readonly type: "pace"; readonly playing: boolean; readonly speed: number; readonly mayEndRun?: boolean }
   | { readonly type: "step" }
   /**
    * Moves to another time on this or another branch, and pauses. Of several seeks that are queued in a row, only the
@@ -115,6 +117,7 @@ export type WorkerRequest =
   | { readonly type: "follow"; readonly on: boolean }
   | CoachRequest
   | KnowledgeRequest
+  | DirectionRequest
   | LectureRequest
   | FailureImpactRequest
   | RequestsQuery
@@ -304,8 +307,8 @@ export interface Frame {
   readonly traffic: TrafficView | undefined
   /** The scenario run, if it changed; null if there no longer is one. */
   readonly scenarioRun: ScenarioRunView | null | undefined
-  /** Absent for "Everything". When it changes, the page forgets the cluster, and frames carry all of it again. */
-  readonly knowledge?: Knowledge
+  /** Set if it has changed. A served cluster has none. */
+  readonly policy?: RunPolicy
   /** Absent for a served cluster, which records no history. */
   readonly requests?: RequestsStatus
   /** Set in every frame of an exam. */
@@ -679,6 +682,7 @@ export type WorkerResponse =
   | Failed
   | Replaced
   | Arrived
+  | FastForwardHeld
   | Changed
   | Refused
   | Recorded

@@ -30,6 +30,7 @@ export type RefusalReason =
       | "scenario/past"
       | "scenario/preparing"
       | "exam/off"
+      | "assigned/off"
       | "paths/off"
       | "what-if/off"
       | "what-if/gone"

@@ -9,9 +9,10 @@ import type { ClusterHistory } from "../../world/history/contract.ts"
 
 export { outageInterval, recoveryTime, stages, type OwnOutagesView } from "../../world/scenarios/incident/contract.ts"
 export { pagingAlertsOf, reportOf } from "../../world/scenarios/incident/paging.ts"
-export { solutionHint } from "../../world/scenarios/inputs.ts"
+export { levelHint, solutionHint } from "../../world/scenarios/inputs.ts"
 export type { ExpressionResult } from "../../world/scenarios/evaluate-expression.ts"
 export type { DiagnosisView } from "../../world/scenarios/diagnosis-view.ts"
+export type { HintView } from "../../world/scenarios/hint-view.ts"
 export type { AttemptStamp, ScenarioInput } from "../../world/scenarios/inputs.ts"
 export type { TaskListView, TaskReview, TaskView } from "../../world/scenarios/task-view.ts"
 export type { ScenarioRunView } from "../../world/scenarios/view.ts"
@@ -22,6 +23,8 @@ export type ScenarioRequest =
   | { readonly type: "play"; readonly input: ScenarioInput; readonly attempt?: ExamAttempt | undefined }
   /** Shows what a run of an assignment withholds after its end. Not recorded. */
   | { readonly type: "debrief" }
+  /** Says that the run of an assignment cannot count, because the student has seen its answer. Not recorded. */
+  | { readonly type: "practice" }
   /**
    * Runs until the expression `when` is true, for at most `within`, then pauses. If `speed` is undefined, it runs at
    * full speed. Answered by {@link Reached}, and not recorded.
@@ -46,8 +49,6 @@ export interface GoalQuestion {
   readonly after?: readonly string[]
   /** The commands and manifests in the lesson's text. Entering them unchanged is no attempt either. */
   readonly given?: readonly string[]
-  /** Whether a lesson's direction hides causes in drawings. Default: what the scenario's direction says. */
-  readonly withoutCauses?: boolean | undefined
   /** Asks only for the `trial` of a goal that has passed. */
   readonly wantsTrial?: true
   /** Asks for the `differences` too, which can take seconds. */

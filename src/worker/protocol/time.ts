@@ -27,8 +27,6 @@ export interface TimelineView {
   /** The number of etcd writes on the current branch, excluding Leases, in buckets of `widthMicros`. */
   readonly activity: { readonly widthMicros: number; readonly counts: readonly number[] }
   readonly ready: Curve
-  /** Whether "What if?" may replay the current branch. */
-  readonly allowsWhatIf?: boolean
   /** How many lines were dropped from the event log, and up to what time. Moving to a time before that takes longer. */
   readonly dropped: { readonly until: Micros; readonly lines: number } | undefined
 }

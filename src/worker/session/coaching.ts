@@ -1,33 +1,23 @@
-// How much the coach may say is decided only here.
 import type { Advice, CoachQuestion } from "../../teaching/coach/contract.ts"
 import type { Future } from "../../teaching/coach/situation.ts"
 import { etcdRevision } from "../../world/cluster/observe.ts"
-import type { Knowledge } from "../protocol/knowledge.ts"
-import type { ScenarioRunView } from "../protocol/scenario.ts"
+import type { RunPolicy } from "../protocol/policy.ts"
 import type { ObservedHistory } from "./observed-history.ts"
 import { advise, commandSituation, enteredIn, objectFacts } from "../../teaching/coach/coach.on-demand.ts"
 
 interface SessionState {
   readonly observed: ObservedHistory
-  readonly isExam: boolean
-  readonly knowledge: Knowledge
+  readonly can: Pick<RunPolicy["can"], "getAdvice" | "getAdviceOnCluster">
   readonly isPaused: boolean
 }
 
-/** Whether the learner is being assessed: in an exam, a set of timed tasks or an incident. */
-export const isAssessed = (isExam: boolean, run: ScenarioRunView | undefined): boolean =>
-  isExam || run?.taskList?.isPractice === false || run?.asksCause === true || run?.incident !== undefined
-
 /** Asks the coach. In a drill, and below the highest level of knowledge, it is not shown the cluster. */
-export function coach(
-  question: CoachQuestion,
-  { observed, isExam, knowledge, isPaused }: SessionState,
-): Advice | undefined {
+export function coach(question: CoachQuestion, { observed, can, isPaused }: SessionState): Advice | undefined {
   const { history, scenarioRuns } = observed
   const { kernel } = history.local
   const run = scenarioRuns.view
-  if (isAssessed(isExam, run)) return undefined
-  const seesCluster = knowledge === "Everything" && (!run || run.isOfLesson) && etcdRevision(kernel) > 0
+  if (!can.getAdvice) return undefined
+  const seesCluster = can.getAdviceOnCluster && etcdRevision(kernel) > 0
   const situation = commandSituation(kernel, question, history.receivedInputs, seesCluster)
   if (!seesCluster) return advise(situation, undefined)
   const goal = run?.goals.find(({ name }) => name === question.lesson?.goal?.id)

@@ -1,16 +1,15 @@
-// Exam mode is enforced only here: the session refuses requests and redacts frames. The page only picks a layout.
+// Finds the exam in a cluster, and redacts its frames. The page only picks a layout.
 import type { Micros } from "../../core/base/time.ts"
-import { allowedFeatures, allowsPausing, isAllowedInput, type ExamFeature } from "../../world/scenarios/exam.ts"
+import { allowedFeatures, allowsPausing, type ExamFeature } from "../../world/scenarios/exam.ts"
 import type { Input } from "../../core/sim/recording.ts"
 import { isStart, type Start } from "../grading/result.ts"
 import type { ExamView } from "../protocol/grading.ts"
 import type { Frame } from "../protocol/protocol.ts"
 import type { ScenarioRunView } from "../protocol/scenario.ts"
-import type { WorldRequest } from "./request-categories.ts"
-import type { DiagramRequest } from "../protocol/diagram.ts"
 
 /** The exam that is taken in a cluster. It applies to all branches, and also after the scenario has ended. */
 export interface Exam extends ExamView {
+  readonly allowed: readonly ExamFeature[]
   readonly start: Start
   readonly startedAt: Micros
 }
@@ -29,78 +28,11 @@ export function findExam(inputs: readonly Input[]): Exam | undefined {
   return undefined
 }
 
-const requiredFeature: Readonly<Record<Exclude<WorldRequest["type"], "play" | "act">, ExamFeature | "none">> = {
-  frame: "none",
-  pace: "none",
-  run: "none",
-  type: "none",
-  interrupt: "none",
-  hangup: "none",
-  resume: "none",
-  eof: "none",
-  edited: "none",
-  downloaded: "none",
-  complete: "none",
-  check: "none",
-  // Answered without advice (see coaching.ts).
-  coach: "none",
-  // Answered only after the end (see goal-feedback.ts).
-  diagnose: "none",
-  // The frame still lacks what the exam does not allow.
-  debrief: "none",
-  save: "none",
-  share: "none",
-  record: "none",
-  result: "none",
-  step: "none",
-  // Reads etcd directly, so it would work while the API server is down.
-  peek: "diagram",
-  "object-edit": "diagram",
-  follow: "diagram",
-  // Stops at the next narrated event.
-  skip: "narration",
-  why: "why",
-  survey: "why",
-  requests: "instructor",
-  seek: "rewind",
-  fork: "rewind",
-  "branch/name": "rewind",
-  "branch/delete": "rewind",
-  compare: "diagram",
-  knowledge: "instructor",
-  moments: "instructor",
-  replay: "instructor",
-  "what-if/list": "instructor",
-  "what-if/run": "instructor",
-  "changes/list": "instructor",
-  "changes/suspects": "instructor",
-  "changes/story": "instructor",
-  until: "instructor",
-  evaluate: "instructor",
-  panels: "instructor",
-}
-
-/** Whether a student may make this request. */
-export function isAllowedRequest({ allowed, startedAt }: Exam, request: WorldRequest): boolean {
-  if (request.type === "play") return isAllowedInput(request.input.type, allowed)
-  // Link actions are recorded as network rules.
-  if (request.type === "act") return isAllowedInput(request.action.type.replace(/^link\//, "net/"), allowed)
-  if (request.type === "seek" && request.at < startedAt) return false
-  const feature = requiredFeature[request.type]
-  return feature === "none" || allowed.includes(feature)
-}
-
-/** The History view tells what happened, so it counts as narration. */
-export const allowedInExam = (exam: Exam | undefined, request: DiagramRequest): DiagramRequest =>
-  !exam || exam.allowed.includes("narration")
-    ? request
-    : { ...request, parts: request.parts.filter((part) => part !== "history") }
-
 /** A frame without what the student may not see. */
 export function redactFrame({ student, allowed, canPause }: Exam, frame: Frame): Frame {
   return {
     ...(allowed.includes("diagram") ? frame : withoutCluster(frame)),
-    exam: { student, allowed, canPause },
+    exam: { student, canPause },
     lines: allowed.includes("narration") ? frame.lines : [],
     scenarioRun:
       frame.scenarioRun && !allowed.includes("instructor")

@@ -1,11 +1,13 @@
+import { equalJson, type Json } from "../../core/base/json.ts"
 import { laptopOf } from "../../world/cluster/hosts.ts"
 import { isInScenarioPast } from "../history/scenario-runs.ts"
 import { listingsIn } from "../knowledge/sightings.ts"
+import type { RunPolicy } from "../protocol/policy.ts"
 import type { Frame } from "../protocol/protocol.ts"
 import { BrowserFeed } from "../views/browser-feed.ts"
 import { DiagramFeed } from "../views/diagram-feed.ts"
 import { FileFeed } from "../views/file-feed.ts"
-import { redactFrame, allowedInExam } from "./exam-mode.ts"
+import { redactFrame } from "./exam-mode.ts"
 import type { PastCommands } from "./past-commands/past-commands.ts"
 import type { RequestOf } from "./request-categories.ts"
 import type { SessionState } from "./session-state.ts"
@@ -19,6 +21,7 @@ export class Frames {
   readonly #diagram: DiagramFeed
   readonly #browser = new BrowserFeed()
   readonly #files = new FileFeed()
+  #sentPolicy: RunPolicy | undefined
 
   constructor(state: SessionState, pastCommands: PastCommands) {
     this.#pastCommands = pastCommands
@@ -38,21 +41,20 @@ export class Frames {
   }
 
   async send({ watch, diagram }: RequestOf<"frame">): Promise<void> {
-    const { env, topology, history, observed, timing, knowledge, outbox } = this.#state
+    const { env, topology, history, observed, timing, knowledge, levels, outbox } = this.#state
     if (!this.#state.isStopped) await this.#pastCommands.catchUp()
-    if (knowledge.update(observed.scenarioRuns.view, history.isInPast)) {
+    const { policy } = this.#state
+    if (knowledge.isNewLevel(policy.level)) {
       observed.resendAll()
-      this.#diagram.resendAll(knowledge.level === "Everything")
+      this.#diagram.resendAll(policy.level === "Everything")
     }
-    if (knowledge.level === "Commands")
+    if (policy.level === "Commands")
       knowledge.note([...listingsIn(history.local.kernel).flat(), ...this.#pastCommands.listings])
     // Views are computed at intervals, so one from a scenario's past would still show when it opens.
     const skipsPast = timing.isAwaitingCondition && timing.isSkipping && isInScenarioPast(history.local.kernel)
     // An exam can have alerts without a diagram.
     const request = diagram ?? (observed.scenarioRuns.view?.alerts && { parts: [], hiddenNamespaces: [] })
-    const allowed = skipsPast
-      ? undefined
-      : knowledge.diagramRequest(request && allowedInExam(this.#state.exam, request))
+    const allowed = request && !skipsPast ? knowledge.diagramRequest(request, policy) : undefined
     const views =
       allowed && !this.#state.isStopped && (await this.#diagram.take(allowed, env.wallMillis(), timing.isRunning))
     const {
@@ -94,21 +96,25 @@ export class Frames {
       requests: this.#state.requestsStatus,
       ...observed.eventFeed.take(),
     }
-    const known = knowledge.filter(
-      frame,
-      history.local.kernel,
-      diagram,
-      history.isInPast ? this.#pastCommands.listings : [],
-    )
-    const showsPods = knowledge.level === "Everything" && this.#state.exam?.allowed.includes("diagram") !== false
-    const browser = this.#browser.take(history.local.kernel, showsPods)
+    const known = knowledge.filter(frame, history.local.kernel, {
+      level: policy.level,
+      begunAt: levels.begunAt,
+      request: diagram && { ...diagram, withoutCauses: !policy.can.seeCauses },
+      unrecorded: history.isInPast ? this.#pastCommands.listings : [],
+    })
+    const browser = this.#browser.take(history.local.kernel, policy.can.seeInternals)
+    const isNewPolicy = !equalJson(asJson(policy), asJson(this.#sentPolicy))
+    this.#sentPolicy = policy
     const isIdle = this.announcer.watchAfter(frame, watch)
     env.respond({
       ...(this.#state.exam ? redactFrame(this.#state.exam, known) : known),
       ...browser,
+      ...(isNewPolicy && { policy }),
       ...(isIdle && { isIdle }),
     })
     // Send the result of an `until` request after the frame, because the code that receives it reads the page's clock.
     if (reached) env.respond(reached)
   }
 }
+
+const asJson = (policy: RunPolicy | undefined): Json => (policy ?? null) as unknown as Json

@@ -34,8 +34,15 @@ async function startDrill(): Promise<{ readonly page: FakePage; readonly first: 
 
 test("shows nothing of the cluster before a command, and refuses to explain it", async () => {
   const { page, first } = await startDrill()
-  expect(first).toMatchObject({ knowledge: "Commands", nodes: [], pods: [], resources: [], objects: [], hops: [] })
-  expect(JSON.stringify({ ...first, files: [] })).not.toMatch(/kubelet|web|etcd/i)
+  expect(first).toMatchObject({
+    policy: { level: "Commands" },
+    nodes: [],
+    pods: [],
+    resources: [],
+    objects: [],
+    hops: [],
+  })
+  expect(JSON.stringify({ ...first, files: [], policy: {} })).not.toMatch(/kubelet|web|etcd/i)
   await look(page, { type: "why", id: 1, question: { type: "object", key: "nodes/node-2" } })
   expect(page.last("refused")).toMatchObject({ id: 1, why: { say: "knowledge/hidden" } })
 })
@@ -85,7 +92,7 @@ test("reveals the API's objects without the machines, and then everything with a
   expect((await page.record()).hash).toBe(hash)
 
   const all = await look(page, { type: "play", input: { type: "play/hint", hint: 0 } })
-  expect(all.knowledge).toBeUndefined()
+  expect(all.policy?.level).toBe("Everything")
   expect(all.hosts.find(({ name }) => name === "node-2")?.processes).toContainEqual({
     name: "kubelet",
     condition: "stopped",

@@ -18,7 +18,6 @@ import { createImpactAnalyzer } from "./failure-impact.on-demand.ts"
 import type { FailureImpactAnalyzer } from "./failure-impact.ts"
 import type { Compared, TimelineView } from "../protocol/time.ts"
 import { ClusterObserver } from "../views/cluster-view.ts"
-import { allowsWhatIf } from "./what-if/allowed.ts"
 import { keepTestCopies } from "./goal-feedback/test-copies.ts"
 
 /** The shortest wall time between two timeline updates. */
@@ -186,8 +185,7 @@ export class ObservedHistory {
   /** Returns the timeline if it has changed, at most a few times a second. */
   timeline(wallMillis: number): TimelineView | undefined {
     if (wallMillis - this.#timeline.wallMillis < timelineMillis) return undefined
-    const { branch, branches } = this.history
-    const view = { ...viewTimeline(branches, this.eventFeed.eventLog), allowsWhatIf: allowsWhatIf(branch.inputs) }
+    const view = viewTimeline(this.history.branches, this.eventFeed.eventLog)
     const json = JSON.stringify(view)
     const changed = json !== this.#timeline.told
     this.#timeline = { told: json, wallMillis }

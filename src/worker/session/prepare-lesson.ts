@@ -124,7 +124,8 @@ async function openWatchedPage({ lesson, state }: Run, { open, values }: LessonS
 
 async function firstFrame({ lesson, state, responses }: Run, walk: LessonState): Promise<Frame> {
   const { view = "cluster" } = lesson.steps.slice(0, walk.open).findLast((step) => step.view) ?? lesson
-  const { include, exclude = [] } = directionAt(lesson, walk)
+  const { include, exclude = [], causes } = directionAt(lesson, walk)
+  state.causes = causes
   const diagram = {
     parts: partsOf[view],
     hiddenNamespaces: ["kube-system", ...(state.topology.addons ?? []), ...exclude],

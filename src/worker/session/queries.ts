@@ -7,7 +7,7 @@ import type { RequestsQuery } from "../protocol/request-path.ts"
 import type { ChangesRequest } from "../protocol/changes.ts"
 import { answerChanges } from "./changes/changes.on-demand.ts"
 import { checkText } from "./check-manifest.on-demand.ts"
-import { coach, isAssessed } from "./coaching.ts"
+import { coach } from "./coaching.ts"
 import { completeAt } from "./completion.ts"
 import { GoalFeedback } from "./goal-feedback/goal-feedback.ts"
 import { answerObjectEdit } from "./object-edit/object-edit.on-demand.ts"
@@ -63,10 +63,9 @@ export class Queries {
   }
 
   #answer(request: Query): void | Promise<void> {
-    const { env, topology, history, observed, timing, knowledge, exam, soon } = this.#state
+    const { env, topology, history, observed, timing, policy, soon } = this.#state
     const { kernel } = history.local
     const { id } = request
-    const isExam = exam !== undefined
     switch (request.type) {
       case "evaluate":
         return env.respond(observed.scenarioRuns.evaluate(request))
@@ -80,7 +79,7 @@ export class Queries {
       }
       case "check": {
         const options = {
-          hasHints: !isAssessed(isExam, observed.scenarioRuns.view),
+          hasHints: policy.can.getAdvice,
           images: topology.images ?? [],
           findLive: objectFinder(kernel),
         }
@@ -88,7 +87,7 @@ export class Queries {
         return env.respond({ type: "checked", id, ...checked })
       }
       case "coach": {
-        const advice = coach(request, { observed, isExam, knowledge: knowledge.level, isPaused: !timing.isRunning })
+        const advice = coach(request, { observed, can: policy.can, isPaused: !timing.isRunning })
         return env.respond({ type: "coached", id, advice })
       }
       case "peek":
@@ -131,10 +130,11 @@ export class Queries {
   }
 
   async #explain({ id, question }: RequestOf<"why">): Promise<void> {
-    const { env, history, observed, knowledge } = this.#state
+    const { env, history, observed, policy } = this.#state
     const { kernel } = history.local
-    const explanation =
-      knowledge.level === "Everything" ? await observed.causalQuery.explain(question) : explainFromApi(question, kernel)
+    const explanation = policy.can.seeInternals
+      ? await observed.causalQuery.explain(question)
+      : explainFromApi(question, kernel)
     env.respond({ type: "explained", id, explanation, ...(history.local.kernel !== kernel && { isInterrupted: true }) })
   }
 

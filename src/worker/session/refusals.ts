@@ -2,17 +2,17 @@ import { because } from "../../core/base/reason.ts"
 import { hasOwnAnswer } from "../../world/scenarios/diagnosed.ts"
 import { branchesMax, inputsMax, textsMax } from "../../world/cluster/recording/limits.ts"
 import type { History } from "../history/history.ts"
-import { isAllowedRequest, type Exam } from "./exam-mode.ts"
+import type { Exam } from "./exam-mode.ts"
+import { isAllowed } from "./required-ability.ts"
 import { mutatingRequests, terminalRequests, type WorldRequest } from "./request-categories.ts"
 import { sizeOfInput } from "./terminal-input.ts"
 import { interrupted } from "./terminal-output.ts"
 import type { WorkerResponse, WorkerRequest } from "../protocol/protocol.ts"
 import type { Moment } from "../protocol/lecture.ts"
 import type { Refused } from "../protocol/refusal.ts"
-import type { KnowledgeFilter } from "../knowledge/filter.ts"
+import type { RunPolicy } from "../protocol/policy.ts"
 import { isSimulatingPast } from "../../world/scenarios/run-state.ts"
 import { runnerStateIn } from "../history/scenario-runs.ts"
-import { allowsWhatIf } from "./what-if/allowed.ts"
 
 /** Why a request is refused, and what the user can do about it. */
 export type Refusal = Pick<Refused, "why" | "next">
@@ -20,7 +20,7 @@ export type Refusal = Pick<Refused, "why" | "next">
 /** The session state that decides whether a request is accepted. */
 interface Circumstances {
   readonly exam: Exam | undefined
-  readonly knowledge: Pick<KnowledgeFilter, "allows">
+  readonly policy: RunPolicy
   readonly isStopped: boolean
   /** Whether a saved simulation (a world) is still being replayed. */
   readonly isOpening: boolean
@@ -36,16 +36,16 @@ const requestsAfterStop: readonly string[] = ["frame", "record", "save", "share"
 /** Returns why a request must be refused, or undefined if it is accepted. */
 export function whyNot(
   request: WorldRequest,
-  { exam, knowledge, isStopped, isOpening, textSize, moments, history }: Circumstances,
+  { exam, policy, isStopped, isOpening, textSize, moments, history }: Circumstances,
 ): Refusal | undefined {
   const { branch, branches, isFull, isInPast } = history
   const { type } = request
   if (isStopped) return requestsAfterStop.includes(type) ? undefined : { why: because("world/over"), next: "stopped" }
   // The page ends slow motion by itself when a command fails, and that reveals nothing.
   if (type === "follow" && !request.on) return undefined
-  if (exam && !isAllowedRequest(exam, request)) return { why: because("exam/off") }
-  if (!knowledge.allows(request)) return { why: because("knowledge/hidden") }
-  if (type.startsWith("what-if/") && (exam || !allowsWhatIf(branch.inputs))) return { why: because("what-if/off") }
+  const isBeforeExam = exam !== undefined && type === "seek" && request.at < exam.startedAt
+  if (isBeforeExam || !isAllowed(request, policy, exam !== undefined || policy.isProtected))
+    return { why: because(whyOff(type, exam !== undefined, policy.isProtected)) }
   if (isOpening && mutatingRequests.includes(type)) return { why: because("world/opening"), next: "opening" }
   const addsInput = type === "act" || type === "play" || terminalRequests.includes(type)
   if (addsInput && !isAboutRun(request, isInPast) && isBeforeOpening(history))
@@ -72,6 +72,14 @@ export function whyNot(
   return type === "seek" && !(Number.isSafeInteger(request.at) && request.at >= 0)
     ? { why: because("moment/none", { at: request.at }) }
     : undefined
+}
+
+type Restriction = "exam/off" | "what-if/off" | "assigned/off" | "knowledge/hidden"
+
+function whyOff(type: WorldRequest["type"], isExam: boolean, isAssigned: boolean): Restriction {
+  if (isExam) return "exam/off"
+  if (type.startsWith("what-if/")) return "what-if/off"
+  return isAssigned ? "assigned/off" : "knowledge/hidden"
 }
 
 /** Whether a request starts, ends or reveals a run. None of these can prevent its cause. */

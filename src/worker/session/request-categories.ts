@@ -16,6 +16,7 @@ export type RequestOf<Type extends WorldRequest["type"]> = Extract<WorldRequest,
  */
 export const readOnlyRequests: readonly WorkerRequest["type"][] = [
   "frame",
+  "direction",
   "peek",
   "object-edit",
   "changes/list",

@@ -1,3 +1,4 @@
+import { micros } from "../../core/base/time.ts"
 import { compareOutcomes } from "../../world/cluster/outcomes.ts"
 import { skipFoundNothing } from "../history/event-feed.ts"
 import type { RequestOf } from "./request-categories.ts"
@@ -17,6 +18,8 @@ export class RunLoop {
   /** Set while the world sleeps between slices: runs the next one now. */
   #wake: (() => void) | undefined
   #lock: Promise<unknown> = Promise.resolve()
+  /** Whether the user has confirmed that the current fast-forward may end the run. */
+  #mayEndRun = false
 
   constructor(state: SessionState, onCaughtUp: () => void) {
     this.#onCaughtUp = onCaughtUp
@@ -41,9 +44,16 @@ export class RunLoop {
     return done
   }
 
-  pace({ playing, speed }: RequestOf<"pace">): void {
+  pace({ playing, speed, mayEndRun = false }: RequestOf<"pace">): void {
     const { timing, examClock, history } = this.#state
+    this.#mayEndRun = mayEndRun
     timing.pace(playing, Math.max(speed, examClock?.mustRun ? 1 : 0), history.now)
+    this.start()
+  }
+
+  skip({ to }: RequestOf<"skip">): void {
+    this.#mayEndRun = false
+    this.#state.timing.skip(to, this.#state.history.now)
     this.start()
   }
 
@@ -120,10 +130,12 @@ export class RunLoop {
     const start = env.wallMillis()
     for (let wall = start; wall - start < sliceMillis; wall = env.wallMillis()) {
       if (this.#state.isStopped || !timing.isRunning) return "done"
+      const limit = this.#fastForwardLimit()
+      if (history.now >= limit) return this.#hold()
       const chain = timing.isFollowing ? await history.chain() : undefined
       const target = timing.target(history.now, chain)
       if (target === undefined) continue
-      const stop = timing.nextStop(target, history.nextAt)
+      const stop = micros(Math.min(timing.nextStop(target, history.nextAt), limit))
       const atStop = !(await history.advance(stop, eventsPerPoll))
       const atTarget = atStop && stop === target
       this.#state.drain()
@@ -143,6 +155,20 @@ export class RunLoop {
       }
     }
     return "more"
+  }
+
+  /** The time at which a fast-forward stops to ask. What has already run can be watched again at any speed. */
+  #fastForwardLimit(): number {
+    const { timing, history } = this.#state
+    if (!timing.isHurried || this.#mayEndRun) return Infinity
+    return Math.max(this.#state.policy.fastUntil ?? Infinity, history.end)
+  }
+
+  #hold(): "done" {
+    const { env, timing, history } = this.#state
+    timing.pace(false, 1, history.now)
+    env.respond({ type: "held" })
+    return "done"
   }
 
   /** A user who has rewound into a scenario's past watches it at their own speed. */

@@ -1,3 +1,4 @@
+import { micros } from "../../core/base/time.ts"
 import type { PastCommands } from "./past-commands/past-commands.ts"
 import { readOnlyRequests, type RequestOf, type WorldRequest } from "./request-categories.ts"
 import type { RunLoop } from "./run-loop.ts"
@@ -50,8 +51,10 @@ export class Seeks {
    * Moves to another time, unless a later seek cancels this one. If the branch's event log ends before that time, the
    * simulation fast-forwards the rest of the way, so that those events are logged.
    */
-  async seek({ at, beyond, branch = this.#state.history.branch.id }: RequestOf<"seek">): Promise<void> {
-    const { history, observed, timing, outbox } = this.#state
+  async seek({ at: time, beyond, branch = this.#state.history.branch.id }: RequestOf<"seek">): Promise<void> {
+    const { history, observed, timing, outbox, policy, levels } = this.#state
+    // A branch from before an assigned run would be free of its rules, and could be compared with it.
+    const at = policy.isProtected ? micros(Math.max(time, levels.begunAt ?? 0)) : time
     this.#state.drain()
     const requested = async (): Promise<boolean> => {
       await this.#state.soon()

@@ -5,6 +5,10 @@ import { engineId } from "../../world/cluster/engine-id.ts"
 import type { Topology } from "../../world/cluster/topology.ts"
 import type { History } from "../history/history.ts"
 import { KnowledgeFilter } from "../knowledge/filter.ts"
+import { hasAssessment } from "../knowledge/assessment.ts"
+import { Levels } from "../knowledge/levels.ts"
+import { policyOf } from "../knowledge/policy.ts"
+import type { DirectionRequest, RunPolicy } from "../protocol/policy.ts"
 import type { Booted, WorkerRequest } from "../protocol/protocol.ts"
 import type { RequestsStatus } from "../protocol/request-path.ts"
 import type { WorkerEnvironment } from "./environment.ts"
@@ -33,7 +37,10 @@ export class SessionState {
   readonly observed: ObservedHistory
   readonly timing: Timing
   readonly knowledge = new KnowledgeFilter()
+  readonly levels = new Levels()
   readonly outbox = new Outbox()
+  /** What the page has said about causes. Until it does, the scenario's direction decides. */
+  causes: DirectionRequest["causes"] | undefined
   /** Set while a saved world is being replayed to the time it was saved. */
   opening: Opening | undefined
   /** Set until the page has a snapshot of the scenario's opening, if it wants one. */
@@ -80,10 +87,21 @@ export class SessionState {
     return "lesson" in start.script ? "lesson" : "experiment" in start.script ? "experiment" : "scenario"
   }
 
+  /** Computed on each use, so that no request is judged by an earlier state of the run. */
+  get policy(): RunPolicy {
+    const { run, level } = this.levels.at(this.observed.scenarioRuns.view, this.history.isInPast)
+    return policyOf({
+      run,
+      level,
+      examFeatures: this.exam?.allowed,
+      causes: this.causes ?? run?.diagram?.causes ?? "shown",
+      hasAssessment: hasAssessment(this.history.branch.inputs),
+    })
+  }
+
   /** The path of a request would give away a fault that the learner is meant to find. */
   get requestsStatus(): RequestsStatus {
-    const isHidden = this.exam !== undefined || this.knowledge.level !== "Everything"
-    return isHidden ? { type: "hidden" } : this.observed.requestLog.status
+    return this.policy.can.seeRequestPaths ? this.observed.requestLog.status : { type: "hidden" }
   }
 
   whyNot(request: WorldRequest): Refusal | undefined {

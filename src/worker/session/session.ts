@@ -116,7 +116,9 @@ export class Session {
       case "frame":
         return this.#frames.send(request)
       case "knowledge":
-        return state.knowledge.choose(request)
+        return state.levels.choose(request)
+      case "direction":
+        return void (state.causes = request.causes)
       case "pace":
         return this.#loop.pace(request)
       case "step":
@@ -124,8 +126,7 @@ export class Session {
       case "until":
         return this.#loop.until(request)
       case "skip":
-        state.timing.skip(request.to, state.history.now)
-        return this.#loop.start()
+        return this.#loop.skip(request)
       case "follow":
         state.timing.follow(request.on, state.history.now)
         return this.#loop.start()
@@ -148,6 +149,8 @@ export class Session {
         return sendToScenario(state, request)
       case "debrief":
         return state.observed.scenarioRuns.openDebrief()
+      case "practice":
+        return state.observed.scenarioRuns.allowPractice()
       case "seek":
         return this.#seeks.seek(request)
       case "fork":

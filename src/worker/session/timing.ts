@@ -70,6 +70,11 @@ export class Timing {
     return this.#follow !== undefined
   }
 
+  /** Whether the user has made time pass faster than on the wall clock. */
+  get isHurried(): boolean {
+    return this.#skip ? this.#skip.to === "interesting" || this.#skip.to === "busy" : this.#speed > 1 && this.isRunning
+  }
+
   /** Whether it plays at the speed of the wall clock. */
   get isInRealTime(): boolean {
     return this.#pacer.playing && this.#speed === 1 && !this.#skip && !this.#follow

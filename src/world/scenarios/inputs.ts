@@ -61,6 +61,9 @@ export type ScenarioInput =
 /** The index with which `play/hint` opens the solution of a practice task. No script has that many hints. */
 export const solutionHint = 50
 
+/** The index with which `play/hint` shows the whole cluster, in a drill that has no hint of its own for that. */
+export const levelHint = 51
+
 declare module "../../core/sim/types.ts" {
   interface Messages {
     scenarioInputs: ScenarioInput

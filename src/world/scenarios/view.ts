@@ -1,10 +1,10 @@
 import type { Json } from "../../core/base/json.ts"
 import type { Direction } from "./direction.ts"
-import { plus, seconds, type Micros } from "../../core/base/time.ts"
+import { seconds, type Micros } from "../../core/base/time.ts"
 import { isDiagnosed } from "./diagnosed.ts"
 import { viewDiagnosis, type DiagnosisView } from "./diagnosis-view.ts"
 import type { RunnerState } from "./run-state.ts"
-import { isDecided, initialGoalState, type GoalState } from "./goals.ts"
+import { initialGoalState, type GoalState } from "./goals.ts"
 import type { RunState, Message } from "./run-state.ts"
 import { touchesCluster, type Action } from "./script/actions.ts"
 import type { Goal } from "./script/goal.ts"
@@ -13,6 +13,7 @@ import { viewTaskList, type TaskListView } from "./task-view.ts"
 import { viewOpeningStep, viewMarks, type OpeningStep, type MarkView } from "./schedule.ts"
 import { withParams } from "./param-text.ts"
 import { highestLevel, type Knowledge } from "./knowledge.ts"
+import { levelHintOf, viewHints, type HintView } from "./hint-view.ts"
 import type { LabRun } from "./lab/runs.ts"
 import type { OwnOutagesView, StageTimes } from "./incident/contract.ts"
 import { awaitsMitigation, stageTimes } from "./incident/stages.ts"
@@ -41,8 +42,8 @@ export type ScenarioRunView = StageTimes & {
   readonly diagnosis?: DiagnosisView
   /** Whether the learner named what was at fault. Absent until they have answered. It changes no points. */
   readonly diagnosed?: boolean
-  /** Whether there will be a diagnosis. The page then offers to give up, instead of to reveal the cause. */
-  readonly asksCause?: true
+  /** Whether there will be a diagnosis. */
+  readonly isIncident?: true
   /** The code of a generated incident. */
   readonly incident?: string | undefined
   /**
@@ -78,20 +79,26 @@ export type ScenarioRunView = StageTimes & {
    * Whether the script has steps that are currently hidden. It is true even before they run, so it does not give away
    * their timing.
    */
-  readonly hides: boolean
+  readonly hasHiddenSteps: boolean
   readonly curtain: RevealLevel
   /** Set in a run of an assignment, with the number and the digest of the inputs on the current branch. */
   readonly attempt?: AttemptStamp & { readonly inputs: { readonly count: number; readonly hash: string } }
+  /** Whether that run is only practice, because the student had seen the answer. */
+  readonly isAfterAnswer?: true
   /** Whether the run hides its debrief, its solutions and its hidden steps even after its end. */
   readonly isWithheld?: true
   /** The least that the page shows of the cluster. Absent if the script names no level. */
-  readonly knowledge?: Knowledge
+  readonly levelMin?: Knowledge
+  /** Whether a condition of the script can fail the run at any moment. */
+  readonly canFailAnyTime?: true
   readonly said: readonly Message[]
   readonly focus: readonly string[]
   readonly diagram?: Direction
   /** When a step last requested a pause. */
   readonly pausedAt: Micros | undefined
   readonly hints: readonly HintView[]
+  /** The hint that would show the whole cluster, for a run in which that is not free. */
+  readonly levelHint?: HintView
   /** Set if the script has an `outageCost`. */
   readonly ownOutages?: OwnOutagesView
   readonly points: number
@@ -134,15 +141,6 @@ export type StepView = {
   /** The command that the step ran; "" for other actions. */
   readonly line: string
   readonly problem: string
-}
-
-export type HintView = {
-  /** The hint's index in the script, which is sent to open it. */
-  readonly hint: number
-  readonly goal: string | undefined
-  readonly cost: number
-  /** Undefined until the hint is opened. */
-  readonly text: string | undefined
 }
 
 /**
@@ -201,6 +199,7 @@ const emptyScenario: Pick<
   | "taskList"
   | "past"
   | "alerts"
+  | "stops"
   | "outageCost"
 > = {
   title: "",
@@ -212,6 +211,7 @@ const emptyScenario: Pick<
   params: [],
   taskList: undefined,
   alerts: [],
+  stops: [],
   outageCost: 0,
 }
 
@@ -243,7 +243,6 @@ function viewOf(
     ),
     ...(awaitsMitigation(runState, scenario.goals, goal) && { awaitsMitigation: true, why: "", evidence: "" }),
   }))
-  const taken = scenario.hints.filter((_, i) => runState.hints.includes(i))
   const ownOutages = viewOwnOutages(runState.outageWatch, scenario.outageCost)
   const given = Object.fromEntries(answers.entries())
   const diagnosis =
@@ -252,6 +251,9 @@ function viewOf(
   const passed = goals.filter(({ state }) => state === "passed")
   const sum = (list: readonly { readonly points: number }[]): number =>
     list.reduce((total, { points }) => total + points, 0)
+  const hints = viewHints(runState, scenario, now, sum(goals))
+  const taken = hints.filter(({ text }) => text !== undefined)
+  const levelHint = levelHintOf(scenario, sum(goals))
   return {
     number,
     isOfLesson: "lesson" in runState.script,
@@ -260,7 +262,7 @@ function viewOf(
     ...(revealLevel === "down" || scenario.debrief === "" ? {} : { debrief: scenario.debrief }),
     ...(diagnosis && { diagnosis }),
     ...(diagnosed !== undefined && { diagnosed }),
-    ...(scenario.diagnosis && { asksCause: true, incident: scenario.diagnosis.incident }),
+    ...(scenario.diagnosis && { isIncident: true, incident: scenario.diagnosis.incident }),
     status: statusOf(runState),
     why,
     ...(runState.mistakeAt !== undefined && { mistakeAt: runState.mistakeAt }),
@@ -284,23 +286,21 @@ function viewOf(
     ...(scenario.taskList && { taskList: viewTaskList(runState, scenario.taskList) }),
     ...(runState.labRuns && { labRuns: Object.values(runState.labRuns) }),
     steps: visible.flatMap((step) => viewStep(runState, step)),
-    hides: visible.length < scenario.steps.length,
+    hasHiddenSteps: visible.length < scenario.steps.length,
     curtain: revealLevel,
     ...(scenario.knowledge && {
-      knowledge:
+      levelMin:
         revealLevel === "down"
           ? highestLevel(scenario.knowledge, ...taken.map(({ reveals }) => reveals))
           : "Everything",
     }),
+    ...(scenario.stops.some(({ verdict }) => verdict === "Failed") && { canFailAnyTime: true }),
     said: messages,
     focus,
     diagram: { ...(runState.script["diagram"] as Direction | undefined), ...runState.diagram },
     pausedAt,
-    hints: scenario.hints.flatMap((hint, i): HintView[] =>
-      isOffered(runState, scenario, i, now)
-        ? [{ hint: i, goal: hint.goal, cost: hint.cost, text: runState.hints.includes(i) ? hint.text : undefined }]
-        : [],
-    ),
+    hints,
+    ...(levelHint && { levelHint }),
     ...(scenario.outageCost > 0 && { ownOutages }),
     points: Math.max(0, sum(passed) - ownOutages.cost - taken.reduce((total, { cost }) => total + cost, 0)),
     pointsMax: sum(goals),
@@ -379,24 +379,4 @@ function isVisible({ hides }: RunState, revealLevel: RevealLevel, { reveal, acti
 /** Whether a step's target uses the parameter, so that the parameter's value would give the step away. */
 function mentions({ action }: TimelineStep, param: string): boolean {
   return action.type === "fault" && (action.target.names ?? []).some(({ uses }) => uses.has(param))
-}
-
-/**
- * Whether the hint at `index` is offered to the learner. A hint is offered once its delay has passed and the earlier
- * hints for its goal have been opened, until the goal is decided. An opened hint stays offered.
- */
-function isOffered(
-  { hints, startedAt, openedAt, goals }: RunState,
-  scenario: Pick<Scenario, "hints" | "past">,
-  index: number,
-  now: Micros,
-): boolean {
-  const hint = scenario.hints[index]
-  if (!hint || startedAt === undefined) return false
-  if (hints.includes(index)) return true
-  const goal = hint.goal === undefined ? undefined : (goals.get(hint.goal) ?? initialGoalState)
-  const origin = scenario.past === undefined ? startedAt : openedAt
-  const since = goal ? goal.openedAt : origin
-  const earlier = scenario.hints.some((other, i) => i < index && other.goal === hint.goal && !hints.includes(i))
-  return !earlier && !(goal && isDecided(goal)) && since !== undefined && now >= plus(since, hint.after)
 }

@@ -1,5 +1,6 @@
 import { lazyComponent } from "../../widgets/lazy.tsx"
 import { useSettings } from "../../view-state/settings.ts"
+import { useEndQuestion } from "../../view-state/end-question.ts"
 import { useFailureImpactDialog } from "../../view-state/failure-impact.ts"
 import { LectureDialog } from "../../instructor/lecture/index.tsx"
 import { useRemoval } from "../../tools/actions/machine-removal.ts"
@@ -15,6 +16,9 @@ const WhatIfDialog = lazyComponent(
 )
 const Share = lazyComponent(async () => (await import("../saved-work/share.tsx")).Share)
 const Remove = lazyComponent(async () => (await import("../../stage/machines/remove.tsx")).Remove)
+const EndQuestion = lazyComponent(
+  async () => (await import("../../learning/scenario/attempts/end-question.tsx")).EndQuestion,
+)
 const FailureImpactDialog = lazyComponent(
   async () => (await import("../../tools/failure-impact/dialog.tsx")).FailureImpactDialog,
 )
@@ -24,6 +28,7 @@ export function Dialogs() {
   const open = useSettings((state) => state.open)
   const shares = useStore(sharing, ({ isOpen }) => isOpen)
   const removal = useRemoval()
+  const endQuestion = useEndQuestion()
   const failureImpact = useFailureImpactDialog()
   return (
     <>
@@ -35,6 +40,7 @@ export function Dialogs() {
       {shares && <Share />}
       <LectureDialog />
       {removal && <Remove removal={removal} />}
+      {endQuestion && <EndQuestion speed={endQuestion.speed} />}
       {failureImpact.open && <FailureImpactDialog component={failureImpact.component} />}
     </>
   )

@@ -1,11 +1,11 @@
 import { Server } from "lucide-react"
 import { useEffect, type ReactNode } from "react"
-import type { ExamView } from "../../../worker/protocol/grading.ts"
 import { BrowserTab } from "../../tools/browser/index.tsx"
 import { Dock } from "../dock/dock.tsx"
 import { Editor } from "../dock/editor-pane.tsx"
 import { openNodeShell } from "../../cluster/engine/terminal-tabs.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { useCan } from "../../cluster/engine/policy.ts"
 import { OpeningProgress, SavedClusterNotice } from "../saved-work/notice.tsx"
 import { isTabShown } from "../../view-state/panes.ts"
 import { revealTab, useSettings } from "../../view-state/settings.ts"
@@ -31,10 +31,11 @@ import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
 const tools = ["terminal", "editor", "browser"] as const
 
 /** The page without its stage: the terminal has the full height, with the editor and the browser beside it. */
-export function ExamLayout({ exam }: { readonly exam: ExamView }): ReactNode {
+export function ExamLayout(): ReactNode {
   const t = useText()
   const isPhone = useIsPhone()
-  const hasEvents = exam.allowed.includes("narration")
+  const hasEvents = useCan("seeHistory")
+  const canRewind = useCan("rewind")
   // A command typed during the replay would start a branch without the later work.
   const isReplaying = useCurrentCluster(({ until }) => until !== undefined)
   useEffect(() => {
@@ -65,7 +66,7 @@ export function ExamLayout({ exam }: { readonly exam: ExamView }): ReactNode {
         <Refusal />
       </div>
       <Failure />
-      {exam.allowed.includes("rewind") && <Timeline playback={<PlayButton />} />}
+      {canRewind && <Timeline playback={<PlayButton />} />}
       <Dialogs />
       <Tips />
     </div>

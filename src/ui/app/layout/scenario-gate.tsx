@@ -1,5 +1,5 @@
 import type { ReactNode } from "react"
-import { useWorld } from "../../cluster/engine/world.ts"
+import { useCan } from "../../cluster/engine/policy.ts"
 import { lazyComponent } from "../../widgets/lazy.tsx"
 import { LessonTab } from "../task-pane/index.tsx"
 import { DropZone } from "../saved-work/drop-zone.tsx"
@@ -16,9 +16,9 @@ const ExamLayout = lazyComponent(async () => (await import("./exam-layout.tsx"))
 
 /** Hides the cluster before a scenario has one of its own, and during an exam without the diagram. */
 export function ScenarioGate({ children }: { readonly children: ReactNode }): ReactNode {
-  const exam = useWorld((state) => state.exam)
+  const hasDiagram = useCan("seeDiagram")
   if (useScreen(({ type }) => type === "start-page")) return <StartPage />
-  return exam && !exam.allowed.includes("diagram") ? <ExamLayout exam={exam} /> : children
+  return hasDiagram ? children : <ExamLayout />
 }
 
 const StartPage = (): ReactNode => (

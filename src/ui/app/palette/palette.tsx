@@ -5,6 +5,7 @@ import type { Text } from "../../../messages/format.ts"
 import { exampleNames } from "../../tools/editor/example-names.ts"
 import { loadExample } from "../../tools/editor/load-example.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
+import { can } from "../../cluster/engine/policy.ts"
 import { clusterText } from "../../cluster/saving/label.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { setSelection, showTab, closeDialog } from "../../view-state/settings.ts"
@@ -243,7 +244,7 @@ function targetsOf(t: Text): readonly Target[] {
         ...(node ? actionsOfNode(t, node) : []),
         ...host.processes.flatMap((process) => [
           ...actionsOfProcess(t, host, process),
-          ...(isDrawn(host, process) && !isLive ? [failureImpactAction(t, process.name)] : []),
+          ...(isDrawn(host, process) && !isLive && can("testFailures") ? [failureImpactAction(t, process.name)] : []),
         ]),
       ]
     },

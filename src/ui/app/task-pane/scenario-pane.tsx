@@ -4,7 +4,6 @@ import { parseCode, scenarioNameOf } from "../../../teaching/practice/incidents/
 import { useText } from "../../widgets/text.ts"
 import { ExamStart } from "../../learning/exam/exam-start.tsx"
 import { isExam } from "../../navigation/shown-exam.ts"
-import { useIsGradedRun } from "../../learning/scenario/assigned-drill.ts"
 import { AttemptNote, NextAttemptNote } from "../../learning/scenario/attempts/attempt-note.tsx"
 import { ScenarioErrors } from "../../learning/scenario/scenario-errors.tsx"
 import { ScenarioIntro } from "../../learning/scenario/intro.tsx"
@@ -24,6 +23,7 @@ import { lastReadScenario } from "../../tools/editor/scenario-files.ts"
 import { ExtraTimeNote, TimeFactorLabel } from "../../learning/course/extra-time-note.tsx"
 import { isTimed, timeFactorFor } from "../../learning/scenario/time-factor.ts"
 import { WaitingForCluster } from "../../widgets/waiting.tsx"
+import { useCan } from "../../cluster/engine/policy.ts"
 
 /** The scenario pane: an introduction, or the run in progress. A lesson's run gets only the instructor tools. */
 export function ScenarioPane(): ReactNode {
@@ -36,7 +36,7 @@ export function ScenarioPane(): ReactNode {
   const { usesBuiltinShop } = useStore(lastReadScenario)
   const incident = awaitedIncident(screen)
   const shownRun = useShownRun()
-  const isGraded = useIsGradedRun()
+  const hasInstructorTools = useCan("useInstructorTools")
   const isOfLesson = !preparing && shownRun?.isOfLesson === true
   // Until the scenario has its own cluster, the run is that of the previous one.
   const isPrevious = preparing && shownRun?.status !== "setting"
@@ -96,7 +96,7 @@ export function ScenarioPane(): ReactNode {
         ) : (
           preparing && <WaitingForCluster text={t("scenario>preparing")} className="text-muted" />
         )}
-        {!chosen && !broken && !preparing && !scenarioRun?.asksCause && !isGraded && (
+        {!chosen && !broken && !preparing && hasInstructorTools && (
           <div className="not-first:mt-5">
             <Instructor scenarioRun={shownRun} />
           </div>

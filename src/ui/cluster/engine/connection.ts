@@ -42,6 +42,7 @@ import type { Catalog, Files } from "../../../teaching/lessons/contract.ts"
 import type { Question } from "../../../teaching/why/contract.ts"
 import { subjectOf } from "../../view-state/selection.ts"
 import { settings } from "../../view-state/settings.ts"
+import { askBeforeEnding } from "../../view-state/end-question.ts"
 import { whyRefused } from "./refusal.ts"
 import { speedAway, traceSpeedMin } from "../../view-state/speed.ts"
 import { FrameScheduler, isBooting } from "./frame-scheduler.ts"
@@ -66,6 +67,7 @@ import type { DiagramRequest } from "../../../worker/protocol/diagram.ts"
 import { hideAddonNamespaces } from "./addon-namespaces.ts"
 import type { Moment, Replayed } from "../../../worker/protocol/lecture.ts"
 import type { Knowledge } from "../../../worker/protocol/knowledge.ts"
+import type { DirectionRequest } from "../../../worker/protocol/policy.ts"
 import type { Panel } from "../../../teaching/lessons/panels/contract.ts"
 import type { WhatIfListed, WhatIfStarted } from "../../../worker/protocol/what-if.ts"
 
@@ -100,6 +102,7 @@ let handle: EngineHandle | undefined
 const watches = new Set<{ readonly keys: readonly string[] }>()
 let watched: readonly string[] = []
 let diagram: DiagramRequest | undefined
+let direction: DirectionRequest | undefined
 const frameScheduler = new FrameScheduler(() => {
   if (!world.getState().booted || world.getState().failed) return
   watched = [...new Set([...watchedBy(settings.getState().selection), ...[...watches].flatMap(({ keys }) => keys)])]
@@ -169,10 +172,11 @@ export function onInput(listener: () => void): () => void {
   return () => inputListeners.delete(listener)
 }
 
-export function pace(playing: boolean, speed: number): void {
+/** `mayEndRun` says that the user has confirmed a fast-forward that can end a graded run. */
+export function pace(playing: boolean, speed: number, mayEndRun = false): void {
   showSpeed(speed)
   pendingPlayback.request(playing)
-  handle?.send({ type: "pace", playing, speed })
+  handle?.send({ type: "pace", playing, speed, ...(mayEndRun && { mayEndRun }) })
 }
 
 /** Whether the simulation plays, counting a request that no frame shows yet. */
@@ -247,8 +251,16 @@ export const measureFailureImpact = async (
 
 export const openDebrief = (): void => handle?.send({ type: "debrief" })
 
+export const allowPractice = (): void => handle?.send({ type: "practice" })
+
 export const sendKnowledge = (level: Knowledge, runStart: Micros | null): void =>
   handle?.send({ type: "knowledge", level, run: runStart })
+
+/** Tells this cluster and later ones whether the diagram's direction hides causes. */
+export function sendDirection(causes: DirectionRequest["causes"]): void {
+  direction = { type: "direction", causes }
+  if (world.getState().booted) handle?.send(direction)
+}
 
 /** Lists the recent requests, with the path of one. Undefined if the world closes first. */
 export const listRequests = async (query: Omit<RequestsQuery, "type" | "id">): Promise<RequestsListed | undefined> =>
@@ -443,8 +455,13 @@ function onMessage(response: WorkerResponse): void {
       traffic.clear()
       clock.clear()
       pendingPlayback.clear()
+      if (direction) handle?.send(direction)
       frameScheduler.soon()
       return pendingRequests.abandon()
+    case "held":
+      askBeforeEnding(world.getState().speed)
+      // The page still shows the speed that it asked for.
+      return pace(false, 1)
     case "arrived":
     case "changed":
       return frameScheduler.soon()

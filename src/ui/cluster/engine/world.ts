@@ -11,7 +11,7 @@ import { mergeFlows, noFlows, type Flows } from "./flows.ts"
 import { mergeChanged, noObjects, type ObjectTables } from "./objects.ts"
 import { mergeDiagram, mergeOtherBranch, type Scene } from "./diagram.ts"
 import type { Moment } from "../../../worker/protocol/lecture.ts"
-import type { Knowledge } from "../../../worker/protocol/knowledge.ts"
+import { sandboxPolicy, type RunPolicy } from "../../../worker/protocol/policy.ts"
 import { waitUntil } from "../../platform/wait-until.ts"
 import { mergeFiles } from "./laptop-files.ts"
 
@@ -69,8 +69,7 @@ export interface World extends ObjectTables {
   readonly scenarioRun: ScenarioRunView | undefined
   readonly exam: Frame["exam"]
   readonly requests: Frame["requests"]
-  /** How much of the cluster the engine sends. */
-  readonly knowledge: Knowledge
+  readonly policy: RunPolicy
   /** The timeline markers (`marks`) of other branches, as of when the page last showed each branch. */
   readonly marksByBranch: ReadonlyMap<number, readonly EventLogLine[]>
 }
@@ -111,7 +110,7 @@ const emptyWorld: World = {
   scenarioRun: undefined,
   exam: undefined,
   requests: undefined,
-  knowledge: "Everything",
+  policy: sandboxPolicy,
   marksByBranch: new Map(),
 }
 
@@ -151,7 +150,7 @@ export const worldOpens = (): Promise<void> => waitUntil([world], () => world.ge
 
 /** Applies a frame. Unchanged values keep their identity, so that React does not render them again. */
 export function merge(before: World, frame: Frame, watched: ReadonlySet<string>): World {
-  const state = atLevel(before, frame.knowledge ?? "Everything")
+  const state = withPolicy(before, frame.policy ?? before.policy)
   const existing = frame.resetLines ? { lines: noLines, marks: noLines } : state
   const left = state.branch !== frame.branch && state.marks.length > 0
   return {
@@ -189,10 +188,10 @@ export function merge(before: World, frame: Frame, watched: ReadonlySet<string>)
 }
 
 /** Forgets the cluster if the level of knowledge has changed, because the engine then sends all of it again. */
-function atLevel(state: World, knowledge: Knowledge): World {
-  if (state.knowledge === knowledge) return state
+function withPolicy(state: World, policy: RunPolicy): World {
+  if (state.policy.level === policy.level) return { ...state, policy }
   const { nodes, objects, traffic, diagram, otherBranch, marks, marksByBranch } = emptyWorld
-  return { ...state, ...noObjects, nodes, objects, traffic, diagram, otherBranch, marks, marksByBranch, knowledge }
+  return { ...state, ...noObjects, nodes, objects, traffic, diagram, otherBranch, marks, marksByBranch, policy }
 }
 
 const timeFields: readonly string[] = ["now", "end", "actualSpeed", "eventsHandled"] satisfies readonly (keyof World)[]

@@ -4,6 +4,7 @@ import type { ExamView } from "../../../worker/protocol/grading.ts"
 import type { ScenarioRunView, TaskListView } from "../../../worker/protocol/scenario.ts"
 import { examResult, pace } from "../../cluster/engine/connection.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { useCan } from "../../cluster/engine/policy.ts"
 import { downloadText, fileNameOf } from "../../platform/download.ts"
 import { AttemptNote } from "../scenario/attempts/attempt-note.tsx"
 import { Goals } from "../scenario/goals.tsx"
@@ -31,6 +32,7 @@ const fastSpeed = 10
 export function ExamPane({ exam }: { readonly exam: ExamView }): ReactNode {
   const t = useText()
   const run = useWorld(({ scenarioRun }) => scenarioRun)
+  const hasInstructorTools = useCan("useInstructorTools")
   const isLoading = useCurrentCluster(({ until }) => until !== undefined)
   const pane = useRef<HTMLElement>(null)
   const endedAt = run?.endedAt
@@ -68,7 +70,7 @@ export function ExamPane({ exam }: { readonly exam: ExamView }): ReactNode {
           <Task run={run} />
         </>
       )}
-      {run && exam.allowed.includes("instructor") && (
+      {run && hasInstructorTools && (
         <>
           <Causes scenarioRun={run} />
           <Instructor scenarioRun={run} />

@@ -15,7 +15,6 @@ import { TaskActions } from "./task-actions.tsx"
 import { TaskStatusSlot } from "../../widgets/slot.tsx"
 import { GoalFeedback } from "../../tools/why/goal-feedback.tsx"
 import { startAttack, undoAttack } from "./runner/step-actions.ts"
-import { useDirection } from "../../stage/diagram/direction.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -27,7 +26,6 @@ interface Props {
 
 /** Starts an attack on the learner's cluster, reports on it while it runs, and undoes it for another try. */
 export function AttackCard({ lesson, step, attack, record, waits }: Props): ReactNode {
-  const withoutCauses = useDirection(({ display }) => !display.showsCauses)
   const t = useText()
   const current = useWorld(({ scenarioRun }) => scenarioRun?.goals)
   const hasStarted = useWorld(({ scenarioRun }) => scenarioRun?.marks.some(({ name }) => name === attack.id) ?? false)
@@ -60,7 +58,7 @@ export function AttackCard({ lesson, step, attack, record, waits }: Props): Reac
               <Words words={words} values={values} />
               {state === "failed" && (
                 <span className="block text-small text-muted">
-                  <GoalFeedback goal={id} withoutCauses={withoutCauses} why={why} />
+                  <GoalFeedback goal={id} why={why} />
                 </span>
               )}
             </span>

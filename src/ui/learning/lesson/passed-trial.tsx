@@ -1,7 +1,6 @@
 import { useState, type ReactNode } from "react"
 import type { GoalReport } from "../../../worker/protocol/scenario.ts"
 import { diagnoseGoal } from "../../cluster/engine/connection.ts"
-import { useDirection } from "../../stage/diagram/direction.ts"
 import { TrialHistory } from "../../tools/why/goal-feedback.tsx"
 import { useText } from "../../widgets/text.ts"
 import { Disclosure } from "./disclosure.tsx"
@@ -10,9 +9,8 @@ import { Disclosure } from "./disclosure.tsx"
 export function PassedTrial({ goal }: { readonly goal: string }): ReactNode {
   const t = useText()
   const [report, setReport] = useState<GoalReport>()
-  const withoutCauses = useDirection(({ display }) => !display.showsCauses)
   const load = (): void => {
-    if (!report) void diagnoseGoal({ goal, withoutCauses, wantsTrial: true }).then(setReport)
+    if (!report) void diagnoseGoal({ goal, wantsTrial: true }).then(setReport)
   }
   return (
     <Disclosure summary={t("lesson>check>trial")} onOpen={load}>

@@ -12,7 +12,6 @@ import { scrollIntoView, scrollUnasked } from "../../platform/scroll.ts"
 import { useText } from "../../widgets/text.ts"
 import { FeedbackText } from "../../tools/why/goal-feedback.tsx"
 import { useGoalReport } from "../../tools/why/use-goal-report.ts"
-import { useDirection } from "../../stage/diagram/direction.ts"
 import { Button } from "../../widgets/button.tsx"
 import { Countdown } from "./countdown.tsx"
 import { restartStep } from "./runner/step-actions.ts"
@@ -42,8 +41,7 @@ export function TaskFeedback({ lesson, step, goal: name, checks, isOutdated = fa
   const { state = "waiting", why = "", holdsSince, openingStep } = goal ?? {}
   const isUnmet = state === "failed" || (state === "open" && holdsSince === undefined)
   const isNeeded = isUnmet && (isAsked || state === "failed" || (hasActed && !isPast))
-  const withoutCauses = useDirection(({ display }) => !display.showsCauses)
-  const report = useGoalReport({ ...questionAt(lesson, step, name, values), withoutCauses }, isNeeded)
+  const report = useGoalReport(questionAt(lesson, step, name, values), isNeeded)
   const stage = report?.stage
   useEffect(() => onStage?.(stage), [onStage, stage])
   if (state === "waiting" && openingStep?.dueAt !== undefined)

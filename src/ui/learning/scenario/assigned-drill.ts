@@ -1,13 +1,10 @@
 // A drill counts for a syllabus only with the seed that the student's name draws. Other seeds are practice.
 import type { ScenarioAssignment } from "../../../teaching/lessons/contract.ts"
 import { assignedSeed } from "../../../teaching/practice/assigned.ts"
-import { assignmentsIn, library, useLibrary } from "../course/library.ts"
+import { assignmentsIn, library } from "../course/library.ts"
 import { studentStore } from "../course/student.ts"
 import { codeInName } from "../../../teaching/practice/incidents/code.ts"
-import { scenarioOfActivity } from "../../../worker/grading/sheets/runs.ts"
 import { savedNameOf } from "../../../teaching/lessons/assignments.ts"
-import { useWorld } from "../../cluster/engine/world.ts"
-import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
 
 /** The student's seed for the drill with that name. Undefined if no syllabus lists it, or no name has been entered. */
 export function assignedSeedOf(drill: string): number | undefined {
@@ -24,10 +21,3 @@ export const isGraded = (scenario: string): boolean =>
     if (each.kind === "incident") return codeInName(scenario) !== undefined
     return each.kind !== "lesson" && savedNameOf(each) === scenario
   })
-
-/** Whether the open cluster runs such a scenario. */
-export function useIsGradedRun(): boolean {
-  useLibrary()
-  const isAttempt = useWorld(({ scenarioRun }) => scenarioRun?.attempt !== undefined)
-  return isGraded(useCurrentCluster(({ activity }) => scenarioOfActivity(activity))) || isAttempt
-}

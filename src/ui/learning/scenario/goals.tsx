@@ -1,9 +1,10 @@
 import { Circle, CircleCheck, CircleDashed, CircleX } from "lucide-react"
-import { useState } from "react"
+import { useState, type ReactNode } from "react"
 import { goalTitle } from "../../../core/base/goal-title.ts"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import type { Text } from "../../../messages/format.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { useCan, usePolicy } from "../../cluster/engine/policy.ts"
 import { TimeWarning, warningMinutes } from "../../widgets/time-warning.tsx"
 import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
@@ -18,26 +19,27 @@ type Goal = ScenarioRunView["goals"][number]
 const icons = { waiting: CircleDashed, open: Circle, passed: CircleCheck, failed: CircleX } as const
 const colours = { waiting: "text-muted", open: "text-muted", passed: "text-ready", failed: "text-failed" } as const
 
-/**
- * A scenario's goals and their live status. A goal's expression may reveal the cause of the fault, so while the
- * scenario hides its causes (`hides`), the expression is shown only once the goal is decided.
- */
-export const Goals = ({
-  scenarioRun: { goals, hides, endedAt, description, knowledge = "Everything" },
+/** A scenario's goals and their live status. */
+export function Goals({
+  scenarioRun: { goals, endedAt, description },
 }: {
   readonly scenarioRun: ScenarioRunView
-}) => (
-  <ul className="grid gap-3">
-    {goals.map((goal) => (
-      <Row
-        key={goal.name}
-        goal={goal}
-        isRevealed={(!hides && knowledge === "Everything") || (goal.stage ? endedAt : goal.decidedAt) !== undefined}
-        isDescribed={description !== ""}
-      />
-    ))}
-  </ul>
-)
+}): ReactNode {
+  const { expressions } = usePolicy()
+  const isDecided = ({ stage, decidedAt }: Goal): boolean => (stage ? endedAt : decidedAt) !== undefined
+  return (
+    <ul className="grid gap-3">
+      {goals.map((goal) => (
+        <Row
+          key={goal.name}
+          goal={goal}
+          isRevealed={expressions === "all" || (expressions === "decided" && isDecided(goal))}
+          isDescribed={description !== ""}
+        />
+      ))}
+    </ul>
+  )
+}
 
 interface RowProps {
   readonly goal: Goal
@@ -53,7 +55,7 @@ function Row({ goal, isRevealed, isDescribed }: RowProps) {
   const t = useText()
   const { name, state, text, points, decidedAt, evidence, why } = goal
   const [showsReason, setShowsReason] = useState(false)
-  const explains = useWorld(({ exam }) => exam?.allowed.includes("why") ?? true)
+  const explains = useCan("askAboutGoals")
   const Icon = icons[state]
   const status = useWorld(({ now }) => statusText(t, goal, Math.floor(now / 1_000_000) * 1_000_000))
   const warning = useWorld(({ now }) => {

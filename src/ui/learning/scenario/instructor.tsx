@@ -2,6 +2,7 @@ import { Clapperboard, Download, FastForward, PenLine } from "lucide-react"
 import { useEffect, useState } from "react"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { useCan } from "../../cluster/engine/policy.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { downloadText } from "../../platform/download.ts"
 import type { MessageKey } from "../../../messages/format.ts"
@@ -9,7 +10,6 @@ import { useText } from "../../widgets/text.ts"
 import { FaultForm } from "./fault-form.tsx"
 import { useScenarioStore, loadFaults, setInstructorOpen } from "./scenario-store.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
-import { useIsGradedRun } from "./assigned-drill.ts"
 import { setScenarioToBuild } from "./builder-session.ts"
 import { openSitePage } from "../../navigation/links.ts"
 import { exportScenario, fastForwardSpeed, previewSession, recover } from "./runner/actions.ts"
@@ -19,7 +19,7 @@ export function Instructor({ scenarioRun }: { readonly scenarioRun: ScenarioRunV
   const t = useText()
   const isInstructorOpen = useScenarioStore((state) => state.isInstructorOpen)
   const faults = useScenarioStore((state) => state.faults)
-  const isGraded = useIsGradedRun()
+  const isGraded = scenarioRun?.attempt !== undefined
   useEffect(() => {
     if (isInstructorOpen && faults.length === 0) void loadFaults()
   }, [isInstructorOpen, faults])
@@ -59,14 +59,15 @@ export function Instructor({ scenarioRun }: { readonly scenarioRun: ScenarioRunV
 }
 
 /** The active faults, which last until they expire or the user ends them. */
-function ActiveFaults({ scenarioRun: { steps, hides } }: { readonly scenarioRun: ScenarioRunView }) {
+function ActiveFaults({ scenarioRun: { steps } }: { readonly scenarioRun: ScenarioRunView }) {
   const t = useText()
   const kinds = useScenarioStore(({ faults }) => faults)
+  const canReveal = useCan("revealFaults")
   const open = steps.filter(
     ({ act, machines, recoveredAt }) =>
       recoveredAt === undefined && machines.length > 0 && kinds.some(({ kind }) => kind === act),
   )
-  if (open.length === 0 && !hides) return null
+  if (open.length === 0 && !canReveal) return null
   return (
     <div className="grid gap-1.5 text-small">
       <h4 className="font-medium text-muted">{t("scenario>direct>underWay")}</h4>
@@ -82,7 +83,7 @@ function ActiveFaults({ scenarioRun: { steps, hides } }: { readonly scenarioRun:
           </li>
         ))}
       </ul>
-      {hides && <p className="text-muted">{t("scenario>direct>secret")}</p>}
+      {canReveal && <p className="text-muted">{t("scenario>direct>secret")}</p>}
     </div>
   )
 }

@@ -1,10 +1,12 @@
 import { EyeOff, FastForward, Flag, Lightbulb, Play } from "lucide-react"
 import { useEffect, type ReactNode } from "react"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
-import { formatLine } from "../../../messages/format.ts"
+import { formatLine, type Text } from "../../../messages/format.ts"
 import { useDirectionSource } from "../../stage/diagram/direction.ts"
 import { pace } from "../../cluster/engine/connection.ts"
 import { inHistory, isBeforeOpening, useWorld } from "../../cluster/engine/world.ts"
+import { useCan, usePolicy } from "../../cluster/engine/policy.ts"
+import { askBeforeEnding } from "../../view-state/end-question.ts"
 import { GiveUp } from "./incident/give-up.tsx"
 import { IncidentDebrief } from "./incident/incident-debrief.tsx"
 import { useText } from "../../widgets/text.ts"
@@ -35,10 +37,10 @@ import { WaitingForCluster } from "../../widgets/waiting.tsx"
  */
 export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }) {
   const t = useText()
-  const { description, status, said, goals, focus, taskList, asksCause, diagnosis, alerts, ownOutages } = scenarioRun
-  const isOnCall = asksCause || alerts !== undefined
+  const { description, status, said, goals, focus, taskList, isIncident, diagnosis, alerts, ownOutages } = scenarioRun
+  const isOnCall = isIncident || alerts !== undefined
   const isAttempt = isAtStake(useLoggedRun(scenarioRun))
-  const canReveal = !isAttempt && !scenarioRun.isWithheld
+  const { can } = usePolicy()
   useDashboard(scenarioRun)
   useDirectionSource("scenario", scenarioRun.diagram)
   const focusKeys = focus.join("\n")
@@ -66,7 +68,7 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
       {ownOutages && <OwnOutageNotice {...ownOutages} />}
       {diagnosis && status !== "broken" && <IncidentDebrief scenarioRun={scenarioRun} diagnosis={diagnosis} />}
       {!isOnCall && briefing}
-      {!asksCause && (scenarioRun.debrief !== undefined || scenarioRun.endedAt !== undefined) && (
+      {!isIncident && (scenarioRun.debrief !== undefined || scenarioRun.endedAt !== undefined) && (
         <Debrief scenarioRun={scenarioRun} />
       )}
       {alerts && status === "playing" && <Channel messages={said} />}
@@ -98,10 +100,12 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
       </div>
       {/* An incident's runbook is long, and would push the alert and the goal out of view. */}
       {isOnCall && briefing && <Part title={t("incident>runbook")}>{briefing}</Part>}
-      {status === "playing" && (!canReveal || asksCause || goals.some(({ stage }) => stage)) && (
-        <GiveUp question={canReveal ? t("incident>confirmGiveUp") : attemptText("confirmGiveUp")} />
+      {status === "playing" && can.giveUp && (
+        <GiveUp
+          question={isAttempt || scenarioRun.isWithheld ? attemptText("confirmGiveUp") : t("incident>confirmGiveUp")}
+        />
       )}
-      {!asksCause && (canReveal || !scenarioRun.hides) && <Causes scenarioRun={scenarioRun} />}
+      {can.listFaults && <Causes scenarioRun={scenarioRun} />}
     </div>
   )
 }
@@ -118,7 +122,7 @@ const waitSeconds = 30
 
 /** The elapsed time, and buttons to resume or fast-forward. */
 function Clock({
-  scenarioRun: { goals, asksCause, incident, begunAt, startedAt = begunAt, openedAt = startedAt },
+  scenarioRun: { goals, isIncident, incident, begunAt, startedAt = begunAt, openedAt = startedAt },
 }: {
   readonly scenarioRun: ScenarioRunView
 }) {
@@ -126,6 +130,7 @@ function Clock({
   const running = useWorld(({ playing, skipping }) => playing || skipping)
   const isPast = useWorld(inHistory)
   const isReadOnly = useWorld(isBeforeOpening)
+  const isEndFinal = usePolicy().fastUntil !== undefined
   const isExam = useWorld(({ exam }) => exam !== undefined)
   const time = useWorld(({ now }) => spanText(t, Math.max(0, Math.floor((now - openedAt) / 1_000_000) * 1_000_000)))
   if (isReadOnly)
@@ -144,16 +149,16 @@ function Clock({
             {t("scenario>goOn")}
           </Button>
         )}
-        {asksCause && running && (
+        {isIncident && running && (
           <Button icon={FastForward} className="-ml-2" onClick={() => waitFor(seconds(waitSeconds))} data-testid="wait">
             {t("incident>wait", { seconds: waitSeconds })}
           </Button>
         )}
-        {goals.length > 0 && !asksCause && (
+        {goals.length > 0 && !isIncident && (
           <Button
             icon={FastForward}
             className={running ? "-ml-2" : ""}
-            onClick={() => pace(true, fastForwardSpeed)}
+            onClick={() => (isEndFinal ? askBeforeEnding(fastForwardSpeed) : pace(true, fastForwardSpeed))}
             data-testid="decide"
           >
             {t("scenario>decide")}
@@ -165,12 +170,14 @@ function Clock({
 }
 
 /** The hints that are available now, and those already taken. */
-export function Hints({ scenarioRun: { hints } }: { readonly scenarioRun: ScenarioRunView }) {
+export function Hints({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }) {
   const t = useText()
+  const { levelHint } = usePolicy()
+  const hints = levelHint ? [...scenarioRun.hints, levelHint] : scenarioRun.hints
   if (hints.length === 0) return null
   return (
     <Part title={t("scenario>hints>title")}>
-      {hints.map(({ hint, cost, text }) =>
+      {hints.map(({ hint, cost, reveals, text }) =>
         text === undefined ? (
           <ButtonRow key={hint}>
             <Button
@@ -180,7 +187,7 @@ export function Hints({ scenarioRun: { hints } }: { readonly scenarioRun: Scenar
               onClick={() => takeHint(hint)}
               data-testid={`hint-${hint}`}
             >
-              {cost > 0 ? t("scenario>hints>cost", { count: cost }) : t("scenario>hints>take")}
+              {hintLabel(t, cost, reveals === "Everything")}
             </Button>
           </ButtonRow>
         ) : (
@@ -198,14 +205,20 @@ export function Hints({ scenarioRun: { hints } }: { readonly scenarioRun: Scenar
   )
 }
 
-/** Lists the faults and commands that the scenario has performed. If it hides them (`hides`), a button reveals them. */
-export function Causes({ scenarioRun: { steps, hides, endedAt } }: { readonly scenarioRun: ScenarioRunView }) {
+function hintLabel(t: Text, cost: number, showsCluster: boolean): string {
+  if (cost === 0) return t("scenario>hints>take")
+  return t(showsCluster ? "scenario>hints>level" : "scenario>hints>cost", { count: cost })
+}
+
+/** Lists the faults and commands that the scenario has performed. If it hides some, a button reveals them. */
+export function Causes({ scenarioRun: { steps, endedAt } }: { readonly scenarioRun: ScenarioRunView }) {
   const t = useText()
+  const canReveal = useCan("revealFaults")
   const lines = useWorld((state) => state.lines)
   const causeLines = lines.filter(({ say }) => /^(fault\/|play\/(entered|recovered)$)/.test(say))
   return (
     <Part title={t("scenario>causes>title")}>
-      {causeLines.length === 0 && !hides && <p className="text-small text-muted">{t("scenario>causes>none")}</p>}
+      {causeLines.length === 0 && !canReveal && <p className="text-small text-muted">{t("scenario>causes>none")}</p>}
       <ul className="grid gap-1.5 text-small" data-testid="causes">
         {causeLines.map((line) => (
           <li key={line.id} className="wrap-anywhere">
@@ -222,7 +235,7 @@ export function Causes({ scenarioRun: { steps, hides, endedAt } }: { readonly sc
               ],
         )}
       </ul>
-      {hides && (
+      {canReveal && (
         <div className="grid gap-2 rounded-card border border-dashed border-line-strong p-2.5 text-small">
           <p className="flex gap-1.5 text-muted">
             <EyeOff size={14} aria-hidden="true" className="mt-0.5 shrink-0" />

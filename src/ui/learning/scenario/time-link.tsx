@@ -1,5 +1,6 @@
 import type { Micros } from "../../../core/base/time.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { useCan } from "../../cluster/engine/policy.ts"
 import { useText } from "../../widgets/text.ts"
 import { clockText } from "../../platform/time.ts"
 import { scrubTo } from "../../tools/actions/scrub.ts"
@@ -8,7 +9,7 @@ import { scrubTo } from "../../tools/actions/scrub.ts"
 export function TimeLink({ at }: { readonly at: Micros }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
-  const canRewind = useWorld(({ exam }) => exam?.allowed.includes("rewind") ?? true)
+  const canRewind = useCan("rewind")
   if (!canRewind) return <span className="font-mono text-tiny">{clockText(epoch, at)}</span>
   return (
     <button

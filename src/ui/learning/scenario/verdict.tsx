@@ -3,10 +3,10 @@ import { useEffect, useState, type ReactNode } from "react"
 import { goalTitle } from "../../../core/base/goal-title.ts"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import { inHistory, useWorld } from "../../cluster/engine/world.ts"
+import { useCan } from "../../cluster/engine/policy.ts"
 import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
 import { scrubTo } from "../../tools/actions/scrub.ts"
-import { useIsGradedRun } from "./assigned-drill.ts"
 import { NextRunButton } from "./attempts/attempt-note.tsx"
 import { useLoggedRun } from "./attempts/open-run.ts"
 import { RunOptions } from "./intro.tsx"
@@ -30,14 +30,14 @@ export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
     startedAt,
     openedAt = startedAt,
     endedAt,
-    asksCause,
+    isIncident,
     diagnosed,
   } = scenarioRun
   const t = useText()
   const isPast = useWorld(inHistory)
   const [seed, setSeed] = useState(1)
   const isAssigned = assignmentsIn(useLibrary()).some((each) => each.kind === "drill" && each.title === title)
-  const isGraded = useIsGradedRun()
+  const hasOptions = useCan("useInstructorTools")
   const caveat = useGradingCaveat(isAssigned && points > 0, endedAt)
   const failed = goals.find(({ name }) => name === why)
   // Show a scenario without goals as "ended" rather than "passed".
@@ -75,8 +75,8 @@ export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
       {wasEndedByHand(scenarioRun) && <p className="text-small font-medium">{t("scenario>verdict>notRecorded")}</p>}
       {caveat && <p className="text-small font-medium">{t(`handIn>${caveat}`)}</p>}
       {outcome === "broken" && <p className="wrap-anywhere">{why}</p>}
-      {isPast && !asksCause && <p className="text-small text-muted">{t("scenario>verdict>history")}</p>}
-      {startedAt !== undefined && (!asksCause || outcome === "broken" || scenarioRun.isWithheld) && (
+      {isPast && !isIncident && <p className="text-small text-muted">{t("scenario>verdict>history")}</p>}
+      {startedAt !== undefined && (!isIncident || outcome === "broken" || scenarioRun.isWithheld) && (
         <ButtonRow>
           <Button icon={RotateCcw} variant="primary" onClick={() => scrubTo(startedAt)} data-testid="to-beginning">
             {t("scenario>start")}
@@ -89,7 +89,7 @@ export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
           )}
         </ButtonRow>
       )}
-      <details className="text-small" hidden={asksCause ?? isGraded}>
+      <details className="text-small" hidden={!hasOptions}>
         <summary className="cursor-pointer text-muted hover:text-text">{t("scenario>other")}</summary>
         <div className="mt-2 grid gap-2">
           <RunOptions seed={seed} onSeed={setSeed} />

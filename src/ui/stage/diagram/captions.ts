@@ -88,10 +88,11 @@ export function trackCaptions(): () => void {
     const before = state.booted === booted ? captions.getState() : noCaptions
     booted = state.booted
     const lines = linesUpToNow(state)
-    const { parts, exclude, showsCauses } = currentDisplay()
+    const { parts, exclude } = currentDisplay()
     const wentBack = (lines.at(-1)?.id ?? 0) < before.lastId
     // What happened during a fast-forward gets no caption. Nor does what the learner is to diagnose.
-    if (state.skipping || !showsCauses) captions.setState({ ...noCaptions, lastId: lines.at(-1)?.id ?? 0 }, true)
+    if (state.skipping || !state.policy.can.seeCauses)
+      captions.setState({ ...noCaptions, lastId: lines.at(-1)?.id ?? 0 }, true)
     else
       captions.setState(
         nextCaptions(

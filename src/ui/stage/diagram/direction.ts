@@ -12,6 +12,7 @@ import {
   type Wording,
   type HistoryMode,
 } from "../../../world/scenarios/direction.ts"
+import { sendDirection } from "../../cluster/engine/connection.ts"
 
 /** Later sources override earlier ones, field by field. The user's choices come from the diagram's menu, which a lecture hides. */
 const sources = ["commands", "embed", "scenario", "lesson", "replay", "user", "moment"] as const
@@ -23,7 +24,8 @@ export interface Display {
   readonly facts: readonly CardFact[]
   readonly messages: MessageLevel
   readonly wording: Wording
-  readonly showsCauses: boolean
+  /** Only the worker reads it. Controls ask the policy. */
+  readonly causes: "shown" | "hidden"
   readonly history: HistoryMode | undefined
   readonly include: readonly string[]
   readonly exclude: readonly string[]
@@ -44,7 +46,7 @@ export function displayOf(...directions: readonly (Direction | undefined)[]): Di
     facts: field("facts") ?? [],
     messages: field("messages") ?? "all",
     wording: field("wording") ?? "api",
-    showsCauses: field("causes") !== "hidden",
+    causes: field("causes") ?? "shown",
     history: field("history"),
     include: field("include") ?? [],
     exclude: field("exclude") ?? [],
@@ -77,6 +79,10 @@ function stateOf(bySource: DirectionState["bySource"], isWhole: boolean): Direct
 }
 
 const directionStore = createStore<DirectionState>()(() => stateOf({}, false))
+
+directionStore.subscribe(
+  ({ display }, before) => display.causes !== before.display.causes && sendDirection(display.causes),
+)
 
 export const useDirection = <T>(select: (state: DirectionState) => T): T => useStore(directionStore, select)
 

@@ -3,6 +3,7 @@ import { ChevronRight, Copy } from "lucide-react"
 import { unreachable } from "../../../core/base/assert.ts"
 import type { HostView, ProcessView } from "../../../worker/protocol/protocol.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { can } from "../../cluster/engine/policy.ts"
 import { itemStyle, MenuItems } from "../../widgets/menu-items.tsx"
 import { actionsOfHost, actionsOfProcess, failureImpactAction } from "../../tools/actions/machine-actions.ts"
 import { actionsOfNode, actionsOfObject } from "../../tools/actions/object-actions.ts"
@@ -131,7 +132,7 @@ function ProcessItems({ host: hostName, name }: { readonly host: string; readonl
       <Heading>{name}</Heading>
       {actions.length === 0 && <p className="max-w-60 px-2 pb-1.5 text-small text-muted">{t("action>nothing")}</p>}
       <MenuItems actions={actions} />
-      {!isLive && (
+      {!isLive && can("testFailures") && (
         <>
           <Line />
           <MenuItems actions={[failureImpactAction(t, name)]} />

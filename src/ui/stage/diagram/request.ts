@@ -50,7 +50,6 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
   const withoutPods = useIsLarge() && view === "cluster"
   const include = useDirection(useShallow(({ display }) => display.include))
   const withImages = useDirection(({ display }) => display.facts.includes("images"))
-  const withoutCauses = useDirection(({ display }) => !display.showsCauses)
   const historyRange = useDiagramView((state) => state.historyRange)
   const metrics = useMetricsRequest()
   useEffect(
@@ -62,7 +61,6 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
         include,
         withoutPods,
         withImages,
-        withoutCauses,
         selection,
         action,
         otherBranch,
@@ -76,7 +74,6 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
       include,
       withoutPods,
       withImages,
-      withoutCauses,
       selection,
       action,
       otherBranch,
@@ -89,7 +86,7 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
 export function useFirstHeartbeatMark(): void {
   const hasHeartbeat = useWorld(({ nodes }) => nodes.values().next().value?.lastHeartbeatAt !== undefined)
   // At this level of knowledge no heartbeat is drawn.
-  const hidesNodes = useWorld(({ knowledge, skipping }) => knowledge === "Commands" && !skipping)
+  const hidesNodes = useWorld(({ policy, skipping }) => policy.level === "Commands" && !skipping)
   const isUp = hasHeartbeat || hidesNodes
   useEffect(() => {
     if (isUp && performance.getEntriesByName("first-heartbeat").length === 0)

@@ -1,6 +1,7 @@
 import { use, useMemo } from "react"
 import type { GraphEdge, ObjectGraph } from "../../../worker/protocol/diagram.ts"
 import { world } from "../../cluster/engine/world.ts"
+import { useCan } from "../../cluster/engine/policy.ts"
 import { rateOf, serviceRateOf, secondOf, type ServiceRate } from "../../tools/traffic/service-rates.ts"
 import { addressesOf, recentStatsOf } from "../../tools/traffic/stats.ts"
 import { OtherBranchContext, useScene } from "./scene.ts"
@@ -29,6 +30,7 @@ export function useRequests(graph: ObjectGraph): Requests {
       )
       .join(),
   )
+  const canSeeCauses = useCan("seeCauses")
   return useMemo(() => {
     const { traffic, now } = (isOther && world.getState().otherBranch) || world.getState()
     const flows = version === "" ? [] : [...traffic.values()].filter(({ stopped }) => !stopped)
@@ -62,8 +64,9 @@ export function useRequests(graph: ObjectGraph): Requests {
     }
     const recent = rateOf(flows, secondOf(now))
     const total = recent && { ...recent, rate: flows.reduce((sum, { rate }) => sum + rate, 0) }
-    const hasFailedLookups = flows.some((flow) => (recentStatsOf(flow, secondOf(now)).errors["dns"] ?? 0) > 0)
+    const hasFailedLookups =
+      canSeeCauses && flows.some((flow) => (recentStatsOf(flow, secondOf(now)).errors["dns"] ?? 0) > 0)
     const failedCount = flows.reduce((sum, { failed }) => sum + failed, 0)
     return { total, failedCount, hasFailedLookups, byService, along }
-  }, [graph, isOther, version])
+  }, [graph, isOther, version, canSeeCauses])
 }

@@ -6,10 +6,11 @@ import { Button } from "../../widgets/button.tsx"
 /** The actions on a machine or process, as buttons in the inspector. */
 export function ActionButtons({ actions }: { readonly actions: readonly MachineAction[] }) {
   const t = useText()
-  if (actions.length === 0) return <p className="text-muted">{t("action>nothing")}</p>
+  const offered = machineActions(t, actions)
+  if (offered.length === 0) return <p className="text-muted">{t("action>nothing")}</p>
   return (
     <div className="flex flex-wrap gap-1.5">
-      {machineActions(t, actions).map(({ icon: Icon, name, hint, run }) => (
+      {offered.map(({ icon: Icon, name, hint, run }) => (
         <Button
           key={name}
 

@@ -1,4 +1,5 @@
 import { useWorld } from "../../cluster/engine/world.ts"
+import { useShowsOnlyListed } from "../../cluster/engine/policy.ts"
 import { useText } from "../../widgets/text.ts"
 import { subjectOf } from "../../view-state/selection.ts"
 import { askObject, keyToAsk } from "../../tools/actions/ask-why.ts"
@@ -10,7 +11,6 @@ import { MachineDetails } from "./machine-details.tsx"
 import { ObjectDetails } from "./object-details.tsx"
 import { ProcessDetails } from "./process-details.tsx"
 import { Term } from "../../tools/glossary/term.tsx"
-import { useKnowledge } from "../../tools/knowledge/level.ts"
 import { SeenDetails } from "./seen-details.tsx"
 import { Button } from "../../widgets/button.tsx"
 
@@ -19,11 +19,11 @@ export function Panel() {
   const selection = useSettings((state) => state.selection)
   const requested = useSettings((state) => state.whyQuestion)
   const hosts = useWorld((state) => state.hosts)
-  const knowledge = useKnowledge()
+  const showsOnlyListed = useShowsOnlyListed()
   const subject = selection === undefined ? undefined : subjectOf(selection, hosts)
   if (requested) return <WhyPanel asked={requested} />
   if (!subject) return <EmptyState />
-  if (subject.type === "object" && knowledge === "Commands") return <SeenDetails id={subject.key} />
+  if (subject.type === "object" && showsOnlyListed) return <SeenDetails id={subject.key} />
   if (subject.type === "object") return <ObjectDetails key={subject.key} id={subject.key} />
   return <HostDetails hostName={subject.host} processName={subject.type === "process" ? subject.process : undefined} />
 }

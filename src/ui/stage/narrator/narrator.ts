@@ -2,6 +2,7 @@
 import { seconds } from "../../../core/base/time.ts"
 import { lineText } from "../../../messages/format.ts"
 import { world, type World } from "../../cluster/engine/world.ts"
+import { can } from "../../cluster/engine/policy.ts"
 import { currentScreen } from "../../navigation/navigate.ts"
 import { hidesCluster } from "../../navigation/screen.ts"
 import { announce } from "../../platform/announce.ts"
@@ -143,8 +144,7 @@ class Narrator {
     const lastId = Math.max(0, ...earlier.marks.map(({ id }) => id))
     // Like the caption, it keeps back what the learner is to diagnose.
     const latest = marks.findLast(
-      ({ id, at, tone }) =>
-        id > lastId && at >= earlier.now - actionAgeMax && tone === "learner" && currentDisplay().showsCauses,
+      ({ id, at, tone }) => id > lastId && at >= earlier.now - actionAgeMax && tone === "learner" && can("seeCauses"),
     )
     // The log may be sent again, with new IDs.
     const key = latest ? `${latest.at} ${lineText(latest)}` : this.#lastAction

@@ -8,13 +8,14 @@ import { showFailureImpact } from "../../view-state/failure-impact.ts"
 import { confirmRemoval, type Zone } from "./machine-removal.ts"
 import type { Action } from "../../widgets/action.ts"
 import { world } from "../../cluster/engine/world.ts"
+import { can } from "../../cluster/engine/policy.ts"
 
 /**
  * The actions on the whole cluster, in menu groups. The actions that the diagram offers on each zone are included, so
  * that they are available from the keyboard.
  */
 export const actionsOfCluster = (t: Text, zones: readonly Zone[]): readonly (readonly Action[])[] => [
-  isLive
+  isLive || !can("testFailures")
     ? []
     : [
         {
@@ -25,6 +26,12 @@ export const actionsOfCluster = (t: Text, zones: readonly Zone[]): readonly (rea
           run: () => showFailureImpact(true),
         },
       ],
+  ...(can("changeMachines") ? additions(t, zones) : []),
+  addonActions(t),
+  can("changeMachines") ? zoneRemovals(t, zones) : [],
+]
+
+const additions = (t: Text, zones: readonly Zone[]): readonly (readonly Action[])[] => [
   zones.map(({ zone }) => ({
     id: `add-node-${zone}`,
     icon: Plus,
@@ -41,7 +48,9 @@ export const actionsOfCluster = (t: Text, zones: readonly Zone[]): readonly (rea
       run: () => act({ type: "topology/add-zone" }),
     },
   ],
-  addonActions(t),
+]
+
+const zoneRemovals = (t: Text, zones: readonly Zone[]): readonly Action[] =>
   zones
     .filter(({ removable }) => removable)
     .map(({ zone }) => ({
@@ -50,8 +59,7 @@ export const actionsOfCluster = (t: Text, zones: readonly Zone[]): readonly (rea
       name: t("topology>removeZone", { zone }),
       hint: t("topology>removeZoneHint"),
       run: () => confirmRemoval({ type: "zone", name: zone }),
-    })),
-]
+    }))
 
 /**
  * The actions that install each add-on whose manifest is on the simulated laptop. Clusters of the first Orrery release

@@ -5,9 +5,9 @@ import { lecture, openLectureDialog, startLectureTask } from "../../view-state/l
 import { currentCluster } from "../../cluster/saving/current-cluster.ts"
 
 function canLecture(): boolean {
-  const { booted, failed, exam } = world.getState()
+  const { booted, failed, policy } = world.getState()
   const isOpen = booted !== undefined && !failed && currentCluster.getState().until === undefined
-  return isOpen && !isEmbedded && !exam && lecture.getState().task === undefined
+  return isOpen && !isEmbedded && policy.can.lecture && lecture.getState().task === undefined
 }
 
 const hasMoments = (): boolean => canLecture() && world.getState().moments.length > 0

@@ -21,6 +21,7 @@ import { showFailureImpact } from "../../view-state/failure-impact.ts"
 import { openNodeShell } from "../../cluster/engine/terminal-tabs.ts"
 import { confirmRemoval } from "./machine-removal.ts"
 import type { Action } from "../../widgets/action.ts"
+import { can } from "../../cluster/engine/policy.ts"
 
 const icons: Readonly<Record<MachineAction["type"], LucideIcon>> = {
   "host/crash": PowerOff,
@@ -39,7 +40,7 @@ const icons: Readonly<Record<MachineAction["type"], LucideIcon>> = {
 
 /** Adds names, hints and icons to machine actions. */
 export const machineActions = (t: Text, actions: readonly MachineAction[]): readonly Action[] =>
-  actions.map((action) => ({
+  (can("changeMachines") ? actions : []).map((action) => ({
     id: `action-${action.type}`,
     icon: icons[action.type],
     name: t(`action>${action.type}`, "process" in action ? { process: action.process } : {}),
@@ -53,7 +54,7 @@ export function actionsOfHost(t: Text, host: HostView): readonly Action[] {
   return [
     ...machineActions(t, hostActions(host)),
     ...(role === "worker" && host.hasImage ? machineActions(t, [{ type: "host/reimage", host: name }]) : []),
-    ...(role === "worker"
+    ...(role === "worker" && can("changeMachines")
       ? [
           {
             id: "remove-machine",

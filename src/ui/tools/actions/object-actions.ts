@@ -17,6 +17,7 @@ import { runLine } from "../../cluster/engine/command-log.ts"
 import { commandsOf, type Commandable, type ObjectCommand } from "../../cluster/engine/object-commands.ts"
 import { editObject } from "../editor/edit-object.ts"
 import { world } from "../../cluster/engine/world.ts"
+import { can } from "../../cluster/engine/policy.ts"
 import { sendTraffic } from "./send-traffic.ts"
 import type { Action } from "../../widgets/action.ts"
 
@@ -45,7 +46,7 @@ export const commandActions = (t: Text, object: Commandable): readonly Action[] 
 /** The actions for a Pod or another resource. */
 export const actionsOfObject = (t: Text, view: PodView | ResourceView): readonly Action[] => [
   ...("kind" in view ? openActions(t, view) : []),
-  ...("endpoints" in view && view.endpoints && hasUsers(world.getState().hosts.values())
+  ...("endpoints" in view && view.endpoints && can("changeTraffic") && hasUsers(world.getState().hosts.values())
     ? [
         {
           id: "send-requests",

@@ -92,8 +92,8 @@ export interface PageAction {
 const isStandalone = (): boolean => !isEmbedded
 const isPast = (): boolean => inHistory(world.getState())
 
-export const offersWhatIf = ({ timeline, knowledge, exam }: World): boolean =>
-  !isEmbedded && !exam && knowledge === "Everything" && timeline?.allowsWhatIf === true
+export const offersWhatIf = ({ timeline, policy }: World): boolean =>
+  !isEmbedded && timeline !== undefined && policy.can.tryWhatIf
 
 function openPalette(): void {
   typedAhead.begin()

@@ -12,7 +12,7 @@ import { showSheet } from "../../view-state/settings.ts"
 const defaultSpan = minutes(5)
 
 /** A served cluster keeps no past. */
-export const offersChanges = ({ exam }: Pick<World, "exam">): boolean => !isLive && exam === undefined
+export const offersChanges = ({ policy }: Pick<World, "policy">): boolean => !isLive && policy.can.seeChanges
 
 /** Neither a cluster's start nor a scenario's setup is a change of interest. */
 export const earliestComparedTime = ({ scenarioRun, end }: Pick<World, "scenarioRun" | "end">): Micros =>

@@ -5,6 +5,7 @@ import type { Visit } from "../../../worker/protocol/browser.ts"
 import { useText } from "../../widgets/text.ts"
 import { hasFailed, resultText, serverOf, versionOf } from "./visit-text.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { useCan } from "../../cluster/engine/policy.ts"
 import { useIsEvidenceHeld } from "../../view-state/evidence.ts"
 
 const columns = 30
@@ -54,7 +55,7 @@ export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] })
   const t = useText()
   const pods = useWorld((state) => state.pods)
   // Where only listed objects are known, a Pod that is absent may still exist.
-  const knowsAll = useWorld(({ knowledge, exam }) => knowledge !== "Commands" && !exam)
+  const knowsAll = useCan("readObjects")
   const isGone = ({ origin }: Visit): boolean =>
     knowsAll && origin?.machine !== "laptop" && origin?.pod?.includes("/") === true && !pods.has(`pods/${origin.pod}`)
   const recent = fitting(visits)

@@ -43,8 +43,8 @@ export function coachLesson(open: CoachedLesson): void {
 export const recordHelp = (): void => lesson?.recordHelp()
 
 async function ask(place: string | undefined, command: CommandReport | undefined): Promise<void> {
-  const { exam, booted, failed } = world.getState()
-  if (isLive || exam || failed || !booted || !settings.getState().coach) return
+  const { policy, booted, failed } = world.getState()
+  if (isLive || !policy.can.getAdvice || failed || !booted || !settings.getState().coach) return
   const [asked, endedBefore] = [action, endedAtMillis]
   const unsavedFiles = unsavedPaths(draft.getState().tabs)
   const edited = activeDraft.getState().store.getState()

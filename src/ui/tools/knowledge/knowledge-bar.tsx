@@ -2,18 +2,16 @@ import { EyeOff } from "lucide-react"
 import { useEffect, type ReactNode } from "react"
 import { useDiagramView } from "../../view-state/diagram-view.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { usePolicy } from "../../cluster/engine/policy.ts"
 import { hideNamespaces } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
-import { chooseKnowledge, restoreKnowledge, useKnowledge } from "./level.ts"
+import { chooseKnowledge, restoreKnowledge } from "./level.ts"
 
 /** Says that the page hides part of the cluster, and offers the next level. */
 export function KnowledgeBar(): ReactNode {
   const t = useText()
-  const level = useKnowledge()
+  const { level, levels } = usePolicy()
   const booted = useWorld((state) => state.booted)
-  const canReveal = useWorld(
-    ({ exam, scenarioRun }) => !scenarioRun?.asksCause && (!exam || exam.allowed.includes("instructor")),
-  )
   useEffect(restoreKnowledge, [booted])
   const hasObjects = useDiagramView(({ view }) => view !== "metrics" && view !== "history")
   const folded = useWorld(({ diagram }) => diagram.graph?.folded ?? 0)
@@ -37,7 +35,7 @@ export function KnowledgeBar(): ReactNode {
           {t("knowledge>unfold", { count: folded })}
         </button>
       )}
-      {canReveal && (
+      {levels.includes(next) && (
         <button
           type="button"
           className="shrink-0 rounded px-1.5 py-0.5 text-accent hover:bg-hover"
@@ -54,7 +52,7 @@ export function KnowledgeBar(): ReactNode {
 /** Shows the diagram's view, or says why this level has no facts for it. */
 export function KnowledgeGate({ children }: { readonly children: ReactNode }): ReactNode {
   const t = useText()
-  const level = useKnowledge()
+  const { level } = usePolicy()
   const view = useDiagramView((state) => state.view)
   const isShown =
     level === "Everything" ||

@@ -2,13 +2,11 @@ import { isObject } from "../../../core/base/json.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import { knowledgeLevels, type Knowledge } from "../../../worker/protocol/knowledge.ts"
 import { sendKnowledge } from "../../cluster/engine/connection.ts"
-import { useWorld, world } from "../../cluster/engine/world.ts"
+import { world } from "../../cluster/engine/world.ts"
 import { currentCluster } from "../../cluster/saving/current-cluster.ts"
 import { tabStorage } from "../../platform/storage.ts"
 
 const storageKey = "knowledge"
-
-export const useKnowledge = (): Knowledge => useWorld(({ knowledge }) => knowledge)
 
 /** Chooses how much of the cluster is shown, until the next scenario run starts. */
 export function chooseKnowledge(level: Knowledge): void {

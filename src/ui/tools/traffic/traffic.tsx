@@ -2,6 +2,7 @@ import { useState } from "react"
 import type { FlowView } from "../../../worker/protocol/traffic.ts"
 import { act } from "../../cluster/engine/connection.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
+import { useCan } from "../../cluster/engine/policy.ts"
 import { useText } from "../../widgets/text.ts"
 import { Charts } from "./charts.tsx"
 import { endpointsOf } from "./stats.ts"
@@ -21,6 +22,7 @@ export function Traffic() {
   const t = useText()
   const flows = useWorld((state) => state.traffic)
   const reachable = useWorld(({ hosts }) => [...hosts.values()].some(({ role }) => role === "users"))
+  const canChange = useCan("changeTraffic")
   const [chosen, setChosen] = useState<string>()
   const [part, setPart] = useState<Part>("charts")
   const [opens, setOpens] = useState(false)
@@ -37,8 +39,8 @@ export function Traffic() {
         data-testid="traffic"
       >
         <p className="text-muted">{t("traffic>none")}</p>
-        <Offer />
-        <NewFlow />
+        {canChange && <Offer />}
+        {canChange && <NewFlow />}
       </section>
     )
   }
@@ -58,9 +60,10 @@ export function Traffic() {
             </option>
           ))}
         </select>
-        <Controls key={flow.id} flow={flow} />
+        {canChange && <Controls key={flow.id} flow={flow} />}
         <button
           type="button"
+          hidden={!canChange}
           aria-expanded={opens}
           className="rounded-card px-1 py-0.5 text-small text-accent hover:bg-hover"
           onClick={() => setOpens(!opens)}

@@ -20,12 +20,8 @@ interface Messages {
 }
 
 /** Why the goal of that name has failed, or is not met yet. */
-export function GoalFeedback({
-  goal,
-  withoutCauses,
-  ...messages
-}: Messages & Pick<GoalQuestion, "goal" | "withoutCauses">): ReactNode {
-  return <FeedbackText report={useGoalReport({ goal, withoutCauses }, true)} {...messages} />
+export function GoalFeedback({ goal, ...messages }: Messages & Pick<GoalQuestion, "goal">): ReactNode {
+  return <FeedbackText report={useGoalReport({ goal }, true)} {...messages} />
 }
 
 /** The author's message, what the check found, and what "Why?" adds. */

@@ -2,6 +2,7 @@ import { useEffect, useEffectEvent, useState } from "react"
 import type { GoalQuestion, GoalReport } from "../../../worker/protocol/scenario.ts"
 import { diagnoseGoal, onInput } from "../../cluster/engine/connection.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
+import { useCan } from "../../cluster/engine/policy.ts"
 
 /** How soon a report is asked for again, if the cluster's clock has moved. Before an attempt, it is not. */
 const refreshMillis = { checking: 700, settling: 700, settled: 5_000 } as const
@@ -11,8 +12,9 @@ export function useGoalReport(question: GoalQuestion, isNeeded: boolean): GoalRe
   const [answer, setAnswer] = useState<{ readonly subject: string; readonly report: GoalReport }>()
   const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find(({ name }) => name === question.goal))
   const run = useWorld(({ branch, scenarioRun }) => `${branch} ${scenarioRun?.number} ${scenarioRun?.status}`)
+  const canSeeCauses = useCan("seeCauses")
   // A report is void once any of these changes.
-  const subject = [run, question.goal, question.withoutCauses, goal?.state, goal?.decidedAt, goal?.holdsSince].join(" ")
+  const subject = [run, question.goal, canSeeCauses, goal?.state, goal?.decidedAt, goal?.holdsSince].join(" ")
   const isOpen = goal?.state === "open"
   const ask = useEffectEvent(() => diagnoseGoal(question))
   useEffect(() => {

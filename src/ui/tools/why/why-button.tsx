@@ -1,6 +1,6 @@
 import { CircleHelp } from "lucide-react"
 import { useText } from "../../widgets/text.ts"
-import { useKnowledge } from "../knowledge/level.ts"
+import { useCan } from "../../cluster/engine/policy.ts"
 
 /** A "Why?" button. `of` is the full question, for screen readers and the tooltip. */
 export function WhyButton({
@@ -15,7 +15,7 @@ export function WhyButton({
   readonly quiet?: boolean
 }) {
   const t = useText()
-  if (useKnowledge() === "Commands") return null
+  if (!useCan("askWhy")) return null
   return (
     <button
       type="button"

@@ -3,19 +3,19 @@ import { useEffect, useRef, type ReactNode } from "react"
 import { lineText, textOf } from "../../../messages/format.ts"
 import type { Explanation } from "../../../teaching/why/contract.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { usePolicy } from "../../cluster/engine/policy.ts"
 import { useText } from "../../widgets/text.ts"
 import { clockText } from "../../platform/time.ts"
 import type { WhyQuestion } from "../../view-state/why-question.ts"
 import { ChainView } from "./chain.tsx"
 import { Reasons } from "./reasons.tsx"
 import { useExplanation } from "./use-explanation.ts"
-import { useKnowledge } from "../knowledge/level.ts"
 import { closeWhy } from "../../view-state/settings.ts"
 
 /** The explanation for a question, shown in place of the inspector. */
 export function WhyPanel({ asked }: { readonly asked: WhyQuestion | "nothing" }) {
   const t = useText()
-  const knowledge = useKnowledge()
+  const { level } = usePolicy()
   const heading = useRef<HTMLHeadingElement>(null)
   // Focus the heading, so that keyboard users continue here and screen readers announce the question.
   useEffect(() => heading.current?.focus(), [asked])
@@ -44,12 +44,12 @@ export function WhyPanel({ asked }: { readonly asked: WhyQuestion | "nothing" })
       >
         {asked === "nothing" ? t("why>title") : t(asked.say, asked.about)}
       </h2>
-      {knowledge === "Commands" ? (
+      {level === "Commands" ? (
         <Note>{t("knowledge>hiddenWhy")}</Note>
       ) : asked === "nothing" ? (
         <Note>{t("why>nothingChosen")}</Note>
       ) : (
-        <Answer key={JSON.stringify([asked.question, knowledge])} asked={asked} />
+        <Answer key={JSON.stringify([asked.question, level])} asked={asked} />
       )}
     </section>
   )

@@ -117,6 +117,9 @@ export function notesOf(grade: Grade): readonly string[] {
     ...version,
     ...changed,
     ...broken,
+    ...(grade.levelReached
+      ? [`a hint showed ${grade.levelReached === "API" ? "what the API reports" : "the whole cluster"}`]
+      : []),
     ...incidentNotes(grade),
   ]
 }

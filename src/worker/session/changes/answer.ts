@@ -38,14 +38,14 @@ async function kernelAt({ history, soon }: SessionState, at: Micros): Promise<Ke
 }
 
 async function listChanges(state: SessionState, { id, from, to }: RequestOf<"changes/list">): Promise<ChangesListed> {
-  const { knowledge, outbox } = state
+  const { knowledge, outbox, policy } = state
   const [before, after] = [await kernelAt(state, from), await kernelAt(state, to)]
   const { changes, statuses } = knownChanges(
     { changes: changesBetween(before, after), statuses: statusChangesBetween(before, after) },
-    knowledge.level,
+    policy.level,
     { objects: knowledge.shownObjects, printed: outbox.printed },
   )
-  const lacksObjects = knowledge.level === "Everything" && (etcdRevision(before) === 0 || etcdRevision(after) === 0)
+  const lacksObjects = policy.level === "Everything" && (etcdRevision(before) === 0 || etcdRevision(after) === 0)
   return {
     type: "changes/listed",
     id,

@@ -131,10 +131,10 @@ test("a failed test's history hides causes as the scenario says, unless a lesson
   const page = await started({ diagram: { causes: "hidden" }, goals })
   const { trial } = await reportAfter(page, run("kubectl run web --image=nginx:1.27"), until(130))
   expect(JSON.stringify(trial)).not.toContain('"detail"')
-  for (const withoutCauses of [false, true]) {
-    page.send({ type: "diagnose", id: 2, goal: "goal", withoutCauses })
+  for (const causes of ["shown", "hidden"] as const) {
+    page.send({ type: "direction", causes }, { type: "diagnose", id: 2, goal: "goal" })
     await page.advance()
-    expect(JSON.stringify(page.last("diagnosed")?.trial).includes('"detail"')).toBe(!withoutCauses)
+    expect(JSON.stringify(page.last("diagnosed")?.trial).includes('"detail"')).toBe(causes === "shown")
   }
 })
 

@@ -1,4 +1,4 @@
-// When a learner is told why a goal is not met, and how much, is decided only here.
+// When a learner is told why a goal is not met is decided only here.
 import { minutes, never, seconds, type Micros } from "../../../core/base/time.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import type { GoalView } from "../../../world/scenarios/view.ts"
@@ -41,33 +41,33 @@ export class GoalFeedback {
   }
 
   async report(question: GoalQuestion): Promise<GoalReport> {
-    const { observed, history, exam } = this.#state
+    const { observed, history, exam, policy } = this.#state
     const run = observed.scenarioRuns.view
     const goal = run?.goals.find(({ name }) => name === question.goal)
     if (question.wantsTrial) return this.#passedTrial(question)
     if (!run || (goal?.state !== "open" && goal?.state !== "failed")) return silence
-    if (exam && (run.endedAt === undefined || !exam.allowed.includes(run.taskList ? "solutions" : "why")))
+    if (exam && (run.endedAt === undefined || !(run.taskList ? policy.can.seeSolutions : policy.can.askAboutGoals)))
       return silence
     if (goal.awaitsMitigation) return silence
     // Even the symptom of a failed check of the fix can name the object that is at fault.
-    if (goal.stage === "Fix" && (run.asksCause || this.#state.knowledge.level === "Commands")) return silence
+    if (goal.stage === "Fix" && !(policy.can.seeFindings && policy.can.readObjects)) return silence
     const symptom = (): GoalReport => ({ ...silence, text: findingIn(history.local.kernel, goal.name)?.symptom ?? "" })
     // An incident asks for its cause even after it has ended.
-    if (run.asksCause || (goal.stage && this.#state.knowledge.level === "Commands")) return symptom()
+    if (run.isIncident || (goal.stage && !policy.can.readObjects)) return symptom()
+    if (!policy.can.seeFindings) return goal.why === "" ? symptom() : silence
     const isOver = goal.state === "failed" && (run.isOfLesson || run.endedAt !== undefined)
-    const withoutCauses = question.withoutCauses ?? run.diagram?.causes === "hidden"
     const start = taskStart(run, question)
     const inputs = history.receivedInputs.filter(({ at }) => at >= start)
     if (run.taskList && goal.state === "failed" && (isOver || hasAnswered(inputs)))
       return {
         stage: "settled",
         ...(await reportOnCheck(this.#state, run, question)),
-        ...this.#latestTrial(goal.name, withoutCauses),
+        ...this.#latestTrial(goal.name),
       }
     const settled = (retested?: string): GoalReport => ({
       stage: "settled",
       ...this.#diagnose(run, goal, question, retested),
-      ...(retested === undefined && this.#latestTrial(goal.name, withoutCauses)),
+      ...(retested === undefined && this.#latestTrial(goal.name)),
     })
     // A task's time limit can pass before the learner gets to it. An attack, which has no `given`, is itself the attempt.
     if (isOver) return question.given && !hasAnswered(inputs) ? silence : settled()
@@ -77,28 +77,28 @@ export class GoalFeedback {
     if (change && history.now < change.at + settlingMin) return checking
     if (!attempt && (await this.#isTakingEffect(change, goal))) return this.#settling(goal.name)
     if (!attempt) return goal.why === "" ? symptom() : silence
-    return this.#onceSettled(attempt, goal, settled, withoutCauses)
+    return this.#onceSettled(attempt, goal, settled)
   }
 
   /** A finished task of a lesson has nothing left to give away. */
-  async #passedTrial({ goal, withoutCauses = false }: GoalQuestion): Promise<GoalReport> {
-    const { observed, knowledge, exam } = this.#state
-    if (exam || !observed.scenarioRuns.view?.isOfLesson || knowledge.level !== "Everything") return silence
+  async #passedTrial({ goal }: GoalQuestion): Promise<GoalReport> {
+    const { observed, policy } = this.#state
+    if (!observed.scenarioRuns.view?.isOfLesson || !policy.can.seeInternals) return silence
     const copy = await replayPassedTest(this.#state, goal)
-    const trial = copy && viewTestHistory(copy, withoutCauses)
+    const trial = copy && viewTestHistory(copy, !policy.can.seeCauses)
     return { ...silence, stage: "settled", ...(trial && { trial }) }
   }
 
-  #latestTrial(goal: string, withoutCauses: boolean): Pick<GoalReport, "trial"> {
-    const copy = failedTestCopy(this.#state.history.local.kernel, goal)
-    return this.#ifAllowed(copy && viewTestHistory(copy, withoutCauses))
+  #latestTrial(goal: string): Pick<GoalReport, "trial"> {
+    const { history, policy } = this.#state
+    const copy = failedTestCopy(history.local.kernel, goal)
+    return this.#ifAllowed(copy && viewTestHistory(copy, !policy.can.seeCauses))
   }
 
   /** A history shows the machines' real state, and so the effects of hidden faults. */
   #ifAllowed(trial: GoalReport["trial"]): Pick<GoalReport, "trial"> {
-    const { observed, knowledge, exam } = this.#state
-    const isHidden = exam !== undefined || observed.scenarioRuns.view?.hides || knowledge.level !== "Everything"
-    return trial && !isHidden ? { trial } : {}
+    const { policy, exam } = this.#state
+    return trial && policy.can.seeFaults && !exam ? { trial } : {}
   }
 
   #settling(goal: string): GoalReport {
@@ -112,10 +112,10 @@ export class GoalFeedback {
     question: GoalQuestion,
     retested?: string,
   ): GoalDiagnosis {
-    const { history, knowledge } = this.#state
+    const { history, policy } = this.#state
     const { kernel } = history.local
     if (history.now - decidedAt > causeAgeMax) return { ...diagnoseGoal(kernel, name), causes: [] }
-    const level = run.hides && knowledge.level === "Everything" ? "API" : knowledge.level
+    const level = run.hasHiddenSteps && policy.level === "Everything" ? "API" : policy.level
     const found: GoalDiagnosis =
       retested === undefined ? diagnoseGoal(kernel, name, level) : { text: retested, causes: [] }
     const shown = run.isOfLesson ? run.steps : []
@@ -139,7 +139,6 @@ export class GoalFeedback {
     attempt: Input,
     { name, holdsSince }: GoalView,
     settled: (retested?: string) => GoalReport,
-    withoutCauses: boolean,
   ): Promise<GoalReport> {
     const { history } = this.#state
     if (holdsSince !== undefined) return checking
@@ -149,7 +148,7 @@ export class GoalFeedback {
     if ((latestTest(local.kernel, name)?.at ?? Infinity) < attempt.at) {
       // After a change of a file, the runner's next test can be minutes away. The copy has already run it.
       const result = outcome?.retest?.result
-      const trial = withoutCauses ? outcome?.trialWithoutCauses : outcome?.trial
+      const trial = this.#state.policy.can.seeCauses ? outcome?.trial : outcome?.trialWithoutCauses
       return result
         ? { ...settled(result.finding?.text ?? ""), why: result.feedback, ...this.#ifAllowed(trial) }
         : checking

@@ -186,7 +186,7 @@ test("is refused in a graded scenario, even after a rewind to before its start",
   const page = await clusterAfter(run("kubectl apply -f -", manifest), until(62), graded, until(61))
   expect(await whatIf(page, quicker)).toBeUndefined()
   expect(page.last("refused")?.why.say).toBe("what-if/off")
-  expect((await page.frame()).timeline?.allowsWhatIf).toBe(false)
+  expect((await page.frame()).policy?.can.tryWhatIf).toBe(false)
 })
 
 test("leaves the same manifest in another namespace alone", async () => {

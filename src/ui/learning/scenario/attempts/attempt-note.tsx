@@ -117,7 +117,7 @@ const showsSolutions = ({ script }: Scenario): boolean =>
 /** For the pane of a run. It is empty unless this browser started the run for an assignment. */
 export function AttemptNote({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }): ReactNode {
   const run = useLoggedRun(scenarioRun)
-  const hasDebrief = useWorld(({ exam }) => !exam || (exam.allowed.includes("solutions") && "taskList" in scenarioRun))
+  const hasDebrief = useWorld(({ exam, policy }) => !exam || (policy.can.seeSolutions && "taskList" in scenarioRun))
   const [shownAt] = useState(Date.now)
   const note = useRef<HTMLDivElement>(null)
   // The button that ends a run is at the bottom of the pane. The question of a cause takes the focus by itself.

@@ -1,9 +1,9 @@
 // Keeps the log up to date with the run in the open cluster, and opens its debrief when the course allows that.
 import { equalJson, type Json } from "../../../../core/base/json.ts"
-import { debriefAccess, isOpen } from "../../../../worker/grading/sheets/attempts.ts"
+import { debriefAccess, isOpen, practiceReason } from "../../../../worker/grading/sheets/attempts.ts"
 import type { RunRecord } from "../../../../worker/protocol/class-sheet.ts"
 import type { ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
-import { openDebrief } from "../../../cluster/engine/connection.ts"
+import { allowPractice, openDebrief } from "../../../cluster/engine/connection.ts"
 import { inHistory, world } from "../../../cluster/engine/world.ts"
 import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
 import { protectBranch } from "../../../view-state/graded-branch.ts"
@@ -26,6 +26,7 @@ function follow(): void {
   protectBranch(run?.record.inputs?.branch)
   if (!view || !run || currentCluster.getState().until !== undefined) return
   const { record } = run
+  if (!view.isAfterAnswer && practiceReason(run, record) === "sawAnswer") allowPractice()
   const hasEnded = view.endedAt !== undefined && view.status !== "broken"
   const showsAnswer = state.exam
     ? view.taskList?.tasks.some(({ review }) => review !== undefined) === true

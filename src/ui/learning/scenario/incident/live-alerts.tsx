@@ -3,6 +3,7 @@ import type { ReactNode } from "react"
 import type { IncidentAlert } from "../../../../worker/protocol/metrics.ts"
 import { chooseDisplay } from "../../../stage/diagram/direction.ts"
 import { inHistory, useWorld } from "../../../cluster/engine/world.ts"
+import { useCan } from "../../../cluster/engine/policy.ts"
 import { offersChanges, showChanges } from "../../../tools/actions/show-changes.ts"
 import { showView } from "../../../view-state/diagram-view.ts"
 import { translateMessage } from "../../../../messages/format.ts"
@@ -67,7 +68,7 @@ export function LiveAlerts(): ReactNode {
 function Alert({ name, state, summaries, firedAt, lastFiringAt, entry }: IncidentAlert): ReactNode {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
-  const hasGraphs = useWorld(({ exam }) => exam?.allowed.includes("diagram") ?? true)
+  const hasGraphs = useCan("seeDiagram")
   const Icon = state === "resolved" ? CircleCheck : BellRing
   return (
     <div className="pb-1 wrap-anywhere" data-spoken data-alert={name} data-state={state}>

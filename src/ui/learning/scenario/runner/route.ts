@@ -8,6 +8,7 @@ import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
 import { startScenario } from "../../../cluster/opening/start-scenario.ts"
 import { isInOtherTab } from "../../../cluster/saving/tab-lock.ts"
 import { isEmbedded } from "../../../platform/is-embedded.ts"
+import { packageHost } from "../../../platform/package-host.ts"
 import { clusterSeedOf, startInputOf } from "./actions.ts"
 import { addRuns } from "../../course/run-log.ts"
 import { planRun } from "../attempts/plan-run.ts"
@@ -63,6 +64,8 @@ export async function routeRun(
 ): Promise<SettledScreen> {
   watchRun()
   const planned = await planRun(setup, exam?.student)
+  // An LMS counts the attempts of a package, but its points must be earned in the same way.
+  const stamp = planned?.stamp ?? (packageHost && { startedAt: Date.now(), number: 1 })
   await startScenario(
     {
       seed: clusterSeedOf(setup.cluster),
@@ -73,7 +76,7 @@ export async function routeRun(
         ...startInputOf(setup),
         ...(exam && { student: exam.student }),
         ...(exam?.isUntimed && { timeFactor: "untimed" }),
-        ...(planned && { attempt: planned.stamp }),
+        ...(stamp && { attempt: stamp }),
       },
       onCreated(cluster) {
         noteStarted(cluster, setup)

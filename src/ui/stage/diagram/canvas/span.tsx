@@ -35,6 +35,7 @@ import type { BadgeSpan, IconName, Span, Tone } from "../layout/content.ts"
 import { spanWidth, statusSize } from "../layout/typeset.ts"
 import { OtherBranchContext } from "../scene.ts"
 import { EtcdRevision } from "../cards/etcd-revision.tsx"
+import { useCan } from "../../../cluster/engine/policy.ts"
 
 const icons: Readonly<Record<IconName, LucideIcon>> = {
   pod: Box,
@@ -171,7 +172,8 @@ export function SpanView({ span }: { readonly span: Span }): ReactNode {
 /** A shortcut for the pointer. The Machines dialog does the same by keyboard. */
 function AddNode({ zone }: { readonly zone: string }): ReactNode {
   const t = useText()
-  if (use(OtherBranchContext)) return null
+  const canAdd = useCan("changeMachines")
+  if (use(OtherBranchContext) || !canAdd) return null
   return (
     <span
       aria-hidden="true"

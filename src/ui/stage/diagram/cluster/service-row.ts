@@ -67,14 +67,14 @@ export function placeServices(sheet: Sheet, facts: ClusterFacts, area: Area): nu
 }
 
 function usersCards(sheet: Sheet, { hosts, requests, named }: ClusterFacts, isWide: boolean): readonly Card[] {
-  const { t, display } = sheet
+  const { t } = sheet
   const { total, hasFailedLookups, failedCount = 0 } = requests
   if (!total && !sheet.isPicked("users") && !isNamed(named, "users")) return []
   const rate = total ? serviceRateText(t, total) : t("views>cluster>noTraffic")
   const notes = present(
     ...(isWide ? [rate] : rate.split(", ")),
     total?.failed === 0 && failedCount > 0 && t("service>failedEarlier", { number: failedCount }),
-    hasFailedLookups && display.showsCauses && t("traffic>kind>dns"),
+    hasFailedLookups && t("traffic>kind>dns"),
   )
   const users = hosts.find(({ role }) => role === "users")
   const card = externalCard(sheet, users, ...notes)

@@ -6,6 +6,7 @@ import type { Change, ChangesListed, CommitChange, StatusChange } from "../../..
 import { listChanges } from "../../../cluster/engine/connection.ts"
 import { typeInTerminal } from "../../../tools/terminal/type-in.ts"
 import { inHistory, useWorld, world } from "../../../cluster/engine/world.ts"
+import { usePolicy, useShowsOnlyListed } from "../../../cluster/engine/policy.ts"
 import { clockText } from "../../../platform/time.ts"
 import { toPresent } from "../../../tools/actions/scrub.ts"
 import { earliestComparedTime } from "../../../tools/actions/show-changes.ts"
@@ -23,7 +24,7 @@ export function ChangesView({ moments }: { readonly moments: ComparedMoments }):
   const t = useText()
   const { from, to } = moments
   const listed = useChanges(moments)
-  const isLimited = useWorld(({ knowledge }) => knowledge === "Commands")
+  const isLimited = useShowsOnlyListed()
   const isCurrent = listed?.from === from && listed.to === to
   return (
     <div className="flex size-full flex-col" data-testid="changes-view">
@@ -61,7 +62,7 @@ export function ChangesView({ moments }: { readonly moments: ComparedMoments }):
 function useChanges({ from, to }: ComparedMoments): ChangesListed | undefined {
   const [listed, setListed] = useState<ChangesListed>()
   const branch = useWorld((state) => state.branch)
-  const level = useWorld(({ knowledge }) => knowledge)
+  const { level } = usePolicy()
   const command = useStore(latestCommand, (latest) => level !== "Everything" && latest.hasEnded && latest)
   useEffect(() => {
     let isCurrent = true

@@ -3,6 +3,7 @@ import { useEffect, useState, type ReactNode } from "react"
 import { micros, seconds, type Micros } from "../../../../core/base/time.ts"
 import type { HistoryRange } from "../../../../worker/protocol/history.ts"
 import { useWorld, world } from "../../../cluster/engine/world.ts"
+import { useShowsOnlyListed } from "../../../cluster/engine/policy.ts"
 import { offersChanges, showChanges } from "../../../tools/actions/show-changes.ts"
 import { compareMoments, setHistoryRange, useDiagramView } from "../../../view-state/diagram-view.ts"
 import { Button } from "../../../widgets/button.tsx"
@@ -48,7 +49,7 @@ function Lanes(): ReactNode {
   const hasWhatIf = useWorld(offersWhatIf)
   const hasChanges = useWorld(offersChanges)
   const range = useDiagramView(({ historyRange }) => historyRange)
-  const isLimited = useWorld(({ knowledge }) => knowledge === "Commands")
+  const isLimited = useShowsOnlyListed()
   const isAllowed = useIsHistoryAllowed()
   const { onWhy, ...actions } = useHistoryActions()
   const [isText, setIsText] = useState(false)

@@ -3,6 +3,7 @@ import { historyMarkText } from "../../../../messages/history-text.ts"
 import type { HistoryCause } from "../../../../worker/protocol/history.ts"
 import { useTimeText } from "../../../cluster/engine/use-time-text.ts"
 import { useWorld, world } from "../../../cluster/engine/world.ts"
+import { useCan } from "../../../cluster/engine/policy.ts"
 import type { TimeText } from "../../../platform/time.ts"
 import { askCause } from "../../../tools/actions/ask-why.ts"
 import { rewindTo, scrubTo } from "../../../tools/actions/scrub.ts"
@@ -27,7 +28,7 @@ function explain(cause: HistoryCause, text: string): void {
 /** What the user may do with the history of the open cluster. */
 export function useHistoryActions(): HistoryActions {
   const playhead = useWorld(({ now, end }) => (now < end ? now / seconds(1) : undefined))
-  const canAsk = useWorld(({ exam }) => !exam || exam.allowed.includes("why"))
+  const canAsk = useCan("askWhy")
   return {
     playhead,
     timeText: useTimeText(),

@@ -1,17 +1,18 @@
 import type { DiagramView } from "../../../../teaching/lessons/contract.ts"
 import { useWorld } from "../../../cluster/engine/world.ts"
+import { useCan } from "../../../cluster/engine/policy.ts"
 import { useDiagramView } from "../../../view-state/diagram-view.ts"
 import { useDirection } from "../direction.ts"
 
-export const useIsHistoryAllowed = (): boolean => useWorld(({ exam }) => !exam || exam.allowed.includes("narration"))
+export const useIsHistoryAllowed = (): boolean => useCan("seeHistory")
 
 /** Whether the strip is drawn under the current view. A lesson has it only in the steps that ask for it. */
 export function useShowsStrip(): boolean {
   const mode = useDirection(({ display }) => display.history)
   const view = useDiagramView((state) => state.view)
   const isAllowed = useIsHistoryAllowed()
-  const isRequested = useWorld(({ knowledge, scenarioRun, traffic }) => {
-    if (knowledge === "Commands") return false
+  const isRequested = useWorld(({ policy, scenarioRun, traffic }) => {
+    if (policy.level === "Commands") return false
     const isAuto = (mode === "auto" || (mode === undefined && !scenarioRun?.isOfLesson)) && cardViews.includes(view)
     return mode === "shown" || (isAuto && [...traffic.values()].some(({ failed }) => failed > 0))
   })

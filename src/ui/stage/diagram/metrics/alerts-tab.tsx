@@ -8,7 +8,7 @@ import { WhyButton } from "../../../tools/why/why-button.tsx"
 import { statusIcon } from "../../../widgets/status-icon.tsx"
 import { chooseDisplay } from "../direction.ts"
 import { t, timeText } from "./text.ts"
-import { useKnowledge } from "../../../tools/knowledge/level.ts"
+import { useCan } from "../../../cluster/engine/policy.ts"
 
 const linkStyle = "min-h-6 shrink-0 rounded px-1 text-small text-accent hover:bg-hover"
 const showQuery = (query: string): void => chooseDisplay({ metrics: "query", query })
@@ -88,7 +88,7 @@ function ActiveRule({ rule }: { readonly rule: AlertRuleRow }): ReactNode {
 function Alert({ alert, forSeconds }: { readonly alert: AlertRow; readonly forSeconds: number }): ReactNode {
   const pageText = useText()
   const { state, muted, summary, labels, activeAt, subject, workload } = alert
-  const canAskWhy = useKnowledge() !== "Commands"
+  const canAskWhy = useCan("askWhy")
   const timing = [
     t("alert>since", { time: timeText(activeAt) }),
     ...(state === "pending" ? [t("alert>firesAfter", { span: ageText(seconds(forSeconds)) })] : []),

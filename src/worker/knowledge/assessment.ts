@@ -1,9 +1,9 @@
-import { listAt, textAt } from "../../../core/base/json-path.ts"
-import type { Input } from "../../../core/sim/recording.ts"
-import { hasVerdict } from "../../../world/cluster/has-verdict.ts"
+import { listAt, textAt } from "../../core/base/json-path.ts"
+import type { Input } from "../../core/sim/recording.ts"
+import { hasVerdict } from "../../world/cluster/has-verdict.ts"
 
-/** A replay with another setup would reveal a scenario's secrets, and pass its goals after the fact. */
-export const allowsWhatIf = (inputs: readonly Input[]): boolean => !inputs.some(startsAssessment)
+/** Whether a branch has started a lesson, or a scenario with goals or hidden steps. */
+export const hasAssessment = (inputs: readonly Input[]): boolean => inputs.some(startsAssessment)
 
 function startsAssessment({ body }: Input): boolean {
   if (body.type !== "play/start" && body.type !== "play/update") return false

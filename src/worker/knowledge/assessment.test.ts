@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
-import type { JsonObject } from "../../../core/base/json.ts"
-import type { Input } from "../../../core/sim/recording.ts"
-import { allowsWhatIf } from "./allowed.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import type { Input } from "../../core/sim/recording.ts"
+import { hasAssessment } from "./assessment.ts"
 
-const allows = (script: JsonObject): boolean => allowsWhatIf([{ body: { type: "play/start", script } } as Input])
+const allows = (script: JsonObject): boolean => !hasAssessment([{ body: { type: "play/start", script } } as Input])
 
 test.each<JsonObject>([
   { stopWhen: [{ when: "true", verdict: "Failed" }] },

@@ -1,0 +1,87 @@
+import { expect, test } from "vitest"
+import { minutes, never, seconds } from "../../core/base/time.ts"
+import { sandboxPolicy, type RunPolicy } from "../protocol/policy.ts"
+import type { ScenarioRunView } from "../protocol/scenario.ts"
+import { policyOf, type Situation } from "./policy.ts"
+
+const goal = { state: "open", mode: "Eventually", openedAt: minutes(1), within: minutes(15) }
+const drill = {
+  begunAt: minutes(1),
+  status: "playing",
+  curtain: "down",
+  levelMin: "Commands",
+  hasHiddenSteps: true,
+  levelHint: { hint: 51, cost: 3 },
+  goals: [goal],
+}
+const assigned = { ...drill, attempt: { startedAt: 1, number: 1 } }
+
+const policy = (run: object | undefined, more: Partial<Situation> = {}): RunPolicy =>
+  policyOf({
+    run: run as ScenarioRunView | undefined,
+    level: run ? "Commands" : "Everything",
+    examFeatures: undefined,
+    causes: "shown",
+    hasAssessment: run !== undefined,
+    ...more,
+  })
+
+const abilities = ({ can }: RunPolicy) => Object.keys(can).filter((name) => can[name as keyof typeof can])
+
+test("without a run, the policy is the one that the page starts with", () => {
+  expect(policy(undefined)).toEqual(sandboxPolicy)
+})
+
+test("a drill that is not assigned gives its levels and its answer away for free", () => {
+  expect(policy(drill)).toMatchObject({
+    levels: ["Commands", "API", "Everything"],
+    can: { revealFaults: true, giveUp: false, changeMachines: true, seeFindings: true },
+  })
+  expect(policy(drill)).not.toHaveProperty("levelHint")
+  expect(policy(drill)).not.toHaveProperty("fastUntil")
+})
+
+test("an assigned drill allows only what keeps its answer secret and what grading replays", () => {
+  expect(policy(assigned)).toMatchObject({ levels: [], levelHint: { cost: 3 }, expressions: "none" })
+  expect(abilities(policy(assigned))).toEqual([
+    "seeDiagram",
+    "seeHistory",
+    "seeCauses",
+    "seeChanges",
+    "seeSolutions",
+    "askAboutGoals",
+    "getAdvice",
+    "rewind",
+    "evaluate",
+    "giveUp",
+  ])
+})
+
+test("the answer stays secret after the run while its debrief is withheld", () => {
+  const ended = { ...assigned, status: "failed" }
+  expect(policy({ ...ended, isWithheld: true })).toMatchObject({ levels: [], can: { seeFindings: false } })
+  expect(policy({ ...ended, curtain: "over" })).toMatchObject({ isProtected: false, can: { seeFindings: true } })
+})
+
+test("practice after the answer is free again, but has no instructor tools", () => {
+  const { levels, can, fastUntil } = policy({ ...assigned, isAfterAnswer: true })
+  expect([levels.length, can.revealFaults, can.useInstructorTools, fastUntil]).toEqual([3, true, false, undefined])
+})
+
+test("an exam allows only what its author lists", () => {
+  expect(abilities(policy(drill, { examFeatures: [] }))).toEqual(["seeCauses", "seeFindings"])
+  const { can } = policy(drill, { examFeatures: ["diagram", "why", "machines"], level: "Everything" })
+  expect(can).toMatchObject({ askWhy: true, changeMachines: true, changeTraffic: false, seeRequestPaths: false })
+})
+
+test.each([
+  ["a minute before a goal's limit", { goals: [goal, { ...goal, within: minutes(30) }] }, minutes(15)],
+  ["halfway through a short limit", { goals: [{ ...goal, within: seconds(40) }] }, seconds(80)],
+  ["never for a goal that is being met", { goals: [{ ...goal, holdsSince: minutes(2) }] }, never],
+  ["never for a goal without a limit", { goals: [{ ...goal, within: undefined }] }, never],
+  ["at once if a condition can fail the run", { canFailAnyTime: true }, minutes(1)],
+  ["a minute before an exam's deadline", { taskList: { deadline: minutes(121) } }, minutes(120)],
+  ["not after the tasks are submitted", { taskList: { deadline: minutes(121), submittedAt: 5 } }, undefined],
+])("a fast-forward stops %s", (_, run, fastUntil) => {
+  expect(policy({ ...assigned, ...run }).fastUntil).toBe(fastUntil)
+})

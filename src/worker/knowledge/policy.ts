@@ -1,0 +1,108 @@
+// What a run may show and what ends it is decided only here.
+import { minutes, never } from "../../core/base/time.ts"
+import type { ExamFeature } from "../../world/scenarios/exam.ts"
+import { knowledgeLevels, type Knowledge } from "../../world/scenarios/knowledge.ts"
+import type { Ability, RunPolicy } from "../protocol/policy.ts"
+import type { ScenarioRunView } from "../protocol/scenario.ts"
+
+export interface Situation {
+  readonly run: ScenarioRunView | undefined
+  /** The features that the exam allows. Undefined outside an exam. */
+  readonly examFeatures: readonly ExamFeature[] | undefined
+  readonly level: Knowledge
+  readonly causes: "shown" | "hidden"
+  /** Whether the branch has started a lesson, or a scenario with goals or hidden steps. */
+  readonly hasAssessment: boolean
+}
+
+/**
+ * Whether a run is assigned work whose answer is still secret. That outlasts the run if its debrief is withheld. It
+ * includes practice with another seed, because what a student sees there helps in their next attempt.
+ */
+const isProtected = (run: ScenarioRunView | undefined): boolean =>
+  run?.attempt !== undefined && !run.isAfterAnswer && run.curtain === "down" && run.status !== "broken"
+
+/** Whether only a hint shows more of the cluster. */
+export const hasFixedLevel = (run: ScenarioRunView | undefined): boolean => run?.isIncident === true || isProtected(run)
+
+export function policyOf(situation: Situation): RunPolicy {
+  const { run, examFeatures, level } = situation
+  const isExam = examFeatures !== undefined
+  const canChoose = !hasFixedLevel(run) && (!isExam || examFeatures.includes("instructor"))
+  const isPlaying = run?.status === "playing"
+  const levelHint = isProtected(run) && !isExam && isPlaying && level !== "Everything" ? run.levelHint : undefined
+  const fastUntil = isPlaying && (isExam || isProtected(run)) ? fastForwardLimit(run) : undefined
+  return {
+    level,
+    isProtected: isProtected(run),
+    levels: canChoose ? knowledgeLevels.slice(knowledgeLevels.indexOf(run?.levelMin ?? "Commands")) : [],
+    ...(levelHint && { levelHint }),
+    expressions: shownExpressions(run),
+    can: abilitiesOf(situation),
+    ...(fastUntil !== undefined && { fastUntil }),
+  }
+}
+
+function shownExpressions(run: ScenarioRunView | undefined): RunPolicy["expressions"] {
+  const hasSecrets = run !== undefined && (run.hasHiddenSteps || (run.levelMin ?? "Everything") !== "Everything")
+  if (!hasSecrets) return "all"
+  return isProtected(run) ? "none" : "decided"
+}
+
+function abilitiesOf({ run, examFeatures, level, causes, hasAssessment }: Situation): Record<Ability, boolean> {
+  const isExam = examFeatures !== undefined
+  const examAllows = (feature: ExamFeature): boolean => examFeatures?.includes(feature) ?? true
+  // Grading leaves out the inputs of these features, so a student must not rely on them.
+  const isReplayed = (feature: ExamFeature): boolean => (isExam ? examAllows(feature) : !isProtected(run))
+  const { hasHiddenSteps = false, isIncident = false } = run ?? {}
+  const seeDiagram = examAllows("diagram")
+  const readObjects = seeDiagram && level !== "Commands"
+  const seeInternals = seeDiagram && level === "Everything"
+  const mayReveal = isReplayed("instructor") && !isIncident && !run?.isWithheld
+  const isAssessed = isExam || isIncident || run?.taskList?.isPractice === false
+  const hasStages = run?.goals.some(({ stage }) => stage) === true
+  return {
+    seeDiagram,
+    seeHistory: examAllows("narration"),
+    seeCauses: causes === "shown",
+    readObjects,
+    seeInternals,
+    seeFaults: seeInternals && !hasHiddenSteps,
+    seeRequestPaths: seeInternals && !isExam,
+    seeChanges: examAllows("instructor"),
+    seeSolutions: examAllows("solutions"),
+    askWhy: readObjects && examAllows("why"),
+    askAboutGoals: examAllows("why"),
+    seeFindings: !isIncident && (seeInternals || !isProtected(run)),
+    getAdvice: !isAssessed,
+    getAdviceOnCluster: !isAssessed && seeInternals && (!run || run.isOfLesson),
+    testFailures: seeInternals && examAllows("why"),
+    // A replay with another setup would reveal a scenario's secrets, and pass its goals after the fact.
+    tryWhatIf: seeInternals && !isExam && !hasAssessment,
+    rewind: examAllows("rewind"),
+    changeMachines: isReplayed("machines"),
+    changeTraffic: isReplayed("instructor"),
+    useInstructorTools: isExam ? examAllows("instructor") : !isIncident && run?.attempt === undefined,
+    evaluate: examAllows("instructor"),
+    lecture: !isExam && !isProtected(run),
+    listFaults: examAllows("instructor") && !isIncident && (mayReveal || !hasHiddenSteps),
+    revealFaults: mayReveal && hasHiddenSteps,
+    giveUp: !isExam && run?.status === "playing" && (!mayReveal || hasStages),
+  }
+}
+
+/** Enough time to read the question and to try one more command. */
+const marginMax = minutes(1)
+
+/** A little before the first time limit that has yet to be met. */
+function fastForwardLimit({ goals, taskList, canFailAnyTime, begunAt }: ScenarioRunView): number | undefined {
+  if (taskList?.submittedAt !== undefined || taskList?.deadline === never) return undefined
+  if (taskList) return taskList.deadline - marginMax
+  if (canFailAnyTime) return begunAt
+  const limits = goals.flatMap(({ state, mode, openedAt, holdsSince, within }) => {
+    const isBeingMet = mode === "Eventually" && holdsSince !== undefined
+    if (state !== "open" || openedAt === undefined || within === undefined || isBeingMet) return []
+    return openedAt + within - Math.min(marginMax, Math.floor(within / 2))
+  })
+  return Math.min(never, ...limits)
+}

@@ -1,0 +1,80 @@
+// @slow
+import { expect, test } from "vitest"
+import type { JsonObject } from "../../core/base/json.ts"
+import { seconds } from "../../core/base/time.ts"
+import { FakePage } from "../fixtures/page.ts"
+import type { WorkerRequest } from "../protocol/protocol.ts"
+import { levelHint } from "../protocol/scenario.ts"
+
+const script: JsonObject = {
+  knowledge: "Commands",
+  timeline: [
+    { name: "stop", at: "1s", reveal: "OnGoal", fault: { kind: "KubeletDown", target: { names: ["node-1"] } } },
+  ],
+  goals: [{ name: "fixed", within: "3m", points: 10, expect: "exists('Namespace', 'fixed')" }],
+}
+
+async function startAttempt(): Promise<FakePage> {
+  const page = await new FakePage(1).boot(1, { profile: 3, zones: 1, nodes: 1 })
+  page.send({ type: "play", input: { type: "play/start", script, attempt: { startedAt: 1, number: 1 } } })
+  await settle(page, { type: "seek", at: seconds(70), beyond: true })
+  return page
+}
+
+/** Sends requests, and lets the wall clock run until the cluster has stopped. */
+async function settle(page: FakePage, ...requests: readonly WorkerRequest[]) {
+  page.send(...requests)
+  for (;;) {
+    await page.advance(200, 50)
+    const { playing, skipping, now } = await page.frame()
+    const frames = page.responses.filter((each) => each.type === "frame")
+    const run = frames.findLast(({ scenarioRun }) => scenarioRun)?.scenarioRun
+    if ((playing || skipping) && run?.endedAt === undefined) continue
+    return { now, run, policy: frames.findLast(({ policy }) => policy)?.policy }
+  }
+}
+
+test("refuses what would show the answer, and what grading would leave out", async () => {
+  const page = await startAttempt()
+  const requests: readonly WorkerRequest[] = [
+    { type: "knowledge", level: "Everything", run: seconds(60) },
+    { type: "play", input: { type: "play/reveal" } },
+    { type: "play", input: { type: "play/recover", cue: "stop" } },
+    { type: "play", input: { type: "play/start", script: {} } },
+    { type: "act", action: { type: "host/restart", host: "node-1" } },
+    { type: "act", action: { type: "traffic/stop", id: "users" } },
+    { type: "replay", id: 1, branch: 1, until: seconds(70) },
+  ]
+  const { policy } = await settle(page, ...requests)
+  const refusals = page.responses.filter((each) => each.type === "refused")
+  expect(refusals.map(({ why }) => why.say)).toEqual(requests.map(() => "assigned/off"))
+  expect(policy?.level).toBe("Commands")
+})
+
+test("a rewind stops at the start of the run", async () => {
+  const { now, run } = await settle(await startAttempt(), { type: "seek", at: seconds(10) }, { type: "fork" })
+  expect([now, run?.attempt?.number]).toEqual([run?.begunAt, 1])
+})
+
+test("the whole cluster is a hint that costs 30% of the points", async () => {
+  const { run, policy } = await settle(
+    await startAttempt(),
+    { type: "play", input: { type: "play/hint", hint: levelHint } },
+    { type: "run", run: "a", line: "kubectl create namespace fixed", stdin: "", follow: false },
+    { type: "seek", at: seconds(72), beyond: true },
+  )
+  expect(policy?.level).toBe("Everything")
+  expect(run?.hints).toMatchObject([{ cost: 3, reveals: "Everything" }])
+  expect(run?.points).toBe(7)
+})
+
+test("a fast-forward stops a minute before the time limit, until the student confirms it", async () => {
+  const page = await startAttempt()
+  const fast = { type: "pace", playing: true, speed: 100 } as const
+  const held = await settle(page, fast)
+  expect(held.now).toBe(Number(held.run?.goals[0]?.openedAt) + seconds(120))
+  for (const request of [fast, { type: "skip", to: "busy" }, { type: "skip", to: "interesting" }] as const)
+    expect((await settle(page, request)).now).toBe(held.now)
+  expect(page.responses.filter(({ type }) => type === "held")).toHaveLength(4)
+  expect((await settle(page, { ...fast, mayEndRun: true })).run?.status).toBe("failed")
+})
