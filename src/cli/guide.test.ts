@@ -53,7 +53,7 @@ it("the instructor's course passes its check with the added week @long", async (
   await expectExitCode(0, create)
   appendFileSync(join(folder, "term/index.yaml"), blocks("teaching", "yaml").join(""))
   await expectExitCode(0, check)
-  expect(printed.at(-1)).toBe("6 of 6 assignments passed")
+  expect(printed.at(-1)).toBe("7 of 7 assignments passed")
 }, 300_000)
 
 it("the index with every kind of item can be drawn", async () => {

@@ -5,7 +5,7 @@ import { builtinList, drawTable } from "../course/listings.ts"
 import { createCourse } from "../course/new-course.ts"
 import { CliError, reportingErrors } from "../errors.ts"
 import { integerFlag, parseFlags } from "../flags.ts"
-import { courseProblems, readCourse } from "../site/course.ts"
+import { courseProblems, indexWarnings, readCourse } from "../site/course.ts"
 import { readLanguage, writeMessagesTemplate } from "../course/site-messages.ts"
 
 const usage = `Usage: orrery course new DIR
@@ -60,7 +60,10 @@ function runCourse(args: readonly string[]): number {
   const problems = courseProblems(course, directory)
   for (const problem of problems) console.error(problem)
   if (problems.length > 0) return 2
-  if (verb === "draw") return print(drawTable(course, students))
+  if (verb === "draw") {
+    for (const warning of indexWarnings(course, directory)) console.error(warning)
+    return print(drawTable(course, students))
+  }
   const samples = Array.from({ length: seeds }, (_, i) => `Student ${i + 1}`)
   return checkCourse(course, directory, {
     students: students.length > 0 ? students : samples,

@@ -7,14 +7,15 @@ import { planIncident, type IncidentPlan } from "../../teaching/practice/inciden
 import { Picker } from "../../teaching/practice/picker.ts"
 import { TemplateError } from "../../teaching/practice/template.ts"
 import type { Command } from "../command.ts"
+import { latestEdition } from "../../teaching/practice/editions.ts"
 import { editionFlag, editionHelp } from "../edition-flag.ts"
 import { CliError } from "../errors.ts"
 import { integerFlag, parseFlags, seedMax } from "../flags.ts"
 import { auditIncident } from "../incident/audit.ts"
 import { loadCatalogue } from "../incident/catalogue.ts"
 
-const usage = `Usage: orrery incident --seed N [--level L] --out DIR [--json]
-       orrery incident --seed N [--level L] --check [--seeds N]`
+const usage = `Usage: orrery incident --edition ${latestEdition} --seed N [--level L] --out DIR [--json]
+       orrery incident --edition ${latestEdition} --seed N [--level L] --check [--seeds N]`
 
 /** `orrery incident`: generates an incident as a scenario, or checks that generated incidents are fair. */
 export const incidentCommand: Command = {

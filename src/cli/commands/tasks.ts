@@ -7,15 +7,16 @@ import { DrawError } from "../../teaching/practice/tasks/draw.ts"
 import { generateTaskSet, type TaskSet } from "../../teaching/practice/tasks/generate.ts"
 import { TemplateError } from "../../teaching/practice/template.ts"
 import type { Command } from "../command.ts"
+import { latestEdition } from "../../teaching/practice/editions.ts"
 import { editionFlag, editionHelp } from "../edition-flag.ts"
 import { CliError } from "../errors.ts"
 import { integerFlag, parseFlags, seedMax } from "../flags.ts"
 import { auditTaskSet } from "../tasks/audit.ts"
 import { loadBank } from "../tasks/bank.ts"
 
-const usage = `Usage: orrery tasks (--exam NAME | --track NAME | TASK...) --seed N --out DIR [--json]
-       orrery tasks [--exam NAME | --track NAME | TASK...] --check [--seed N] [--seeds N]
-       orrery tasks --list`
+const usage = `Usage: orrery tasks --edition ${latestEdition} (--exam NAME | --track NAME | TASK...) --seed N --out DIR [--json]
+       orrery tasks --edition ${latestEdition} [--exam NAME | --track NAME | TASK...] --check [--seed N] [--seeds N]
+       orrery tasks --edition ${latestEdition} --list`
 
 const scenarioFileName = "exam.yaml"
 const solutionFileName = "exam.solution.yaml"

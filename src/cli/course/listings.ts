@@ -9,7 +9,7 @@ import { loadCatalogue } from "../incident/catalogue.ts"
 import { loadBank } from "../tasks/bank.ts"
 import { builtinLibrary } from "./builtin.ts"
 import { drawAssignment, scenarioOf, seedOf } from "./draw.ts"
-import { defaultEdition } from "../../teaching/practice/editions.ts"
+import { latestEdition } from "../../teaching/practice/editions.ts"
 
 interface Group {
   readonly title: string
@@ -20,8 +20,8 @@ const withMinutes = (title: string, minutes: number): string => `${title} (${min
 
 function builtinGroups(): readonly Group[] {
   const { courses, drills } = builtinLibrary()
-  const { causes } = loadCatalogue(defaultEdition)
-  const bank = loadBank(defaultEdition)
+  const { causes } = loadCatalogue(latestEdition)
+  const bank = loadBank(latestEdition)
   const scenarios = (kind: string, isExam: boolean): Group["rows"] =>
     drills
       .filter(({ tasks }) => (tasks !== undefined) === isExam)
@@ -38,11 +38,11 @@ function builtinGroups(): readonly Group[] {
     { title: "Drills", rows: scenarios("drill", false) },
     { title: "Fixed exams", rows: scenarios("exam", true) },
     {
-      title: "Topics of incidents",
+      title: `Topics of incidents, with edition: ${latestEdition}`,
       rows: families.map((topic) => [`topic: ${topic}`, aboutTopic(topic)]),
     },
     ...tracks.map((track) => ({
-      title: `Exam tasks: tracks: [${track}]`,
+      title: `Exam tasks: tracks: [${track}], edition: ${latestEdition}`,
       rows: bank
         .filter((task) => task.track === track)
         .map(

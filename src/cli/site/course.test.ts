@@ -106,3 +106,24 @@ test("an experiment in a syllabus is warned about, with the directive to use ins
   writeFileSync(join(directory, "period.yaml"), JSON.stringify(file))
   expect(courseWarnings(readCourse(directory), "course").join()).toMatch(/earns no points.*:::experiment/)
 })
+
+test("a generated item without an edition stays in edition 1, and only its author is warned", () => {
+  const course = readCourse("e2e/inputs/graded-course")
+  expect(course.syllabus?.weeks[0]?.assignments[1]).toMatchObject({ pool: { edition: 1 } })
+  expect(courseProblems(course, "course")).toEqual([])
+  expect(courseWarnings(course, "course")).toEqual([
+    expect.stringMatching(/^warning: course.index\.yaml:7: the incident on-call names no edition.*Add "edition: 2"/),
+  ])
+  expect([...withCourse(site, course).values()].join()).not.toContain("names no edition")
+})
+
+test.each([
+  ["{exam: final, tracks: [basics]}", 1],
+  ["{exam: final, tracks: [basics], edition: 1}", 0],
+  ["{incident: on-call, edition: 2}", 0],
+  ["{exam: cka}", 0],
+])("the item %s gets %i warnings about its edition", (item, count) => {
+  const directory = newCourse()
+  writeFileSync(join(directory, "index.yaml"), `tracks: [{title: Week 1, items: [${item}]}]`)
+  expect(courseWarnings(readCourse(directory), "course")).toHaveLength(count)
+})

@@ -132,8 +132,13 @@ export function warningsBesideLessons(course: Library, directory: string): reado
   const ofOpenExams = drills
     .filter(({ path, tasks, isExam }) => syllabus && !isBuiltinKey(path) && tasks !== undefined && !isExam)
     .map(({ path }) => `${join(directory, path)}: students get its solutions, because it has no "exam: {}" in its spec`)
-  return [...ofDrills, ...ofOpenExams, ...ofOrder, ...ofUnlisted].map((line) => `warning: ${line}`)
+  const others = [...ofDrills, ...ofOpenExams, ...ofOrder, ...ofUnlisted].map((line) => `warning: ${line}`)
+  return [...indexWarnings(course, directory), ...others]
 }
+
+/** The warnings about the items of a course's index. */
+export const indexWarnings = ({ warnings = [] }: Library, directory: string): readonly string[] =>
+  warnings.map(({ file, line, message }) => `warning: ${join(directory, file)}:${line}: ${message}`)
 
 function readDrill(
   bundle: Readonly<Record<string, string>> | undefined,

@@ -448,6 +448,8 @@ export interface Library extends Catalog {
   readonly messageFiles?: readonly MessagesRead[]
   /** Errors in `index.yaml`. */
   readonly problems: readonly Problem[]
+  /** Probable mistakes in `index.yaml`. Only the command line shows them, because students open courses in the page. */
+  readonly warnings?: readonly Problem[]
 }
 
 export interface MessagesRead {

@@ -10,3 +10,5 @@ tracks:
   items:
   - lesson: services
   - drills/outage.yaml   # Your own drill.
+  # Each student gets another incident. Keep its edition for the whole term.
+  - {incident: first-alert, level: 1, topic: routing, edition: 2}

@@ -3,7 +3,7 @@ import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts
 import { optional, record } from "../../../core/base/shape/record.ts"
 import { integerShape, oneOf, text } from "../../../core/base/shape/scalars.ts"
 import { described, list, quoted, type Shape, type Shaped } from "../../../core/base/shape/shape.ts"
-import { latestEdition } from "../../practice/editions.ts"
+import { defaultEdition, latestEdition } from "../../practice/editions.ts"
 import { families } from "../../practice/incidents/families.ts"
 import { examNames, tracks } from "../../practice/tasks/curriculum.ts"
 import { examShape } from "../../../world/scenarios/exam.ts"
@@ -18,6 +18,7 @@ export const idShape: Shape<string> = text({
 
 export const examTasksMax = 20
 
+const editionAdvice = `Write ${latestEdition} in a new course. Default: ${defaultEdition}, with a warning`
 const name = text({ max: 100 })
 const rules: Shape<JsonObject> = { ...examShape, parse: (value) => value as JsonObject }
 
@@ -28,8 +29,10 @@ const shapes = {
     incident: described("An id of your choice", idShape),
     title: optional(described("Shown on the course home. Default: from the id", titleShape)),
     level: optional(described("The difficulty. Default: 1", integerShape(1, 3))),
-    topic: optional(described("The area of the cause; `nodes` needs level 2 or 3. Default: any", oneOf(...families))),
-    edition: optional(described("The edition of the catalogue. Default: 1", integerShape(1, latestEdition))),
+    topic: optional(
+      described("The area of the cause; in edition 1, `nodes` needs level 2 or 3. Default: any", oneOf(...families)),
+    ),
+    edition: optional(described(`The edition of the catalogue. ${editionAdvice}`, integerShape(1, latestEdition))),
     ...termFields,
   }),
   exam: record({
@@ -50,7 +53,7 @@ const shapes = {
     minutes: optional(described("The time limit. Default: 10 for each task, at most 120", integerShape(1, 180))),
     passPercent: optional(described("The pass mark. Default: 66", integerShape(1, 100))),
     rules: optional(described("What students may do, such as `{pause: false}`", rules)),
-    edition: optional(described("The edition of the task bank. Default: 1", integerShape(1, latestEdition))),
+    edition: optional(described(`The edition of the task bank. ${editionAdvice}`, integerShape(1, latestEdition))),
     ...termFields,
   }),
   path: record({ path: name, ...termFields }),

@@ -115,9 +115,15 @@ export function readLibrary(files: Files, builtin: Catalog = { courses: [], dril
 
   function bySyllabus(): Listed {
     const ownPaths = [...lessonFolders(files), ...scenarios]
-    const { problems, ...resolved } = resolveSyllabus(index, { own: ownAt, ownPaths, builtin })
+    const { problems, warnings, ...resolved } = resolveSyllabus(index, { own: ownAt, ownPaths, builtin })
     const unlisted = scenarios.filter((path) => !bundles.has(path))
-    return { ...resolved, unlisted, problems: locateInIndex(files[indexFile] ?? "", problems) }
+    const source = files[indexFile] ?? ""
+    return {
+      ...resolved,
+      unlisted,
+      problems: locateInIndex(source, problems),
+      warnings: locateInIndex(source, warnings),
+    }
   }
 
   const listed = index.tracks.some(({ items }) => items) ? bySyllabus() : byTracks()

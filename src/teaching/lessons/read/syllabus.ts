@@ -7,7 +7,7 @@ import { defaultCourseSeed, lessonAssignment, scenarioAssignment } from "../assi
 import type { Assignment, Catalog, Course, DrillTitle, LessonTitle, Syllabus, Terms } from "../contract.ts"
 import type { CourseIndex } from "./course-index.ts"
 import { examTasksMax, type ExamItem, type IncidentItem, type Item } from "./index-items.ts"
-import { defaultEdition } from "../../practice/editions.ts"
+import { defaultEdition, latestEdition } from "../../practice/editions.ts"
 import { termFields, termsProblem } from "./terms.ts"
 
 /** Where the items of an index come from. */
@@ -30,6 +30,7 @@ interface Resolved {
   readonly courses: readonly Course[]
   readonly drills: readonly DrillTitle[]
   readonly problems: readonly Problem[]
+  readonly warnings: readonly Problem[]
 }
 
 const isLesson = (entry: Entry): entry is LessonTitle => "folder" in entry
@@ -38,12 +39,15 @@ const isScenario = (entry: Entry): entry is DrillTitle => "path" in entry
 export function resolveSyllabus(index: CourseIndex, sources: Sources): Resolved {
   const { title, seed = defaultCourseSeed, tracks } = index
   const problems: Problem[] = []
+  const warnings: Problem[] = []
   const weeks = tracks.map(({ lessons, items, ...track }, i) => ({
     ...track,
     entries: (items ?? lessons ?? []).flatMap((item, j) => {
       const path = `tracks[${i}].${items ? "items" : "lessons"}[${j}]`
       const entry = resolveItem(item, seed, sources)
       if ("error" in entry) problems.push({ path, message: entry.error })
+      const namesEdition = typeof item !== "string" && "edition" in item
+      if ("pool" in entry && !namesEdition) warnings.push({ path, message: missingEdition(entry) })
       return "error" in entry ? [] : [{ path, entry, terms: termsOf(item, track) }]
     }),
   }))
@@ -85,7 +89,17 @@ export function resolveSyllabus(index: CourseIndex, sources: Sources): Resolved 
     })),
     drills: all.filter(isScenario),
     problems,
+    warnings,
   }
+}
+
+/** Another edition draws other scenarios, so the advice depends on whether the term has begun. */
+function missingEdition({ kind, id }: Assignment): string {
+  const lack = kind === "incident" ? "whose incidents have no past, graphs or Git repository" : "which has older tasks"
+  return (
+    `the ${kind} ${id} names no edition, so it uses edition ${defaultEdition}, ${lack}. ` +
+    `Add "edition: ${latestEdition}" to it, or "edition: ${defaultEdition}" if students have already begun it`
+  )
 }
 
 function termsOf(item: Item, track: Terms): Terms {
