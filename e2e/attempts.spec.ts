@@ -139,4 +139,29 @@ test("the debrief waits for the last attempt, a rewind earns nothing, and the po
   const download = page.waitForEvent("download")
   await page.getByRole("button", { name: "Download the filled gradebook" }).click()
   expect(readFileSync(await (await download).path(), "utf8")).toContain("Section A,17.50,1.25,12.50,87.50")
+
+  const german =
+    "Vorname;Nachname;Aufgabe: spaces (Punktwert);Test: spaces (Punktwert)\nBo;Li;-;-\nZoë Ida;Müller;-;9,00\n"
+  const gradebook = page.getByTestId("gradebook")
+  const save = gradebook.getByRole("button", { name: "Download the filled gradebook" })
+  await gradebook
+    .locator("input[type=file]")
+    .setInputFiles({ name: "de.csv", mimeType: "text/csv", buffer: Buffer.from(german) })
+  for (const heading of ["Vorname", "Nachname"])
+    await gradebook.getByLabel(`Fill in ${heading} with`).selectOption("Has the student's name")
+  await expect(gradebook.getByRole("status")).toContainText("cannot tell from the name alone")
+  await expect(save).toBeDisabled()
+  await gradebook.getByLabel("Fill in Aufgabe").selectOption("spaces")
+  await gradebook.getByLabel("Maximum grade of Aufgabe").fill("10")
+  await gradebook.getByLabel("Row of Zoë Müller").selectOption("Zoë Ida Müller")
+  await expectAccessible(page)
+  await gradebook.getByRole("button", { name: "Pair Zoë Müller" }).click()
+  const [paired] = await Promise.all([page.waitForEvent("download"), save.click()])
+  expect(readFileSync(await paired.path(), "utf8")).toBe(german.replace("-;9", "2,50;9"))
+  const stored = (): Promise<string> =>
+    page.evaluate(() => localStorage.getItem("orrery.course/c/gradebook-pairings") ?? "")
+  expect(await stored()).toContain("Zoë Ida Müller")
+  await gradebook.getByRole("button", { name: "Undo the pairing of Zoë Müller" }).click()
+  await expect(gradebook).toContainText("Students who got one: 0 of 2")
+  expect(await stored()).toBe("[]")
 })

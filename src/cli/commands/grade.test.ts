@@ -16,10 +16,11 @@ let printed: string[] = []
 
 beforeEach(() => {
   printed = []
+  vi.stubEnv("XDG_DATA_HOME", join(folder, "data"))
   vi.spyOn(console, "log").mockImplementation((text: string) => void printed.push(text))
   vi.spyOn(console, "error").mockReturnValue()
   vi.spyOn(process.stderr, "write").mockReturnValue(true)
-  return () => vi.restoreAllMocks()
+  return () => vi.restoreAllMocks().unstubAllEnvs()
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
@@ -88,6 +89,23 @@ test("grade fills in a copy of a gradebook, and checks its flags before it grade
   for (const wrong of [[], ["--column", "total=Labs"], ["--column", "quizz=Labs"], ["--out-of", "0"]])
     expect(await gradeCommand.run([...args, ...wrong])).toBe(2)
   expect(await gradeCommand.run([...args, "--column", "quiz=Labs", "--out-of", "20"])).toBe(0)
-  expect(readFileSync(join(folder, "moodle-filled.csv"), "utf8")).toBe(`\uFEFF${text.replace("-", "20.00")}`)
+  expect(readFileSync(join(folder, "moodle-filled.csv"), "utf8")).toBe(text.replace("-", "20.00"))
   expect(printed.at(-1)).toContain("no work was found:\n  Bo Li (row 3)")
+})
+
+test("grade remembers a pairing for the course, wherever the next export is", async () => {
+  const text = "First name,Last name,Orrery total (Real)\nZoë,Li,-\n"
+  const run = (file: string, ...flags: readonly string[]): number | Promise<number> =>
+    gradeCommand.run([
+      zip,
+      `--course=${join(folder, "course")}`,
+      "--out-of=10",
+      `--gradebook=${write(file, text)}`,
+      ...flags,
+    ])
+  expect(await gradeCommand.run([zip, "--pair", "Zoë=Zoë Li"])).toBe(2)
+  expect(await run("week-1/grades.csv")).toBe(1)
+  expect(await run("week-1/grades.csv", "--pair", "Zoë=Zoë Li")).toBe(0)
+  expect(await run("week-2/export.csv")).toBe(0)
+  expect(readFileSync(join(folder, "week-2/export-filled.csv"), "utf8")).toContain("Zoë,Li,10.00")
 })

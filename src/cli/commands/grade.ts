@@ -9,7 +9,8 @@ import { CliError, reportingErrors } from "../errors.ts"
 import { parseFlags } from "../flags.ts"
 import { classTable } from "../grade/class-table.ts"
 import { DiskCache, gradeCacheFolder } from "../grade/disk-cache.ts"
-import { planGradebook, writeGradebook } from "../grade/gradebook.ts"
+import { pairingsFile } from "../grade/gradebook-pairings.ts"
+import { gradebookOptions, planGradebook, writeGradebook } from "../grade/gradebook.ts"
 import { outputOptions, readOutput, reportProgress, writeSpreadsheet } from "../grade/output.ts"
 import { filesAt } from "../grade/sources.ts"
 import { startThread } from "../grade/thread.ts"
@@ -38,16 +39,25 @@ Moodle and Canvas export.
   --gradebook FILE.csv
                    Fill in a gradebook that Canvas or Moodle exported, and write
                    it to FILE-filled.csv. By default, a column is filled in if
-                   it has the id or the title of an assignment
+                   it alone has the id or the title of an assignment
   --column ID=NAME Fill in the column NAME with an assignment, or with TOTAL.
                    Can be repeated
   --out-of [ID=]N  The maximum grade, if the gradebook lacks it. Can be repeated
+  --name-column NAME, --id-column NAME
+                   If the headings are not in English: a column with a part of
+                   the student's name, or with their email address or id. Can
+                   be repeated
+  --pair STUDENT=ROW
+                   Give a student's points to the row with that name, email
+                   address or id. Later runs remember it. Can be repeated
+  --unpair STUDENT Forget a student's pairing. Can be repeated
   --no-cache       Replay all work, also what has not changed since the last time
   --csv            Print the sheet as CSV
   --json           Print the sheet as JSON
 
 Exits with 1 if a student is flagged or not found in the gradebook, or if a file
-is unreadable, and with 2 if the course is invalid.`,
+is unreadable, and with 2 if the course is invalid or the gradebook needs
+another flag.`,
   run: (args) => reportingErrors("grade", () => grade(args)),
 }
 
@@ -60,8 +70,7 @@ async function grade(args: readonly string[]): Promise<number> {
       course: { type: "string" },
       accept: { type: "string", multiple: true },
       gradebook: { type: "string" },
-      column: { type: "string", multiple: true },
-      "out-of": { type: "string", multiple: true },
+      ...gradebookOptions,
       "no-cache": { type: "boolean" },
     },
   })
@@ -70,10 +79,14 @@ async function grade(args: readonly string[]): Promise<number> {
   const library = readCourse(values.course ?? builtinLessons)
   const problems = values.course === undefined ? [] : courseProblems(library, values.course)
   if (problems.length > 0) throw new CliError(`the course is invalid:\n${problems.join("\n")}`)
-  if (values.gradebook === undefined && (values.column ?? values["out-of"]))
-    throw new CliError("--column and --out-of need --gradebook")
+  const ofGradebook = Object.keys(gradebookOptions).find((flag) => flag in values)
+  if (values.gradebook === undefined && ofGradebook !== undefined)
+    throw new CliError(`--${ofGradebook} needs --gradebook FILE.csv`)
   const course = gradedCourse(library, values.accept)
-  const plan = values.gradebook === undefined ? undefined : planGradebook(values.gradebook, values, course.assignments)
+  const plan =
+    values.gradebook === undefined
+      ? undefined
+      : planGradebook(values.gradebook, values, course.assignments, pairingsFile(library.identity?.id, values.course))
   const cache = values["no-cache"] ? undefined : new DiskCache<VerifyRequest, Verification>(gradeCacheFolder())
   const sheet = await gradeClass(course, positionals.flatMap(filesAt), {
     size: availableParallelism(),

@@ -49,3 +49,11 @@ export function alignedLines(rows: readonly (readonly string[])[]): readonly str
 /** Joins lines that hold students' text. */
 export const printableLines = (lines: readonly string[]): string =>
   lines.map((line) => printable(line).trimEnd()).join("\n")
+
+/** A flag with its value, to paste into a shell. The value may be a student's text, so no shell may expand it. */
+export function flagText(flag: string, value: string): string {
+  // Double quotes also work on Windows. PowerShell takes typographic quotes for plain ones.
+  const isPlain = !/["$`\\!%“”„]/.test(value)
+  const quoted = isPlain ? `"${value}"` : `'${value.replaceAll(/['‘’‚‛]/g, `'"$&"'`)}'`
+  return `--${flag}${value.startsWith("-") ? "=" : " "}${quoted}`
+}

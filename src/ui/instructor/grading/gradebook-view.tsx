@@ -1,25 +1,22 @@
 import { Download } from "lucide-react"
 import { useMemo, useRef, useState, type ReactNode } from "react"
 import { useStore } from "zustand"
-import { addMessages } from "../../../messages/format.ts"
-import { gradebook as messages } from "../../../messages/gradebook.ts"
+import { fitColumns, totalSource, type Fit } from "../../../worker/grading/sheets/gradebook/columns.ts"
 import {
   filledNameOf,
   fillGradebook,
   reportParts,
-  sourceByName,
-  totalSource,
   type FilledGradebook,
 } from "../../../worker/grading/sheets/gradebook/fill.ts"
-import { readGradebook, type Gradebook } from "../../../worker/grading/sheets/gradebook/formats.ts"
+import { readGradebook, withStudentColumns, type Gradebook } from "../../../worker/grading/sheets/gradebook/formats.ts"
 import type { ClassSheet } from "../../../worker/protocol/class-sheet.ts"
 import { downloadText } from "../../platform/download.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { FileInput } from "../../widgets/file-input.tsx"
 import { useText } from "../../widgets/text.ts"
 import { chooseGradebook, gradebookFile } from "./gradebook-file.ts"
-
-const text = addMessages("gradebook", messages)
+import { Paired, Unmatched, usePairings } from "./gradebook-pairings.tsx"
+import { control, ReportPart, text } from "./gradebook-parts.tsx"
 
 /** Fills in the gradebook of Canvas or Moodle from the class sheet. */
 export function GradebookView({ sheet }: { readonly sheet: ClassSheet }): ReactNode {
@@ -27,13 +24,19 @@ export function GradebookView({ sheet }: { readonly sheet: ClassSheet }): ReactN
   const file = useStore(gradebookFile)
   const read = useMemo(() => file && readGradebook(file.bytes), [file])
   return (
-    <div className="grid min-h-24 flex-1 content-start gap-3 overflow-auto p-0.5 text-small" data-testid="gradebook">
+    <section
+      tabIndex={-1}
+      className="grid min-h-24 flex-1 content-start gap-3 overflow-auto p-0.5 text-small outline-none"
+      data-testid="gradebook"
+    >
       <p className="text-muted">{text("about")}</p>
       <ButtonRow>
         <Button variant="secondary" onClick={() => field.current?.click()}>
           {text("choose")}
         </Button>
-        {read?.ok && <span>{text("file", { file: file?.name, platform: read.value.platform })}</span>}
+        {read?.ok && (
+          <span>{text("file", { file: file?.name, platform: read.value.platform ?? text("otherPlatform") })}</span>
+        )}
       </ButtonRow>
       <FileInput ref={field} accept=".csv,.tsv,.txt" onFiles={([chosen]) => chooseGradebook(chosen, chosen.name)} />
       {read?.ok === false && (
@@ -42,38 +45,64 @@ export function GradebookView({ sheet }: { readonly sheet: ClassSheet }): ReactN
         </p>
       )}
       {file && read?.ok && (
-        <Filling key={JSON.stringify(read.value.columns)} name={file.name} gradebook={read.value} sheet={sheet} />
+        <Filling key={JSON.stringify(read.value.headings)} name={file.name} read={read.value} sheet={sheet} />
       )}
-    </div>
+    </section>
   )
 }
 
 interface FillingProps {
   readonly name: string
-  readonly gradebook: Gradebook
+  /** The gradebook before the instructor has named any column. */
+  readonly read: Gradebook
   readonly sheet: ClassSheet
 }
 
-const control = "h-7 rounded-card border border-line-strong bg-canvas px-1"
+/** What a column can be chosen for, besides a source of points. No assignment's id has a capital letter. */
+const roles = { unchanged: "", undecided: "UNDECIDED", studentName: "NAME", studentId: "ID" } as const
+const isSource = (choice: string): boolean => !Object.values<string>(roles).includes(choice)
 
-function Filling({ name, gradebook, sheet }: FillingProps): ReactNode {
+/** A column that may fit stays undecided until the instructor chooses for it, or puts its assignments elsewhere. */
+function defaultChoice(fit: Fit | undefined, chosen: readonly string[]): string {
+  if (!fit) return roles.unchanged
+  if (fit.isCertain) return fit.sources[0]
+  return fit.sources.every((source) => chosen.includes(source)) ? roles.unchanged : roles.undecided
+}
+
+function Filling({ name, read, sheet }: FillingProps): ReactNode {
   const t = useText()
+  const pairings = usePairings()
   const [sources, setSources] = useState<Readonly<Record<number, string>>>({})
   const [maxima, setMaxima] = useState<Readonly<Record<number, string>>>({})
-  const choices = gradebook.columns.map((column) => ({
-    column,
-    source: sources[column.index] ?? sourceByName(column, sheet.assignments) ?? "",
-    pointsMax: column.pointsMax || Number(maxima[column.index]),
-  }))
-  const targets = choices.filter(({ source }) => source !== "")
-  const incomplete = targets.find(({ pointsMax }) => !(pointsMax > 0))
-  const filled = targets.length > 0 && !incomplete ? fillGradebook(gradebook, sheet, targets) : undefined
-  const status = filled
-    ? text("summary", { grades: filled.grades, students: filled.students, all: gradebook.students.length })
-    : text(incomplete ? "needsPointsMax" : "needsColumn", {
-        heading: incomplete?.column.heading,
-        platform: gradebook.platform,
-      })
+  const gradebook = useMemo(() => {
+    const indexesOf = (role: string): readonly number[] =>
+      read.headings.map(({ index }) => index).filter((index) => sources[index] === role)
+    return withStudentColumns(read, { names: indexesOf(roles.studentName), ids: indexesOf(roles.studentId) })
+  }, [read, sources])
+  const fits = fitColumns(read, sheet.assignments)
+  const choices = read.columns.map((column) => {
+    const fit = fits.find((each) => each.column === column)
+    const source = sources[column.index] ?? defaultChoice(fit, Object.values(sources))
+    return { column, source, pointsMax: column.pointsMax || Number(maxima[column.index]) }
+  })
+  const targets = choices.filter(({ source }) => isSource(source))
+
+  /** What the instructor must answer before anything is filled in. */
+  function question(): string | undefined {
+    if (!read.platform && gradebook.students.length === 0) return text("needsStudents")
+    const undecided = choices.filter(({ source }) => source === roles.undecided)
+    if (undecided.length > 0)
+      return text("needsDecision", { headings: undecided.map(({ column }) => `“${column.heading}”`).join(", ") })
+    if (targets.length === 0) return text("needsColumn")
+    const incomplete = targets.find(({ pointsMax }) => !(pointsMax > 0))
+    const platform = read.platform ?? text("otherPlatform")
+    return incomplete && text("needsPointsMax", { heading: incomplete.column.heading, platform })
+  }
+
+  const open = question()
+  const filled = open === undefined ? fillGradebook(gradebook, sheet, targets, pairings) : undefined
+  const status =
+    open ?? text("summary", { grades: filled?.grades, students: filled?.students, all: gradebook.students.length })
   return (
     <div className="grid items-start gap-x-8 gap-y-3 md:grid-cols-2">
       <table className="text-left">
@@ -93,22 +122,32 @@ function Filling({ name, gradebook, sheet }: FillingProps): ReactNode {
               <td>
                 <select
                   aria-label={text("sourceOf", { heading })}
-                  className={`${control} w-full max-w-56`}
+                  className={`${control} w-full max-w-56 aria-invalid:border-failed`}
+                  aria-invalid={source === roles.undecided}
                   value={source}
                   onChange={({ currentTarget }) => setSources({ ...sources, [index]: currentTarget.value })}
                 >
-                  <option value="">{text("unchanged")}</option>
+                  {source === roles.undecided && <option value={source}>{text("undecided")}</option>}
+                  <option value={roles.unchanged}>{text("unchanged")}</option>
+                  {!read.platform && (
+                    <>
+                      <option value={roles.studentName}>{text("studentName")}</option>
+                      <option value={roles.studentId}>{text("studentId")}</option>
+                    </>
+                  )}
                   <option value={totalSource}>{t("classSheet>total")}</option>
                   {sheet.assignments.map(({ id, title }) => (
                     <option key={id} value={id}>
-                      {title}
+                      {sheet.assignments.some((other) => other.id !== id && other.title === title)
+                        ? `${title} (${id})`
+                        : title}
                     </option>
                   ))}
                 </select>
               </td>
               <td className="tabular-nums">
                 {pointsMax ||
-                  (source !== "" && (
+                  (isSource(source) && (
                     <input
                       type="number"
                       min={0}
@@ -134,22 +173,24 @@ function Filling({ name, gradebook, sheet }: FillingProps): ReactNode {
         >
           {text("download")}
         </Button>
+        {filled && <Unmatched gradebook={gradebook} matches={filled.matches} />}
+        <Paired />
         {filled && <Report report={filled.report} />}
       </div>
     </div>
   )
 }
 
+/** The students without a row are listed by {@link Unmatched}. */
 const Report = ({ report }: Pick<FilledGradebook, "report">): ReactNode =>
   reportParts
-    .filter((part) => report[part].length > 0)
+    .filter((part) => part !== "onlyInSheet" && part !== "ambiguous")
     .map((part) => (
-      <div key={part}>
-        <h3 className="font-semibold">{`${text(`report>${part}`)} (${report[part].length})`}</h3>
-        <ul translate="no" className="ml-4.5 list-disc wrap-anywhere">
-          {report[part].map((line, i) => (
-            <li key={i}>{line}</li>
-          ))}
-        </ul>
-      </div>
+      <ReportPart key={part} title={text(`report>${part}`)} count={report[part].length}>
+        {report[part].map((line, i) => (
+          <li key={i} translate={part === "importing" ? undefined : "no"}>
+            {line}
+          </li>
+        ))}
+      </ReportPart>
     ))

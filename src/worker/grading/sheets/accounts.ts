@@ -9,6 +9,10 @@ const canvas = /^([^\sA-Z]+?)_(?:(?:LATE|late)_)?(\d+)_(?:\d{3,}_.|(?:text|link)
 /** "anon_Xy3Zq_56789_NAME" or "LATE_anon_Xy3Zq_text.html". */
 const anonymousCanvas = /^(?:(?:LATE|late)_)?anon_([A-Za-z\d]{5})_(?:\d{3,}_.|(?:text|link)\.html$)/
 
+/** The number in "Participant 501", as Moodle's grading worksheet identifies a student. */
+export const participantNumber = (cell: string): string | undefined =>
+  participant.test(cell) ? /\d+$/.exec(cell)?.[0] : undefined
+
 function moodleAccount(part: string): Account | undefined {
   const [, name, id] = moodle.exec(part) ?? []
   if (name === undefined || id === undefined) return undefined

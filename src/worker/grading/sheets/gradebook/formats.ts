@@ -1,15 +1,22 @@
 // Finds the students and the grade columns in the files that Canvas and Moodle export.
 import { refusal, success, type Result } from "../../../../core/base/result.ts"
 import type { Account } from "../../../protocol/class-sheet.ts"
-import { readTables, type Row, type Table } from "./table.ts"
+import { participantNumber } from "../accounts.ts"
+import { isDateOrTime, numberIn, separatorIn, type DecimalSeparator } from "./numbers.ts"
+import { isBlank, readTables, type Row, type Table } from "./table.ts"
 
-export interface GradeColumn {
+export interface Heading {
   readonly index: number
   readonly heading: string
-  /** The heading without what the platform adds to an assignment's name. */
-  readonly name: string
+}
+
+export interface GradeColumn extends Heading {
+  /** What its assignment may be called: the heading without what the platform adds to a name. */
+  readonly names: readonly string[]
   /** Undefined if the file does not say. */
   readonly pointsMax: number | undefined
+  /** Undefined if the file's grades do not show it. */
+  readonly decimalSeparator: DecimalSeparator | undefined
 }
 
 export interface ListedStudent {
@@ -18,35 +25,64 @@ export interface ListedStudent {
   readonly name: string
   /** The id that the names of their submitted files have too. */
   readonly accountId: string | undefined
-  /** Logins, email addresses and student numbers. */
+  /** Email addresses, student numbers and logins. */
   readonly codes: readonly string[]
   readonly isLocked: boolean
 }
 
 export interface Gradebook {
-  readonly platform: Account["platform"]
+  /** Undefined if the headings are not the English ones of either. The instructor then says what each column holds. */
+  readonly platform: Account["platform"] | undefined
   readonly table: Table
+  /** The index of the header among the table's rows. */
+  readonly header: number
+  readonly headings: readonly Heading[]
   readonly columns: readonly GradeColumn[]
   readonly students: readonly ListedStudent[]
-  readonly hasDecimalComma: boolean
 }
+
+/** The indexes of the columns that identify a student. */
+export interface StudentColumns {
+  /** Together they hold the full name. */
+  readonly names: readonly number[]
+  /** Each holds an email address, a student number, a login or Moodle's participant number. */
+  readonly ids: readonly number[]
+}
+
+const cellsAt = (cells: Row, columns: readonly number[]): Row => columns.flatMap((index) => cells[index]?.trim() || [])
 
 /** A table from one row on, which may be its header. */
 class Sheet {
-  readonly headings: Row
-  /** The rows below the header that are not empty. */
-  readonly body: readonly { readonly row: number; readonly cells: Row }[]
+  readonly table: Table
+  readonly header: number
+  readonly headings: readonly Heading[]
+  #body: readonly { readonly row: number; readonly cells: Row }[] | undefined
 
-  constructor({ rows }: Table, header: number) {
-    const trimmed = rows.map((cells, row) => ({ row, cells: cells.map((cell) => cell.trim()) }))
-    this.headings = trimmed[header]?.cells ?? []
-    this.body = trimmed.slice(header + 1).filter(({ cells }) => cells.some((cell) => cell !== ""))
+  constructor(table: Table, header: number) {
+    this.table = table
+    this.header = header
+    this.headings = (table.rows[header] ?? []).flatMap((cell, index) =>
+      isBlank(cell) ? [] : [{ index, heading: cell.trim() }],
+    )
+  }
+
+  /** The rows below the header that are not empty. */
+  get body(): readonly { readonly row: number; readonly cells: Row }[] {
+    return (this.#body ??= this.table.rows
+      .map((cells, row) => ({ row, cells: cells.map((cell) => cell.trim()) }))
+      .filter(({ row, cells }) => row > this.header && !cells.every(isBlank)))
   }
 
   /** The index of the first column with one of these headings, or -1. */
   column(...names: readonly string[]): number {
     const plain = (text: string): string => text.toLowerCase().replaceAll(/[\s_-]/g, "")
-    return this.headings.findIndex((heading) => names.some((name) => plain(name) === plain(heading)))
+    return this.headings.find(({ heading }) => names.some((name) => plain(name) === plain(heading)))?.index ?? -1
+  }
+
+  /** The decimal separator in the columns whose headings pass a test. A comment such as "2,3" must not decide it. */
+  separator(hasGrades: (heading: Heading) => boolean): DecimalSeparator | undefined {
+    const columns = this.headings.filter(hasGrades).map(({ index }) => index)
+    return separatorIn(this.body.flatMap(({ cells }) => cellsAt(cells, columns)))
   }
 
   /** Each row as a student. */
@@ -55,7 +91,6 @@ class Sheet {
     codeHeadings: readonly string[],
   ): readonly (ListedStudent & { cells: Row })[] {
     const codeColumns = codeHeadings.map((heading) => this.column(heading))
-    const cellsAt = (cells: Row, columns: readonly number[]): Row => columns.flatMap((index) => cells[index] || [])
     return this.body.map(({ row, cells }) => ({
       row,
       cells,
@@ -69,12 +104,6 @@ class Sheet {
 
 type Layout = Pick<Gradebook, "platform" | "columns" | "students">
 
-/** A number as the platforms write it, with a point or a comma before its decimal places. */
-export function numberIn(cell = ""): number | undefined {
-  const [, whole, fraction = "0"] = /^(\d+|\d{1,3}(?:[.,\s']\d{3})+)(?:[.,](\d+))?$/.exec(cell.trim()) ?? []
-  return whole === undefined ? undefined : Number(`${whole.replaceAll(/\D/g, "")}.${fraction}`)
-}
-
 /** Rows without an id hold the posting policies and the points possible. Assignments have their id in brackets. */
 function canvas(sheet: Sheet): Layout | undefined {
   const id = sheet.column("ID")
@@ -82,16 +111,19 @@ function canvas(sheet: Sheet): Layout | undefined {
   const names = whole < 0 ? [sheet.column("FirstName"), sheet.column("LastName")] : [whole]
   if (id < 0 || names.includes(-1) || sheet.column("Section", "SIS Login ID") < 0) return undefined
   const possible = sheet.body.find(({ cells }) => cells.some((cell) => /^points possible$/i.test(cell)))
-  const columns = sheet.headings.flatMap((heading, index) => {
+  const decimalSeparator = sheet.separator(({ heading }) => / \(\d+\)$|(Current|Final) (Score|Points)/.test(heading))
+  const columns = sheet.headings.flatMap(({ index, heading }) => {
     const name = /^(.+) \(\d+\)$/s.exec(heading)?.[1]
-    const points = possible?.cells[index]
-    const isReadOnly = /read only/i.test(points ?? "")
-    return name === undefined || isReadOnly ? [] : [{ index, heading, name, pointsMax: numberIn(points) }]
+    const points = possible?.cells[index] ?? ""
+    // Canvas translates "(read only)", but none of its headings.
+    const isReadOnly = /read only|^\(.*\)$/i.test(points)
+    if (name === undefined || isReadOnly) return []
+    return [{ index, heading, names: [name], pointsMax: numberIn(points, decimalSeparator), decimalSeparator }]
   })
   const students = sheet
     .students(names, ["SIS User ID", "SIS Login ID", "Integration ID"])
     .filter(({ row, name }) => name !== "" && row !== possible?.row)
-    .map(({ cells, ...student }) => ({ ...student, accountId: cells[id]?.replace(/\.0+$/, "") || undefined }))
+    .map(({ cells, ...student }) => ({ ...student, accountId: cells[id]?.replace(/[.,]00?$/, "") || undefined }))
   return { platform: "Canvas", columns, students }
 }
 
@@ -108,48 +140,116 @@ function moodleWorksheet(sheet: Sheet): Layout | undefined {
     accountId: /\d+$/.exec(cells[id] ?? "")?.[0],
     isLocked: /^no$/i.test(cells[isEditable] ?? ""),
   }))
-  const heading = sheet.headings[grade] ?? ""
-  const [pointsMax] = sheet.body.flatMap(({ cells }) => numberIn(cells[max]) ?? [])
-  const column = { index: grade, heading, name: heading, pointsMax }
+  const decimalSeparator = sheet.separator(({ index }) => index === grade || index === max)
+  const [pointsMax] = sheet.body.flatMap(({ cells }) => numberIn(cells[max] ?? "", decimalSeparator) ?? [])
+  const columns = sheet.headings
+    .filter(({ index }) => index === grade)
+    .map((column) => ({ ...column, names: [column.heading], pointsMax, decimalSeparator }))
   // An assignment that is graded on a scale takes words.
-  return { platform: "Moodle", columns: sheet.column("Scale") < 0 ? [column] : [], students }
+  return { platform: "Moodle", columns: sheet.column("Scale") < 0 ? columns : [], students }
+}
+
+/**
+ * Splits a heading of Moodle's export in any language, such as "Assignment: Labs (Real)". A grade item that is no
+ * activity has nothing before its name, so a colon may also be part of the name.
+ */
+function moodleHeading(heading: string): { readonly names: readonly string[]; readonly display: string | undefined } {
+  const [, name = heading, display] = /^(.*\S)\s*[(（]([^()（）]+)[)）]$/s.exec(heading) ?? []
+  return { names: [name.replace(/^[^:：]+[:：]\s*/, ""), name], display: display?.toLowerCase() }
 }
 
 /** The export of the whole gradebook. It has no maximum grades, and only the "Real" values can be imported again. */
 function moodleExport(sheet: Sheet): Layout | undefined {
   const names = [sheet.column("First name"), sheet.column("Last name", "Surname")]
-  if (names.includes(-1)) return undefined
-  const columns = sheet.headings.flatMap((heading, index) => {
-    const name = /^(?:[^:]+: )?(.+) \(Real\)$/is.exec(heading)?.[1]
-    const isComputed = /^[^:]* total \(Real\)$/i.test(heading) && !/^Orrery total/i.test(heading)
-    return name === undefined || isComputed ? [] : [{ index, heading, name, pointsMax: undefined }]
-  })
+  const hasGrades = sheet.headings.some(({ heading }) => /\((Real|Percentage|Letter)\)$/i.test(heading))
+  if (names.includes(-1) || !hasGrades) return undefined
+  const isReal = ({ heading }: Heading): boolean => moodleHeading(heading).display === "real"
+  const isComputed = (heading: string): boolean =>
+    /^[^:]* total \(Real\)$/i.test(heading) && !/^Orrery total/i.test(heading)
+  const decimalSeparator = sheet.separator(isReal)
+  const columns = sheet.headings
+    .filter((column) => isReal(column) && !isComputed(column.heading))
+    .map((column) => ({
+      ...column,
+      names: moodleHeading(column.heading).names,
+      pointsMax: undefined,
+      decimalSeparator,
+    }))
   const students = sheet.students(names, moodleCodes).map(({ cells: _cells, ...student }) => student)
   return { platform: "Moodle", columns, students }
 }
 
-/** A spreadsheet may have a title above the header. */
+/**
+ * A file with other headings. Any column may be the one for a grade. Columns that end in the same word in brackets,
+ * such as "(Punktwert)", hold the same kind of value, so they show the number format together.
+ */
+function otherHeadings(sheet: Sheet): Layout {
+  const kindOf = ({ index, heading }: Heading): string | number => moodleHeading(heading).display ?? index
+  const kinds = [...new Set(sheet.headings.map(kindOf))]
+  const separators = new Map(kinds.map((kind) => [kind, sheet.separator((column) => kindOf(column) === kind)]))
+  const columns = sheet.headings.map((column) => ({
+    ...column,
+    names: moodleHeading(column.heading).names,
+    pointsMax: undefined,
+    decimalSeparator: separators.get(kindOf(column)),
+  }))
+  const students = sheet.students([], []).map(({ cells: _cells, ...student }) => student)
+  return { platform: undefined, columns, students }
+}
+
+/** A spreadsheet may have a title or a line such as "sep=;" above the header. */
 const headerRowsMax = 10
 
 export function readGradebook(bytes: Uint8Array): Result<Gradebook> {
   const tables = readTables(bytes)
   if (!tables.ok) return tables
-  for (const table of tables.value)
-    for (const header of table.rows.slice(0, headerRowsMax).keys()) {
-      const sheet = new Sheet(table, header)
-      const layout = canvas(sheet) ?? moodleWorksheet(sheet) ?? moodleExport(sheet)
-      if (layout) return gradebookOf(table, sheet, layout)
-    }
-  return refusal(
-    "it is not a gradebook of Canvas or Moodle in English. Its header must have Student, ID and Section; or First name and Last name; or Identifier and Grade",
+  const sheets = tables.value.flatMap((table) =>
+    table.rows.slice(0, headerRowsMax).map((_, header) => new Sheet(table, header)),
   )
+  for (const sheet of sheets) {
+    const layout = canvas(sheet) ?? moodleWorksheet(sheet) ?? moodleExport(sheet)
+    if (layout) return gradebookOf(sheet, layout)
+  }
+  // A header has a text in every cell, so the right delimiter and row give the most headings.
+  const [widest] = sheets.toSorted((a, b) => b.headings.length - a.headings.length)
+  if (widest && widest.headings.length > 1 && widest.body.length > 0) return gradebookOf(widest, otherHeadings(widest))
+  return refusal("it is not a gradebook, which has a row of headings and a row for each student; export one as CSV")
 }
 
-function gradebookOf(table: Table, { headings, body }: Sheet, layout: Layout): Result<Gradebook> {
-  const shifted = body.find(({ cells }) => cells.slice(headings.length).some((cell) => cell !== ""))
+function gradebookOf({ table, header, headings, body }: Sheet, layout: Layout): Result<Gradebook> {
+  const width = table.rows[header]?.length
+  const shifted = body.find(({ cells }) => !cells.slice(width).every(isBlank))
   if (shifted) return refusal(`row ${shifted.row + 1} has more cells than the header; export the gradebook again`)
-  if (layout.columns.length === 0)
-    return refusal(`it has no column for points; create the assignment in ${layout.platform}, and export it again`)
-  const hasDecimalComma = body.some(({ cells }) => cells.some((cell) => /^\d+,\d{1,2}$/.test(cell)))
-  return success({ ...layout, table, hasDecimalComma })
+  if (layout.columns.length === 0) {
+    const how = layout.platform === "Moodle" ? " with Real grades" : ""
+    return refusal(
+      `it has no column for points; create the assignment in ${layout.platform}, and export it again${how}`,
+    )
+  }
+  // Canvas would import "01.05.27" as 105.27 points.
+  for (const { index, heading } of layout.platform ? layout.columns : []) {
+    const damaged = body.find(({ cells }) => isDateOrTime(cells[index] ?? ""))
+    if (damaged)
+      return refusal(
+        `row ${damaged.row + 1} has "${damaged.cells[index]}" under "${heading}", so a spreadsheet has turned a grade into a date; use the file as it was exported`,
+      )
+  }
+  return success({ ...layout, table, header, headings })
+}
+
+/** The gradebook with its students identified by the columns that the instructor has named. */
+export function withStudentColumns(gradebook: Gradebook, { names, ids }: StudentColumns): Gradebook {
+  const students = gradebook.students.map((student) => {
+    const cells = gradebook.table.rows[student.row] ?? []
+    const ownIds = cellsAt(cells, ids)
+    const [participant] = ownIds.flatMap((id) => participantNumber(id) ?? [])
+    return {
+      ...student,
+      name: cellsAt(cells, names).join(" ") || student.name || (ownIds[0] ?? ""),
+      accountId: student.accountId ?? participant,
+      codes: [...student.codes, ...ownIds.filter((id) => participantNumber(id) === undefined)],
+    }
+  })
+  const columns = gradebook.columns.filter(({ index }) => !names.includes(index) && !ids.includes(index))
+  return { ...gradebook, columns, students: students.filter(({ name }) => name !== "") }
 }
