@@ -153,6 +153,7 @@ test("the debrief waits for the last attempt, a rewind earns nothing, and the po
   await expect(save).toBeDisabled()
   await gradebook.getByLabel("Fill in Aufgabe").selectOption("spaces")
   await gradebook.getByLabel("Maximum grade of Aufgabe").fill("10")
+  for (const name of [/^Flagged/, /^Gradebook/]) await page.getByRole("button", { name }).click()
   await gradebook.getByLabel("Row of Zoë Müller").selectOption("Zoë Ida Müller")
   await expectAccessible(page)
   await gradebook.getByRole("button", { name: "Pair Zoë Müller" }).click()

@@ -29,6 +29,7 @@ export const gradebook = {
     likely: "Similar names",
     others: "Other rows without work",
     noRow: "Every row already has work. Export the gradebook again if this student is missing from it.",
+    missingRow: "Paired with a row that this file lacks.",
     pair: "Pair",
     pairOf: "Pair {{student}}",
     refused: "Not paired: {{error}}.",

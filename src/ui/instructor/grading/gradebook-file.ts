@@ -11,4 +11,20 @@ export const gradebookFile = createStore<GradebookFile | undefined>()(() => unde
 export const chooseGradebook = async (file: Blob, name: string): Promise<void> =>
   gradebookFile.setState({ name, bytes: new Uint8Array(await file.arrayBuffer()) }, true)
 
-export const forgetGradebook = (): void => gradebookFile.setState(undefined, true)
+/** What the instructor has chosen for each column, by its index. */
+interface ColumnChoices {
+  /** They apply to every file with these headings. */
+  readonly headings: string
+  readonly sources: Readonly<Record<number, string>>
+  readonly maxima: Readonly<Record<number, string>>
+}
+
+export const noChoices: ColumnChoices = { headings: "", sources: {}, maxima: {} }
+
+/** The choices outlast the view, because the instructor may look into a flag before the download. */
+export const columnChoices = createStore<ColumnChoices>()(() => noChoices)
+
+export function forgetGradebook(): void {
+  gradebookFile.setState(undefined, true)
+  columnChoices.setState(noChoices)
+}

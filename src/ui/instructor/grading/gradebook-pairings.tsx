@@ -47,6 +47,9 @@ export function Unmatched({ gradebook, matches }: Props): ReactNode {
       {parts[part].map((match, i) => (
         <li key={`${match.key}/${match.graded.files[0]}`}>
           <span translate="no">{match.key}</span>
+          {match.by === "pairing" && part === "onlyInSheet" && (
+            <p className="text-muted">{text("pairing>missingRow")}</p>
+          )}
           {i < choosersMax && <RowChooser gradebook={gradebook} matches={matches} match={match} />}
         </li>
       ))}

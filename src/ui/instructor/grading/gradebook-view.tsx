@@ -1,5 +1,5 @@
 import { Download } from "lucide-react"
-import { useMemo, useRef, useState, type ReactNode } from "react"
+import { useMemo, useRef, type ReactNode } from "react"
 import { useStore } from "zustand"
 import { fitColumns, totalSource, type Fit } from "../../../worker/grading/sheets/gradebook/columns.ts"
 import {
@@ -14,7 +14,7 @@ import { downloadText } from "../../platform/download.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { FileInput } from "../../widgets/file-input.tsx"
 import { useText } from "../../widgets/text.ts"
-import { chooseGradebook, gradebookFile } from "./gradebook-file.ts"
+import { chooseGradebook, columnChoices, gradebookFile, noChoices } from "./gradebook-file.ts"
 import { Paired, Unmatched, usePairings } from "./gradebook-pairings.tsx"
 import { control, ReportPart, text } from "./gradebook-parts.tsx"
 
@@ -44,9 +44,7 @@ export function GradebookView({ sheet }: { readonly sheet: ClassSheet }): ReactN
           {text("unreadable", { file: file?.name, error: read.error })}
         </p>
       )}
-      {file && read?.ok && (
-        <Filling key={JSON.stringify(read.value.headings)} name={file.name} read={read.value} sheet={sheet} />
-      )}
+      {file && read?.ok && <Filling name={file.name} read={read.value} sheet={sheet} />}
     </section>
   )
 }
@@ -72,8 +70,12 @@ function defaultChoice(fit: Fit | undefined, chosen: readonly string[]): string 
 function Filling({ name, read, sheet }: FillingProps): ReactNode {
   const t = useText()
   const pairings = usePairings()
-  const [sources, setSources] = useState<Readonly<Record<number, string>>>({})
-  const [maxima, setMaxima] = useState<Readonly<Record<number, string>>>({})
+  const headings = JSON.stringify(read.headings)
+  const { sources, maxima } = useStore(columnChoices, (chosen) => (chosen.headings === headings ? chosen : noChoices))
+  const setSource = (index: number, source: string): void =>
+    columnChoices.setState({ headings, maxima, sources: { ...sources, [index]: source } })
+  const setMaximum = (index: number, typed: string): void =>
+    columnChoices.setState({ headings, sources, maxima: { ...maxima, [index]: typed } })
   const gradebook = useMemo(() => {
     const indexesOf = (role: string): readonly number[] =>
       read.headings.map(({ index }) => index).filter((index) => sources[index] === role)
@@ -104,7 +106,7 @@ function Filling({ name, read, sheet }: FillingProps): ReactNode {
   const status =
     open ?? text("summary", { grades: filled?.grades, students: filled?.students, all: gradebook.students.length })
   return (
-    <div className="grid items-start gap-x-8 gap-y-3 md:grid-cols-2">
+    <div className="grid items-start gap-x-8 gap-y-3 lg:grid-cols-2">
       <table className="text-left">
         <thead className="text-muted">
           <tr className="*:pr-3 *:font-medium">
@@ -125,7 +127,7 @@ function Filling({ name, read, sheet }: FillingProps): ReactNode {
                   className={`${control} w-full max-w-56 aria-invalid:border-failed`}
                   aria-invalid={source === roles.undecided}
                   value={source}
-                  onChange={({ currentTarget }) => setSources({ ...sources, [index]: currentTarget.value })}
+                  onChange={({ currentTarget }) => setSource(index, currentTarget.value)}
                 >
                   {source === roles.undecided && <option value={source}>{text("undecided")}</option>}
                   <option value={roles.unchanged}>{text("unchanged")}</option>
@@ -155,7 +157,7 @@ function Filling({ name, read, sheet }: FillingProps): ReactNode {
                       aria-label={text("pointsMaxOf", { heading })}
                       className={`${control} w-20`}
                       value={maxima[index] ?? ""}
-                      onChange={({ currentTarget }) => setMaxima({ ...maxima, [index]: currentTarget.value })}
+                      onChange={({ currentTarget }) => setMaximum(index, currentTarget.value)}
                     />
                   ))}
               </td>

@@ -97,7 +97,9 @@ function unmatched(
   const described = ({ name, row }: ListedStudent): string => `${name} (row ${row + 1})`
   const claimed = new Set(matches.flatMap(({ candidates }) => candidates))
   return {
-    onlyInSheet: matches.filter(({ candidates }) => candidates.length === 0).map(({ key }) => key),
+    onlyInSheet: matches
+      .filter(({ candidates }) => candidates.length === 0)
+      .map(({ key, by }) => (by === "pairing" ? `${key}: paired with a row that this file lacks` : key)),
     ambiguous: matches
       .filter(({ candidates, listed }) => candidates.length > 0 && !listed)
       .map(({ key, candidates }) => `${key}: ${candidates.map(described).join(" or ")}`),

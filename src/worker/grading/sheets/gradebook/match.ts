@@ -32,10 +32,12 @@ type Claim = Omit<Match, "listed">
 const plainKey = (key: string): string => normalizeStudent(printable(key))
 export const isSameKey = (a: string, b: string): boolean => plainKey(a) === plainKey(b)
 
+const canvasKey = "Canvas ID "
+
 /** What identifies a row in later exports, the most lasting first. Moodle's ids last only for one assignment. */
 export function keysOf({ name, accountId, codes }: ListedStudent, { platform }: Gradebook): readonly string[] {
-  if (accountId === undefined) return [...codes, name]
-  return platform === "Canvas" ? [`Canvas ID ${accountId}`] : [...codes, name, `Participant ${accountId}`]
+  if (platform === "Canvas") return accountId === undefined ? [] : [canvasKey + accountId]
+  return [...codes, name, ...(accountId === undefined ? [] : [`Participant ${accountId}`])]
 }
 
 export function rowsWithKey(key: string, gradebook: Gradebook): readonly ListedStudent[] {
@@ -123,10 +125,12 @@ export function matchStudents(
 ): readonly Match[] {
   const byLabel = groupBy(rows, (graded) => plainKey(labelOf(graded)))
   const namesakes = new Set([...byLabel.values()].filter(({ length }) => length > 1).flat())
+  // A pairing that was made in one platform's gradebook says nothing about the other's.
+  const ofPlatform = pairings.filter(({ row }) => row.startsWith(canvasKey) === (gradebook.platform === "Canvas"))
   const context = {
     gradebook,
     rowsWithName: nameIndex(gradebook),
-    pairings: new Map(pairings.map((pairing) => [plainKey(pairing.student), pairing])),
+    pairings: new Map(ofPlatform.map((pairing) => [plainKey(pairing.student), pairing])),
   }
   const claims = rows.map((graded) => claimOf(graded, namesakes.has(graded), context))
   const byRow = groupBy(

@@ -44,6 +44,10 @@ test("if an export lacks the paired row, a namesake does not get the points", ()
   expect(rowsOf(canvas.replace(/.*slee2.*\n/, ""), [row("Sam Lee")], sam)).toEqual([undefined])
 })
 
+test("a pairing from Canvas does not keep a name from matching in Moodle", () => {
+  expect(rowsOf(gradebookText("moodle"), [row("Sam Lee")], sam)).toEqual(["0008"])
+})
+
 test("a pairing from Moodle's export holds in a worksheet, and after a spreadsheet has removed leading zeros", () => {
   const [moodle, sheet] = [gradebookText("moodle"), [row("Z. M.")]]
   expect(rowsOf(gradebookText("moodle-worksheet"), sheet, pair(moodle, sheet, "0007"))).toEqual(["zoe@example.edu"])

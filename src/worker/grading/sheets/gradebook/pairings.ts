@@ -55,9 +55,7 @@ export function withPairing(
 ): Result<readonly Pairing[]> {
   const row = uniqueKeyOf(listed, gradebook)
   if (row === undefined)
-    return refusal(
-      `nothing tells the rows of ${listed.name} apart; use a gradebook with email addresses or student numbers`,
-    )
+    return refusal(`the row of ${listed.name} has no id or email address of its own; export a gradebook that has them`)
   const rival = matchStudents(sheet, gradebook, pairings).find(
     ({ key, by, candidates, listed: own }) =>
       !isSameKey(key, student) && (own === listed || (by !== "name" && candidates.includes(listed))),
