@@ -40,7 +40,7 @@ test.each([
 
 test("every command that generates an incident or an exam names the latest edition", () => {
   const commands = [...blocks.map(({ text }) => text), incidentCommand.help, tasksCommand.help].flatMap(
-    (text) => text.match(/orrery (?:-- )?(?:incident|tasks) .*/g) ?? [],
+    (text = "") => text.match(/orrery (?:-- )?(?:incident|tasks) .*/g) ?? [],
   )
   expect(commands).not.toEqual([])
   expect(commands.filter((line) => !line.includes(`--edition ${latestEdition}`))).toEqual([])

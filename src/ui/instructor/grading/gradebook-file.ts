@@ -1,3 +1,4 @@
+import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 
 export interface GradebookFile {
@@ -19,10 +20,21 @@ interface ColumnChoices {
   readonly maxima: Readonly<Record<number, string>>
 }
 
-export const noChoices: ColumnChoices = { headings: "", sources: {}, maxima: {} }
+const noChoices: ColumnChoices = { headings: "", sources: {}, maxima: {} }
 
 /** The choices outlast the view, because the instructor may look into a flag before the download. */
-export const columnChoices = createStore<ColumnChoices>()(() => noChoices)
+const columnChoices = createStore<ColumnChoices>()(() => noChoices)
+
+const choicesFor = (chosen: ColumnChoices, headings: string): ColumnChoices =>
+  chosen.headings === headings ? chosen : noChoices
+
+export const useColumnChoices = (headings: string): ColumnChoices =>
+  useStore(columnChoices, (chosen) => choicesFor(chosen, headings))
+
+export function chooseForColumn(headings: string, field: "sources" | "maxima", index: number, value: string): void {
+  const earlier = choicesFor(columnChoices.getState(), headings)
+  columnChoices.setState({ ...earlier, headings, [field]: { ...earlier[field], [index]: value } })
+}
 
 export function forgetGradebook(): void {
   gradebookFile.setState(undefined, true)

@@ -14,7 +14,7 @@ import { downloadText } from "../../platform/download.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { FileInput } from "../../widgets/file-input.tsx"
 import { useText } from "../../widgets/text.ts"
-import { chooseGradebook, columnChoices, gradebookFile, noChoices } from "./gradebook-file.ts"
+import { chooseForColumn, chooseGradebook, gradebookFile, useColumnChoices } from "./gradebook-file.ts"
 import { Paired, Unmatched, usePairings } from "./gradebook-pairings.tsx"
 import { control, ReportPart, text } from "./gradebook-parts.tsx"
 
@@ -71,11 +71,7 @@ function Filling({ name, read, sheet }: FillingProps): ReactNode {
   const t = useText()
   const pairings = usePairings()
   const headings = JSON.stringify(read.headings)
-  const { sources, maxima } = useStore(columnChoices, (chosen) => (chosen.headings === headings ? chosen : noChoices))
-  const setSource = (index: number, source: string): void =>
-    columnChoices.setState({ headings, maxima, sources: { ...sources, [index]: source } })
-  const setMaximum = (index: number, typed: string): void =>
-    columnChoices.setState({ headings, sources, maxima: { ...maxima, [index]: typed } })
+  const { sources, maxima } = useColumnChoices(headings)
   const gradebook = useMemo(() => {
     const indexesOf = (role: string): readonly number[] =>
       read.headings.map(({ index }) => index).filter((index) => sources[index] === role)
@@ -127,7 +123,7 @@ function Filling({ name, read, sheet }: FillingProps): ReactNode {
                   className={`${control} w-full max-w-56 aria-invalid:border-failed`}
                   aria-invalid={source === roles.undecided}
                   value={source}
-                  onChange={({ currentTarget }) => setSource(index, currentTarget.value)}
+                  onChange={({ currentTarget }) => chooseForColumn(headings, "sources", index, currentTarget.value)}
                 >
                   {source === roles.undecided && <option value={source}>{text("undecided")}</option>}
                   <option value={roles.unchanged}>{text("unchanged")}</option>
@@ -157,7 +153,7 @@ function Filling({ name, read, sheet }: FillingProps): ReactNode {
                       aria-label={text("pointsMaxOf", { heading })}
                       className={`${control} w-20`}
                       value={maxima[index] ?? ""}
-                      onChange={({ currentTarget }) => setMaximum(index, currentTarget.value)}
+                      onChange={({ currentTarget }) => chooseForColumn(headings, "maxima", index, currentTarget.value)}
                     />
                   ))}
               </td>
