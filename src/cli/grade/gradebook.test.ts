@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { beforeEach, expect, test } from "vitest"
-import { gradebookText, row, sheetOf } from "../../worker/fixtures/gradebooks.ts"
+import { row, sheetOf } from "../../worker/fixtures/gradebooks.ts"
 import type { Column } from "../../worker/protocol/class-sheet.ts"
 import { planGradebook, writeGradebook } from "./gradebook.ts"
 import { flagText } from "./output.ts"
@@ -13,6 +13,7 @@ beforeEach(() => {
   return () => rmSync(folder, { recursive: true })
 })
 
+const fixture = (name: string): string => readFileSync(`src/worker/fixtures/gradebooks/${name}.csv`, "utf8")
 const input = (path: string): string => readFileSync(`e2e/inputs/${path}.csv`, "utf8")
 const assignments: readonly Column[] = [
   { id: "probe", kind: "lesson", title: "Probe in time" },
@@ -98,13 +99,13 @@ test.each([
   [{ pair: ["Bo"] }, "expected STUDENT=ROW"],
   [{ unpair: ["Bo"] }, "is not paired by hand"],
 ])("%j is refused, and nothing is stored or written", (flags, advice) => {
-  expect(refusalOf(gradebookText("canvas"), flags, ["Bo", "Al"])).toContain(advice)
+  expect(refusalOf(fixture("canvas"), flags, ["Bo", "Al"])).toContain(advice)
   expect(["pairings.json", "grades-filled.csv"].filter((file) => existsSync(join(folder, file)))).toEqual([])
 })
 
 test("a damaged file of pairings is reported and kept", () => {
   writeFileSync(join(folder, "pairings.json"), "[{")
-  expect(refusalOf(gradebookText("canvas"), { pair: ["Bo=12"] }, ["Bo"])).toContain("is not a list of pairings")
+  expect(refusalOf(fixture("canvas"), { pair: ["Bo=12"] }, ["Bo"])).toContain("is not a list of pairings")
   expect(readFileSync(join(folder, "pairings.json"), "utf8")).toBe("[{")
 })
 

@@ -1,12 +1,13 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
-import { assignments, gradebookOf, gradebookText, row, sheetOf } from "../../../fixtures/gradebooks.ts"
+import { assignments, gradebookOf, row, sheetOf } from "../../../fixtures/gradebooks.ts"
 import type { Account, StudentRow } from "../../../protocol/class-sheet.ts"
 import { fitColumns, totalSource } from "./columns.ts"
 import { fillGradebook, type FilledGradebook } from "./fill.ts"
 import { readGradebook, withStudentColumns } from "./formats.ts"
 
-const canvas = gradebookText("canvas")
+const fixture = (name: string): string => readFileSync(`src/worker/fixtures/gradebooks/${name}.csv`, "utf8")
+const canvas = fixture("canvas")
 const input = (name: string): string => readFileSync(`e2e/inputs/gradebooks/${name}.csv`, "utf8")
 
 /** Fills in the columns whose names decide it, or else every column from one source. */
@@ -65,7 +66,7 @@ test("a maximum that cannot be read is unknown, and an id that a spreadsheet has
 
 test("Moodle's export gets only its real grades, by the account's name or by an email address", () => {
   const account: Account = { platform: "Moodle", name: "Sam Lee", id: "7" }
-  const { text } = fill(gradebookText("moodle"), [row("Ada O'Neil", account), row("Zoe@example.edu")])
+  const { text } = fill(fixture("moodle"), [row("Ada O'Neil", account), row("Zoe@example.edu")])
   expect(text.split("\n").slice(1, 4)).toEqual([
     "Zoë,Müller,0007,,,zoe@example.edu,66.67,-,8.00,8.00,1799000000",
     "Sam,Lee,0008,,,sam@example.edu,66.67,-,-,-,1799000000",
@@ -75,7 +76,7 @@ test("Moodle's export gets only its real grades, by the account's name or by an 
 
 test("Moodle's worksheet finds an anonymous participant, and keeps a locked grade", () => {
   const account: Account = { platform: "Moodle", name: "Participant", id: "501", isAnonymous: true }
-  const { text, report } = fill(gradebookText("moodle-worksheet"), [row("K-1", account), row("Sam Lee")], totalSource)
+  const { text, report } = fill(fixture("moodle-worksheet"), [row("K-1", account), row("Sam Lee")], totalSource)
   expect(text).toContain('Submitted for grading,16.00,40.00,Yes,"Friday, 5 March 2027, 4:10 PM",-,"Said ""hello"""')
   expect(report.kept).toEqual(["Sam Lee, Grade: locked, instead of 16.00"])
 })

@@ -1,12 +1,14 @@
+import { readFileSync } from "node:fs"
 import fc from "fast-check"
 import { expect, test } from "vitest"
 import { assert } from "../../../../core/base/assert.ts"
-import { gradebookOf, gradebookText, row } from "../../../fixtures/gradebooks.ts"
+import { gradebookOf, row } from "../../../fixtures/gradebooks.ts"
 import type { Account, StudentRow } from "../../../protocol/class-sheet.ts"
 import { matchStudents, type Pairing } from "./match.ts"
 import { withoutPairing, withPairing } from "./pairings.ts"
 
-const canvas = gradebookText("canvas")
+const fixture = (name: string): string => readFileSync(`src/worker/fixtures/gradebooks/${name}.csv`, "utf8")
+const canvas = fixture("canvas")
 const onCanvas = (id: string): Account => ({ platform: "Canvas", name: "x", id })
 const onMoodle = (id: string): Account => ({ platform: "Moodle", name: "Sam Lee", id })
 
@@ -45,12 +47,12 @@ test("if an export lacks the paired row, a namesake does not get the points", ()
 })
 
 test("a pairing from Canvas does not keep a name from matching in Moodle", () => {
-  expect(rowsOf(gradebookText("moodle"), [row("Sam Lee")], sam)).toEqual(["0008"])
+  expect(rowsOf(fixture("moodle"), [row("Sam Lee")], sam)).toEqual(["0008"])
 })
 
 test("a pairing from Moodle's export holds in a worksheet, and after a spreadsheet has removed leading zeros", () => {
-  const [moodle, sheet] = [gradebookText("moodle"), [row("Z. M.")]]
-  expect(rowsOf(gradebookText("moodle-worksheet"), sheet, pair(moodle, sheet, "0007"))).toEqual(["zoe@example.edu"])
+  const [moodle, sheet] = [fixture("moodle"), [row("Z. M.")]]
+  expect(rowsOf(fixture("moodle-worksheet"), sheet, pair(moodle, sheet, "0007"))).toEqual(["zoe@example.edu"])
   const numbered = moodle.replaceAll(/\w+@example.edu/g, "")
   expect(rowsOf(numbered.replace("0007", "7"), sheet, pair(numbered, sheet, "0007"))).toEqual(["7"])
 })
