@@ -18,6 +18,7 @@ import {
 import { libraryIn } from "../../src/tooling/site/course.ts"
 import { recordCorpus } from "./corpus/record.ts"
 import { coveringCodes, drawOf } from "./draws.ts"
+import { recordPassingValues } from "./passing-values.ts"
 import { initialData } from "./profile-data.ts"
 
 /** Together these have every kind of host, unit and file. */
@@ -59,6 +60,8 @@ await archive("scenarios", () =>
     ]),
   ),
 )
+
+await archive("experiments", recordPassingValues)
 
 await archive("messages", () => Object.fromEntries(translatableMessages(["one", "other"])))
 

@@ -4,8 +4,18 @@ import { dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { gunzipSync, gzipSync } from "node:zlib"
 import type { JsonObject } from "../../core/base/json.ts"
+import type { ExperimentSource } from "../../world/experiments/contract.ts"
 
 type ByName<T> = Readonly<Record<string, T>>
+
+export interface ArchivedExperiment {
+  /** The folder of its lesson and the id of its step, which later releases keep. */
+  readonly folder: string
+  readonly id: string
+  readonly source: ExperimentSource
+  /** Every answer that meets its goals, such as "sleep=4". */
+  readonly passing: readonly string[]
+}
 
 /** What the archive keeps of a release. */
 export interface ArchiveParts {
@@ -13,6 +23,8 @@ export interface ArchiveParts {
   readonly lessons: ByName<ByName<string>>
   /** The drills and exams, including their manifests. */
   readonly scenarios: ByName<{ readonly seed: number; readonly topology: JsonObject; readonly script: JsonObject }>
+  /** The experiments that earn a point in a lesson, and the engine that ran them. */
+  readonly experiments: { readonly engine: string; readonly experiments: readonly ArchivedExperiment[] }
   /** The templates of the edition that the release added, by path. */
   readonly practice: { readonly edition: number; readonly tasks: ByName<string>; readonly incidents: ByName<string> }
   /** The seed and hash of the scenario that a code such as "ckad-a1" generates. */
