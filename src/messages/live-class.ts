@@ -37,10 +37,13 @@ export const liveClass = {
     shared: "Class: your work is shared",
     offline: "Class offline",
     stopped: "Work not shared",
+    incomplete: "Work is missing",
     refused: "Work not sent",
   },
   about: {
     sent: "Your instructor has all your work.",
+    incomplete:
+      "Your instructor has the work in this browser, but has lost other work that you sent earlier. If that is in another browser, share your work from there again. Otherwise tell your instructor.",
     sending: "Your latest work is being sent.",
     connecting: "Connecting to your instructor's computer.",
     offline:
@@ -58,12 +61,14 @@ export const liveClass = {
     otherBrowser:
       "Your personal code is now used in another browser, so the work in this one is not sent. Before you start an attempt here, share your work from here again, or it may not count.",
     messageTooLarge:
-      "One of your clusters is larger than {{messageMegabytes}} MB, and was not sent. To submit it, choose Hand in on the course home.",
+      "One of your clusters is larger than {{messageMegabytes}} MB or has too many branches, and was not sent. To submit it, choose Hand in on the course home.",
     workTooLarge:
       "Your work is larger than {{studentMegabytes}} MB, so new work is not stored. To submit it, choose Hand in on the course home.",
     diskFull: "Your instructor's computer has no room for more work. Tell your instructor. Your work is saved here.",
     notStored: "Your instructor's computer could not store your work. Tell your instructor. Your work is saved here.",
     invalid: "The server did not understand this page. Reload it.",
+    unknownAddress:
+      "Your instructor's server does not accept requests from this address. Tell your instructor: the server's terminal says what to do.",
     unreachable: "Your instructor's computer cannot be reached. Check your network, and try again.",
   },
   move: {
@@ -88,6 +93,10 @@ export const board = {
   noToken: "Only the instructor can see the board. Open the private link that `orrery class` printed.",
   connecting: "Connecting…",
   offline: "The server cannot be reached, so the board is out of date. Students can go on working.",
+  lacksWork_one:
+    "The hand-in file of {{count}} student was moved, changed or damaged, so their grades may be too low. Put the file back, or have the student open the class in the browser in which they worked.",
+  lacksWork_other:
+    "The hand-in files of {{count}} students were moved, changed or damaged, so their grades may be too low. Put the files back, or have the students open the class in the browsers in which they worked.",
   online: "{{online}} of {{count}} online",
   hands_one: "{{count}} hand raised",
   hands_other: "{{count}} hands raised",
@@ -128,7 +137,10 @@ export const board = {
     openOf: "Open cluster of {{name}}",
     more: "More about {{name}}",
     notStored: "Their latest work was not stored: {{reason}}",
+    lacksWork: "Their hand-in file lacks work that they had sent.",
     reason: {
+      messageTooLarge: "a cluster is too large to send. Ask them for a hand-in file.",
+      invalid: "the server cannot read it. Ask them to reload the page, or for a hand-in file.",
       workTooLarge: "it is over the limit for one student.",
       diskFull: "the disk or the folder is full.",
       other: "the server's terminal says why.",

@@ -1,6 +1,6 @@
 // The files of a class. Hand-in files lie at the top, and everything else in a hidden folder, which the grader skips.
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
-import { readFile, rename, rm } from "node:fs/promises"
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { rename, rm } from "node:fs/promises"
 import { join } from "node:path"
 import type { JsonObject } from "../../core/base/json.ts"
 import { orreryVersion } from "../../core/base/orrery-version.ts"
@@ -8,8 +8,7 @@ import { record } from "../../core/base/shape/record.ts"
 import { text } from "../../core/base/shape/scalars.ts"
 import { list, type Shape, type Shaped } from "../../core/base/shape/shape.ts"
 import { withoutAccents } from "../../core/base/student-name.ts"
-import { noProgress } from "../../teaching/lessons/progress.ts"
-import { parseObject, readStudentFile } from "../../worker/grading/sheets/hand-in.ts"
+import { parseObject } from "../../worker/grading/sheets/hand-in.ts"
 import type { Report } from "../../worker/protocol/live-class.ts"
 import { CliError } from "../errors.ts"
 import { randomToken } from "../serve/token.ts"
@@ -59,6 +58,7 @@ export class ClassFolder {
   readonly path: string
   #settings: ClassSettings
   #settingsWrite = Promise.resolve()
+  #restoring: Promise<void> | undefined
 
   private constructor(path: string, settings: ClassSettings) {
     this.path = path
@@ -67,8 +67,8 @@ export class ClassFolder {
 
   /** Opens or creates the folder, and locks it until `close`. */
   static async open(path: string, course: string): Promise<ClassFolder> {
-    for (const name of ["students", "removed"]) mkdirSync(join(path, ".class", name), { recursive: true, mode: 0o700 })
-    const file = join(path, ".class/class.json")
+    makeFolders(path)
+    const file = settingsFile(path)
     const settings = existsSync(file)
       ? readAs(settingsShape, file, readObject(file))
       : { id: randomCode(12), course, token: randomToken(), classCode: randomCode(6), origins: [] }
@@ -82,7 +82,21 @@ export class ClassFolder {
 
   async close(): Promise<void> {
     await this.#settingsWrite.catch(() => {})
-    rmSync(lockFile(this.path), { force: true })
+    if (existsSync(lockFile(this.path))) rmSync(lockFile(this.path), { force: true })
+  }
+
+  /** Creates the folder and the class's own files again, if they were moved or deleted while the server runs. */
+  async restore(): Promise<void> {
+    const needed = [...hiddenFolders(this.path), settingsFile(this.path), lockFile(this.path)]
+    if (!this.#restoring && needed.every((path) => existsSync(path))) return
+    this.#restoring ??= this.#create().finally(() => (this.#restoring = undefined))
+    await this.#restoring
+  }
+
+  async #create(): Promise<void> {
+    makeFolders(this.path)
+    lock(this.path)
+    await this.#writeSettings()
   }
 
   get settings(): ClassSettings {
@@ -97,8 +111,7 @@ export class ClassFolder {
   }
 
   #writeSettings(): Promise<void> {
-    const write = (): Promise<void> =>
-      writeDurably(join(this.path, ".class/class.json"), JSON.stringify(this.#settings, null, 2))
+    const write = (): Promise<void> => writeDurably(settingsFile(this.path), JSON.stringify(this.#settings, null, 2))
     return (this.#settingsWrite = this.#settingsWrite.then(write, write))
   }
 
@@ -109,15 +122,22 @@ export class ClassFolder {
       .map((name) => readMember(join(folder, name)))
   }
 
-  writeMember(member: Member): Promise<void> {
-    return writeDurably(this.#memberFile(member), JSON.stringify(member))
+  hasMember(member: Member): boolean {
+    return existsSync(this.#memberFile(member))
+  }
+
+  async writeMember(member: Member): Promise<void> {
+    await this.restore()
+    await writeDurably(this.#memberFile(member), JSON.stringify(member))
   }
 
   /** Their work moves to a hidden folder, from which the instructor can take it back. */
   async removeMember(member: Member): Promise<void> {
+    await this.restore()
     const file = this.workFile(member)
-    if (existsSync(file)) await rename(file, join(this.path, ".class/removed", `${member.file}.hand-in.json`))
+    if (existsSync(file)) await rename(file, this.removedFile(`${member.file}.hand-in.json`))
     await rm(this.#memberFile(member), { force: true })
+    await rm(this.receiptFile(member), { force: true })
   }
 
   #memberFile({ id }: Member): string {
@@ -128,21 +148,12 @@ export class ClassFolder {
     return join(this.path, `${file}.hand-in.json`)
   }
 
-  /** Undefined if the student has no file. */
-  workStats(member: Member): { readonly bytes: number; readonly storedAt: number } | undefined {
-    const stats = statSync(this.workFile(member), { throwIfNoEntry: false })
-    return stats && { bytes: stats.size, storedAt: Math.round(stats.mtimeMs) }
+  receiptFile({ id }: Member): string {
+    return join(this.path, ".class/receipts", `${id}.json`)
   }
 
-  /** Sets a damaged file aside, and rejects. The student's page then connects again, and sends all its work. */
-  async readWork(member: Member): Promise<StoredWork> {
-    const file = this.workFile(member)
-    if (!existsSync(file)) return { progress: noProgress, runs: [], clusters: [] }
-    const read = readStudentFile(await readFile(file, "utf8"))
-    if (read.ok) return read.value
-    const aside = join(this.path, ".class/removed", `${member.file}.damaged-${Date.now()}`)
-    await rename(file, aside)
-    throw new Error(`${read.error}. It was moved to ${aside}`)
+  removedFile(name: string): string {
+    return join(this.path, ".class/removed", name)
   }
 
   /** The text of a hand-in file. */
@@ -175,6 +186,15 @@ function readAs<T>(shape: Shape<T>, file: string, content: JsonObject): T {
   if (value === undefined) throw new CliError(`${file} is damaged. Restore it from a backup, or delete it.`)
   return value
 }
+
+const hiddenFolders = (path: string): readonly string[] =>
+  ["students", "receipts", "removed"].map((name) => join(path, ".class", name))
+
+function makeFolders(path: string): void {
+  for (const folder of hiddenFolders(path)) mkdirSync(folder, { recursive: true, mode: 0o700 })
+}
+
+const settingsFile = (path: string): string => join(path, ".class/class.json")
 
 const lockFile = (path: string): string => join(path, ".class/lock")
 

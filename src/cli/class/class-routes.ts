@@ -1,6 +1,6 @@
 // The plain HTTP requests of a class: joining, and downloading work.
 import { createReadStream } from "node:fs"
-import type { IncomingMessage, RequestListener, ServerResponse } from "node:http"
+import type { IncomingHttpHeaders, IncomingMessage, RequestListener, ServerResponse } from "node:http"
 import { pipeline } from "node:stream/promises"
 import { classPaths, type ClassLimits, type Joined, type Refusal } from "../../worker/protocol/live-class.ts"
 import { isSameToken } from "../serve/token.ts"
@@ -16,6 +16,8 @@ export interface ClassContext {
   readonly roster: Roster
   readonly names: KnownNames
   readonly limits: ClassLimits
+  /** Tells the instructor that a request was refused for its host or its origin. */
+  readonly explainRefusal: (headers: IncomingHttpHeaders) => void
 }
 
 const joinBytesMax = 2_000
@@ -35,12 +37,16 @@ const statuses: Partial<Record<Refusal, number>> = {
 export function classRoutes(context: ClassContext, serveSite: RequestListener): RequestListener {
   const joins = new RateLimit(context.limits.joinsPerMinute)
   return (request, response) => {
+    const forbid = (why: string): void => {
+      context.explainRefusal(request.headers)
+      response.writeHead(403, { "content-type": "text/plain; charset=utf-8" }).end(`403 Forbidden: ${why}.\n`)
+    }
     if (!isOwnHost(request.headers, context.names))
-      return forbid(response, "this server does not know its address by that name. Start it with --url ADDRESS")
+      return forbid("this server does not know its address by that name. Start it with --url ADDRESS")
     const path = pathOf(request)
     response.setHeader("x-frame-options", "SAMEORIGIN")
     if (path === classPaths.join && request.method === "POST") {
-      if (!isOwnOrigin(request.headers, context.names)) return forbid(response, "the request is from another site")
+      if (!isOwnOrigin(request.headers, context.names)) return forbid("the request is from another site")
       if (!joins.allows(request.socket.remoteAddress ?? "")) return respond(response, "tooFast")
       return void join(context, request).then(
         (result) => respond(response, result),
@@ -48,7 +54,7 @@ export function classRoutes(context: ClassContext, serveSite: RequestListener): 
       )
     }
     if (request.method === "GET" && `${path}/`.startsWith(`${classPaths.work}/`))
-      return sendWork(context, request, response, path.slice(classPaths.work.length + 1))
+      return void sendWork(context, request, response, path.slice(classPaths.work.length + 1))
     // Their names have a hash. Without HTTPS, only the browser's cache can keep them while the server is away.
     if (path.startsWith("assets/")) response.setHeader("cache-control", "max-age=31536000, immutable")
     serveSite(request, response)
@@ -66,19 +72,20 @@ async function join({ roster }: ClassContext, request: IncomingMessage): Promise
 }
 
 /** A student gets only their own file, and only the instructor can name one. */
-function sendWork(
+async function sendWork(
   { roster, folder }: ClassContext,
   request: IncomingMessage,
   response: ServerResponse,
   id: string,
-): void {
+): Promise<void> {
   const credential = /^Bearer (\S+)$/.exec(request.headers.authorization ?? "")?.[1] ?? ""
   if (id !== "" && !isSameToken(credential, folder.settings.token)) return respond(response, "unknownCode")
   const student = id === "" ? roster.withCode(credential) : roster.withId(id)
   if (!student && id === "") return respond(response, "unknownCode")
-  if (!student?.stats) return void response.writeHead(404, { "cache-control": "no-store" }).end()
+  if (student) await roster.check(student)
+  if (!student?.file.stats) return void response.writeHead(404, { "cache-control": "no-store" }).end()
   response.writeHead(200, jsonHeaders)
-  pipeline(createReadStream(folder.workFile(student.member)), response).catch(() => response.destroy())
+  pipeline(createReadStream(student.file.path), response).catch(() => response.destroy())
 }
 
 const jsonHeaders = {
@@ -93,6 +100,3 @@ function respond(response: ServerResponse, result: Joined | Refusal): void {
     .writeHead(statuses[result] ?? 400, { ...jsonHeaders, connection: "close" })
     .end(JSON.stringify({ type: "refused", reason: result }))
 }
-
-const forbid = (response: ServerResponse, why: string): void =>
-  void response.writeHead(403, { "content-type": "text/plain; charset=utf-8" }).end(`403 Forbidden: ${why}.\n`)

@@ -1,4 +1,14 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs"
 import { request } from "node:http"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -171,6 +181,180 @@ describe("work", () => {
   })
 })
 
+describe("work that the folder has lost", () => {
+  const withSeed = ({ id, saved }: ReturnType<typeof cluster>) => ({ id, saved: { ...saved, seed: 1 } })
+  const work = [withSeed(cluster("a", ["one", "two"], 30)), withSeed(cluster("b", ["ls"]))]
+  const file = () => join(path, readdirSync(path).find((name) => name.startsWith("ada")) ?? "")
+  const older = () => join(path, "../older")
+  const edit = (from: string, to: string) => writeFileSync(file(), readFileSync(file(), "utf8").replace(from, to))
+
+  const losses: Record<string, () => void> = {
+    moved: () => renameSync(file(), join(path, "../moved")),
+    "replaced by an older copy": () => cpSync(older(), file()),
+    truncated: () => truncateSync(file(), 200),
+    emptied: () => truncateSync(file(), 0),
+    "damaged in a field that no stamp covers": () => edit('"seed":1', '"seed":7'),
+    "damaged so that a save seems to be later": () => edit('"end":30', '"end":90'),
+    "deleted with its folder": () => rmSync(path, { recursive: true }),
+  }
+
+  async function adaWithWork() {
+    const ada = await student("Ada")
+    await ada.store([cluster("a", ["one"])])
+    cpSync(file(), older())
+    await ada.store(work)
+    return ada
+  }
+
+  /** Does what every release's page does: it connects, and sends each cluster whose stamp the server lacks. */
+  async function catchUp(joined: Joined, clusters = work, fields = {}) {
+    const client = new ClassClient<ToStudent>(site, joined)
+    const welcome = await client.next()
+    const stamps = welcome.type === "welcome" ? welcome.stamps : {}
+    const unsent = clusters.filter(({ id, saved }) => stamps[id] !== stampOf(saved))
+    client.send({ type: "work", file: handIn("Ada", unsent), ...fields })
+    return client.next()
+  }
+
+  const row = () => rowWhere(new ClassClient(site, settings.token), () => true)
+
+  async function expectRepair(ada: Joined) {
+    expect(await row()).toMatchObject({ lacksWork: true })
+    expect(problems.join()).toContain('The page of "Ada" sends their work again')
+    expect(await catchUp(ada)).toEqual({ type: "stored" })
+    const [stored] = groupByStudent(filesAt(path)).students
+    expect(new Set(stored?.clusters.map((each) => each.cluster))).toEqual(new Set(work))
+    expect(await row()).not.toHaveProperty("lacksWork")
+  }
+
+  describe.each(Object.entries(losses))("%s", (name, lose) => {
+    it("is asked for while the student does nothing", async () => {
+      const ada = await adaWithWork()
+      lose()
+      await server.checkFolder()
+      expect(await ada.client.next()).toEqual({ type: "refused", reason: "notStored" })
+      await restart()
+      await expectRepair(ada)
+    })
+
+    it("is asked for instead of acknowledging the next save", async () => {
+      const ada = await adaWithWork()
+      lose()
+      expect(await ada.store([])).toEqual({ type: "refused", reason: "notStored" })
+      await expectRepair(ada)
+    })
+
+    // A server that starts without its folder begins a new class.
+    if (!name.includes("folder"))
+      it("is asked for after a restart", async () => {
+        const ada = await adaWithWork()
+        await server.close()
+        lose()
+        await start()
+        await expectRepair(ada)
+      })
+  })
+
+  it("is noticed without any request @slow", async () => {
+    const ada = await adaWithWork()
+    rmSync(file())
+    expect(await ada.client.next()).toEqual({ type: "refused", reason: "notStored" })
+  })
+
+  it("is asked for from every tab, whichever notices it", async () => {
+    const ada = await adaWithWork()
+    rmSync(file())
+    expect(await new ClassClient(site, ada).next()).toEqual({ type: "welcome", stamps: {}, hasWork: false })
+    expect(await ada.client.next()).toEqual({ type: "refused", reason: "notStored" })
+  })
+
+  it("stays on the board until the file is put back, and is left where the grader reports it", async () => {
+    const ada = await adaWithWork()
+    const [name, text] = [file(), readFileSync(file())]
+    ada.client.close()
+    truncateSync(name, 200)
+    await server.checkFolder()
+    expect(await row()).toMatchObject({ lacksWork: true })
+    expect((await download(ada.code)).status).toBe(404)
+    expect(groupByStudent(filesAt(path)).unreadable).toHaveLength(1)
+    writeFileSync(name, text)
+    await server.checkFolder()
+    expect(await row()).not.toHaveProperty("lacksWork")
+  })
+
+  it("is not reported for a file that was only copied", async () => {
+    const ada = await adaWithWork()
+    writeFileSync(file(), readFileSync(file()))
+    await server.checkFolder()
+    expect(await ada.store([])).toEqual({ type: "stored" })
+    expect(problems).toEqual([])
+  })
+
+  const inLesson = (id: string) => ({ ...withSeed(cluster(id, [id])), activity: "lesson/pods" })
+  const walk = { open: 0, past: {}, guesses: {}, values: {} }
+  const progressIn = (id: string) => ({ lessons: { pods: { cluster: id, walk, attempts: 1, lasted: {}, hints: {} } } })
+
+  it("is reported to a browser that does not have it", async () => {
+    const ada = await student("Ada")
+    await ada.store([inLesson("first")], progressIn("first"))
+    rmSync(file())
+    expect(await catchUp(ada, [], { isLast: true })).toEqual({ type: "stored", lacksWork: true })
+    expect(await row()).toMatchObject({ lacksWork: true })
+  })
+
+  it("does not include an abandoned attempt at a lesson", async () => {
+    const ada = await student("Ada")
+    for (const id of ["first", "second"]) await ada.store([inLesson(id)], progressIn(id))
+    rmSync(file())
+    expect(await catchUp(ada, [inLesson("second")], { isLast: true })).toEqual({ type: "stored" })
+  })
+
+  it("is not acknowledged until the folder can be written again", async () => {
+    const ada = await adaWithWork()
+    rmSync(path, { recursive: true })
+    // Unlike permissions, a file in the folder's place also stops the root user.
+    writeFileSync(path, "")
+    await server.checkFolder()
+    expect(await ada.client.next()).toEqual({ type: "refused", reason: "notStored" })
+    for (let i = 0; i < 2; i++) expect(await catchUp(ada)).toEqual({ type: "refused", reason: "notStored" })
+    expect(await row()).toMatchObject({ refusal: "notStored" })
+    expect(problems.filter((problem) => problem.startsWith("cannot store"))).toHaveLength(1)
+    rmSync(path)
+    await server.checkFolder()
+    await restart()
+    await expectRepair(ada)
+  })
+})
+
+describe("a cluster", () => {
+  it("of a newer release is stored unchanged, also if only a new field has changed", async () => {
+    const ada = await student("Ada")
+    const known = cluster("a", ["ls"])
+    const newer = { ...known, label: "new", saved: { ...known.saved, version: 3, weather: { rain: true } } }
+    expect(stampOf(newer.saved)).not.toBe(stampOf(known.saved))
+    for (const each of [known, newer, cluster("b", [])]) expect(await ada.store([each])).toEqual({ type: "stored" })
+    expect(await clustersOf(ada.code)).toEqual([newer, cluster("b", [])])
+  })
+
+  it.each([[{ id: "a", saved: "packed" }], [{ saved: {} }], ["a"]])(
+    "like %j is refused, and the board says so",
+    async (entry) => {
+      const ada = await student("Ada")
+      expect(await ada.store([entry as object])).toEqual({ type: "refused", reason: "invalid" })
+      expect(await new ClassClient(site, settings.token).next()).toMatchObject({ students: [{ refusal: "invalid" }] })
+    },
+  )
+
+  it("that is too large to send is shown on the board, also after a restart", async () => {
+    const { client } = await student("Ada")
+    client.send({ type: "work", file: handIn("Ada", []), hasOversized: true })
+    expect(await client.next()).toEqual({ type: "stored" })
+    await restart()
+    const board = await new ClassClient(site, settings.token).next()
+    expect(board).toMatchObject({ students: [{ refusal: "messageTooLarge" }] })
+  })
+})
+
 describe("a student", () => {
   it("cannot take another's name, or store work under it", async () => {
     const [ada, eve] = [await student("Ada Lovelace"), await student("Eve")]
@@ -272,6 +456,19 @@ describe("origins", () => {
       expect(await new ClassClient(site, credential, origin).ended).toContain("403")
     expect(await statusWithHost("other.example")).toBe(403)
     expect(await statusWithHost("192.168.1.20:4180")).toBe(200)
+  })
+
+  it("says once that a proxy needs --url, whether or not it replaces the Host header", async () => {
+    const joining = { method: "POST", body: "{}", headers: { origin: "https://class.example" } }
+    for (let i = 0; i < 2; i++) expect((await fetch(`${site}class/join`, joining)).status).toBe(403)
+    await statusWithHost("kept.example:8443")
+    await new ClassClient(site, settings.token, "https://board.example").ended
+    await new ClassClient(site, settings.token, "null").ended
+    expect(problems).toEqual(
+      ["class.example", "kept.example:8443", "board.example"].map((host) =>
+        expect.stringContaining(`--url https://${host}/`),
+      ),
+    )
   })
 
   it("lets only a student's page connect from the class's earlier address", async () => {

@@ -2,11 +2,13 @@ import { createServer, type Server } from "node:http"
 import { withFiles, isCachedOffline, type SiteFiles } from "../../tooling/site/files.ts"
 import { classLimits, classPaths, type ClassLimits, type ClassLinks } from "../../worker/protocol/live-class.ts"
 import { linkParameters } from "../../worker/protocol/class-links.ts"
+import { reasonOf } from "../errors.ts"
 import { listen, urlsOf, type ListenOptions } from "../site/listen.ts"
 import { siteHandler } from "../site/server.ts"
 import type { ClassFolder } from "./class-folder.ts"
 import { classRoutes } from "./class-routes.ts"
 import { ClassSockets } from "./class-sockets.ts"
+import { refusalExplainer } from "./origins.ts"
 import { Roster } from "./roster.ts"
 
 export interface ClassOptions extends ListenOptions {
@@ -16,12 +18,18 @@ export interface ClassOptions extends ListenOptions {
   readonly log: (problem: string) => void
 }
 
+/** How often the server looks whether the folder still has the students' work. File watching misses network drives. */
+const checkMillis = 2_000
+
 /** Serves a course's site, and keeps the students' work in a folder. */
 export class ClassServer {
   readonly #folder: ClassFolder
   readonly #options: ClassOptions
   readonly #roster: Roster
   readonly #sockets: ClassSockets
+  #checkTimer: NodeJS.Timeout | undefined
+  #check: Promise<void> | undefined
+  #isFolderLost = false
   readonly http: Server
 
   constructor(courseSite: SiteFiles, folder: ClassFolder, options: ClassOptions) {
@@ -29,7 +37,13 @@ export class ClassServer {
     this.#folder = folder
     this.#options = options
     this.#roster = new Roster(folder, limits, log)
-    const context = { folder, roster: this.#roster, names: options, limits }
+    const context = {
+      folder,
+      roster: this.#roster,
+      names: options,
+      limits,
+      explainRefusal: refusalExplainer(options, log),
+    }
     const site = asClassSite(courseSite, folder.settings.id)
     const serveSite = siteHandler(() => site)
     this.#sockets = new ClassSockets(context, () => this.links)
@@ -38,7 +52,23 @@ export class ClassServer {
   }
 
   async listen(): Promise<void> {
+    await this.checkFolder()
     await listen(this.http, this.#options)
+    this.#checkTimer = setInterval(() => {
+      this.#check ??= this.checkFolder().finally(() => (this.#check = undefined))
+    }, checkMillis)
+  }
+
+  /** Asks again for the work that the folder has lost, and writes the class's own files again. Never rejects. */
+  async checkFolder(): Promise<void> {
+    await this.#roster.checkAll()
+    try {
+      await this.#folder.restore()
+      this.#isFolderLost = false
+    } catch (error) {
+      if (!this.#isFolderLost) this.#options.log(`cannot create ${this.#folder.path} again: ${reasonOf(error)}`)
+      this.#isFolderLost = true
+    }
   }
 
   /** These follow the computer's addresses, which change with its network. */
@@ -64,7 +94,9 @@ export class ClassServer {
   }
 
   async close(): Promise<void> {
+    clearInterval(this.#checkTimer)
     this.http.close().closeAllConnections()
+    await this.#check
     await this.#sockets.close()
     await this.#roster.settled()
     await this.#folder.close()

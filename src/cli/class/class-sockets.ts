@@ -64,7 +64,10 @@ export class ClassSockets {
     const student = roster.withCode(credential)
     const isOwn = isOwnOrigin(headers, names)
     const isMoving = student !== undefined && folder.settings.origins.includes(origin)
-    if (!isOwnHost(headers, names) || !(isOwn || isMoving)) return reject("403 Forbidden")
+    if (!isOwnHost(headers, names) || !(isOwn || isMoving)) {
+      this.#context.explainRefusal(headers)
+      return reject("403 Forbidden")
+    }
     if (pathOf(request) !== classPaths.socket) return reject("404 Not Found")
     if (protocol !== socketProtocol || !/^\w{1,100}$/.test(browser)) return reject("400 Bad Request")
 
@@ -111,13 +114,17 @@ export class ClassSockets {
       // A page waits for the answer before it sends more work.
       if (isStoring) return tab.close("tooFast")
       isStoring = true
-      const reason = await roster.store(student, message.work)
+      const reason = await roster.store(student, message)
       isStoring = false
       // Its next connection learns what the disk really has.
-      if (reason === "notStored") return tab.close(reason)
-      tab.send(reason ? { type: "refused", reason } : { type: "stored" })
+      if (reason === "notStored" || !message.work) return tab.close(reason ?? "invalid")
+      if (reason) return tab.send({ type: "refused", reason })
+      tab.send({ type: "stored", ...(message.isLast && student.file.lacksWork && { lacksWork: true }) })
     }
     socket.on("message", (data) => void receive(data.toString("utf8")).catch(() => tab.close("invalid")))
+    socket.on("error", ({ code }: NodeJS.ErrnoException) => {
+      if (code === "WS_ERR_UNSUPPORTED_MESSAGE_LENGTH") void roster.noteRefusal(student, "messageTooLarge")
+    })
     socket.on("close", () => roster.disconnect(student, tab))
     void roster.connect(student, tab)
   }

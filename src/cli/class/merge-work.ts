@@ -2,7 +2,7 @@ import { groupBy } from "../../core/base/group.ts"
 import { mergeProgress } from "../../teaching/lessons/progress.ts"
 import type { StudentFile } from "../../worker/grading/sheets/hand-in.ts"
 import { mergeRunRecords } from "../../worker/grading/sheets/run-records.ts"
-import { supersedes } from "../../worker/grading/sheets/runs.ts"
+import { continues, supersedes } from "../../worker/grading/sheets/runs.ts"
 import type { HandedInCluster } from "../../worker/protocol/class-sheet.ts"
 
 export type StoredWork = Pick<StudentFile, "progress" | "runs" | "clusters">
@@ -15,6 +15,14 @@ export function mergeWork(stored: StoredWork, sent: StoredWork): StoredWork {
     runs: mergeRunRecords(stored.runs, sent.runs),
     clusters: [...saves.values()].flatMap((all) => all.reduce(withSave, [])),
   }
+}
+
+/** Leaves out the saves of `doubted` clusters that have been sent again, so that a damaged one cannot win over them. */
+export function withoutResent(stored: StoredWork, sent: StoredWork, doubted: ReadonlySet<string>): StoredWork {
+  const resent = sent.clusters.filter(({ id }) => doubted.has(id))
+  const isResent = ({ id, saved }: HandedInCluster): boolean =>
+    resent.some((each) => each.id === id && continues(each.saved, saved))
+  return { ...stored, clusters: stored.clusters.filter((save) => !isResent(save)) }
 }
 
 const savesMax = 10

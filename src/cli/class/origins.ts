@@ -21,3 +21,25 @@ export function isOwnHost({ host = "" }: IncomingHttpHeaders, known: KnownNames)
 /** Whether a request comes from a page of this server. A proxy may have replaced the Host header. */
 export const isOwnOrigin = ({ origin, host }: IncomingHttpHeaders, { url }: KnownNames): boolean =>
   origin !== undefined && (origin === `http://${host}` || origin === url?.origin)
+
+/** Anyone who can reach the server can make up addresses, and must not fill the terminal with them. */
+const explainedMax = 20
+
+/** Returns a function that says, once for each address, why requests for it are refused and how to allow them. */
+export function refusalExplainer(
+  known: KnownNames,
+  log: (problem: string) => void,
+): (headers: IncomingHttpHeaders) => void {
+  const explained = new Set<string>()
+  return (headers) => {
+    const named = isOwnHost(headers, known) ? headers.origin : `https://${headers.host}`
+    // Parsing also removes the characters that control a terminal.
+    const origin = named !== undefined && URL.canParse(named) ? new URL(named).origin : "null"
+    if (!/^https?:\/\/[\w.:[\]-]{1,300}$/.test(origin) || explained.has(origin) || explained.size >= explainedMax)
+      return
+    explained.add(origin)
+    log(
+      `refused a request for ${origin}, because the server does not know that address. If it is your proxy, start the class again with --url ${origin}/ (followed by the proxy's path, if it has one).`,
+    )
+  }
+}

@@ -1,13 +1,20 @@
 // Validates what pages send. Each function returns undefined for anything else.
-import { isObject, type Json } from "../../core/base/json.ts"
+import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
 import { listAt } from "../../core/base/json-path.ts"
-import { branchesMax } from "../../world/cluster/recording/limits.ts"
+import { success, type Result } from "../../core/base/result.ts"
 import { optional, record } from "../../core/base/shape/record.ts"
 import { booleanShape, integerShape, oneOf, text } from "../../core/base/shape/scalars.ts"
 import { dictionary, scalar, type Shape } from "../../core/base/shape/shape.ts"
 import { parseObject, readParsedFile, type StudentFile } from "../../worker/grading/sheets/hand-in.ts"
 import { studentMax } from "../../worker/protocol/grading.ts"
-import { failureTextMax, type BoardMessage, type JoinRequest, type Report } from "../../worker/protocol/live-class.ts"
+import {
+  failureTextMax,
+  hasTooManyBranches,
+  type BoardMessage,
+  type JoinRequest,
+  type Report,
+} from "../../worker/protocol/live-class.ts"
+import { clusterIdMax } from "./receipt.ts"
 
 /** The board gets every report, so one student must not fill it. */
 const reportCharactersMax = 100_000
@@ -62,23 +69,50 @@ export function readJoinRequest(content: string): JoinRequest | undefined {
 
 const reportMessage = record({ type: oneOf("report"), now: count, report: reportShape })
 
+export interface WorkMessage {
+  readonly type: "work"
+  /** Undefined if the file cannot be stored as it is. */
+  readonly work: StudentFile | undefined
+  readonly hasOversized: boolean
+  readonly isLast: boolean
+}
+
 export type ReadStudentMessage =
   | { readonly type: "report"; readonly now: number; readonly report: Report }
-  | { readonly type: "work"; readonly work: StudentFile }
+  | WorkMessage
 
 export function readStudentMessage(content: string): ReadStudentMessage | undefined {
   const value = parseObject(content)
   if (value?.["type"] !== "work")
     return content.length > reportCharactersMax ? undefined : parseAs(reportMessage, value)
-  const { file } = value
-  const read = isObject(file) && file["kind"] === "OrreryHandIn" ? readParsedFile(file) : undefined
-  return read?.ok && isPlausible(read.value) ? { type: "work", work: read.value } : undefined
+  const { file, hasOversized, isLast } = value
+  const read = isObject(file) && file["kind"] === "OrreryHandIn" && isPlausible(file) ? readWork(file) : undefined
+  return {
+    type: "work",
+    work: read?.ok ? read.value : undefined,
+    hasOversized: hasOversized === true,
+    isLast: isLast === true,
+  }
 }
 
-/** What no page sends could take the server very long to merge. */
-const isPlausible = ({ clusters }: StudentFile): boolean =>
-  new Set(clusters.map((each) => each.id)).size === clusters.length &&
-  clusters.every(({ saved }) => listAt(saved, "branches").length <= branchesMax)
+/** Reads a hand-in file. Its clusters keep the fields that only a newer release knows. */
+export function readWork(file: JsonObject): Result<StudentFile> {
+  const read = readParsedFile(file)
+  if (!read.ok) return read
+  const entries = listAt(file, "clusters")
+  return success({ ...read.value, clusters: read.value.clusters.map((cluster, i) => ({ ...entries[i], ...cluster })) })
+}
+
+/** What no page sends would not be stored as it is, or could take the server very long to merge. */
+function isPlausible({ clusters }: JsonObject): boolean {
+  const entries: readonly Json[] = Array.isArray(clusters) ? clusters : []
+  const ids = entries.flatMap((entry) => {
+    const { id: name, saved } = isObject(entry) ? entry : {}
+    const isStorable = isObject(saved) && !hasTooManyBranches(saved)
+    return isStorable && typeof name === "string" && name.length <= clusterIdMax ? [name] : []
+  })
+  return new Set(ids).size === entries.length
+}
 
 const boardMessage = record({ type: oneOf("lowerHand", "remove"), student: id })
 

@@ -14,8 +14,9 @@ import {
 import { reasonOf } from "../errors.ts"
 import { isSameToken } from "../serve/token.ts"
 import { newBrowserId, newMember, type ClassFolder, type Member } from "./class-folder.ts"
-import { writeDurably } from "./durable-file.ts"
-import { mergeWork } from "./merge-work.ts"
+import { mergeWork, withoutResent, type StoredWork } from "./merge-work.ts"
+import type { WorkMessage } from "./read-message.ts"
+import { WorkFile, workIn, type Contents } from "./work-file.ts"
 
 /** One open page of a student. */
 export interface Tab {
@@ -26,8 +27,9 @@ export interface Tab {
 
 export interface Student {
   member: Member
-  stats: ReturnType<ClassFolder["workStats"]>
-  refusal: Refusal | undefined
+  readonly file: WorkFile
+  /** The error that was last printed about their files. A page tries again every few seconds. */
+  loggedError: string | undefined
   readonly tabs: Set<Tab>
 }
 
@@ -67,9 +69,19 @@ export class Roster {
   row(id: string): BoardStudent | undefined {
     const student = this.#students.get(id)
     if (!student) return undefined
-    const { member, tabs, stats, refusal } = student
+    const { member, tabs, file } = student
+    const { stats, refusal, lacksWork } = file
     const { name, code, report = { scores: {}, answers: {} } } = member
-    return { id, name, code, isOnline: tabs.size > 0, storedAt: stats?.storedAt, refusal, report }
+    return {
+      id,
+      name,
+      code,
+      isOnline: tabs.size > 0,
+      storedAt: stats?.storedAt,
+      refusal,
+      report,
+      ...(lacksWork && { lacksWork }),
+    }
   }
 
   /** Names are unique, because assignments are drawn from them, and the grader merges the files of one name. */
@@ -107,12 +119,12 @@ export class Roster {
     student.tabs.add(tab)
     this.onChange(student.member.id)
     const refusal = await this.#write(student, async () => {
-      const { clusters } = await this.#folder.readWork(student.member)
-      student.stats = this.#folder.workStats(student.member)
+      const { work } = await this.#readForWriting(student, tab)
+      const intact = work.clusters.filter(({ id }) => !student.file.missing.has(id))
       tab.send({
         type: "welcome",
-        stamps: Object.fromEntries(clusters.toReversed().map(({ id, saved }) => [id, stampOf(saved)])),
-        hasWork: student.stats !== undefined,
+        stamps: Object.fromEntries(intact.toReversed().map(({ id, saved }) => [id, stampOf(saved)])),
+        hasWork: student.file.stats !== undefined,
       })
     })
     if (refusal) tab.close(refusal)
@@ -149,21 +161,79 @@ export class Roster {
   }
 
   /** Resolves once the work is on the disk, or with the reason why it is not. */
-  async store(student: Student, sent: StudentFile): Promise<Refusal | undefined> {
-    const { course } = this.#folder.settings
-    if (sent.course !== "" && sent.course !== course) return "invalid"
-    student.refusal = await this.#write(student, async () => {
-      const work = mergeWork(await this.#folder.readWork(student.member), sent)
-      const text = this.#folder.workText(student.member, work)
-      const refusal =
-        work.clusters.length > clustersMax ? "workTooLarge" : this.#sizeRefusal(student, Buffer.byteLength(text))
-      if (refusal) return refusal
-      await writeDurably(this.#folder.workFile(student.member), text)
-      student.stats = this.#folder.workStats(student.member)
-      return undefined
-    })
+  async store(student: Student, { work: sent, hasOversized }: WorkMessage): Promise<Refusal | undefined> {
+    const isOfCourse = sent !== undefined && ["", this.#folder.settings.course].includes(sent.course)
+    const refusal = await this.#write(student, async () => (isOfCourse ? this.#merge(student, sent) : "invalid"))
+    await this.noteRefusal(student, refusal ?? (hasOversized ? "messageTooLarge" : undefined))
+    return refusal
+  }
+
+  async #merge(student: Student, sent: StudentFile): Promise<Refusal | undefined> {
+    const { file, member } = student
+    const { work: stored, isChanged } = await this.#readForWriting(student)
+    // The page has left out what it believes to be stored.
+    if (isChanged) return "notStored"
+    const work = mergeWork(withoutResent(stored, sent, file.missing), sent)
+    const text = this.#folder.workText(member, work)
+    const refusal =
+      work.clusters.length > clustersMax ? "workTooLarge" : this.#sizeRefusal(student, Buffer.byteLength(text))
+    if (refusal) return refusal
+    await file.write(text, work, sent)
+    student.loggedError = undefined
+    return undefined
+  }
+
+  /** Shows on the board why a student's latest work is not stored, or that it is. */
+  async noteRefusal(student: Student, refusal: Refusal | undefined): Promise<void> {
+    student.file.refusal = refusal
     this.onChange(student.member.id)
-    return student.refusal
+    await this.#write(student, () => student.file.saveReceipt())
+  }
+
+  /** Notices what has happened to a student's files since the server last used them. Never rejects. */
+  async check(student: Student): Promise<void> {
+    if (!(await student.file.isTouched()) && this.#folder.hasMember(student.member)) return
+    await this.#write(student, async () => {
+      const hadAllWork = !student.file.lacksWork
+      const { contents, isChanged } = await student.file.inspect()
+      if (hadAllWork && student.file.lacksWork) this.#logLoss(student, contents)
+      if (isChanged) this.#askAgain(student)
+      if (!this.#folder.hasMember(student.member)) await this.#folder.writeMember(student.member)
+      await student.file.saveReceipt()
+    })
+  }
+
+  async checkAll(): Promise<void> {
+    await Promise.all([...this.#students.values()].map((student) => this.check(student)))
+  }
+
+  /** Sets a damaged file aside, and rejects if the file cannot be read. `connecting` is a page that has no stamps yet. */
+  async #readForWriting(
+    student: Student,
+    connecting?: Tab,
+  ): Promise<{ readonly work: StoredWork; readonly isChanged: boolean }> {
+    const hadAllWork = !student.file.lacksWork
+    const { contents, isChanged } = await student.file.inspect()
+    try {
+      if (contents.type === "unreadable") throw contents.error
+      if (contents.type === "damaged") this.#logLoss(student, contents, await student.file.setAside())
+      else if (hadAllWork && student.file.lacksWork) this.#logLoss(student, contents)
+      return { work: workIn(contents), isChanged }
+    } finally {
+      if (isChanged) this.#askAgain(student, connecting)
+    }
+  }
+
+  /** A page learns what the disk has only when it connects, and connects again by itself. So does a page of 0.4.0. */
+  #askAgain(student: Student, except?: Tab): void {
+    for (const tab of student.tabs) if (tab !== except) this.#dismiss(student, tab, "notStored")
+    this.onChange(student.member.id)
+  }
+
+  #logLoss({ member, file }: Student, contents: Contents, movedTo?: string): void {
+    const moved = movedTo === undefined ? "" : ` It was moved to ${movedTo}.`
+    const remedy = `The page of ${JSON.stringify(member.name)} sends their work again when it is connected.`
+    this.#log(`${file.path} ${lossText(contents)}.${moved} ${remedy}`)
   }
 
   async remove(student: Student): Promise<void> {
@@ -182,7 +252,12 @@ export class Roster {
   }
 
   #add(member: Member): Student {
-    const student: Student = { member, stats: this.#folder.workStats(member), refusal: undefined, tabs: new Set() }
+    const student: Student = {
+      member,
+      file: new WorkFile(this.#folder, member),
+      loggedError: undefined,
+      tabs: new Set(),
+    }
     this.#students.set(member.id, student)
     this.#byCode.set(member.code, student)
     return student
@@ -211,7 +286,7 @@ export class Roster {
   #sizeRefusal(student: Student, bytes: number): Refusal | undefined {
     if (bytes > this.#limits.studentBytes) return "workTooLarge"
     let total = bytes
-    for (const other of this.#students.values()) total += other === student ? 0 : (other.stats?.bytes ?? 0)
+    for (const other of this.#students.values()) total += other === student ? 0 : (other.file.stats?.bytes ?? 0)
     return total > this.#limits.folderBytes ? "diskFull" : undefined
   }
 
@@ -222,7 +297,9 @@ export class Roster {
       try {
         return this.#students.has(id) ? ((await action()) ?? undefined) : "unknownCode"
       } catch (error) {
-        this.#log(`cannot store the work of ${JSON.stringify(name)}: ${reasonOf(error)}`)
+        const problem = `cannot store the work of ${JSON.stringify(name)}: ${reasonOf(error)}`
+        if (problem !== student.loggedError) this.#log(problem)
+        student.loggedError = problem
         return (error as NodeJS.ErrnoException).code === "ENOSPC" ? "diskFull" : "notStored"
       }
     }
@@ -230,6 +307,19 @@ export class Roster {
     const result = (this.#queues[lane] ?? Promise.resolve()).then(attempt)
     this.#queues[lane] = result
     return result
+  }
+}
+
+function lossText(contents: Contents): string {
+  switch (contents.type) {
+    case "absent":
+      return "was moved or deleted"
+    case "work":
+      return "was changed, and lacks work that was stored in it"
+    case "damaged":
+      return `cannot be read: ${contents.why}`
+    case "unreadable":
+      return `cannot be read: ${reasonOf(contents.error)}`
   }
 }
 

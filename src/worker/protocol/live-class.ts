@@ -1,8 +1,9 @@
 // What the server of `orrery class`, the students' pages and the instructor's board send each other.
-import { numberAt } from "../../core/base/json-path.ts"
+import { listAt, numberAt } from "../../core/base/json-path.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { fingerprint } from "../../core/base/hash.ts"
 import type { Score } from "../../teaching/lessons/standing.ts"
+import { branchesMax } from "../../world/cluster/recording/limits.ts"
 import type { HandIn } from "./class-sheet.ts"
 
 /** The server's routes, relative to the site. */
@@ -98,7 +99,14 @@ export interface Place {
 export type StudentMessage =
   | { readonly type: "report"; readonly now: number; readonly report: Report }
   /** The file has only clusters that the server lacks. It is answered by `stored` or `refused`, in order. */
-  | { readonly type: "work"; readonly file: HandIn }
+  | {
+      readonly type: "work"
+      readonly file: HandIn
+      /** Whether the page has a cluster that it cannot send. Pages of 0.4.0 send neither this field nor the next. */
+      readonly hasOversized?: boolean
+      /** Whether the page has nothing more to send. */
+      readonly isLast?: boolean
+    }
 
 export type ToStudent =
   | {
@@ -107,7 +115,8 @@ export type ToStudent =
       readonly stamps: Readonly<Record<string, string>>
       readonly hasWork: boolean
     }
-  | { readonly type: "stored" }
+  /** `lacksWork` answers the last message of a page, if the folder has lost work that the page did not send again. */
+  | { readonly type: "stored"; readonly lacksWork?: true }
   | { readonly type: "lowerHand" }
   | { readonly type: "alive" }
   | Refused
@@ -117,10 +126,12 @@ export interface BoardStudent {
   readonly name: string
   readonly code: string
   readonly isOnline: boolean
-  /** When their hand-in file was last written; undefined if they have none. */
+  /** When their hand-in file was last written; undefined if they have none that can be read. */
   readonly storedAt: number | undefined
   /** Why their latest work was not stored. */
   readonly refusal: Refusal | undefined
+  /** Set if their file was moved, changed or damaged, and lacks work that the server had stored. */
+  readonly lacksWork?: true
   /** Its times are by the server's clock. */
   readonly report: Report
 }
@@ -141,11 +152,22 @@ export type ToBoard =
   | { readonly type: "alive" }
   | Refused
 
-/** Tells the saves of one cluster apart. */
+/** The fields of a save in 0.4.0, whose pages compute stamps too. */
+const releasedFields = new Set(
+  "version engine seed epochMicros topology branches branch now hash outcomes sitting moments".split(" "),
+)
+
+/** Tells the saves of one cluster apart, also by the fields that a later release has added. */
 export function stampOf(saved: object): string {
   const { branches = [], branch, sitting } = saved as JsonObject
-  return `${numberAt(saved as JsonObject, "now")}/${fingerprint(JSON.stringify([branches, branch, sitting]), 1)}`
+  const added = Object.entries(saved).filter(([field, value]) => !releasedFields.has(field) && value !== undefined)
+  const content = JSON.stringify([branches, branch, sitting, ...added])
+  return `${numberAt(saved as JsonObject, "now")}/${fingerprint(content, 1)}`
 }
+
+/** The server refuses such a save, because it could take very long to merge. */
+export const hasTooManyBranches = (saved: object): boolean =>
+  listAt(saved as JsonObject, "branches").length > branchesMax
 
 /** A code as it was typed, without its hyphens, and with the letters that look like digits replaced. */
 export const normalizeCode = (typed: string): string =>

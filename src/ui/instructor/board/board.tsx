@@ -32,6 +32,9 @@ function OpenBoard(): ReactNode {
   const { compare } = useMemo(() => new Intl.Collator(undefined, { numeric: true }), [])
   const students = [...byId.values()].toSorted((a, b) => compare(nameOf(a), nameOf(b)))
   const online = students.filter(({ isOnline }) => isOnline).length
+  const lacking = students.filter(({ lacksWork }) => lacksWork).length
+  const warnings =
+    status === "offline" ? [t("offline")] : [problem, lacking > 0 ? t("lacksWork", { count: lacking }) : undefined]
   return (
     <div className="relative flex h-full flex-col gap-4 overflow-y-auto p-4 md:px-6" data-testid="board">
       <div className="flex flex-wrap items-center gap-x-4 gap-y-2">
@@ -50,10 +53,17 @@ function OpenBoard(): ReactNode {
           {t("hideNames")}
         </label>
       </div>
-      {(status === "offline" || problem !== undefined) && (
-        <p role="alert" className="rounded-lg border border-l-3 border-line border-l-not-ready px-3 py-2">
-          {status === "offline" ? t("offline") : problem}
-        </p>
+      {warnings.map(
+        (warning) =>
+          warning !== undefined && (
+            <p
+              key={warning}
+              role="alert"
+              className="rounded-lg border border-l-3 border-line border-l-not-ready px-3 py-2"
+            >
+              {warning}
+            </p>
+          ),
       )}
       {view === "link" && invitation && <Invitation {...invitation} />}
       {view !== "link" && invitation && students.length === 0 && <p className="text-muted">{t("invite>nobody")}</p>}

@@ -66,7 +66,7 @@ interface RowProps extends Pick<ClassProps, "assignments"> {
 }
 
 const Row = memo(function Row({ student, name, assignments, now, onMore }: RowProps): ReactNode {
-  const { id, isOnline, refusal, report } = student
+  const { id, isOnline, refusal, lacksWork, report } = student
   const { place } = report
   const need = needOf(student, now)
   return (
@@ -99,7 +99,8 @@ const Row = memo(function Row({ student, name, assignments, now, onMore }: RowPr
         <span className="line-clamp-2" title={place?.failure}>
           <TextWithCode text={place?.failure ?? ""} />
         </span>
-        {refusal && <span className="text-failed">{t("students>notStored", { reason: reasonText(refusal) })}</span>}
+        {lacksWork && <p className="text-failed">{t("students>lacksWork")}</p>}
+        {refusal && <p className="text-failed">{t("students>notStored", { reason: reasonText(refusal) })}</p>}
       </td>
       <td>
         <div className="flex items-center justify-end gap-1 whitespace-nowrap">
@@ -135,5 +136,7 @@ function durationText(millis: number): string {
   return minutes < 120 ? t("students>minutes", { minutes }) : t("students>hours", { hours: Math.floor(minutes / 60) })
 }
 
+const explainedRefusals = ["messageTooLarge", "workTooLarge", "diskFull", "invalid"] as const
+
 const reasonText = (refusal: Refusal): string =>
-  t(`students>reason>${refusal === "workTooLarge" || refusal === "diskFull" ? refusal : "other"}`)
+  t(`students>reason>${explainedRefusals.find((each) => each === refusal) ?? "other"}`)

@@ -72,12 +72,15 @@ export const setHandRaised = (isRaised: boolean): void => change({ handRaisedAt:
 
 const joinMillis = 15_000
 
+export type JoinProblem = Refusal | "unreachable" | "unknownAddress"
+
 /** Resolves to why the student could not join, or to undefined. */
-export async function joinClass(request: JoinRequest): Promise<Refusal | "unreachable" | undefined> {
+export async function joinClass(request: JoinRequest): Promise<JoinProblem | undefined> {
   const options = { method: "POST", body: JSON.stringify(request), signal: AbortSignal.timeout(joinMillis) }
-  const answer = await fetch(new URL(classPaths.join, classAddress()), options)
-    .then((response) => response.json() as Promise<Joined | Refused>)
-    .catch(() => undefined)
+  const response = await fetch(new URL(classPaths.join, classAddress()), options).catch(() => undefined)
+  const answer = (await response?.json().catch(() => undefined)) as Joined | Refused | undefined
+  // The server refuses a page at an address that it does not know in plain text.
+  if (!answer && response?.status === 403) return "unknownAddress"
   if (answer?.type !== "joined") return answer?.reason ?? "unreachable"
   setStudent(answer.name)
   const { name, code, browser } = answer

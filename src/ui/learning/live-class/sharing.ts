@@ -13,7 +13,8 @@ import { membership, noteCaughtUp, setHandRaised, stopSharing, type Membership }
 import { unsentWork, type Sent } from "./unsent-work.ts"
 
 interface SharingState {
-  readonly status: "connecting" | "sending" | "sent" | "offline" | "stopped"
+  /** `incomplete` means that all was sent, but the instructor's folder has lost work that this browser lacks. */
+  readonly status: "connecting" | "sending" | "sent" | "incomplete" | "offline" | "stopped"
   /** Why the connection or the latest work was refused. */
   readonly refusal: Refusal | undefined
   /** The class's new address, which opens once the work has arrived there. */
@@ -89,13 +90,16 @@ export class Sharing {
     const session = this.#session
     if (message.type === "welcome") {
       const { stamps, hasWork } = message
-      this.#session = { sent: { stamps, progress: "" }, hasWork, isBusy: false, isOutdated: false }
-      sharingState.setState({ refusal: undefined })
+      this.#session = { sent: { stamps, progress: "" }, hasWork, lacksWork: false, isBusy: false, isOutdated: false }
+      // A server that cannot write still welcomes the page, so only stored work ends that refusal.
+      sharingState.setState(({ refusal }) => ({ refusal: refusal === "notStored" ? refusal : undefined }))
       this.#sendReport()
       this.#sendWorkAfter(0)
     } else if (message.type === "lowerHand") setHandRaised(false)
-    else if (message.type === "stored") session?.answer?.(undefined)
-    else if (message.type === "refused") {
+    else if (message.type === "stored" && session) {
+      session.lacksWork = message.lacksWork === true
+      session.answer?.(undefined)
+    } else if (message.type === "refused") {
       if (message.reason === "otherBrowser") stopSharing()
       sharingState.setState({ refusal: message.reason })
       session?.answer?.(message.reason)
@@ -124,7 +128,8 @@ export class Sharing {
     const isSent = await this.#sendWork(session).catch(() => false)
     if (session !== this.#session) return
     session.isBusy = false
-    sharingState.setState({ status: isSent && !session.isOutdated ? "sent" : "sending" })
+    const whenSent = session.lacksWork ? "incomplete" : "sent"
+    sharingState.setState({ status: isSent && !session.isOutdated ? whenSent : "sending" })
     // A cluster that is too large can be handed in only from this address.
     if (isSent && this.#movingTo && !sharingState.getState().refusal)
       return location.assign(new URL(`?${linkParameters.rejoin}#${this.#member.code}`, this.#movingTo))
@@ -146,7 +151,7 @@ export class Sharing {
         sharingState.setState({ refusal: hasOversized ? "messageTooLarge" : undefined })
         return true
       }
-      this.#connection.send({ type: "work", file: next.file })
+      this.#connection.send({ type: "work", file: next.file, hasOversized, isLast: next.isLast })
       if (await new Promise<Refusal | undefined>((resolve) => (session.answer = resolve))) break
       session.sent = next.after
     }
@@ -158,6 +163,8 @@ export class Sharing {
 interface Session {
   sent: Sent
   readonly hasWork: boolean
+  /** Whether the server's last answer said that its folder has lost work. */
+  lacksWork: boolean
   /** Whether work is being sent, or is about to be. */
   isBusy: boolean
   /** Whether the work has changed since it was read. */

@@ -91,7 +91,13 @@ function HandButton({ isRaised }: { readonly isRaised: boolean }): ReactNode {
   )
 }
 
-const statusIcons = { shared: CloudCheck, offline: CloudOff, stopped: CloudOff, refused: CloudAlert } as const
+const statusIcons = {
+  shared: CloudCheck,
+  offline: CloudOff,
+  stopped: CloudOff,
+  incomplete: CloudAlert,
+  refused: CloudAlert,
+} as const
 
 function StatusButton({
   member,
@@ -104,7 +110,7 @@ function StatusButton({
   const status = useStore(sharingState, ({ status: own, refusal }) => {
     if (refusal !== undefined || hasOtherName) return "refused"
     if (!member?.isSharing) return "stopped"
-    return own === "offline" ? own : "shared"
+    return own === "offline" || own === "incomplete" ? own : "shared"
   })
   const Icon = member ? statusIcons[status] : Users
   const label = member ? t(`status>${status}`) : t("open")

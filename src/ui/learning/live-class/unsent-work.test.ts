@@ -33,3 +33,16 @@ it("sends only what has changed", () => {
   expect(send(work({ a: 10, b: 20 }), sent).messages).toEqual([["b"]])
   expect(send(work({ a: 10, b: 10 }, "Ada L."), sent).messages).toEqual([[]])
 })
+
+it("holds back a cluster that the server would refuse, and sends a message to say so", () => {
+  const { sent } = send(work({ a: 10 }))
+  const branched = { id: "b", saved: { branches: Array.from({ length: 21 }, () => ({})) } }
+  const file = { ...work({}), clusters: [branched] } as unknown as HandIn
+  expect(send(file, sent)).toMatchObject({ messages: [[]], hasOversized: true })
+})
+
+it("marks only the last message", () => {
+  const file = work({ a: 9_000, b: 9_000 })
+  const first = unsentWork(file, { stamps: {}, progress: "" }, 11_000).next
+  expect([first?.isLast, first && unsentWork(file, first.after, 11_000).next?.isLast]).toEqual([false, true])
+})

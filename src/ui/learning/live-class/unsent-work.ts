@@ -1,16 +1,16 @@
 import type { HandIn } from "../../../worker/protocol/class-sheet.ts"
-import { classLimits, stampOf } from "../../../worker/protocol/live-class.ts"
+import { classLimits, hasTooManyBranches, stampOf } from "../../../worker/protocol/live-class.ts"
 
 /** What the server is known to have. */
 export interface Sent {
   readonly stamps: Readonly<Record<string, string>>
-  /** The text of the file without its clusters. */
+  /** The text of the file without its clusters, and whether a cluster was too large. */
   readonly progress: string
 }
 
 export interface Unsent {
   /** The next message; undefined if the server has everything. */
-  readonly next: { readonly file: HandIn; readonly after: Sent } | undefined
+  readonly next: { readonly file: HandIn; readonly isLast: boolean; readonly after: Sent } | undefined
   /** Whether a cluster is too large to be sent. */
   readonly hasOversized: boolean
 }
@@ -30,14 +30,13 @@ export function unsentWork(work: HandIn, sent: Sent, messageBytes = classLimits.
     .map((cluster) => ({ cluster, stamp: stampOf(cluster.saved) }))
     .filter(({ cluster, stamp }) => sent.stamps[cluster.id] !== stamp)
     .map((each) => ({ ...each, bytes: bytesOf(each.cluster) }))
-  const fitting = changed.filter(({ bytes }) => bytes <= room)
+  const fitting = changed.filter(({ cluster, bytes }) => bytes <= room && !hasTooManyBranches(cluster.saved))
   let total = 0
   const batch = fitting.filter(({ bytes }, i) => (total += bytes) <= Math.min(batchBytes, room) || i === 0)
-  const progress = JSON.stringify(bare)
+  const hasOversized = fitting.length < changed.length
+  const progress = JSON.stringify([bare, hasOversized])
   const stamps = { ...sent.stamps, ...Object.fromEntries(batch.map(({ cluster, stamp }) => [cluster.id, stamp])) }
   const file = { ...work, clusters: batch.map(({ cluster }) => cluster) }
-  return {
-    next: batch.length > 0 || progress !== sent.progress ? { file, after: { stamps, progress } } : undefined,
-    hasOversized: fitting.length < changed.length,
-  }
+  const next = { file, isLast: batch.length === fitting.length, after: { stamps, progress } }
+  return { next: batch.length > 0 || progress !== sent.progress ? next : undefined, hasOversized }
 }
