@@ -8,7 +8,8 @@ import { generateIncident, scenarioFileName } from "../../teaching/practice/inci
 import { planIncident } from "../../teaching/practice/incidents/plan.ts"
 import { parseName } from "../../teaching/practice/tasks/code.ts"
 import { generateTaskSet } from "../../teaching/practice/tasks/generate.ts"
-import type { ScenarioArchive } from "../../worker/protocol/grading.ts"
+import type { PassingValues, ScenarioArchive } from "../../worker/protocol/grading.ts"
+import { builtinPassingValues } from "../../tooling/archive/experiments.ts"
 import { readLessonArchive } from "../../tooling/archive/lessons.ts"
 import { archiveOf, builtinScenarios } from "../../tooling/archive/scenarios.ts"
 import { CliError } from "../errors.ts"
@@ -58,3 +59,5 @@ export const releasedScenarios: (name: string) => ScenarioArchive | undefined = 
 )
 
 export const releasedLessons = (id: string): readonly ReleasedFiles[] => lessonArchive().get(id) ?? []
+
+export const releasedPassingValues: () => PassingValues = cached(builtinPassingValues)

@@ -2,7 +2,7 @@ import { assignmentsOf } from "../../teaching/lessons/assignments.ts"
 import type { Library } from "../../teaching/lessons/contract.ts"
 import type { GradedCourse } from "../../worker/grading/sheets/requests.ts"
 import { drawAssignment } from "../course/draw.ts"
-import { generatedScenario, releasedLessons, releasedScenarios } from "./builtin.ts"
+import { generatedScenario, releasedLessons, releasedPassingValues, releasedScenarios } from "./builtin.ts"
 
 /** A course directory as the class sheet needs it. `accept` adds to the earlier versions that its index accepts. */
 export function gradedCourse(library: Library, accept: readonly string[] = []): GradedCourse {
@@ -12,6 +12,7 @@ export function gradedCourse(library: Library, accept: readonly string[] = []): 
     assignments: assignmentsOf(library),
     hasSyllabus: library.syllabus !== undefined,
     lessonFiles: async ({ key, name }) => ({ files: library.bundles[key] ?? {}, released: releasedLessons(name) }),
+    passingValues: async () => releasedPassingValues(),
     draw: async (assignment, student) => drawAssignment(library, assignment, student),
     generate: async (name) => generatedScenario(name),
     archive: async (name) => releasedScenarios(name),

@@ -42,6 +42,8 @@ export interface Saved<To = ActorId> {
    * it differently.
    */
   readonly engine: string
+  /** The other engines that have saved it. Only for a lesson in which an experiment was passed. */
+  readonly earlierEngines?: readonly string[]
   readonly seed: number
   readonly epochMicros: number
   readonly topology: JsonObject

@@ -1,13 +1,76 @@
+// Decides whether the values that a student chose in an experiment earn its point. Only the last answer of a recording
+// counts, so a list of guesses fails.
 import type { ExperimentStep } from "../../teaching/lessons/contract.ts"
 import { readAnswer } from "../../teaching/lessons/experiment-answer.ts"
+import { engineId } from "../../world/cluster/engine-id.ts"
+import { enginesOf } from "../../world/cluster/recording/earlier-engines.ts"
+import { valuesText } from "../../world/experiments/check-experiment.ts"
 import { meetsGoals } from "../../world/experiments/contract.ts"
 import { runExperiment } from "../../world/experiments/experiment-runner.ts"
 import { readExperiment } from "../../world/experiments/read-experiment.ts"
+import type { Setting, SettingValues } from "../../world/scenarios/script/experiment.ts"
+import type { LessonWork } from "../protocol/class-sheet.ts"
+import { experimentRules } from "./experiment-rules.ts"
 import { answersTo, type LessonRecording } from "./lesson-recordings.ts"
 
-/** Runs the instructor's experiment with the student's values. Only the last answer counts, so a list of guesses fails. */
-export function solvesExperiment(step: ExperimentStep, { saved }: LessonRecording): boolean {
-  const values = readAnswer(step, answersTo(saved, step.id).at(-1) ?? "")
-  const setup = values && readExperiment(step.source, values)
+export type ExperimentVerdict =
+  | { readonly type: "passed" }
+  /** Values from another engine miss the goals on this one, and a neighbour of theirs meets them. */
+  | { readonly type: "nearlyPassed"; readonly values: string; readonly neighbour: string }
+  /** Values from another engine miss the goals on this one. Nobody can tell whether they met them there. */
+  | { readonly type: "engineDiffers"; readonly values: string }
+  | { readonly type: "refuted" }
+
+export const earnsPoint = (verdict: ExperimentVerdict | undefined): boolean =>
+  verdict?.type === "passed" || verdict?.type === "nearlyPassed"
+
+/** The student's file supplies only values and the names of engines. Every point rests on a run, or on the archive. */
+export function judgeExperiment(
+  step: ExperimentStep,
+  recordings: readonly LessonRecording[],
+  passingValues: LessonWork["passingValues"],
+): ExperimentVerdict {
+  const builtin = typeof passingValues === "object" ? passingValues[experimentRules(step.source)] : undefined
+  const releases = builtin?.releases ?? []
+  const claims = recordings.map(({ saved }) => ({
+    answer: answersTo(saved, step.id).at(-1) ?? "",
+    engines: enginesOf(saved),
+  }))
+  // Answers are compared as text, because a later release may no longer offer their values.
+  const released = new Set(releases.flatMap(({ passing }) => passing.map(sortedWords)))
+  if (claims.some(({ answer }) => released.has(sortedWords(answer)))) return { type: "passed" }
+  const answers = new Set(claims.map(({ answer }) => answer))
+  if ([...answers].some((answer) => passes(step, readAnswer(step, answer)))) return { type: "passed" }
+
+  // The values are now known to fail on this engine, and on each engine whose passing values were recorded.
+  const known = new Set([engineId, ...releases.map(({ engine }) => engine)])
+  const values = claims
+    .filter(({ engines }) => engines.some((engine) => !known.has(engine)))
+    .map(({ answer }) => readAnswer(step, answer))
+    .find((each) => each !== undefined)
+  if (!values) return { type: "refuted" }
+  // Every released engine has passing values for a built-in experiment that still ships, so it needs no tolerance.
+  const neighbours = builtin?.isCurrent ? [] : neighboursOf(step.settings, values)
+  const neighbour = neighbours.find((each) => passes(step, each))
+  return neighbour
+    ? { type: "nearlyPassed", values: valuesText(values), neighbour: valuesText(neighbour) }
+    : { type: "engineDiffers", values: valuesText(values) }
+}
+
+/** The values with one slider moved by one step: at most eight, for four settings. Choices have no order. */
+export const neighboursOf = (settings: readonly Setting[], chosen: SettingValues): readonly SettingValues[] =>
+  settings
+    .filter(({ control }) => control === "slider")
+    .flatMap(({ name, values, initial }) => {
+      const position = values.indexOf(chosen[name] ?? initial)
+      const beside = [values[position - 1], values[position + 1]].filter((value) => value !== undefined)
+      return beside.map((value) => ({ ...chosen, [name]: value }))
+    })
+
+function passes({ source }: ExperimentStep, values: SettingValues | undefined): boolean {
+  const setup = values && readExperiment(source, values)
   return setup !== undefined && !("problems" in setup) && meetsGoals(runExperiment(setup))
 }
+
+/** A copy of an experiment may list its settings in another order. */
+const sortedWords = (answer: string): string => answer.split(" ").toSorted().join(" ")

@@ -10,7 +10,7 @@ import { provenAsBegun, provenGoals, seenGoals } from "./lesson-replay.ts"
 import { clustersOf, earnedTasks, type LessonRecord } from "../../teaching/lessons/progress.ts"
 import { nameInId, tasksAmong } from "../../teaching/lessons/step-ids.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
-import { solvesExperiment } from "./lesson-experiments.ts"
+import { earnsPoint, judgeExperiment, type ExperimentVerdict } from "./lesson-experiments.ts"
 
 export type Outcome =
   | "passed"
@@ -22,6 +22,8 @@ export type Outcome =
   | "outdated"
   /** Claimed, but the recording was not handed in. */
   | "unrecorded"
+  /** An experiment whose values come from another engine, and miss the goals on this one. */
+  | "engineDiffers"
   | "refuted"
 
 export interface Task {
@@ -36,12 +38,14 @@ export interface Task {
   readonly outcome: Outcome
   /** Whether it passes only in the cluster that the student's file describes. */
   readonly needsOwnSetup: boolean
+  /** Only for an experiment that was claimed. */
+  readonly verdict: ExperimentVerdict | undefined
 }
 
 /** Decides each task of the instructor's lesson. The record has its `steps`. */
 export function judgeTasks(
   lesson: Lesson,
-  { record, clusters }: LessonWork,
+  { record, clusters, passingValues }: LessonWork,
   recordings: readonly LessonRecording[],
 ): readonly Task[] {
   const claims = claimsOf(lesson, record, recordings)
@@ -52,9 +56,12 @@ export function judgeTasks(
     recordings,
     goals.filter((goal) => !proven.has(goal)),
   )
+  const verdicts = new Map<Step, ExperimentVerdict>()
+  for (const { step, mayCount } of claims)
+    if (step.type === "experiment" && mayCount) verdicts.set(step, judgeExperiment(step, recordings, passingValues))
   function isProven({ step, name }: Claim): boolean {
     if (step.type === "predict") return recordings.some(({ saved }) => firstAnswer(saved, name) !== undefined)
-    if (step.type === "experiment") return recordings.some((recording) => solvesExperiment(step, recording))
+    if (step.type === "experiment") return earnsPoint(verdicts.get(step))
     return goalsIn(step).every((goal) => proven.has(goal) || asBegun.has(goal))
   }
   const passed = claims.filter((claim) => claim.mayCount && isProven(claim))
@@ -75,16 +82,18 @@ export function judgeTasks(
     if (doubted.includes(claim) && wasSeen(claim)) return "outdated"
     if (claim.isNew && record.doneAt !== undefined) return passed.length > 0 ? "excused" : "open"
     if (!doubted.includes(claim)) return "open"
+    if (verdicts.get(claim.step)?.type === "engineDiffers") return "engineDiffers"
     return claim.proofs.every((proof) => clusters.some(({ id }) => id === proof)) ? "refuted" : "unrecorded"
   }
   return claims.map((claim) => ({
     ...claim,
     outcome: outcomeOf(claim),
     needsOwnSetup: goalsIn(claim.step).some((goal) => asBegun.has(goal)),
+    verdict: verdicts.get(claim.step),
   }))
 }
 
-interface Claim extends Omit<Task, "outcome" | "needsOwnSetup"> {
+interface Claim extends Omit<Task, "outcome" | "needsOwnSetup" | "verdict"> {
   /** The clusters in which the progress says that it was passed. */
   readonly proofs: readonly string[]
   readonly mayCount: boolean

@@ -13,6 +13,7 @@ import { fingerprintsOf } from "./fingerprints.ts"
 import { scenarioHash } from "./result.ts"
 import { goalNames, hasOtherRules, rulesIn, readRecordings, type LessonRecording } from "./lesson-recordings.ts"
 import { seenGoals } from "./lesson-replay.ts"
+import { earnsPoint } from "./lesson-experiments.ts"
 import { firstAnswer, judgeTasks, type Outcome, type Task } from "./lesson-tasks.ts"
 import { earnedTasks, type LessonRecord } from "../../teaching/lessons/progress.ts"
 import { nameInId, stepIds, tasksAmong } from "../../teaching/lessons/step-ids.ts"
@@ -36,18 +37,19 @@ export function verifyLesson(work: LessonWork): VerifiedWork {
   const refuted = namesOf(tasks, "refuted")
   const isConfirmed = refuted.length + namesOf(tasks, "unrecorded").length === 0
   const differences = refuted.length > 0 ? recordings.flatMap((each) => lessonDifferences(lesson, each)) : []
+  const lostToEngine = namesOf(tasks, "engineDiffers").length + (hasOtherEngine(recordings) ? refuted.length : 0)
   const score = {
     points,
     pointsMax,
     ...(differences.length > 0 && { differences }),
-    ...(refuted.length > 0 && hasOtherEngine(recordings) && { recordedPoints: points + refuted.length }),
+    ...(lostToEngine > 0 && { recordedPoints: points + lostToEngine }),
   }
   return {
     assignment,
     ...score,
     passed: tasks.length > 0 ? points === pointsMax : record.doneAt !== undefined && current !== undefined,
     flags: [...(isEdited ? [otherHistory] : []), ...(refuted.length > 0 ? [refutation(refuted, recordings)] : [])],
-    notes: [...replayNotes(score), ...notesOn(lesson, record, tasks, recordings)],
+    notes: [...replayNotes(score), ...experimentNotes(tasks, work), ...notesOn(lesson, record, tasks, recordings)],
     earlier: isConfirmed ? earlierVersion(lesson, record, tasks, recordings) : undefined,
     // A claim that does not count says nothing about where the student got stuck.
     steps: tasks
@@ -101,6 +103,23 @@ const theTasks = (names: readonly string[]): string =>
 const removedTasks = (record: LessonRecord, tasks: readonly Task[]): readonly string[] =>
   Object.keys(earnedTasks(record)).filter((id) => !tasks.some(({ ids }) => ids.includes(id)))
 
+function experimentNotes(tasks: readonly Task[], { passingValues }: LessonWork): readonly string[] {
+  const notes = tasks.flatMap(({ name, verdict }) => {
+    if (verdict?.type !== "nearlyPassed" && verdict?.type !== "engineDiffers") return []
+    const difference = `the experiment ${name} was done in another version of Orrery, and ${verdict.values} misses its goals in this one`
+    return verdict.type === "nearlyPassed"
+      ? `${difference}; it counts because ${verdict.neighbour}, one step away, meets them`
+      : difference
+  })
+  const hasLostPoint = tasks.some(({ verdict }) => verdict !== undefined && !earnsPoint(verdict))
+  return hasLostPoint && passingValues === "unavailable"
+    ? [
+        ...notes,
+        "the values that passed built-in experiments in earlier versions could not be loaded; grade again online",
+      ]
+    : notes
+}
+
 function notesOn(
   lesson: Lesson,
   record: LessonRecord,
@@ -151,7 +170,7 @@ function earlierVersion(
   const wasPassed = ({ outcome }: Task): boolean => outcome === "passed" || outcome === "outdated"
   // The recordings say which tasks the student had. Their progress can only add to those.
   const wasOpen = ({ outcome, isNew, ids }: Task): boolean =>
-    outcome === "open" && (!isNew || ids.some((id) => shown.includes(id)))
+    outcome === "engineDiffers" || (outcome === "open" && (!isNew || ids.some((id) => shown.includes(id))))
   const points = tasks.filter(wasPassed).length + claimed.length
   const goneUnsolved = record.doneAt === undefined ? gone.length - claimed.length : 0
   const pointsMax = points + tasks.filter(wasOpen).length + goneUnsolved

@@ -4,7 +4,7 @@ import type { Draw } from "../../teaching/lessons/assignments.ts"
 import type { Assignment, Files } from "../../teaching/lessons/contract.ts"
 import type { LessonRecord, Progress } from "../../teaching/lessons/progress.ts"
 import type { ReleasedFiles } from "../../teaching/lessons/versions.ts"
-import type { GradedRun, ScenarioArchive, SelfReported, EarlierVersion } from "./grading.ts"
+import type { GradedRun, PassingValues, ScenarioArchive, SelfReported, EarlierVersion } from "./grading.ts"
 import type { AttemptStamp } from "./scenario.ts"
 import type { Score } from "../../teaching/lessons/standing.ts"
 import type { Saved } from "./time.ts"
@@ -82,6 +82,8 @@ export interface LessonWork {
   readonly assignment: string
   readonly files: Files
   readonly released: readonly ReleasedFiles[]
+  /** Only for a lesson with an experiment. A page cannot load them while it is offline. */
+  readonly passingValues?: PassingValues | "unavailable"
   readonly record: LessonRecord
   /** One for each attempt. */
   readonly clusters: readonly HandedInCluster[]

@@ -59,6 +59,20 @@ export const archiveIndexPath = "scenario-archive.js"
 /** Where a site keeps the {@link ScenarioArchive} of a built-in scenario. */
 export const archivePath = (name: string): string => `scenario-archive/${name}.js`
 
+/** One version of a built-in experiment. */
+export interface BuiltinExperiment {
+  /** Whether it is the version that ships now. */
+  readonly isCurrent: boolean
+  /** Every answer that met the goals on the engine of a release, for this version or an earlier one. */
+  readonly releases: readonly { readonly engine: string; readonly passing: readonly string[] }[]
+}
+
+/** The built-in experiments, by the hash of their rules. */
+export type PassingValues = Readonly<Record<string, BuiltinExperiment>>
+
+/** Where a site keeps its {@link PassingValues}. */
+export const passingValuesPath = "scenario-archive/experiments/passing-values.js"
+
 /** Asks a worker for one {@link Grade}. It needs no open cluster. */
 export interface GradeRequest {
   readonly type: "grade"

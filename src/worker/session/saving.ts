@@ -2,6 +2,7 @@ import { because } from "../../core/base/reason.ts"
 import type { Saved } from "../../core/sim/recording.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
 import { outcomesOf } from "../../world/cluster/outcomes.ts"
+import { earlierEnginesField } from "../../world/cluster/recording/earlier-engines.ts"
 import { readMoments } from "../../world/cluster/recording/moments.ts"
 import { writeSaved } from "../../world/cluster/recording/write.ts"
 import { writeResult } from "../grading/result.ts"
@@ -79,6 +80,7 @@ export class Saving {
     return {
       version: 2,
       engine: engineId,
+      ...earlierEnginesField(this.#state.savedBy, history.saved()),
       seed: topology.seed,
       epochMicros: this.#state.epochMicros,
       topology,

@@ -2,6 +2,7 @@ import type { JsonObject } from "../../core/base/json.ts"
 import type { Micros } from "../../core/base/time.ts"
 import type { Moment, Recording } from "../../core/sim/recording.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
+import { enginesOf } from "../../world/cluster/recording/earlier-engines.ts"
 import type { Topology } from "../../world/cluster/topology.ts"
 import type { History } from "../history/history.ts"
 import { KnowledgeFilter } from "../knowledge/filter.ts"
@@ -50,6 +51,8 @@ export class SessionState {
   exam: Exam | undefined
   examClock: ExamClock | undefined
   moments: readonly Moment[]
+  /** The engines that had saved the cluster before it was opened. */
+  readonly savedBy: readonly string[]
   /** Whether the world has stopped, because an assertion failed or another world replaced it. */
   isStopped = false
 
@@ -74,6 +77,7 @@ export class SessionState {
     this.exam = findExam(inputs)
     if (this.exam && from?.saved.sitting) this.examClock = new ExamClock(from.saved.sitting, this.exam.canPause)
     this.moments = from?.saved.moments ?? []
+    this.savedBy = from ? enginesOf(from.saved) : []
   }
 
   get isOpening(): boolean {

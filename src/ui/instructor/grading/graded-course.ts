@@ -14,7 +14,7 @@ import {
 import { drawAssignment } from "../../learning/practice/draw-assignment.ts"
 import { incidentFiles, isIncidentName } from "../../learning/practice/generate-incident.ts"
 import { taskSetFile } from "../../learning/practice/task-sets.ts"
-import { loadArchive } from "./archive.ts"
+import { loadArchive, loadPassingValues } from "./archive.ts"
 
 /** The syllabuses that the page shows or, if there is none, all its lessons and drills. */
 export async function gradedCourse(accepted: readonly string[]): Promise<GradedCourse> {
@@ -25,6 +25,7 @@ export async function gradedCourse(accepted: readonly string[]): Promise<GradedC
   const lessons = lessonsIn(state)
   const filesOf = once(async (key) => loaded(await bundleOf(key)))
   const releasesOf = once(async (id) => loaded(await archiveOf(id)))
+  let passingValues: ReturnType<typeof loadPassingValues> | undefined
   return {
     id: courseIdIn(state),
     accept: [...syllabusesIn(state).flatMap(({ accept = [] }) => accept), ...accepted],
@@ -35,6 +36,7 @@ export async function gradedCourse(accepted: readonly string[]): Promise<GradedC
       files: await filesOf(key),
       released: lessons.some(({ id, isArchived }) => id === name && isArchived) ? await releasesOf(name) : [],
     }),
+    passingValues: () => (passingValues ??= loadPassingValues()),
     draw: async (assignment, student) =>
       "pool" in assignment
         ? loaded(await drawAssignment(assignment, student))

@@ -12,11 +12,11 @@ import type {
   LessonWork,
   VerifyRequest,
 } from "../../protocol/class-sheet.ts"
-import type { ScenarioArchive } from "../../protocol/grading.ts"
+import type { PassingValues, ScenarioArchive } from "../../protocol/grading.ts"
 import { isOpen, type RunAssignment } from "./attempts.ts"
 import { attemptStartIn, scenarioNameIn, scriptIn, lessonIn } from "./runs.ts"
 import type { Student } from "./students.ts"
-import { clustersOf, type LessonRecord } from "../../../teaching/lessons/progress.ts"
+import { clustersOf, earnedTasks, type LessonRecord } from "../../../teaching/lessons/progress.ts"
 
 /** The instructor's course. The page and the CLI each load its files in their own way. */
 export interface GradedCourse extends Pick<Syllabus, "id" | "accept"> {
@@ -24,6 +24,7 @@ export interface GradedCourse extends Pick<Syllabus, "id" | "accept"> {
   /** With a syllabus, each student has their own seed for a drill, and every assignment gets a column. */
   readonly hasSyllabus: boolean
   lessonFiles(lesson: LessonAssignment): Promise<Pick<LessonWork, "files" | "released">>
+  passingValues?(): Promise<PassingValues | "unavailable">
   draw(assignment: RunAssignment, student: string): Promise<Draw>
   /** The built-in incident or set of tasks with this name. Rejects or is undefined if there is none. */
   generate(name: string): Promise<Draw | undefined>
@@ -41,6 +42,9 @@ export type PendingRequest = () => Promise<VerifyRequest>
 export const recordOf = ({ lessons }: Student, { id, name }: LessonAssignment): LessonRecord | undefined =>
   lessons.get(name) ?? lessons.get(id)
 
+const hadExperiment = (record: LessonRecord): boolean =>
+  [...(record.steps ?? []), ...Object.keys(earnedTasks(record))].some((id) => id.startsWith("experiment:"))
+
 export function lessonRequests(course: GradedCourse, student: Student): readonly PendingRequest[] {
   return course.assignments
     .filter((each) => each.kind === "lesson")
@@ -56,6 +60,7 @@ export function lessonRequests(course: GradedCourse, student: Student): readonly
           type: "verify",
           assignment: lesson.id,
           ...(await course.lessonFiles(lesson)),
+          ...(hadExperiment(record) && course.passingValues && { passingValues: await course.passingValues() }),
           // Opening a lesson again is no reason to replay it again.
           record: { ...record, openedAt: 0 },
           clusters,

@@ -10,6 +10,8 @@ export const lineMax = 200_000
 /** The maximum number of branches, including the first, and the maximum length of a branch name. */
 export const branchesMax = 20
 export const branchNameMax = 60
+/** The maximum number of earlier engines that a recording names. */
+export const earlierEnginesMax = 20
 /** The maximum simulated duration of a recording: one week. Opening a recording replays all of it. */
 export const durationMax = minutes(7 * 24 * 60)
 /** The maximum size of a recording file, in characters. */

@@ -3,7 +3,7 @@ import { deepFreeze } from "../../../core/base/freeze.ts"
 import { refusal, success, type Result } from "../../../core/base/result.ts"
 import { record } from "../../../core/base/shape/record.ts"
 import { integerShape, oneOf, text as textShape } from "../../../core/base/shape/scalars.ts"
-import { dictionary } from "../../../core/base/shape/shape.ts"
+import { dictionary, list as listShape } from "../../../core/base/shape/shape.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { Input, Saved, SavedBranch } from "../../../core/sim/recording.ts"
 import { hostsOf } from "../hosts.ts"
@@ -12,7 +12,7 @@ import { readTopology, type Topology } from "../topology.ts"
 import { inputsOf } from "./branch-inputs.ts"
 import { FieldReader, RecordingError } from "./fields.ts"
 import { InputTracker, readInput } from "./inputs.ts"
-import { branchesMax, branchNameMax, charactersMax, inputsMax, durationMax } from "./limits.ts"
+import { branchesMax, branchNameMax, charactersMax, earlierEnginesMax, inputsMax, durationMax } from "./limits.ts"
 import { readMoments } from "./moments.ts"
 import { commitsField, commitTimesMax } from "../../../core/sim/commit-times.ts"
 
@@ -69,6 +69,7 @@ function read(value: unknown): Saved {
     "outcomes",
     "sitting",
     "moments",
+    "earlierEngines",
   ])
   const world = readWorld(fields)
   const list = fields.list("branches", branchesMax)
@@ -80,7 +81,18 @@ function read(value: unknown): Saved {
   const shown = branches.find(({ id }) => id === branch)
   if (!shown) throw new RecordingError(`branch: there is no branch ${branch}`)
   const position = readPosition(fields, shown.end)
-  return { ...world.head, branches, branch, ...position, ...readSitting(fields), ...readLecture(fields, branches) }
+  const optional = { ...readSitting(fields), ...readLecture(fields, branches), ...readEarlierEngines(fields) }
+  return { ...world.head, branches, branch, ...position, ...optional }
+}
+
+const enginesShape = listShape(textShape({ max: 100 }), { max: earlierEnginesMax })
+
+function readEarlierEngines(fields: FieldReader): Pick<Saved, "earlierEngines"> {
+  const value = fields.get("earlierEngines")
+  if (value === undefined) return {}
+  const [problem] = enginesShape.problems(value, fields.pathOf("earlierEngines"))
+  if (problem) throw new RecordingError(`${problem.path}: ${problem.message}`)
+  return { earlierEngines: enginesShape.parse(value) }
 }
 
 function readLecture(fields: FieldReader, branches: readonly SavedBranch[]): Pick<Saved, "moments"> {
