@@ -20,9 +20,10 @@ export function generateEngineId(): void {
     .filter((file) => file.endsWith(".ts") && file !== output && !outsideGrading.test(file))
   const engineId = hashOf(["package-lock.json", ...files.filter((file) => !outsideEngine.test(file)).toSorted()])
   const othersId = hashOf(files.filter((file) => outsideEngine.test(file)).toSorted())
+  // Tests replace `engineId` to imitate another engine, and must not get this one's cached grades.
   const text = `// Generated: the hashes of the engine's sources, and of all that grading uses.
 export const engineId = "${engineId}"
-export const gradingId = "${engineId}${othersId}"
+export const gradingId = engineId + "${othersId}"
 `
   if (!existsSync(root + output) || readFileSync(root + output, "utf8") !== text) writeFileSync(root + output, text)
 }
