@@ -1,5 +1,5 @@
 // @slow
-import { readdirSync, readFileSync, mkdirSync, writeFileSync } from "node:fs"
+import { readdirSync, readFileSync, mkdirSync, rmSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { expect, test, type Page } from "@playwright/test"
 import type { ClassServer } from "../src/cli/class/class-server.ts"
@@ -211,6 +211,14 @@ test("behind an HTTPS proxy, a student shares only the course, and gets it back 
   const port = await freePort()
   const proxy = await startProxy(port, "/k8s/")
   try {
+    server = await startClass(course, folder, port)
+    const early = await visit(browser, `${proxy.url}${new URL(studentLink()).search}`)
+    await early.getByTestId("join-class").getByLabel("Your name").fill("Ada")
+    await early.keyboard.press("Enter")
+    await expect(early.getByRole("alert")).toContainText("does not accept requests from this address")
+    await early.context().close()
+    await server.close()
+
     server = await startClass(course, folder, port, proxy.url)
     const page = await visit(browser, studentLink().replace("?", "?sandbox&"))
     const fetched: Promise<string>[] = []
@@ -227,6 +235,8 @@ test("behind an HTTPS proxy, a student shares only the course, and gets it back 
     const code = await joinAs(page, "Ada")
     expect(handIns()).toEqual([expect.stringContaining("kubectl run web")])
     expect(handIns().join()).not.toContain("echo private")
+    for (const name of readdirSync(folder).filter((each) => !each.startsWith("."))) rmSync(join(folder, name))
+    await expect.poll(handIns).toEqual([expect.stringContaining("kubectl run web")])
     expect((await Promise.all(fetched)).some((text) => text.includes("the-secret-solution"))).toBe(false)
 
     const other = await visit(browser, studentLink())

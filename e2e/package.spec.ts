@@ -46,6 +46,7 @@ test("the installed tarball is under 40 MB, runs with npx and builds a site @lon
     "editions/tasks-1.js",
     "manual/git.html",
     "manual/search.js",
+    "scenario-archive/experiments/passing-values.js",
     "scenario-archive/no-names.js",
     "sandboxed.js",
     "sandboxed-quickjs.js",
@@ -78,6 +79,15 @@ for (const [version, commit] of [
     cpSync(`e2e/compat/${commit}/library/program.mjs`, join(project, `${commit}.mjs`))
     expect(shell(project, `node ${commit}.mjs`)).toBe("ok\n")
   })
+
+test("the installed package knows which values passed a built-in experiment @long", () => {
+  cpSync("e2e/inputs/experiment-grade", join(project, "experiment"), { recursive: true })
+  // Without the archive, this neighbour of a passing value would count.
+  const file = join(project, "experiment/student.hand-in.json")
+  writeFileSync(file, readFileSync(file, "utf8").replaceAll("sleep=10", "sleep=12"))
+  const sheet = orrery(project, "grade", file, "--course", "experiment/course", "--json", "--no-cache")
+  expect(JSON.parse(sheet).students).toMatchObject([{ work: [{ points: 0, flags: [expect.any(String)] }] }])
+})
 
 test("the installed library runs in Node.js, which then exits @long", () => {
   writeFileSync(join(project, "example.mjs"), libraryExample())

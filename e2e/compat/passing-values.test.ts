@@ -9,6 +9,7 @@ import { experimentRules } from "../../src/worker/grading/experiment-rules.ts"
 import type { ClassSheet } from "../../src/worker/protocol/class-sheet.ts"
 import type { ExperimentSource } from "../../src/world/experiments/contract.ts"
 import { alteredOrrery } from "./corpus/altered/engine.ts"
+import { fixturePath } from "./release-03a42e12.ts"
 
 test("every released experiment keeps its lesson's folder and its id, by which its passing values are found @slow", () => {
   const released = readArchive("experiments").flatMap(({ content }) => content.experiments)
@@ -47,5 +48,11 @@ describe("on an engine whose Pods start a second later @slow", () => {
     const file = join(folder, "course/wait/wait.yaml")
     writeFileSync(file, `${readFileSync(file, "utf8")}  - {name: short, expect: sleep <= 5}\n`)
     expect(await grade()).toMatchObject({ points: 0, recordedPoints: 1, flags: [] })
+  })
+
+  test("the hand-in file of 0.4.0, whose experiment is the author's own, keeps its total @long", async () => {
+    const args = ["grade", fixturePath("results/student.hand-in.json"), "--course", fixturePath("course")]
+    const sheet = JSON.parse(await alteredOrrery("slower", ...args, "--json", "--no-cache")) as ClassSheet
+    expect(sheet.students).toMatchObject([{ total: 77.6, work: [{ points: 2, flags: [] }, {}, {}, {}] }])
   })
 })

@@ -43,7 +43,7 @@ export const liveClass = {
   about: {
     sent: "Your instructor has all your work.",
     incomplete:
-      "Your instructor has the work in this browser, but has lost other work that you sent earlier. If that is in another browser, share your work from there again. Otherwise tell your instructor.",
+      "Some work that you sent earlier is missing from your instructor's folder, and this browser does not have it. If you did it in another browser, share your work from there again. Otherwise tell your instructor.",
     sending: "Your latest work is being sent.",
     connecting: "Connecting to your instructor's computer.",
     offline:

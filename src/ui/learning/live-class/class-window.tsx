@@ -18,12 +18,14 @@ interface Props {
 /** The student's personal code, and whether their work has arrived. */
 export function ClassWindow({ member, close }: Props): ReactNode {
   const { name, code, isSharing } = member
-  const { status, refusal, movingTo } = useStore(sharingState)
+  const { status, refusal, lacksWork, movingTo } = useStore(sharingState)
   const hasOtherName = useHasOtherName(member)
   const [problem, setProblem] = useState<Awaited<ReturnType<typeof joinClass>>>()
   const [isLeaving, setLeaving] = useState(false)
   const isRemoved = refusal === "unknownCode"
   const refused = problem ?? refusal
+  const isConnected = status === "sent" || status === "sending"
+  const about = isConnected && lacksWork ? "incomplete" : status
   const toggle = (): void => (isSharing ? stopSharing() : void joinClass({ code }).then(setProblem))
   return (
     <Window
@@ -41,7 +43,7 @@ export function ClassWindow({ member, close }: Props): ReactNode {
               {codeText(code)}
             </p>
             <p className={refused ? "text-failed" : ""} data-testid="class-status">
-              {refused ? <output>{refusalText(refused)}</output> : t(`about>${isSharing ? status : "stopped"}`)}
+              {refused ? <output>{refusalText(refused)}</output> : t(`about>${isSharing ? about : "stopped"}`)}
             </p>
             {isSharing && (movingTo !== undefined || (status === "offline" && !refusal)) && <MoveForm />}
             <SharedNotice />

@@ -13,10 +13,11 @@ import { membership, noteCaughtUp, setHandRaised, stopSharing, type Membership }
 import { unsentWork, type Sent } from "./unsent-work.ts"
 
 interface SharingState {
-  /** `incomplete` means that all was sent, but the instructor's folder has lost work that this browser lacks. */
-  readonly status: "connecting" | "sending" | "sent" | "incomplete" | "offline" | "stopped"
+  readonly status: "connecting" | "sending" | "sent" | "offline" | "stopped"
   /** Why the connection or the latest work was refused. */
   readonly refusal: Refusal | undefined
+  /** Whether the instructor's folder has lost work that this browser does not have. */
+  readonly lacksWork: boolean
   /** The class's new address, which opens once the work has arrived there. */
   readonly movingTo: URL | undefined
 }
@@ -24,6 +25,7 @@ interface SharingState {
 export const sharingState = createStore<SharingState>()(() => ({
   status: "connecting",
   refusal: undefined,
+  lacksWork: false,
   movingTo: undefined,
 }))
 
@@ -57,7 +59,7 @@ export class Sharing {
     this.#member = member
     this.#restore = restore
     this.#movingTo = movingTo
-    sharingState.setState({ status: movingTo ? "offline" : "connecting", refusal: undefined })
+    sharingState.setState({ status: movingTo ? "offline" : "connecting", refusal: undefined, lacksWork: false })
     this.#connection = connectToClass<StudentMessage, ToStudent>({
       address: movingTo ?? classAddress(),
       credential: member.code,
@@ -90,15 +92,15 @@ export class Sharing {
     const session = this.#session
     if (message.type === "welcome") {
       const { stamps, hasWork } = message
-      this.#session = { sent: { stamps, progress: "" }, hasWork, lacksWork: false, isBusy: false, isOutdated: false }
+      this.#session = { sent: { stamps, progress: "" }, hasWork, isBusy: false, isOutdated: false }
       // A server that cannot write still welcomes the page, so only stored work ends that refusal.
       sharingState.setState(({ refusal }) => ({ refusal: refusal === "notStored" ? refusal : undefined }))
       this.#sendReport()
       this.#sendWorkAfter(0)
     } else if (message.type === "lowerHand") setHandRaised(false)
-    else if (message.type === "stored" && session) {
-      session.lacksWork = message.lacksWork === true
-      session.answer?.(undefined)
+    else if (message.type === "stored") {
+      sharingState.setState({ lacksWork: message.lacksWork === true })
+      session?.answer?.(undefined)
     } else if (message.type === "refused") {
       if (message.reason === "otherBrowser") stopSharing()
       sharingState.setState({ refusal: message.reason })
@@ -128,8 +130,7 @@ export class Sharing {
     const isSent = await this.#sendWork(session).catch(() => false)
     if (session !== this.#session) return
     session.isBusy = false
-    const whenSent = session.lacksWork ? "incomplete" : "sent"
-    sharingState.setState({ status: isSent && !session.isOutdated ? whenSent : "sending" })
+    sharingState.setState({ status: isSent && !session.isOutdated ? "sent" : "sending" })
     // A cluster that is too large can be handed in only from this address.
     if (isSent && this.#movingTo && !sharingState.getState().refusal)
       return location.assign(new URL(`?${linkParameters.rejoin}#${this.#member.code}`, this.#movingTo))
@@ -163,8 +164,6 @@ export class Sharing {
 interface Session {
   sent: Sent
   readonly hasWork: boolean
-  /** Whether the server's last answer said that its folder has lost work. */
-  lacksWork: boolean
   /** Whether work is being sent, or is about to be. */
   isBusy: boolean
   /** Whether the work has changed since it was read. */

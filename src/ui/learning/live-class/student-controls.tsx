@@ -107,10 +107,11 @@ function StatusButton({
   readonly onClick: () => void
 }): ReactNode {
   const hasOtherName = useHasOtherName(member)
-  const status = useStore(sharingState, ({ status: own, refusal }) => {
+  const status = useStore(sharingState, ({ status: own, refusal, lacksWork }) => {
     if (refusal !== undefined || hasOtherName) return "refused"
     if (!member?.isSharing) return "stopped"
-    return own === "offline" || own === "incomplete" ? own : "shared"
+    if (own === "offline") return own
+    return lacksWork ? "incomplete" : "shared"
   })
   const Icon = member ? statusIcons[status] : Users
   const label = member ? t(`status>${status}`) : t("open")
