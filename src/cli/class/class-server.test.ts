@@ -336,6 +336,13 @@ describe("a cluster", () => {
     expect(await clustersOf(ada.code)).toEqual([newer, cluster("b", [])])
   })
 
+  it("in a format that the server cannot compare is kept beside the earlier save", async () => {
+    const ada = await student("Ada")
+    const [known, packed] = [cluster("a", ["ls"]), { id: "a", saved: { version: 3, packed: "abc" } }]
+    for (const each of [known, packed, packed]) expect(await ada.store([each])).toEqual({ type: "stored" })
+    expect(await clustersOf(ada.code)).toEqual([packed, known])
+  })
+
   it.each([[{ id: "a", saved: "packed" }], [{ saved: {} }], ["a"]])(
     "like %j is refused, and the board says so",
     async (entry) => {

@@ -9,12 +9,11 @@ import { parseObject, readParsedFile, type StudentFile } from "../../worker/grad
 import { studentMax } from "../../worker/protocol/grading.ts"
 import {
   failureTextMax,
-  hasTooManyBranches,
+  isStorable,
   type BoardMessage,
   type JoinRequest,
   type Report,
 } from "../../worker/protocol/live-class.ts"
-import { clusterIdMax } from "./receipt.ts"
 
 /** The board gets every report, so one student must not fill it. */
 const reportCharactersMax = 100_000
@@ -103,15 +102,11 @@ export function readWork(file: JsonObject): Result<StudentFile> {
   return success({ ...read.value, clusters: read.value.clusters.map((cluster, i) => ({ ...entries[i], ...cluster })) })
 }
 
-/** What no page sends would not be stored as it is, or could take the server very long to merge. */
-function isPlausible({ clusters }: JsonObject): boolean {
-  const entries: readonly Json[] = Array.isArray(clusters) ? clusters : []
-  const ids = entries.flatMap((entry) => {
-    const { id: name, saved } = isObject(entry) ? entry : {}
-    const isStorable = isObject(saved) && !hasTooManyBranches(saved)
-    return isStorable && typeof name === "string" && name.length <= clusterIdMax ? [name] : []
-  })
-  return new Set(ids).size === entries.length
+/** A page sends each cluster once, and only if it can be stored. */
+function isPlausible(file: JsonObject): boolean {
+  const { clusters } = file
+  const ids = new Set(listAt(file, "clusters").map((cluster) => cluster["id"]))
+  return Array.isArray(clusters) && clusters.every(isStorable) && ids.size === clusters.length
 }
 
 const boardMessage = record({ type: oneOf("lowerHand", "remove"), student: id })

@@ -9,9 +9,8 @@ import { clustersOf } from "../../teaching/lessons/progress.ts"
 import { clustersMax } from "../../worker/grading/sheets/hand-in.ts"
 import { lessonIn } from "../../worker/grading/sheets/runs.ts"
 import type { HandedInCluster } from "../../worker/protocol/class-sheet.ts"
+import { clusterIdMax } from "../../worker/protocol/live-class.ts"
 import type { StoredWork } from "./merge-work.ts"
-
-export const clusterIdMax = 200
 
 /** The reasons for which work is still not stored after a restart. */
 export const lastingRefusals = ["messageTooLarge", "workTooLarge", "diskFull", "invalid"] as const

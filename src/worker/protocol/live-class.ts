@@ -1,6 +1,6 @@
 // What the server of `orrery class`, the students' pages and the instructor's board send each other.
 import { listAt, numberAt } from "../../core/base/json-path.ts"
-import type { JsonObject } from "../../core/base/json.ts"
+import { isObject, type JsonObject } from "../../core/base/json.ts"
 import { fingerprint } from "../../core/base/hash.ts"
 import type { Score } from "../../teaching/lessons/standing.ts"
 import { branchesMax } from "../../world/cluster/recording/limits.ts"
@@ -165,9 +165,14 @@ export function stampOf(saved: object): string {
   return `${numberAt(saved as JsonObject, "now")}/${fingerprint(content, 1)}`
 }
 
-/** The server refuses such a save, because it could take very long to merge. */
-export const hasTooManyBranches = (saved: object): boolean =>
-  listAt(saved as JsonObject, "branches").length > branchesMax
+export const clusterIdMax = 200
+
+/** The server refuses a file with any other cluster: it would not be stored as it is, or take very long to merge. */
+export function isStorable(cluster: unknown): boolean {
+  const { id, saved } = isObject(cluster) ? cluster : {}
+  const hasId = typeof id === "string" && id.length <= clusterIdMax
+  return hasId && isObject(saved) && listAt(saved, "branches").length <= branchesMax
+}
 
 /** A code as it was typed, without its hyphens, and with the letters that look like digits replaced. */
 export const normalizeCode = (typed: string): string =>

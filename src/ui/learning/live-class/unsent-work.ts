@@ -1,5 +1,5 @@
 import type { HandIn } from "../../../worker/protocol/class-sheet.ts"
-import { classLimits, hasTooManyBranches, stampOf } from "../../../worker/protocol/live-class.ts"
+import { classLimits, isStorable, stampOf } from "../../../worker/protocol/live-class.ts"
 
 /** What the server is known to have. */
 export interface Sent {
@@ -11,7 +11,7 @@ export interface Sent {
 export interface Unsent {
   /** The next message; undefined if the server has everything. */
   readonly next: { readonly file: HandIn; readonly isLast: boolean; readonly after: Sent } | undefined
-  /** Whether a cluster is too large to be sent. */
+  /** Whether a cluster is too large to be sent, or would be refused. */
   readonly hasOversized: boolean
 }
 
@@ -30,7 +30,7 @@ export function unsentWork(work: HandIn, sent: Sent, messageBytes = classLimits.
     .map((cluster) => ({ cluster, stamp: stampOf(cluster.saved) }))
     .filter(({ cluster, stamp }) => sent.stamps[cluster.id] !== stamp)
     .map((each) => ({ ...each, bytes: bytesOf(each.cluster) }))
-  const fitting = changed.filter(({ cluster, bytes }) => bytes <= room && !hasTooManyBranches(cluster.saved))
+  const fitting = changed.filter(({ cluster, bytes }) => bytes <= room && isStorable(cluster))
   let total = 0
   const batch = fitting.filter(({ bytes }, i) => (total += bytes) <= Math.min(batchBytes, room) || i === 0)
   const hasOversized = fitting.length < changed.length
