@@ -29,7 +29,7 @@ export type Receipt = Shaped<typeof receiptShape>
 
 export const emptyReceipt: Receipt = { clusters: [] }
 
-export const digestOf = (content: string): string => createHash("sha256").update(content).digest("hex").slice(0, 32)
+const digestOf = (content: string): string => createHash("sha256").update(content).digest("hex").slice(0, 32)
 
 const clusterDigest = (cluster: HandedInCluster): string => digestOf(JSON.stringify(cluster))
 

@@ -1,6 +1,7 @@
 // One student's hand-in file, and whether it still has what the server has acknowledged.
 import { readFileSync, type Stats } from "node:fs"
 import { readFile, rename, stat, writeFile } from "node:fs/promises"
+import { crc32 } from "node:zlib"
 import { noProgress } from "../../teaching/lessons/progress.ts"
 import { parseObject, readStudentFile } from "../../worker/grading/sheets/hand-in.ts"
 import type { Refusal } from "../../worker/protocol/live-class.ts"
@@ -9,7 +10,6 @@ import { writeDurably } from "./durable-file.ts"
 import type { StoredWork } from "./merge-work.ts"
 import { parseAs, readWork } from "./read-message.ts"
 import {
-  digestOf,
   emptyReceipt,
   hasOtherProgress,
   lastingRefusals,
@@ -38,7 +38,7 @@ export class WorkFile {
   /** Undefined for a new student, and in a folder of 0.4.0 until the file has been read. */
   #receipt: Receipt | undefined
   /** The file as it was last read or written. */
-  #seen: { readonly signature: string | undefined; readonly digest: string | undefined }
+  #seen: { readonly signature: string | undefined; readonly checksum: string | undefined }
   #missing: ReadonlySet<string> = new Set()
   #isProgressLost = false
   /** Undefined unless the file is a readable hand-in file. */
@@ -51,7 +51,7 @@ export class WorkFile {
     this.#folder = folder
     this.#member = member
     this.#receipt = readReceipt(folder.receiptFile(member))
-    this.#seen = { signature: undefined, digest: undefined }
+    this.#seen = { signature: undefined, checksum: undefined }
     this.refusal = this.#receipt?.refusal
   }
 
@@ -72,12 +72,12 @@ export class WorkFile {
 
   /** Reads the file. `isChanged` is set if it differs from what the server last read or wrote. */
   async inspect(): Promise<{ readonly contents: Contents; readonly isChanged: boolean }> {
-    const { contents, digest, stats } = await readContents(this.path)
-    const before = this.#seen.digest
-    this.#seen = { signature: contents.type === "unreadable" ? undefined : signatureOf(stats), digest }
+    const { contents, checksum, stats } = await readContents(this.path)
+    const before = this.#seen.checksum
+    this.#seen = { signature: contents.type === "unreadable" ? undefined : signatureOf(stats), checksum }
     this.stats = contents.type === "work" ? statsOf(stats) : undefined
-    if (digest !== before) this.#compare(contents)
-    return { contents, isChanged: before !== undefined && digest !== before }
+    if (checksum !== before) this.#compare(contents)
+    return { contents, isChanged: before !== undefined && checksum !== before }
   }
 
   #compare(contents: Contents): void {
@@ -98,7 +98,7 @@ export class WorkFile {
     const stats = await statIfPresent(this.path)
     // The file can be replaced between the write and this look at it.
     const isOwn = stats?.size === Buffer.byteLength(content)
-    this.#seen = { signature: isOwn ? signatureOf(stats) : undefined, digest: digestOf(content) }
+    this.#seen = { signature: isOwn ? signatureOf(stats) : undefined, checksum: checksumOf(content) }
     this.stats = statsOf(stats)
   }
 
@@ -131,20 +131,23 @@ function readReceipt(path: string): Receipt | undefined {
 
 async function readContents(
   path: string,
-): Promise<{ readonly contents: Contents; readonly digest: string; readonly stats?: Stats }> {
+): Promise<{ readonly contents: Contents; readonly checksum: string; readonly stats?: Stats }> {
   try {
     // If the file changes after this, its signature is outdated, and the next check reads it again.
     const stats = await statIfPresent(path)
-    if (!stats) return { contents: { type: "absent" }, digest: "absent" }
+    if (!stats) return { contents: { type: "absent" }, checksum: "absent" }
     const text = await readFile(path, "utf8")
     const file = parseObject(text)
     const read = file ? readWork(file) : readStudentFile(text)
     const contents: Contents = read.ok ? { type: "work", work: read.value } : { type: "damaged", why: read.error }
-    return { contents, digest: digestOf(text), stats }
+    return { contents, checksum: checksumOf(text), stats }
   } catch (error) {
-    return { contents: { type: "unreadable", error }, digest: "unreadable" }
+    return { contents: { type: "unreadable", error }, checksum: "unreadable" }
   }
 }
+
+/** Every save reads and writes the whole file, and only accidents have to show, so this is not a cryptographic hash. */
+const checksumOf = (text: string): string => `${text.length}/${crc32(text)}`
 
 const statIfPresent = (path: string): Promise<Stats | undefined> =>
   stat(path).catch((error: NodeJS.ErrnoException) => {
