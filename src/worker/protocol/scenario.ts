@@ -12,7 +12,6 @@ export { pagingAlertsOf, reportOf } from "../../world/scenarios/incident/paging.
 export { levelHint, solutionHint } from "../../world/scenarios/inputs.ts"
 export type { ExpressionResult } from "../../world/scenarios/evaluate-expression.ts"
 export type { DiagnosisView } from "../../world/scenarios/diagnosis-view.ts"
-export type { HintView } from "../../world/scenarios/hint-view.ts"
 export type { AttemptStamp, ScenarioInput } from "../../world/scenarios/inputs.ts"
 export type { TaskListView, TaskReview, TaskView } from "../../world/scenarios/task-view.ts"
 export type { ScenarioRunView } from "../../world/scenarios/view.ts"

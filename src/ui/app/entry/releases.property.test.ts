@@ -46,7 +46,7 @@ async function loadPage(newFields: object) {
 /** What 0.4.0 does to a cluster that it cannot read. */
 function setAsideNewer(which: number) {
   const database = fakeDatabases.module.createStore("orrery")
-  const newer = [...database].filter(([, value]) => (value as any).saved?.future)
+  const newer = [...database].filter(([, value]) => (value as { saved?: typeof future }).saved?.future)
   const [id, cluster] = newer[which % newer.length] ?? []
   if (id === undefined) return
   database.set(`damaged/${id}`, { damaged: cluster }).delete(id)
@@ -54,13 +54,13 @@ function setAsideNewer(which: number) {
 
 /** What a later release adds to the progress and the log: a field of an entry, and a whole entry of a new shape. */
 function addNewerRecords(name: string, startedAt: number) {
-  const change = (key: string, empty: object, edit: (stored: any) => object) =>
+  const change = <T>(key: string, empty: T, edit: (stored: T) => object) =>
     localStorage.setItem(key, JSON.stringify(edit(JSON.parse(localStorage.getItem(key) ?? JSON.stringify(empty)))))
   change("orrery.progress.v2", { version: 2, journeys: {} }, (progress) => ({
     ...progress,
     journeys: { ...progress.journeys, [name]: { ...lessonRecord, walk, future: name } },
   }))
-  change("orrery.runs", [], (runs) => [
+  change("orrery.runs", [] as object[], (runs) => [
     ...runs,
     { assignment: name, scenario: name, draw: "", startedAt, number: 1, future: name },
     { assignment: `new-shape-${name}`, startedAt: "soon" },

@@ -14,13 +14,14 @@ import { pace } from "../engine/connection.ts"
 import { randomId } from "../../platform/random-id.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { setSelection } from "../../view-state/settings.ts"
-import { clusterStore, markOpened, markUnopened, savedClusters, type OpeningFailure } from "../saving/cluster-list.ts"
+import { clusterStore, markOpened, markUnopened, savedClusters } from "../saving/cluster-list.ts"
 import { activityIn, hasBasicFields, sandboxActivity, type SavedCluster } from "../saving/cluster-store.ts"
 import {
   currentCluster,
   isRunningCluster,
   requestCluster,
   type ClusterIdentity,
+  type OpeningFailure,
   type OpeningOptions,
   type OpeningOutcome,
 } from "../saving/current-cluster.ts"

@@ -1,12 +1,10 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import { ClusterStore, type SavedCluster } from "./cluster-store.ts"
+import type { OpeningFailure } from "./current-cluster.ts"
 import { removeLastPosition } from "./last-position.ts"
 import { dropUnwritten } from "./unwritten.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
-
-/** "stalled" is a replay during which the engine stopped responding. On a slow device, a second try may succeed. */
-export type OpeningFailure = "newer" | "invalid" | "stalled"
 
 interface ClusterList {
   /** The most recently saved first. */

@@ -5,7 +5,6 @@ import { translateMessage } from "../../../messages/format.ts"
 import { nextRequestId, onResponse, sendOpening } from "../engine/connection.ts"
 import { whyRefused } from "../engine/refusal.ts"
 import { world } from "../engine/world.ts"
-import type { OpeningFailure } from "./cluster-list.ts"
 import { sandboxActivity } from "./cluster-store.ts"
 import { lockCluster, rememberCluster, type ClusterLock } from "./tab-lock.ts"
 import type { Micros } from "../../../core/base/time.ts"
@@ -44,6 +43,9 @@ export function isRunningCluster(id: string): boolean {
   const [current, { booted, failed }] = [currentCluster.getState(), world.getState()]
   return current.id === id && !current.isBeingReplaced && booted !== undefined && !failed
 }
+
+/** "stalled" is a replay during which the engine stopped responding. On a slow device, a second try may succeed. */
+export type OpeningFailure = "newer" | "invalid" | "stalled"
 
 export type OpeningOutcome =
   | { readonly type: "booted" }

@@ -1,0 +1,167 @@
+// @slow
+// Presses every control that a student has in graded work, shortly before its time limit.
+import { expect, test, type Page } from "@playwright/test"
+import { previewSite } from "../src/cli/site/preview.ts"
+import type { Json, JsonObject } from "../src/core/base/json.ts"
+import { readSite } from "../src/tooling/site/files.ts"
+import type { RunPolicy } from "../src/worker/protocol/policy.ts"
+import type { Frame, WorkerRequest, WorkerResponse } from "../src/worker/protocol/protocol.ts"
+import { skipSlowMotion } from "./support/engine-driver.ts"
+import { pressEveryControl } from "./support/every-control.ts"
+import { closeServers, serve } from "./support/hosting.ts"
+import { Terminal } from "./support/terminal.ts"
+import { timeout } from "./support/timeout.ts"
+
+test.afterEach(closeServers)
+
+/** What {@link watchEngine} adds to the page. */
+declare const watched: {
+  worker: Worker
+  script: JsonObject
+  policy: RunPolicy
+  run: Frame["scenarioRun"]
+  sent: string
+}
+
+/** Runs in the page. Keeps all that the engine says about the cluster, whether or not the page draws it. */
+function watchEngine(): void {
+  Object.assign(globalThis, { watched: { sent: "" } })
+  const observe = ({ data }: MessageEvent<WorkerResponse>): void => {
+    if (data.type === "frame") {
+      watched.policy = data.policy ?? watched.policy
+      watched.run = data.scenarioRun ?? watched.run
+    }
+    // These hold the scenario's script, which the page has had from the start.
+    if (!/^(saved|result|snapshot|scenario\/|lesson\/)/.test(data.type))
+      watched.sent += JSON.stringify({ ...data, files: undefined })
+  }
+  globalThis.Worker = class extends Worker {
+    override postMessage(message: WorkerRequest, transfer?: unknown): void {
+      const start = message.type === "boot" ? message.scenario : message.type === "play" && message.input
+      if (start && start.type === "play/start") watched.script = start.script
+      if (message.type === "boot" || message.type === "open") {
+        watched.worker = this
+        this.addEventListener("message", observe)
+      }
+      super.postMessage(message, transfer as Transferable[])
+    }
+  }
+}
+
+const send = (page: Page, request: WorkerRequest): Promise<void> =>
+  page.evaluate((json) => watched.worker.postMessage(JSON.parse(json)), JSON.stringify(request))
+
+/** Waits until the engine has answered all that it was asked so far, and the page has drawn that. */
+const engineSettles = (page: Page): Promise<void> =>
+  page.evaluate(async () => {
+    await new Promise<void>((resolve) => {
+      watched.worker.addEventListener("message", function onFrame({ data }: MessageEvent<WorkerResponse>) {
+        if (data.type !== "frame" || data.skipping) return
+        watched.worker.removeEventListener("message", onFrame)
+        resolve()
+      })
+      watched.worker.postMessage({ type: "frame", watch: [] })
+    })
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))
+  })
+
+const pause = (page: Page): Promise<void> => send(page, { type: "pace", playing: false, speed: 1 })
+
+/** They open another page or cluster, after which the run waits. A hint says what it costs, and is recorded. */
+const skipped = /costs \d+ point|Show hint|^a Orrery|Course|New cluster|^menuitem Sandbox|scenario builder/i
+
+async function openAssignment(page: Page, id: string): Promise<void> {
+  await skipSlowMotion(page)
+  await page.addInitScript(watchEngine)
+  const site = previewSite(readSite("e2e/output/site"), "e2e/inputs/graded-work", () => undefined)()
+  await page.goto(await serve(() => site))
+  await page.getByTestId("student-name").fill("Student Aa")
+  await page.getByTestId("student-name").press("Enter")
+  await page.getByTestId(`assignment-${id}`).click()
+}
+
+/** The beginnings of the texts with which a script explains its cause or solution. */
+function answersIn(value: Json | undefined, isAnswer = false): readonly string[] {
+  if (typeof value === "string") return isAnswer ? (/\w[\w ,]{24}/.exec(value) ?? []) : []
+  if (typeof value !== "object" || value === null) return []
+  return Object.entries(value).flatMap(([field, each]) =>
+    answersIn(each, isAnswer || ["debrief", "hints", "diagnosis", "solution", "explanation"].includes(field)),
+  )
+}
+
+/** Returns the controls that were pressed, and those of them that asked a question. */
+async function pressAll(page: Page, ...causes: readonly string[]): Promise<{ pressed: string[]; asked: string[] }> {
+  await page.waitForFunction(() => watched.run?.status === "playing")
+  const script = await page.evaluate(() => {
+    watched.sent = ""
+    return JSON.stringify(watched.script)
+  })
+  const secrets = [...causes, ...answersIn(JSON.parse(script))]
+  expect(secrets.length).toBeGreaterThan(1)
+  const terminal = await new Terminal(page).open()
+  await terminal.submit("kubectl get nodes,services,deployments,pods; echo listed")
+  await terminal.expectText("listed\n")
+  // From here on, any fast-forward would end the run, so the question is all that protects it.
+  await send(page, { type: "pace", playing: true, speed: 1_000 })
+  const question = page.getByTestId("end-question")
+  await question.getByRole("button", { name: "Keep working" }).click({ timeout: timeout(120) })
+
+  const [address, asked] = [page.url(), [] as string[]]
+  const { level } = await page.evaluate(() => watched.policy)
+  const confirmation = page.getByRole("button", { name: "Cancel", exact: true })
+  async function afterPress(name: string): Promise<boolean> {
+    await engineSettles(page)
+    await pause(page)
+    const { sent, ...state } = await page.evaluate(() => {
+      const { sent: text, policy, run } = watched
+      watched.sent = ""
+      const [attempt, ...others] = JSON.parse(localStorage["orrery.course/monday/runs"] as string)
+      return { sent: text + document.body.innerText, level: policy.level, status: run?.status, others, ...attempt }
+    })
+    expect(
+      secrets.filter((secret) => sent.includes(secret)),
+      name,
+    ).toEqual([])
+    expect(state, name).toMatchObject({ level, status: "playing", others: [] })
+    expect(state, name).not.toHaveProperty("endedAt")
+    if (page.url() !== address) {
+      await page.goBack()
+      await expect(page).toHaveURL(address)
+      return false
+    }
+    const isAsking = (await question.isVisible()) || (await confirmation.last().isVisible())
+    if (!isAsking) return true
+    asked.push(name)
+    await question.getByRole("button", { name: "Keep working" }).or(confirmation).last().click()
+    return false
+  }
+  const pressed = await pressEveryControl(page, { skipped, afterPress })
+  console.log([...pressed].join("\n"), asked)
+  return { pressed: [...pressed], asked }
+}
+
+test("no control of a graded drill shows its cause, or ends it without asking", async ({ page }) => {
+  test.slow()
+  await openAssignment(page, "no-endpoints")
+  await page.getByTestId("play-scenario").click()
+  const { pressed, asked } = await pressAll(page, "tier=", '"tier"')
+  expect(pressed.length).toBeGreaterThan(100)
+  expect(asked).toEqual(expect.arrayContaining(["button Run to the end", "button Give up"]))
+})
+
+test("no control of a graded incident shows its cause, or ends it without asking", async ({ page }) => {
+  test.slow()
+  await openAssignment(page, "on-call")
+  const { pressed, asked } = await pressAll(page)
+  expect(pressed.length).toBeGreaterThan(100)
+  expect(asked).toEqual(expect.arrayContaining(["button Wait 30 seconds", "button Give up"]))
+})
+
+test("no control of a graded exam shows a solution, or ends it without asking", async ({ page }) => {
+  test.slow()
+  await openAssignment(page, "midterm")
+  await page.getByRole("button", { name: /^Start/ }).click()
+  const { pressed, asked } = await pressAll(page)
+  expect(pressed.length).toBeGreaterThan(20)
+  expect(asked).toEqual(expect.arrayContaining(["button Fast-forward"]))
+})

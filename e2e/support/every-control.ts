@@ -1,0 +1,72 @@
+// Finds the controls of a page, and those that each of them opens, and presses them all.
+import type { Page } from "@playwright/test"
+
+export interface Walk {
+  /** Controls that are found, but not pressed. */
+  readonly skipped: RegExp
+  /** Called after each press. It returns false if the press led elsewhere or to a question, and then undoes that. */
+  readonly afterPress: (name: string) => Promise<boolean>
+}
+
+const controls =
+  "button, a[href], summary, input[type=checkbox], [role=tab], [role^=menuitem], [role=option], .react-flow__node"
+
+/** Runs in the page. Names the controls that can be pressed now, and marks each with its name. */
+function markControls(selector: string): readonly string[] {
+  const layer = [...document.querySelectorAll("[role=dialog], [role=menu]")].at(-1) ?? document
+  for (const marked of document.querySelectorAll("[data-control]")) marked.removeAttribute("data-control")
+  return [...layer.querySelectorAll<HTMLElement>(selector)].flatMap((element) => {
+    const isOff = element.matches(":disabled, [aria-disabled=true], [target=_blank], [inert] *")
+    if (isOff || !element.checkVisibility()) return []
+    const label = element.ariaLabel ?? (element.innerText.split("\n")[0] || element.title)
+    // Pods of one workload, and times, differ only in their generated parts.
+    const words = label.replaceAll(/-\w*\d[\w-]*|\d+:[\d:.]+/g, "").slice(0, 60)
+    const name = `${element.role ?? element.localName} ${words}`
+    element.dataset["control"] = name
+    return [name]
+  })
+}
+
+/** Returns the names of the controls that were pressed. */
+export async function pressEveryControl(page: Page, { skipped, afterPress }: Walk): Promise<ReadonlySet<string>> {
+  const [found, pressed] = [new Set<string>(), new Set<string>()]
+  const shown = (): Promise<readonly string[]> => page.evaluate(markControls, controls)
+
+  /** By keyboard where it can, because a notice or a card may cover the control. */
+  async function press(name: string): Promise<boolean> {
+    const control = page.locator(`[data-control=${JSON.stringify(name)}]`).first()
+    const takesKeys = await control.evaluate((element: HTMLElement) => {
+      element.focus()
+      if (document.activeElement === element && !element.matches("input")) return true
+      element.click()
+      return false
+    })
+    if (takesKeys) await page.keyboard.press("Enter")
+    return afterPress(name)
+  }
+
+  /** Brings a control into view, by closing what covers it and pressing what opened it. */
+  async function reach(name: string, openers: readonly string[]): Promise<boolean> {
+    for (let tries = 0; tries < 3 + openers.length; tries++) {
+      const now = await shown()
+      if (now.includes(name)) return true
+      const opener = openers.findLast((each) => now.includes(each))
+      if (opener === undefined) await page.keyboard.press("Escape")
+      else await press(opener)
+    }
+    return (await shown()).includes(name)
+  }
+
+  async function walk(openers: readonly string[]): Promise<void> {
+    const names = [...new Set(await shown())].filter((name) => !found.has(name))
+    for (const name of names) found.add(name)
+    for (const name of names) {
+      if (skipped.test(name) || !(await reach(name, openers))) continue
+      pressed.add(name)
+      if (await press(name)) await walk([...openers, name])
+    }
+  }
+
+  await walk([])
+  return pressed
+}
