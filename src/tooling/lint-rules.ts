@@ -82,11 +82,33 @@ function storeActions(context: Context): Visitor {
   }
 }
 
+/**
+ * WebKit takes a message's sender from the calling function, which a tail call has already removed from the stack. The
+ * message then seems to come from its receiver, which ignores it.
+ */
+function noTailPostMessage(context: Context): Visitor {
+  const statements = new Set<unknown>()
+  return {
+    ExpressionStatement({ expression }) {
+      const node = expression as Node
+      statements.add(node.type === "ChainExpression" ? node["expression"] : node)
+    },
+    CallExpression(node) {
+      const { object, property } = node["callee"] as Node
+      if ((property as Node | undefined)?.["name"] !== "postMessage" || statements.has(node)) return
+      const receiver = ((object as Node)["property"] ?? object) as Node
+      if (!/^(parent|top|opener|source|\w*[wW]indow)$/.test(String(receiver["name"]))) return
+      context.report({ node, message: "Make this call a statement. WebKit reports the wrong sender for a tail call." })
+    },
+  }
+}
+
 export default {
   meta: { name: "orrery" },
   rules: {
     "no-async": { create: noAsync },
     "no-power": { create: noPower },
+    "no-tail-post-message": { create: noTailPostMessage },
     "only-declarations": { create: onlyDeclarations },
     "standard-terms": { create: standardTerms },
     "store-actions": { create: storeActions },

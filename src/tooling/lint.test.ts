@@ -102,6 +102,23 @@ test("lint lets only a store's own module write to it", () => {
   ])
 })
 
+test("lint rejects a message to a window that may be a tail call", () => {
+  write(
+    "src/ui/messages.ts",
+    `export const arrow = () => parent.postMessage(1, "*")
+    export const optional = (frame: HTMLIFrameElement) => { return frame.contentWindow?.postMessage(1, "*") }
+    export const statement = (frame: HTMLIFrameElement) => { frame.contentWindow?.postMessage(1, "*") }
+    export const toPort = (port: MessagePort) => port.postMessage(1)`,
+  )
+  const { diagnostics } = JSON.parse(run("oxlint", ["-f", "json", "src/ui/messages.ts"])) as {
+    diagnostics: { code: string }[]
+  }
+  expect(diagnostics.filter(({ code }) => code === "orrery(no-tail-post-message)")).toMatchObject([
+    { labels: [{ span: { line: 1 } }] },
+    { labels: [{ span: { line: 2 } }] },
+  ])
+})
+
 test("lint names the standard term for an invented one, except in properties and quoted names", () => {
   write(
     "src/ui/terms.test.ts",

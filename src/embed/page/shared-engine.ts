@@ -26,8 +26,9 @@ let lastGuest = 0
 export function leaseEngine(home: URL): Lease {
   const owner = (current = current?.frame.isConnected ? current : openOwner(home))
   const guest = ++lastGuest
-  const post = (type: GuestMessage["type"], ports: MessagePort[] = []): void =>
+  const post = (type: GuestMessage["type"], ports: MessagePort[] = []): void => {
     owner.frame.contentWindow?.postMessage({ type, guest } satisfies GuestMessage, owner.origin, ports)
+  }
   owner.guests.add(guest)
   return {
     port: owner.isReady.then((isReady) => {

@@ -12,8 +12,9 @@ export const hostOrigin = (): string | undefined =>
   (parent !== window && new URLSearchParams(location.hash.slice(1)).get("host")) || undefined
 
 /** Sends a message to the custom element that contains this frame on the host page. */
-export const postToElement = (origin: string, message: ClusterNews | FrameRequest, ports: MessagePort[] = []): void =>
+export function postToElement(origin: string, message: ClusterNews | FrameRequest, ports: MessagePort[] = []): void {
   parent.postMessage({ orrery: 1, ...message }, origin === opaqueOrigin ? "*" : origin, ports)
+}
 
 /** Sends a request to the element, and resolves to its reply. */
 export function requestFromElement<Reply>(origin: string, request: FrameRequest): Promise<Reply> {

@@ -7,8 +7,11 @@ import { requestFromElement } from "./element.ts"
 /** Runs in the hidden frame. It tells the host page whether the worker has started, and passes on its guests. */
 export function ownSharedEngine(host: string): void {
   const worker = startWorker()
-  worker.addEventListener("message", () => parent.postMessage(true, host), { once: true })
-  worker.addEventListener("error", () => parent.postMessage(false, host))
+  const report = (isStarted: boolean): void => {
+    parent.postMessage(isStarted, host)
+  }
+  worker.addEventListener("message", () => report(true), { once: true })
+  worker.addEventListener("error", () => report(false))
   worker.postMessage({ type: "ping" } satisfies Ping)
   addEventListener("message", ({ source, origin, data, ports }: MessageEvent<GuestMessage>) => {
     if (source === parent && origin === host) worker.postMessage({ type: data.type, guest: data.guest }, [...ports])
