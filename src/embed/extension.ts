@@ -55,5 +55,5 @@ export const loadExtension = (home: URL, nonce: string): Promise<Extend> =>
     document.head.append(script)
   }).catch((error: unknown) => {
     console.error("Orrery: embed-page.js did not load.", error)
-    throw new Error(`${new URL("embed-page.js", home).href} ${words.notLoaded}`)
+    throw new Error(`${new URL("embed-page.js", home)} ${words.notLoaded}`)
   }))

@@ -212,7 +212,7 @@ class Cluster extends HTMLElement {
     frame.title = this.title || this.getAttribute("label") || words.title
     frame.allow = "clipboard-write"
     frame.referrerPolicy = "no-referrer"
-    frame.src = `${new URL(this.#sandboxed ? "sandboxed.html" : "frame.html", home).href}#${parameters}`
+    frame.src = `${new URL(this.#sandboxed ? "sandboxed.html" : "frame.html", home)}#${parameters}`
     const failAfter = (millis: number): void => {
       clearTimeout(this.#silenceTimer)
       if (this.#state !== "failed")

@@ -1,7 +1,8 @@
 // The page that a browser shows in place of one that is not built yet. The server sends it piece by piece.
 
 const style = `
-  :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif; background: light-dark(#fff, #0e1116) }
+  :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif; background: #fff }
+  @media (prefers-color-scheme: dark) { :root { background: #0e1116 } }
   body { max-width: 30rem; margin: 28vh auto 0; padding: 0 1.5rem }
   h1 { font-size: 1.5rem; margin: 0 }
   [role="status"] { font-weight: 600 }

@@ -11,7 +11,7 @@ figure:has(~iframe.on){display:none}
 figure~button:not(.toggle),figure~p{bottom:32px}
 figcaption{font-size:14px;font-weight:600;text-align:center}
 figure img{flex:1;min-height:0;object-fit:contain}
-.rows{flex:1;min-height:0;display:flex;flex-direction:column;justify-content:safe center;gap:12px;overflow:hidden}
+.rows{flex:1;min-height:0;display:flex;flex-direction:column;justify-content:center;justify-content:safe center;gap:12px;overflow:hidden}
 .row{display:flex;justify-content:center;gap:12px}
 .card{flex:0 1 190px;min-width:0;padding:6px 10px;border:1px solid var(--line);border-radius:6px;background:var(--surface);white-space:nowrap;overflow:hidden;text-overflow:ellipsis}
 .card small{display:block;font-size:11px;opacity:.75}

@@ -7,6 +7,7 @@ import { readPreview } from "../../worker/protocol/experiment.ts"
 import { loadBootSnapshot } from "../cluster/opening/boot-snapshots.ts"
 import { applyLanguage, loadLanguage } from "../learning/course/language.ts"
 import { emitHostEvent } from "../platform/host-events.ts"
+import { parseUrl } from "../platform/parse-url.ts"
 import { readAuthorFile } from "../platform/author-files.ts"
 import { tolerateTranslator } from "../platform/translator.ts"
 import { ExperimentFigure } from "../stage/experiment/experiment-figure.tsx"
@@ -26,11 +27,9 @@ export async function startExperimentEmbed(opening: Promise<EngineHandle>): Prom
   const { language, theme, seed, source, experiment = "", preview } = readAddress(location.hash)
   const host = hostOrigin()
   const loadFile = async (name: string): Promise<string | undefined> => {
-    if (host === undefined || source === undefined || !URL.canParse(name, source)) return undefined
-    const download = await requestFromElement<Download | undefined>(host, {
-      type: "file",
-      url: new URL(name, source).href,
-    })
+    const url = source === undefined ? undefined : parseUrl(name, source)
+    if (host === undefined || !url) return undefined
+    const download = await requestFromElement<Download | undefined>(host, { type: "file", url: url.href })
     return download && "bytes" in download ? readAuthorFile(name, download.bytes) : undefined
   }
   const [stored] = await Promise.all([preview && loadFile(preview).catch(() => undefined), loadLanguage(language)])

@@ -9,7 +9,9 @@ import { addOverlay } from "./overlay.ts"
 import { badge, buttonHeight, placeOf } from "./placement.ts"
 
 const sheet = styleSheet(`
-:host{display:block;width:0;height:0;--accent:light-dark(#2f5bd7,#9db9ff);--canvas:light-dark(#fff,#1b2029);--line:light-dark(#c5ced9,#475262)}
+:host{display:block;width:0;height:0}
+div{--accent:#2f5bd7;--canvas:#fff;--line:#c5ced9;--muted:#4a5563;--failed:#b3261e}
+div[data-theme=dark]{--accent:#9db9ff;--canvas:#1b2029;--line:#475262;--muted:#b8c1cd;--failed:#ff9c94}
 div{position:absolute;z-index:1;display:flex;justify-content:end;gap:4px;direction:ltr;font:12px/${buttonHeight - 2}px system-ui,sans-serif;letter-spacing:0;text-indent:0;pointer-events:none;-webkit-user-select:none;user-select:none}
 div[hidden]{display:none}
 button,span:not(:empty){padding:0 8px;border:1px solid var(--line);border-radius:6px;background:var(--canvas);font:inherit;white-space:nowrap;pointer-events:auto}
@@ -18,8 +20,8 @@ button::before{content:"";width:7px;height:8px;background:currentColor;clip-path
 button::after{content:"";position:absolute;inset:-10px -4px 0}
 button:hover{border-color:var(--accent);background:var(--accent);color:var(--canvas)}
 button:focus-visible{outline:2px solid var(--accent);outline-offset:1px}
-span{min-width:0;overflow:hidden;text-overflow:ellipsis;color:light-dark(#4a5563,#b8c1cd)}
-span[data-outcome=error],:host([inline]) [data-outcome=error]+button{color:light-dark(#b3261e,#ff9c94)}
+span{min-width:0;overflow:hidden;text-overflow:ellipsis;color:var(--muted)}
+span[data-outcome=error],:host([inline]) [data-outcome=error]+button{color:var(--failed)}
 :host([inline]) button{box-sizing:border-box;width:${badge.width}px;height:${badge.height}px;padding:0 0 0 6px}
 :host([inline]) button::before{width:5px;height:6px}
 :host([inline]) button::after{inset:-8px -4px}
@@ -84,6 +86,7 @@ export class RunButton {
       this.#row.hidden = !place
       if (!place) return
       const { left, right, top } = place
+      this.#row.dataset["theme"] = colorScheme
       Object.assign(this.#row.style, {
         colorScheme,
         left: `${left - x}px`,

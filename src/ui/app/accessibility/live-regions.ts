@@ -7,6 +7,7 @@ import { announce, prepareAnnouncements } from "../../platform/announce.ts"
 import { isInBackground, isReplaying } from "../../stage/narrator/attention.ts"
 import { withoutNumbers } from "../../stage/narrator/without-numbers.ts"
 import { asSpeech, liveRegion, spokenLines } from "./spoken-text.ts"
+import { isRendered } from "../../platform/is-rendered.ts"
 
 /** Lets a region's text settle. */
 const delayMillis = 400
@@ -61,7 +62,7 @@ export function speakLiveRegions(): () => void {
 
   const mustWait = (region: Element): boolean => {
     // A step is spoken only once, and has no lines while it is hidden.
-    if (region.matches("[data-here]") && !spoken.has(region) && !region.checkVisibility()) return true
+    if (region.matches("[data-here]") && !spoken.has(region) && !isRendered(region)) return true
     if (isReplaying()) return !region.matches("[data-here]")
     if (!region.matches("[data-feedback]")) return false
     const now = performance.now()

@@ -1,5 +1,6 @@
 // Moves the focus between the panes, which each layout marks with `data-pane` or as a tab panel.
 import { settings } from "../../view-state/settings.ts"
+import { isRendered } from "../../platform/is-rendered.ts"
 
 /** In order of preference. */
 const entrances = [
@@ -14,7 +15,7 @@ const entrances = [
   "button:enabled, a[href], [tabindex='0']",
 ]
 
-const isUsable = (element: Element): boolean => element.checkVisibility() && !element.closest("[inert]")
+const isUsable = (element: Element): boolean => isRendered(element) && !element.closest("[inert]")
 
 /** Focuses the place where the user works in a pane. False if it has none. */
 export function enterPane(pane: Element): boolean {

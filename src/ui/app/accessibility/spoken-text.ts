@@ -1,4 +1,5 @@
 import { speechText as t } from "../../widgets/speech-text.ts"
+import { isRendered } from "../../platform/is-rendered.ts"
 
 /** Elements whose changes a screen reader speaks politely. An alert is left to it. */
 export const liveRegion = "output, [role=status], [aria-live=polite], [data-spoken], [data-spoken-changes]"
@@ -27,7 +28,7 @@ function linesWithout(root: Element, unspoken: string): readonly string[] {
   const textOf = (node: Node): string => {
     if (!(node instanceof Element)) return node.nodeType === Node.TEXT_NODE ? (node.textContent ?? "") : ""
     const { display } = getComputedStyle(node)
-    const isHidden = display !== "contents" && !node.checkVisibility()
+    const isHidden = display !== "contents" && !isRendered(node)
     if (isHidden || (node !== root && (node.matches(unspoken) || isControl(node)))) return ""
     const text = [...node.childNodes].map(textOf).join("")
     if (node instanceof HTMLTableCellElement) return cellText(node, text)

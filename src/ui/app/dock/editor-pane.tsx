@@ -33,6 +33,9 @@ import { FileTree } from "../../tools/editor/files/file-tree.tsx"
 import { PaneBar, PaneButtons } from "../../widgets/pane-bar.tsx"
 import { useScreen } from "../../navigation/navigate.ts"
 import { lessonOn } from "../../navigation/screen.ts"
+import { useSize } from "../../widgets/use-size.ts"
+
+const treeBesideWidthMin = 560
 
 const FileMenu = lazyComponent(async () => (await import("../../tools/editor/files/file-menu.tsx")).FileMenu)
 const CoachNote = lazyComponent(async () => (await import("../../tools/advice/coach-note.tsx")).CoachNote, {
@@ -66,9 +69,11 @@ export function Editor() {
     if (isRefused) setEditorEnlarged(true)
   }
   useEffect(makeRoomForErrors, [isRefused])
+  // Before Safari 18.4, a container query here would displace Monaco's suggestions, which have a fixed position.
+  const [width, measure] = useSize("clientWidth")
   return (
     <EditorFrame
-      className="@container flex h-full flex-col"
+      className="flex h-full flex-col"
       onApply={submit}
       onSave={saveFile}
       onPointerEnter={requestLoad}
@@ -81,7 +86,11 @@ export function Editor() {
     >
       {taskId === undefined ? <Toolbar /> : <TaskBar />}
       {taskId === undefined && <LabNotice />}
-      <div className="flex min-h-0 flex-1 flex-col @min-[560px]:flex-row">
+      <div
+        ref={measure}
+        data-wide={width >= treeBesideWidthMin || undefined}
+        className="group/files flex min-h-0 flex-1 flex-col data-wide:flex-row"
+      >
         {hasTree && <FileTree />}
         <div className="flex min-h-0 min-w-0 flex-1 flex-col">
           <FileTabs showsLoneTab={hasTree} />

@@ -9,6 +9,7 @@ import { joinClass, leaveClass, stopSharing, useHasOtherName, type Membership } 
 import { SharedNotice } from "./shared-notice.tsx"
 import { moveTo, sharingState } from "./sharing.ts"
 import { refusalText, t } from "./text.ts"
+import { parseUrl } from "../../platform/parse-url.ts"
 
 interface Props {
   readonly member: Membership
@@ -82,7 +83,7 @@ export function ClassWindow({ member, close }: Props): ReactNode {
 /** The site's address in a link to any of its pages. */
 function siteIn(typed: string): URL | undefined {
   const link = /^\w+:\/\//.test(typed.trim()) ? typed.trim() : `${location.protocol}//${typed.trim()}`
-  if (!/^https?:/.test(link) || !URL.canParse(link)) return undefined
+  if (!/^https?:/.test(link) || !parseUrl(link)) return undefined
   const site = new URL(".", link)
   // A page that was loaded over HTTPS cannot connect over plain HTTP.
   return location.protocol === "https:" && site.protocol === "http:" ? undefined : site

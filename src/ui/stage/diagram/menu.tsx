@@ -1,5 +1,6 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import { ChevronRight, Copy } from "lucide-react"
+import { createPortal } from "react-dom"
 import { unreachable } from "../../../core/base/assert.ts"
 import type { HostView, ProcessView } from "../../../worker/protocol/protocol.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
@@ -31,14 +32,18 @@ export function Menu() {
   }
   return (
     <Dropdown.Root open={menu !== undefined} onOpenChange={close} modal={false}>
-      <Dropdown.Trigger asChild>
-        <span
-          aria-hidden="true"
-          tabIndex={-1}
-          className="pointer-events-none fixed size-0"
-          style={{ left: menu?.x ?? 0, top: menu?.y ?? 0 }}
-        />
-      </Dropdown.Trigger>
+      {/* Before Safari 18.4, the diagram's query container would be the origin of a fixed position. */}
+      {createPortal(
+        <Dropdown.Trigger asChild>
+          <span
+            aria-hidden="true"
+            tabIndex={-1}
+            className="pointer-events-none fixed size-0"
+            style={{ left: menu?.x ?? 0, top: menu?.y ?? 0 }}
+          />
+        </Dropdown.Trigger>,
+        document.body,
+      )}
       <Dropdown.Portal>
         <Dropdown.Content
           align="start"

@@ -13,6 +13,7 @@ import type { Mode, SessionEnvironment, Screen, SessionStatus } from "./session-
 import { Transcript, type Entry } from "./transcript.ts"
 import { textWidth } from "./width.ts"
 import { canBePasted } from "./download.ts"
+import { parseUrl } from "../../platform/parse-url.ts"
 
 /**
  * The limits of a paste. Most large pastes are manifests, and a manifest that exceeds these limits belongs in a file.
@@ -514,7 +515,7 @@ export class Session {
     if (!this.#wasInPast) this.#leftRunning = undefined
     this.#stopping = false
     this.#latestLine = { id: this.#shown.at(-1) ?? 0, isInCopy: false }
-    for (const [origin] of line.matchAll(/https?:\/\/[\w.:-]+/g)) this.#typedHosts.add(URL.parse(origin)?.host ?? "")
+    for (const [origin] of line.matchAll(/https?:\/\/[\w.:-]+/g)) this.#typedHosts.add(parseUrl(origin)?.host ?? "")
     const run = this.#env.run(line, this.#shell, (output) => this.#onOutput(run, line, output))
     this.status.setState({ mode: { type: "running", run, line } })
   }
@@ -597,7 +598,7 @@ export class Session {
    * typed in this session are contacted, because a file from another user's recording could name any URL.
    */
   async #download(run: string, line: string, url: string): Promise<void> {
-    const host = URL.parse(url)?.host
+    const host = parseUrl(url)?.host
     const result = host && this.#typedHosts.has(host) ? await this.#env.download(url) : undefined
     const mode = this.#mode
     if (mode.type !== "running" || mode.run !== run) return

@@ -39,7 +39,7 @@ export function FileTree(): ReactNode {
   return (
     <nav
       aria-label={t("files>onLaptop")}
-      className="max-h-1/4 shrink-0 overflow-y-auto border-b border-line bg-surface p-1 text-small @min-[560px]:max-h-none @min-[560px]:w-40 @min-[560px]:border-r @min-[560px]:border-b-0"
+      className="max-h-1/4 shrink-0 overflow-y-auto border-b border-line bg-surface p-1 text-small group-data-wide/files:max-h-none group-data-wide/files:w-40 group-data-wide/files:border-r group-data-wide/files:border-b-0"
       data-testid="file-tree"
     >
       {isEmpty ? <p className="p-1.5 text-muted">{t("files>none")}</p> : <Folder paths={paths.toSorted()} depth={0} />}
