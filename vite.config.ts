@@ -2,16 +2,16 @@ import { fileURLToPath } from "node:url"
 import tailwindcss from "@tailwindcss/vite"
 import react from "@vitejs/plugin-react"
 import { defineConfig, type Plugin } from "vite"
+import { buildTargets } from "./src/tooling/browser-support/browsers.ts"
 import { engineAssetUrl, engineParts } from "./src/tooling/engine-parts.ts"
 import { generate } from "./src/tooling/generate/generate.ts"
-import { recordPackages } from "./src/tooling/licenses/bundled-packages.ts"
+import { noContents, recordContents } from "./src/tooling/site/bundle-contents.ts"
 import { site } from "./src/tooling/site/plugin.ts"
 import { preloadFirstScreen, startupChunks } from "./src/tooling/startup-chunks.ts"
 
 generate()
 
-/** The packages in the page and its workers, for the licences page. */
-const packages = new Set<string>()
+const contents = noContents()
 
 // Relative URLs, so that a build works from any folder of any host, and from a disk.
 export default defineConfig({
@@ -21,14 +21,14 @@ export default defineConfig({
     tailwindcss(),
     looserPolicyWhileDeveloping(),
     preloadFirstScreen(),
-    recordPackages(packages),
-    site(packages),
+    recordContents(contents),
+    site(contents),
   ],
   // The limit for the chunk size warning is increased, because it applies to uncompressed chunks. `npm run bench`
   // checks the compressed sizes.
   build: {
     outDir: "dist",
-    target: "es2023",
+    target: buildTargets,
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 4_000,
@@ -45,7 +45,7 @@ export default defineConfig({
   // copy of it. They have no lazy modules, because WebKit would evaluate the entry module a second time for each.
   worker: {
     format: "iife",
-    plugins: () => [schemasOnDemand(), engineParts(), recordPackages(packages)],
+    plugins: () => [schemasOnDemand(), engineParts(), recordContents(contents)],
     rolldownOptions: { checks: { pluginTimings: false }, output: { codeSplitting: false, strict: true } },
   },
   // The first alias is needed because monaco-yaml's worker imports a path that monaco-editor removed in 0.55. The

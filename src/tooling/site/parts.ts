@@ -3,12 +3,13 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { bootIndexPath } from "../../worker/protocol/snapshot.ts"
 import { builtinCourseFiles } from "../archive/lessons.ts"
+import { checkBrowserSupport } from "../browser-support/check.ts"
 import { bundleScripts, declarationsIn, libraryChunks, libraryEntry, shrunk } from "../bundle-scripts.ts"
-import { recordPackages } from "../licenses/bundled-packages.ts"
 import { noticesFor } from "../licenses/notices.ts"
 import { noticesPage } from "../licenses/render.ts"
 import { manualFiles } from "../manual/files.ts"
 import { root } from "../repository.ts"
+import { recordContents, type BundleContents } from "./bundle-contents.ts"
 import { dataScript } from "./course.ts"
 import { offlineManifestOf, withOpeningIndex, type NewFiles, type SiteFiles } from "./files.ts"
 import { sandboxedFiles } from "./sandboxed.ts"
@@ -18,8 +19,8 @@ import type { PartName } from "./steps.ts"
 export interface PartContext {
   /** The page and the earlier parts. */
   readonly site: SiteFiles
-  /** The npm packages in the site, for the licences page. A part adds those that it bundles. */
-  readonly packages: Set<string>
+  /** A part adds what it bundles. */
+  readonly contents: BundleContents
   /** Reports how much of a long part is done, from 0 to 1. */
   readonly advance: (fraction: number) => void
 }
@@ -28,10 +29,10 @@ export const parts: Readonly<Record<PartName, (context: PartContext) => NewFiles
   // Until there are snapshots, the page boots each cluster itself.
   course: () => [...builtinCourseFiles(), [bootIndexPath, dataScript({})]],
 
-  manual: ({ packages }) => manualFiles((entry) => classic(entry, [recordPackages(packages)])),
+  manual: ({ contents }) => manualFiles((entry) => classic(entry, recordContents(contents))),
 
-  async embed({ packages }) {
-    const plugins = [recordPackages(packages)]
+  async embed({ contents }) {
+    const plugins = recordContents(contents)
     return Object.entries({
       "embed.js": await embedScript(plugins),
       "embed-page.js": await embedPageScript(plugins),
@@ -44,10 +45,11 @@ export const parts: Readonly<Record<PartName, (context: PartContext) => NewFiles
 
   snapshots: async () => (await import("./boot-cache.ts")).builtinBootFiles(),
 
-  sandboxed: ({ site, packages }) => sandboxedFiles(site, [recordPackages(packages)]),
+  sandboxed: ({ site, contents }) => sandboxedFiles(site, recordContents(contents)),
 
-  async library({ packages }) {
-    const chunks = libraryChunks(await bundleScripts([libraryEntry], packages))
+  async library({ contents }) {
+    const chunks = libraryChunks(await bundleScripts([libraryEntry], contents.packages))
+    for (const id of chunks.flatMap(({ moduleIds }) => moduleIds)) contents.modules.add(id)
     return [
       ...chunks.map((chunk) => [`library/${chunk.fileName}`, shrunk(chunk)] as const),
       ["library/orrery.d.ts", declarationsIn("src/library/contract.ts")],
@@ -60,10 +62,16 @@ export const parts: Readonly<Record<PartName, (context: PartContext) => NewFiles
   },
 
   // The licences page lists the service worker's packages, and the service worker caches that page.
-  async offline({ site, packages }) {
-    const serviceWorkerFor = await serviceWorkerScript([recordPackages(packages)])
-    const licenses = Buffer.from(noticesPage(noticesFor(packages)))
+  async offline({ site, contents }) {
+    const serviceWorkerFor = await serviceWorkerScript(recordContents(contents))
+    const licenses = Buffer.from(noticesPage(noticesFor(contents.packages)))
     const manifest = offlineManifestOf(new Map(site).set("licenses.html", licenses))
     return Object.entries({ "licenses.html": licenses, "sw.js": serviceWorkerFor(manifest) })
+  },
+
+  // This comes last, so that it sees every bundle and `orrery start` serves the whole site without waiting for it.
+  browsers({ contents }) {
+    checkBrowserSupport(contents.modules)
+    return []
   },
 }

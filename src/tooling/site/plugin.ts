@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs"
 import { dirname, extname, join } from "node:path"
 import type { Connect, Plugin } from "vite"
+import { noContents, type BundleContents } from "./bundle-contents.ts"
 import { readSite } from "./files.ts"
 import type * as Parts from "./parts.ts"
 import { logProgress, partNames, type BuildEvent, type PartName } from "./steps.ts"
@@ -24,8 +25,8 @@ declare module "vite" {
 /** The parts need generated sources, which may not exist yet when Vite bundles its configuration. */
 const loadParts = (): Promise<typeof Parts> => import(new URL("parts.ts", import.meta.url).href)
 
-/** `packages` holds the npm packages bundled into the page and its workers. */
-export function site(packages: Set<string>): Plugin {
+/** `contents` holds what was bundled into the page and its workers. */
+export function site(contents: BundleContents): Plugin {
   let options: Required<SiteOptions> = { report: logProgress, omit: [] }
   return {
     name: "site",
@@ -35,14 +36,14 @@ export function site(packages: Set<string>): Plugin {
     },
     // This thread is idle while the bundler renders and minifies the page. An error is reported by the next import.
     renderStart: () => void loadParts().catch(() => undefined),
-    writeBundle: ({ dir = "" }) => writeParts(dir, packages, options),
+    writeBundle: ({ dir = "" }) => writeParts(dir, contents, options),
     configureServer: ({ middlewares }) => void middlewares.use(serveParts),
   }
 }
 
 async function writeParts(
   folder: string,
-  packages: Set<string>,
+  contents: BundleContents,
   { report, omit }: Required<SiteOptions>,
 ): Promise<void> {
   const { parts } = await loadParts()
@@ -51,7 +52,7 @@ async function writeParts(
   for (const step of partNames.filter((name) => !omit.includes(name))) {
     await report({ type: "progress", step })
     const advance = everyFifth((percent) => void report({ type: "progress", step, percent }))
-    for (const [path, text] of await parts[step]({ site: built, packages, advance })) {
+    for (const [path, text] of await parts[step]({ site: built, contents, advance })) {
       const content = Buffer.from(text)
       mkdirSync(dirname(join(folder, path)), { recursive: true })
       writeFileSync(join(folder, path), content)
@@ -93,7 +94,7 @@ const serveParts: Connect.NextHandleFunction = ({ url = "" }, response, next) =>
   const [name] = servedParts.find(([, paths]) => paths.test(path)) ?? []
   if (!name) return next()
   void loadParts()
-    .then(({ parts }) => parts[name]({ site: new Map(), packages: new Set(), advance: () => undefined }))
+    .then(({ parts }) => parts[name]({ site: new Map(), contents: noContents(), advance: () => undefined }))
     .then((files) => {
       const content = new Map(files).get(path)
       if (content === undefined) return next()

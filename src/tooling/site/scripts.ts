@@ -1,6 +1,7 @@
 // Bundles the site's scripts that are not part of the page.
 import { join } from "node:path"
 import { build, type Plugin } from "vite"
+import { buildTargets } from "../browser-support/browsers.ts"
 import { root } from "../repository.ts"
 import { offlineManifestLine, type OfflineManifest } from "./files.ts"
 
@@ -28,7 +29,7 @@ export async function classic(entry: string, plugins: readonly Plugin[] = []): P
     plugins: [...plugins],
     build: {
       write: false,
-      target: "es2023",
+      target: buildTargets,
       modulePreload: false,
       rolldownOptions: {
         input: entry,

@@ -13,6 +13,7 @@ const titles = {
   library: "Building the library",
   openings: "Simulating the start of each lesson",
   offline: "Listing licences and files for offline use",
+  browsers: "Checking that the supported browsers have every API",
 }
 
 export type StepName = keyof typeof titles
