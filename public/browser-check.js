@@ -1,5 +1,6 @@
 /* oxlint-disable no-var, no-unused-vars -- old browsers must be able to parse this file */
-// Shows a message instead of a blank page in browsers that are too old. Written in ES5 so that they can run it.
+// Shows a message instead of a blank page in browsers that are too old, and corrects an invalid language.
+// It runs before the page's other scripts, and is written in ES5 so that old browsers can run it.
 ;(function () {
   function isSupported() {
     try {
@@ -13,6 +14,14 @@
     } catch (_) {
       return false
     }
+  }
+
+  // On Linux, a browser may report the system's locale, such as "C" or "en-US@posix", which is not a language tag.
+  // Libraries pass it to Intl, which throws.
+  try {
+    Intl.getCanonicalLocales(navigator.language)
+  } catch (_) {
+    Object.defineProperty(navigator, "language", { value: "en-US", configurable: true })
   }
 
   if (isSupported()) return

@@ -83,6 +83,9 @@ export const failure = {
   schemas: "The OpenAPI schemas could not be downloaded. Check your connection, then try again.",
   render:
     "This part of the page could not be shown. This is a bug in Orrery. Your cluster and your text are not affected.",
+  exception:
+    "An error occurred in the page. This is a bug in Orrery. If something has stopped working, reload the page.",
+  dismiss: "Dismiss",
   retry: "Try again",
   rewindAndDiscard: "Rewind and discard later changes",
   seed: "Seed",

@@ -2,6 +2,7 @@ import { openEngine } from "../../worker/session/handle.ts"
 import { startWorker } from "../../worker/session/start-worker.ts"
 import { hostOrigin, postToElement } from "./element.ts"
 import { joinSharedEngine, ownSharedEngine } from "./shared-engine.ts"
+import { showUncaughtErrors } from "../platform/page-errors.ts"
 import "../app/layout/style.css"
 
 // The entry point for an embed, and for the hidden frame that owns the engine worker of a page with several.
@@ -28,6 +29,7 @@ function reportFailure(error: unknown): void {
 
 if (host !== undefined && parameters.has("own-engine")) ownSharedEngine(host)
 else {
+  showUncaughtErrors()
   if (host !== undefined) postToElement(host, { type: "loaded" })
   start().catch(reportFailure)
 }

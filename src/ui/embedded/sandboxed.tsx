@@ -4,9 +4,11 @@ import { hostOrigin, postToElement } from "./element.ts"
 import { startEmbed } from "./start.tsx"
 import { readAddress } from "./address.ts"
 import { startExperimentEmbed } from "./start-experiment.tsx"
+import { showUncaughtErrors } from "../platform/page-errors.ts"
 
 // The entry point for an embed in a sandboxed iframe. Unlike the ordinary embed (frame.tsx), it is built as a single
 // script, to which the build adds the styles.
+showUncaughtErrors()
 const host = hostOrigin()
 if (host !== undefined) postToElement(host, { type: "loaded" })
 const engine = openEngine(startSandboxedWorker)

@@ -1,6 +1,7 @@
 import { useEffect, useState, type ReactNode } from "react"
 import type { MessageKey } from "../../messages/format.ts"
 import { whenIdle } from "../platform/idle.ts"
+import { adviceFor, reportUnlessDownload } from "../platform/page-errors.ts"
 import { useText } from "./text.ts"
 import { useDelayedFlag } from "../platform/use-delayed-flag.ts"
 import { Button } from "./button.tsx"
@@ -10,7 +11,7 @@ interface LazyOptions {
   readonly placeholder?: MessageKey | undefined
   /** Load only on demand, without prefetching. */
   readonly heavy?: boolean
-  /** Show neither a loading state nor an error. */
+  /** Show neither a loading state nor a failed download. */
   readonly silent?: boolean
   /**
    * For a component that is mounted from the start: do not load it until the page has drawn the cluster's first node
@@ -20,6 +21,8 @@ interface LazyOptions {
 }
 
 type Component<Props> = (props: Props) => ReactNode
+
+type LoadState = { readonly type: "coming" | "here" } | { readonly type: "missing"; readonly error: unknown }
 
 const prefetches: (() => Promise<void>)[] = []
 
@@ -39,17 +42,20 @@ export function lazyComponent<Props extends object>(
   }
   if (!heavy) prefetches.push(load)
   return function Late(props: Props) {
-    const [state, setState] = useState<"coming" | "here" | "missing">("coming")
+    const [state, setState] = useState<LoadState>({ type: "coming" })
     useEffect(() => {
       if (!Fetched)
         (deferred ? firstHeartbeat().then(load) : load()).then(
-          () => setState("here"),
-          () => setState("missing"),
+          () => setState({ type: "here" }),
+          (error: unknown) => {
+            setState({ type: "missing", error })
+            if (silent) reportUnlessDownload(error)
+          },
         )
     }, [])
     if (Fetched) return <Fetched {...props} />
     if (silent) return null
-    if (state === "missing") return <LoadError over={placeholder === undefined} />
+    if (state.type === "missing") return <LoadError error={state.error} over={placeholder === undefined} />
     return <Loading placeholder={placeholder} />
   }
 }
@@ -92,14 +98,17 @@ function Loading({ placeholder }: Pick<LazyOptions, "placeholder">) {
   return long ? <output className={over}>{t("late>coming")}</output> : null
 }
 
-function LoadError({ over: isOverlay }: { readonly over: boolean }) {
+function LoadError({ error, over: isOverlay }: { readonly error: unknown; readonly over: boolean }) {
   const t = useText()
   const [read, setRead] = useState(false)
   if (read) return null
   return (
     <div role="alert" className={isOverlay ? over : "p-3"} data-testid="missing">
       <p className="font-medium">{t("late>missing")}</p>
-      <p className="mt-0.5 text-muted">{t("late>next")}</p>
+      <p className="mt-0.5 text-muted">{adviceFor(error)}</p>
+      <code className="mt-1.5 line-clamp-4 wrap-anywhere text-muted" translate="no">
+        {String(error)}
+      </code>
       <div className="mt-2.5 flex flex-wrap gap-2">
         <Button variant="secondary" onClick={() => location.reload()}>
           {t("failure>again")}

@@ -1,8 +1,12 @@
 import { initialMessages } from "../../messages/initial.ts"
 import { initMessages, translateMessage, type MessageKey, type Text } from "../../messages/format.ts"
 import { world } from "../cluster/engine/world.ts"
+import { translatePageErrors } from "../platform/page-errors.ts"
 
-export const startMessages = (): void => initMessages(initialMessages)
+export function startMessages(): void {
+  initMessages(initialMessages)
+  translatePageErrors(translateMessage)
+}
 
 /** While only listed objects are shown, an object's absence means nothing, so messages that report one are replaced. */
 const whileListing: Partial<Record<MessageKey, MessageKey>> = {

@@ -11,7 +11,9 @@ import "../layout/style.css"
 import type { Destination } from "../../navigation/destination.ts"
 import { engineDownloadEnds } from "./engine-download.ts"
 import { prepareForOffline } from "../../platform/offline/register.ts"
+import { showUncaughtErrors } from "../../platform/page-errors.ts"
 
+showUncaughtErrors()
 if (isLive) void import("../live/start.tsx").then(({ startLivePage }) => startLivePage())
 else void start()
 

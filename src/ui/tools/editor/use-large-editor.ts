@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react"
+import { reportUnlessDownload } from "../../platform/page-errors.ts"
 import { useCompact } from "../../platform/use-compact.ts"
 import { useSettings } from "../../view-state/settings.ts"
 import type { MonacoEditor } from "./monaco/monaco-editor.tsx"
@@ -33,7 +34,7 @@ export function useLargeEditor(): {
       cached = { Large, cursor: undefined }
       await pauseInWriting()
       if (open) setLoaded({ Large, cursor: cursorOf(document.activeElement) })
-    })
+    }, reportUnlessDownload)
     return () => {
       open = false
     }
