@@ -152,6 +152,12 @@ test("Check answers every press, F9 works in the Browser pane, and a replay is s
   await expect(page.locator("[data-task-actions] :focus")).toBeVisible()
 })
 
+test("without the mode too, Start exam moves the focus to the exam @slow", async ({ page }) => {
+  await page.goto("/?scenario=ckad")
+  await page.getByRole("button", { name: "Start exam" }).press("Enter")
+  await expect(page.getByTestId("exam-layout").getByTestId("exam")).toBeFocused()
+})
+
 test("an incident begins with its goals, and an exam with its time and first task @slow", async ({ page }) => {
   test.slow()
   const announcements = await Announcements.record(page)

@@ -6,6 +6,7 @@ import { examResult, pace } from "../../cluster/engine/connection.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useCan } from "../../cluster/engine/policy.ts"
 import { downloadText, fileNameOf } from "../../platform/download.ts"
+import { takeLostFocus } from "../../platform/lost-focus.ts"
 import { AttemptNote } from "../scenario/attempts/attempt-note.tsx"
 import { Goals } from "../scenario/goals.tsx"
 import { Instructor } from "../scenario/instructor.tsx"
@@ -37,6 +38,8 @@ export function ExamPane({ exam }: { readonly exam: ExamView }): ReactNode {
   const pane = useRef<HTMLElement>(null)
   const endedAt = run?.endedAt
   useEffect(watchRun, [])
+  // The button that started the exam is gone. While an exam is being restored, its pane is inert.
+  useEffect(() => takeLostFocus(pane.current), [isLoading])
   // The result is at the top.
   useEffect(() => {
     if (endedAt !== undefined) pane.current?.scrollTo(0, 0)
