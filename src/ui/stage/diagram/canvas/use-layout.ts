@@ -49,9 +49,9 @@ const plainGeometry = (geometry: Geometry): unknown => ({ ...geometry, rects: [.
 export function useLayout(subject: Subject, { width, height }: Size): Result {
   const t = useText()
   const display = useDisplay()
-  const { letter, word } = useTextSpacing()
+  const { letter, word, isRounded } = useTextSpacing()
   // A new generation forgets where the cards were.
-  const generation = `${useDiagramView(({ layoutGeneration }) => layoutGeneration)} ${letter} ${word}`
+  const generation = `${useDiagramView(({ layoutGeneration }) => layoutGeneration)} ${letter} ${word} ${isRounded}`
   const withPrevious = useWithPrevious<Result & { readonly generation: string }>()
   return useMemo(
     () =>

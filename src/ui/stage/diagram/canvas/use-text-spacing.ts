@@ -4,13 +4,15 @@ import { setTextSpacing, textSpacing, type TextSpacing } from "../layout/text-wi
 /** No event reports a change of spacing, but a hidden sample text changes its size. */
 function watchSpacing(onChange: () => void): () => void {
   const sample = Object.assign(document.createElement("span"), {
-    className: "invisible fixed top-0",
+    // At this size, only rounding makes the text a whole number of pixels wide.
+    className: "invisible fixed top-0 text-[13.3px] [font-kerning:none] [text-rendering:geometricPrecision]",
     textContent: "x x",
   })
   const observer = new ResizeObserver(() => {
     const { fontSize, letterSpacing, wordSpacing } = getComputedStyle(sample)
     const ems = (length: string): number => Number.parseFloat(length) / Number.parseFloat(fontSize) || 0
-    setTextSpacing({ letter: ems(letterSpacing), word: ems(wordSpacing) })
+    const isRounded = Number.isInteger(sample.getBoundingClientRect().width)
+    setTextSpacing({ letter: ems(letterSpacing), word: ems(wordSpacing), isRounded })
     onChange()
   })
   document.body.append(sample)

@@ -20,26 +20,35 @@ const firstCode = 32
 /** Wide enough for an ellipsis, an arrow or an ideograph. */
 const otherAdvance = 100
 
-/** What a user's own style sheet adds after each character and to each space, in ems. */
+/** How the text differs from the font's own widths. */
 export interface TextSpacing {
+  /** What a user's own style sheet adds after each character and to each space, in ems. */
   readonly letter: number
   readonly word: number
+  /** Whether the browser rounds each character's width to whole pixels, as WebKit does on Linux. */
+  readonly isRounded: boolean
 }
 
-let spacing: TextSpacing = { letter: 0, word: 0 }
+let spacing: TextSpacing = { letter: 0, word: 0, isRounded: false }
 
 export const textSpacing = (): TextSpacing => spacing
 
 export function setTextSpacing(next: TextSpacing): void {
-  if (next.letter !== spacing.letter || next.word !== spacing.word) spacing = next
+  if (next.letter !== spacing.letter || next.word !== spacing.word || next.isRounded !== spacing.isRounded)
+    spacing = next
 }
 
 /** The width of a text in pixels. Kerning only makes the real text narrower. */
 export function textWidth(text: string, size: number, weight: keyof typeof advances = "regular"): number {
   const table = advances[weight]
   let hundredths = 0
-  for (let i = 0; i < text.length; i++)
-    hundredths += table[(text[i] === "·" ? ".".charCodeAt(0) : text.charCodeAt(i)) - firstCode] ?? otherAdvance
+  let roundedPixels = 0
+  for (let i = 0; i < text.length; i++) {
+    const advance = table[(text[i] === "·" ? ".".charCodeAt(0) : text.charCodeAt(i)) - firstCode] ?? otherAdvance
+    hundredths += advance
+    roundedPixels += Math.round((advance * size) / 100)
+  }
+  const pixels = Math.max((hundredths * size) / 100, spacing.isRounded ? roundedPixels : 0)
   const added = spacing.letter * text.length + (spacing.word && spacing.word * (text.split(" ").length - 1))
-  return Math.ceil((hundredths * size) / 100 + added * size)
+  return Math.ceil(pixels + added * size)
 }
