@@ -21,6 +21,7 @@ interface Props {
   readonly task?: ReactNode
   /** Whether the bar has room for the terminal's own controls. */
   readonly isWide?: boolean
+  readonly belowBar?: ReactNode
   /** The buttons at the end of the bar. */
   readonly children?: ReactNode
 }
@@ -28,7 +29,7 @@ interface Props {
 const choose = (tab: string): void => (tab === "diagram" ? showSheet(tab) : showTab(tab as Tab))
 
 /** Tools that share a pane. */
-export function Dock({ tabs, shown, diagram, task, isWide = false, children }: Props): ReactNode {
+export function Dock({ tabs, shown, diagram, task, isWide = false, belowBar, children }: Props): ReactNode {
   const t = useText()
   const hasNews = useLessonStore((state) => state.hasUnseenGoal)
   const Content = shown === "diagram" || (shown === "lesson" && task) ? undefined : tabContents[shown]
@@ -74,6 +75,7 @@ export function Dock({ tabs, shown, diagram, task, isWide = false, children }: P
         )}
         {children}
       </PaneBar>
+      {belowBar}
       <div className="relative min-h-0 flex-1">
         {mounted("lesson", task)}
         {mounted("diagram", diagram)}

@@ -56,7 +56,7 @@ export function DiagramArea({ hasNotice = true }: { readonly hasNotice?: boolean
       <div className="contents" data-outside-lecture>
         <KnowledgeBar />
       </div>
-      <NoticesSlot.Content fallbackClassName="notices inset-x-0 bottom-0 items-center! px-2 has-[.floating]:bg-canvas">
+      <NoticesSlot.Content fallbackClassName="notices inset-x-0 bottom-0 items-center! px-2 has-[.floating]:bg-canvas pointer-coarse:static!">
         <div className="contents" data-notices data-no-export>
           <OpeningProgress />
           <div className="contents" data-outside-lecture>

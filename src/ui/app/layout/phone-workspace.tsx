@@ -105,8 +105,7 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
           <Dock tabs={tabs} shown={shown} diagram={diagram} task={isTaskTab && task}>
             {hasTask && !isTaskTab && <MaximizeButton pane={paneOf(shown)} />}
           </Dock>
-          {/* The editor has no free space that a notice could cover, so notices get a row below it. */}
-          <NoticesSlot.Place className={`notices ${shown === "editor" ? "static! px-1" : "inset-x-1 top-7"}`} />
+          <NoticesSlot.Place className="notices notice-row" />
         </div>
         {hasDiagram && shown === "diagram" && !isOnePane && <TimeBar />}
       </div>

@@ -2,10 +2,9 @@ import type { FocusEvent, ReactNode } from "react"
 import { BrowserTab } from "../../tools/browser/index.tsx"
 import { Editor } from "../dock/editor-pane.tsx"
 import { useDraft } from "../../tools/editor/draft.ts"
-import { useDiagramView } from "../../view-state/diagram-view.ts"
 import { setEditorEnlarged, useSettings } from "../../view-state/settings.ts"
 import { useIsPhone, useIsWide } from "../../platform/use-compact.ts"
-import { NoticesSlot, SideSlot, SummarySlot } from "../../widgets/slot.tsx"
+import { SideSlot, SummarySlot } from "../../widgets/slot.tsx"
 import { DiagramArea } from "./diagram-area.tsx"
 import { useText } from "../../widgets/text.ts"
 import { Pane, TabbedPane, useIsOpen } from "./pane.tsx"
@@ -21,7 +20,6 @@ export const Workspace = (): ReactNode => (useIsPhone() ? <PhoneWorkspace /> : <
 function ThreeRegions(): ReactNode {
   const t = useText()
   const arrangement = useSettings((state) => state.arrangement)
-  const isPresenting = useDiagramView(({ presenting }) => presenting)
   const editor = useIsOpen("editor") && (
     <Pane name="editor">
       <Editor />
@@ -29,8 +27,6 @@ function ThreeRegions(): ReactNode {
   )
   const dock = useIsOpen("dock") && (
     <div className="h-full" data-region="terminal">
-      {/* Notices lie on the empty part of the bar, where they hide neither a card nor a line of output. */}
-      {!isPresenting && <NoticesSlot.Place className="notices right-25 left-1/3 h-8.5 justify-end" />}
       <TabbedPane name="dock" />
     </div>
   )
