@@ -6,13 +6,15 @@ import { expect, type Browser } from "@playwright/test"
 import { freePort } from "./free-port.ts"
 import { timeout } from "./timeout.ts"
 
-/** What the smoke test needs from a browser. */
+/** What the smoke tests need from a browser. */
 export interface Driver {
   open(url: string): Promise<unknown>
   evaluate(expression: string): Promise<unknown>
   click(selector: string): Promise<unknown>
   /** Types a line into a field and presses Enter. */
   enter(selector: string, line: string): Promise<unknown>
+  /** Until the next `open`, the other methods act in the iframe that this expression returns. */
+  enterFrame(expression: string): Promise<unknown>
   close(): Promise<unknown>
 }
 
@@ -25,11 +27,17 @@ export function findProgram(...names: readonly string[]): string | undefined {
 /** Drives a browser that Playwright launched. */
 export async function playwrightDriver(browser: Browser): Promise<Driver> {
   const page = await browser.newPage({ storageState: { cookies: [], origins: [] } })
+  let frame = page.mainFrame()
   return {
-    open: (url) => page.goto(url),
-    evaluate: (expression) => page.evaluate(expression),
-    click: (selector) => page.locator(selector).click(),
-    enter: (selector, line) => page.locator(selector).pressSequentially(`${line}\n`),
+    open: (url) => (frame = page.mainFrame()).goto(url),
+    evaluate: (expression) => frame.evaluate(expression),
+    click: (selector) => frame.locator(selector).click(),
+    enter: (selector, line) => frame.locator(selector).pressSequentially(`${line}\n`),
+    async enterFrame(expression) {
+      const content = await (await frame.evaluateHandle<HTMLIFrameElement>(expression)).contentFrame()
+      if (!content) throw new Error(`${expression} is not a frame`)
+      frame = content
+    },
     close: () => browser.close(),
   }
 }
@@ -37,7 +45,7 @@ export async function playwrightDriver(browser: Browser): Promise<Driver> {
 /** WebDriver's code for the Enter key. */
 export const enterKey = "\uE007"
 
-/** Starts WebKitGTK on a virtual display, over WebDriver. */
+/** Starts WebKitGTK on a virtual display, over WebDriver. In this locale, it reports a language that `Intl` rejects. */
 export async function startWebKit(): Promise<Driver> {
   const port = await freePort()
   const { pid } = spawn(
@@ -47,7 +55,7 @@ export async function startWebKit(): Promise<Driver> {
       detached: true,
       stdio: "ignore",
       // Without a GPU, compositing takes most of the CPU.
-      env: { ...process.env, WEBKIT_DISABLE_COMPOSITING_MODE: "1" },
+      env: { ...process.env, LC_ALL: "C.UTF-8", WEBKIT_DISABLE_COMPOSITING_MODE: "1" },
     },
   )
   const close = async (): Promise<unknown> => pid !== undefined && process.kill(-pid)
@@ -60,11 +68,14 @@ export async function startWebKit(): Promise<Driver> {
       const found = await post(`${session}/element`, { using: "css selector", value: selector })
       return `${session}/element/${Object.values(found as Record<string, string>).join()}`
     }
+    const evaluate = (expression: string): Promise<unknown> =>
+      post(`${session}/execute/sync`, { script: `return ${expression}`, args: [] })
     await post(`${session}/timeouts`, { implicit: timeout(40) })
     await post(`${session}/window/rect`, { width: 1440, height: 1000 })
     return {
       open: (url) => post(`${session}/url`, { url }),
-      evaluate: (expression) => post(`${session}/execute/sync`, { script: `return ${expression}`, args: [] }),
+      evaluate,
+      enterFrame: async (expression) => post(`${session}/frame`, { id: await evaluate(expression) }),
       click: async (selector) => post(`${await element(selector)}/click`, {}),
       enter: async (selector, line) => post(`${await element(selector)}/value`, { text: line + enterKey }),
       close,

@@ -60,17 +60,24 @@ async function connect(url: string): Promise<Send> {
 
 async function openSession(send: Send): Promise<Omit<Driver, "close">> {
   await send("session.new", { capabilities: {} })
-  const { context } = await send<{ context: string }>("browsingContext.create", { type: "tab" })
+  const { context: tab } = await send<{ context: string }>("browsingContext.create", { type: "tab" })
+  let context = tab
   await send("browsingContext.setViewport", { context, viewport: { width: 1440, height: 900 } })
   const evaluate = (expression: string): Promise<{ result: { value: unknown } }> =>
     send("script.evaluate", { expression, target: { context }, awaitPromise: false })
   const perform = (type: string, actions: readonly object[]): Promise<unknown> =>
     send("input.performActions", { context, actions: [{ type, id: type, actions }] })
   return {
-    open: (url) => send("browsingContext.navigate", { context, url, wait: "complete" }),
+    open: (url) => send("browsingContext.navigate", { context: (context = tab), url, wait: "complete" }),
     evaluate: async (expression) => (await evaluate(expression)).result.value,
+    async enterFrame(expression) {
+      const { result } = await evaluate(`(${expression}).contentWindow`)
+      context = (result.value as { context: string }).context
+    },
     async click(selector) {
-      const { result: element } = await evaluate(`document.querySelector(${JSON.stringify(selector)})`)
+      const find = `document.querySelector(${JSON.stringify(selector)})`
+      await evaluate(`${find}.scrollIntoView({ block: "nearest" })`)
+      const { result: element } = await evaluate(find)
       await perform("pointer", [
         { type: "pointerMove", x: 0, y: 0, origin: { type: "element", element } },
         { type: "pointerDown", button: 0 },

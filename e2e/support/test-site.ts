@@ -4,15 +4,15 @@ import { buildSite } from "../../src/tooling/build-site.ts"
 import type { PartName } from "../../src/tooling/site/steps.ts"
 import { currentTier } from "../../src/tooling/test-tiers.ts"
 
-const directory = "e2e/output/site"
+export const testSiteDirectory = "e2e/output/site"
 /** These take most of the build's time, and no quick test uses them. */
 const omit: readonly PartName[] = currentTier === "quick" ? ["sandboxed", "library", "openings"] : []
 
 /** Returns the directory of the build. */
 export async function buildTestSite(): Promise<string> {
-  const reuse = Boolean(process.env["ORRERY_TEST_REUSE_BUILD"]) && existsSync(directory)
-  if (!reuse) await buildSite(directory, "e2e/site.config.ts", { omit })
-  return directory
+  const reuse = Boolean(process.env["ORRERY_TEST_REUSE_BUILD"]) && existsSync(testSiteDirectory)
+  if (!reuse) await buildSite(testSiteDirectory, "e2e/site.config.ts", { omit })
+  return testSiteDirectory
 }
 
 if (import.meta.main) await buildTestSite()
