@@ -24,6 +24,7 @@ import { ExtraTimeNote, TimeFactorLabel } from "../../learning/course/extra-time
 import { isTimed, timeFactorFor } from "../../learning/scenario/time-factor.ts"
 import { WaitingForCluster } from "../../widgets/waiting.tsx"
 import { useCan } from "../../cluster/engine/policy.ts"
+import { takeLostFocus } from "../../platform/lost-focus.ts"
 
 /** The scenario pane: an introduction, or the run in progress. A lesson's run gets only the instructor tools. */
 export function ScenarioPane(): ReactNode {
@@ -63,6 +64,8 @@ export function ScenarioPane(): ReactNode {
         <BuilderRunBar title={title} hasStarted={!preparing && scenarioRun?.startedAt !== undefined} />
       </header>
       <section
+        // The button that started a drill is gone. An incident starts without one.
+        ref={scenarioRun && !code ? takeLostFocus : undefined}
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={title}
