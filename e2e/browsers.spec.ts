@@ -18,7 +18,7 @@ const otherBrowsers = [
   {
     name: "WebKit",
     needs: "needs WebKitWebDriver and Xvfb",
-    start(): Promise<Driver> {
+    start: (): Promise<Driver> => {
       test.skip(
         !findProgram("WebKitWebDriver") || !findProgram("xvfb-run"),
         "Install webkit2gtk-driver, xvfb and xauth",
@@ -29,7 +29,7 @@ const otherBrowsers = [
   {
     name: "Firefox",
     needs: "needs Firefox",
-    start(): Promise<Driver> {
+    start: (): Promise<Driver> => {
       const path = process.env["FIREFOX_PATH"] ?? findProgram("firefox-esr", "firefox") ?? ""
       test.skip(path === "", "Install Firefox, or set FIREFOX_PATH")
       return startFirefox(path)

@@ -97,8 +97,9 @@ export function readNewerApis(): NewerApis {
     }
   }
 
-  const globals = { ...javascript["builtins"], ...api, WebAssembly: webassembly["api"] } as Identifier
-  for (const [name, members] of featuresOf(globals)) addWithMembers(name, members)
+  for (const globals of [javascript["builtins"] ?? {}, api])
+    for (const [name, members] of featuresOf(globals)) addWithMembers(name, members)
+  addWithMembers("WebAssembly", webassembly["api"] ?? {})
   for (const name of supportedNames) byMemberName.delete(name)
   const syntax = javascript["regular_expressions"]
   return {
