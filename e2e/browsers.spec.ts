@@ -103,7 +103,7 @@ test("as in Safari 16.4, URLs and F6 work, and menus open where they belong", as
     await page.keyboard.press("Control+Space")
     const suggestions = page.locator(".suggest-widget", { hasText: "metadata" })
     await expect.poll(() => gapBetween(suggestions, page.locator(".view-line").last())).toBeLessThan(20)
-    expect(site.problems.filter((problem) => !problem.includes("blocked by Playwright"))).toEqual([])
+    expect(site.problems).toEqual([])
   } finally {
     site.close()
   }

@@ -75,7 +75,9 @@ export class Journeys {
   #visit(name: string, url: string, engine: "shared" | "own", act: () => Promise<void>): Promise<void> {
     return test.step(name, async () => {
       const { engines, problems } = this.#site
-      engines.length = 0
+      // Leaving the previous page cancels its downloads, which it may report.
+      await this.#driver.open("about:blank")
+      engines.length = problems.length = 0
       await this.#driver.open(url)
       await act()
       expect(engines, "the engines that were started").toEqual([engine])

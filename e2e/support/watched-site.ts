@@ -11,8 +11,8 @@ export interface WatchedSite {
   readonly url: string
   /** A page on another origin, with two embeds. */
   readonly hostPageUrl: string
-  /** Exceptions, warnings and fallbacks. */
-  readonly problems: readonly string[]
+  /** Exceptions, warnings, missing files and fallbacks. */
+  readonly problems: string[]
   /** For each engine worker that was started: "shared" if the hidden frame of a host page did, or else "own". */
   readonly engines: string[]
   close(): void
@@ -25,12 +25,9 @@ function watch(): void {
     const query = new URLSearchParams({ [kind]: String(text), unique: String(Math.random()) })
     document.head.append(Object.assign(document.createElement("script"), { src: new URL(`report.js?${query}`, home) }))
   }
-  const onError = ({ target, error, message }: ErrorEvent): void => {
-    const { src, href } = target as Partial<HTMLScriptElement & HTMLLinkElement>
-    if (src?.includes("report.js") || message?.startsWith("ResizeObserver loop")) return
-    report("problem", target === window ? `${message} ${error?.stack}` : `${src ?? href} did not load`)
-  }
-  addEventListener("error", onError, true)
+  addEventListener("error", ({ error, message }) => {
+    if (!message.startsWith("ResizeObserver loop")) report("problem", `${message} ${error?.stack}`)
+  })
   addEventListener("unhandledrejection", ({ reason }) => report("problem", `${reason} ${reason?.stack}`))
   for (const level of ["warn", "error"] as const) console[level] = (...values) => report("problem", values.join(" "))
 
@@ -91,8 +88,9 @@ export async function serveWatchedSite(
   const engines: string[] = []
   const site = await listen((request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? "", "http://site")
+    response.on("finish", () => response.statusCode === 404 && problems.push(`${pathname} was not found`))
     if (pathname !== "/report.js") return serveFile(request, response)
-    problems.push(...searchParams.getAll("problem"))
+    problems.push(...searchParams.getAll("problem").filter((text) => !text.includes("blocked by Playwright")))
     engines.push(...searchParams.getAll("engine"))
     response.setHeader("content-type", "text/javascript").end()
   })

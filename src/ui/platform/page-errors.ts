@@ -39,7 +39,8 @@ export function reportUnlessDownload(error: unknown): void {
 }
 
 function show(error: unknown, file?: string): void {
-  if (isHarmless(error, file)) return
+  // In a browser that is too old, browser-check.js has replaced the root with a better explanation.
+  if (isHarmless(error, file) || !document.getElementById("root")) return
   const previous = latest
   latest = { text: String(error), at: performance.now() }
   if (latest.text === previous.text && latest.at - previous.at < repeatMillis) return
