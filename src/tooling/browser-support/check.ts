@@ -37,15 +37,16 @@ export function supportProblems(
   const problems = new Set<string>()
   for (const group of groupsOf(sources)) {
     const ownMembers = definedMembers(group, apis)
-    for (const source of group)
-      for (const { api, offset } of findUses(source, apis, ownMembers)) {
-        const allowance = allowances.find(
-          ({ paths, name }) =>
-            `${api.name}.`.startsWith(`${name}.`) && paths.some((path) => source.path.startsWith(path)),
-        )
+    for (const source of group) {
+      const inFile = allowances.filter(({ paths }) => paths.some((path) => source.path.startsWith(path)))
+      const isAllowed = (api: NewerApi): boolean => {
+        const allowance = inFile.find(({ name }) => `${api.name}.`.startsWith(`${name}.`))
         if (allowance) unused.delete(allowance)
-        else problems.add(`${source.path}:${source.text.slice(0, offset).split("\n").length}: ${describe(api)}`)
+        return allowance !== undefined
       }
+      for (const { api, offset } of findUses(source, { apis, ownMembers, isAllowed }))
+        problems.add(`${source.path}:${source.text.slice(0, offset).split("\n").length}: ${describe(api)}`)
+    }
   }
   const leftovers = [...unused].map(
     ({ paths, name }) => `${listPath}: remove ${name}, which ${paths.join(", ")} no longer uses`,

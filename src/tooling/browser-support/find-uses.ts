@@ -44,9 +44,18 @@ export function definedMembers(sources: readonly Source[], { byMemberName }: New
   return defined
 }
 
-/** `ownMembers` are not recognized by their name alone. */
-export function findUses(source: Source, apis: NewerApis, ownMembers: ReadonlySet<string>): readonly Use[] {
-  return [...(isScript(source.path) ? scriptUses(source, apis, ownMembers) : []), ...cssUses(source.text, apis)]
+export interface Search {
+  readonly apis: NewerApis
+  /** These are not recognized by their name alone. */
+  readonly ownMembers: ReadonlySet<string>
+  /** It is asked before the file is parsed, which it usually makes unnecessary. */
+  readonly isAllowed: (api: NewerApi) => boolean
+}
+
+/** The uses that are not allowed. */
+export function findUses(source: Source, search: Search): readonly Use[] {
+  const uses = [...(isScript(source.path) ? scriptUses(source, search) : []), ...cssUses(source.text, search.apis)]
+  return uses.filter(({ api }) => !search.isAllowed(api))
 }
 
 export const isScript = (path: string): boolean => /\.[cm]?[jt]sx?$/.test(path)
@@ -60,9 +69,11 @@ function* cssUses(text: string, { cssFunctions }: NewerApis): Iterable<Use> {
   }
 }
 
-function scriptUses(source: Source, apis: NewerApis, ownMembers: ReadonlySet<string>): readonly Use[] {
+function scriptUses(source: Source, { apis, ownMembers, isAllowed }: Search): readonly Use[] {
   const { text } = source
-  const candidates = [...globalsIn(text, apis), ...membersIn(text, apis, ownMembers)]
+  const candidates = [...globalsIn(text, apis), ...membersIn(text, apis, ownMembers)].filter(
+    ({ api }) => !isAllowed(api),
+  )
   if (candidates.length === 0 && !regExpHint.test(text)) return []
   const { identifierOffsets, declaredNames, regExps } = readSyntax(source.path, text)
   return [
