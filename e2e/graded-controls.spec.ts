@@ -9,6 +9,7 @@ import type { Frame, WorkerRequest, WorkerResponse } from "../src/worker/protoco
 import { skipSlowMotion } from "./support/engine-driver.ts"
 import { pressEveryControl } from "./support/every-control.ts"
 import { closeServers, serve } from "./support/hosting.ts"
+import { isLongRun } from "./support/sample.ts"
 import { Terminal } from "./support/terminal.ts"
 import { timeout } from "./support/timeout.ts"
 
@@ -67,8 +68,13 @@ const engineSettles = (page: Page): Promise<void> =>
 
 const pause = (page: Page): Promise<void> => send(page, { type: "pace", playing: false, speed: 1 })
 
-/** They open another page or cluster, after which the run waits. A hint says what it costs, and is recorded. */
-const skipped = /costs \d+ point|Show hint|^a Orrery|Course|New cluster|^menuitem Sandbox|scenario builder/i
+/** A hint says what it costs, and is recorded. The others open another cluster or page, while the run waits. */
+const notInRun =
+  /costs \d+ point|Show hint|^a Orrery|Course|New cluster|Sandbox|scenario builder|^option (Open|Lesson|Drill)/i
+/** These are many and alike, or slow down all that follows. */
+const longOnly =
+  /^menuitem .*\.yaml$|Install |^button Examples|^input |Screen reader|Theme|^menuitemradio 1\/|^menuitemcheckbox/
+const isSkipped = (name: string): boolean => notInRun.test(name) || (!isLongRun && longOnly.test(name))
 
 async function openAssignment(page: Page, id: string): Promise<void> {
   await skipSlowMotion(page)
@@ -80,13 +86,14 @@ async function openAssignment(page: Page, id: string): Promise<void> {
   await page.getByTestId(`assignment-${id}`).click()
 }
 
-/** The beginnings of the texts with which a script explains its cause or solution. */
+/** Parts of what a script says about its cause, its solution and its checks. */
 function answersIn(value: Json | undefined, isAnswer = false): readonly string[] {
-  if (typeof value === "string") return isAnswer ? (/\w[\w ,]{24}/.exec(value) ?? []) : []
+  if (typeof value === "string") return isAnswer ? (/\w[\w ,.'()]{24}/.exec(value) ?? []) : []
   if (typeof value !== "object" || value === null) return []
-  return Object.entries(value).flatMap(([field, each]) =>
-    answersIn(each, isAnswer || ["debrief", "hints", "diagnosis", "solution", "explanation"].includes(field)),
-  )
+  return Object.entries(value).flatMap(([field, each]) => {
+    const isSecret = isAnswer || ["debrief", "hints", "diagnosis", "solution", "expect"].includes(field)
+    return answersIn(each, isSecret)
+  })
 }
 
 /** Returns the controls that were pressed, and those of them that asked a question. */
@@ -118,13 +125,14 @@ async function pressAll(page: Page, ...causes: readonly string[]): Promise<{ pre
       const [attempt, ...others] = JSON.parse(localStorage["orrery.course/monday/runs"] as string)
       return { sent: text + document.body.innerText, level: policy.level, status: run?.status, others, ...attempt }
     })
+    const places = secrets.map((secret) => sent.indexOf(secret)).filter((at) => at >= 0)
     expect(
-      secrets.filter((secret) => sent.includes(secret)),
+      places.map((at) => sent.slice(Math.max(0, at - 200), at + 100)),
       name,
     ).toEqual([])
     expect(state, name).toMatchObject({ level, status: "playing", others: [] })
     expect(state, name).not.toHaveProperty("endedAt")
-    if (page.url() !== address) {
+    if (page.url() !== address && !(await question.isVisible())) {
       await page.goBack()
       await expect(page).toHaveURL(address)
       return false
@@ -135,30 +143,29 @@ async function pressAll(page: Page, ...causes: readonly string[]): Promise<{ pre
     await question.getByRole("button", { name: "Keep working" }).or(confirmation).last().click()
     return false
   }
-  const pressed = await pressEveryControl(page, { skipped, afterPress })
-  console.log([...pressed].join("\n"), asked)
+  const pressed = await pressEveryControl(page, { isSkipped, afterPress })
   return { pressed: [...pressed], asked }
 }
 
 test("no control of a graded drill shows its cause, or ends it without asking", async ({ page }) => {
-  test.slow()
+  test.setTimeout(timeout(600))
   await openAssignment(page, "no-endpoints")
   await page.getByTestId("play-scenario").click()
   const { pressed, asked } = await pressAll(page, "tier=", '"tier"')
   expect(pressed.length).toBeGreaterThan(100)
-  expect(asked).toEqual(expect.arrayContaining(["button Run to the end", "button Give up"]))
+  expect(asked).toEqual(expect.arrayContaining(["button Run to the end", "button Give up", "button Run scenario"]))
 })
 
-test("no control of a graded incident shows its cause, or ends it without asking", async ({ page }) => {
-  test.slow()
+test("no control of a graded incident shows its cause, or ends it without asking @long", async ({ page }) => {
+  test.setTimeout(timeout(600))
   await openAssignment(page, "on-call")
   const { pressed, asked } = await pressAll(page)
   expect(pressed.length).toBeGreaterThan(100)
-  expect(asked).toEqual(expect.arrayContaining(["button Wait 30 seconds", "button Give up"]))
+  expect(asked).toEqual(expect.arrayContaining(["button Next event", "button Give up"]))
 })
 
-test("no control of a graded exam shows a solution, or ends it without asking", async ({ page }) => {
-  test.slow()
+test("no control of a graded exam shows a solution, or ends it without asking @long", async ({ page }) => {
+  test.setTimeout(timeout(600))
   await openAssignment(page, "midterm")
   await page.getByRole("button", { name: /^Start/ }).click()
   const { pressed, asked } = await pressAll(page)

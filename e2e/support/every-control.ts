@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test"
 
 export interface Walk {
   /** Controls that are found, but not pressed. */
-  readonly skipped: RegExp
+  readonly isSkipped: (name: string) => boolean
   /** Called after each press. It returns false if the press led elsewhere or to a question, and then undoes that. */
   readonly afterPress: (name: string) => Promise<boolean>
 }
@@ -27,21 +27,37 @@ function markControls(selector: string): readonly string[] {
   })
 }
 
+/** Runs in the page. Clicks a control or, if it needs a key, focuses it. A notice or a card may cover it. */
+function clickOrFocus(name: string): "gone" | "clicked" | "menu" | "focused" {
+  const control = [...document.querySelectorAll<HTMLElement>("[data-control]")].find(
+    ({ dataset }) => dataset["control"] === name,
+  )
+  if (!control) return "gone"
+  control.focus()
+  if (control.ariaHasPopup === "menu") return "menu"
+  if (control.matches("[role=tab], .react-flow__node")) return "focused"
+  control.click()
+  return "clicked"
+}
+
+/** Runs in the page. A menu's code may have to load first. */
+async function menuOpens(): Promise<void> {
+  const isOpening = (): boolean => document.querySelector("[aria-haspopup=menu][aria-expanded=true]") !== null
+  for (let frame = 0; !document.querySelector("[role=menu]") && frame < (isOpening() ? 1_200 : 60); frame++)
+    await new Promise(requestAnimationFrame)
+}
+
 /** Returns the names of the controls that were pressed. */
-export async function pressEveryControl(page: Page, { skipped, afterPress }: Walk): Promise<ReadonlySet<string>> {
+export async function pressEveryControl(page: Page, { isSkipped, afterPress }: Walk): Promise<ReadonlySet<string>> {
   const [found, pressed] = [new Set<string>(), new Set<string>()]
   const shown = (): Promise<readonly string[]> => page.evaluate(markControls, controls)
 
-  /** By keyboard where it can, because a notice or a card may cover the control. */
   async function press(name: string): Promise<boolean> {
-    const control = page.locator(`[data-control=${JSON.stringify(name)}]`).first()
-    const takesKeys = await control.evaluate((element: HTMLElement) => {
-      element.focus()
-      if (document.activeElement === element && !element.matches("input")) return true
-      element.click()
-      return false
-    })
-    if (takesKeys) await page.keyboard.press("Enter")
+    const outcome = await page.evaluate(clickOrFocus, name)
+    if (outcome === "gone") return false
+    if (outcome !== "clicked") await page.keyboard.press("Enter")
+    if (outcome === "menu") await page.evaluate(menuOpens)
+    pressed.add(name)
     return afterPress(name)
   }
 
@@ -61,8 +77,7 @@ export async function pressEveryControl(page: Page, { skipped, afterPress }: Wal
     const names = [...new Set(await shown())].filter((name) => !found.has(name))
     for (const name of names) found.add(name)
     for (const name of names) {
-      if (skipped.test(name) || !(await reach(name, openers))) continue
-      pressed.add(name)
+      if (isSkipped(name) || !(await reach(name, openers))) continue
       if (await press(name)) await walk([...openers, name])
     }
   }

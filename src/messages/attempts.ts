@@ -44,9 +44,14 @@ export const attempts = {
     title: "Let the time run out?",
     about:
       "If you fast-forward, this run can end before you can react. You then earn no points for the work that is unfinished.",
-    decline: "Keep working",
     confirm: "Fast-forward",
   },
+  newRun: {
+    title: "End your unfinished attempt?",
+    about: "A new run ends the attempt that you have begun, with the points that it has now.",
+    confirm: "Start a new run",
+  },
+  keepWorking: "Keep working",
   corrected: "Your instructor has changed a check or the set-up since you did this work, so your points may change.",
   listed: { practice: "Practice, which does not count", attempt: "Attempt {{number}}" },
 } as const

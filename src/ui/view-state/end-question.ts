@@ -1,11 +1,28 @@
+// The question that comes before anything that can end a graded run.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 
-/** The speed of a fast-forward that could end a graded run, while the user is asked about it. */
-const endQuestion = createStore<{ readonly speed: number } | undefined>()(() => undefined)
+export interface EndQuestion {
+  readonly about: "fastForward" | "newRun"
+  readonly answer: (isConfirmed: boolean) => void
+}
 
-export const useEndQuestion = (): { readonly speed: number } | undefined => useStore(endQuestion)
+const endQuestion = createStore<EndQuestion | undefined>()(() => undefined)
 
-export const askBeforeEnding = (speed: number): void => endQuestion.setState({ speed }, true)
+export const useEndQuestion = (): EndQuestion | undefined => useStore(endQuestion)
 
-export const closeEndQuestion = (): void => endQuestion.setState(undefined, true)
+/** Resolves to whether the user goes ahead. An abort, or a later question, counts as no. */
+export function askBeforeEnding(about: EndQuestion["about"], signal?: AbortSignal): Promise<boolean> {
+  endQuestion.getState()?.answer(false)
+  return new Promise((resolve) => {
+    const question: EndQuestion = {
+      about,
+      answer(isConfirmed) {
+        if (endQuestion.getState() === question) endQuestion.setState(undefined, true)
+        resolve(isConfirmed)
+      },
+    }
+    signal?.addEventListener("abort", () => question.answer(false))
+    endQuestion.setState(question, true)
+  })
+}

@@ -53,3 +53,6 @@ export function speedAway(speed: number, steps: number): number {
 
 /** Formats a number with thousands separators: "21,034". */
 export const grouped = (value: number): string => String(value).replace(/\B(?=(\d{3})+$)/g, ",")
+
+/** The speed for running a scenario to its end. */
+export const fastForwardSpeed = 100

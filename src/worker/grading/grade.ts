@@ -3,6 +3,7 @@ import { textAt, listAt } from "../../core/base/json-path.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
 import { commitsOf, inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
+import { withUpgradeAdvice } from "../../world/cluster/recording/newer-release.ts"
 import { writeSaved } from "../../world/cluster/recording/write.ts"
 import type { ScenarioFile } from "../../world/cluster/scenario-file.ts"
 import { answersThatCount, isDiagnosed } from "../../world/scenarios/diagnosed.ts"
@@ -35,7 +36,7 @@ export async function grade(scenario: ScenarioFile, submission: Submission, arch
   if ("error" in submission) return { file, status: "error", error: submission.error }
   try {
     const read = await readSubmission(submission.text)
-    if (!read.ok) return { file, status: "error", error: read.error }
+    if (!read.ok) return { file, status: "error", error: withUpgradeAdvice(read.error) }
     return { file, ...gradeRun(scenario, archive, { ...read.value, scenarioName: submission.scenarioName }) }
   } catch (error) {
     return { file, status: "error", error: error instanceof Error ? error.message : String(error) }

@@ -1,4 +1,5 @@
 // The recordings of a lesson, and how the versions in them differ from the instructor's.
+import { needsNewerRelease, withUpgradeAdvice } from "../../world/cluster/recording/newer-release.ts"
 import { readSaved } from "../../world/cluster/recording/read.ts"
 import { readTopology, type Topology } from "../../world/cluster/topology.ts"
 import type { Lesson, Step } from "../../teaching/lessons/contract.ts"
@@ -19,10 +20,11 @@ export interface LessonRecording {
   readonly scripts: readonly JsonObject[]
 }
 
-/** Leaves out the clusters that are damaged. */
+/** Leaves out the clusters that are damaged. Throws for one of a later release, whose claims cannot be judged. */
 export function readRecordings({ clusters, record }: LessonWork): readonly LessonRecording[] {
   return clusters.flatMap(({ id, saved }) => {
     const read = readSaved(saved)
+    if (!read.ok && needsNewerRelease(read.error)) throw new Error(withUpgradeAdvice(read.error))
     if (!read.ok) return []
     const scripts = read.value.branches
       .flatMap(({ inputs }) => inputs)

@@ -3,6 +3,7 @@ import { goalTitle } from "../../core/base/goal-title.ts"
 import { listAt, textAt } from "../../core/base/json-path.ts"
 import { normalizeStudent } from "../../core/base/student-name.ts"
 import { inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
+import { withUpgradeAdvice } from "../../world/cluster/recording/newer-release.ts"
 import { readSaved } from "../../world/cluster/recording/read.ts"
 import { readScenarioFile, type ScenarioFile } from "../../world/cluster/scenario-file.ts"
 import type { Candidate, RunWork, StepOutcome, Verification } from "../protocol/class-sheet.ts"
@@ -26,7 +27,7 @@ type Match = Candidate & { readonly scenario: ScenarioFile }
 
 export function verifyRun({ student, cluster, candidates, attemptInputs }: RunWork): Verification {
   const read = readSaved(cluster.saved)
-  if (!read.ok) throw new Error(read.error)
+  if (!read.ok) throw new Error(withUpgradeAdvice(read.error))
   const saved = read.value
   const start = inputsOf(saved, saved.branch).find(isStart)?.body
   if (!start) throw new Error("no scenario was started in it")

@@ -3,6 +3,7 @@ import type { Micros } from "../../core/base/time.ts"
 import type { DiagramData, DiagramRequest } from "../protocol/diagram.ts"
 import type { RunPolicy } from "../protocol/policy.ts"
 import type { EventLogLine, Frame, HostView } from "../protocol/protocol.ts"
+import type { ScenarioRunView } from "../protocol/scenario.ts"
 import type { TrafficView } from "../protocol/traffic.ts"
 import type { Knowledge } from "../../world/scenarios/knowledge.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
@@ -97,6 +98,13 @@ export class KnowledgeFilter {
     }
   }
 }
+
+/** A run without its goals' expressions, their values, and the parameters that its hidden steps may use. */
+export const withoutExpressions = (run: ScenarioRunView): ScenarioRunView => ({
+  ...run,
+  params: {},
+  goals: run.goals.map((goal) => ({ ...goal, text: "", evidence: "" })),
+})
 
 const dashboardsIn = ({ metrics, firingAlerts, incidentAlerts, history }: DiagramData): DiagramData => ({
   ...(history && { history }),

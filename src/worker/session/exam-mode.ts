@@ -3,6 +3,7 @@ import type { Micros } from "../../core/base/time.ts"
 import { allowedFeatures, allowsPausing, type ExamFeature } from "../../world/scenarios/exam.ts"
 import type { Input } from "../../core/sim/recording.ts"
 import { isStart, type Start } from "../grading/result.ts"
+import { withoutExpressions } from "../knowledge/filter.ts"
 import type { ExamView } from "../protocol/grading.ts"
 import type { Frame } from "../protocol/protocol.ts"
 import type { ScenarioRunView } from "../protocol/scenario.ts"
@@ -36,7 +37,7 @@ export function redactFrame({ student, allowed, canPause }: Exam, frame: Frame):
     lines: allowed.includes("narration") ? frame.lines : [],
     scenarioRun:
       frame.scenarioRun && !allowed.includes("instructor")
-        ? redactScenario(frame.scenarioRun, allowed)
+        ? redactScenario(withoutExpressions(frame.scenarioRun), allowed)
         : frame.scenarioRun,
   }
 }
@@ -65,7 +66,6 @@ const redactScenario = (
   allowed: readonly ExamFeature[],
 ): ScenarioRunView => ({
   ...view,
-  params: {},
   steps: [],
   focus: [],
   ...(view.taskList &&
@@ -74,8 +74,6 @@ const redactScenario = (
     }),
   goals: view.goals.map((goal) => ({
     ...goal,
-    text: "",
-    evidence: "",
     ...(!allowed.includes("why") && { why: "", remarks: undefined }),
   })),
 })

@@ -1,6 +1,7 @@
 import { equalJson, type Json } from "../../core/base/json.ts"
 import { laptopOf } from "../../world/cluster/hosts.ts"
 import { isInScenarioPast } from "../history/scenario-runs.ts"
+import { withoutExpressions } from "../knowledge/filter.ts"
 import { listingsIn } from "../knowledge/sightings.ts"
 import type { RunPolicy } from "../protocol/policy.ts"
 import type { Frame } from "../protocol/protocol.ts"
@@ -74,7 +75,8 @@ export class Frames {
     const allGone = [...changed.gone, ...observed.view.goneHosts(hosts, gone)]
     const timeline = observed.timeline(env.wallMillis())
     const laptop = history.local.kernel.hosts[laptopOf(topology) - 1]
-    const scenarioRun = observed.takeScenarioRun()
+    const run = observed.takeScenarioRun()
+    const scenarioRun = run && policy.expressions === "none" ? withoutExpressions(run) : run
     const reached = timing.isAwaitingCondition ? undefined : observed.scenarioRuns.reached()
     const frame: Frame = {
       type: "frame",

@@ -16,8 +16,8 @@ const WhatIfDialog = lazyComponent(
 )
 const Share = lazyComponent(async () => (await import("../saved-work/share.tsx")).Share)
 const Remove = lazyComponent(async () => (await import("../../stage/machines/remove.tsx")).Remove)
-const EndQuestion = lazyComponent(
-  async () => (await import("../../learning/scenario/attempts/end-question.tsx")).EndQuestion,
+const EndQuestionDialog = lazyComponent(
+  async () => (await import("../../learning/scenario/attempts/end-question.tsx")).EndQuestionDialog,
 )
 const FailureImpactDialog = lazyComponent(
   async () => (await import("../../tools/failure-impact/dialog.tsx")).FailureImpactDialog,
@@ -40,7 +40,7 @@ export function Dialogs() {
       {shares && <Share />}
       <LectureDialog />
       {removal && <Remove removal={removal} />}
-      {endQuestion && <EndQuestion speed={endQuestion.speed} />}
+      {endQuestion && <EndQuestionDialog {...endQuestion} />}
       {failureImpact.open && <FailureImpactDialog component={failureImpact.component} />}
     </>
   )

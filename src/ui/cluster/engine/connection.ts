@@ -44,7 +44,7 @@ import { subjectOf } from "../../view-state/selection.ts"
 import { settings } from "../../view-state/settings.ts"
 import { askBeforeEnding } from "../../view-state/end-question.ts"
 import { whyRefused } from "./refusal.ts"
-import { speedAway, traceSpeedMin } from "../../view-state/speed.ts"
+import { fastForwardSpeed, speedAway, traceSpeedMin } from "../../view-state/speed.ts"
 import { FrameScheduler, isBooting } from "./frame-scheduler.ts"
 import { ModelClock } from "./model-clock.ts"
 import { shownHops } from "../../view-state/packet-categories.ts"
@@ -177,6 +177,19 @@ export function pace(playing: boolean, speed: number, mayEndRun = false): void {
   showSpeed(speed)
   pendingPlayback.request(playing)
   handle?.send({ type: "pace", playing, speed, ...(mayEndRun && { mayEndRun }) })
+}
+
+/** Plays at this speed even if that ends a graded run, once the user has confirmed it. */
+export async function askToFastForward(speed: number): Promise<void> {
+  const { booted } = world.getState()
+  if ((await askBeforeEnding("fastForward")) && world.getState().booted === booted) pace(true, speed, true)
+}
+
+/** The engine has stopped a fast-forward or a skip. The page still shows the speed that it asked for. */
+function onHeld(): void {
+  const { speed } = world.getState()
+  pace(false, 1)
+  void askToFastForward(speed > 1 ? speed : fastForwardSpeed)
 }
 
 /** Whether the simulation plays, counting a request that no frame shows yet. */
@@ -459,9 +472,7 @@ function onMessage(response: WorkerResponse): void {
       frameScheduler.soon()
       return pendingRequests.abandon()
     case "held":
-      askBeforeEnding(world.getState().speed)
-      // The page still shows the speed that it asked for.
-      return pace(false, 1)
+      return onHeld()
     case "arrived":
     case "changed":
       return frameScheduler.soon()

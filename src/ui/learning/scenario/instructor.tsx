@@ -12,7 +12,8 @@ import { useScenarioStore, loadFaults, setInstructorOpen } from "./scenario-stor
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { setScenarioToBuild } from "./builder-session.ts"
 import { openSitePage } from "../../navigation/links.ts"
-import { exportScenario, fastForwardSpeed, previewSession, recover } from "./runner/actions.ts"
+import { exportScenario, previewSession, recover } from "./runner/actions.ts"
+import { fastForwardSpeed } from "../../view-state/speed.ts"
 
 /** The instructor tools: injecting faults manually, and exporting the session as a scenario. */
 export function Instructor({ scenarioRun }: { readonly scenarioRun: ScenarioRunView | undefined }) {

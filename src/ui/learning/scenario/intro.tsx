@@ -8,7 +8,8 @@ import { descriptionIn, useScenarioStore, setHidesFaults } from "./scenario-stor
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import type { ScenarioSource } from "../../navigation/destination.ts"
-import { edit, fastForwardSpeed, newSeed, runScenario } from "./runner/actions.ts"
+import { edit, newSeed, runScenario } from "./runner/actions.ts"
+import { fastForwardSpeed } from "../../view-state/speed.ts"
 
 /** A scenario's introduction, with its run options. */
 export function ScenarioIntro({ written: { scenario, text } }: { readonly written: ScenarioSource }) {

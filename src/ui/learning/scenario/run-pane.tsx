@@ -3,10 +3,9 @@ import { useEffect, type ReactNode } from "react"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import { formatLine, type Text } from "../../../messages/format.ts"
 import { useDirectionSource } from "../../stage/diagram/direction.ts"
-import { pace } from "../../cluster/engine/connection.ts"
+import { askToFastForward, pace } from "../../cluster/engine/connection.ts"
 import { inHistory, isBeforeOpening, useWorld } from "../../cluster/engine/world.ts"
 import { useCan, usePolicy } from "../../cluster/engine/policy.ts"
-import { askBeforeEnding } from "../../view-state/end-question.ts"
 import { GiveUp } from "./incident/give-up.tsx"
 import { IncidentDebrief } from "./incident/incident-debrief.tsx"
 import { useText } from "../../widgets/text.ts"
@@ -29,8 +28,9 @@ import { Channel } from "./incident/channel.tsx"
 import { waitFor } from "./runner/wait.ts"
 import { seconds } from "../../../core/base/time.ts"
 import { clearHighlight, showHighlight } from "../../stage/diagram/highlight.ts"
-import { fastForwardSpeed, reveal, takeHint } from "./runner/actions.ts"
+import { reveal, takeHint } from "./runner/actions.ts"
 import { WaitingForCluster } from "../../widgets/waiting.tsx"
+import { fastForwardSpeed } from "../../view-state/speed.ts"
 
 /**
  * The pane for a scenario run: its status, messages, goals and hints, and the faults and commands that it has executed.
@@ -158,7 +158,7 @@ function Clock({
           <Button
             icon={FastForward}
             className={running ? "-ml-2" : ""}
-            onClick={() => (isEndFinal ? askBeforeEnding(fastForwardSpeed) : pace(true, fastForwardSpeed))}
+            onClick={() => (isEndFinal ? void askToFastForward(fastForwardSpeed) : pace(true, fastForwardSpeed))}
             data-testid="decide"
           >
             {t("scenario>decide")}

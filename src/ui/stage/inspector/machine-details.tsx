@@ -5,6 +5,7 @@ import { machineSentences, machineStates } from "../diagram/machine-text.ts"
 import { processCondition, processLook } from "../diagram/process-status.ts"
 import { taintText } from "../diagram/taints.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { useCan } from "../../cluster/engine/policy.ts"
 import { addMessages, type MessageKey } from "../../../messages/format.ts"
 import { useText } from "../../widgets/text.ts"
 import { openNodeShell } from "../../cluster/engine/terminal-tabs.ts"
@@ -106,6 +107,7 @@ function ShellButton({ name }: { readonly name: string }) {
 
 function RemoveButton({ name }: { readonly name: string }) {
   const t = useText()
+  if (!useCan("changeMachines")) return null
   return (
     <Button
       title={t("topology>removeNodeHint")}

@@ -45,6 +45,7 @@ import { translateMessage, type MessageKey, type Text } from "../../../messages/
 import { fitDiagram, focusDiagram } from "../../view-state/diagram-focus.ts"
 import { accelerate, follow, pace, skip, step, togglePlaying } from "../../cluster/engine/connection.ts"
 import { inHistory, world, type World } from "../../cluster/engine/world.ts"
+import { can } from "../../cluster/engine/policy.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { chooseFile } from "../../platform/choose-file.ts"
@@ -118,7 +119,13 @@ export const pageActions = {
   quiet: { icon: ChevronsRight, key: "q", does: "help>press>quiet", run: () => skip("busy") },
   present: { icon: SkipForward, does: "time>backToPresent", isPossible: isPast, run: toPresent },
   continue: { icon: GitBranchPlus, does: "time>continueHere", isPossible: isPast, run: continueHere },
-  follow: { icon: Footprints, key: "l", does: "help>press>follow", run: () => follow(!world.getState().following.on) },
+  follow: {
+    icon: Footprints,
+    key: "l",
+    does: "help>press>follow",
+    isPossible: () => can("seeInternals"),
+    run: () => follow(!world.getState().following.on),
+  },
   branches: {
     icon: GitBranch,
     key: "b",

@@ -4,3 +4,7 @@ const newerSigns =
 
 /** Whether an error of `readSaved` means that a later release wrote the recording, and not that it is damaged. */
 export const needsNewerRelease = (error: string): boolean => newerSigns.test(error)
+
+/** An error of `readSaved`, as a grader reports it. */
+export const withUpgradeAdvice = (error: string): string =>
+  needsNewerRelease(error) ? `a recording needs a newer version of Orrery (${error}); grade with a later one` : error

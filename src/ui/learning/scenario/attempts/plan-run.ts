@@ -8,8 +8,10 @@ import {
   debriefRule,
   drawOf,
   hadSeenAnswer,
+  isOpen,
   nextRun,
   numberOf,
+  practiceReason,
   type RunAssignment,
 } from "../../../../worker/grading/sheets/attempts.ts"
 import type { RunRecord } from "../../../../worker/protocol/class-sheet.ts"
@@ -62,23 +64,37 @@ export function drawOfRun(assignment: RunAssignment, seed: number, examStudent?:
   return isOwn && student !== "" ? drawOf(assignment, student) : ""
 }
 
-/** The stamp for a run's recording, and its entry for the log. Undefined if the course does not assign the scenario. */
+interface PlannedAttempt {
+  /** For the run's recording. */
+  readonly stamp: AttemptStamp
+  /** For the log. */
+  readonly record: RunRecord
+  /** The unfinished attempt that the run would end. */
+  readonly ends: RunRecord | undefined
+}
+
+/** Undefined if the course does not assign the scenario. */
 export async function planRun(
   setup: ScenarioSetup,
   examStudent: string | undefined,
-): Promise<{ readonly stamp: AttemptStamp; readonly record: RunRecord } | undefined> {
+): Promise<PlannedAttempt | undefined> {
   const found = await findAssigned(setup)
   if (!found) return undefined
   const { assignment, name } = found
   const history = { assignment, runs: runLog.getState() }
   const draw = drawOfRun(assignment, setup.seed, examStudent)
   const begun = { startedAt: nextLogTime(), number: numberOf(history, nextRun(draw)) }
+  const record = { ...begun, assignment: assignment.id, scenario: name, draw }
+  const after = { assignment, runs: [...history.runs, record] }
+  const isEnded = (run: RunRecord): boolean =>
+    run.assignment === assignment.id && !practiceReason(history, run) && isOpen(history, run) && !isOpen(after, run)
   return {
     stamp: {
       ...begun,
       ...(hadSeenAnswer(history, nextRun(draw)) && { sawAnswer: true }),
       ...(debriefRule(assignment) !== "after-run" && { withholdsDebrief: true }),
     },
-    record: { ...begun, assignment: assignment.id, scenario: name, draw },
+    record,
+    ends: history.runs.find(isEnded),
   }
 }

@@ -17,9 +17,7 @@ import type { JsonObject } from "../../../../core/base/json.ts"
 import type { ScenarioSetup, ScenarioWritten } from "../../../../worker/protocol/lesson.ts"
 import type { ScenarioStart } from "../../../../worker/protocol/scenario.ts"
 import { timeFactorFor } from "../time-factor.ts"
-
-/** The speed for running a scenario to its end. */
-export const fastForwardSpeed = 100
+import { fastForwardSpeed } from "../../../view-state/speed.ts"
 
 /**
  * Returns a random seed for another variation of a scenario. It has at most four digits, so that it is easy to read

@@ -1,6 +1,12 @@
 import { noteStarted } from "../scenario-store.ts"
 import { pace } from "../../../cluster/engine/connection.ts"
-import { courseHome, runOf, type DestinationOf, type Scenario } from "../../../navigation/destination.ts"
+import {
+  courseHome,
+  runOf,
+  type Destination,
+  type DestinationOf,
+  type Scenario,
+} from "../../../navigation/destination.ts"
 import { inOtherTab, type SettledScreen } from "../../../navigation/screen.ts"
 import { ensureCluster } from "../../../cluster/opening/choose-cluster.ts"
 import { refreshClusters } from "../../../cluster/saving/cluster-list.ts"
@@ -15,10 +21,12 @@ import { planRun } from "../attempts/plan-run.ts"
 import { readChoice } from "./read.ts"
 import { watchRun } from "./watch-run.ts"
 import type { RouteContext } from "../../../navigation/navigate.ts"
-import { scenarioOfActivity } from "../../../../worker/grading/sheets/runs.ts"
+import { attemptStartIn, scenarioOfActivity } from "../../../../worker/grading/sheets/runs.ts"
 import { activityIn } from "../../../cluster/saving/cluster-store.ts"
 import { scenarioFiles } from "../../../tools/editor/scenario-files.ts"
 import { isExamActivity } from "../../../cluster/saving/activity.ts"
+import { askBeforeEnding } from "../../../view-state/end-question.ts"
+import type { RunRecord } from "../../../../worker/protocol/class-sheet.ts"
 import { isExam } from "../../../navigation/shown-exam.ts"
 
 /** Shows a scenario's start page, or runs it. */
@@ -58,12 +66,21 @@ async function runInOtherTab(scenario: Scenario): Promise<string | undefined> {
   return undefined
 }
 
+/** Where an unfinished attempt continues. */
+async function resumed({ startedAt }: RunRecord): Promise<Destination> {
+  const cluster = (await refreshClusters()).find((each) => attemptStartIn(each) === startedAt)
+  return cluster ? { type: "cluster", id: cluster.id, plays: true, ifMissing: courseHome } : courseHome
+}
+
 export async function routeRun(
   { setup, activity, speed = 1, exam }: DestinationOf<"run">,
-  { signal }: RouteContext,
+  { signal, redirect }: RouteContext,
 ): Promise<SettledScreen> {
   watchRun()
   const planned = await planRun(setup, exam?.student)
+  // An exam's start page has asked already.
+  const ends = exam ? undefined : planned?.ends
+  if (ends && !(await askBeforeEnding("newRun", signal))) return redirect(await resumed(ends))
   // An LMS counts the attempts of a package, but its points must be earned in the same way.
   const stamp = planned?.stamp ?? (packageHost && { startedAt: Date.now(), number: 1 })
   await startScenario(
