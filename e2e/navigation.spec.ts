@@ -30,7 +30,7 @@ async function expectSaved(page: Page, ...names: readonly string[]): Promise<voi
   await clickControl(page, "clusters")
   for (const name of names) await expect(page.getByTestId("kept").filter({ hasText: name })).toHaveCount(1)
   await expect(page.getByTestId("kept")).toHaveCount(names.length)
-  await expect(page.getByText("cannot be opened")).toBeHidden()
+  await expect(page.getByText("Cannot be opened")).toBeHidden()
   await dismiss(page)
 }
 

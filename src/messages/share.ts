@@ -3,7 +3,7 @@ export const share = {
   clusters: "Clusters",
   kept: "Saved in this browser",
   here: "current",
-  unopened: { newer: "needs a newer version", invalid: "cannot be opened", stalled: "did not open" },
+  unopened: { newer: "Needs a newer version", invalid: "Cannot be opened", stalled: "Did not open" },
   deleted: "this cluster has been deleted.",
   setupStopped: "The simulation stopped during the setup. Try again.",
   otherTab: {

@@ -98,7 +98,6 @@ function Cluster({ kept, isHere }: { readonly kept: SavedCluster; readonly isHer
   const { id } = kept
   const words = clusterText(t, kept)
   const failure = useSavedClusters(({ unopened }) => unopened.get(id))
-  const status = isHere ? t("share>here") : failure && t(`share>unopened>${failure}`)
   const [isConfirming, setConfirming] = useState(false)
   return (
     <div className="flex items-center">
@@ -111,8 +110,9 @@ function Cluster({ kept, isHere }: { readonly kept: SavedCluster; readonly isHer
         <span className="grid min-w-0">
           <span className="line-clamp-2 break-words">{clusterName(t, kept)}</span>
           <span className="truncate text-tiny text-muted">{clusterDetails(t, kept)}</span>
+          {failure && <span className="text-tiny font-medium">{t(`share>unopened>${failure}`)}</span>}
         </span>
-        {status && <span className="ml-auto shrink-0 text-tiny text-muted">{status}</span>}
+        {isHere && <span className="ml-auto shrink-0 text-tiny text-muted">{t("share>here")}</span>}
       </Dropdown.Item>
       {!isHere && (
         <Dropdown.Item
@@ -129,7 +129,7 @@ function Cluster({ kept, isHere }: { readonly kept: SavedCluster; readonly isHer
         >
           <Trash2 size={14} aria-hidden="true" className={isConfirming ? "shrink-0 text-failed" : "text-muted"} />
           {isConfirming && (
-            <span role="alert" className="max-w-40 text-small text-failed">
+            <span role="alert" className="w-32 text-small text-failed">
               {t("share>confirmForget")}
             </span>
           )}
