@@ -72,6 +72,22 @@ test("an assigned drill has no preview, and a run after its debrief is practice"
   await expect(page.getByRole("region", { name: "Details" })).toContainText("10 of 10 does not count")
 })
 
+test("a run is practice if another tab showed the answer while its question was open", async ({ page, context }) => {
+  const url = await openCourse(page, "e2e/inputs/graded-drill")
+  await page.getByTestId("assignment-no-endpoints").click()
+  await page.getByTestId("play-scenario").click()
+  await expect(page.getByTestId("play-clock")).toBeVisible()
+  const other = await context.newPage()
+  await other.goto(url)
+  await other.getByTestId("assignment-no-endpoints").click()
+  await other.getByRole("button", { name: "Start a separate run" }).click()
+  await expect(other.getByText("End your unfinished attempt?")).toBeVisible()
+  await pressTwice(page, "Give up")
+  await expect(page.getByTestId("drill-debrief")).toContainText("The Service had two errors")
+  await other.getByRole("button", { name: "Start a new run" }).click()
+  await expect(other.getByTestId("attempt-note")).toContainText("You have already seen the answer.")
+})
+
 const drill = `apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: spaces}

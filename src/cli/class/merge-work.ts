@@ -1,6 +1,4 @@
 import { groupBy } from "../../core/base/group.ts"
-import { listAt } from "../../core/base/json-path.ts"
-import { equalJson, type JsonObject } from "../../core/base/json.ts"
 import { mergeProgress } from "../../teaching/lessons/progress.ts"
 import type { StudentFile } from "../../worker/grading/sheets/hand-in.ts"
 import { mergeRunRecords } from "../../worker/grading/sheets/run-records.ts"
@@ -31,13 +29,6 @@ const savesMax = 10
 
 /** The latest comes first. A cluster that went on differently, as after a branch was deleted, is kept several times. */
 function withSave(kept: readonly HandedInCluster[], save: HandedInCluster): readonly HandedInCluster[] {
-  const others = kept.filter(({ saved }) => !replaces(save.saved, saved))
-  return others.some(({ saved }) => replaces(saved, save.saved)) ? others : [save, ...others].slice(0, savesMax)
-}
-
-/** A save in the format of a newer release may have no inputs that this one can see. Only its own copy replaces it. */
-function replaces(later: JsonObject, earlier: JsonObject): boolean {
-  const branches = listAt(earlier, "branches")
-  const showsInputs = branches.length > 0 && branches.every(({ inputs }) => Array.isArray(inputs))
-  return showsInputs ? supersedes(later, earlier) : equalJson(later, earlier)
+  const others = kept.filter(({ saved }) => !supersedes(save.saved, saved))
+  return others.some(({ saved }) => supersedes(saved, save.saved)) ? others : [save, ...others].slice(0, savesMax)
 }

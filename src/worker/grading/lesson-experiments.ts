@@ -37,8 +37,8 @@ export function judgeExperiment(
     engines: enginesOf(saved),
   }))
   // Answers are compared as text, because a later release may no longer offer their values.
-  const released = new Set(releases.flatMap(({ passing }) => passing.map(sortedWords)))
-  if (claims.some(({ answer }) => released.has(sortedWords(answer)))) return { type: "passed" }
+  const released = new Set(releases.flatMap(({ passing }) => passing.map(withSortedSettings)))
+  if (claims.some(({ answer }) => released.has(withSortedSettings(answer)))) return { type: "passed" }
   const answers = new Set(claims.map(({ answer }) => answer))
   if ([...answers].some((answer) => passes(step, readAnswer(step, answer)))) return { type: "passed" }
 
@@ -73,4 +73,4 @@ function passes({ source }: ExperimentStep, values: SettingValues | undefined): 
 }
 
 /** A copy of an experiment may list its settings in another order. */
-const sortedWords = (answer: string): string => answer.split(" ").toSorted().join(" ")
+const withSortedSettings = (answer: string): string => answer.split(" ").toSorted().join(" ")

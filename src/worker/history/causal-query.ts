@@ -35,9 +35,9 @@ export class CausalQuery {
 
   /**
    * Explains a question. Returns undefined if nothing is known about it, or if a seek happens before the explanation is
-   * complete.
+   * complete. The machines' real state is used only if the user `seesFaults`.
    */
-  async explain(question: Question): Promise<Explanation | undefined> {
+  async explain(question: Question, seesFaults = true): Promise<Explanation | undefined> {
     const { kernel } = this.#history.local
     const isInterrupted = (): boolean => this.#history.local.kernel !== kernel
     const scenarioRun = this.#scenarioRuns.view
@@ -52,7 +52,7 @@ export class CausalQuery {
       })
       let turn = explaining.next()
       while (!turn.done) {
-        const result = await this.#resolve(turn.value, past, scenarioRun)
+        const result = await this.#resolve(turn.value, past, scenarioRun, seesFaults)
         if (isInterrupted()) return undefined
         turn = explaining.next(result)
       }
@@ -70,6 +70,7 @@ export class CausalQuery {
     request: HistoryRequest,
     past: RecordedPast,
     scenarioRun: ScenarioRunView | undefined,
+    seesFaults: boolean,
   ): Promise<unknown> {
     switch (request.type) {
       case "trace":
@@ -81,13 +82,9 @@ export class CausalQuery {
       case "changes":
         return this.#changes(request.key, past)
       case "waits":
-        // Pass no machines while a scenario hides its faults, because their real state would reveal them.
         return diagnose(
           request.key,
-          clusterSnapshot(
-            this.#history.local.kernel,
-            scenarioRun?.hasHiddenSteps ? [] : await this.#history.machines(),
-          ),
+          clusterSnapshot(this.#history.local.kernel, seesFaults ? await this.#history.machines() : []),
         )
       case "play":
         return scenarioRun

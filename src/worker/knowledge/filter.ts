@@ -16,9 +16,7 @@ import { optionalAddonNames } from "../../core/base/addons.ts"
 const apiParts: DiagramRequest["parts"] = ["desiredPods", "graph", "pod", "history", "metrics"]
 
 interface FilterOptions {
-  readonly level: Knowledge
-  /** When the run began. What earlier commands showed is left out. */
-  readonly begunAt: Micros | null
+  readonly policy: RunPolicy
   readonly request: DiagramRequest | undefined
   /** What commands in copies of the cluster have shown. */
   readonly unrecorded: readonly TimedListing[]
@@ -70,7 +68,8 @@ export class KnowledgeFilter {
     return { ...request, parts: request.parts.filter((part) => apiParts.includes(part)), otherBranch: undefined }
   }
 
-  filter(frame: Frame, kernel: Kernel, { level, begunAt, request, unrecorded }: FilterOptions): Frame {
+  filter(frame: Frame, kernel: Kernel, { policy, request, unrecorded }: FilterOptions): Frame {
+    const { level, runBegunAt = 0 as Micros } = policy
     const hasChanged = level !== this.#sentLevel
     this.#sentLevel = level
     if (hasChanged) this.#seen = new SeenFeed()
@@ -80,7 +79,7 @@ export class KnowledgeFilter {
     if (level === "Everything") return whole
     const reported = asReportedByApi(whole)
     if (level === "API") return reported
-    const seen = this.#seen.take(kernel, begunAt ?? (0 as Micros), request, unrecorded)
+    const seen = this.#seen.take(kernel, runBegunAt, request, unrecorded)
     const { diagram: real = {}, ...withoutDiagram } = reported
     const diagram = { ...seen.diagram, ...dashboardsIn(real) }
     return {

@@ -14,7 +14,7 @@ export class Levels {
   readonly #revealed = new Map<Micros | null, Knowledge>()
 
   choose({ level, run }: KnowledgeRequest): void {
-    const key = run === null && this.#isBeforeRun ? this.begunAt : run
+    const key = run === null && this.#isBeforeRun ? this.#begunAt : run
     this.#chosen.set(key, level)
     this.#revealed.delete(key)
   }
@@ -28,12 +28,12 @@ export class Levels {
     // A branch from before an incident's start could be compared with the incident.
     this.#isBeforeRun = !shown && this.#run !== undefined && (isInPast || hasFixedLevel(this.#run))
     if (!this.#isBeforeRun) this.#run = shown
-    const [run, key] = [this.#run, this.begunAt]
+    const [run, key] = [this.#run, this.#begunAt]
     if (run?.levelMin) this.#revealed.set(key, highestLevel(run.levelMin, this.#revealed.get(key)))
     return { run, level: highestLevel(this.#revealed.get(key), hasFixedLevel(run) ? undefined : this.#chosen.get(key)) }
   }
 
-  get begunAt(): Micros | null {
+  get #begunAt(): Micros | null {
     return this.#run?.begunAt ?? null
   }
 }

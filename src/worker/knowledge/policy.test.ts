@@ -53,6 +53,7 @@ test("an assigned drill allows only what keeps its answer secret and what gradin
     "getAdvice",
     "rewind",
     "evaluate",
+    "lecture",
     "giveUp",
   ])
 })
@@ -68,6 +69,11 @@ test("practice after the answer is free again, but has no instructor tools", () 
   expect([levels.length, can.revealFaults, can.useInstructorTools, fastUntil]).toEqual([3, true, false, undefined])
 })
 
+test("the page cannot show the causes that an assigned scenario hides", () => {
+  const diagram = { causes: "hidden" }
+  expect([drill, assigned].map((run) => policy({ ...run, diagram }).can.seeCauses)).toEqual([true, false])
+})
+
 test("an exam allows only what its author lists", () => {
   expect(abilities(policy(drill, { examFeatures: [] }))).toEqual(["seeCauses", "seeFindings"])
   const { can } = policy(drill, { examFeatures: ["diagram", "why", "machines"], level: "Everything" })
@@ -78,8 +84,13 @@ test.each([
   ["a minute before a goal's limit", { goals: [goal, { ...goal, within: minutes(30) }] }, minutes(15)],
   ["halfway through a short limit", { goals: [{ ...goal, within: seconds(40) }] }, seconds(80)],
   ["never for a goal that is being met", { goals: [{ ...goal, holdsSince: minutes(2) }] }, never],
+  [
+    "also for a goal that is being met, if its limit decides another",
+    { goals: [{ ...goal, holdsSince: 1 }, { mode: "AtEnd" }] },
+    minutes(15),
+  ],
   ["never for a goal without a limit", { goals: [{ ...goal, within: undefined }] }, never],
-  ["at once if a condition can fail the run", { canFailAnyTime: true }, minutes(1)],
+  ["at once if a condition can end the run", { canEndAnyTime: true }, minutes(1)],
   ["a minute before an exam's deadline", { taskList: { deadline: minutes(121) } }, minutes(120)],
   ["not after the tasks are submitted", { taskList: { deadline: minutes(121), submittedAt: 5 } }, undefined],
 ])("a fast-forward stops %s", (_, run, fastUntil) => {

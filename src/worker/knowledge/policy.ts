@@ -10,7 +10,8 @@ export interface Situation {
   /** The features that the exam allows. Undefined outside an exam. */
   readonly examFeatures: readonly ExamFeature[] | undefined
   readonly level: Knowledge
-  readonly causes: "shown" | "hidden"
+  /** What the page has said about causes, if anything. */
+  readonly causes: "shown" | "hidden" | undefined
   /** Whether the branch has started a lesson, or a scenario with goals or hidden steps. */
   readonly hasAssessment: boolean
 }
@@ -34,6 +35,7 @@ export function policyOf(situation: Situation): RunPolicy {
   const fastUntil = isPlaying && (isExam || isProtected(run)) ? fastForwardLimit(run) : undefined
   return {
     level,
+    ...(run && { runBegunAt: run.begunAt }),
     isProtected: isProtected(run),
     levels: canChoose ? knowledgeLevels.slice(knowledgeLevels.indexOf(run?.levelMin ?? "Commands")) : [],
     ...(levelHint && { levelHint }),
@@ -64,7 +66,7 @@ function abilitiesOf({ run, examFeatures, level, causes, hasAssessment }: Situat
   return {
     seeDiagram,
     seeHistory: examAllows("narration"),
-    seeCauses: causes === "shown",
+    seeCauses: (isProtected(run) ? run?.diagram?.causes : (causes ?? run?.diagram?.causes)) !== "hidden",
     readObjects,
     seeInternals,
     seeFaults: seeInternals && !hasHiddenSteps,
@@ -84,7 +86,7 @@ function abilitiesOf({ run, examFeatures, level, causes, hasAssessment }: Situat
     changeTraffic: isReplayed("instructor"),
     useInstructorTools: isExam ? examAllows("instructor") : !isIncident && run?.attempt === undefined,
     evaluate: examAllows("instructor"),
-    lecture: !isExam && !isProtected(run),
+    lecture: !isExam,
     listFaults: examAllows("instructor") && !isIncident && (mayReveal || !hasHiddenSteps),
     revealFaults: mayReveal && hasHiddenSteps,
     giveUp: !isExam && run?.status === "playing" && (!mayReveal || hasStages),
@@ -94,15 +96,17 @@ function abilitiesOf({ run, examFeatures, level, causes, hasAssessment }: Situat
 /** Enough time to read the question and to try one more command. */
 const marginMax = minutes(1)
 
-/** A little before the first time limit that has yet to be met. */
-function fastForwardLimit({ goals, taskList, canFailAnyTime, begunAt }: ScenarioRunView): number | undefined {
+/** A little before the next time limit, unless every goal is being met. */
+function fastForwardLimit({ goals, taskList, canEndAnyTime, begunAt }: ScenarioRunView): number | undefined {
   if (taskList?.submittedAt !== undefined || taskList?.deadline === never) return undefined
   if (taskList) return taskList.deadline - marginMax
-  if (canFailAnyTime) return begunAt
-  const limits = goals.flatMap(({ state, mode, openedAt, holdsSince, within }) => {
-    const isBeingMet = mode === "Eventually" && holdsSince !== undefined
-    if (state !== "open" || openedAt === undefined || within === undefined || isBeingMet) return []
-    return openedAt + within - Math.min(marginMax, Math.floor(within / 2))
-  })
+  if (canEndAnyTime) return begunAt
+  const undecided = goals.filter(({ decidedAt }) => decidedAt === undefined)
+  if (undecided.every(({ mode, holdsSince }) => mode === "Eventually" && holdsSince !== undefined)) return never
+  const limits = undecided.flatMap(({ openedAt, within }) =>
+    openedAt === undefined || within === undefined
+      ? []
+      : openedAt + within - Math.min(marginMax, Math.floor(within / 2)),
+  )
   return Math.min(never, ...limits)
 }

@@ -1,3 +1,4 @@
+import type { Micros } from "../../core/base/time.ts"
 import type { HintView } from "../../world/scenarios/hint-view.ts"
 import { knowledgeLevels, type Knowledge } from "../../world/scenarios/knowledge.ts"
 
@@ -51,6 +52,8 @@ export type Ability = keyof typeof sandboxAbilities
 export interface RunPolicy {
   /** How much of the cluster is shown. When it changes, the page forgets the cluster, and frames carry all of it again. */
   readonly level: Knowledge
+  /** When the run to which it applies began. After a rewind, that can be later than the time shown. */
+  readonly runBegunAt?: Micros
   /** Whether the run is assigned work whose answer is still secret. */
   readonly isProtected: boolean
   /** The levels that the user may choose. Empty if only a hint shows more. */

@@ -43,7 +43,7 @@ test("refuses what would show the answer, and what grading would leave out", asy
     { type: "play", input: { type: "play/start", script: {} } },
     { type: "act", action: { type: "host/restart", host: "node-1" } },
     { type: "act", action: { type: "traffic/stop", id: "users" } },
-    { type: "replay", id: 1, branch: 1, until: seconds(70) },
+    { type: "peek", id: 1, line: "kubectl get nodes" },
   ]
   const { policy } = await settle(page, ...requests)
   const refusals = page.responses.filter((each) => each.type === "refused")

@@ -42,7 +42,7 @@ export class Frames {
   }
 
   async send({ watch, diagram }: RequestOf<"frame">): Promise<void> {
-    const { env, topology, history, observed, timing, knowledge, levels, outbox } = this.#state
+    const { env, topology, history, observed, timing, knowledge, outbox } = this.#state
     if (!this.#state.isStopped) await this.#pastCommands.catchUp()
     const { policy } = this.#state
     if (knowledge.isNewLevel(policy.level)) {
@@ -99,8 +99,7 @@ export class Frames {
       ...observed.eventFeed.take(),
     }
     const known = knowledge.filter(frame, history.local.kernel, {
-      level: policy.level,
-      begunAt: levels.begunAt,
+      policy,
       request: diagram && { ...diagram, withoutCauses: !policy.can.seeCauses },
       unrecorded: history.isInPast ? this.#pastCommands.listings : [],
     })

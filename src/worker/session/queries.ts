@@ -133,7 +133,7 @@ export class Queries {
     const { env, history, observed, policy } = this.#state
     const { kernel } = history.local
     const explanation = policy.can.seeInternals
-      ? await observed.causalQuery.explain(question)
+      ? await observed.causalQuery.explain(question, policy.can.seeFaults)
       : explainFromApi(question, kernel)
     env.respond({ type: "explained", id, explanation, ...(history.local.kernel !== kernel && { isInterrupted: true }) })
   }

@@ -52,9 +52,9 @@ export class Seeks {
    * simulation fast-forwards the rest of the way, so that those events are logged.
    */
   async seek({ at: time, beyond, branch = this.#state.history.branch.id }: RequestOf<"seek">): Promise<void> {
-    const { history, observed, timing, outbox, policy, levels } = this.#state
+    const { history, observed, timing, outbox, policy } = this.#state
     // A branch from before an assigned run would be free of its rules, and could be compared with it.
-    const at = policy.isProtected ? micros(Math.max(time, levels.begunAt ?? 0)) : time
+    const at = policy.isProtected ? micros(Math.max(time, policy.runBegunAt ?? 0)) : time
     this.#state.drain()
     const requested = async (): Promise<boolean> => {
       await this.#state.soon()

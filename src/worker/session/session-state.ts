@@ -40,7 +40,6 @@ export class SessionState {
   readonly knowledge = new KnowledgeFilter()
   readonly levels = new Levels()
   readonly outbox = new Outbox()
-  /** What the page has said about causes. Until it does, the scenario's direction decides. */
   causes: DirectionRequest["causes"] | undefined
   /** Set while a saved world is being replayed to the time it was saved. */
   opening: Opening | undefined
@@ -98,7 +97,7 @@ export class SessionState {
       run,
       level,
       examFeatures: this.exam?.allowed,
-      causes: this.causes ?? run?.diagram?.causes ?? "shown",
+      causes: this.causes,
       hasAssessment: hasAssessment(this.history.branch.inputs),
     })
   }

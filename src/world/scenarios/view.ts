@@ -89,8 +89,8 @@ export type ScenarioRunView = StageTimes & {
   readonly isWithheld?: true
   /** The least that the page shows of the cluster. Absent if the script names no level. */
   readonly levelMin?: Knowledge
-  /** Whether a condition of the script can fail the run at any moment. */
-  readonly canFailAnyTime?: true
+  /** Whether a condition of the script can end the run at any moment. */
+  readonly canEndAnyTime?: true
   readonly said: readonly Message[]
   readonly focus: readonly string[]
   readonly diagram?: Direction
@@ -294,7 +294,7 @@ function viewOf(
           ? highestLevel(scenario.knowledge, ...taken.map(({ reveals }) => reveals))
           : "Everything",
     }),
-    ...(scenario.stops.some(({ verdict }) => verdict === "Failed") && { canFailAnyTime: true }),
+    ...(scenario.stops.length > 0 && { canEndAnyTime: true }),
     said: messages,
     focus,
     diagram: { ...(runState.script["diagram"] as Direction | undefined), ...runState.diagram },

@@ -52,6 +52,15 @@ function setAsideNewer(which: number) {
   database.set(`damaged/${id}`, { damaged: cluster }).delete(id)
 }
 
+/** What 0.4.0 does when it saves progress with a field that it does not know. */
+function stripProgress(backup: number) {
+  const text = localStorage.getItem("orrery.progress.v2")
+  if (!text?.includes('"future"')) return
+  localStorage.setItem(`orrery.progress.backup/${backup}`, text)
+  const known = JSON.stringify(JSON.parse(text), (field, value) => (field === "future" ? undefined : value))
+  localStorage.setItem("orrery.progress.v2", known)
+}
+
 /** What a later release adds to the progress and the log: a field of an entry, and a whole entry of a new shape. */
 function addNewerRecords(name: string, startedAt: number) {
   const change = <T>(key: string, empty: T, edit: (stored: T) => object) =>
@@ -88,6 +97,7 @@ test("older and newer releases take turns with one browser's storage, and lose n
       const name = `visit-${index}`
       if (release === "0.4.0") {
         setAsideNewer(which)
+        stripProgress(index)
         continue
       }
       const isNewer = release === "newer"

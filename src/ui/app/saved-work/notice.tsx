@@ -4,7 +4,7 @@ import { useDelayedFlag } from "../../platform/use-delayed-flag.ts"
 import { clockText } from "../../platform/time.ts"
 import { downloadBackup } from "./open-file.ts"
 import { useStore } from "zustand"
-import { openCluster } from "../../navigation/links.ts"
+import { openCluster, restartLesson } from "../../navigation/links.ts"
 import { navigate, useScreen } from "../../navigation/navigate.ts"
 import { awaitedIncident } from "../../navigation/screen.ts"
 import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
@@ -29,7 +29,7 @@ export function SavedClusterNotice() {
   const t = useText()
   const notice = useStore(shownNotice)
   if (!notice) return null
-  const { say, values, back, takeOver } = notice
+  const { say, values, back, takeOver, restart } = notice
   const words = t(`share>notice>${say}`, { ...values })
   return (
     <div
@@ -46,6 +46,11 @@ export function SavedClusterNotice() {
       {takeOver !== undefined && (
         <button type="button" className={button} onClick={() => void navigate({ type: "take-over", id: takeOver })}>
           {t("share>notice>takeOver")}
+        </button>
+      )}
+      {restart !== undefined && (
+        <button type="button" className={button} onClick={() => (dismissNotice(), restartLesson(restart))}>
+          {t("lesson>again")}
         </button>
       )}
       {back !== undefined && (

@@ -36,6 +36,8 @@ export interface Notice {
   readonly values: Readonly<Record<string, string>>
   /** The ID of the cluster that the notice offers to return to. */
   readonly back?: string
+  /** The ID of the lesson that the notice offers to start again. */
+  readonly restart?: string
   /** The ID of the cluster that the notice offers to take over from another tab. */
   readonly takeOver?: string
 }

@@ -13,7 +13,7 @@ import { bootedCluster, savedOf } from "../../../worker/fixtures/lesson-attempt.
 import { debriefAccess, drawOf } from "../../../worker/grading/sheets/attempts.ts"
 import { gradeClass } from "../../../worker/grading/sheets/class-sheet.ts"
 import { cutToAttempt } from "../../../worker/grading/attempt-cut.ts"
-import { mergeRunRecords } from "../../../worker/grading/sheets/run-records.ts"
+import { mergeRunRecords, readRunRecords } from "../../../worker/grading/sheets/run-records.ts"
 import { inputDigest } from "../../../worker/history/input-digest.ts"
 import type { HandIn, RunRecord, StudentRow } from "../../../worker/protocol/class-sheet.ts"
 import type { SavedCluster } from "../../cluster/saving/cluster-store.ts"
@@ -156,6 +156,12 @@ test("the older record of an open attempt does not replace the newer", () => {
     hints,
   })
   expect(mergeRunRecords([open(20, { 0: 2 })], [open(2)])).toMatchObject([{ inputs: { count: 20 }, hints: { 0: 2 } }])
+})
+
+test("a record cannot claim that its run began before the answer was seen", () => {
+  const [read] = readRunRecords([{ ...two.record, sawAnswer: false, future: 1 }])
+  expect(read).toMatchObject({ future: 1 })
+  expect(read).not.toHaveProperty("sawAnswer")
 })
 
 test.each([

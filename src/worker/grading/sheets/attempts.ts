@@ -37,7 +37,7 @@ const runsOfDraw = (history: RunHistory, draw: string): readonly RunRecord[] =>
   runsOf(history).filter((run) => run.draw === draw)
 
 /** All variations of a drill or exam have the same answer, but each draw of an incident has its own. */
-const runsWithSameAnswer = (history: RunHistory, draw: string): readonly RunRecord[] =>
+export const runsWithSameAnswer = (history: RunHistory, draw: string): readonly RunRecord[] =>
   history.assignment.kind === "incident" ? runsOfDraw(history, draw) : runsOf(history)
 
 /** Runs from several browsers are numbered together. A run keeps its number if the earlier ones are unknown. */

@@ -1,5 +1,5 @@
 // The records of a student's runs, as their browser, a backup and a hand-in file hold them.
-import type { Json } from "../../../core/base/json.ts"
+import type { Json, JsonObject } from "../../../core/base/json.ts"
 import { optional, record } from "../../../core/base/shape/record.ts"
 import { booleanShape, integerShape, text } from "../../../core/base/shape/scalars.ts"
 import { dictionary } from "../../../core/base/shape/shape.ts"
@@ -33,7 +33,13 @@ const entriesIn = (value: unknown): readonly Json[] => (Array.isArray(value) ? v
  * a later release has added.
  */
 export const readRunRecords = (value: unknown): readonly RunRecord[] =>
-  entriesIn(value).filter(isRecord) as unknown as readonly RunRecord[]
+  entriesIn(value)
+    .filter(isRecord)
+    .map((entry) => {
+      // Only a recording says this.
+      const { sawAnswer: _sawAnswer, ...fields } = entry as JsonObject
+      return fields as unknown as RunRecord
+    })
 
 /** The entries that `readRunRecords` leaves out. Another release may be able to read them. */
 export const unreadableRunRecords = (value: unknown): readonly Json[] =>

@@ -51,7 +51,8 @@ export const isRunOf = (cluster: Cluster, scenario: Named): boolean =>
 
 /** Whether a recording has every input of another, on the same branches. An unknown format can only be equal. */
 export function continues(later: object, earlier: object): boolean {
-  if (branchesOf(earlier).length === 0) return equalJson(later as JsonObject, earlier as JsonObject)
+  const showsInputs = branchesOf(earlier).length > 0 && branchesOf(earlier).every(({ inputs }) => Array.isArray(inputs))
+  if (!showsInputs) return equalJson(later as JsonObject, earlier as JsonObject)
   return branchesOf(earlier).every((branch) => {
     const inputs = listAt(branch, "inputs")
     const same = branchesOf(later).find(({ id }) => id === branch["id"])

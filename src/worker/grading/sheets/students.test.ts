@@ -91,20 +91,21 @@ test("the latest save of a run counts, and the furthest progress", () => {
     walk: { open: 1, past, guesses: {}, values: {} },
   })
   const sitting = { startedAt: 1, elapsedMillis: 9 }
+  const branches = [{ id: 1, inputs: [] }]
   const student = merged(
-    handIn({ kind: "ExamResult", recording: { sitting, now: 3 }, points: 5 }),
+    handIn({ kind: "ExamResult", recording: { branches, sitting, now: 3 }, points: 5 }),
     handIn({
       createdAt: 5,
       lessons: { a: lesson("new", {}), b: lesson("new", {}) },
       clusters: [
-        { id: "drill", saved: { now: 2 } },
-        { id: "exam", saved: { sitting } },
+        { id: "drill", saved: { branches, now: 2 } },
+        { id: "exam", saved: { branches, sitting } },
       ],
     }),
     handIn({
       createdAt: 4,
       lessons: { a: lesson("old", { 0: "done" }), b: lesson("old", {}) },
-      clusters: [{ id: "drill", saved: { now: 1 } }],
+      clusters: [{ id: "drill", saved: { branches, now: 1 } }],
     }),
   )
   expect(student?.clusters.map(({ cluster }) => cluster)).toMatchObject([

@@ -115,7 +115,7 @@ export class GoalFeedback {
     const { history, policy } = this.#state
     const { kernel } = history.local
     if (history.now - decidedAt > causeAgeMax) return { ...diagnoseGoal(kernel, name), causes: [] }
-    const level = run.hasHiddenSteps && policy.level === "Everything" ? "API" : policy.level
+    const level = policy.can.seeInternals && !policy.can.seeFaults ? "API" : policy.level
     const found: GoalDiagnosis =
       retested === undefined ? diagnoseGoal(kernel, name, level) : { text: retested, causes: [] }
     const shown = run.isOfLesson ? run.steps : []

@@ -19,7 +19,7 @@ import { lessonActivity } from "../../../cluster/saving/activity.ts"
 import { ensureCluster } from "../../../cluster/opening/choose-cluster.ts"
 import { savedClusters } from "../../../cluster/saving/cluster-list.ts"
 import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
-import { showNotice } from "../../../cluster/saving/notices.ts"
+import { showNotice, shownNotice } from "../../../cluster/saving/notices.ts"
 import { openSavedCluster } from "../../../cluster/opening/open-cluster.ts"
 import { startScenario, type StartOptions } from "../../../cluster/opening/start-scenario.ts"
 import { isEmbedded } from "../../../platform/is-embedded.ts"
@@ -65,7 +65,11 @@ export async function routeLesson(
   signal.throwIfAborted()
   if (outcome === "in-other-tab") return inOtherTab(cluster)
   // A newer version or a second try can still continue in that cluster.
-  if (outcome === "unopened" && !isLost()) return redirect(courseHome)
+  if (outcome === "unopened" && !isLost()) {
+    const notice = shownNotice.getState()
+    if (notice) showNotice({ ...notice, restart: id })
+    return redirect(courseHome)
+  }
   setLessonRecord(lesson.id, { ...continuedRecord(lesson, lessonRecordOf(lesson)), openedAt: Date.now() })
   creditUnaidedTasks(lesson)
   if (outcome === "open" && hasSetup()) {

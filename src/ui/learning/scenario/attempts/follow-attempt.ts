@@ -1,6 +1,11 @@
 // Keeps the log up to date with the run in the open cluster, and opens its debrief when the course allows that.
 import { equalJson, type Json } from "../../../../core/base/json.ts"
-import { debriefAccess, isOpen, practiceReason } from "../../../../worker/grading/sheets/attempts.ts"
+import {
+  debriefAccess,
+  isOpen,
+  practiceReason,
+  runsWithSameAnswer,
+} from "../../../../worker/grading/sheets/attempts.ts"
 import type { RunRecord } from "../../../../worker/protocol/class-sheet.ts"
 import type { ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
 import { allowPractice, openDebrief } from "../../../cluster/engine/connection.ts"
@@ -50,11 +55,10 @@ const asJson = (record: RunRecord): Json => record as unknown as Json
 const openedHints = ({ hints }: ScenarioRunView): Readonly<Record<string, number>> =>
   Object.fromEntries(hints.flatMap(({ hint, cost, text }) => (text === undefined ? [] : [[hint, cost]])))
 
-function progressOf(view: ScenarioRunView, { record, runs }: LoggedRun): Partial<RunRecord> {
+function progressOf(view: ScenarioRunView, run: LoggedRun): Partial<RunRecord> {
   const { attempt, endedAt, status, points, pointsMax } = view
   const opened = openedHints(view)
-  const ofDraw = runs.filter(({ assignment, draw }) => assignment === record.assignment && draw === record.draw)
-  const read = new Map(ofDraw.flatMap(({ hints = {} }) => Object.entries(hints)))
+  const read = new Map(runsWithSameAnswer(run, run.record.draw).flatMap(({ hints = {} }) => Object.entries(hints)))
   return {
     ...(attempt && {
       inputs: { ...attempt.inputs, branch: world.getState().branch, ...(endedAt !== undefined && { endedAt }) },

@@ -77,11 +77,12 @@ export async function routeRun(
   { signal, redirect }: RouteContext,
 ): Promise<SettledScreen> {
   watchRun()
-  const planned = await planRun(setup, exam?.student)
   // An exam's start page has asked already.
-  const ends = exam ? undefined : planned?.ends
+  const ends = exam ? undefined : (await planRun(setup, undefined))?.ends
   if (ends && !(await askBeforeEnding("newRun", signal))) return redirect(await resumed(ends))
-  // An LMS counts the attempts of a package, but its points must be earned in the same way.
+  // Only now, because another tab may have shown the answer while the question was open.
+  const planned = await planRun(setup, exam?.student)
+  // An LMS counts the attempts of a package. The stamp gives its run the policy of assigned work.
   const stamp = planned?.stamp ?? (packageHost && { startedAt: Date.now(), number: 1 })
   await startScenario(
     {

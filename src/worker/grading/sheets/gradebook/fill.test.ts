@@ -159,6 +159,11 @@ test("in a German worksheet, a participant is found by their number, and never b
   expect(fillGradebook(gradebook, sheetOf([row("K", account)]), targets, []).text).toBe(text.replace("s8,", "s8,2.00"))
 })
 
+test("the grade of a Moodle scale is not mistaken for a date", () => {
+  const text = fixture("moodle").replace("-,8.00", "-,3-Good").replace("-,6.50", "-,2-Fair")
+  expect(fill(text, [row("Sam Lee")]).text).toContain("3-Good")
+})
+
 test.each([
   [Buffer.from("Dear class\nWelcome"), "not a gradebook"],
   [Buffer.from(canvas.replaceAll(/\P{ASCII}/gu, ""), "utf16le"), "not in UTF-8"],

@@ -2,7 +2,7 @@
 import { refusal, success, type Result } from "../../../../core/base/result.ts"
 import type { Account } from "../../../protocol/class-sheet.ts"
 import { participantNumber } from "../accounts.ts"
-import { isDateOrTime, numberIn, separatorIn, type DecimalSeparator } from "./numbers.ts"
+import { dateAmong, numberIn, separatorIn, type DecimalSeparator } from "./numbers.ts"
 import { isBlank, readTables, type Row, type Table } from "./table.ts"
 
 export interface Heading {
@@ -228,7 +228,11 @@ function gradebookOf({ table, header, headings, body }: Sheet, layout: Layout): 
   }
   // Canvas would import "01.05.27" as 105.27 points.
   for (const { index, heading } of layout.platform ? layout.columns : []) {
-    const damaged = body.find(({ cells }) => isDateOrTime(cells[index] ?? ""))
+    const date = dateAmong(
+      body.map(({ cells }) => cells[index] ?? ""),
+      layout.platform === "Moodle",
+    )
+    const damaged = date === undefined ? undefined : body.find(({ cells }) => cells[index] === date)
     if (damaged)
       return refusal(
         `row ${damaged.row + 1} has "${damaged.cells[index]}" under "${heading}", so a spreadsheet has turned a grade into a date; use the file as it was exported`,
