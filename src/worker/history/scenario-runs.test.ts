@@ -104,7 +104,7 @@ it.each<readonly [who: string, start: Extract<ScenarioInput, { type: "play/start
     const page = await new FakePage().boot(1)
     page.send({ type: "play", input: start })
     await until(page, "node(victim).ready == 'Unknown'")
-    expect(scenarioRunOf(page)).toMatchObject({ params: {}, hides: true })
+    expect(scenarioRunOf(page)).toMatchObject({ params: {}, hasHiddenSteps: true })
     await drainLines(page)
     const victim = linesOf(page).find(({ say }) => say === "node/unknown")?.about["name"] as string
     const why = async (): Promise<string> => {

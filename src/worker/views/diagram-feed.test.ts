@@ -196,14 +196,15 @@ test("a container that its CPU limit holds back is marked until the limit is rai
 })
 
 test("a Service whose target port is closed says so, unless causes are hidden", async () => {
-  const { run, look, object } = await openCluster({ nodes: 1 })
+  const { run, look, page, object } = await openCluster({ nodes: 1 })
   await run(`sleep 8; ${createWeb}; for p in 80 81; do kubectl expose deploy web --name=to-$p --port=$p; done`, 30)
   expect(object("services/default/to-80")).toMatchObject({ look: "ready", problem: undefined })
   expect(object("services/default/to-81")?.problem).toEqual({
     say: "closedPort",
     about: { target: 81, listening: "80" },
   })
-  await look({ withoutCauses: true })
+  page.send({ type: "direction", causes: "hidden" })
+  await look()
   expect(object("services/default/to-81")).toMatchObject({ look: "ready", problem: undefined })
 })
 

@@ -50,7 +50,7 @@ test.each([
   ["livenessProbe", "stoppedByLiveness"],
   ["startupProbe", "stoppedByStartup"],
 ])("cards name the %s behind a crash loop, unless causes are hidden", async (probe, say) => {
-  const { run, look, diagram } = await openCluster({ nodes: 1 }, cards)
+  const { run, look, page, diagram } = await openCluster({ nodes: 1 }, cards)
   await run(apply, 600, web.replace(/readinessProbe.*/, `${probe}: {tcpSocket: {port: 81}, periodSeconds: 1}`))
   const problems = (): readonly unknown[] =>
     [diagram.graph?.objects.find(({ pod }) => pod), diagram.pod?.object, diagram.pod?.containers[0]].map(
@@ -58,7 +58,8 @@ test.each([
     )
   expect(problems()).toMatchObject([{ say }, { say }, { say }])
   expect(diagram.pod?.containers[0]?.probes[0]?.streak).toEqual({ times: 3, threshold: 3 })
-  await look({ withoutCauses: true })
+  page.send({ type: "direction", causes: "hidden" })
+  await look()
   expect(problems()).toEqual([undefined, undefined, undefined])
   expect(diagram.pod?.containers[0]?.probes[0]?.streak).toBeUndefined()
 })
