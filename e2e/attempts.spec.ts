@@ -78,7 +78,7 @@ test("a run is practice if another tab showed the answer while its question was 
   await page.getByTestId("play-scenario").click()
   await expect(page.getByTestId("play-clock")).toBeVisible()
   const other = await context.newPage()
-  await other.goto(url)
+  await other.goto(`${url}?page=course`)
   await other.getByTestId("assignment-no-endpoints").click()
   await other.getByRole("button", { name: "Start a separate run" }).click()
   await expect(other.getByText("End your unfinished attempt?")).toBeVisible()
@@ -101,16 +101,31 @@ spec:
   debrief: Both were missing.
 `
 
-test("the debrief waits for the last attempt, a rewind earns nothing, and the points reach a gradebook", async ({
-  page,
-}) => {
+/** Writes a course that assigns the drill on these terms, and returns its folder. */
+function courseWith(terms: string): string {
   const directory = test.info().outputPath("course")
   mkdirSync(directory, { recursive: true })
   writeFileSync(join(directory, "spaces.yaml"), drill)
-  writeFileSync(
-    join(directory, "index.yaml"),
-    "{id: c, tracks: [{title: A, items: [{path: spaces.yaml, attempts: 3}]}]}",
-  )
+  writeFileSync(join(directory, "index.yaml"), `{id: c, tracks: [{title: A, items: [{path: spaces.yaml, ${terms}}]}]}`)
+  return directory
+}
+
+test("a new run asks before it replaces the points of the last attempt", async ({ page }) => {
+  await openCourse(page, courseWith("attempts: 2, counts: last"))
+  await page.getByTestId("assignment-spaces").click()
+  await page.getByTestId("play-scenario").click()
+  await run(page, "sleep 2; kubectl create namespace a; kubectl create namespace b")
+  await page.getByRole("button", { name: "Start attempt 2" }).click()
+  await page.getByRole("button", { name: "Keep my points" }).click()
+  await expect(page.getByTestId("verdict")).toContainText("4 of 4")
+  await page.getByTestId("lessons").click()
+  await expect(page.getByTestId("assignment-spaces")).toContainText(/1 attempt left.*4\/4/)
+})
+
+test("the debrief waits for the last attempt, a rewind earns nothing, and the points reach a gradebook", async ({
+  page,
+}) => {
+  const directory = courseWith("attempts: 3")
   const url = await openCourse(page, directory)
   const [note, item] = [page.getByTestId("attempt-note"), page.getByTestId("assignment-spaces")]
   await item.click()
@@ -125,6 +140,7 @@ test("the debrief waits for the last attempt, a rewind earns nothing, and the po
 
   await page.getByRole("button", { name: "Start attempt 2" }).click()
   await expect(note).toContainText(/Attempt 2 of 3.*cost 1 point here too/)
+  await expect(page.getByTestId("hint-0")).toHaveText("Show hint")
   await run(page, "sleep 2; kubectl create namespace a")
   await expect(page.getByTestId("goal-a")).toHaveAttribute("data-state", "passed")
   await pressTwice(page, "Give up")
@@ -133,7 +149,7 @@ test("the debrief waits for the last attempt, a rewind earns nothing, and the po
   await page.getByTestId("to-beginning").click()
   await (await new Terminal(page).open()).submit("sleep 2; kubectl create namespace a; kubectl create namespace b")
   await page.getByTestId("go-on").click()
-  await expect(page.getByTestId("verdict")).toContainText("4 of 4")
+  await expect(page.getByTestId("verdict")).toContainText("3 of 4")
   await expect(note).toContainText("It earned 1 of 4 points")
   await page.getByTestId("lessons").click()
   await expect(item).toContainText("1/4")

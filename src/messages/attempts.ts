@@ -9,6 +9,7 @@ export const attempts = {
     left_one: "{{count}} attempt left",
     left_other: "{{count}} attempts left",
     practice: "Further runs are practice",
+    unfinished: "Your unfinished attempt counts",
   },
   number: "Attempt {{number}}: counts for your course",
   numberOf: "Attempt {{number}} of {{max}}: counts for your course",
@@ -51,7 +52,18 @@ export const attempts = {
     about: "A new run ends the attempt that you have begun, with the points that it has now.",
     confirm: "Start a new run",
   },
+  replace: {
+    title: "Replace your points?",
+    about: "Only your last attempt counts. A new run replaces the points that you have, even if it earns fewer.",
+    confirm: "Start a new run",
+    decline: "Keep my points",
+  },
   keepWorking: "Keep working",
   corrected: "Your instructor has changed a check or the set-up since you did this work, so your points may change.",
-  listed: { practice: "Practice, which does not count", attempt: "Attempt {{number}}" },
+  listed: {
+    practice: "Practice, which does not count",
+    attempt: "Attempt {{number}}",
+    deleted:
+      "{{title}}: attempt {{number}} cannot be verified, because its cluster was deleted. Open a backup that has it.",
+  },
 } as const

@@ -63,6 +63,7 @@ export const scenario = {
     take: "Show hint",
     cost_one: "Show hint (costs {{count}} point)",
     cost_other: "Show hint (costs {{count}} points)",
+    takeLevel: "Show the whole cluster",
     level_one: "Show the whole cluster (costs {{count}} point)",
     level_other: "Show the whole cluster (costs {{count}} points)",
   },

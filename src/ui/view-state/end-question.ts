@@ -3,7 +3,7 @@ import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 
 export interface EndQuestion {
-  readonly about: "fastForward" | "newRun"
+  readonly about: "fastForward" | "newRun" | "replace"
   readonly answer: (isConfirmed: boolean) => void
 }
 

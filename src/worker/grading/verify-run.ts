@@ -75,6 +75,7 @@ export function verifyRun({ student, cluster, candidates, attemptInputs }: RunWo
     predictions: [],
     fingerprints: fingerprintsOf(cluster.id, saved),
     takenAs,
+    ...(graded.hintCost > 0 && { hintCost: graded.hintCost }),
     ...(start.attempt && { attempt: start.attempt }),
     ...(!ofAttempt && { isAfterAttempt: true }),
     ...(wasEdited(graded) && { isEdited: true }),

@@ -84,6 +84,8 @@ function abilitiesOf({ run, examFeatures, level, causes, hasAssessment }: Situat
     rewind: examAllows("rewind"),
     changeMachines: isReplayed("machines"),
     changeTraffic: isReplayed("instructor"),
+    // An add-on brings new permissions, which fail a goal that has `preserve`.
+    installAddons: !(run?.status === "playing" && !run.isOfLesson && (run.goals.length > 0 || run.taskList)),
     useInstructorTools: isExam ? examAllows("instructor") : !isIncident && run?.attempt === undefined,
     evaluate: examAllows("instructor"),
     lecture: !isExam,

@@ -125,6 +125,8 @@ export interface VerifiedWork extends Pick<GradedRun, "diagnosed" | "differences
   readonly takenAs?: string | undefined
   /** Only on the board of a live class: the points are what the student's page says. */
   readonly isUnconfirmed?: true
+  /** What the hints that are open in a run have taken off its points. */
+  readonly hintCost?: number
   /** How the run began, if it began as a run of an assignment. */
   readonly attempt?: AttemptStamp
   /** Whether the recording lacks the attempt itself, and has only what was done instead afterwards. */

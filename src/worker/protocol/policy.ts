@@ -33,6 +33,8 @@ const sandboxAbilities = {
   rewind: true,
   changeMachines: true,
   changeTraffic: true,
+  /** Buttons that install an add-on. Its command always works. */
+  installAddons: true,
   /** Inject and end faults, and export the run as a scenario. */
   useInstructorTools: true,
   /** Evaluate a scenario's expressions, and read a lesson's panels. */

@@ -1,7 +1,9 @@
 import {
   attemptsMax,
+  countingRuns,
   debriefRule,
   drawOf,
+  isOpen,
   nextRun,
   numberOf,
   practiceReason,
@@ -18,7 +20,8 @@ export function attemptTerms(
 ): readonly string[] {
   const history = { assignment, runs }
   const next = nextRun(drawOf(assignment, student))
-  if (practiceReason(history, next)) return [attemptText("terms>practice")]
+  const isUnfinished = countingRuns(history, next.draw).some((run) => isOpen(history, run))
+  if (practiceReason(history, next)) return [attemptText(isUnfinished ? "terms>unfinished" : "terms>practice")]
   const { kind, counts, afterAnswer } = assignment
   if (kind !== "exam" && afterAnswer !== "counts" && debriefRule(assignment) === "after-run")
     return [attemptText("terms>untilAnswer")]

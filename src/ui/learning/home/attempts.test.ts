@@ -10,14 +10,14 @@ import { assignedSeed } from "../../../teaching/practice/assigned.ts"
 import { courseFiles, inThisThread } from "../../../worker/fixtures/class.ts"
 import { scenarioOf } from "../../../worker/fixtures/exam.ts"
 import { bootedCluster, savedOf } from "../../../worker/fixtures/lesson-attempt.ts"
-import { debriefAccess, drawOf } from "../../../worker/grading/sheets/attempts.ts"
+import { debriefAccess, drawOf, hintDebtOf } from "../../../worker/grading/sheets/attempts.ts"
 import { gradeClass } from "../../../worker/grading/sheets/class-sheet.ts"
 import { cutToAttempt } from "../../../worker/grading/attempt-cut.ts"
 import { mergeRunRecords, readRunRecords } from "../../../worker/grading/sheets/run-records.ts"
 import { inputDigest } from "../../../worker/history/input-digest.ts"
 import type { HandIn, RunRecord, StudentRow } from "../../../worker/protocol/class-sheet.ts"
 import type { SavedCluster } from "../../cluster/saving/cluster-store.ts"
-import { gradableIn, handInFile } from "./hand-in-file.ts"
+import { attemptsWithoutProof, gradableIn, handInFile } from "./hand-in-file.ts"
 
 const student = "Zoë"
 const drill = `{apiVersion: orrery.dev/v1alpha1, kind: Scenario, metadata: {name: drill}, spec: {title: Drill,
@@ -110,6 +110,18 @@ test("leaving a cluster or the log out of the file gains nothing", async () => {
   expect(await rowOf(plain, { ...fileOf(plain, debriefed.slice(1)), runs: [] })).toMatchObject({
     work: [{ points: 0 }],
   })
+})
+
+test("a hint that 0.4.0 recorded as debt is not charged again when the replay charges it", () => {
+  const record = { ...one.record, hints: { 0: 1, 51: 3 }, hintDebt: 4 }
+  expect([0, 3, 4].map((charged) => hintDebtOf({ assignment, runs: [record] }, record, charged))).toEqual([4, 1, 0])
+})
+
+test("handing in warns about an attempt with points whose cluster was deleted", () => {
+  const assignments = assignmentsOf(courseWith("path: drill.yaml, attempts: 3"))
+  const runs = [one, two, take(3, "")].map((run) => run.record)
+  const work = gradableIn({ student, progress: noProgress, clusters: [one.cluster], runs })
+  expect(attemptsWithoutProof(student, work, assignments)).toMatchObject([{ number: 2 }])
 })
 
 test("the attempts in two browsers are numbered together", async () => {

@@ -6,8 +6,8 @@ import type { SavedCluster } from "../../cluster/saving/cluster-store.ts"
 import { resultNameOf } from "../../../teaching/lessons/standing.ts"
 import type { Assignment } from "../../../teaching/lessons/contract.ts"
 import { codeInName } from "../../../teaching/practice/incidents/code.ts"
-import { scriptIn, lessonIn, scenarioNameIn } from "../../../worker/grading/sheets/runs.ts"
-import { drawOf, shownResult } from "../../../worker/grading/sheets/attempts.ts"
+import { attemptStartIn, scriptIn, lessonIn, scenarioNameIn } from "../../../worker/grading/sheets/runs.ts"
+import { countingRuns, drawOf, numberOf, shownResult } from "../../../worker/grading/sheets/attempts.ts"
 import type { Work } from "../course/work.ts"
 
 /** The part of a student's work that can be handed in. */
@@ -54,6 +54,23 @@ export function gradableIn({ course, progress, clusters, runs: records = [] }: W
 /** Whether the cluster in which a task was passed has been deleted. */
 export const lacksProof = ({ record, clusters }: LessonWork): boolean =>
   clusters.length === 0 || Object.values(earnedTasks(record)).some((proof) => !clusters.some(({ id }) => id === proof))
+
+/** The attempts whose points count, but whose clusters have been deleted. */
+export function attemptsWithoutProof(
+  student: string,
+  { runs, records = [] }: Gradable,
+  assignments: readonly Assignment[],
+): readonly { readonly assignment: Assignment; readonly number: number }[] {
+  const saved = new Set(runs.map(attemptStartIn))
+  return assignments
+    .filter((each) => each.kind !== "lesson")
+    .flatMap((assignment) => {
+      const history = { assignment, runs: records }
+      return countingRuns(history, drawOf(assignment, student))
+        .filter(({ score, startedAt }) => (score?.points ?? 0) > 0 && !saved.has(startedAt))
+        .map((run) => ({ assignment, number: numberOf(history, run) }))
+    })
+}
 
 /** The file has each assigned lesson under its assignment's id, and only the results that can count. */
 export function handInFile(

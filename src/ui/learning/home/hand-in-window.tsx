@@ -6,7 +6,7 @@ import { setStudent, useStudent } from "../course/student.ts"
 import { clusterName, dateText, inputBodies, scenarioIn } from "../../cluster/saving/label.ts"
 import { useText } from "../../widgets/text.ts"
 import { Window } from "../../widgets/window.tsx"
-import { gradableIn, handInFile, lacksProof, type Gradable } from "./hand-in-file.ts"
+import { attemptsWithoutProof, gradableIn, handInFile, lacksProof, type Gradable } from "./hand-in-file.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { NameWarning } from "../course/name-warning.tsx"
 import { currentWork } from "../course/work.ts"
@@ -123,6 +123,12 @@ export function HandInWindow({ close }: { readonly close: () => void }): ReactNo
             <p className="p-2.5 text-muted">{t("handIn>nothing")}</p>
           )}
         </fieldset>
+        {work &&
+          attemptsWithoutProof(name.trim(), work, assignmentsIn(library)).map(({ assignment, number }) => (
+            <p key={`${assignment.id} ${number}`} className="text-small wrap-anywhere text-failed">
+              {attemptText("listed>deleted", { title: assignment.title, number })}
+            </p>
+          ))}
         <output className="text-small">{file === "" ? t("handIn>elsewhere") : t("handIn>next", { file })}</output>
         <ButtonRow>
           <Button variant="primary" type="submit" disabled={chosen.lessons.length + chosen.runs.length === 0}>

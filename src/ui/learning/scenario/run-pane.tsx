@@ -10,7 +10,7 @@ import { GiveUp } from "./incident/give-up.tsx"
 import { IncidentDebrief } from "./incident/incident-debrief.tsx"
 import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
-import { isAtStake, useLoggedRun } from "./attempts/open-run.ts"
+import { isAtStake, isPaidFor, useLoggedRun } from "./attempts/open-run.ts"
 import { attemptText } from "./attempts/text.ts"
 import { Debrief } from "./debrief.tsx"
 import { Goals } from "./goals.tsx"
@@ -173,6 +173,7 @@ function Clock({
 export function Hints({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }) {
   const t = useText()
   const { levelHint } = usePolicy()
+  const run = useLoggedRun(scenarioRun)
   const hints = levelHint ? [...scenarioRun.hints, levelHint] : scenarioRun.hints
   if (hints.length === 0) return null
   return (
@@ -187,7 +188,7 @@ export function Hints({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }
               onClick={() => takeHint(hint)}
               data-testid={`hint-${hint}`}
             >
-              {hintLabel(t, cost, reveals === "Everything")}
+              {hintLabel(t, isPaidFor(run, hint) ? 0 : cost, reveals === "Everything")}
             </Button>
           </ButtonRow>
         ) : (
@@ -206,7 +207,7 @@ export function Hints({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }
 }
 
 function hintLabel(t: Text, cost: number, showsCluster: boolean): string {
-  if (cost === 0) return t("scenario>hints>take")
+  if (cost === 0) return t(showsCluster ? "scenario>hints>takeLevel" : "scenario>hints>take")
   return t(showsCluster ? "scenario>hints>level" : "scenario>hints>cost", { count: cost })
 }
 

@@ -8,7 +8,7 @@ import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
 import { scrubTo } from "../../tools/actions/scrub.ts"
 import { NextRunButton } from "./attempts/attempt-note.tsx"
-import { useLoggedRun } from "./attempts/open-run.ts"
+import { useLoggedRun, usePoints } from "./attempts/open-run.ts"
 import { RunOptions } from "./intro.tsx"
 import { gradingCaveat, wasEndedByHand, type GradingCaveat } from "./grading-caveat.ts"
 import { assignmentsIn, library, useLibrary } from "../course/library.ts"
@@ -25,7 +25,6 @@ export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
     status,
     why,
     goals,
-    points,
     pointsMax,
     startedAt,
     openedAt = startedAt,
@@ -34,6 +33,7 @@ export function Verdict({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
     diagnosed,
   } = scenarioRun
   const t = useText()
+  const points = usePoints(scenarioRun)
   const isPast = useWorld(inHistory)
   const [seed, setSeed] = useState(1)
   const isAssigned = assignmentsIn(useLibrary()).some((each) => each.kind === "drill" && each.title === title)

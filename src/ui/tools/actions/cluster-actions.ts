@@ -67,7 +67,7 @@ const zoneRemovals = (t: Text, zones: readonly Zone[]): readonly Action[] =>
  */
 const addonActions = (t: Text): readonly Action[] =>
   addonNames
-    .filter((name) => world.getState().files.has(addonPath(name)))
+    .filter((name) => can("installAddons") && world.getState().files.has(addonPath(name)))
     .map((name) => {
       const line = `kubectl apply -f ${addonPath(name)}`
       return {

@@ -37,7 +37,7 @@ const runsOfDraw = (history: RunHistory, draw: string): readonly RunRecord[] =>
   runsOf(history).filter((run) => run.draw === draw)
 
 /** All variations of a drill or exam have the same answer, but each draw of an incident has its own. */
-export const runsWithSameAnswer = (history: RunHistory, draw: string): readonly RunRecord[] =>
+const runsWithSameAnswer = (history: RunHistory, draw: string): readonly RunRecord[] =>
   history.assignment.kind === "incident" ? runsOfDraw(history, draw) : runsOf(history)
 
 /** Runs from several browsers are numbered together. A run keeps its number if the earlier ones are unknown. */
@@ -85,9 +85,19 @@ export function debriefAccess(history: RunHistory, draw: string, now: number): "
   return afterAnswer === "counts" ? "withheld" : "onRequest"
 }
 
-/** The cost of the hints that the student has read before, and that the run itself does not charge. */
-export const hintDebtOf = ({ afterAnswer }: Terms, { hintDebt = 0 }: RunRecord): number =>
-  afterAnswer === "counts" ? 0 : hintDebt
+/** The cost of each hint that the student has read in any run with the answer of this draw, by index. */
+export const hintsRead = (history: RunHistory, draw: string): ReadonlyMap<string, number> =>
+  new Map(runsWithSameAnswer(history, draw).flatMap(({ hints = {} }) => Object.entries(hints)))
+
+/**
+ * The cost of the hints that the student has read before, and that the run itself does not charge. `charged` is what it
+ * does charge. That can include a part of the recorded debt, because 0.4.0 recorded a hint that it did not know as debt.
+ */
+export function hintDebtOf(history: RunHistory, { draw, hintDebt = 0 }: RunRecord, charged = 0): number {
+  if (history.assignment.afterAnswer === "counts") return 0
+  const total = [...hintsRead(history, draw).values()].reduce((sum, cost) => sum + cost, 0)
+  return Math.max(0, Math.min(hintDebt, Math.max(total, hintDebt) - charged))
+}
 
 export const withoutPoints = <T extends Score>(score: T, cost: number): T => ({
   ...score,
@@ -111,7 +121,7 @@ export function shownResult(
   const results = countingRuns(history, draw)
     .filter(isShown)
     .flatMap((run) =>
-      run.score ? [{ ...withoutPoints(run.score, hintDebtOf(assignment, run)), endedAt: timeOf(run) }] : [],
+      run.score ? [{ ...withoutPoints(run.score, hintDebtOf(history, run)), endedAt: timeOf(run) }] : [],
     )
   // A restored hand-in file puts the result that it showed into the progress.
   const isOwn =

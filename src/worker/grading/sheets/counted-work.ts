@@ -60,7 +60,7 @@ function judge(history: RunHistory, work: VerifiedWork, run: RunRecord | undefin
   if (!run) return { work }
   const why = whyNotCounted(history, work, run)
   if (why !== undefined) return { work, why }
-  const debt = hintDebtOf(history.assignment, run)
+  const debt = hintDebtOf(history, run, work.hintCost)
   const notes = [
     ...work.notes,
     ...(history.assignment.counts === "last"

@@ -6,6 +6,7 @@ spec:
   description: Users cannot reach the Service `web`. Find out why, and repair it.
   minutes: 5
   cluster: {profile: 5}
+  knowledge: Commands # the diagram shows only what the student has listed
   manifests: [web.yaml]
   traffic: [{name: users, to: svc/web, rps: 1}]
   timeline:

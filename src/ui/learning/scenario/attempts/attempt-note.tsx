@@ -127,7 +127,7 @@ export function AttemptNote({ scenarioRun }: { readonly scenarioRun: ScenarioRun
   }, [isResultShown])
   if (!run) return null
   const { assignment, record } = run
-  const debt = hintDebtOf(assignment, record)
+  const debt = hintDebtOf(run, record)
   const isPractice = practiceReason(run, record) !== undefined
   const debtText = !isPractice && debt > 0 && attemptText("hintDebt", { count: debt })
   const isWithheld = hasDebrief && scenarioRun.isWithheld === true && scenarioRun.endedAt !== undefined

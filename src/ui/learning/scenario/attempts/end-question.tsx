@@ -14,7 +14,7 @@ export const EndQuestionDialog = ({ about, answer }: EndQuestion): ReactNode => 
   >
     <div className="mt-4 flex flex-wrap justify-end gap-2">
       <Button variant="primary" onClick={() => answer(false)}>
-        {attemptText("keepWorking")}
+        {attemptText(about === "replace" ? "replace>decline" : "keepWorking")}
       </Button>
       <Button variant="secondary" onClick={() => answer(true)}>
         {attemptText(`${about}>confirm`)}

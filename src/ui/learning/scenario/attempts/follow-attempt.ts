@@ -1,11 +1,6 @@
 // Keeps the log up to date with the run in the open cluster, and opens its debrief when the course allows that.
 import { equalJson, type Json } from "../../../../core/base/json.ts"
-import {
-  debriefAccess,
-  isOpen,
-  practiceReason,
-  runsWithSameAnswer,
-} from "../../../../worker/grading/sheets/attempts.ts"
+import { debriefAccess, hintsRead, isOpen, practiceReason } from "../../../../worker/grading/sheets/attempts.ts"
 import type { RunRecord } from "../../../../worker/protocol/class-sheet.ts"
 import type { ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
 import { allowPractice, openDebrief } from "../../../cluster/engine/connection.ts"
@@ -58,7 +53,7 @@ const openedHints = ({ hints }: ScenarioRunView): Readonly<Record<string, number
 function progressOf(view: ScenarioRunView, run: LoggedRun): Partial<RunRecord> {
   const { attempt, endedAt, status, points, pointsMax } = view
   const opened = openedHints(view)
-  const read = new Map(runsWithSameAnswer(run, run.record.draw).flatMap(({ hints = {} }) => Object.entries(hints)))
+  const read = hintsRead(run, run.record.draw)
   return {
     ...(attempt && {
       inputs: { ...attempt.inputs, branch: world.getState().branch, ...(endedAt !== undefined && { endedAt }) },

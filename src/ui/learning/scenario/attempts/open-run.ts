@@ -1,5 +1,7 @@
 // The run of an assignment that is in the open cluster.
 import {
+  hintDebtOf,
+  hintsRead,
   isOpen,
   practiceReason,
   type RunAssignment,
@@ -33,3 +35,18 @@ export const useLoggedRun = ({ attempt }: ScenarioRunView): LoggedRun | undefine
 /** Whether what the student does now can still earn points. */
 export const isAtStake = (run: LoggedRun | undefined): boolean =>
   run !== undefined && isOpen(run, run.record) && practiceReason(run, run.record) === undefined
+
+/** A run's points, less the cost of hints that were read in an earlier attempt or before a rewind. */
+export function usePoints(view: ScenarioRunView): number {
+  const run = useLoggedRun(view)
+  if (!run || practiceReason(run, run.record)) return view.points
+  const charged = view.hints.reduce((sum, { text, cost }) => (text === undefined ? sum : sum + cost), 0)
+  return Math.max(0, view.points - hintDebtOf(run, run.record, charged))
+}
+
+/** Whether a hint already counts against the run, so that opening it costs nothing more. */
+export const isPaidFor = (run: LoggedRun | undefined, hint: number): boolean =>
+  run !== undefined &&
+  isAtStake(run) &&
+  run.assignment.afterAnswer !== "counts" &&
+  hintsRead(run, run.record.draw).has(String(hint))

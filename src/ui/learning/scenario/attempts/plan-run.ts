@@ -5,6 +5,7 @@ import type { IncidentAssignment } from "../../../../teaching/lessons/contract.t
 import { assignedSeed } from "../../../../teaching/practice/assigned.ts"
 import { codeInName, parseCode, scenarioNameOf } from "../../../../teaching/practice/incidents/code.ts"
 import {
+  countingRuns,
   debriefRule,
   drawOf,
   hadSeenAnswer,
@@ -69,7 +70,7 @@ interface PlannedAttempt {
   readonly stamp: AttemptStamp
   /** For the log. */
   readonly record: RunRecord
-  /** The unfinished attempt that the run would end. */
+  /** The attempt that the run would end, or whose points it would replace. */
   readonly ends: RunRecord | undefined
 }
 
@@ -88,6 +89,8 @@ export async function planRun(
   const after = { assignment, runs: [...history.runs, record] }
   const isEnded = (run: RunRecord): boolean =>
     run.assignment === assignment.id && !practiceReason(history, run) && isOpen(history, run) && !isOpen(after, run)
+  const isReplaced = (run: RunRecord): boolean =>
+    (run.score?.points ?? 0) > 0 && !countingRuns(after, draw).includes(run)
   return {
     stamp: {
       ...begun,
@@ -95,6 +98,6 @@ export async function planRun(
       ...(debriefRule(assignment) !== "after-run" && { withholdsDebrief: true }),
     },
     record,
-    ends: history.runs.find(isEnded),
+    ends: history.runs.find(isEnded) ?? countingRuns(history, draw).find(isReplaced),
   }
 }

@@ -66,10 +66,10 @@ async function runInOtherTab(scenario: Scenario): Promise<string | undefined> {
   return undefined
 }
 
-/** Where an unfinished attempt continues. */
-async function resumed({ startedAt }: RunRecord): Promise<Destination> {
+/** The cluster of an attempt. It plays if the attempt is unfinished. */
+async function resumed({ startedAt, endedAt }: RunRecord): Promise<Destination> {
   const cluster = (await refreshClusters()).find((each) => attemptStartIn(each) === startedAt)
-  return cluster ? { type: "cluster", id: cluster.id, plays: true, ifMissing: courseHome } : courseHome
+  return cluster ? { type: "cluster", id: cluster.id, plays: endedAt === undefined, ifMissing: courseHome } : courseHome
 }
 
 export async function routeRun(
@@ -79,7 +79,8 @@ export async function routeRun(
   watchRun()
   // An exam's start page has asked already.
   const ends = exam ? undefined : (await planRun(setup, undefined))?.ends
-  if (ends && !(await askBeforeEnding("newRun", signal))) return redirect(await resumed(ends))
+  const question = ends?.endedAt === undefined ? "newRun" : "replace"
+  if (ends && !(await askBeforeEnding(question, signal))) return redirect(await resumed(ends))
   // Only now, because another tab may have shown the answer while the question was open.
   const planned = await planRun(setup, exam?.student)
   // An LMS counts the attempts of a package. The stamp gives its run the policy of assigned work.

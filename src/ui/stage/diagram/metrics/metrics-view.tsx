@@ -37,7 +37,7 @@ export function MetricsView(): ReactNode {
 
 function NotInstalled(): ReactNode {
   const manifest = addonPath("monitoring")
-  const canInstall = useWorld(({ files }) => files.has(manifest))
+  const canInstall = useWorld(({ files, policy }) => policy.can.installAddons && files.has(manifest))
   return (
     <Notice text={t("notInstalled")}>
       {canInstall && (
