@@ -159,6 +159,14 @@ test("in a German worksheet, a participant is found by their number, and never b
   expect(fillGradebook(gradebook, sheetOf([row("K", account)]), targets, []).text).toBe(text.replace("s8,", "s8,2.00"))
 })
 
+test("a Moodle column that is graded on a scale takes no points", () => {
+  const withGrade = (grade: string) =>
+    readGradebook(Buffer.from(`First name,Last name,Labs (Real),Essay (Real)\nSam,Lee,-,${grade}\nAda,Ng,-,-`))
+  for (const grade of ["3-Good", "Competent"])
+    expect(withGrade(grade)).toMatchObject({ value: { columns: [{ heading: "Labs (Real)" }] } })
+  expect(withGrade("07. Mai")).toMatchObject({ error: expect.stringContaining("into a date") })
+})
+
 test("the grade of a Moodle scale is not mistaken for a date", () => {
   const text = fixture("moodle").replace("-,8.00", "-,3-Good").replace("-,6.50", "-,2-Fair")
   expect(fill(text, [row("Sam Lee")]).text).toContain("3-Good")

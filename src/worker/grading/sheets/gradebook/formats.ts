@@ -2,7 +2,7 @@
 import { refusal, success, type Result } from "../../../../core/base/result.ts"
 import type { Account } from "../../../protocol/class-sheet.ts"
 import { participantNumber } from "../accounts.ts"
-import { dateAmong, numberIn, separatorIn, type DecimalSeparator } from "./numbers.ts"
+import { isDate, isScale, numberIn, separatorIn, type DecimalSeparator } from "./numbers.ts"
 import { isBlank, readTables, type Row, type Table } from "./table.ts"
 
 export interface Heading {
@@ -169,6 +169,7 @@ function moodleExport(sheet: Sheet): Layout | undefined {
   const decimalSeparator = sheet.separator(isReal)
   const columns = sheet.headings
     .filter((column) => isReal(column) && !isComputed(column.heading))
+    .filter(({ index }) => !isScale(sheet.body.flatMap(({ cells }) => cellsAt(cells, [index]))))
     .map((column) => ({
       ...column,
       names: moodleHeading(column.heading).names,
@@ -228,11 +229,7 @@ function gradebookOf({ table, header, headings, body }: Sheet, layout: Layout): 
   }
   // Canvas would import "01.05.27" as 105.27 points.
   for (const { index, heading } of layout.platform ? layout.columns : []) {
-    const date = dateAmong(
-      body.map(({ cells }) => cells[index] ?? ""),
-      layout.platform === "Moodle",
-    )
-    const damaged = date === undefined ? undefined : body.find(({ cells }) => cells[index] === date)
+    const damaged = body.find(({ cells }) => isDate(cells[index] ?? ""))
     if (damaged)
       return refusal(
         `row ${damaged.row + 1} has "${damaged.cells[index]}" under "${heading}", so a spreadsheet has turned a grade into a date; use the file as it was exported`,

@@ -27,14 +27,14 @@ export function numberIn(cell: string, separator: DecimalSeparator | undefined):
   return separator === undefined ? undefined : Number(plain.replace(mark, ""))
 }
 
-/**
- * The cell of a column that a spreadsheet has turned into a date or a time, as one that expects decimal commas does with
- * 1.05: "01.05.27", "01:05:00" or "01. Mai". The last looks like the grade of a scale, such as "3-Good".
- */
-export function dateAmong(cells: readonly string[], mayBeScale: boolean): string | undefined {
-  const isScale = mayBeScale && !cells.some(parse)
-  return cells.find((cell) => numericDate.test(cell) || (!isScale && dayAndMonth.test(cell)))
-}
-
 const numericDate = /^\d{1,4}([./:-])\d{1,2}\1\d{1,4}\.?$/
 const dayAndMonth = /^\d{1,2}(?:\. ?|-)\p{L}{3,4}\.?$/u
+
+/** A spreadsheet that expects decimal commas turns 1.05 into "01.05.27", "01:05:00", "01. Mai" or "1-May". */
+export const isDate = (cell: string): boolean => numericDate.test(cell) || dayAndMonth.test(cell)
+
+/** Whether a column has words for grades, such as "Competent" or "3-Good", and no numbers. */
+export function isScale(cells: readonly string[]): boolean {
+  const isWord = (cell: string): boolean => /\p{L}/u.test(cell) && (cell.includes("-") || !isDate(cell))
+  return cells.some(isWord) && !cells.some(parse)
+}
