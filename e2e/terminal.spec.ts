@@ -305,3 +305,12 @@ test("keys typed while the terminal or the palette loads are delivered to it @lo
   releasePalette()
   await expect(page.getByTestId("palette-query")).toHaveValue("new cluster")
 })
+
+test("the keyboard still works after the list of UI commands was chosen", async ({ page, terminal }) => {
+  await terminal.run("kubectl get nodes")
+  await page.getByRole("button", { name: "Terminal options and shortcuts" }).click()
+  await page.getByRole("menuitem", { name: "UI commands" }).click()
+  await page.getByRole("tab", { name: "UI commands" }).click()
+  await page.getByTestId("main-menu").press("Enter")
+  await expect(page.getByRole("menu")).toBeVisible()
+})

@@ -49,7 +49,8 @@ export const useTerminalTabs = <T>(select: (state: TerminalTabs) => T): T => use
 
 /** Activates a tab and focuses it for typing. */
 export function showTerminalTab(id: string): void {
-  typedAhead.begin()
+  // The list of commands has no field that would take the keys.
+  if (terminalTabs.getState().tabs.some((tab) => tab.id === id && tab.type !== "page")) typedAhead.begin()
   terminalTabs.setState(({ focusRequests }) => ({ shown: id, focusRequests: focusRequests + 1 }))
 }
 
