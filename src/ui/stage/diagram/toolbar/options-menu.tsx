@@ -1,16 +1,5 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
-import {
-  Download,
-  FileCode,
-  Image,
-  LayoutGrid,
-  Map,
-  Maximize,
-  Presentation,
-  Server,
-  ZoomIn,
-  ZoomOut,
-} from "lucide-react"
+import { Download, FileCode, Image, LayoutGrid, Map, Maximize, Presentation, ZoomIn, ZoomOut } from "lucide-react"
 import type { ReactNode } from "react"
 import { NamespaceItems } from "../../../tools/objects/namespaces-menu.tsx"
 import { KnowledgeChoice } from "../../../tools/knowledge/knowledge-choice.tsx"
@@ -24,7 +13,7 @@ import {
   toggleMinimap,
 } from "../../../view-state/diagram-view.ts"
 import { useText } from "../../../widgets/text.ts"
-import { MachineItems } from "../../machines/machines-menu.tsx"
+import { MachinesSubmenu } from "../../machines/machines-menu.tsx"
 import type { Action } from "../../../widgets/action.ts"
 import type { MenuProps } from "../../../widgets/menu-button.tsx"
 import { MenuItems } from "../../../widgets/menu-items.tsx"
@@ -68,9 +57,7 @@ export function OptionsMenu(props: MenuProps): ReactNode {
           ))}
         </Dropdown.RadioGroup>
       </Submenu>
-      <Submenu id="machines" icon={Server} name={t("topology>open")}>
-        <MachineItems />
-      </Submenu>
+      <MachinesSubmenu />
       <DisplayMenuItems />
       <Submenu id="packets" name={t("packets>title")}>
         <PacketItems />
