@@ -37,6 +37,15 @@ async function pressTwice(page: Page, name: string): Promise<void> {
   await page.getByRole("button", { name }).click()
 }
 
+/** Starts a drill that is running in another tab. */
+async function startSeparateRun(page: Page, url: string, id: string): Promise<void> {
+  await skipSlowMotion(page)
+  await page.goto(`${url}?page=course`)
+  await page.getByTestId(`assignment-${id}`).click()
+  await page.getByRole("button", { name: "Start a separate run" }).click()
+  await page.getByTestId("play-scenario").click()
+}
+
 /** Hands in from the course home, and adds the file to the class sheet. */
 async function handInAndGrade(page: Page, url: string): Promise<void> {
   await page.getByTestId("syllabus").getByTestId("hand-in").click()
@@ -78,9 +87,7 @@ test("a run is practice if another tab showed the answer while its question was 
   await page.getByTestId("play-scenario").click()
   await expect(page.getByTestId("play-clock")).toBeVisible()
   const other = await context.newPage()
-  await other.goto(`${url}?page=course`)
-  await other.getByTestId("assignment-no-endpoints").click()
-  await other.getByRole("button", { name: "Start a separate run" }).click()
+  await startSeparateRun(other, url, "no-endpoints")
   await expect(other.getByText("End your unfinished attempt?")).toBeVisible()
   await pressTwice(page, "Give up")
   await expect(page.getByTestId("drill-debrief")).toContainText("The Service had two errors")
@@ -102,10 +109,10 @@ spec:
 `
 
 /** Writes a course that assigns the drill on these terms, and returns its folder. */
-function courseWith(terms: string): string {
+function courseWith(terms: string, scenario = drill): string {
   const directory = test.info().outputPath("course")
   mkdirSync(directory, { recursive: true })
-  writeFileSync(join(directory, "spaces.yaml"), drill)
+  writeFileSync(join(directory, "spaces.yaml"), scenario)
   writeFileSync(join(directory, "index.yaml"), `{id: c, tracks: [{title: A, items: [{path: spaces.yaml, ${terms}}]}]}`)
   return directory
 }
@@ -120,6 +127,37 @@ test("a new run asks before it replaces the points of the last attempt", async (
   await expect(page.getByTestId("verdict")).toContainText("4 of 4")
   await page.getByTestId("lessons").click()
   await expect(page.getByTestId("assignment-spaces")).toContainText(/1 attempt left.*4\/4/)
+})
+
+test("an exam asks too, and declining uses no attempt", async ({ page }) => {
+  await openCourse(page, courseWith("attempts: 2, counts: last", `${drill}  exam: {}\n`))
+  await page.getByTestId("assignment-spaces").click()
+  await page.getByRole("button", { name: "Start exam" }).click()
+  await expect(page.getByRole("button", { name: "Fast-forward" })).toBeVisible()
+  await (await new Terminal(page).open()).submit("sleep 2; kubectl create namespace a; kubectl create namespace b")
+  await expect(page.getByTestId("attempt-note")).toContainText("It earned 4 of 4 points")
+  await page.goto(new URL("?scenario=spaces", page.url()).href)
+  await page.getByRole("button", { name: "Start exam" }).click()
+  await page.getByRole("button", { name: "Start a new attempt" }).click()
+  await page.getByRole("button", { name: "Keep my points" }).click()
+  await page.goto(new URL("?page=course", page.url()).href)
+  await expect(page.getByTestId("assignment-spaces")).toContainText(/1 attempt left.*4\/4/)
+})
+
+test("the end of an abandoned run shows no debrief until the next attempt has ended", async ({ page, context }) => {
+  const url = await openCourse(page, courseWith("weight: 1"))
+  await page.getByTestId("assignment-spaces").click()
+  await page.getByTestId("play-scenario").click()
+  await expect(page.getByTestId("play-clock")).toBeVisible()
+  const other = await context.newPage()
+  await startSeparateRun(other, url, "spaces")
+  await other.getByRole("button", { name: "Start a new run" }).click()
+  await expect(page.getByTestId("attempt-note")).toContainText("Attempt 1 is over")
+  await pressTwice(page, "Give up")
+  await expect(page.getByTestId("attempt-note")).toContainText("The debrief stays closed")
+  await run(other, "sleep 2; kubectl create namespace a; kubectl create namespace b")
+  await expect(other.getByTestId("attempt-note")).toContainText("Attempt 2 is over It earned 4 of 4 points")
+  await expect(page.getByTestId("drill-debrief")).toContainText("Both were missing.")
 })
 
 test("the debrief waits for the last attempt, a rewind earns nothing, and the points reach a gradebook", async ({

@@ -117,7 +117,7 @@ test("a browser that may evict data offers a backup, which another browser adds 
   await cluster.advance(30)
   await expect(page.getByTestId("keep-notice")).toBeHidden()
   await openCourseHome(page)
-  await expect(page.getByTestId("keep-notice")).toContainText("this browser may delete it")
+  await expect(page.getByTestId("keep-notice")).toContainText("this browser, which may delete it")
   const backup = await downloadText(page.getByTestId("keep-notice").getByRole("button", { name: "Download a backup" }))
 
   const other = await browser.newPage()

@@ -20,6 +20,7 @@ export const attempts = {
     "after-due": "The debrief opens after the due date.",
     never: "Your instructor has turned the debrief off.",
   },
+  debriefWaits: "The debrief stays closed while you have an unfinished attempt.",
   thenPractice: "Runs after that are practice.",
   practice: {
     title: "Practice: does not count for your course",

@@ -74,6 +74,11 @@ test("the page cannot show the causes that an assigned scenario hides", () => {
   expect([drill, assigned].map((run) => policy({ ...run, diagram }).can.seeCauses)).toEqual([true, false])
 })
 
+test("no button installs an add-on while a drill's goals are open", () => {
+  const runs = [drill, { ...drill, status: "passed" }, { ...drill, isOfLesson: true }, undefined]
+  expect(runs.map((run) => policy(run).can.installAddons)).toEqual([false, true, true, true])
+})
+
 test("an exam allows only what its author lists", () => {
   expect(abilities(policy(drill, { examFeatures: [] }))).toEqual(["seeCauses", "seeFindings"])
   const { can } = policy(drill, { examFeatures: ["diagram", "why", "machines"], level: "Everything" })
@@ -91,6 +96,7 @@ test.each([
   ],
   ["never for a goal without a limit", { goals: [{ ...goal, within: undefined }] }, never],
   ["at once if a condition can end the run", { canEndAnyTime: true }, minutes(1)],
+  ["at once if a violation can end the run", { goals: [{ ...goal, mode: "Never" }] }, minutes(1)],
   ["a minute before an exam's deadline", { taskList: { deadline: minutes(121) } }, minutes(120)],
   ["not after the tasks are submitted", { taskList: { deadline: minutes(121), submittedAt: 5 } }, undefined],
 ])("a fast-forward stops %s", (_, run, fastUntil) => {

@@ -104,6 +104,9 @@ function fastForwardLimit({ goals, taskList, canEndAnyTime, begunAt }: ScenarioR
   if (taskList) return taskList.deadline - marginMax
   if (canEndAnyTime) return begunAt
   const undecided = goals.filter(({ decidedAt }) => decidedAt === undefined)
+  // A timed Always or Never goal fails as soon as it is violated, which can end the run.
+  if (undecided.some(({ mode, within }) => (mode === "Always" || mode === "Never") && within !== undefined))
+    return begunAt
   if (undecided.every(({ mode, holdsSince }) => mode === "Eventually" && holdsSince !== undefined)) return never
   const limits = undecided.flatMap(({ openedAt, within }) =>
     openedAt === undefined || within === undefined

@@ -1,6 +1,7 @@
 import { translateMessage } from "../../../messages/format.ts"
 import { deleteBranch, renameBranch } from "../../cluster/engine/connection.ts"
 import { world } from "../../cluster/engine/world.ts"
+import { gradedBranch } from "../../view-state/graded-branch.ts"
 
 /** Each detour from the script is a branch, of which a cluster has few. */
 const detoursMax = 5
@@ -18,7 +19,8 @@ export function tidyDetours(ownBranches: readonly number[]): void {
       (name === detourName(id) || !ownBranches.includes(id)) && !moments.some(({ branch }) => branch === id),
   )
   for (const { id, name } of detours) if (name !== detourName(id)) renameBranch(id, detourName(id))
-  for (const { id } of detours.slice(0, -detoursMax)) if (id !== shown && !deleted.has(id)) remove(id)
+  const inUse = new Set([shown, gradedBranch.getState()])
+  for (const { id } of detours.slice(0, -detoursMax)) if (!inUse.has(id) && !deleted.has(id)) remove(id)
 }
 
 /** The timeline reports a deletion a little later. */

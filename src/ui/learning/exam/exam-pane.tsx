@@ -14,6 +14,7 @@ import { Causes, Hints } from "../scenario/run-pane.tsx"
 import { TaskClock } from "../scenario/task-clock.tsx"
 import { TaskList } from "../scenario/task-list.tsx"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
+import { usePoints } from "../scenario/attempts/open-run.ts"
 import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
 import { TaskScore } from "./task-score.tsx"
@@ -202,7 +203,8 @@ function ExamClock({ run }: { readonly run: ScenarioRunView }): ReactNode {
 
 function HandIn({ run }: { readonly run: ScenarioRunView }): ReactNode {
   const t = useText()
-  const { status, why, points, pointsMax, taskList } = run
+  const { status, why, pointsMax, taskList } = run
+  const points = usePoints(run)
   const isPractice = taskList?.tasks.some(({ review }) => review !== undefined) === true
   const isOver = status !== "playing"
   return (

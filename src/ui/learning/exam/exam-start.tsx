@@ -24,6 +24,8 @@ import { examActivity } from "../../cluster/saving/activity.ts"
 import { extendedLimit } from "../../../core/base/time-limit.ts"
 import { useExtraTime } from "../course/extra-time.ts"
 import { UntimedChoice } from "../course/extra-time-note.tsx"
+import { planRun } from "../scenario/attempts/plan-run.ts"
+import { askBeforeEnding } from "../../view-state/end-question.ts"
 
 /** Asks for the student's name. The task is not shown until the exam starts. */
 export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactNode {
@@ -46,12 +48,16 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
     if (earlier) form.current?.scrollIntoView({ block: "end" })
   }, [earlier])
   const name = student.trim() || t("exam>anonymous")
-  const start = (): void => void navigate(() => newAttempt(scenario, name, isUntimed))
+  const start = async (): Promise<void> => {
+    const planned = await planRun(runOf(scenario).setup, name)
+    if (planned?.displaces?.losesPoints && !(await askBeforeEnding("replace"))) return
+    await navigate(() => newAttempt(scenario, name, isUntimed))
+  }
   const submit = async (): Promise<void> => {
     if (earlier) return openCluster(earlier.id)
     const [found] = await savedAttempts(scenario, name)
     if (found) setEarlier(found)
-    else start()
+    else await start()
   }
   return (
     <form
@@ -96,7 +102,7 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
         <Button variant="primary" type="submit">
           {t(earlier ? "exam>continueEarlier" : `exam>start>${occasionOf(textAt(script, "taskSet"))}`)}
         </Button>
-        {earlier && <Button onClick={start}>{t("exam>startAgain")}</Button>}
+        {earlier && <Button onClick={() => void start()}>{t("exam>startAgain")}</Button>}
         {current && !earlier && (
           <Button onClick={returnToScenario}>
             {current.student === t("exam>anonymous")

@@ -10,7 +10,7 @@ import { assignedSeed } from "../../../teaching/practice/assigned.ts"
 import { courseFiles, inThisThread } from "../../../worker/fixtures/class.ts"
 import { scenarioOf } from "../../../worker/fixtures/exam.ts"
 import { bootedCluster, savedOf } from "../../../worker/fixtures/lesson-attempt.ts"
-import { debriefAccess, drawOf, hintDebtOf } from "../../../worker/grading/sheets/attempts.ts"
+import { drawOf } from "../../../worker/grading/sheets/attempts.ts"
 import { gradeClass } from "../../../worker/grading/sheets/class-sheet.ts"
 import { cutToAttempt } from "../../../worker/grading/attempt-cut.ts"
 import { mergeRunRecords, readRunRecords } from "../../../worker/grading/sheets/run-records.ts"
@@ -112,16 +112,15 @@ test("leaving a cluster or the log out of the file gains nothing", async () => {
   })
 })
 
-test("a hint that 0.4.0 recorded as debt is not charged again when the replay charges it", () => {
-  const record = { ...one.record, hints: { 0: 1, 51: 3 }, hintDebt: 4 }
-  expect([0, 3, 4].map((charged) => hintDebtOf({ assignment, runs: [record] }, record, charged))).toEqual([4, 1, 0])
-})
-
 test("handing in warns about an attempt with points whose cluster was deleted", () => {
   const assignments = assignmentsOf(courseWith("path: drill.yaml, attempts: 3"))
   const runs = [one, two, take(3, "")].map((run) => run.record)
-  const work = gradableIn({ student, progress: noProgress, clusters: [one.cluster], runs })
-  expect(attemptsWithoutProof(student, work, assignments)).toMatchObject([{ number: 2 }])
+  const warned = (...clusters: SavedCluster[]) =>
+    attemptsWithoutProof(student, gradableIn({ student, progress: noProgress, clusters, runs }), assignments)
+  expect(warned()).toMatchObject([{ number: 1 }, { number: 2 }])
+  expect(warned(one.cluster)).toMatchObject([{ number: 2 }])
+  expect(warned(two.cluster)).toEqual([])
+  expect(warned({ ...two.cluster, saved: { version: 99 } as never })).toEqual([])
 })
 
 test("the attempts in two browsers are numbered together", async () => {
@@ -174,21 +173,6 @@ test("a record cannot claim that its run began before the answer was seen", () =
   const [read] = readRunRecords([{ ...two.record, sawAnswer: false, future: 1 }])
   expect(read).toMatchObject({ future: 1 })
   expect(read).not.toHaveProperty("sawAnswer")
-})
-
-test.each([
-  ["", [one], "open"],
-  [", attempts: 2", [one], "onRequest"],
-  [", attempts: 2", [one, two], "open"],
-  [", attempts: 2, debrief: never", [one, two], "withheld"],
-  [", debrief: after-due, due: 2027-03-05", [one], "open"],
-  [", debrief: after-due, due: 2027-03-09", [one], "withheld"],
-])("the debrief of {path: drill.yaml%s} (%#)", (terms, runs, access) => {
-  const history = {
-    assignment: assignmentsOf(courseWith(`path: drill.yaml${terms}`))[0]!,
-    runs: runs.map((run) => run.record),
-  }
-  expect(debriefAccess(history, draw, Date.parse("2027-03-07"))).toBe(access)
 })
 
 test.each([

@@ -1,13 +1,13 @@
 import type { JsonObject } from "../../../core/base/json.ts"
 import { orreryVersion } from "../../../core/base/orrery-version.ts"
 import { type LessonRecord, clustersOf, earnedTasks } from "../../../teaching/lessons/progress.ts"
-import type { HandIn } from "../../../worker/protocol/class-sheet.ts"
+import type { HandIn, RunRecord } from "../../../worker/protocol/class-sheet.ts"
 import type { SavedCluster } from "../../cluster/saving/cluster-store.ts"
 import { resultNameOf } from "../../../teaching/lessons/standing.ts"
 import type { Assignment } from "../../../teaching/lessons/contract.ts"
 import { codeInName } from "../../../teaching/practice/incidents/code.ts"
 import { attemptStartIn, scriptIn, lessonIn, scenarioNameIn } from "../../../worker/grading/sheets/runs.ts"
-import { countingRuns, drawOf, numberOf, shownResult } from "../../../worker/grading/sheets/attempts.ts"
+import { countingRuns, drawOf, hintDebtOf, numberOf, shownResult } from "../../../worker/grading/sheets/attempts.ts"
 import type { Work } from "../course/work.ts"
 
 /** The part of a student's work that can be handed in. */
@@ -28,10 +28,12 @@ interface LessonWork {
 /** Daily practice, or a task that was reopened from an exam. */
 const isOwnPractice = (script: JsonObject): boolean => "practice" in script && "taskSet" in script
 
+/** Of a cluster in the format of a later release, only the activity can be read. */
+const lacksScript = (cluster: SavedCluster): boolean => Object.keys(scriptIn(cluster)).length === 0
+
 function isRun(cluster: SavedCluster): boolean {
+  if (lacksScript(cluster)) return scenarioNameIn(cluster) !== ""
   const script = scriptIn(cluster)
-  // In the format of a later release, only the activity can be read.
-  if (Object.keys(script).length === 0) return scenarioNameIn(cluster) !== ""
   const hasResult = "goals" in script || "tasks" in script || "stopWhen" in script
   return hasResult && !("lesson" in script) && !isOwnPractice(script)
 }
@@ -55,19 +57,25 @@ export function gradableIn({ course, progress, clusters, runs: records = [] }: W
 export const lacksProof = ({ record, clusters }: LessonWork): boolean =>
   clusters.length === 0 || Object.values(earnedTasks(record)).some((proof) => !clusters.some(({ id }) => id === proof))
 
-/** The attempts whose points count, but whose clusters have been deleted. */
+/** The attempts whose clusters have been deleted, and that earned more than any attempt that still has its cluster. */
 export function attemptsWithoutProof(
   student: string,
   { runs, records = [] }: Gradable,
   assignments: readonly Assignment[],
 ): readonly { readonly assignment: Assignment; readonly number: number }[] {
-  const saved = new Set(runs.map(attemptStartIn))
+  const isSaved = ({ startedAt, scenario }: RunRecord): boolean =>
+    runs.some((cluster) =>
+      lacksScript(cluster) ? scenarioNameIn(cluster) === scenario : attemptStartIn(cluster) === startedAt,
+    )
   return assignments
     .filter((each) => each.kind !== "lesson")
     .flatMap((assignment) => {
       const history = { assignment, runs: records }
-      return countingRuns(history, drawOf(assignment, student))
-        .filter(({ score, startedAt }) => (score?.points ?? 0) > 0 && !saved.has(startedAt))
+      const attempts = countingRuns(history, drawOf(assignment, student))
+      const pointsOf = (run: RunRecord): number => (run.score?.points ?? 0) - hintDebtOf(history, run)
+      const provenPoints = Math.max(0, ...attempts.filter(isSaved).map(pointsOf))
+      return attempts
+        .filter((run) => pointsOf(run) > provenPoints)
         .map((run) => ({ assignment, number: numberOf(history, run) }))
     })
 }

@@ -8,6 +8,7 @@ import { inHistory, isBeforeOpening, useWorld } from "../../cluster/engine/world
 import { useCan, usePolicy } from "../../cluster/engine/policy.ts"
 import { GiveUp } from "./incident/give-up.tsx"
 import { IncidentDebrief } from "./incident/incident-debrief.tsx"
+import { debriefRule } from "../../../worker/grading/sheets/attempts.ts"
 import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
 import { isAtStake, isPaidFor, useLoggedRun } from "./attempts/open-run.ts"
@@ -39,7 +40,8 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
   const t = useText()
   const { description, status, said, goals, focus, taskList, isIncident, diagnosis, alerts, ownOutages } = scenarioRun
   const isOnCall = isIncident || alerts !== undefined
-  const isAttempt = isAtStake(useLoggedRun(scenarioRun))
+  const run = useLoggedRun(scenarioRun)
+  const endsInDebrief = run ? debriefRule(run.assignment) === "after-run" : !scenarioRun.isWithheld
   const { can } = usePolicy()
   useDashboard(scenarioRun)
   useDirectionSource("scenario", scenarioRun.diagram)
@@ -102,7 +104,7 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
       {isOnCall && briefing && <Part title={t("incident>runbook")}>{briefing}</Part>}
       {status === "playing" && can.giveUp && (
         <GiveUp
-          question={isAttempt || scenarioRun.isWithheld ? attemptText("confirmGiveUp") : t("incident>confirmGiveUp")}
+          question={isAtStake(run) || !endsInDebrief ? attemptText("confirmGiveUp") : t("incident>confirmGiveUp")}
         />
       )}
       {can.listFaults && <Causes scenarioRun={scenarioRun} />}

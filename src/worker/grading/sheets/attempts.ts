@@ -72,16 +72,37 @@ export function isOpen(history: RunHistory, run: RunRecord): boolean {
   return run.endedAt === undefined && !runsWithSameAnswer(history, run.draw).some(isOver)
 }
 
+const openAttempt = (history: RunHistory, draw: string): RunRecord | undefined =>
+  runsWithSameAnswer(history, draw).find((run) => isOpen(history, run) && !practiceReason(history, run))
+
+/** Whether an attempt is under way that the answer of this draw would end. */
+export const hasOpenAttempt = (history: RunHistory, draw: string): boolean => openAttempt(history, draw) !== undefined
+
+/** What starting a run does to an earlier attempt. */
+export interface Displacement {
+  readonly attempt: RunRecord
+  /** If false, the attempt only ends, and its points still count. */
+  readonly losesPoints: boolean
+}
+
+export function displacedBy(history: RunHistory, next: RunRecord): Displacement | undefined {
+  const stillCounting = countingRuns({ ...history, runs: [...history.runs, next] }, next.draw)
+  const replaced = countingRuns(history, next.draw).find(
+    (run) => (run.score?.points ?? 0) > 0 && !stillCounting.includes(run),
+  )
+  const attempt = replaced ?? openAttempt(history, next.draw)
+  return attempt && { attempt, losesPoints: replaced !== undefined }
+}
+
 /** Whether the debrief of a run that has ended is shown, is shown if the student asks, or is withheld. */
 export function debriefAccess(history: RunHistory, draw: string, now: number): "open" | "onRequest" | "withheld" {
   const { due, afterAnswer } = history.assignment
   const rule = debriefRule(history.assignment)
+  if (rule === "never" || hasOpenAttempt(history, draw)) return "withheld"
   if (rule === "after-run") return "open"
-  if (rule === "never") return "withheld"
   if (rule === "after-due") return due !== undefined && isPastDue(due, now) ? "open" : "withheld"
   const reason = practiceReason(history, nextRun(draw))
-  const hasOpenAttempt = countingRuns(history, draw).some((run) => isOpen(history, run))
-  if (reason === "sawAnswer" || (reason === "noAttemptsLeft" && !hasOpenAttempt)) return "open"
+  if (reason === "sawAnswer" || reason === "noAttemptsLeft") return "open"
   return afterAnswer === "counts" ? "withheld" : "onRequest"
 }
 
@@ -89,14 +110,14 @@ export function debriefAccess(history: RunHistory, draw: string, now: number): "
 export const hintsRead = (history: RunHistory, draw: string): ReadonlyMap<string, number> =>
   new Map(runsWithSameAnswer(history, draw).flatMap(({ hints = {} }) => Object.entries(hints)))
 
-/**
- * The cost of the hints that the student has read before, and that the run itself does not charge. `charged` is what it
- * does charge. That can include a part of the recorded debt, because 0.4.0 recorded a hint that it did not know as debt.
- */
-export function hintDebtOf(history: RunHistory, { draw, hintDebt = 0 }: RunRecord, charged = 0): number {
+/** The cost of the hints from earlier attempts, or from before a rewind. `charged` is the cost of the run's own hints. */
+export function hintDebtOf(history: RunHistory, { draw, startedAt, hintDebt = 0 }: RunRecord, charged = 0): number {
   if (history.assignment.afterAnswer === "counts") return 0
-  const total = [...hintsRead(history, draw).values()].reduce((sum, cost) => sum + cost, 0)
-  return Math.max(0, Math.min(hintDebt, Math.max(total, hintDebt) - charged))
+  const read = hintsRead({ ...history, runs: history.runs.filter((run) => run.startedAt <= startedAt) }, draw)
+  const costOfAll = [...read.values()].reduce((sum, cost) => sum + cost, 0)
+  // 0.4.0 does not know the hint that shows the cluster, and records it as debt even in the run that charges for it.
+  const chargedTwice = Math.min(charged, Math.max(0, hintDebt + charged - costOfAll))
+  return Math.max(0, hintDebt - chargedTwice)
 }
 
 export const withoutPoints = <T extends Score>(score: T, cost: number): T => ({

@@ -36,7 +36,7 @@ export const readRunRecords = (value: unknown): readonly RunRecord[] =>
   entriesIn(value)
     .filter(isRecord)
     .map((entry) => {
-      // Only a recording says this.
+      // The grader reads `sawAnswer` from the recording, and an edited log must not override it.
       const { sawAnswer: _sawAnswer, ...fields } = entry as JsonObject
       return fields as unknown as RunRecord
     })

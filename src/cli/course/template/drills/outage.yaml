@@ -17,6 +17,7 @@ spec:
   goals:
   - name: served
     title: Requests succeed again
+    points: 10
     since: mistake
     within: 10m
     stable: 10s

@@ -5,6 +5,7 @@ import {
   attemptsMax,
   debriefAccess,
   debriefRule,
+  hasOpenAttempt,
   hintDebtOf,
   isOpen,
   nextRun,
@@ -143,14 +144,15 @@ export function AttemptNote({ scenarioRun }: { readonly scenarioRun: ScenarioRun
           ],
         }
   return (
-    <Note
-      ref={note}
-      title={title}
-      sentences={[...sentences, debtText, isWithheld && attemptText(`debrief>${debriefRule(assignment)}`)]}
-    >
+    <Note ref={note} title={title} sentences={[...sentences, debtText, isWithheld && whyWithheld(run)]}>
       {isWithheld && debriefAccess(run, record.draw, shownAt) === "onRequest" && <DebriefRequest />}
     </Note>
   )
+}
+
+function whyWithheld(run: LoggedRun): string {
+  const rule = debriefRule(run.assignment)
+  return attemptText(rule !== "never" && hasOpenAttempt(run, run.record.draw) ? "debriefWaits" : `debrief>${rule}`)
 }
 
 /** Opens the debrief, after asking once. */

@@ -5,14 +5,14 @@ import type { IncidentAssignment } from "../../../../teaching/lessons/contract.t
 import { assignedSeed } from "../../../../teaching/practice/assigned.ts"
 import { codeInName, parseCode, scenarioNameOf } from "../../../../teaching/practice/incidents/code.ts"
 import {
-  countingRuns,
   debriefRule,
+  displacedBy,
   drawOf,
   hadSeenAnswer,
-  isOpen,
   nextRun,
   numberOf,
   practiceReason,
+  type Displacement,
   type RunAssignment,
 } from "../../../../worker/grading/sheets/attempts.ts"
 import type { RunRecord } from "../../../../worker/protocol/class-sheet.ts"
@@ -70,8 +70,7 @@ interface PlannedAttempt {
   readonly stamp: AttemptStamp
   /** For the log. */
   readonly record: RunRecord
-  /** The attempt that the run would end, or whose points it would replace. */
-  readonly ends: RunRecord | undefined
+  readonly displaces: Displacement | undefined
 }
 
 /** Undefined if the course does not assign the scenario. */
@@ -86,18 +85,15 @@ export async function planRun(
   const draw = drawOfRun(assignment, setup.seed, examStudent)
   const begun = { startedAt: nextLogTime(), number: numberOf(history, nextRun(draw)) }
   const record = { ...begun, assignment: assignment.id, scenario: name, draw }
-  const after = { assignment, runs: [...history.runs, record] }
-  const isEnded = (run: RunRecord): boolean =>
-    run.assignment === assignment.id && !practiceReason(history, run) && isOpen(history, run) && !isOpen(after, run)
-  const isReplaced = (run: RunRecord): boolean =>
-    (run.score?.points ?? 0) > 0 && !countingRuns(after, draw).includes(run)
+  // Even a debrief that follows the run must wait if another attempt has begun by then.
+  const mayWait = debriefRule(assignment) !== "after-run" || practiceReason(history, record) !== "sawAnswer"
   return {
     stamp: {
       ...begun,
       ...(hadSeenAnswer(history, nextRun(draw)) && { sawAnswer: true }),
-      ...(debriefRule(assignment) !== "after-run" && { withholdsDebrief: true }),
+      ...(mayWait && { withholdsDebrief: true }),
     },
     record,
-    ends: history.runs.find(isEnded) ?? countingRuns(history, draw).find(isReplaced),
+    displaces: displacedBy(history, record),
   }
 }

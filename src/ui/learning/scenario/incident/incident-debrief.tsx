@@ -18,6 +18,7 @@ import { Debrief } from "../debrief.tsx"
 import { TextWithCode } from "../../../widgets/text-with-code.tsx"
 import { TimeLink } from "../time-link.tsx"
 import { speechText } from "../../../widgets/speech-text.ts"
+import { usePoints } from "../attempts/open-run.ts"
 import { useText } from "../../../widgets/text.ts"
 import { spanText } from "../../../platform/time.ts"
 import { CauseQuestion } from "./cause-question.tsx"
@@ -163,12 +164,14 @@ function DiagnosticPath({
 /** Copies a line with the outcome and a link. It names neither the symptom nor the cause. */
 function ShareResult({
   code,
-  scenarioRun: { status, timeToMitigate, points, pointsMax, openedAt = micros(0), endedAt = openedAt },
+  scenarioRun,
 }: {
   readonly code: IncidentCode
   readonly scenarioRun: ScenarioRunView
 }): ReactNode {
   const t = useText()
+  const { status, timeToMitigate, pointsMax, openedAt = micros(0), endedAt = openedAt } = scenarioRun
+  const points = usePoints(scenarioRun)
   const [isCopied, setCopied] = useState(false)
   const Icon = isCopied ? Check : ClipboardCopy
   const unresolved = timeToMitigate === undefined ? "failed" : "mitigated"

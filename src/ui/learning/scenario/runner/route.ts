@@ -78,10 +78,10 @@ export async function routeRun(
 ): Promise<SettledScreen> {
   watchRun()
   // An exam's start page has asked already.
-  const ends = exam ? undefined : (await planRun(setup, undefined))?.ends
-  const question = ends?.endedAt === undefined ? "newRun" : "replace"
-  if (ends && !(await askBeforeEnding(question, signal))) return redirect(await resumed(ends))
-  // Only now, because another tab may have shown the answer while the question was open.
+  const displaced = exam ? undefined : (await planRun(setup, undefined))?.displaces
+  if (displaced && !(await askBeforeEnding(displaced.losesPoints ? "replace" : "newRun", signal)))
+    return redirect(await resumed(displaced.attempt))
+  // Plan the run again, because another tab may have shown the answer while the question was open.
   const planned = await planRun(setup, exam?.student)
   // An LMS counts the attempts of a package. The stamp gives its run the policy of assigned work.
   const stamp = planned?.stamp ?? (packageHost && { startedAt: Date.now(), number: 1 })
