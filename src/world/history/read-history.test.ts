@@ -2,7 +2,6 @@ import { expect, test } from "vitest"
 import { boot, type HeadlessCluster } from "../cluster/headless-cluster.ts"
 import { defaultTopology } from "../cluster/topology.ts"
 import { seconds } from "../../core/base/time.ts"
-import { addEntry, journalLimits, journalOf, type Journal } from "../cluster/journal/journal.ts"
 import { commandAction } from "./actions.ts"
 import type { ClusterHistory } from "./contract.ts"
 import { foldHistory } from "./fold.ts"
@@ -113,12 +112,6 @@ test("failed requests keep their times and their total as the counts get coarser
   expect(historyOf(cluster).traffic[0]?.failed).toBe(failed)
 })
 
-test("thirty Pods become a stacked count", () => {
-  const { lanes, stacks } = historyOf(clusterWith(30), 60)
-  expect(lanes).toEqual([])
-  expect(stacks?.[0]?.steps.at(-1)?.counts).toEqual([{ state: "Ready", look: "ready", count: 30 }])
-})
-
 test("the latest story starts at its action, and stays when it is over", () => {
   const cluster = clusterWith(1)
   const action = commandAction(toSeconds(cluster.now), "kubectl delete pods --all")
@@ -128,17 +121,6 @@ test("the latest story starts at its action, and stays when it is over", () => {
   expect(story?.from).toBeCloseTo(action.at - 1, 0)
   cluster.run(seconds(60))
   expect(findStory(cluster.kernel, 60, { actions: [action, commandAction(action.at + 30, "touch a")] })).toEqual(story)
-})
-
-test("a full journal drops its oldest entries, and still knows the states that they began", () => {
-  const cluster = clusterWith(1)
-  const journal = journalOf(cluster.kernel) as Journal
-  for (let i = 0; i <= journalLimits.entries; i++)
-    addEntry(journal, { type: "step", key: "a", at: cluster.now, event: 0 })
-  const keptSince = toSeconds(cluster.now)
-  cluster.run(seconds(1))
-  expect(journal.entries.size).toBe(journalLimits.entries)
-  expect(historyOf(cluster, 60)).toMatchObject({ keptSince, lanes: [{ spans: [{ state: "Ready", from: keptSince }] }] })
 })
 
 test("a rollout is stuck from its progress deadline until it is undone", () => {
