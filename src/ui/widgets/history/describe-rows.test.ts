@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { historyWith, laneWith, requestCount, span } from "../../../dev/testing/stored-history.ts"
 import { openCatalogue } from "../../../messages/catalogue.ts"
 import type { ClusterHistory, Lane } from "../../../worker/protocol/history.ts"
 import { figureText as t } from "../figure/text.ts"
@@ -73,4 +74,44 @@ test("the cursor stops at each change of a row, and reads the state with what ha
   expect(row.times).toEqual([0, 20, 40, 50, 60])
   expect(readAt(row, 20)).toEqual(["Ready for 40 s", "Readiness probe failed (1 of 3)"])
   expect(readAt(row, 45)).toEqual(["Not ready for 10 s"])
+})
+
+/** Without the first one, which gives the range. */
+function sentencesOf(fields: Partial<ClusterHistory>) {
+  const shown = historyWith(fields)
+  const rows = historyReadings(t, shown, historyRows(shown, false), false)
+  return describeRows("Run", shown, rows, { t, timeText: (at) => `${at} s` }).sentences.slice(1)
+}
+
+test.each<[string, Partial<Lane>]>([
+  ["Pod a: Pending.", { spans: [span(0, 100, "Pending")] }],
+  ["Pod a: not present until 20 s, then Ready.", { spans: [span(20, 30, "Ready"), span(30, 100, "Ready")] }],
+  ["Pod a: Ready; Container restarted at 5 s.", { marks: [{ at: 5, event: 0, type: "restart", detail: "" }] }],
+])("a lane that was not simply ready gets a sentence: %s", (sentence, fields) => {
+  expect(sentencesOf({ lanes: [laneWith("a", fields)] })).toEqual([sentence])
+})
+
+test("five rows get a sentence, and the others are counted", () => {
+  const lanes = Array.from({ length: 7 }, (_, i) => laneWith(`${i}`, { spans: [span(0, 100, "Error")] }))
+  expect(sentencesOf({ lanes }).slice(4)).toEqual(["Pod 4: Error.", t("history>others", { count: 2 })])
+})
+
+test("a row with many states gives the first three and the last", () => {
+  const states = ["Pending", "Ready", "Error", "Ready", "Error", "Unknown"] as const
+  const lanes = [laneWith("a", { spans: states.map((state, i) => span(i, i + 1, state)) })]
+  const skipped = t("history>laterStates", { count: 2 })
+  expect(sentencesOf({ lanes, until: 6 })).toEqual([
+    `Pod a: Pending until 1 s, then Ready until 2 s, then Error until 3 s, then ${skipped}, then Unknown.`,
+  ])
+})
+
+test("requests that may still time out are not told as a recovery", () => {
+  const traffic = [
+    { name: "web", succeeded: 0, failed: 9, errors: {}, counts: [requestCount(0, 98, 0, 9)], waitingSince: 98 },
+  ]
+  expect(sentencesOf({ traffic })).toEqual(["Requests: 9 failures until 98 s, then Waiting for responses."])
+})
+
+test("the cursor gives no length for a state that still holds", () => {
+  expect(readAt(readings[3] as RowReading, 0)).toEqual(["Ready"])
 })

@@ -1,10 +1,11 @@
+import type { Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { ClusterHistory } from "../../../world/history/contract.ts"
 import { foldHistory } from "../../../world/history/fold.ts"
 import { toSeconds } from "../../../world/history/intervals.ts"
 import { readHistory } from "../../../world/history/read-history.ts"
 import { runnerStateIn } from "../../history/scenario-runs.ts"
-import { viewScenarioRun } from "../../../world/scenarios/view.ts"
+import { viewScenarioRun, type ScenarioRunView } from "../../../world/scenarios/view.ts"
 
 /**
  * What happened in the copy in which a goal was tested. Undefined if nothing changed or failed. The test's own steps and
@@ -14,8 +15,17 @@ export function viewTestHistory(copy: Kernel, withoutCauses: boolean): ClusterHi
   const runner = runnerStateIn(copy)
   const test = runner?.runState?.testRun
   if (!runner || !test) return undefined
-  const { include, exclude = [] } = viewScenarioRun(runner, copy.now)?.diagram ?? {}
-  const window = { from: toSeconds(test.begunAt), until: toSeconds(copy.now) }
+  return historyOfTest(copy, test.begunAt, viewScenarioRun(runner, copy.now)?.diagram, withoutCauses)
+}
+
+export function historyOfTest(
+  copy: Kernel,
+  begunAt: Micros,
+  diagram: ScenarioRunView["diagram"],
+  withoutCauses: boolean,
+): ClusterHistory | undefined {
+  const { include, exclude = [] } = diagram ?? {}
+  const window = { from: toSeconds(begunAt), until: toSeconds(copy.now) }
   const history = readHistory(copy, window, { include, withoutCauses, hiddenNamespaces: ["kube-system", ...exclude] })
   const lanes = history?.lanes.filter(({ name }) => !name.startsWith("orrery-test-")) ?? []
   const hasChanged = lanes.some(({ spans, failures }) => [...spans, ...failures].some(({ from }) => from > window.from))
