@@ -24,6 +24,8 @@ export interface ExperimentReport {
 export interface ExperimentCheckOptions {
   readonly seeds: number
   readonly onChecked?: ((checked: CheckedValues) => void) | undefined
+  /** Tests of the check pass stored results instead of running a cluster. */
+  readonly simulate?: (setup: ExperimentSetup, seed: number) => ExperimentRun
 }
 
 export const valuesText = (values: SettingValues): string =>
@@ -39,7 +41,7 @@ export function checkExperiment(source: ExperimentSource, options: ExperimentChe
     const values = { ...setup.chosen.values, ...change }
     const known = checked.get(valuesText(values))
     if (known) return known
-    const result = { values, runs: runSeeds(source, values, options.seeds) }
+    const result = { values, runs: runSeeds(source, values, options) }
     checked.set(valuesText(values), result)
     options.onChecked?.(result)
     return result
@@ -76,12 +78,16 @@ export function runForAuthor(setup: ExperimentSetup, seed = setup.scenario.seed)
   return run instanceof EndlessCommand ? failedRun(setup.chosen.values, [run.message]) : run
 }
 
-function runSeeds(source: ExperimentSource, values: SettingValues, seeds: number): readonly ExperimentRun[] {
+function runSeeds(
+  source: ExperimentSource,
+  values: SettingValues,
+  { seeds, simulate = runForAuthor }: ExperimentCheckOptions,
+): readonly ExperimentRun[] {
   const setup = readExperiment(source, values)
   if ("problems" in setup) return [failedRun(values, setup.problems)]
-  const first = runForAuthor(setup)
+  const first = simulate(setup, setup.scenario.seed)
   if (first.status === "failed") return [first]
-  return [first, ...Array.from({ length: seeds - 1 }, (_, i) => runForAuthor(setup, setup.scenario.seed + i + 1))]
+  return [first, ...Array.from({ length: seeds - 1 }, (_, i) => simulate(setup, setup.scenario.seed + i + 1))]
 }
 
 function goalErrors(first: CheckedValues, solved: CheckedValues | undefined): readonly string[] {

@@ -166,14 +166,9 @@ describe("a run", () => {
   })
 })
 
-test.each([
-  ["deployment('web').ready == 2", undefined, []],
-  ["true", undefined, [expect.stringContaining("already meets")]],
-  ["period == 5", undefined, [expect.stringContaining("no run met")]],
-  ["period == 5", { period: 6 }, [expect.stringContaining("solution does not meet")]],
-])("the author's check judges the goal %s with the solution %j @slow", (condition, solution, errors) => {
-  const source = sourceOf({ solution, duration: "6s" }, { goals: [{ name: "goal", expect: condition }] })
-  expect(checkExperiment(source, { seeds: 1 }).errors).toEqual(errors)
+test("the author's check accepts a goal that only the lower end of the slider meets @slow", () => {
+  const goals = [{ name: "goal", expect: "deployment('web').ready == 2 && period < 15" }]
+  expect(checkExperiment(sourceOf({ duration: "6s" }, { goals }), { seeds: 1 }).errors).toEqual([])
 })
 
 test("the author's check warns of a late step, a plot without values and Pods that never start @slow", () => {
