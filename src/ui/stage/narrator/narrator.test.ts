@@ -2,9 +2,10 @@ import { describe, expect, test } from "vitest"
 import { openCatalogue } from "../../../messages/catalogue.ts"
 import type { GraphObject } from "../../../worker/protocol/diagram.ts"
 import { nextAvailability, resultsMax, type Availability } from "./availability.ts"
+import type { DrawnCard } from "./cards.ts"
 
 openCatalogue()
-const { cardChanges } = await import("./cards.ts")
+const { cardChanges, describeCards } = await import("./cards.ts")
 
 /** The states that a site goes through, for results such as "++--". */
 function statesOf(results: string): string {
@@ -28,6 +29,25 @@ test.each([
   ["+++-+-+-++++++-++++++++-----++", "up failing up down up"],
   [`++++++-+-----+------------+${"-".repeat(90)}++`, "up failing down up"],
 ])("a site with the results %s is %s", (results, states) => expect(statesOf(results)).toBe(states))
+
+test.each([
+  ["down", "---", "+", 2, "up"],
+  ["up", "+++", "-", 3, "down"],
+  ["failing", "+-+-", "+", 8, "up"],
+  ["failing", "-+-+", "-", 8, "down"],
+  ["failing", "+----+", "-", 12, "down"],
+  ["failing", "+-----------+", "-", 30, "down"],
+] as const)(
+  "a site that is %s after %s needs the result %s %d times to be %s",
+  (before, earlier, result, count, after) => {
+    const stateAfter = (times: number) =>
+      nextAvailability(
+        before,
+        (earlier + result.repeat(times)).split("").map((each) => each === "+"),
+      )
+    expect([stateAfter(count - 1), stateAfter(count)]).toEqual([before, after])
+  },
+)
 
 const pod = (name: string, look: GraphObject["look"], node: string, rest: Partial<GraphObject> = {}): GraphObject => ({
   key: `pods/default/${name}`,
@@ -86,4 +106,137 @@ describe("changes of cards", () => {
       "node-1: The machine is off.",
     ])
   })
+})
+
+const web = (rest: Partial<GraphObject> = {}, name = "web-a-x") => pod(name, "ready", "node-1", rest)
+const service = (rest: Partial<GraphObject> = {}) =>
+  web({ key: "services/default/web", kind: "Service", role: "service", status: "2 endpoints", ...rest }, "web")
+const restarted = { pod: { node: "node-1", ip: "", restarts: 1, standIn: false } }
+
+test.each<[string, Partial<GraphObject>, Partial<GraphObject>, string | undefined]>([
+  ["an earlier restart is no news", restarted, restarted, undefined],
+  ["a restart is news", {}, restarted, "has restarted."],
+  ["a new state replaces the restart", {}, { ...restarted, look: "notReady" }, "is running, but not ready."],
+  [
+    "a crash loop is announced only once",
+    { look: "failed" },
+    { ...restarted, look: "failed", problem: "Back-off" },
+    undefined,
+  ],
+  ["a new problem is news", {}, { problem: "Throttled" }, "is ready. Throttled."],
+  ["a counter in a problem is no news", { problem: "Slow for 9 s" }, { problem: "Slow for 10.5 s" }, undefined],
+  ["a missing state is unknown", {}, { look: "none" }, "is in an unknown state."],
+])("for a Pod, %s", (_, before, after, news) => {
+  expect(changes([web(before)], [web(after)])).toEqual(news ? [`A Pod of web on node-1 ${news}`] : [])
+})
+
+describe("sentences about Pods", () => {
+  const revision = (number: number, stage: string) => ({ revision: { number, stage } }) as Partial<GraphObject>
+  const seen = { seen: {} } as Partial<GraphObject>
+
+  test.each([
+    [
+      "count several Pods of a StatefulSet",
+      [web({}, "web-0"), web({}, "web-1")],
+      ["2 new Pods of web on node-1 are ready."],
+    ],
+    [
+      "name a Pod without an owner",
+      [web({ workload: "pods/default/debug" }, "debug")],
+      ["Pod debug on node-1 is ready."],
+    ],
+    [
+      "keep workloads apart",
+      [web(), web({ workload: "deployments/default/db" }, "db-a-x")],
+      ["A new Pod of web on node-1 is ready.", "A new Pod of db on node-1 is ready."],
+    ],
+    [
+      "keep states apart",
+      [web(), web({ look: "starting" }, "web-a-y")],
+      ["A new Pod of web on node-1 is ready.", "A new Pod of web on node-1 is starting."],
+    ],
+    [
+      "name the revisions of a rollout",
+      [web(revision(1, "old")), web(revision(2, "new"), "web-b-x")],
+      ["A new Pod of web revision 1 on node-1 is ready.", "A new Pod of web revision 2 on node-1 is ready."],
+    ],
+    [
+      "call a Pod that a command listed neither new nor unscheduled",
+      [pod("web-a-x", "starting", "", seen)],
+      ["A Pod of web is starting."],
+    ],
+  ])("%s", (_, pods, sentences) => expect(changes([], pods)).toEqual(sentences))
+
+  test("keep new Pods apart from changed ones", () => {
+    expect(changes([web({ look: "starting" })], [web(), web({}, "web-a-y")])).toEqual([
+      "A Pod of web on node-1 is ready.",
+      "A new Pod of web on node-1 is ready.",
+    ])
+  })
+
+  test("omit the Pods of a namespace that was just shown or hidden", () => {
+    const [before, after] = [picture([web()]), picture([web({ namespace: "kube-system" }, "dns")])]
+    expect(cardChanges({ before, after, exists: () => false, isSameView: false, earlierPods: [web()] })).toEqual([])
+  })
+})
+
+test.each([
+  [
+    "a new object is announced with its problem",
+    [],
+    [service({ problem: "No Pods" })],
+    ["The diagram now shows Service web. No Pods."],
+  ],
+  [
+    "an object's new status is news",
+    [service(), web()],
+    [service({ status: "1 endpoint" }), web()],
+    ["Service web: 1 endpoint."],
+  ],
+  ["an object's new problem is news", [service()], [service({ problem: "Wrong port" })], ["Service web: Wrong port."]],
+  [
+    "a counter in an object's problem is no news",
+    [service({ problem: "2 errors" })],
+    [service({ problem: "3 errors" })],
+    [],
+  ],
+  [
+    "deleted Pods come before other objects, without their problems",
+    [service(), web({ problem: "Throttled" })],
+    [],
+    ["A Pod of web on node-1 is gone.", "Service web is gone."],
+  ],
+  ["a placeholder for a missing object leaves silently", [service({ missing: true })], [], []],
+])("%s", (_, before, after, sentences) => expect(changes(before, after)).toEqual(sentences))
+
+test.each([
+  ["Deployment", "workload"],
+  ["ReplicaSet", "revision"],
+] as const)("the status of a %s is spoken only if no Pods are drawn", (kind, role) => {
+  const owner = (status: string) => web({ key: kind, kind, role, status }, "web")
+  expect(changes([owner("1 ready")], [owner("2 ready")])).toEqual([`${kind} web: 2 ready.`])
+  expect(changes([owner("1 ready"), web()], [owner("2 ready"), web()])).toEqual([])
+})
+
+test("machines come before Pods, and their counters are no news", () => {
+  const before = new Map([["a", { description: "Machine a. On. 3 Pods." }]])
+  const after = new Map<string, DrawnCard>(picture([web()])).set("a", { description: "Machine a. Off. 4 Pods." })
+  expect(cardChanges({ before, after, exists: () => true, isSameView: true })).toEqual([
+    "a: Off.",
+    "A new Pod of web on node-1 is ready.",
+  ])
+})
+
+test("a description has the other objects first, and then the Pods by node", () => {
+  const cards = picture([
+    web(),
+    pod("web-a-y", "ready", "node-2"),
+    web({}, "web-a-z"),
+    service({ problem: "Wrong port" }),
+  ])
+  expect(describeCards(cards)).toEqual([
+    "Service web: 2 endpoints. Wrong port.",
+    "2 Pods of web on node-1 are ready.",
+    "A Pod of web on node-2 is ready.",
+  ])
 })
