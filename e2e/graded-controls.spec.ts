@@ -71,10 +71,13 @@ const pause = (page: Page): Promise<void> => send(page, { type: "pace", playing:
 /** A hint says what it costs, and is recorded. The others open another cluster or page, while the run waits. */
 const notInRun =
   /costs \d+ point|Show hint|^a Orrery|Course|New cluster|Sandbox|scenario builder|^option (Open|Lesson|Drill)/i
+/** These run a command that the student could type, and that would remove the cause or print it. */
+const commands = /^menuitem (Delete|Force|Drain|Edit$)/
 /** These are many and alike, or slow down all that follows. */
 const longOnly =
   /^menuitem .*\.yaml$|Install |^button Examples|^input |Screen reader|Theme|^menuitemradio 1\/|^menuitemcheckbox/
-const isSkipped = (name: string): boolean => notInRun.test(name) || (!isLongRun && longOnly.test(name))
+const isSkipped = (name: string): boolean =>
+  notInRun.test(name) || commands.test(name) || (!isLongRun && longOnly.test(name))
 
 async function openAssignment(page: Page, id: string): Promise<void> {
   await skipSlowMotion(page)
@@ -147,20 +150,31 @@ async function pressAll(page: Page, ...causes: readonly string[]): Promise<{ pre
   return { pressed: [...pressed], asked }
 }
 
+/** One control from deep in each part of the page, which shows that the walk got there. */
+const landmarks = [
+  "menuitem Open a shell",
+  "menuitem Save as…",
+  "menuitem Download a backup",
+  "option Why? Explain the selection",
+  "menuitemradio 1,000×",
+  "menuitem Export as SVG",
+  "button Request trace",
+]
+
 test("no control of a graded drill shows its cause, or ends it without asking", async ({ page }) => {
   test.setTimeout(timeout(600))
   await openAssignment(page, "no-endpoints")
   await page.getByTestId("play-scenario").click()
   const { pressed, asked } = await pressAll(page, "tier=", '"tier"')
-  expect(pressed.length).toBeGreaterThan(100)
+  expect(pressed).toEqual(expect.arrayContaining([...landmarks, "card services/default/web"]))
   expect(asked).toEqual(expect.arrayContaining(["button Run to the end", "button Give up", "button Run scenario"]))
 })
 
 test("no control of a graded incident shows its cause, or ends it without asking @long", async ({ page }) => {
-  test.setTimeout(timeout(600))
+  test.setTimeout(timeout(1_500))
   await openAssignment(page, "on-call")
   const { pressed, asked } = await pressAll(page)
-  expect(pressed.length).toBeGreaterThan(100)
+  expect(pressed).toEqual(expect.arrayContaining(landmarks))
   expect(asked).toEqual(expect.arrayContaining(["button Next event", "button Give up"]))
 })
 

@@ -8,8 +8,7 @@ export interface Walk {
   readonly afterPress: (name: string) => Promise<boolean>
 }
 
-const controls =
-  "button, a[href], summary, input[type=checkbox], [role=tab], [role^=menuitem], [role=option], .react-flow__node"
+const controls = "button, a[href], summary, input[type=checkbox], [role=tab], [role^=menuitem], [role=option]"
 
 /** Runs in the page. Names the controls that can be pressed now, and marks each with its name. */
 function markControls(selector: string): readonly string[] {
@@ -18,10 +17,11 @@ function markControls(selector: string): readonly string[] {
   return [...layer.querySelectorAll<HTMLElement>(selector)].flatMap((element) => {
     const isOff = element.matches(":disabled, [aria-disabled=true], [target=_blank], [inert] *")
     if (isOff || !element.checkVisibility()) return []
-    const label = element.ariaLabel ?? (element.innerText.split("\n")[0] || element.title)
+    const label = element.dataset["card"] ?? element.ariaLabel ?? (element.innerText.split("\n")[0] || element.title)
     // Pods of one workload, and times, differ only in their generated parts.
     const words = label.replaceAll(/-\w*\d[\w-]*|\d+:[\d:.]+/g, "").slice(0, 60)
-    const name = `${element.role ?? element.localName} ${words}`
+    const role = element.dataset["card"] ? "card" : (element.role ?? element.localName)
+    const name = `${role} ${words}`
     element.dataset["control"] = name
     return [name]
   })
@@ -35,8 +35,9 @@ function clickOrFocus(name: string): "gone" | "clicked" | "menu" | "focused" {
   if (!control) return "gone"
   control.focus()
   if (control.ariaHasPopup === "menu") return "menu"
-  if (control.matches("[role=tab], .react-flow__node")) return "focused"
+  if (control.matches("[role=tab]")) return "focused"
   control.click()
+  if (control.dataset["card"]) control.dispatchEvent(new MouseEvent("contextmenu", { bubbles: true }))
   return "clicked"
 }
 
@@ -46,6 +47,9 @@ async function menuOpens(): Promise<void> {
   for (let frame = 0; !document.querySelector("[role=menu]") && frame < (isOpening() ? 1_200 : 60); frame++)
     await new Promise(requestAnimationFrame)
 }
+
+/** Cards and the shell's controls come first, because tabs and rewinds take them away. */
+const comesFirst = (name: string): boolean => /^card |^button (New shell|Terminal options)/.test(name)
 
 /** Returns the names of the controls that were pressed. */
 export async function pressEveryControl(page: Page, { isSkipped, afterPress }: Walk): Promise<ReadonlySet<string>> {
@@ -76,9 +80,11 @@ export async function pressEveryControl(page: Page, { isSkipped, afterPress }: W
   async function walk(openers: readonly string[]): Promise<void> {
     const names = [...new Set(await shown())].filter((name) => !found.has(name))
     for (const name of names) found.add(name)
-    for (const name of names) {
-      if (isSkipped(name) || !(await reach(name, openers))) continue
-      if (await press(name)) await walk([...openers, name])
+    for (const name of names.toSorted((a, b) => Number(comesFirst(b)) - Number(comesFirst(a)))) {
+      if (isSkipped(name)) continue
+      // A control that is out of reach gets another turn when it appears again.
+      if (!(await reach(name, openers))) found.delete(name)
+      else if (await press(name)) await walk([...openers, name])
     }
   }
 
