@@ -28,7 +28,10 @@ function fill(
 ): ReturnType<typeof writeGradebook> & { text: string } {
   writeFileSync(join(folder, "grades.csv"), text)
   const plan = planGradebook(join(folder, "grades.csv"), flags, assignments, join(folder, "pairings.json"))
-  const result = writeGradebook(plan, sheetOf(students.map((name) => row(name, undefined, "probe"))))
+  const result = writeGradebook(plan, {
+    ...sheetOf(students.map((name) => row(name, undefined, "probe"))),
+    assignments,
+  })
   return { ...result, text: readFileSync(plan.out, "utf8") }
 }
 
@@ -58,6 +61,11 @@ test("if two columns fit, nothing is written until one is named", () => {
   expect(flagsIn(refusalOf(text, { column: ["probe=Probe in time"] }))).toEqual({ column })
   expect(existsSync(join(folder, "grades-filled.csv"))).toBe(false)
   expect(fill(text, { column: column.slice(0, 1), "out-of": ["100"] }).text).toContain(",66.67,9.00,9.00,")
+})
+
+test("the report names the assignments that no column gets", () => {
+  const { report } = fill("First name,Last name,probe (Real)\nStudent Å,1,-\n", { "out-of": ["3"] })
+  expect(report).toMatch(/Without a column of their own: no-endpoints$/m)
 })
 
 test("columns with one heading are named by position, and the advice keeps the columns that were certain", () => {

@@ -73,9 +73,11 @@ export function writeGradebook(
   if (pair.length + unpair.length > 0) savePairings(pairingsFile, pairings)
   const { text, grades, students, matches, report } = fillGradebook(gradebook, sheet, targets, pairings)
   writeFileSync(out, text)
+  const unplaced = sheet.assignments.map(({ id }) => id).filter((id) => !targets.some(({ source }) => source === id))
   const lines = [
     `Wrote ${out} for ${gradebook.platform ?? texts.otherPlatform}. Grades filled in: ${grades}. Students who got one: ${students} of ${gradebook.students.length}.`,
     ...targets.map(({ source, column, pointsMax }) => `  ${column.heading}: ${source}, out of ${pointsMax}`),
+    ...(unplaced.length > 0 ? [`  Without a column of their own: ${unplaced.join(", ")}`] : []),
     ...reportParts.flatMap((part) =>
       report[part].length === 0 ? [] : ["", `${texts.report[part]}:`, ...report[part].map((line) => `  ${line}`)],
     ),

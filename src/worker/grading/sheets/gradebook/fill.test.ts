@@ -162,9 +162,10 @@ test("in a German worksheet, a participant is found by their number, and never b
 test("a Moodle column that is graded on a scale takes no points", () => {
   const withGrade = (grade: string) =>
     readGradebook(Buffer.from(`First name,Last name,Labs (Real),Essay (Real)\nSam,Lee,-,${grade}\nAda,Ng,-,-`))
-  for (const grade of ["3-Good", "Competent"])
+  for (const grade of ["3-Good", "1. Good", "Competent"])
     expect(withGrade(grade)).toMatchObject({ value: { columns: [{ heading: "Labs (Real)" }] } })
-  expect(withGrade("07. Mai")).toMatchObject({ error: expect.stringContaining("into a date") })
+  for (const date of ["07. Mai", "7-May", "Jul 50", "Mrz 25"])
+    expect(withGrade(date)).toMatchObject({ error: expect.stringContaining("into a date") })
 })
 
 test("the grade of a Moodle scale is not mistaken for a date", () => {

@@ -28,13 +28,26 @@ export function numberIn(cell: string, separator: DecimalSeparator | undefined):
 }
 
 const numericDate = /^\d{1,4}([./:-])\d{1,2}\1\d{1,4}\.?$/
-const dayAndMonth = /^\d{1,2}(?:\. ?|-)\p{L}{3,4}\.?$/u
+const numberAndWord = /^\d{1,2}(?:\. ?|-)(\p{L}{3,5})\.?$|^(\p{L}{3,5})\.?[ -]\d{2}$/u
+const languages = "en de fr es pt it nl da sv nb fi pl cs hu ro tr id ru uk el".split(" ")
 
-/** A spreadsheet that expects decimal commas turns 1.05 into "01.05.27", "01:05:00", "01. Mai" or "1-May". */
-export const isDate = (cell: string): boolean => numericDate.test(cell) || dayAndMonth.test(cell)
+/** Spreadsheets abbreviate months in different ways, so only the first three letters are compared. */
+function isMonth(word: string): boolean {
+  const startOf = (name: string): string => name.toLowerCase().slice(0, 3)
+  const names = languages.flatMap((language) => {
+    const format = new Intl.DateTimeFormat(language, { month: "short" })
+    return Array.from({ length: 12 }, (_, month) => format.format(Date.UTC(2000, month, 15)))
+  })
+  // German Excel has its own abbreviation of March.
+  return [...names, "Mrz"].some((name) => startOf(name) === startOf(word))
+}
+
+/** A spreadsheet that expects decimal commas turns 1.05 into "01.05.27", "01:05:00" or "01. Mai", and 7.50 into "Jul 50". */
+export function isDate(cell: string): boolean {
+  const word = numberAndWord.exec(cell)?.slice(1).join("")
+  return word === undefined ? numericDate.test(cell) : isMonth(word)
+}
 
 /** Whether a column has words for grades, such as "Competent" or "3-Good", and no numbers. */
-export function isScale(cells: readonly string[]): boolean {
-  const isWord = (cell: string): boolean => /\p{L}/u.test(cell) && (cell.includes("-") || !isDate(cell))
-  return cells.some(isWord) && !cells.some(parse)
-}
+export const isScale = (cells: readonly string[]): boolean =>
+  cells.some((cell) => /\p{L}/u.test(cell) && !isDate(cell)) && !cells.some(parse)
