@@ -94,6 +94,7 @@ export const traffic = {
     title: "Request trace",
     container: "Handled by {{image}}",
     none: "No requests have finished yet.",
+    hidden: "Traces are hidden until the whole cluster is shown.",
     choose: "Request",
     one: "{{clock}}: {{outcome}} after {{micros}}",
     name: "DNS server {{server}} resolved {{name}} to {{address}} in {{micros}}",

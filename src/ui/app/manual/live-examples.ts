@@ -23,7 +23,7 @@ export function addRunButtons(examples: readonly Element[]): void {
       status.textContent = text.running
       status.textContent = await runUpTo(examples, index).then(
         () => "",
-        () => text.runFailed,
+        (error: unknown) => (customElements.get("orrery-cluster") ? String(error) : text.runFailed),
       )
       for (const each of buttons) each.ariaDisabled = null
     }

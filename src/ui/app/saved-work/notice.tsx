@@ -34,10 +34,10 @@ export function SavedClusterNotice() {
   return (
     <div
       role="alert"
-      className="appear flex shrink-0 items-center justify-center gap-2 border-b border-line bg-surface py-1 pr-1 pl-3"
+      className="appear flex shrink-0 flex-wrap items-center justify-center gap-x-2 border-b border-line bg-surface py-1 pr-1 pl-3"
       data-testid="keep-notice"
     >
-      <span className="min-w-0 break-words">{words}</span>
+      <span className="max-w-max min-w-0 grow basis-60 break-words">{words}</span>
       {offersBackup.has(say) && (
         <button type="button" className={button} onClick={() => void downloadBackup()}>
           {t("savedWork>downloadBackup")}

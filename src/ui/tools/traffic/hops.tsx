@@ -3,6 +3,7 @@ import type { FlowView, PathView } from "../../../worker/protocol/traffic.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import type { Text } from "../../../messages/format.ts"
 import { setSelection } from "../../view-state/settings.ts"
+import { useCan } from "../../cluster/engine/policy.ts"
 import { useText } from "../../widgets/text.ts"
 import { clockText } from "../../platform/time.ts"
 import { latencyText } from "./stats.ts"
@@ -24,13 +25,14 @@ interface Props {
 export function Hops({ flow, first }: Props) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
+  const seesPaths = useCan("seeInternals")
   const [selected, setSelected] = useState<PathView>()
   // The chosen request stays in the list, however many newer ones arrive.
   const others = flow.paths.filter(({ number }) => number !== selected?.number)
   const paths = [...others, ...(selected ? [selected] : [])].toSorted((a, b) => b.number - a.number)
   const path =
     selected ?? (first === "failed" ? paths.find(({ outcome }) => !/^\d/.test(outcome)) : undefined) ?? paths[0]
-  if (!path) return <p className="text-muted">{t("traffic>hops>none")}</p>
+  if (!path) return <p className="text-muted">{t(seesPaths ? "traffic>hops>none" : "traffic>hops>hidden")}</p>
   return (
     <div className="flex flex-col gap-1.5">
       <label className="flex items-center gap-2 text-small text-muted">
