@@ -47,7 +47,6 @@ test("an assigned drill allows only what keeps its answer secret and what gradin
     "seeDiagram",
     "seeHistory",
     "seeCauses",
-    "seeChanges",
     "seeSolutions",
     "askAboutGoals",
     "getAdvice",
@@ -56,6 +55,12 @@ test("an assigned drill allows only what keeps its answer secret and what gradin
     "lecture",
     "giveUp",
   ])
+})
+
+test("assigned work shows what has changed only if it has a past, or shows everything", () => {
+  expect(policy(assigned, { level: "API" }).can.seeChanges).toBe(false)
+  expect(policy(assigned, { level: "Everything" }).can.seeChanges).toBe(true)
+  expect(policy({ ...assigned, hasPast: true }).can.seeChanges).toBe(true)
 })
 
 test("the answer stays secret after the run while its debrief is withheld", () => {

@@ -71,7 +71,8 @@ function abilitiesOf({ run, examFeatures, level, causes, hasAssessment }: Situat
     seeInternals,
     seeFaults: seeInternals && !hasHiddenSteps,
     seeRequestPaths: seeInternals && !isExam,
-    seeChanges: examAllows("instructor"),
+    // An incident's past has many changes to choose from. In a drill, the only change is the cause.
+    seeChanges: examAllows("instructor") && (!isProtected(run) || run?.hasPast === true || seeInternals),
     seeSolutions: examAllows("solutions"),
     askWhy: readObjects && examAllows("why"),
     askAboutGoals: examAllows("why"),
