@@ -155,6 +155,8 @@ test("the end of an abandoned run shows no debrief until the next attempt has en
   await expect(page.getByTestId("attempt-note")).toContainText("Attempt 1 is over")
   await pressTwice(page, "Give up")
   await expect(page.getByTestId("attempt-note")).toContainText("The debrief stays closed")
+  await page.reload()
+  await expect(page.getByTestId("attempt-note")).toContainText("The debrief stays closed")
   await run(other, "sleep 2; kubectl create namespace a; kubectl create namespace b")
   await expect(other.getByTestId("attempt-note")).toContainText("Attempt 2 is over It earned 4 of 4 points")
   await expect(page.getByTestId("drill-debrief")).toContainText("Both were missing.")

@@ -20,7 +20,7 @@ export const attempts = {
     "after-due": "The debrief opens after the due date.",
     never: "Your instructor has turned the debrief off.",
   },
-  debriefWaits: "The debrief stays closed while you have an unfinished attempt.",
+  debriefWaits: "The debrief stays closed while a later attempt is unfinished.",
   thenPractice: "Runs after that are practice.",
   practice: {
     title: "Practice: does not count for your course",
@@ -41,7 +41,10 @@ export const attempts = {
   practise: "Run again as practice",
   showDebrief: "Show the debrief",
   confirmDebrief: "Give up your remaining attempts, and see the debrief?",
+  confirmDebriefNow: "End the unfinished attempt with the points that it has, and see the debrief?",
   confirmGiveUp: "End this attempt with the points that you have now?",
+  confirmGiveUpEarly:
+    "A goal is passing, but has not held long enough to earn its points. End this attempt without them?",
   fastForward: {
     title: "Let the time run out?",
     about:

@@ -41,6 +41,7 @@ export class ScenarioRuns {
   readonly #shownInputs: () => readonly Input[]
   /** The inputs of the current branch, and their digest. */
   #digested: { readonly inputs: readonly Input[]; readonly hash: string } | undefined
+  #withheldAttempts: readonly number[] = []
   #isDebriefOpen = false
   #isAfterAnswer = false
   #reported: ScenarioRunView | undefined
@@ -101,7 +102,8 @@ export class ScenarioRuns {
     const state = runnerStateIn(kernel)
     const name = runKeyOf(state)
     const attempt = this.#attemptBegunAt(state?.runState?.begunAt)
-    const known = attempt?.withholdsDebrief && !this.#isDebriefOpen ? "withheld" : this.#revealed.get(name)
+    const withholds = attempt && (attempt.withholdsDebrief ?? this.#withheldAttempts.includes(attempt.startedAt))
+    const known = withholds && !this.#isDebriefOpen ? "withheld" : this.#revealed.get(name)
     const view = state && viewScenarioRun(state, kernel.now, known)
     if (view && view.curtain !== "down") this.#revealed.set(name, view.curtain)
     const assigned = attempt && { attempt, ...(this.#isAfterAnswer && { isAfterAnswer: true as const }) }
@@ -114,6 +116,10 @@ export class ScenarioRuns {
     if (start?.type !== "play/start" || !start.attempt) return undefined
     if (this.#digested?.inputs !== inputs) this.#digested = { inputs, hash: inputDigest(inputs) }
     return { ...start.attempt, inputs: { count: inputs.length, hash: this.#digested.hash } }
+  }
+
+  withhold(attempts: readonly number[]): void {
+    this.#withheldAttempts = attempts
   }
 
   /** Stops withholding the debrief. The page decides when, because that depends on the course and on other runs. */

@@ -19,6 +19,10 @@ export class Levels {
     this.#revealed.delete(key)
   }
 
+  forgetRevealed(): void {
+    this.#revealed.clear()
+  }
+
   /** The run whose rules apply at the time shown, and its level. */
   at(
     shown: ScenarioRunView | undefined,

@@ -22,6 +22,8 @@ export type ScenarioRequest =
   | { readonly type: "play"; readonly input: ScenarioInput; readonly attempt?: ExamAttempt | undefined }
   /** Shows what a run of an assignment withholds after its end. Not recorded. */
   | { readonly type: "debrief" }
+  /** Withholds the debriefs of the attempts that started at these times, whatever their stamps say. Not recorded. */
+  | { readonly type: "withhold"; readonly attempts: readonly number[] }
   /** Says that the run of an assignment cannot count, because the student has seen its answer. Not recorded. */
   | { readonly type: "practice" }
   /**

@@ -78,3 +78,15 @@ test("a fast-forward stops a minute before the time limit, until the student con
   expect(page.responses.filter(({ type }) => type === "held")).toHaveLength(4)
   expect((await settle(page, { ...fast, mayEndRun: true })).run?.status).toBe("failed")
 })
+
+test("the page can withhold the debrief of a run that has ended, until it asks for it", async () => {
+  const page = await startAttempt()
+  await settle(page, { type: "play", input: { type: "play/end" } }, { type: "seek", at: seconds(75), beyond: true })
+  const shown = { run: { curtain: "over" }, policy: { level: "Everything" } }
+  expect(await settle(page, { type: "withhold", attempts: [2] })).toMatchObject(shown)
+  expect(await settle(page, { type: "withhold", attempts: [1] })).toMatchObject({
+    run: { curtain: "down", isWithheld: true },
+    policy: { level: "Commands" },
+  })
+  expect(await settle(page, { type: "debrief" })).toMatchObject(shown)
+})

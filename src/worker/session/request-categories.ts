@@ -17,6 +17,7 @@ export type RequestOf<Type extends WorldRequest["type"]> = Extract<WorldRequest,
 export const readOnlyRequests: readonly WorkerRequest["type"][] = [
   "frame",
   "direction",
+  "withhold",
   "peek",
   "object-edit",
   "changes/list",

@@ -25,6 +25,7 @@ const requiredAbility: Readonly<Record<Plain, Ability | "none">> = {
   diagnose: "none",
   // The frame still lacks what an exam does not allow.
   debrief: "none",
+  withhold: "none",
   practice: "none",
   save: "none",
   share: "none",

@@ -107,6 +107,14 @@ export class Session {
     if (take) void this.#loop.serially(() => this.#execute(take()))
   }
 
+  #withhold(attempts: readonly number[]): void {
+    const { observed, levels } = this.#state
+    const curtain = observed.scenarioRuns.view?.curtain
+    observed.scenarioRuns.withhold(attempts)
+    // A cluster that opens from a snapshot has reached its end before this request arrives.
+    if (observed.scenarioRuns.view?.curtain !== curtain) levels.forgetRevealed()
+  }
+
   #execute(request: WorldRequest): void | Promise<void> {
     const state = this.#state
     if (isFromTerminal(request) && this.#pastCommands.takes(request)) return this.#pastCommands.enter(request)
@@ -149,6 +157,8 @@ export class Session {
         return sendToScenario(state, request)
       case "debrief":
         return state.observed.scenarioRuns.openDebrief()
+      case "withhold":
+        return this.#withhold(request.attempts)
       case "practice":
         return state.observed.scenarioRuns.allowPractice()
       case "seek":

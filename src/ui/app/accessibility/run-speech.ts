@@ -72,7 +72,8 @@ export function speakRuns(): () => void {
       speakFirst(briefingOf(run, state.now))
     }
     if (isOpen && key === briefed && run.status === "passed" && run.diagnosis) sayLastGoal(run)
-    isOpen = run.status === "playing"
+    // A withheld diagnosis comes after the end of the run.
+    isOpen = run.status === "playing" || (isOpen && run.isWithheld === true)
   }
   check()
   const stops = [world.subscribe(check), currentCluster.subscribe(check), navigation.subscribe(check)]

@@ -8,6 +8,7 @@ import { setFollowsCourse } from "../../view-state/settings.ts"
 import { confirmLeaving } from "./confirm-leaving.ts"
 import { startHistory } from "../address/history.ts"
 import { recoverFromHangs } from "./recover-from-hang.ts"
+import { withholdAbandonedDebriefs } from "../../learning/course/withhold-debriefs.ts"
 import type { Screen } from "../../navigation/screen.ts"
 
 /** Starts what the full site has and an embed lacks: saving, addresses and other tabs. Resolves when the address has opened. */
@@ -17,6 +18,7 @@ export function startSite(): Promise<unknown> {
   recoverFromHangs()
   answerOtherTabs()
   confirmLeaving()
+  withholdAbandonedDebriefs()
   navigation.subscribe(({ screen }, before) => {
     if (screen === before.screen) return
     if (screen.type !== "other-tab") setFollowsCourse(screen.type !== "sandbox")

@@ -103,6 +103,7 @@ const watches = new Set<{ readonly keys: readonly string[] }>()
 let watched: readonly string[] = []
 let diagram: DiagramRequest | undefined
 let direction: DirectionRequest | undefined
+let withheldAttempts: readonly number[] = []
 const frameScheduler = new FrameScheduler(() => {
   if (!world.getState().booted || world.getState().failed) return
   watched = [...new Set([...watchedBy(settings.getState().selection), ...[...watches].flatMap(({ keys }) => keys)])]
@@ -181,8 +182,14 @@ export function pace(playing: boolean, speed: number, mayEndRun = false): void {
 
 /** Plays at this speed even if that ends a graded run, once the user has confirmed it. */
 export async function askToFastForward(speed: number): Promise<void> {
-  const { booted } = world.getState()
-  if ((await askBeforeEnding("fastForward")) && world.getState().booted === booted) pace(true, speed, true)
+  const outdated = new AbortController()
+  const unsubscribe = world.subscribe(({ booted, policy }, before) => {
+    const hasEnded = policy.fastUntil === undefined && before.policy.fastUntil !== undefined
+    if (hasEnded || booted !== before.booted) outdated.abort()
+  })
+  const isConfirmed = await askBeforeEnding("fastForward", outdated.signal)
+  unsubscribe()
+  if (isConfirmed) pace(true, speed, true)
 }
 
 /** The engine has stopped a fast-forward or a skip. The page still shows the speed that it asked for. */
@@ -273,6 +280,13 @@ export const sendKnowledge = (level: Knowledge, runStart: Micros | null): void =
 export function sendDirection(causes: DirectionRequest["causes"]): void {
   direction = { type: "direction", causes }
   if (world.getState().booted) handle?.send(direction)
+}
+
+/** Tells this cluster and later ones which attempts, by their start, show no debrief until {@link openDebrief}. */
+export function withholdDebriefs(attempts: readonly number[]): void {
+  if (attempts.join() === withheldAttempts.join()) return
+  withheldAttempts = attempts
+  if (world.getState().booted) handle?.send({ type: "withhold", attempts })
 }
 
 /** Lists the recent requests, with the path of one. Undefined if the world closes first. */
@@ -469,6 +483,7 @@ function onMessage(response: WorkerResponse): void {
       clock.clear()
       pendingPlayback.clear()
       if (direction) handle?.send(direction)
+      if (withheldAttempts.length > 0) handle?.send({ type: "withhold", attempts: withheldAttempts })
       frameScheduler.soon()
       return pendingRequests.abandon()
     case "held":

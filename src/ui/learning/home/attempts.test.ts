@@ -118,8 +118,8 @@ test("handing in warns about an attempt with points whose cluster was deleted", 
   const warned = (...clusters: SavedCluster[]) =>
     attemptsWithoutProof(student, gradableIn({ student, progress: noProgress, clusters, runs }), assignments)
   expect(warned()).toMatchObject([{ number: 1 }, { number: 2 }])
-  expect(warned(one.cluster)).toMatchObject([{ number: 2 }])
-  expect(warned(two.cluster)).toEqual([])
+  expect(warned(two.cluster)).toMatchObject([{ number: 1 }])
+  expect(warned(one.cluster)).toEqual([])
   expect(warned({ ...two.cluster, saved: { version: 99 } as never })).toEqual([])
 })
 

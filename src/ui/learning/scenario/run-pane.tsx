@@ -8,7 +8,6 @@ import { inHistory, isBeforeOpening, useWorld } from "../../cluster/engine/world
 import { useCan, usePolicy } from "../../cluster/engine/policy.ts"
 import { GiveUp } from "./incident/give-up.tsx"
 import { IncidentDebrief } from "./incident/incident-debrief.tsx"
-import { debriefRule } from "../../../worker/grading/sheets/attempts.ts"
 import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
 import { isAtStake, isPaidFor, useLoggedRun } from "./attempts/open-run.ts"
@@ -40,8 +39,10 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
   const t = useText()
   const { description, status, said, goals, focus, taskList, isIncident, diagnosis, alerts, ownOutages } = scenarioRun
   const isOnCall = isIncident || alerts !== undefined
-  const run = useLoggedRun(scenarioRun)
-  const endsInDebrief = run ? debriefRule(run.assignment) === "after-run" : !scenarioRun.isWithheld
+  const isAttempt = isAtStake(useLoggedRun(scenarioRun))
+  const isAboutToPass = goals.some(
+    ({ mode, holdsSince, decidedAt }) => mode === "Eventually" && holdsSince !== undefined && decidedAt === undefined,
+  )
   const { can } = usePolicy()
   useDashboard(scenarioRun)
   useDirectionSource("scenario", scenarioRun.diagram)
@@ -104,7 +105,11 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
       {isOnCall && briefing && <Part title={t("incident>runbook")}>{briefing}</Part>}
       {status === "playing" && can.giveUp && (
         <GiveUp
-          question={isAtStake(run) || !endsInDebrief ? attemptText("confirmGiveUp") : t("incident>confirmGiveUp")}
+          question={
+            isAttempt || scenarioRun.isWithheld
+              ? attemptText(isAboutToPass ? "confirmGiveUpEarly" : "confirmGiveUp")
+              : t("incident>confirmGiveUp")
+          }
         />
       )}
       {can.listFaults && <Causes scenarioRun={scenarioRun} />}

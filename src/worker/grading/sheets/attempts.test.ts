@@ -25,8 +25,8 @@ test.each<[string, string, Terms, RunRecord[]]>([
   ["withheld", "if it is turned off", { attempts: 2, debrief: "never" }, [ended(1), ended(2)]],
   ["open", "after the due date", { debrief: "after-due", due: "2027-03-05" }, [ended(1)]],
   ["withheld", "before the due date", { debrief: "after-due", due: "2027-03-09" }, [ended(1)]],
-  ["withheld", "during a later attempt", {}, [unfinished(1), unfinished(2)]],
-  ["withheld", "during a late attempt", { debrief: "after-due", due: "2027-03-05" }, [ended(1), unfinished(2)]],
+  ["onRequest", "during a later attempt", {}, [unfinished(1), unfinished(2)]],
+  ["onRequest", "during a late attempt", { debrief: "after-due", due: "2027-03-05" }, [ended(1), unfinished(2)]],
   ["open", "during practice", { attempts: 1 }, [ended(1), unfinished(2)]],
 ])("access to the debrief is %s %s", (access, _, terms, runs) => {
   expect(debriefAccess(historyOf(terms, ...runs), draw, Date.parse("2027-03-07"))).toBe(access)

@@ -98,11 +98,13 @@ export function displacedBy(history: RunHistory, next: RunRecord): Displacement 
 export function debriefAccess(history: RunHistory, draw: string, now: number): "open" | "onRequest" | "withheld" {
   const { due, afterAnswer } = history.assignment
   const rule = debriefRule(history.assignment)
-  if (rule === "never" || hasOpenAttempt(history, draw)) return "withheld"
-  if (rule === "after-run") return "open"
-  if (rule === "after-due") return due !== undefined && isPastDue(due, now) ? "open" : "withheld"
+  // Seeing the answer ends an attempt, so that never happens without a question.
+  const allowed = hasOpenAttempt(history, draw) ? "onRequest" : "open"
+  if (rule === "after-run") return allowed
+  if (rule === "never") return "withheld"
+  if (rule === "after-due") return due !== undefined && isPastDue(due, now) ? allowed : "withheld"
   const reason = practiceReason(history, nextRun(draw))
-  if (reason === "sawAnswer" || reason === "noAttemptsLeft") return "open"
+  if (reason === "sawAnswer" || reason === "noAttemptsLeft") return allowed
   return afterAnswer === "counts" ? "withheld" : "onRequest"
 }
 

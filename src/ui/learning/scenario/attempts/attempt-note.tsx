@@ -132,6 +132,8 @@ export function AttemptNote({ scenarioRun }: { readonly scenarioRun: ScenarioRun
   const isPractice = practiceReason(run, record) !== undefined
   const debtText = !isPractice && debt > 0 && attemptText("hintDebt", { count: debt })
   const isWithheld = hasDebrief && scenarioRun.isWithheld === true && scenarioRun.endedAt !== undefined
+  const isOnRequest = isWithheld && debriefAccess(run, record.draw, shownAt) === "onRequest"
+  const endsAttempt = isOnRequest && hasOpenAttempt(run, record.draw)
   const { title, sentences } =
     isPractice || isOpen(run, record)
       ? describe(run, record, hasDebrief)
@@ -144,24 +146,27 @@ export function AttemptNote({ scenarioRun }: { readonly scenarioRun: ScenarioRun
           ],
         }
   return (
-    <Note ref={note} title={title} sentences={[...sentences, debtText, isWithheld && whyWithheld(run)]}>
-      {isWithheld && debriefAccess(run, record.draw, shownAt) === "onRequest" && <DebriefRequest />}
+    <Note
+      ref={note}
+      title={title}
+      sentences={[
+        ...sentences,
+        debtText,
+        isWithheld && attemptText(endsAttempt ? "debriefWaits" : `debrief>${debriefRule(assignment)}`),
+      ]}
+    >
+      {isOnRequest && <DebriefRequest question={attemptText(endsAttempt ? "confirmDebriefNow" : "confirmDebrief")} />}
     </Note>
   )
 }
 
-function whyWithheld(run: LoggedRun): string {
-  const rule = debriefRule(run.assignment)
-  return attemptText(rule !== "never" && hasOpenAttempt(run, run.record.draw) ? "debriefWaits" : `debrief>${rule}`)
-}
-
 /** Opens the debrief, after asking once. */
-function DebriefRequest(): ReactNode {
+function DebriefRequest({ question }: { readonly question: string }): ReactNode {
   const t = useText()
   const [isConfirming, setConfirming] = useState(false)
   return (
     <>
-      {isConfirming && <p role="alert">{attemptText("confirmDebrief")}</p>}
+      {isConfirming && <p role="alert">{question}</p>}
       <ButtonRow>
         <Button
           variant="secondary"
@@ -184,7 +189,7 @@ function DebriefRequest(): ReactNode {
 export function NextRunButton({ run }: { readonly run: LoggedRun }): ReactNode {
   const next = nextRun(run.record.draw)
   return (
-    <Button onClick={() => runAgain()} data-testid="again">
+    <Button variant="secondary" onClick={() => runAgain()} data-testid="again">
       {practiceReason(run, next) ? attemptText("practise") : attemptText("start", { number: numberOf(run, next) })}
     </Button>
   )

@@ -11,7 +11,6 @@ import {
   hadSeenAnswer,
   nextRun,
   numberOf,
-  practiceReason,
   type Displacement,
   type RunAssignment,
 } from "../../../../worker/grading/sheets/attempts.ts"
@@ -85,13 +84,11 @@ export async function planRun(
   const draw = drawOfRun(assignment, setup.seed, examStudent)
   const begun = { startedAt: nextLogTime(), number: numberOf(history, nextRun(draw)) }
   const record = { ...begun, assignment: assignment.id, scenario: name, draw }
-  // Even a debrief that follows the run must wait if another attempt has begun by then.
-  const mayWait = debriefRule(assignment) !== "after-run" || practiceReason(history, record) !== "sawAnswer"
   return {
     stamp: {
       ...begun,
       ...(hadSeenAnswer(history, nextRun(draw)) && { sawAnswer: true }),
-      ...(mayWait && { withholdsDebrief: true }),
+      ...(debriefRule(assignment) !== "after-run" && { withholdsDebrief: true }),
     },
     record,
     displaces: displacedBy(history, record),
