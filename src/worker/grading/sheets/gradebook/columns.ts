@@ -29,7 +29,7 @@ export function fitColumns({ platform, columns }: Gradebook, assignments: readon
   return all.flatMap(({ column, sources: [first, ...others] }) => {
     if (first === undefined) return []
     const hasRival = all.some((other) => other.column !== column && other.sources.includes(first))
-    const isCertain = platform !== undefined && others.length === 0 && !hasRival
+    const isCertain = platform !== undefined && others.length === 0 && !hasRival && !column.hasWords
     return [{ column, sources: [first, ...others], isCertain }]
   })
 }

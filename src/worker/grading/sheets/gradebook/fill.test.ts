@@ -159,11 +159,14 @@ test("in a German worksheet, a participant is found by their number, and never b
   expect(fillGradebook(gradebook, sheetOf([row("K", account)]), targets, []).text).toBe(text.replace("s8,", "s8,2.00"))
 })
 
-test("a Moodle column that is graded on a scale takes no points", () => {
+test("a Moodle column that is graded on a scale is not filled in without asking", () => {
   const withGrade = (grade: string) =>
     readGradebook(Buffer.from(`First name,Last name,Labs (Real),Essay (Real)\nSam,Lee,-,${grade}\nAda,Ng,-,-`))
-  for (const grade of ["3-Good", "1. Good", "Competent"])
-    expect(withGrade(grade)).toMatchObject({ value: { columns: [{ heading: "Labs (Real)" }] } })
+  const assignments = ["Labs", "Essay"].map((title) => ({ id: title.toLowerCase(), kind: "lesson" as const, title }))
+  for (const grade of ["3-Good", "1. Good", "Competent"]) {
+    const read = withGrade(grade)
+    expect(read.ok && fitColumns(read.value, assignments).map(({ isCertain }) => isCertain)).toEqual([true, false])
+  }
   for (const date of ["07. Mai", "7-May", "Jul 50", "Mrz 25"])
     expect(withGrade(date)).toMatchObject({ error: expect.stringContaining("into a date") })
 })

@@ -17,6 +17,8 @@ export interface GradeColumn extends Heading {
   readonly pointsMax: number | undefined
   /** Undefined if the file's grades do not show it. */
   readonly decimalSeparator: DecimalSeparator | undefined
+  /** Whether its grades are words, so that it may not take points. */
+  readonly hasWords?: boolean
 }
 
 export interface ListedStudent {
@@ -169,9 +171,9 @@ function moodleExport(sheet: Sheet): Layout | undefined {
   const decimalSeparator = sheet.separator(isReal)
   const columns = sheet.headings
     .filter((column) => isReal(column) && !isComputed(column.heading))
-    .filter(({ index }) => !isScale(sheet.body.flatMap(({ cells }) => cellsAt(cells, [index]))))
     .map((column) => ({
       ...column,
+      hasWords: isScale(sheet.body.flatMap(({ cells }) => cellsAt(cells, [column.index]))),
       names: moodleHeading(column.heading).names,
       pointsMax: undefined,
       decimalSeparator,
