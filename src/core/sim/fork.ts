@@ -2,7 +2,9 @@
 // copy made at that instant, the timer fires with its own body, and the copy runs until the actor outputs `ForkExit`.
 // In the original, it then fires with `ForkEnded`. No time passes in the original, and a replay computes the same result.
 import { isObject, type Json } from "../base/json.ts"
+import { runSlices } from "../base/slices.ts"
 import { millis, minutes, plus, type Micros } from "../base/time.ts"
+import { Copy, type Simulation } from "./copy.ts"
 
 export const forkTimer = "fork"
 
@@ -31,49 +33,40 @@ const forkEventsMax = 2_000_000
 /** A copy runs at most this far past its exit. */
 const stride = millis(200)
 
-/** The part of a kernel that a fork drives. */
-interface Copy {
-  readonly now: Micros
-  run(until: Micros, eventsMax: number): number
-  takeOutputs(): readonly Json[]
+/** A running copy. It advances in slices, so that a worker stays responsive; the result does not depend on their size. */
+export interface Fork {
+  /** Undefined while the copy is running. */
+  readonly ended: ForkEnded | undefined
+  /** Handles up to `eventsMax` events of the copy, and returns their number. */
+  run(eventsMax: number): number
 }
 
-/** A running copy. It advances in slices, so that a worker stays responsive; the result does not depend on their size. */
-export class Fork {
-  /** Undefined while the copy is running. */
-  ended: ForkEnded | undefined
-  readonly #copy: Copy | undefined
-  readonly #deadline: Micros
-  #eventsLeft = forkEventsMax
+/** `copy` is undefined for a simulation that is split across workers, which has no savepoints either. */
+export const startFork = (copy: Simulation | undefined): Fork =>
+  copy ? new ForkedCopy(copy) : { ended: failure("a cluster that runs in two workers cannot be copied"), run: () => 0 }
 
-  /** `copy` is undefined for a simulation that is split across workers, which has no savepoints either. */
-  constructor(copy: Copy | undefined) {
-    this.#copy = copy
-    this.#deadline = plus(copy?.now ?? (0 as Micros), forkTimeMax)
-    if (!copy) this.#fail("a cluster that runs in two workers cannot be copied")
+class ForkedCopy extends Copy implements Fork {
+  ended: ForkEnded | undefined
+  readonly #deadline: Micros
+
+  constructor(copy: Simulation) {
+    super(copy, { budget: { events: forkEventsMax }, stride })
+    this.#deadline = plus(copy.now, forkTimeMax)
   }
 
-  /** Handles up to `eventsMax` events of the copy, and returns their number. */
   run(eventsMax: number): number {
-    const copy = this.#copy
-    let count = 0
-    while (copy && !this.ended && count < eventsMax) {
-      const until = Math.min(plus(copy.now, stride), this.#deadline + 1) as Micros
-      const handled = copy.run(until, Math.min(eventsMax - count, this.#eventsLeft))
-      count += handled
-      this.#eventsLeft -= handled
-      const exit = copy.takeOutputs().find(isExit)
-      if (exit) this.ended = Object.freeze({ type: "fork/ended", result: exit.result })
-      else if (this.#eventsLeft === 0) this.#fail(`it takes more than ${forkEventsMax} events`)
-      else if (handled === 0 && copy.now >= this.#deadline)
-        this.#fail(`it takes more than ${forkTimeMax / minutes(1)} simulated minutes`)
-    }
+    const count = runSlices(this.wait({ until: this.#deadline, isDone: () => this.ended !== undefined, eventsMax }))
+    if (this.isBudgetSpent) this.ended ??= failure(`it takes more than ${forkEventsMax} events`)
+    if (this.hasReached(this.#deadline))
+      this.ended ??= failure(`it takes more than ${forkTimeMax / minutes(1)} simulated minutes`)
     return count
   }
 
-  #fail(error: string): void {
-    this.ended = Object.freeze({ type: "fork/ended", error })
+  protected override onOutput(output: Json): void {
+    if (isExit(output)) this.ended ??= Object.freeze({ type: "fork/ended", result: output.result })
   }
 }
+
+const failure = (error: string): ForkEnded => Object.freeze({ type: "fork/ended", error })
 
 const isExit = (output: Json): output is ForkExit => isObject(output) && output["type"] === "fork/exit"

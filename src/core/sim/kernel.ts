@@ -4,7 +4,7 @@ import { emptyHash, hex, type Hash } from "../base/hash.ts"
 import type { Json } from "../base/json.ts"
 import { Table } from "../base/table.ts"
 import { never, type Micros } from "../base/time.ts"
-import { Fork, forkTimer, savepointsMax, savepointTimer } from "./fork.ts"
+import { forkTimer, savepointsMax, savepointTimer, startFork, type Fork } from "./fork.ts"
 import { fold } from "./hash-chains.ts"
 import { ActorContext } from "./context.ts"
 import { makeDurable } from "./disk.ts"
@@ -439,7 +439,7 @@ export class Kernel implements KernelApi {
     if (this.#fork) return this.#fork
     const copy = this.setup.owns ? undefined : this.#copyFor(event)
     if (copy) this.onCopy?.(event.body, copy)
-    return (this.#fork = new Fork(copy))
+    return (this.#fork = startFork(copy))
   }
 
   #copyFor({ to, body }: Event): Kernel {

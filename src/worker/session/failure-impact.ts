@@ -8,17 +8,15 @@ import type {
 import { measure } from "../../teaching/resilience/failure-impact/measure.ts"
 import { outagesOf, type Outage } from "../../teaching/resilience/failure-impact/outages.ts"
 import { setUp } from "../../teaching/resilience/failure-impact/workload.ts"
-import type { TerminalInput, TerminalOutput } from "../../machine/shell/terminal.ts"
+import type { TerminalInput } from "../../machine/shell/terminal.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import { actorId, type ActorId, type HostId } from "../../core/sim/types.ts"
 import { clusterSnapshot } from "../../teaching/why/not/snapshot.ts"
 import { inputOf } from "./actions.ts"
-import { localOf, type History } from "../history/history.ts"
+import type { History } from "../history/history.ts"
 import type { ShardedWorld } from "../shards/sharded-world.ts"
 import type { FailureImpact, FailureImpactResponse, FailureImpactRequest } from "../protocol/failure-impact.ts"
-
-/** The number of events to run before yielding to other tasks. */
-const eventsPerYield = 200
+import { runThrough, scratchCopy, type ScratchCopy } from "./scratch-copy.ts"
 
 /**
  * Measures which of the cluster's capabilities, such as writes or scheduling, work. It tries them in temporary copies
@@ -106,26 +104,25 @@ export class FailureImpactAnalyzer {
    * requested time and passes back the resulting state.
    */
   async #drive<T>(world: ShardedWorld, measuring: Measurement<T>): Promise<T> {
-    const lines = new CommandResults()
+    const copy = scratchCopy(world, this.#yieldToTasks)
     let turn = measuring.next()
     while (!turn.done) {
       const { actions, micros } = turn.value
-      for (const action of actions) this.#perform(world, action)
-      const until = (world.now + micros) as Micros
-      while (await world.advance(until, eventsPerYield)) await this.#yieldToTasks()
-      turn = measuring.next(await readerOf(world, lines))
+      for (const action of actions) this.#perform(world, copy, action)
+      await runThrough(copy, copy.now + micros)
+      turn = measuring.next(await readerOf(world, copy))
     }
     return turn.value
   }
 
-  #perform(world: ShardedWorld, action: Action): void {
+  #perform(world: ShardedWorld, copy: ScratchCopy, action: Action): void {
     if (action.type === "line") {
       const { run, line, stdin } = action
       const entered: TerminalInput = { type: "terminal/line", run, line, ...(stdin === undefined ? {} : { stdin }) }
-      world.input(laptopIn(localOf(world).kernel), entered)
+      copy.enter(laptopIn(copy.kernel), entered)
     } else {
-      const input = inputOf(action, localOf(world).kernel.hosts, world.inputs)
-      if (!("refused" in input)) world.input(input.to, input.body)
+      const input = inputOf(action, copy.kernel.hosts, world.inputs)
+      if (!("refused" in input)) copy.enter(input.to, input.body)
     }
   }
 }
@@ -139,31 +136,14 @@ function* change(actions: readonly Action[], micros: Micros): Measurement<void> 
   yield { actions, micros }
 }
 
-async function readerOf(world: ShardedWorld, lines: CommandResults): Promise<MeasurementReader> {
-  const { kernel } = localOf(world)
-  lines.add(kernel.takeOutputs() as readonly TerminalOutput[])
+async function readerOf(world: ShardedWorld, copy: ScratchCopy): Promise<MeasurementReader> {
   const trafficTotals = await world.trafficTotals()
   return {
-    ...clusterSnapshot(kernel, []),
-    line: (run) => lines.of(run),
+    ...clusterSnapshot(copy.kernel, []),
+    line(run) {
+      const exit = copy.command(run)?.exit
+      return exit === undefined ? undefined : { exit, text: copy.printedBy(run) }
+    },
     flow: (id) => trafficTotals.find((totals) => totals.id === id),
-  }
-}
-
-/** Collects the output and exit codes of commands on the laptop. */
-class CommandResults {
-  readonly #texts = new Map<string, string>()
-  readonly #ended = new Map<string, number>()
-
-  add(outputs: readonly TerminalOutput[]): void {
-    for (const output of outputs) {
-      if (output.type === "terminal/out") this.#texts.set(output.run, (this.#texts.get(output.run) ?? "") + output.text)
-      else if (output.type === "terminal/end") this.#ended.set(output.run, output.exit)
-    }
-  }
-
-  of(run: string): ReturnType<MeasurementReader["line"]> {
-    const exit = this.#ended.get(run)
-    return exit === undefined ? undefined : { exit, text: this.#texts.get(run) ?? "" }
   }
 }

@@ -19,7 +19,7 @@ const abandonedMax = 100
  * `interrupted` is a shell's exit code for an interrupted command, and `connectionLost` is ssh's for a lost connection.
  */
 export const interrupted = 130
-const connectionLost = 255
+export const connectionLost = 255
 
 /** The terminal where a command was entered, and the simulated time just before it was entered. */
 interface Entered {

@@ -1,8 +1,9 @@
 // Runs commands in a copy of a cluster, so that they leave no trace in it or in its recording.
-import { millis, plus, seconds, type Micros } from "../../core/base/time.ts"
-import { Kernel } from "../../core/sim/kernel.ts"
+import { runSlices } from "../../core/base/slices.ts"
+import { millis, plus, seconds } from "../../core/base/time.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
 import { outside } from "../../core/sim/types.ts"
-import type { TerminalOutput } from "../../machine/shell/terminal.ts"
+import { ClusterCopy } from "./cluster-copy.ts"
 import { scenarioRunnerOf, terminalAt } from "./hosts.ts"
 import type { Topology } from "./topology.ts"
 
@@ -14,9 +15,9 @@ export interface TriedCommand {
 
 export interface TriedResult {
   /** Standard output and standard error, interleaved. */
-  output: string
+  readonly output: string
   /** Absent if the command did not end in time, as on a machine that is off. */
-  exit?: number
+  readonly exit?: number
 }
 
 const timeout = seconds(3)
@@ -31,32 +32,24 @@ export function tryCommands(
   commands: readonly TriedCommand[],
 ): readonly TriedResult[] | undefined {
   if (kernel.setup.owns) return undefined
-  const copy = copyWithoutScenario(kernel, topology)
-  const results = new Map<string, TriedResult>()
-  for (const [index, { line, host }] of commands.entries()) {
-    const run = `tried-${index}`
-    const terminal = terminalAt(host, copy.hosts, topology)
-    results.set(run, terminal ? { output: "" } : { output: `no machine named ${host} has a shell`, exit: 255 })
-    if (terminal) copy.input((copy.now + 1) as Micros, index + 1, terminal, { type: "terminal/line", run, line })
-  }
-
-  const deadline = plus(copy.now, timeout)
-  const isWaiting = (): boolean => [...results.values()].some(({ exit }) => exit === undefined)
-  for (let events = 0; isWaiting() && copy.now < deadline && events < eventsMax;) {
-    events += copy.run(plus(copy.now, stride), eventsMax - events)
-    for (const event of copy.takeOutputs() as readonly TerminalOutput[]) {
-      const result = results.get(event.run)
-      if (result && event.type === "terminal/end") result.exit = event.exit
-      if (result && event.type === "terminal/out") result.output = (result.output + event.text).slice(0, outputMax)
-    }
-  }
-  return [...results.values()]
-}
-
-/** The scenario's next steps, its tests and the inputs of a replay would all show something other than the present. */
-function copyWithoutScenario(kernel: Kernel, topology: Topology): Kernel {
-  const checkpoint = kernel.checkpoint()
   const runner = scenarioRunnerOf(topology)
-  const events = checkpoint.events.filter(({ from, to }) => from !== outside && to !== runner)
-  return new Kernel({ ...kernel.setup, unhashed: true, isCopy: true }, { ...checkpoint, events })
+  const copy = ClusterCopy.of(kernel, {
+    // The scenario's next steps, its tests and the inputs of a replay would all show something other than the present.
+    keeps: ({ from, to }) => from !== outside && to !== runner,
+    skipsTests: true,
+    budget: { events: eventsMax },
+    stride,
+  })
+  const named = commands.map((command, index) => ({ ...command, run: `tried-${index}` }))
+  for (const { run, line, host } of named) {
+    const terminal = terminalAt(host, kernel.hosts, topology)
+    if (terminal) copy.enter(terminal, { type: "terminal/line", run, line })
+  }
+  runSlices(copy.wait({ until: plus(copy.now, timeout), isDone: () => copy.isIdle }))
+  return named.map(({ run, host }) => {
+    const command = copy.command(run)
+    if (!command) return { output: `no machine named ${host} has a shell`, exit: 255 }
+    const output = copy.printedBy(run).slice(0, outputMax)
+    return command.exit === undefined ? { output } : { output, exit: command.exit }
+  })
 }

@@ -1,6 +1,8 @@
 // Runs a copy of the cluster ahead, to tell a right answer that needs time from a wrong one.
-import { plus, seconds, type Micros } from "../../../core/base/time.ts"
-import { Kernel } from "../../../core/sim/kernel.ts"
+import { runSlices } from "../../../core/base/slices.ts"
+import { micros, seconds, type Micros } from "../../../core/base/time.ts"
+import type { Kernel } from "../../../core/sim/kernel.ts"
+import { ClusterCopy } from "../../../world/cluster/cluster-copy.ts"
 import type { TestRecord } from "../../../world/scenarios/tests/test-state.ts"
 import { runnerStateIn } from "../../history/scenario-runs.ts"
 import type { GoalDiagnosis } from "../../protocol/scenario.ts"
@@ -24,7 +26,8 @@ export type Forecast =
 
 /** A busy cluster is not followed to the horizon. */
 const eventsMax = 100_000
-const eventsPerSlice = 2_000
+const eventsPerCheck = 2_000
+const checkPeriod = seconds(5)
 
 export const latestTest = (kernel: Kernel, goal: string): TestRecord | undefined =>
   runnerStateIn(kernel)?.runState?.tests.get(goal)
@@ -37,24 +40,24 @@ export async function forecast(
   pause: () => Promise<void>,
 ): Promise<Forecast | undefined> {
   if (kernel.setup.owns) return undefined
-  const copy = new Kernel({ ...kernel.setup, unhashed: true }, kernel.checkpoint())
-  keepTestCopies(copy)
+  // The learner's latest input may still be pending.
+  const copy = ClusterCopy.of(kernel, { keeps: () => true, budget: { events: eventsMax } })
+  keepTestCopies(copy.kernel)
   const start = copy.now
-  const wasTested = latestTest(copy, goal) !== undefined
+  const wasTested = latestTest(copy.kernel, goal) !== undefined
   let retest: TestRecord | undefined
   let tested: Kernel | undefined
-  for (let events = 0; copy.now < start + horizon && events < eventsMax;) {
-    events += copy.run(plus(copy.now, seconds(5)), eventsPerSlice)
-    copy.takeOutputs()
-    const state = runnerStateIn(copy)?.runState?.goals.get(goal)?.state
-    const test = latestTest(copy, goal)
+  while (copy.now < start + horizon && !copy.isBudgetSpent) {
+    runSlices(copy.wait({ until: micros(copy.now + checkPeriod - 1), eventsMax: eventsPerCheck }))
+    const state = runnerStateIn(copy.kernel)?.runState?.goals.get(goal)?.state
+    const test = latestTest(copy.kernel, goal)
     if (state === "passed" || test?.result?.passed || (test && !wasTested)) return { progressesAt: copy.now }
-    if (test?.result && test.at >= start) [retest, tested] = [test, failedTestCopy(copy, goal)]
+    if (test?.result && test.at >= start) [retest, tested] = [test, failedTestCopy(copy.kernel, goal)]
     if (state !== "open") break
     await pause()
   }
   return {
-    diagnosis: diagnoseGoal(copy, goal),
+    diagnosis: diagnoseGoal(copy.kernel, goal),
     retest,
     trial: tested && viewTestHistory(tested, false),
     trialWithoutCauses: tested && viewTestHistory(tested, true),

@@ -3,6 +3,7 @@
 import { DownloadError } from "../../../core/base/download-error.ts"
 import { text } from "../../../core/base/json-path.ts"
 import { seconds } from "../../../core/base/time.ts"
+import type { Budget } from "../../../core/sim/copy.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import { commandsToAdopt } from "../../../teaching/why/solution/adopt.ts"
@@ -52,7 +53,7 @@ import type { TaskView } from "../../../world/scenarios/task-view.ts"
 import type { ScenarioRunView } from "../../../world/scenarios/view.ts"
 import { findingIn } from "./diagnose-goal.ts"
 import { scopeOf, wordsOfCheck } from "./task-checks.ts"
-import { TrialCluster, type Budget } from "./trial-cluster.ts"
+import { TrialCluster } from "./trial-cluster.ts"
 
 export interface Submission {
   readonly run: ScenarioRunView

@@ -2,25 +2,22 @@
 import { deepFreeze } from "../../../core/base/freeze.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { listAt, textAt } from "../../../core/base/json-path.ts"
-import { millis, minutes, plus, seconds, type Micros } from "../../../core/base/time.ts"
-import { Kernel } from "../../../core/sim/kernel.ts"
+import { micros, millis, minutes, seconds } from "../../../core/base/time.ts"
+import type { Budget } from "../../../core/sim/copy.ts"
+import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { Input } from "../../../core/sim/recording.ts"
-import { actorId, outside, type ActorId, type Body, type HostId } from "../../../core/sim/types.ts"
-import type { TerminalOutput } from "../../../machine/shell/terminal.ts"
+import { actorId, type HostId } from "../../../core/sim/types.ts"
 import { adminConfigPath } from "../../../teaching/why/solution/adopt.ts"
 import type { Sliced } from "../../../teaching/why/solution/smallest.ts"
+import { ClusterCopy } from "../../../world/cluster/cluster-copy.ts"
 import { servedUnder } from "../../../world/cluster/observe.ts"
 import { initialGoalState, isDecided } from "../../../world/scenarios/goals.ts"
 import type { RunnerState, RunState } from "../../../world/scenarios/run-state.ts"
 import type { ShellCommand } from "../../../world/scenarios/script/fields.ts"
 import { runnerStateIn } from "../../history/scenario-runs.ts"
 
-/** How many events the copies may still handle. Unlike a time limit, it gives the same feedback on every computer. */
-export interface Budget {
-  events: number
-}
-
 const eventsPerSlice = 2_000
+const stride = millis(500)
 const commandTimeout = minutes(2)
 /** Longer than the settling time of a submission, and than its wait for files and probes. */
 const gradingTimeout = minutes(1)
@@ -32,17 +29,11 @@ const runnerSlot = 2
 
 export class TrialCluster {
   readonly kernel: Kernel
-  readonly #budget: Budget
-  /** The command lines that have not ended. */
-  readonly #running = new Set<string>()
-  #inputs = 0
+  readonly #copy: ClusterCopy
 
   constructor(original: Kernel, budget: Budget) {
-    const checkpoint = original.checkpoint()
-    // A replay has its later inputs queued already.
-    const events = checkpoint.events.filter(({ from }) => from !== outside)
-    this.kernel = new Kernel({ ...original.setup, unhashed: true }, { ...checkpoint, events })
-    this.#budget = budget
+    this.#copy = ClusterCopy.of(original, { budget, eventsPerSlice, stride })
+    this.kernel = this.#copy.kernel
     // The run is open again, also after an exam. No later step of its timeline runs, since it may be the learner's.
     this.#changeRun((run) => {
       const timeline = listAt(run.script, "timeline").filter((step) => run.steps.has(textAt(step, "name")))
@@ -63,24 +54,24 @@ export class TrialCluster {
       const run = `trial-${this.kernel.now}`
       const to = host ? actorId(host.id, 0) : actorId(this.#laptop, 1)
       const input = stdin === undefined ? { shell: "trial" } : { stdin }
-      this.#send(to, { type: "terminal/line", run, line, ...input })
-      yield* this.#advance(commandTimeout, () => !this.#running.has(run))
+      this.#copy.enter(to, { type: "terminal/line", run, line, ...input })
+      yield* this.wait(commandTimeout, () => this.#copy.command(run)?.exit !== undefined)
     }
   }
 
   /** Repeats the learner's actions, without their long pauses. */
   *replay(inputs: readonly Input[]): Sliced<void> {
     for (const [i, { at, to, body }] of inputs.entries()) {
-      this.#send(to, body)
+      this.#copy.enter(to, body)
       const gap = (inputs[i + 1]?.at ?? at + commandTimeout) - at
       const next = this.kernel.now + gap
-      yield* this.#advance(gap, () => this.#running.size === 0)
-      if (i + 1 < inputs.length) yield* this.#advance(Math.min(pauseMax, next - this.kernel.now))
+      yield* this.wait(gap, () => this.#copy.isIdle)
+      if (i + 1 < inputs.length) yield* this.wait(Math.min(pauseMax, next - this.kernel.now))
     }
   }
 
-  *wait(time: Micros): Sliced<void> {
-    yield* this.#advance(time)
+  *wait(time: number, isDone = (): boolean => false): Sliced<void> {
+    yield* this.#copy.wait({ until: micros(this.#copy.now + time), isDone })
   }
 
   /** Submits the work for these checks alone. */
@@ -98,16 +89,16 @@ export class TrialCluster {
       delete run.baselines
       for (const table of [run.goals, run.tests, run.samples]) for (const key of table.keys()) table.delete(key)
     })
-    this.#send(actorId(this.#laptop, runnerSlot), { type: "play/submit" })
+    this.#copy.enter(actorId(this.#laptop, runnerSlot), { type: "play/submit" })
     const states = () => goals.map((goal) => runnerStateIn(this.kernel)?.runState?.goals.get(goal) ?? initialGoalState)
-    yield* this.#advance(gradingTimeout, () => states().every(isDecided))
+    yield* this.wait(gradingTimeout, () => states().every(isDecided))
     return states().every(({ state }) => state === "passed")
   }
 
   /** A rollout waits for the grace period of each old Pod, which can take longer than a submission does. */
   *#waitForRollouts(): Sliced<void> {
     for (let waits = 0, quiet = 0; waits < rolloutWaitsMax && quiet < 2; waits++) {
-      yield* this.#advance(seconds(4))
+      yield* this.wait(seconds(4))
       const pods = servedUnder(this.kernel, "/registry/pods/")
       quiet = pods.some(({ metadata }) => metadata.deletionTimestamp) ? 0 : quiet + 1
     }
@@ -121,26 +112,5 @@ export class TrialCluster {
     const runner = this.kernel.ownActor(this.kernel.ownHost(this.#laptop), runnerSlot)
     const run = (runner?.state as RunnerState | undefined)?.runState
     if (run) change(run)
-  }
-
-  #send(to: ActorId, body: Body): void {
-    if (body.type === "terminal/line") this.#running.add(body.run)
-    this.kernel.input(plus(this.kernel.now, 1 as Micros), ++this.#inputs, to, body)
-  }
-
-  *#advance(time: number, isDone = (): boolean => false): Sliced<void> {
-    const { kernel } = this
-    const end = kernel.now + time
-    let sinceYield = 0
-    while (kernel.now < end && this.#budget.events > 0 && !isDone()) {
-      const handled = kernel.run(Math.min(end + 1, kernel.now + millis(500)) as Micros, eventsPerSlice)
-      this.#budget.events -= handled
-      for (const output of kernel.takeOutputs() as readonly TerminalOutput[])
-        if (output.type === "terminal/end") this.#running.delete(output.run)
-      sinceYield += handled
-      if (sinceYield < eventsPerSlice) continue
-      sinceYield = 0
-      yield
-    }
   }
 }

@@ -1,12 +1,12 @@
 // Runs one command line in a copy of the cluster, which goes on as the recorded history did.
 import { micros, millis, plus, seconds, type Micros } from "../../../core/base/time.ts"
-import { Kernel } from "../../../core/sim/kernel.ts"
+import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { Input } from "../../../core/sim/recording.ts"
-import { hostOf, outside, slotOf, type ActorId } from "../../../core/sim/types.ts"
+import { hostOf, slotOf, type ActorId } from "../../../core/sim/types.ts"
 import type { TerminalInput, TerminalOutput } from "../../../machine/shell/terminal.ts"
 import type { TimedListing } from "../../../machine/terminal/listings.ts"
 import type { Shell, TerminalState } from "../../../machine/terminal/types.ts"
-import { inputsMax } from "../../../world/cluster/recording/limits.ts"
+import { ClusterCopy } from "../../../world/cluster/cluster-copy.ts"
 import { listingsIn } from "../../knowledge/sightings.ts"
 import { terminalActorOf, terminalStateOf } from "../terminal-state.ts"
 import { entersContainer, hasUnseenWrite } from "./unseen-writes.ts"
@@ -44,6 +44,7 @@ export interface RepeatedInput {
 /** A command may run this far ahead of a paused clock: without output, as it waits for a timeout, and with it. */
 const silenceMax = seconds(35)
 const pauseMax = millis(900)
+const shellStartTime = micros(9)
 const stride = millis(50)
 const eventsPerSlice = 200
 /** The cluster itself may take this much longer than the copy did. */
@@ -61,7 +62,7 @@ export class CopiedCommand {
   hasEnded = false
   readonly #entries: Entry[] = []
   readonly #isInContainer: boolean
-  readonly #kernel: Kernel
+  readonly #copy: ClusterCopy
   readonly #watch: WriteWatch
   readonly #run: string
   readonly #earlierListings: ReadonlySet<TimedListing>
@@ -70,12 +71,8 @@ export class CopiedCommand {
   #outputs: TerminalOutput[] = []
 
   constructor({ kernel, laterInputs, terminal, shell, reportProgress }: CopyOptions, line: EnteredLine) {
-    const checkpoint = kernel.checkpoint()
-    const events = checkpoint.events
-      .filter(({ from }) => from !== outside)
-      .map((event) => (event.followed ? { ...event, followed: false } : event))
-    this.#kernel = new Kernel({ ...kernel.setup, unhashed: true }, { ...checkpoint, events })
-    this.#watch = new WriteWatch(this.#kernel)
+    this.#copy = ClusterCopy.of(kernel, { eventsPerSlice })
+    this.#watch = new WriteWatch(this.#copy.kernel)
     this.#laterInputs = laterInputs
     this.#run = line.run
     this.#reportProgress = reportProgress
@@ -94,34 +91,34 @@ export class CopiedCommand {
 
   /** The shell as the line left it. */
   get shell(): Shell | undefined {
-    return terminalStateOf(this.#kernel, this.terminal)?.shells.get(shellName)
+    return terminalStateOf(this.#copy.kernel, this.terminal)?.shells.get(shellName)
   }
 
   /** The objects that it has printed. A recorded command that ran in the meantime adds its own. */
   get listings(): readonly TimedListing[] {
-    return listingsIn(this.#kernel)
+    return listingsIn(this.#copy.kernel)
       .flat()
       .filter((listing) => !this.#earlierListings.has(listing))
   }
 
   send(body: TerminalInput): void {
-    const at = (Math.max(this.#kernel.now, this.#entries.at(-1)?.at ?? 0) + 1) as Micros
-    const number = inputsMax + this.#entries.push({ body, at, waitingAt: at, printedAt: undefined })
+    const at = plus(this.#copy.now, micros(1))
+    this.#entries.push({ body, at, waitingAt: at, printedAt: undefined })
     if (body.type === "terminal/line") this.#watch.hasWritten ||= hasUnseenWrite(body.line, false)
     if (body.type === "terminal/type") this.#watch.hasWritten ||= hasUnseenWrite(body.text, this.#isInContainer)
-    this.#watch.follow(number)
-    this.#kernel.input(at, number, this.terminal, body.type === "terminal/line" ? { ...body, shell: shellName } : body)
+    const input = body.type === "terminal/line" ? { ...body, shell: shellName } : body
+    this.#watch.follow(this.#copy.enter(this.terminal, input))
   }
 
   /** Runs until the command has ended, or waits for the user or the clock. `turn` lets other work run. */
   async respond(turn: () => Promise<void>): Promise<void> {
     const { length } = this.#outputs
-    const start = this.#kernel.now
+    const start = this.#copy.now
     const limit = (): Micros =>
-      this.#outputs.length > length ? plus(this.#kernel.now, pauseMax) : plus(start, silenceMax)
-    while (this.#isRunning && this.#kernel.followedAt <= Math.min(limit(), start + silenceMax))
-      await this.runTo(this.#kernel.followedAt, turn)
-    this.#latestEntry.waitingAt = this.#kernel.now
+      this.#outputs.length > length ? plus(this.#copy.now, pauseMax) : plus(start, silenceMax)
+    while (this.#isRunning && this.#copy.kernel.followedAt <= Math.min(limit(), start + silenceMax))
+      await this.runTo(this.#copy.kernel.followedAt, turn)
+    this.#latestEntry.waitingAt = this.#copy.now
   }
 
   /** What repeats the command in the cluster itself. The time for which it only waited or watched is left out. */
@@ -137,16 +134,18 @@ export class CopiedCommand {
   }
 
   async runTo(until: Micros, turn: () => Promise<void>): Promise<void> {
-    const kernel = this.#kernel
+    const { kernel } = this.#copy
     for (let strides = 1; this.#isRunning && kernel.now < until; strides++) {
       const stop = Math.min(until, plus(kernel.now, stride)) as Micros
       const due = this.#laterInputs.filter(({ at }) => at <= stop)
       this.#laterInputs = this.#laterInputs.slice(due.length)
       for (const { at, number, to, body } of due) kernel.input(Math.max(at, kernel.now + 1) as Micros, number, to, body)
-      while (this.#runSlice((stop + 1) as Micros)) await turn()
-      const outputs = (kernel.takeOutputs() as readonly (TerminalOutput | null)[]).filter(
-        (output): output is TerminalOutput => output?.run === this.#run,
-      )
+      // A goal's test can make even a microsecond take many slices.
+      for (const _ of this.#copy.wait({ until: stop })) {
+        this.#reportProgress?.()
+        await turn()
+      }
+      const outputs = this.#copy.command(this.#run)?.outputs.splice(0) ?? []
       // A background job outlives the command, and so the copy.
       this.#watch.hasWritten ||= outputs.some((output) => output.type === "terminal/end" && output.jobs)
       // What a write prints is shown when the command is repeated in the cluster itself, if it may be.
@@ -170,20 +169,11 @@ export class CopiedCommand {
     return !this.hasEnded && !this.hasWritten
   }
 
-  /** Returns whether events remain before `end`. A goal's test can make even a microsecond take many slices. */
-  #runSlice(end: Micros): boolean {
-    const hasMore = this.#kernel.run(end, eventsPerSlice) >= eventsPerSlice
-    if (hasMore) this.#reportProgress?.()
-    return hasMore
-  }
-
   /** An empty line starts a node's console, and gives a new shell its initial state. */
   #openShell(shell: Shell | undefined): void {
-    const kernel = this.#kernel
-    const empty = { type: "terminal/line", run: shellName, line: "", shell: shellName } as const
-    kernel.input(plus(kernel.now, micros(1)), inputsMax, this.terminal, empty)
-    const end = plus(kernel.now, micros(10))
-    while (this.#runSlice(end)) continue
+    const { kernel } = this.#copy
+    this.#copy.enter(this.terminal, { type: "terminal/line", run: shellName, line: "", shell: shellName })
+    for (const _ of this.#copy.wait({ until: plus(kernel.now, shellStartTime) })) this.#reportProgress?.()
     const actor = terminalActorOf(kernel, this.terminal)
     const own = actor && kernel.ownActor(kernel.ownHost(hostOf(this.terminal)), slotOf(actor.id))
     if (own && shell) (own.state as TerminalState).shells.set(shellName, shell)

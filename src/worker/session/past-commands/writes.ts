@@ -42,7 +42,7 @@ export class WriteWatch {
     }
   }
 
-  follow(inputNumber: number): void {
-    this.#effects.add(eventId(outside, inputNumber))
+  follow(input: EventId): void {
+    this.#effects.add(input)
   }
 }

@@ -1,15 +1,13 @@
 import { deepFreeze } from "../../../core/base/freeze.ts"
 import { refusal, success, type Result } from "../../../core/base/result.ts"
 import { micros, millis, minutes, seconds, type Micros } from "../../../core/base/time.ts"
-import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import { viewScenarioRun } from "../../../world/scenarios/view.ts"
-import { localOf, type History } from "../../history/history.ts"
+import type { History } from "../../history/history.ts"
 import { runnerStateIn } from "../../history/scenario-runs.ts"
 import type { ReplayWarning } from "../../protocol/what-if.ts"
-import type { ShardedWorld } from "../../shards/sharded-world.ts"
-import { eventsPerPoll } from "../session-state.ts"
-import { Outbox } from "../terminal-output.ts"
+import { runThrough, scratchCopy, type ScratchCopy } from "../scratch-copy.ts"
+import { connectionLost } from "../terminal-output.ts"
 import { podWordsIn, replacePodWords, ReplicaPairs, replicasIn, type Replica } from "./replicas.ts"
 
 /** A command that still runs after this time is taken to be valid. */
@@ -31,33 +29,24 @@ export class Rehearsal {
   /** What a command prints if it fails at once. */
   async commandError({ at, to, body }: Input): Promise<string | undefined> {
     if (body.type !== "terminal/line") return undefined
-    return this.#inCopyBefore(at, async (world, kernel) => {
-      const outbox = new Outbox()
-      outbox.expect(body.run, to, world.now)
-      kernel.takeOutputs()
-      world.input(to, body)
-      while (outbox.running.size > 0 && world.now < at + commandWait) {
-        await this.#run(world, world.now + millis(100))
-        outbox.add(kernel.takeOutputs())
-      }
-      let printed = ""
-      for (const output of outbox.take()) {
-        if (output.type === "terminal/out" && output.stream === "stderr") printed += output.text
-        if (output.type === "terminal/end" && output.exit !== 0)
-          return printed.trim().slice(0, errorLengthMax) || `exit code ${output.exit}`
-      }
-      return undefined
+    return this.#inCopyBefore(at, async (copy) => {
+      copy.enter(to, body)
+      const command = copy.command(body.run)
+      const exit = (): number | undefined => (command?.isLost ? connectionLost : command?.exit)
+      while (exit() === undefined && copy.now < at + commandWait) await runThrough(copy, copy.now + millis(100))
+      if (!exit()) return undefined
+      return copy.printedBy(body.run, "stderr").trim().slice(0, errorLengthMax) || `exit code ${exit()}`
     })
   }
 
   /** When the clock of the scenario that this input starts begins to run. That depends on its manifests. */
   clockStart({ at, to, body }: Input): Promise<Result<Micros>> {
-    return this.#inCopyBefore(at, async (world, kernel) => {
-      world.input(to, body)
-      while (world.now < at + setupWait) {
-        await this.#run(world, world.now + seconds(1))
-        const runner = runnerStateIn(kernel)
-        const run = runner && viewScenarioRun(runner, world.now)
+    return this.#inCopyBefore(at, async (copy) => {
+      copy.enter(to, body)
+      while (copy.now < at + setupWait) {
+        await runThrough(copy, copy.now + seconds(1))
+        const runner = runnerStateIn(copy.kernel)
+        const run = runner && viewScenarioRun(runner, copy.now)
         if (run?.status === "broken") return refusal(run.why)
         if (run?.startedAt !== undefined) return success(run.startedAt)
       }
@@ -73,7 +62,7 @@ export class Rehearsal {
     planned: readonly Input[],
   ): Promise<{ readonly inputs: readonly Input[]; readonly warnings: readonly ReplayWarning[] }> {
     const named = await this.#podsNamedBy(planned.slice(1))
-    return this.#inCopyBefore(planned[0]?.at ?? this.#history.now, async (world, kernel) => {
+    return this.#inCopyBefore(planned[0]?.at ?? this.#history.now, async (copy) => {
       const pairs = new ReplicaPairs()
       const inputs = planned.slice(0, 1)
       const warnings: ReplayWarning[] = []
@@ -82,12 +71,12 @@ export class Rehearsal {
         const replacements = new Map<string, string>()
         for (const pod of named.get(input) ?? []) {
           for (const { at, to, body } of inputs.slice(submitted)) {
-            await this.#run(world, at - 1)
-            world.input(to, body)
+            await runThrough(copy, at - 1)
+            copy.enter(to, body)
             submitted++
           }
-          await this.#run(world, input.at - 1)
-          const counterpart = pairs.counterpartOf(pod, replicasIn(kernel))
+          await runThrough(copy, input.at - 1)
+          const counterpart = pairs.counterpartOf(pod, replicasIn(copy.kernel))
           if (counterpart) replacements.set(pod.name, counterpart.name).set(pod.ip, counterpart.ip || pod.ip)
           else warnings.push({ type: "noPod", at: input.at, pod: pod.name })
         }
@@ -109,30 +98,24 @@ export class Rehearsal {
     })
     const named = new Map<Input, readonly Replica[]>()
     if (!mentions[0]) return named
-    return this.#inCopyBefore(mentions[0].at, async (world, kernel) => {
+    return this.#inCopyBefore(mentions[0].at, async (copy) => {
       for (const { input, words, at } of mentions) {
-        await this.#run(world, at - 1)
+        await runThrough(copy, at - 1)
         named.set(
           input,
-          replicasIn(kernel).filter(({ name, ip }) => words.has(name) || words.has(ip)),
+          replicasIn(copy.kernel).filter(({ name, ip }) => words.has(name) || words.has(ip)),
         )
       }
       return named
     })
   }
 
-  async #inCopyBefore<T>(at: Micros, read: (world: ShardedWorld, kernel: Kernel) => Promise<T>): Promise<T> {
+  async #inCopyBefore<T>(at: Micros, read: (copy: ScratchCopy) => Promise<T>): Promise<T> {
     const world = await this.#history.scratch(this.#history.branch.id, micros(at - 1), this.#turn)
     try {
-      return await read(world, localOf(world).kernel)
+      return await read(scratchCopy(world, this.#turn))
     } finally {
       world.close()
     }
-  }
-
-  async #run(world: ShardedWorld, until: number): Promise<void> {
-    // Many short runs in a row must be cancellable too.
-    do await this.#turn()
-    while (await world.advance(micros(until), eventsPerPoll))
   }
 }
