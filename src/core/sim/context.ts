@@ -3,7 +3,7 @@ import type { Json } from "../base/json.ts"
 import { never, type Micros } from "../base/time.ts"
 import { diskOf, diskReaderOf } from "./disk.ts"
 import type { Actor, Host } from "./host.ts"
-import type { KernelApi } from "./kernel-api.ts"
+import type { KernelApi, Observer } from "./kernel-api.ts"
 import { drawFrom, openStream } from "./random.ts"
 import {
   eventId,
@@ -45,13 +45,14 @@ export class ActorContext implements Context {
   readonly #kernel: KernelApi
   #host: Host | undefined
   #actor: Actor | undefined
+  #isBookkeeping = false
 
   constructor(kernel: KernelApi) {
     this.#kernel = kernel
     this.disk = diskOf(
       () => this.owner,
       () => this,
-      (key) => kernel.observer?.wrote?.(key, this.#actor),
+      (key) => this.#writeObserver?.wrote?.(key, this.#actor),
     )
   }
 
@@ -295,6 +296,7 @@ export class ActorContext implements Context {
   }
 
   kill(actor: ActorId, exitCode: number): void {
+    this.changed()
     this.#kernel.end(this.owner, actor, exitCode)
   }
 
@@ -322,6 +324,22 @@ export class ActorContext implements Context {
 
   lost(to: ActorId, body: Body): void {
     this.#kernel.observer?.lost?.(this.self, to, body, this.now)
+  }
+
+  changed(): void {
+    this.#writeObserver?.changed?.(this.#actor)
+  }
+
+  bookkeeping<T>(act: () => T): T {
+    const before = this.#isBookkeeping
+    this.#isBookkeeping = true
+    const result = act()
+    this.#isBookkeeping = before
+    return result
+  }
+
+  get #writeObserver(): Observer | undefined {
+    return this.#isBookkeeping ? undefined : this.#kernel.observer
   }
 
   dateCommit(draft: CommitDraft, at: Micros): number {

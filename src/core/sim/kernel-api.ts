@@ -90,6 +90,8 @@ export interface Observer {
   handled?(event: Event, actor: string): void
   /** Called when a process writes or removes a key of its machine's disk. */
   wrote?(key: string, writer: Actor | undefined): void
+  /** Called when a process kills another, or reports a change with `Context.changed`. */
+  changed?(actor: Actor | undefined): void
   dropped?(event: Event, why: "host down" | "no such process"): void
   /**
    * Called when `event` leads to a decision. `sent` is the number of events that the deciding host has sent so far. Its

@@ -243,6 +243,13 @@ export interface Context {
   because(evidence: Evidence): void
   /** Reports a dropped message to the observer. This has no effect on the simulation. */
   lost(to: ActorId, body: Body): void
+  /**
+   * Reports a lasting change that is on no disk, such as a key in Redis, to the observer. A command in the past that
+   * causes one starts a branch. This has no effect on the simulation.
+   */
+  changed(): void
+  /** Hides the changes and writes of `act` from the observer. It is for what a read leaves behind, such as an access log. */
+  bookkeeping<T>(act: () => T): T
   /** Emits a value to the code that runs the simulation, such as the page or a test. The simulation never reads it. */
   output(value: Json): void
   /**

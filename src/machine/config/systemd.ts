@@ -69,7 +69,8 @@ function load(machine: Machine, unit: string): readonly UnitFile[] {
   return loaded.files
 }
 
-export function daemonReload(machine: Machine): void {
+export function daemonReload(machine: Machine & Pick<Context, "changed">): void {
+  machine.changed()
   const keys = Array.from(machine.disk.entries(loadedRoot, prefixEnd(loadedRoot)), ([key]) => key)
   for (const key of keys) load(machine, key.slice(loadedRoot.length))
 }

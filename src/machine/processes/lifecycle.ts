@@ -149,8 +149,14 @@ export function exitProcess(host: Host, id: number, ownCode: number): void {
   const code = process.timedOutCode ?? ownCode
   removeProcess(host, id)
   if (process.background) onJobExit(host, id, code)
-  else if (process.parent === 0) host.onSessionExit(process, code)
+  else if (process.parent === 0) onLeaderExit(host, process, code)
   else onChildExit(host, id, process, code)
+}
+
+function onLeaderExit(host: Host, leader: Process, code: number): void {
+  const leavesJobs = processesWhere(host.table, ({ session }) => session === leader.session).length > 0
+  if (leavesJobs) host.context.changed()
+  host.onSessionExit(leader, code)
 }
 
 function onJobExit(host: Host, id: number, code: number): void {

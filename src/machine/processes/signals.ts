@@ -132,6 +132,7 @@ export function kill(host: Host, id: number, args: readonly string[]): CommandEx
     if (/^(0|-\d+)$/.test(word)) return failed("kill", "process groups are not simulated")
     const target = processWithPid(host.table, word.startsWith("%") ? (jobAt(host.table, id, word) ?? 0) : Number(word))
     if (target !== undefined) {
+      reportSignal(host, id, target, signal)
       deliverSignal(host, target, signal)
       return done(0)
     }
@@ -164,8 +165,16 @@ export function pkill(host: Host, id: number, args: readonly string[]): CommandE
       foreground?.type === "command" &&
       (args.includes("-f") ? foreground.argv.join(" ") : baseName(foreground.argv[0] ?? "")).includes(text),
   ).filter(([target]) => !ancestors.has(target))
-  for (const [target, process] of targets) signalForeground(host, target, process, signal)
+  for (const [target, process] of targets) {
+    reportSignal(host, id, target, signal)
+    signalForeground(host, target, process, signal)
+  }
   return targets.length > 0 ? done(0) : (host.signalOther("pkill", text, signal) ?? done(1))
+}
+
+/** A signal to a process of another session outlasts the command that sends it. */
+function reportSignal({ table, context }: Host, sender: number, target: number, signal: string): void {
+  if (signal !== probe && table.active.get(sender)?.session !== table.active.get(target)?.session) context.changed()
 }
 
 /** Signals the command that a shell is waiting for. */
@@ -187,6 +196,7 @@ export function killall5(host: Host, id: number, args: readonly string[]): Comma
   if (parsed.rest.length > 0) return failed("killall5", "operands and options other than -SIGNAL are not simulated", 2)
   const ownSession = host.table.active.get(id)?.session
   for (const [target, process] of processesWhere(host.table, ({ session }) => session !== ownSession)) {
+    reportSignal(host, id, target, parsed.signal)
     if (process.pid !== 1) deliverSignal(host, target, parsed.signal)
     // A command that a surviving shell is running is a process too, but has no entry in the table.
     const survivor = host.table.active.get(target)

@@ -14,6 +14,7 @@ export function setForwardedPorts(context: Context, ports: unknown): true {
   for (const port of Object.keys(network.forwardedPorts ?? {})) context.unbind(`tcp/127.0.0.1:${port}`)
   network.forwardedPorts = deepFreeze(ports as NonNullable<HostNetwork["forwardedPorts"]>)
   for (const port of Object.keys(network.forwardedPorts)) context.bind(`tcp/127.0.0.1:${port}`)
+  context.changed()
   return true
 }
 

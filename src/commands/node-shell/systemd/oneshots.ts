@@ -81,6 +81,7 @@ export function startOneshots(context: Context): void {
   for (const { name, enablement, start } of oneshotUnits(context)) {
     const dependents = valuesOf(context, serviceName(name), "WantedBy")
     const startsAtBoot = dependents.length === 0 || dependents.some(isBootUnit)
-    if (enablement === "enabled" && startsAtBoot && !maskOf(disk, name)) start()
+    // This is part of the boot, even if a command is the first to need it.
+    if (enablement === "enabled" && startsAtBoot && !maskOf(disk, name)) context.bookkeeping(start)
   }
 }

@@ -128,6 +128,7 @@ function route(state: AlertmanagerState, context: Context, request: IncomingHttp
   }
   if (path !== "/-/reload") return notFound
   if (request.method !== "POST") return http(405, "Method Not Allowed\n")
+  context.changed()
   const error = reload(state, context)
   return error === undefined ? http(200, "") : http(500, `failed to reload config: ${error}\n`)
 }

@@ -60,6 +60,7 @@ export function serveApi(state: AlertmanagerState, context: Context, path: strin
   if (body.length > bodyLengthMax) return failure(413, `the body exceeds Orrery's limit of ${bodyLengthMax} characters`)
   const query = parseQuery(splitTarget(request.path)[1])
   const response = readConfig(() => handle({ state, context, nowMs: clockMs(context), query, body, id }))
+  if (response.ok && method !== "GET") context.changed()
   return response.ok ? response.value : json(response.error, 400)
 }
 

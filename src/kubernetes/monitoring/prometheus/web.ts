@@ -31,6 +31,7 @@ const homePage = `<!doctype html>
 function serveReload(state: PrometheusState, context: Context, { method }: IncomingHttp): WebResponse {
   if (method !== "POST" && method !== "PUT") return http(405, "Only POST or PUT requests allowed")
   if (!state.options.hasLifecycleApi) return http(403, "Lifecycle API is not enabled.")
+  context.changed()
   const error = reload(state, context)
   return error ? http(500, `failed to reload config: ${error}\n`) : http(200, "")
 }

@@ -9,8 +9,7 @@ import type { Shell, TerminalState } from "../../../machine/terminal/types.ts"
 import { ClusterCopy } from "../../../world/cluster/cluster-copy.ts"
 import { listingsIn } from "../../knowledge/sightings.ts"
 import { terminalActorOf, terminalStateOf } from "../terminal-state.ts"
-import { entersContainer, hasUnseenWrite } from "./unseen-writes.ts"
-import { WriteWatch } from "./writes.ts"
+import { WriteWatch } from "./write-watch.ts"
 
 export type EnteredLine = Extract<TerminalInput, { readonly type: "terminal/line" }>
 
@@ -61,7 +60,6 @@ export class CopiedCommand {
   readonly initialShell: Shell | undefined
   hasEnded = false
   readonly #entries: Entry[] = []
-  readonly #isInContainer: boolean
   readonly #copy: ClusterCopy
   readonly #watch: WriteWatch
   readonly #run: string
@@ -73,13 +71,13 @@ export class CopiedCommand {
   constructor({ kernel, laterInputs, terminal, shell, reportProgress }: CopyOptions, line: EnteredLine) {
     this.#copy = ClusterCopy.of(kernel, { eventsPerSlice })
     this.#watch = new WriteWatch(this.#copy.kernel)
+    this.#copy.kernel.observer = this.#watch
     this.#laterInputs = laterInputs
     this.#run = line.run
     this.#reportProgress = reportProgress
     this.#earlierListings = new Set(listingsIn(kernel).flat())
     this.terminal = terminal
     this.startedAt = kernel.now
-    this.#isInContainer = entersContainer(line.line)
     this.#openShell(shell)
     this.initialShell = this.shell
     this.send(line)
@@ -104,8 +102,6 @@ export class CopiedCommand {
   send(body: TerminalInput): void {
     const at = plus(this.#copy.now, micros(1))
     this.#entries.push({ body, at, waitingAt: at, printedAt: undefined })
-    if (body.type === "terminal/line") this.#watch.hasWritten ||= hasUnseenWrite(body.line, false)
-    if (body.type === "terminal/type") this.#watch.hasWritten ||= hasUnseenWrite(body.text, this.#isInContainer)
     const input = body.type === "terminal/line" ? { ...body, shell: shellName } : body
     this.#watch.follow(this.#copy.enter(this.terminal, input))
   }
@@ -146,8 +142,6 @@ export class CopiedCommand {
         await turn()
       }
       const outputs = this.#copy.command(this.#run)?.outputs.splice(0) ?? []
-      // A background job outlives the command, and so the copy.
-      this.#watch.hasWritten ||= outputs.some((output) => output.type === "terminal/end" && output.jobs)
       // What a write prints is shown when the command is repeated in the cluster itself, if it may be.
       if (this.hasWritten) return
       this.#outputs.push(...outputs)

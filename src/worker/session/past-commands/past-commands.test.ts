@@ -102,6 +102,16 @@ describe("in the sandbox", () => {
     expect(resultOf(run).text).toBe("root@node-1:~# done\nroot@node-1:~# ")
   })
 
+  test("a shell in a container starts a branch with its first write, and the change lasts", async () => {
+    const { run } = await type("kubectl exec -it deployment/web -- sh")
+    expect((await send({ type: "type", run, text: "tool=touch; ls /tmp\n" })).branch).toBe(1)
+    expect((await send({ type: "type", run, text: "$tool /tmp/mine; exit\n" })).branch).toBe(2)
+    await play(1)
+    const listing = await type("kubectl exec deployment/web -- ls /tmp")
+    await play(1)
+    expect(resultOf(listing.run).text).toBe("mine\n")
+  })
+
   test.each([
     ["(sleep 1; kubectl create configmap late) > /dev/null &", expect.any(String)],
     ["kubectl delete deployment web", 'deployment.apps "web" deleted from default namespace\n'],

@@ -143,7 +143,7 @@ export const agnhostWebhook: Handler<{ readonly delayed: number }, Delayed> = {
     }
     const response = http(200, JSON.stringify(body), { "content-type": "application/json" })
     if (path !== slowPath) return server.respond(request, response)
-    server.memory = { delayed: server.memory.delayed + 1 }
+    server.tally({ delayed: server.memory.delayed + 1 })
     server.after(`review/${server.memory.delayed}`, seconds(5), { request, response })
   },
   timer: (server, { request, response }) => server.respond(request, response),

@@ -5,7 +5,7 @@ import { stamped } from "../../log-lines.ts"
 import { withErrno } from "../servers/data-directory.ts"
 import type { Server } from "../servers/handler.ts"
 
-type Process = Pick<Server<unknown>, "config" | "files" | "clock" | "log">
+type Process = Pick<Server<unknown>, "config" | "files" | "clock" | "log" | "writeLogFile">
 
 /** A log file keeps its newest lines. */
 const charactersMax = 64 * 1_024
@@ -34,5 +34,5 @@ export function writeLog(server: Process, path: string, line: string): void {
   if (destination === "output") server.log(line)
   if (destination !== "file") return
   const text = (server.files.read(path) ?? "") + stamped(line, instantAt(server.clock as Instant, 0 as Micros))
-  server.files.write(path, text.length > charactersMax ? text.slice(text.indexOf("\n", text.length / 2) + 1) : text)
+  server.writeLogFile(path, text.length > charactersMax ? text.slice(text.indexOf("\n", text.length / 2) + 1) : text)
 }

@@ -83,7 +83,7 @@ export const nginx: Handler<Memory, Pending> = {
     if ("response" in routed) return finish(server, request, visit, routed)
     const { peers } = routed.proxy
     const first = server.memory.proxied % peers.length
-    server.memory = { ...server.memory, proxied: server.memory.proxied + 1 }
+    server.tally({ ...server.memory, proxied: server.memory.proxied + 1 })
     forward(server, request, routed, [...peers.slice(first), ...peers.slice(0, first)])
   },
   called(server, pending, result) {

@@ -66,6 +66,8 @@ export function accept({ nodes, host, number }: Running, request: Incoming, isFu
     const id = nodes.next++
     nodes.unanswered.set(id, deepFreeze({ ...request, process: number }))
     const { method = "GET", path: url, body = "" } = request
+    // Every request changes the program's heap, so only the method can tell a write from a read.
+    if (!["GET", "HEAD", "OPTIONS"].includes(method)) context.changed()
     return { type: "request", id, port, method, url, headers: headersOf(request, addressOf(host)), body, client }
   }
   return undefined

@@ -71,7 +71,7 @@ export const cpuShredder = sampleServer<number>({
       const index = Math.min(Number(parameter("fibos") || env["FIBOS"]) || 20, 30)
       if (server.memory === 0) tickAfter(visit, 1)
       // The original waits for a millisecond in each of its recursive calls.
-      server.memory = Math.max(server.memory, server.now + millis(fibonacci(index)))
+      server.tally(Math.max(server.memory, server.now + millis(fibonacci(index))))
       return `Computing Fibonacci number ${index}\nOrrery: its CPU use is an estimate\n`
     },
   },

@@ -21,7 +21,7 @@ export const coinsRng = sampleServer<number>({
   memory: 0,
   start,
   before({ server, path }) {
-    server.memory = Math.max(server.memory, server.now) + (path === "/" ? 0 : stepMicros)
+    server.tally(Math.max(server.memory, server.now) + (path === "/" ? 0 : stepMicros))
   },
   routes: {
     *"/*"({ server, path, hostName }) {

@@ -154,7 +154,7 @@ export const envoy = sampleServer<Envoy>({
     const answer = administer(visit)
     const earlier = (server.files.read(adminLog) ?? "").split("\n").slice(-adminLogLinesMax).join("\n")
     const status = typeof answer === "string" ? 200 : answer.status
-    server.files.write(adminLog, `${earlier}"${method} ${request.path} HTTP/1.1" ${status} "${request.agent}"\n`)
+    server.writeLogFile(adminLog, `${earlier}"${method} ${request.path} HTTP/1.1" ${status} "${request.agent}"\n`)
     return answer
   },
   routes: {

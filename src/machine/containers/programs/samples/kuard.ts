@@ -84,7 +84,8 @@ function probeRoutes(name: "liveness" | "readiness", path: string): Readonly<Rec
     [path](visit) {
       const { failNext, history } = visit.server.memory[name]
       const entry = { when: formatTime(visit.server.clock as Instant), code: failNext === 0 ? 200 : 500 }
-      change(visit, {
+      visit.server.tally({
+        ...visit.server.memory,
         [name]: { failNext: failNext > 0 ? failNext - 1 : failNext, history: [entry, ...history].slice(0, historyMax) },
       })
       return http(entry.code, failNext === 0 ? "ok" : "fail")

@@ -53,7 +53,7 @@ function* randomNumber(visit: Visit): Steps<Answer> {
     if (!sent.ok) return http(500, `${sent.error}\n`)
   }
   const line = `${formatMicroTime(server.clock as Instant).slice(11, 23)},${identity.id},1,${random}\n`
-  const problem = logFile && server.files.write(logFile, (server.files.read(logFile) ?? "") + line)
+  const problem = logFile && server.writeLogFile(logFile, (server.files.read(logFile) ?? "") + line)
   return problem ? http(500, `${logFile} (${problem})\n`) : json({ random, ...identity, ...(pattern && { pattern }) })
 }
 

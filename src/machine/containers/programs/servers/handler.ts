@@ -30,6 +30,10 @@ export interface Server<Memory, Tag = never> {
   readonly clock: number
   /** Assign a new value to change it. Unset until `start` assigns it. */
   memory: Memory
+  /** Assigns `memory` where only a counter or a queue differs, so that the request still counts as a read. */
+  tally(memory: Memory): void
+  /** Replaces the text of an access log, so that the request still counts as a read. Returns the error, if any. */
+  writeLogFile(path: string, text: string): string | undefined
   log(text: string): void
   /** Reports the rule by which a proxy routes the current request, for the drawing of its path. */
   reportRoute(decision: ProxyDecision): void

@@ -71,10 +71,10 @@ export const haproxy: Handler<Memory, IncomingHttp> = {
     const frontend = frontends.find(({ port }) => port === portOf(incoming))
     const target = frontend?.servers[frontend.turn % frontend.servers.length]
     if (!target) return server.respond(incoming, unavailable)
-    server.memory = {
+    server.tally({
       refusal,
       frontends: frontends.map((each) => (each === frontend ? { ...each, turn: each.turn + 1 } : each)),
-    }
+    })
     const {
       type,
       path,

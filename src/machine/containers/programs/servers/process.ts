@@ -179,7 +179,16 @@ export class ServerProcess implements Server<unknown, unknown> {
   }
 
   set memory(value: unknown) {
-    this.#host.handling.memory = deepFreeze(value)
+    if (value !== this.memory) this.#context.changed()
+    this.tally(value)
+  }
+
+  tally(memory: unknown): void {
+    this.#host.handling.memory = deepFreeze(memory)
+  }
+
+  writeLogFile(path: string, text: string): string | undefined {
+    return this.#context.bookkeeping(() => this.files.write(path, text))
   }
 
   log(text: string): void {
@@ -235,6 +244,7 @@ export class ServerProcess implements Server<unknown, unknown> {
   }
 
   hold(bytes: number): void {
+    this.#context.changed()
     hold(this.#context, this.config, bytes)
   }
 

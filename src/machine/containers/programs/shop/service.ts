@@ -92,7 +92,7 @@ export function shopHandler(service: Service): Handler<Memory, Tag> {
     http(server, request) {
       if (splitTarget(request.path)[0] === "/metrics")
         return server.respond(request, metricsResponse(request, shopMetrics(server.memory.counts)))
-      server.memory = { ...server.memory, openRequests: server.memory.openRequests + 1 }
+      server.tally({ ...server.memory, openRequests: server.memory.openRequests + 1 })
       const task: Task = { type: "task", request, startedAt: server.now, results: [] }
       const delay = service.delayMicros?.(versionOf(server), request, (below) => server.draw(below))
       if (delay === undefined) advance(service, server, task)
@@ -220,10 +220,10 @@ function respond(server: Process, scope: Scope, { request, startedAt }: RequestT
   server.respond(request, { ...response, headers })
   const { openRequests, counts } = server.memory
   const isHealthCheck = /^\/(healthz|readyz)/.test(request.path)
-  server.memory = {
+  server.tally({
     ...server.memory,
     openRequests: openRequests - 1,
     counts: isHealthCheck ? counts : withRequest(counts, request.method ?? "GET", status, server.now - startedAt),
-  }
+  })
   exitIfDrained(server)
 }

@@ -1,0 +1,38 @@
+import { expect, test } from "vitest"
+import { exitKey, layerOf, logKey, usageKey } from "../../../machine/containers/files/disk-layout.ts"
+import { changesMachine, isLastingKey, isWritingRequest } from "./write-rules.ts"
+
+const container = "containerd://1a2b"
+const pods = "/api/v1/namespaces/default/pods"
+
+test.each([
+  [`${layerOf(container)}/var/log`, true],
+  [exitKey(container), true],
+  ["a/key/of/a/new/program", true],
+  [logKey(container), false],
+  [usageKey(container), false],
+  ["kubectl-cache/discovery", false],
+  ["/home/learner/.ssh/known_hosts", false],
+])("a write to %s lasts: %s", (key, lasts) => expect(isLastingKey(key)).toBe(lasts))
+
+test.each([
+  [{ method: "DELETE", path: `${pods}/web` }, true],
+  [{ method: "POST", path: `${pods}/web/eviction` }, true],
+  [{ method: "GET", path: pods }, false],
+  [{ method: "POST", path: `${pods}?dryRun=All` }, false],
+  [{ method: "POST", path: `${pods}/web/exec?command=ls` }, false],
+  [{ method: "POST", path: "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews" }, false],
+  [{ type: "txn", success: [{ type: "put" }], failure: [] }, true],
+  [{ type: "txn", success: [{ type: "range" }], failure: [] }, false],
+  [{ type: "member/remove" }, true],
+  [{ type: "members" }, false],
+  [null, false],
+])("the request %j writes: %s", (request, writes) => expect(isWritingRequest(request)).toBe(writes))
+
+test.each([
+  ["host/restart", true],
+  ["process/stop", true],
+  ["signal/hup", true],
+  ["cri/StopContainer", true],
+  ["cri/Exec", false],
+] as const)("%s changes a machine: %s", (type, changes) => expect(changesMachine({ type })).toBe(changes))
