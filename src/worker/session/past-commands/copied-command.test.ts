@@ -94,4 +94,5 @@ test.each([
   "ssh node-1 'mount; iptables -S; ip route; sysctl -a; systemctl status kubelet'",
   "ssh node-1 'crictl exec $(crictl ps -q --name web) ls'",
   "docker ps; docker logs local; docker exec local ls; curl -s localhost:8080",
+  "ssh node-1 'timeout 3 journalctl -fu kubelet; test $? = 124'",
 ])("%s only reads", async (line) => expect(await outcomeOf(line)).toBe("reads"))

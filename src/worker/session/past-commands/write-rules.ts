@@ -31,6 +31,8 @@ const incidentalKeys: readonly RegExp[] = [
   /\/\.ssh\/known_hosts$|\/\.cache\//,
   // What systemd and Docker's daemon store when they are first used.
   /^systemd(-boot$|\/)|^runtime\/(kubelet|docker\/boot)$/,
+  // How far `journalctl -f` has read.
+  /\/run\/journal-cursor-\d+$/,
   // A container's output, its readers and its resource usage.
   /^containers\/.*\/(log|attached|usage|bandwidth|io-wait)$|^followers\/|^cgroups\/|^runtime\/pid$/,
 ]
