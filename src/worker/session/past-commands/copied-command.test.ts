@@ -95,4 +95,5 @@ test.each([
   "ssh node-1 'crictl exec $(crictl ps -q --name web) ls'",
   "docker ps; docker logs local; docker exec local ls; curl -s localhost:8080",
   "ssh node-1 'timeout 3 journalctl -fu kubelet; test $? = 124'",
+  "kubectl drain node-1 --dry-run=server --force --ignore-daemonsets --delete-emptydir-data",
 ])("%s only reads", async (line) => expect(await outcomeOf(line)).toBe("reads"))

@@ -18,6 +18,9 @@ test.each([
 test.each([
   [{ method: "DELETE", path: `${pods}/web` }, true],
   [{ method: "POST", path: `${pods}/web/eviction` }, true],
+  [{ method: "DELETE", path: `${pods}/web`, body: { dryRun: ["All"] } }, false],
+  [{ method: "POST", path: `${pods}/web/eviction`, body: { deleteOptions: { dryRun: ["All"] } } }, false],
+  [{ method: "POST", path: pods, body: { dryRun: ["All"] } }, true],
   [{ method: "GET", path: pods }, false],
   [{ method: "POST", path: `${pods}?dryRun=All` }, false],
   [{ method: "POST", path: `${pods}/web/exec?command=ls` }, false],

@@ -2,6 +2,7 @@
 // starts a needless branch instead of losing a change.
 import { requestInfo } from "../../../core/api/path.ts"
 import { isObject } from "../../../core/base/json.ts"
+import { textsAt } from "../../../core/base/json-path.ts"
 import { isHostInput } from "../../../core/sim/inputs.ts"
 import type { Body } from "../../../core/sim/types.ts"
 import type { EtcdRequest } from "../../../kubernetes/etcd/protocol.ts"
@@ -69,8 +70,16 @@ const hasType = (payload: unknown): boolean => isObject(payload) && "type" in pa
 /** These POST requests ask a question or open a stream, and store nothing. */
 const storesNothing = /reviews$|\/(exec|attach|portforward|token)$/
 
-function writesToApi({ method, path }: HttpRequest): boolean {
-  if (method === "GET" || method === "HEAD" || !path.startsWith("/api") || /[?&]dryRun=/.test(path)) return false
+/** A deletion and an eviction can ask for a dry run in the DeleteOptions of their body. */
+function isDryRun({ method, path, body }: HttpRequest): boolean {
+  if (/[?&]dryRun=/.test(path)) return true
+  if (method === "DELETE") return textsAt(body, "dryRun").length > 0
+  return path.endsWith("/eviction") && textsAt(body, "deleteOptions", "dryRun").length > 0
+}
+
+function writesToApi(request: HttpRequest): boolean {
+  const { method, path } = request
+  if (method === "GET" || method === "HEAD" || !path.startsWith("/api") || isDryRun(request)) return false
   const { resource, subresource } = requestInfo(method, path)
   return !storesNothing.test(subresource ? `${resource}/${subresource}` : resource)
 }
