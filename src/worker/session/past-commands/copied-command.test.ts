@@ -17,6 +17,7 @@ beforeAll(() => {
   cluster = boot({ ...defaultTopology, nodes: 1 })
   for (const line of [
     "kubectl run web --image=nginx:1.27 --port=80 --expose",
+    "kubectl run counter --image=luksa/kubia --port=8080 --expose",
     "kubectl run cache --image=redis:7",
     "kubectl run db --image=postgres:16 --env=POSTGRES_PASSWORD=secret",
     "kubectl run busy --image=busybox:1.36 -- sh -c 'while true; do date | tee -a /tmp/now; sleep 1; done'",
@@ -96,4 +97,5 @@ test.each([
   "docker ps; docker logs local; docker exec local ls; curl -s localhost:8080",
   "ssh node-1 'timeout 3 journalctl -fu kubelet; test $? = 124'",
   "kubectl drain node-1 --dry-run=server --force --ignore-daemonsets --delete-emptydir-data",
+  "kubectl exec busy -- wget -qO- counter:8080",
 ])("%s only reads", async (line) => expect(await outcomeOf(line)).toBe("reads"))

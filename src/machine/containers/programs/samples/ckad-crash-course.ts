@@ -36,7 +36,8 @@ export const rateLimiter = sampleServer<number>({
   start: (app) => void listen(app, 8081),
   routes: {
     "/test"(visit) {
-      const count = ++visit.server.memory
+      const count = visit.server.memory + 1
+      visit.server.tally(count)
       if (count === 1) tickAfter(visit, minutes(15))
       return count > callsMax
         ? http(429, `Too many requests: the limit is ${callsMax} in 15 minutes\n`)

@@ -24,7 +24,7 @@ export const configurable = sampleServer<number>({
   routes: {
     "/healthz": () => "Healthy\n",
     "/"(visit) {
-      visit.server.memory++
+      visit.server.tally(visit.server.memory + 1)
       const sources = sourcesOf(visit)
       const sections = sources.map(([source, settings], index) => {
         const isOverridden = (name: string): boolean =>

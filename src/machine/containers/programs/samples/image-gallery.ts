@@ -19,7 +19,7 @@ export const imageOfTheDay = sampleServer<number>({
   start: (app) => void listen(app, 80),
   routes: {
     "/image"({ server }) {
-      server.memory++
+      server.tally(server.memory + 1)
       return json({ url: "", caption: "Orrery: the request for NASA's picture is not simulated", copyright: null })
     },
     "/actuator/health": () => json({ status: "UP" }),
@@ -33,7 +33,7 @@ export const accessLog = sampleServer<number>({
   start: (app) => void listen(app, Number(app.env["PORT"])),
   routes: {
     "POST /access-log"({ server, request }) {
-      server.memory++
+      server.tally(server.memory + 1)
       server.log(`Recorded a visit from ${fieldIn(request.body ?? "", "clientIp")}\n`)
       return json("Created", 201)
     },
@@ -56,7 +56,7 @@ export const imageGallery = sampleServer<number>({
         server.log(`${logged.error}\n`)
         return http(500, `${logged.error}\n`)
       }
-      server.memory++
+      server.tally(server.memory + 1)
       return page(visit, factTable({ Pod: hostName, Caption: image.ok ? fieldIn(image.value.body, "caption") : "" }))
     },
   },

@@ -35,7 +35,7 @@ function randomNumber(app: App<Calls>): Answer {
   const { server, env } = app
   if (!server.memory.isHealthy) return health(app)
   const count = server.memory.count + 1
-  server.memory = { count, isHealthy: count < (Number(env["FailAfterCallCount"]) || Infinity) }
+  server.tally({ count, isHealthy: count < (Number(env["FailAfterCallCount"]) || Infinity) })
   return json(server.draw(100))
 }
 

@@ -14,7 +14,7 @@ export const kubia = sampleServer<number>({
   memory: 0,
   start,
   before({ server, client }) {
-    server.memory++
+    server.tally(server.memory + 1)
     server.log(`Received request from ::ffff:${client}\n`)
   },
   routes: {
