@@ -22,9 +22,11 @@ import { FailedRequests } from "../../widgets/history/history-legend.tsx"
  */
 export function Comparison() {
   const t = useText()
+  const isShown = useWorld(({ policy }) => policy.can.readObjects)
   const { first, others, second } = usePair()
   const compared = useCompared(second?.id)
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
+  if (!isShown) return <p className="p-3 text-muted">{t("knowledge>hiddenView")}</p>
   if (!first || !second) return <SingleBranchHint />
   const names = [first.name, second.name] as const
   return (

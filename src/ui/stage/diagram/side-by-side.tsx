@@ -11,6 +11,7 @@ export function SideBySide({ view: View }: { readonly view: ComponentType }) {
   const t = useText()
   const { first, second } = usePair()
   const isReady = useWorld(({ otherBranch }) => otherBranch?.branch === second?.id)
+  const isShown = useWorld(({ policy }) => policy.can.seeInternals)
   if (!first || !second) return null
   return (
     <div data-export className="grid size-full grid-cols-2 grid-rows-1 divide-x divide-line-strong">
@@ -19,7 +20,11 @@ export function SideBySide({ view: View }: { readonly view: ComponentType }) {
       </Half>
       <Half title={t("views>pair>other", { name: second.name })} testId="branch-other" control={<OtherBranchChoice />}>
         <OtherBranchContext value>
-          {isReady ? <View /> : <p className="p-3 text-muted">{t("views>loading")}</p>}
+          {isReady ? (
+            <View />
+          ) : (
+            <p className="p-3 text-muted">{t(isShown ? "views>loading" : "knowledge>hiddenView")}</p>
+          )}
         </OtherBranchContext>
       </Half>
     </div>
