@@ -129,6 +129,18 @@ test("a new run asks before it replaces the points of the last attempt", async (
   await expect(page.getByTestId("assignment-spaces")).toContainText(/1 attempt left.*4\/4/)
 })
 
+test("giving up while viewing the past keeps the points of the present", async ({ page }) => {
+  await openCourse(page, courseWith("weight: 1", `${drill}  timeline: [{name: hello, at: 0s, do: {say: Hello}}]\n`))
+  await page.getByTestId("assignment-spaces").click()
+  await page.getByTestId("play-scenario").click()
+  await run(page, "sleep 2; kubectl create namespace a")
+  await expect(page.getByTestId("goal-a")).toHaveAttribute("data-state", "passed")
+  await page.getByRole("listitem").filter({ hasText: "Hello" }).getByRole("button").click()
+  await expect(page.getByTestId("to-present")).toBeVisible()
+  await pressTwice(page, "Give up")
+  await expect(page.getByTestId("attempt-note")).toContainText("It earned 2 of 4 points")
+})
+
 test("an exam asks too, and declining uses no attempt", async ({ page }) => {
   await openCourse(page, courseWith("attempts: 2, counts: last", `${drill}  exam: {}\n`))
   await page.getByTestId("assignment-spaces").click()

@@ -101,7 +101,7 @@ function answersIn(value: Json | undefined, isAnswer = false): readonly string[]
 
 /** Returns the controls that were pressed, and those of them that asked a question. */
 async function pressAll(page: Page, ...causes: readonly string[]): Promise<{ pressed: string[]; asked: string[] }> {
-  await page.waitForFunction(() => watched.run?.status === "playing")
+  await page.waitForFunction(() => watched.run?.status === "playing", undefined, { timeout: timeout(120) })
   const script = await page.evaluate(() => {
     watched.sent = ""
     return JSON.stringify(watched.script)

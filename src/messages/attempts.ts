@@ -32,6 +32,7 @@ export const attempts = {
     title: "Attempt {{number}} is over",
     points: "It earned {{points}} of {{pointsMax}} points.",
     rest: "Anything else that you do in this cluster, also after a rewind, is practice.",
+    hints: "A hint still costs points in your later attempts.",
   },
   hintDebt_one: "Hints that you opened in an earlier attempt or before a rewind cost {{count}} point here too.",
   hintDebt_other: "Hints that you opened in an earlier attempt or before a rewind cost {{count}} points here too.",

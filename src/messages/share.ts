@@ -21,7 +21,7 @@ export const share = {
   sandbox: "Sandbox",
   sandboxWith: "Sandbox: {{subject}}",
   forget: "Delete",
-  confirmForget: "Delete? You cannot hand it in afterwards",
+  confirmForget: "Delete, and lose any points in it?",
   none: "No saved clusters.",
   file: "Open a file…",
   open: "Share",

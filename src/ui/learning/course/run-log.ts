@@ -36,4 +36,11 @@ export function nextLogTime(): number {
   return Math.max(Date.now(), Math.max(...times) + 1)
 }
 
-storage.onOtherTab(key, () => runLog.setState(mergeRunRecords(runLog.getState(), stored()), true))
+storage.onOtherTab(key, () => {
+  const theirs = stored()
+  const ended = new Set(runLog.getState().flatMap(({ startedAt, endedAt }) => (endedAt === undefined ? [] : startedAt)))
+  // A tab with a copy of a run can write at the moment when this one records its end.
+  const hasLostEnd = theirs.some(({ startedAt, endedAt }) => endedAt === undefined && ended.has(startedAt))
+  if (hasLostEnd) save((runs) => runs)
+  else runLog.setState(mergeRunRecords(runLog.getState(), theirs), true)
+})

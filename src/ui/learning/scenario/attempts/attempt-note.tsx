@@ -94,14 +94,20 @@ export function NextAttemptNote({ scenario }: { readonly scenario: Scenario }): 
   )
   const cluster = open && clusters.find((each) => attemptStartIn(each) === open.startedAt)
   const hasDebrief = !isExam(scenario) || showsSolutions(scenario)
-  const { title, sentences } = describe(history, nextRun(draw), hasDebrief)
   const number = open && numberOf(history, open)
+  const reason = practiceReason(history, nextRun(draw))
+  const note = open
+    ? {
+        title: attemptText("terms>unfinished"),
+        sentences: [attemptText("unfinished", { number }), reason && attemptText("thenPractice")],
+      }
+    : describe(history, nextRun(draw), hasDebrief)
   return (
-    <Note title={title} sentences={[...sentences, open && attemptText("unfinished", { number })]}>
+    <Note {...note}>
       {cluster && (
         <ButtonRow>
           <Button
-            variant="secondary"
+            variant="primary"
             onClick={() => void navigate({ type: "cluster", id: cluster.id, plays: assignment.kind !== "exam" })}
           >
             {attemptText("resume", { number })}
@@ -142,6 +148,7 @@ export function AttemptNote({ scenarioRun }: { readonly scenarioRun: ScenarioRun
           sentences: [
             record.score && attemptText("over>points", { ...withoutPoints(record.score, debt) }),
             attemptText("over>rest"),
+            scenarioRun.status === "playing" && chargesLaterAttempts(run) && attemptText("over>hints"),
             assignment.counts === "last" && !practiceReason(run, nextRun(record.draw)) && attemptText("counts>last"),
           ],
         }
@@ -159,6 +166,11 @@ export function AttemptNote({ scenarioRun }: { readonly scenarioRun: ScenarioRun
     </Note>
   )
 }
+
+/** Whether a hint that is opened after an attempt would cost points in another. */
+const chargesLaterAttempts = (run: LoggedRun): boolean =>
+  run.assignment.afterAnswer !== "counts" &&
+  (hasOpenAttempt(run, run.record.draw) || !practiceReason(run, nextRun(run.record.draw)))
 
 /** Opens the debrief, after asking once. */
 function DebriefRequest({ question }: { readonly question: string }): ReactNode {

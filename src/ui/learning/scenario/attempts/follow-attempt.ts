@@ -19,6 +19,9 @@ export function followAttempts(): void {
   follow()
 }
 
+/** What this tab last recorded. Without it, two tabs with copies of one run would overwrite each other for ever. */
+let recordedProgress = ""
+
 function follow(): void {
   const state = world.getState()
   const view = state.scenarioRun
@@ -31,10 +34,14 @@ function follow(): void {
   const showsAnswer = state.exam
     ? view.taskList?.tasks.some(({ review }) => review !== undefined) === true
     : view.curtain !== "down" && view.status !== "broken"
+  const progress = isOpen(run, record) && (hasEnded || !inHistory(state)) && progressOf(view, run)
+  const progressKey = JSON.stringify([currentCluster.getState().id, progress])
+  const hasProgressed = progressKey !== recordedProgress
+  recordedProgress = progressKey
   const change: Partial<RunRecord> = {
     // A hint that is read after the attempt helps in the next one too.
     hints: { ...record.hints, ...openedHints(view) },
-    ...(isOpen(run, record) && (hasEnded || !inHistory(state)) && progressOf(view, run)),
+    ...((hasProgressed || hasEnded) && progress),
     ...(isOpen(run, record) && hasEnded && { endedAt: nextLogTime() }),
     ...(showsAnswer && record.answerSeenAt === undefined && { answerSeenAt: nextLogTime() }),
   }

@@ -1,6 +1,6 @@
 import { Flag } from "lucide-react"
 import { useState, type ReactNode } from "react"
-import { sendToScenario } from "../../../cluster/engine/connection.ts"
+import { sendToAttempt } from "../attempts/send-to-attempt.ts"
 import { useText } from "../../../widgets/text.ts"
 import { Button, ButtonRow } from "../../../widgets/button.tsx"
 
@@ -17,7 +17,7 @@ export function GiveUp({ question }: { readonly question: string }): ReactNode {
           variant={isConfirming ? "primary" : "quiet"}
           disappears={isConfirming}
           className={isConfirming ? "" : "-ml-2"}
-          onClick={() => (isConfirming ? sendToScenario({ type: "play/end" }) : setConfirming(true))}
+          onClick={() => (isConfirming ? sendToAttempt({ type: "play/end" }) : setConfirming(true))}
         >
           {t("incident>giveUp")}
         </Button>

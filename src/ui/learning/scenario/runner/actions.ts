@@ -1,4 +1,5 @@
 // What the user can do with a scenario.
+import { sendToAttempt } from "../attempts/send-to-attempt.ts"
 import { translateMessage } from "../../../../messages/format.ts"
 import { scenarioFiles } from "../../../tools/editor/scenario-files.ts"
 import { currentSetup, scenarioStore } from "../scenario-store.ts"
@@ -49,11 +50,11 @@ export function startInputOf({ script, seed }: Pick<ScenarioSetup, "script" | "s
 }
 
 export const reveal = (): void => sendToScenario({ type: "play/reveal" })
-export const takeHint = (hint: number): void => sendToScenario({ type: "play/hint", hint })
+export const takeHint = (hint: number): void => sendToAttempt({ type: "play/hint", hint })
 
 /** Submits the tasks, and skips the time in which the cluster settles. */
 export function submitTasks(): void {
-  sendToScenario({ type: "play/submit" })
+  sendToAttempt({ type: "play/submit" })
   pace(true, fastForwardSpeed)
 }
 
