@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
 import { exitKey, layerOf, logKey, usageKey } from "../../../machine/containers/files/disk-layout.ts"
-import { changesMachine, isLastingKey, isWritingRequest } from "./write-rules.ts"
+import { isWritingRequest } from "../../../world/cluster/writing-requests.ts"
+import { changesMachine, isLastingKey } from "./write-rules.ts"
 
 const container = "containerd://1a2b"
 const pods = "/api/v1/namespaces/default/pods"

@@ -1,13 +1,7 @@
 // Which effects of a command would outlast it. A write to a disk counts unless it is listed here, so that a mistake
 // starts a needless branch instead of losing a change.
-import { requestInfo } from "../../../core/api/path.ts"
-import { isObject } from "../../../core/base/json.ts"
-import { textsAt } from "../../../core/base/json-path.ts"
 import { isHostInput } from "../../../core/sim/inputs.ts"
 import type { Body } from "../../../core/sim/types.ts"
-import type { EtcdRequest } from "../../../kubernetes/etcd/protocol.ts"
-import { isReadOnly } from "../../../kubernetes/etcd/transaction.ts"
-import type { HttpRequest } from "../../../machine/net/http.ts"
 
 /**
  * These serve many clients at once, and keep records even of a read, such as the audit log. The request that a command
@@ -55,34 +49,3 @@ const machineChanges: ReadonlySet<Body["type"]> = new Set([
 
 /** Whether a message changes a machine's power, processes or network. */
 export const changesMachine = (body: Pick<Body, "type">): boolean => isHostInput(body) || machineChanges.has(body.type)
-
-/** Whether a request on a connection asks the API server or etcd to store something. */
-export function isWritingRequest(payload: unknown): boolean {
-  if (isHttpRequest(payload)) return writesToApi(payload)
-  return hasType(payload) && writesToEtcd(payload as EtcdRequest)
-}
-
-const isHttpRequest = (payload: unknown): payload is HttpRequest =>
-  isObject(payload) && "method" in payload && "path" in payload
-
-const hasType = (payload: unknown): boolean => isObject(payload) && "type" in payload
-
-/** These POST requests ask a question or open a stream, and store nothing. */
-const storesNothing = /reviews$|\/(exec|attach|portforward|token)$/
-
-/** A deletion and an eviction can ask for a dry run in the DeleteOptions of their body. */
-function isDryRun({ method, path, body }: HttpRequest): boolean {
-  if (/[?&]dryRun=/.test(path)) return true
-  if (method === "DELETE") return textsAt(body, "dryRun").length > 0
-  return path.endsWith("/eviction") && textsAt(body, "deleteOptions", "dryRun").length > 0
-}
-
-function writesToApi(request: HttpRequest): boolean {
-  const { method, path } = request
-  if (method === "GET" || method === "HEAD" || !path.startsWith("/api") || isDryRun(request)) return false
-  const { resource, subresource } = requestInfo(method, path)
-  return !storesNothing.test(subresource ? `${resource}/${subresource}` : resource)
-}
-
-const writesToEtcd = (request: EtcdRequest): boolean =>
-  request.type === "txn" ? !isReadOnly(request) : /^(compact|defragment|alarm)$|^(lease|member)\//.test(request.type)

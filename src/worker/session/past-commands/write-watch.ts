@@ -3,7 +3,8 @@ import type { Actor } from "../../../core/sim/host.ts"
 import type { KernelApi, Observer } from "../../../core/sim/kernel-api.ts"
 import { eventId, hostOf, slotOf, type Event, type EventId } from "../../../core/sim/types.ts"
 import { isPacket, type Packet } from "../../../machine/net/sockets.ts"
-import { changesMachine, isLastingKey, isSharedService, isWritingRequest } from "./write-rules.ts"
+import { isWritingRequest } from "../../../world/cluster/writing-requests.ts"
+import { changesMachine, isLastingKey, isSharedService } from "./write-rules.ts"
 
 type Watched = Pick<KernelApi, "cause" | "hosts">
 
