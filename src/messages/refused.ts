@@ -31,6 +31,7 @@ const trafficRefused = {
 export const refused = {
   title: "Action failed",
   dismiss: "Dismiss",
+  clipboard: "the browser did not allow copying to the clipboard",
   why: {
     problem: "{{problem}}",
     "world/over": "the simulation has stopped",

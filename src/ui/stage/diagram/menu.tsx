@@ -8,7 +8,7 @@ import { can } from "../../cluster/engine/policy.ts"
 import { itemStyle, MenuItems } from "../../widgets/menu-items.tsx"
 import { actionsOfHost, actionsOfProcess, failureImpactAction } from "../../tools/actions/machine-actions.ts"
 import { actionsOfNode, actionsOfObject } from "../../tools/actions/object-actions.ts"
-import { copyText } from "../../platform/clipboard.ts"
+import { tryCopy } from "../../cluster/engine/try-copy.ts"
 import { subjectOf } from "../../view-state/selection.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { useText } from "../../widgets/text.ts"
@@ -158,7 +158,7 @@ function ObjectItems({ id }: { readonly id: string }) {
       <MenuItems actions={actionsOfObject(t, view)} />
       <Line />
       <MenuItems
-        actions={[{ id: "copy-name", icon: Copy, name: t("views>card>copyName"), run: () => void copyText(view.name) }]}
+        actions={[{ id: "copy-name", icon: Copy, name: t("views>card>copyName"), run: () => void tryCopy(view.name) }]}
       />
     </>
   )

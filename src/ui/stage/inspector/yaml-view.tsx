@@ -4,7 +4,7 @@ import { withoutManagedFields } from "../../../core/base/managed-fields.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { useText } from "../../widgets/text.ts"
 import { yamlLines, yamlText, type Token } from "../../tools/editor/object-yaml.ts"
-import { copyText } from "../../platform/clipboard.ts"
+import { tryCopy } from "../../cluster/engine/try-copy.ts"
 
 const tokenClasses: Readonly<Record<Token["type"], string>> = {
   key: "text-accent",
@@ -27,8 +27,7 @@ export const YamlView = memo(function YamlView({
   const shown = withoutManagedFields(object)
   const Icon = copied ? Check : Copy
   const copy = async (): Promise<void> => {
-    await copyText(yamlText(shown))
-    setCopied(true)
+    setCopied(await tryCopy(yamlText(shown)))
     setTimeout(() => setCopied(false), 1500)
   }
   return (

@@ -16,7 +16,7 @@ import { terminalTheme } from "./theme.ts"
 import { pasteMax, type Session } from "./session.ts"
 import { textWidth } from "./width.ts"
 import { widths } from "./width-of-screen.ts"
-import { copyText } from "../../platform/clipboard.ts"
+import { tryCopy } from "../../cluster/engine/try-copy.ts"
 
 /** The callbacks that a screen needs from the page. */
 export interface Page {
@@ -212,7 +212,7 @@ export class XtermScreen {
     }
     if (event.ctrlKey && key === "c" && (event.shiftKey || this.#terminal.hasSelection())) {
       event.preventDefault()
-      void copyText(this.#terminal.getSelection())
+      void tryCopy(this.#terminal.getSelection())
       this.#terminal.clearSelection()
       return false
     }
