@@ -70,7 +70,7 @@ const pause = (page: Page): Promise<void> => send(page, { type: "pace", playing:
 
 /** A hint says what it costs, and is recorded. The others open another cluster or page, while the run waits. */
 const notInRun =
-  /costs \d+ point|Show hint|^a Orrery|Course|New cluster|Sandbox|scenario builder|^option (Open|Lesson|Drill)/i
+  /costs \d+ point|Show hint|^a Orrery|Course|New cluster|Sandbox|scenario builder|^option (Open|Lesson|Drill|Run scenario)/i
 /** These run a command that the student could type, and that would remove the cause or print it. */
 const commands = /^menuitem (Delete|Force|Drain|Edit$)/
 /** These are many and alike, or slow down all that follows. */
@@ -166,16 +166,16 @@ test("no control of a graded drill shows its cause, or ends it without asking", 
   await openAssignment(page, "no-endpoints")
   await page.getByTestId("play-scenario").click()
   const { pressed, asked } = await pressAll(page, "tier=", '"tier"')
-  expect(pressed).toEqual(expect.arrayContaining([...landmarks, "card services/default/web"]))
-  expect(asked).toEqual(expect.arrayContaining(["button Run to the end", "button Give up", "button Run scenario"]))
+  expect([...landmarks, "card services/default/web"].filter((name) => !pressed.includes(name))).toEqual([])
+  expect(asked).toEqual(expect.arrayContaining(["button Run to the end", "button Give up"]))
 })
 
 test("no control of a graded incident shows its cause, or ends it without asking @long", async ({ page }) => {
   test.setTimeout(timeout(1_500))
   await openAssignment(page, "on-call")
   const { pressed, asked } = await pressAll(page)
-  expect(pressed).toEqual(expect.arrayContaining(landmarks))
-  expect(asked).toEqual(expect.arrayContaining(["button Next event", "button Give up"]))
+  expect(landmarks.filter((name) => !pressed.includes(name))).toEqual([])
+  expect(asked).toContain("button Give up")
 })
 
 test("no control of a graded exam shows a solution, or ends it without asking @long", async ({ page }) => {

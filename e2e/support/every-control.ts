@@ -48,19 +48,35 @@ async function menuOpens(): Promise<void> {
     await new Promise(requestAnimationFrame)
 }
 
-/** Cards and the shell's controls come first, because tabs and rewinds take them away. */
-const comesFirst = (name: string): boolean => /^card |^button (New shell|Terminal options)/.test(name)
+/** These come first, because tabs and rewinds take them away. */
+const comesFirst = (name: string): boolean =>
+  /^card |^button (Run to the end|Give up|New shell|Terminal options)/.test(name)
 
 /** Returns the names of the controls that were pressed. */
 export async function pressEveryControl(page: Page, { isSkipped, afterPress }: Walk): Promise<ReadonlySet<string>> {
   const [found, pressed] = [new Set<string>(), new Set<string>()]
   const shown = (): Promise<readonly string[]> => page.evaluate(markControls, controls)
 
+  const downloads = new Set<unknown>()
+  page.on("request", (request) => request.resourceType() === "script" && downloads.add(request))
+  page.on("requestfinished", (request) => downloads.delete(request))
+  page.on("requestfailed", (request) => downloads.delete(request))
+
+  /** What a control opens may have to be downloaded first. A worker's script is not always reported as finished. */
+  async function codeLoads(): Promise<void> {
+    for (let frame = 0, idleFrames = 0; idleFrames < 2 && frame < 300; frame++) {
+      await page.evaluate(() => new Promise(requestAnimationFrame))
+      idleFrames = downloads.size > 0 ? 0 : idleFrames + 1
+    }
+    downloads.clear()
+  }
+
   async function press(name: string): Promise<boolean> {
     const outcome = await page.evaluate(clickOrFocus, name)
     if (outcome === "gone") return false
     if (outcome !== "clicked") await page.keyboard.press("Enter")
     if (outcome === "menu") await page.evaluate(menuOpens)
+    if (!pressed.has(name)) await codeLoads()
     pressed.add(name)
     return afterPress(name)
   }
@@ -71,8 +87,10 @@ export async function pressEveryControl(page: Page, { isSkipped, afterPress }: W
       const now = await shown()
       if (now.includes(name)) return true
       const opener = openers.findLast((each) => now.includes(each))
-      if (opener === undefined) await page.keyboard.press("Escape")
-      else await press(opener)
+      if (opener === undefined) {
+        await page.keyboard.press("Escape")
+        await afterPress("Escape")
+      } else await press(opener)
     }
     return (await shown()).includes(name)
   }
