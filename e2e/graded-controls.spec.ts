@@ -22,14 +22,18 @@ declare const watched: {
   policy: RunPolicy
   run: Frame["scenarioRun"]
   sent: string
+  branch: number
+  ends: Record<number, Frame["end"]>
 }
 
 /** Runs in the page. Keeps all that the engine says about the cluster, whether or not the page draws it. */
 function watchEngine(): void {
-  Object.assign(globalThis, { watched: { sent: "" } })
+  Object.assign(globalThis, { watched: { sent: "", ends: {} } })
   const observe = ({ data }: MessageEvent<WorkerResponse>): void => {
     if (data.type === "frame") {
       watched.policy = data.policy ?? watched.policy
+      watched.branch = data.branch
+      watched.ends[data.branch] = data.end
       watched.run = data.scenarioRun ?? watched.run
     }
     // These hold the scenario's script, which the page has had from the start.
@@ -68,9 +72,17 @@ const engineSettles = (page: Page): Promise<void> =>
 
 const pause = (page: Page): Promise<void> => send(page, { type: "pace", playing: false, speed: 1 })
 
+/** A branch from earlier may have neither the fault nor a near time limit, and would test nothing. */
+async function returnTo(page: Page, branch: number): Promise<void> {
+  const at = await page.evaluate((id) => (watched.branch === id ? undefined : watched.ends[id]), branch)
+  if (at === undefined) return
+  await send(page, { type: "seek", at, branch })
+  await engineSettles(page)
+}
+
 /** A hint says what it costs, and is recorded. The others open another cluster or page, while the run waits. */
 const notInRun =
-  /costs \d+ point|Show hint|^a Orrery|Course|New cluster|Sandbox|scenario builder|^option (Open|Lesson|Drill|Run scenario)/i
+  /costs \d+ point|Show hint|^a Orrery|Course|New cluster|Sandbox|scenario builder|Experiment:|^option (Open|Lesson|Drill|Run scenario)/i
 /** These run a command that the student could type, and that would remove the cause or print it. */
 const commands = /^menuitem (Delete|Force|Drain|Edit$)/
 /** These are many and alike, or slow down all that follows. */
@@ -117,7 +129,7 @@ async function pressAll(page: Page, ...causes: readonly string[]): Promise<{ pre
   await question.getByRole("button", { name: "Keep working" }).click({ timeout: timeout(120) })
 
   const [address, asked] = [page.url(), [] as string[]]
-  const { level } = await page.evaluate(() => watched.policy)
+  const { level, branch } = await page.evaluate(() => ({ level: watched.policy.level, branch: watched.branch }))
   const confirmation = page.getByRole("button", { name: "Cancel", exact: true })
   async function afterPress(name: string): Promise<boolean> {
     await engineSettles(page)
@@ -133,8 +145,10 @@ async function pressAll(page: Page, ...causes: readonly string[]): Promise<{ pre
       places.map((at) => sent.slice(Math.max(0, at - 200), at + 100)),
       name,
     ).toEqual([])
-    expect(state, name).toMatchObject({ level, status: "playing", others: [] })
+    // A rewind can show the time before the run opened.
+    expect(state, name).toMatchObject({ level, status: expect.stringMatching(/^(playing|setting)$/), others: [] })
     expect(state, name).not.toHaveProperty("endedAt")
+    await returnTo(page, branch)
     if (page.url() !== address && !(await question.isVisible())) {
       await page.goBack()
       await expect(page).toHaveURL(address)
