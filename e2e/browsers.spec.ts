@@ -37,7 +37,7 @@ const otherBrowsers = [
   },
 ]
 
-type Journey = "essay" | "embeds" | "sandbox" | "lesson" | "incident" | "exam"
+type Journey = "essay" | "embeds" | "sandbox" | "lesson" | "offlineCopy" | "incident" | "exam"
 
 /** Takes the journeys one after another, and closes the browser. */
 async function take(names: readonly Journey[], driver: Driver, changedFiles?: typeof olderSafariFiles): Promise<void> {
@@ -65,7 +65,7 @@ for (const { name, needs, start } of sample(otherBrowsers))
 
 for (const { name, needs, start } of otherBrowsers)
   test(`${name} takes the essay, two embeds, a lesson and an incident without a fallback (${needs})`, async () => {
-    await take(["essay", "embeds", "sandbox", "lesson", "incident"], await start())
+    await take(["essay", "embeds", "sandbox", "lesson", "offlineCopy", "incident"], await start())
   })
 
 test("the journeys and an exam need nothing that Safari 16.4 lacks @long", async ({ launchOptions }) => {

@@ -1,11 +1,8 @@
 // Short visits that any driver can make. Each fails if the page had an exception or used a fallback.
-import { expect as baseExpect, test } from "@playwright/test"
+import { expect, test } from "@playwright/test"
 import type { Driver } from "./drivers.ts"
 import { timeout } from "./timeout.ts"
 import type { WatchedSite } from "./watched-site.ts"
-
-// Firefox and WebKit render in software here, which is slow on a busy machine.
-const expect = baseExpect.configure({ timeout: timeout(90) })
 
 const testId = (id: string): string => `[data-testid=${id}]`
 const find = (selector: string): string => `document.querySelector(${JSON.stringify(selector)})`
@@ -46,9 +43,15 @@ export class Journeys {
     })
   }
 
+  /** Stays on the current page until the site is cached, so that this download does not overlap the next journey. */
+  offlineCopy(): Promise<void> {
+    return test.step("the offline copy", () => this.#waitUntil("navigator.serviceWorker.controller", 180))
+  }
+
   incident(): Promise<void> {
     return this.#visit("an incident", `${this.#site.url}?scenario=incident-b2-48213`, "own", async () => {
-      await this.#waitUntil(`${find("[data-alert]")} && ${find(".uplot canvas")}`)
+      // On a busy machine, WebKit needs a minute to simulate the incident's past.
+      await this.#waitUntil(`${find("[data-alert]")} && ${find(".uplot canvas")}`, 180)
       await this.#run("curl -sS http://localhost:1", "connect")
     })
   }
@@ -85,10 +88,17 @@ export class Journeys {
     })
   }
 
-  async #waitUntil(condition: string): Promise<void> {
+  /** Firefox and WebKit render in software here, which is slow on a busy machine. */
+  async #waitUntil(condition: string, seconds = 90): Promise<void> {
     const isOver = async (): Promise<unknown> =>
       this.#site.problems.length > 0 || this.#driver.evaluate(`Boolean(${condition})`)
-    await expect.poll(isOver, { message: condition, intervals: [250] }).toBe(true)
+    try {
+      await expect.poll(isOver, { intervals: [250], timeout: timeout(seconds) }).toBe(true)
+    } catch (cause) {
+      // These browsers leave no screenshot.
+      const text = JSON.stringify(await this.#driver.evaluate("document.body.innerText"))
+      throw new Error(`${condition} did not become true. The page says ${text}`, { cause })
+    }
     expect(this.#site.problems).toEqual([])
   }
 
