@@ -17,7 +17,7 @@ import {
 } from "../../src/tooling/archive/store.ts"
 import { libraryIn } from "../../src/tooling/site/course.ts"
 import { recordCorpus } from "./corpus/record.ts"
-import { coveringCodes, drawOf } from "./draws.ts"
+import { coveringCodes, sampleOf } from "./draws.ts"
 import { recordPassingValues } from "./passing-values.ts"
 import { initialData } from "./profile-data.ts"
 
@@ -66,7 +66,7 @@ await archive("experiments", recordPassingValues)
 await archive("messages", () => Object.fromEntries(translatableMessages(["one", "other"])))
 
 if (latestEdition > lastReleasedEdition()) {
-  await archive("draws", () => Object.fromEntries(coveringCodes().map((code) => [code, drawOf(code)])))
+  await archive("samples", () => Object.fromEntries(coveringCodes().map((code) => [code, sampleOf(code)])))
   // This marks the edition as released, so it comes last in case the run is interrupted.
   await archive("practice", () => ({
     edition: latestEdition,

@@ -1,5 +1,5 @@
 import { assert } from "../../src/core/base/assert.ts"
-import { scenarioHash } from "../../src/worker/grading/result.ts"
+import type { ArchivedScenario } from "../../src/tooling/archive/store.ts"
 import { builtinScenario } from "../../src/cli/grade/builtin.ts"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
 import { loadBank } from "../../src/cli/tasks/bank.ts"
@@ -28,9 +28,8 @@ export function coveringCodes(): readonly string[] {
   return [...tasks, ...exams, ...incidents]
 }
 
-/** What grading compares with a stored result: the seed and hash of the scenario that a code generates. */
-export function drawOf(code: string): string {
+export function sampleOf(code: string): ArchivedScenario {
   const scenario = builtinScenario(code)
   assert(scenario, `${code} generates a scenario`)
-  return `${scenario.seed} ${scenarioHash(scenario.topology, scenario.script).slice(0, 16)}`
+  return { seed: scenario.seed, topology: JSON.parse(JSON.stringify(scenario.topology)), script: scenario.script }
 }

@@ -1,30 +1,65 @@
-// @slow
-// A stored result is graded against the scenario that its code generates, so a released code must keep generating it.
+// A stored result is graded against the scenario that its code generates, so a released code must keep its rules.
 import { expect, test } from "vitest"
+import { withoutWording } from "../../src/teaching/lessons/wording.ts"
 import { latestEdition } from "../../src/teaching/practice/editions.ts"
 import { builtinTemplates } from "../../src/tooling/archive/editions.ts"
-import { lastReleasedEdition, readArchive } from "../../src/tooling/archive/store.ts"
-import { drawOf } from "./draws.ts"
+import { lastReleasedEdition, readArchive, type ArchivedScenario } from "../../src/tooling/archive/store.ts"
+import { scenarioHash } from "../../src/worker/grading/result.ts"
+import { withErrata } from "../../src/world/scenarios/errata/correct.ts"
+import { readCorrected } from "../../src/world/scenarios/errata/read-corrected.ts"
+import { sampleOf } from "./draws.ts"
+import { changedRules } from "./template-rules.ts"
 
 const next = lastReleasedEdition() + 1
 const instruction = [
-  "This change alters a released edition.",
+  "This change alters the rules of a released edition, of which only the wording may change.",
   ...(latestEdition < next ? [`Add edition ${next} to src/teaching/practice/editions.ts.`] : []),
   `Make a change of the generator apply from edition ${next} only.`,
   "See docs/reference/compatibility.md#adding-a-profile-or-an-edition",
 ].join(" ")
 
-test.each(readArchive("draws"))("the codes of $release generate the same scenarios", ({ content }) => {
-  expect(Object.fromEntries(Object.keys(content).map((code) => [code, drawOf(code)])), instruction).toEqual(content)
+const samples = readArchive("samples")
+
+const rulesOf = (sample: ArchivedScenario) => ({ ...sample, script: withoutWording(withErrata(sample.script)) })
+
+function postMortemOf({ script }: ArchivedScenario) {
+  const { culprits, causes } = readCorrected(script).diagnosis ?? {}
+  return { culprits, texts: causes?.map(({ change, prevention }) => [change, prevention]) }
+}
+
+test.each(samples)("the codes of $release generate the same rules, and need no erratum @slow", ({ content }) => {
+  for (const [code, released] of Object.entries(content)) {
+    const today = sampleOf(code)
+    expect(rulesOf(today), `${code}: ${instruction}`).toEqual(rulesOf(released))
+    expect(today.script, `${code}: correct its file in lessons/practice/ too`).toEqual(withErrata(today.script))
+    const advice = "say under `placeholders` in archive/errata.yaml where a released copy has each value"
+    expect(postMortemOf(released), `${code}: ${advice}`).toEqual(postMortemOf(today))
+  }
 })
 
-// The latest edition is read from lessons/practice/ even after its release, and the sample codes miss most variants.
-test.each(readArchive("practice"))("the templates of $release are unchanged", ({ content }) => {
+test.each(readArchive("draws"))("the samples of $release have their released hashes", ({ release, content }) => {
+  const hashes = Object.entries(samples.find((each) => each.release === release)?.content ?? {}).map(
+    ([code, { seed, topology, script }]) => [code, `${seed} ${scenarioHash(topology, script).slice(0, 16)}`],
+  )
+  expect(Object.fromEntries(hashes)).toEqual(content)
+})
+
+// The latest edition is read from lessons/practice/ even after its release, and the samples miss most variants.
+test.each(readArchive("practice"))("the templates of $release keep their rules", ({ content }) => {
   for (const kind of ["tasks", "incidents"] as const) {
     const [released, today] = [content[kind], builtinTemplates(kind, content.edition)]
-    const changed = Object.keys({ ...released, ...today }).filter((path) => released[path] !== today[path])
+    const paths = Object.keys({ ...released, ...today })
+    const changed = paths.flatMap((path) => changedRules(`${kind}/${path}`, released[path], today[path]))
     expect(changed, instruction).toEqual([])
   }
+})
+
+test("a template's advice is wording, but its checks and variables are rules", () => {
+  const task = "{variables: {a: [1]}, checks: [{text: '1', expect: '1', unless: [{when: '1', say: '1'}]}], hint: '1'}"
+  expect(changedRules("tasks/a.yaml", task, task.replaceAll("1", "2"))).toEqual([
+    "tasks/a.yaml: variables.a.0",
+    "tasks/a.yaml: checks.0.expect",
+  ])
 })
 
 test("at most one edition is unreleased", () => {

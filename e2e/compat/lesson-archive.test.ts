@@ -11,7 +11,8 @@ import { readLesson } from "../../src/teaching/lessons/read/lesson.ts"
 import { realign } from "../../src/teaching/lessons/realign.ts"
 import { stepIds } from "../../src/teaching/lessons/step-ids.ts"
 import { scriptId, setupId, versionFor } from "../../src/teaching/lessons/versions.ts"
-import { lessonsDirectory, readErrata, readLessonArchive } from "../../src/tooling/archive/lessons.ts"
+import { readErrata } from "../../src/tooling/archive/errata.ts"
+import { lessonsDirectory, readLessonArchive } from "../../src/tooling/archive/lessons.ts"
 import { libraryIn } from "../../src/tooling/site/course.ts"
 import { recordingNamed, recordings } from "./corpus/files.ts"
 
@@ -88,7 +89,7 @@ test("each erratum changes a released text, but none of its steps or goals", () 
   const example = { lesson: "pods", wrong: "a Pod", right: "one Pod" }
   const original = readLessonArchive([])
   const structure = ({ files }: { files: Files }) => [stepIds(parse(files)), scriptId(parse(files))]
-  for (const erratum of [example, ...readErrata()]) {
+  for (const erratum of [example, ...readErrata().lessons]) {
     const [before = [], after = []] = [original, readLessonArchive([erratum])].map((each) => each.get(erratum.lesson))
     expect(after, erratum.wrong).not.toEqual(before)
     expect(after.map(structure), erratum.wrong).toEqual(before.map(structure))

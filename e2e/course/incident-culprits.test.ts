@@ -68,7 +68,9 @@ describe("the culprits @slow", () => {
 
   test("of an author's cause are those in its file", () => {
     const files = filesIn(`${builtinLessons}/practice/incidents`)
-    const copy = files["causes/resources/release-leaks-memory.yaml"]?.replace(/^title: .*/m, "title: My leak")
+    const copy = files["causes/resources/release-leaks-memory.yaml"]
+      ?.replace(/^title: .*/m, "title: My leak")
+      .replace(/^culprits:.*(?=^lesson:)/ms, "")
     const fields = "culprits: [{type: commit, subject: Release <<name>> <<nextVersion>>}]\nchange: <<name>> changed\n"
     const diagnosisWith = (added: string) => {
       const mine = readCatalogue({ ...files, "causes/resources/mine.yaml": `${copy}${added}` })
@@ -76,7 +78,10 @@ describe("the culprits @slow", () => {
       return read(planOf(cause, mine), mine)
     }
     const { diagnosis, history, incident } = diagnosisWith(fields)
-    expect(diagnosis.culprits).toEqual([{ type: "commit", subject: culpritsOf(history!)[0]?.message }])
+    expect(diagnosis.culprits).toEqual([
+      { type: "commit", subject: culpritsOf(history!)[0]?.message },
+      { type: "object", key: `deployments/${incident.target.namespace}/${incident.target.name}` },
+    ])
     expect(diagnosis.causes[0]?.change).toBe(`${incident.target.name} changed`)
     expect(diagnosisWith("").diagnosis.culprits).toBeUndefined()
   })

@@ -38,13 +38,14 @@ test("of two builds of the same sources, the later leaves the earlier in place",
 
 test("the CLI is bundled again after a source is added, edited or removed, but not after a test is", () => {
   const clone = temporaryFolder()
-  for (const folder of ["src/cli", "lessons/examples"]) mkdirSync(join(clone, folder), { recursive: true })
+  for (const folder of ["src/cli", "lessons/examples", "lessons/practice/incidents/causes", "archive"])
+    mkdirSync(join(clone, folder), { recursive: true })
   const changes = (edit: () => void) => {
     const before = sourcesVersion(clone)
     edit()
     return sourcesVersion(clone) !== before
   }
-  for (const name of ["src/cli/main.ts", "lessons/examples/web.yaml", "package-lock.json"]) {
+  for (const name of ["src/cli/main.ts", "lessons/examples/web.yaml", "archive/errata.yaml", "package-lock.json"]) {
     const path = join(clone, name)
     expect(changes(() => writeFileSync(path, "1"))).toBe(true)
     expect(changes(() => utimesSync(path, 1, 1))).toBe(true)

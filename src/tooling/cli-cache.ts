@@ -12,8 +12,8 @@ import { listFiles } from "./site/files.ts"
 export const cliCache: string = join(root, "lib/cache/cli")
 
 /** npm rewrites the last of these when it installs packages. */
-const sourceFiles = ["package.json", "package-lock.json", "node_modules/.package-lock.json"]
-const sourceDirectories = ["src", "lessons/examples"]
+const sourceFiles = ["archive/errata.yaml", "package.json", "package-lock.json", "node_modules/.package-lock.json"]
+const sourceDirectories = ["src", "lessons/examples", "lessons/practice/incidents/causes"]
 
 /** Changes when a source file does. It goes by sizes and times, because reading every file would take too long. */
 export function sourcesVersion(clone: string = root): string {

@@ -95,6 +95,12 @@ alerts:
     or (sum(irate(apiserver_request_total{code=~"5.."}[3m])) or vector(0)) / sum(irate(apiserver_request_total[3m]))) > 0.05
   severity: critical
   summary: "{{ $value | humanizePercentage }} of requests to the Kubernetes API fail."
+# If one of these alerts paged the learner, service counts as restored once both have resolved.
+userAlerts:
+  firing:
+    UserRequestsFailing: Users' requests are failing.
+    UserRequestsSlow: More than 10% of users' requests take over 500 ms.
+  waiting: No alert about users' requests is firing now. That must last for about a minute.
 mitigations:
 - Deployment|StatefulSet|DaemonSet|CronJob|Pod|Service|Ingress|HTTPRoute|ConfigMap|HorizontalPodAutoscaler|Node/*
 - Application|ResourceQuota|LimitRange|PodDisruptionBudget|ValidatingWebhookConfiguration|MutatingWebhookConfiguration/*

@@ -1,7 +1,7 @@
 // An edition is one version of the built-in tasks and incidents. A code names its edition, so it keeps its scenario.
 import { assert } from "../../core/base/assert.ts"
 
-/** An edition is kept for ever, so add one only for a change that would alter a released one. */
+/** An edition is kept for ever, so add one only for a change that would alter the rules of a released one. */
 const editions: readonly { readonly profile: number }[] = [{ profile: 3 }, { profile: 4 }]
 
 /** The edition in lessons/practice/. The earlier ones are in archive/. */

@@ -17,17 +17,25 @@ export interface ArchivedExperiment {
   readonly passing: readonly string[]
 }
 
+export interface ArchivedScenario {
+  readonly seed: number
+  readonly topology: JsonObject
+  readonly script: JsonObject
+}
+
 /** What the archive keeps of a release. */
 export interface ArchiveParts {
   /** The files of each lesson, by its id. */
   readonly lessons: ByName<ByName<string>>
   /** The drills and exams, including their manifests. */
-  readonly scenarios: ByName<{ readonly seed: number; readonly topology: JsonObject; readonly script: JsonObject }>
+  readonly scenarios: ByName<ArchivedScenario>
   /** The experiments that earn a point in a lesson, and the engine that ran them. */
   readonly experiments: { readonly engine: string; readonly experiments: readonly ArchivedExperiment[] }
   /** The templates of the edition that the release added, by path. */
   readonly practice: { readonly edition: number; readonly tasks: ByName<string>; readonly incidents: ByName<string> }
-  /** The seed and hash of the scenario that a code such as "ckad-a1" generates. */
+  /** The scenarios that codes such as "ckad-a1" generated. */
+  readonly samples: ByName<ArchivedScenario>
+  /** The seeds and hashes of the samples, which were all that 0.2.0 and 0.3.0 kept of them. */
   readonly draws: ByName<string>
   /** Fingerprints of the hosts, units and files that sample clusters start with. */
   readonly profiles: readonly { readonly cluster: JsonObject; readonly data: ByName<string> }[]

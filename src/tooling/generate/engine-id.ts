@@ -2,9 +2,10 @@
 // history). Recordings store it, so that another build of the engine can warn that its replay may differ. It also has
 // the hash of everything that can change a grade. Called by generate.ts.
 import { createHash } from "node:crypto"
-import { existsSync, readFileSync, writeFileSync } from "node:fs"
+import { readFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { listFiles } from "../site/files.ts"
+import { writeIfChanged } from "./write.ts"
 
 const root = fileURLToPath(new URL("../../..", import.meta.url))
 const output = "src/world/cluster/engine-id.ts"
@@ -25,7 +26,7 @@ export function generateEngineId(): void {
 export const engineId = "${engineId}"
 export const gradingId = engineId + "${othersId}"
 `
-  if (!existsSync(root + output) || readFileSync(root + output, "utf8") !== text) writeFileSync(root + output, text)
+  writeIfChanged(root + output, text)
 }
 
 function hashOf(files: readonly string[]): string {

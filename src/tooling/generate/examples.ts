@@ -1,7 +1,8 @@
 // Writes src/world/cluster/examples.ts: the manifests of lessons/examples, which become files on the learner's laptop. Called
 // by generate.ts.
-import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs"
+import { globSync, readFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
+import { writeIfChanged } from "./write.ts"
 
 const root = fileURLToPath(new URL("../../..", import.meta.url))
 const output = `${root}src/world/cluster/examples.ts`
@@ -12,5 +13,5 @@ export function generateExamples(): void {
     files.map((file) => [file.replace(/^.*[/\\]/, ""), readFileSync(root + file, "utf8")]),
   )
   const text = `// Generated: the manifests of lessons/examples.\nexport const examples: Readonly<Record<string, string>> = ${JSON.stringify(texts, null, 2)}\n`
-  if (!existsSync(output) || readFileSync(output, "utf8") !== text) writeFileSync(output, text)
+  writeIfChanged(output, text)
 }

@@ -1,12 +1,12 @@
 // `npm run generate`, which every build, test and check runs first. It writes src/core/api/schema/definitions.ts (the
-// engine's schema, without descriptions), the editor's schema (editor-schema.ts), the OpenAPI schemas
-// (openapi-schemas.ts), src/world/cluster/examples.ts (examples.ts), src/machine/javascript/node/library.ts (node-library.ts)
-// and src/world/cluster/engine-id.ts (engine-id.ts). It leaves files that are up to date untouched.
+// engine's schema, without descriptions), and the files of the other modules in this folder. It leaves files that are up
+// to date untouched.
 import { createHash } from "node:crypto"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { generateEditorSchema } from "./editor-schema.ts"
 import { generateEngineId } from "./engine-id.ts"
+import { generateErrata } from "./errata.ts"
 import { generateExamples } from "./examples.ts"
 import { generateNodeLibrary } from "./node-library.ts"
 import { generateOpenApiSchemas } from "./openapi-schemas.ts"
@@ -30,6 +30,7 @@ export function generate(): void {
     stampOf("generate.ts", "models.ts", "field-facts.ts", "openapi-schemas.ts", "../../core/api/openapi/names.ts"),
   )
   generateExamples()
+  generateErrata()
   generateNodeLibrary()
   generateEngineId()
 }

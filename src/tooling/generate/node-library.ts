@@ -1,6 +1,7 @@
 // Compiles Node's modules (src/machine/javascript/node/lib/), which run inside the interpreter, to text for the engine.
 import { transformSync } from "@swc/core"
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
+import { readdirSync, readFileSync } from "node:fs"
+import { writeIfChanged } from "./write.ts"
 
 const folder = new URL("../../machine/javascript/node/lib/", import.meta.url)
 const output = new URL("../../machine/javascript/node/library.ts", import.meta.url)
@@ -19,5 +20,5 @@ export function generateNodeLibrary(): void {
     .toSorted()
     .map((file) => [`./${file}`, compile(readFileSync(new URL(file, folder), "utf8"))])
   const text = `export const library: Readonly<Record<string, string>> = ${JSON.stringify(Object.fromEntries(modules))}\n`
-  if (!existsSync(output) || readFileSync(output, "utf8") !== text) writeFileSync(output, text)
+  writeIfChanged(output, text)
 }

@@ -16,7 +16,7 @@ import { hasOtherHistory, replayRun, type Replayed } from "./replay.ts"
 import { isStart, readSubmission, scenarioHash, type Start, type Submitted } from "./result.ts"
 import { screenInputs } from "./screen.ts"
 import { versionToGrade } from "./versions.ts"
-import { rulesHash, versionOf } from "./rules.ts"
+import { rulesHash, versionOf, writtenRulesHash } from "./rules.ts"
 import { isVersionOf, scenarioNameIn } from "./sheets/runs.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { readTopology } from "../../world/cluster/topology.ts"
@@ -115,7 +115,7 @@ export function gradeRun(
     ...(release === undefined ? {} : { scenarioRelease: release }),
     ...(seen?.warnings.length === 0 && {
       earlier: {
-        version: versionOf(hash),
+        version: versionOf(writtenRulesHash(submitted.saved.topology, start.body.script)),
         points: seen.points,
         pointsMax: seen.pointsMax,
         passed: seen.verdict === "passed",

@@ -13,6 +13,7 @@ keep:
   say: Waiting jobs were discarded, because the queue was emptied or <<broker>> was restarted. Rewind to before that.
 mitigated:
 - *complete
-- expect: int(file('app=<<producer>>', '/tmp/backlog', '<<space>>').text.trim()) <= 10
+# The alert's threshold.
+- expect: int(file('app=<<producer>>', '/tmp/backlog', '<<space>>').text.trim()) <= 20
   say: Jobs are waiting in the queue.
 hint: Do more jobs arrive than before, or do the workers finish fewer? Read their logs. Then ask what changed at that time, with `git log` in `~/<<product>>`.

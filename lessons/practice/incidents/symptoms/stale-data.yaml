@@ -6,6 +6,10 @@ message: "Support: <<title>> loads, but customers say that it no longer changes.
 task: First get fresh data to users, by any safe means.
 settle: 45s
 shows: "true"
+mitigated:
+# The alert's threshold.
+- expect: promql('max(published_data_age_seconds) <= 60').size() > 0
+  say: Users still see old <<product>>.
 keep:
 - expect: promql('max(published_data_age_seconds) < 30').size() > 0
   say: Users still see old <<product>>.

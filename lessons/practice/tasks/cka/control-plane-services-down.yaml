@@ -37,6 +37,11 @@ checks:
   - node: node-1
     run: iptables-save -t nat | grep -F '! -s 10.244.0.0/16'
     say: kube-proxy has lost its setting `clusterCIDR`, so its rules no longer tell traffic of the Pod network from other traffic.
+  unless:
+  - when: agent.containers.exists(c, c.image.contains('kube-proxy:v') && !c.image.contains(':v1.36.'))
+    say: >-
+      The image of kube-proxy must be a release of v1.36, like the control plane. An older one can work, but a repair
+      should not change the version.
 hint: kube-proxy writes the rules for Services on each node. Look at its Pods in `kube-system`.
 explanation: >-
   The Service has endpoints and its Pod answers, so look at kube-proxy, which writes each node's rules. Old rules stay while it

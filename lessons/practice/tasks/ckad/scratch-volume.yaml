@@ -38,7 +38,7 @@ checks:
     && podSpec.containers.all(c, c.volumeMounts.exists(m, m.name == v.name
     && m.mountPath in ['<<path>>', '<<path>>/'])))
   unless:
-  - when: podSpec.volumes.exists(v, !has(v.emptyDir.medium))
+  - when: podSpec.volumes.exists(v, has(v.emptyDir) && !has(v.emptyDir.medium))
     say: An `emptyDir` is on the node's disk unless its `medium` is `Memory`.
 hint: See `kubectl explain pod.spec.volumes.emptyDir`. Each container has its own mount of the volume.
 explanation: "An `emptyDir` with `medium: Memory` is a tmpfs, and its files count towards the memory of the container that writes them. `readOnly` belongs to each mount."

@@ -7,17 +7,11 @@ import { allowShape } from "../../../world/scenarios/preserve/rules.ts"
 import { mappingShape, variablesShape } from "../template.ts"
 
 /** What a new Pod, and then a request to it, must get through. A cause at one stage hides a cause at a later one. */
-export const stages = [
-  "create",
-  "schedule",
-  "mount",
-  "pull",
-  "configure",
-  "start",
-  "ready",
-  "route",
-  "connect",
-] as const
+const stages = ["create", "schedule", "mount", "pull", "configure", "start", "ready", "route", "connect"] as const
+
+/** The position of a cause's stage. A cause without one comes last. */
+export const rankOf = ({ stage }: { readonly stage?: (typeof stages)[number] }): number =>
+  stage ? stages.indexOf(stage) : stages.length
 
 const word = text({ max: 100 })
 const prose = text({ max: 2_000 })
@@ -88,7 +82,7 @@ export const causeShape = record({
   drifts: optional(booleanShape),
   evidence: list(record({ run: prose, shows: text({ max: 200 }) }), { min: 1, max: 4 }),
   mitigate: optional(script),
-  mitigated: optional(requirements),
+  mitigated: optional(list(record({ expect: prose, or: optional(prose), say: prose }), { max: 6 })),
   stable: optional(duration),
   fix: optional(record({ undo: optional(booleanShape), ...editFields })),
   repair: optional(script),
@@ -217,6 +211,7 @@ export const teamShape = record({
   manifest: script,
   prepare: script,
   alerts: list(mappingShape, { max: 20 }),
+  userAlerts: optional(record({ firing: dictionary(prose, { name: /^\w+$/, max: 4 }), waiting: prose })),
   mitigations: allowShape,
   committed: requirements,
   warnings: list(record({ when: prose, say: prose }), { max: 3 }),

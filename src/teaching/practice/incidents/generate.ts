@@ -2,6 +2,8 @@
 import { textAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import type { DeclaredCulprit } from "../../../world/scenarios/diagnosis.ts"
+import { withPushedObjects } from "../../../world/scenarios/incident/pushed-objects.ts"
+import { withErrataIfArchived } from "../archived.ts"
 import { profileOfEdition } from "../editions.ts"
 import { Picker } from "../picker.ts"
 import type { Catalogue } from "./catalogue.ts"
@@ -49,7 +51,7 @@ export function generateIncident(catalogue: Catalogue, plan: IncidentPlan): Gene
   const history = incident.team && historyOf(incident, incident.team)
   const manifests = history ? [...history.unversioned.map(yamlOf), history.team.manifest] : [manifestOf(incident)]
   const files = {
-    [scenarioFileName]: yamlOf(scenarioOf(catalogue, incident, history)),
+    [scenarioFileName]: yamlOf(withErrataIfArchived(scenarioOf(catalogue, incident, history), plan.code.edition)),
     [solutionFileName]: yamlOf({ timeline: solutionOf(incident, history) }),
     [manifestFileName]: manifests.join("---\n"),
   }
@@ -59,7 +61,13 @@ export function generateIncident(catalogue: Catalogue, plan: IncidentPlan): Gene
 function scenarioOf(catalogue: Catalogue, incident: Incident, history: History | undefined): JsonObject {
   const { plan, application, symptom, causes } = incident
   const code = formatCode(plan.code)
-  const culprits = causes.flatMap((cause) => cause.culprits ?? []).map((each) => withWholeSubject(each, history))
+  const timeline = timelineOf(incident, history)
+  // Without the culprits of one of two causes, a right answer could be marked as wrong.
+  const named = causes.every((cause) => cause.culprits) ? causes.flatMap((cause) => cause.culprits ?? []) : []
+  const culprits = withPushedObjects(
+    named.map((each) => withWholeSubject(each, history)),
+    timeline,
+  )
   const controlPlanes = causes.find((cause) => cause.controlPlanes)?.controlPlanes
   return {
     apiVersion: "orrery.dev/v1alpha1",
@@ -82,7 +90,7 @@ function scenarioOf(catalogue: Catalogue, incident: Incident, history: History |
       ...(application.addons ? { addons: application.addons } : {}),
       manifests: [manifestFileName],
       ...(history && onCallFields(incident, history)),
-      timeline: timelineOf(incident, history),
+      timeline,
       openWhen: "since('alert') >= duration('0s')",
       goals: goalsOf(incident, deadlines[plan.code.level]),
       hints: hintsOf(incident),

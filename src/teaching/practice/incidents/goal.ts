@@ -13,6 +13,7 @@ import {
 } from "./incident.ts"
 import type { Objective, Requirement, TeamSpec } from "./formats.ts"
 import { namesOf, objectsIn } from "./manifests.ts"
+import { recoveryFrom, type Advice } from "./user-alerts.ts"
 import { medianObjective } from "./without-git.ts"
 
 export const objectiveOf = ({ team }: Incident): Objective => team?.objective ?? medianObjective
@@ -57,17 +58,36 @@ export const goalsOf = (incident: Incident, minutes: number): readonly JsonObjec
       ]
     : [resolvedGoal(incident, minutes)]
 
-const allOf = (requirements: readonly Requirement[]): string =>
+const allOf = (requirements: readonly Pick<Requirement, "expect">[]): string =>
   requirements.map((each) => `(${each.expect})`).join(" && ")
 
-/** A goal's fields for requirements that must be met at the same time. Its feedback names the first that is not. */
-function requiring({ causes, team }: Incident, requirements: readonly Requirement[]): JsonObject {
+const adviceOn = ({ expect, say }: Requirement): Advice => ({ when: `!(${expect})`, say })
+
+function conditionFields({ causes, team }: Incident, expect: string, advice: readonly Advice[]): JsonObject {
   const values = causes.flatMap((cause) => Object.entries(cause.let ?? {}))
   return {
     ...(values.length > 0 && { let: Object.fromEntries(values) }),
-    expect: allOf(requirements),
-    unless: [...(team?.warnings ?? []), ...requirements.map((each) => ({ when: `!(${each.expect})`, say: each.say }))],
+    expect,
+    unless: [...(team?.warnings ?? []), ...advice],
   }
+}
+
+/** A goal's fields for requirements that must be met at the same time. Its feedback names the first that is not. */
+const requiring = (incident: Incident, requirements: readonly Requirement[]): JsonObject =>
+  conditionFields(incident, allOf(requirements), requirements.map(adviceOn))
+
+function requiringMitigation(incident: Incident, team: TeamSpec): JsonObject {
+  const { symptom, causes } = incident
+  const ofCauses = causes
+    .flatMap(({ mitigated = [] }) => mitigated)
+    .map(({ expect, or, say }) => ({ expect: or === undefined ? expect : `${expect} || ${or}`, say }))
+  const others = [...(symptom.mitigated ?? symptom.keep ?? []), ...ofCauses]
+  const levels = serviceLevels(incident)
+  const recovery = recoveryFrom(symptom.alert ?? "", team, allOf(levels))
+  if (!recovery) return requiring(incident, [...levels, ...others])
+  // The advice on the service levels is for a cluster whose Prometheus is down.
+  const advice = [...recovery.firing, ...others.map(adviceOn), recovery.waiting, ...levels.map(adviceOn)]
+  return conditionFields(incident, allOf([recovery, ...others]), advice)
 }
 
 /** How long the symptom must stay away. One that comes and goes needs longer. */
@@ -88,11 +108,7 @@ function mitigatedGoal(incident: Incident, team: TeamSpec, minutes: number): Jso
     within: `${minutes}m`,
     stable: quietTime(incident),
     points: 4,
-    ...requiring(incident, [
-      ...serviceLevels(incident),
-      ...(symptom.mitigated ?? symptom.keep ?? []),
-      ...causes.flatMap(({ mitigated = [] }) => mitigated),
-    ]),
+    ...requiringMitigation(incident, team),
     preserve: {
       allow: [
         ...team.mitigations,
@@ -156,7 +172,7 @@ function runsRightVersion(incident: Incident): Requirement {
   const release = `${name} ${versionOf(nextImage)}`
   const [required, say] = mustShip(incident)
     ? [nextImage, `The release of ${release} still has to go out. It can work without a new image.`]
-    : [image, `That only buys time. The code of ${release} is at fault, so go back to ${versionOf(image)}.`]
+    : [image, `The code of ${release} is at fault. Run ${versionOf(image)}, the last release that worked.`]
   const runs = `${workloadOf(incident.target)}.containers.exists(c, sameImage(c.image, '${required}'))`
   return { expect: `!exists('${kind}', '${name}', '${namespace}') || ${runs}`, say }
 }

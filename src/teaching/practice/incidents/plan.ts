@@ -2,7 +2,7 @@
 import { Picker } from "../picker.ts"
 import { workloadsWith, type Application, type Catalogue, type Cause, type Entry, type Symptom } from "./catalogue.ts"
 import type { IncidentCode, Level } from "./code.ts"
-import { stages } from "./formats.ts"
+import { rankOf } from "./formats.ts"
 
 export interface IncidentPlan {
   readonly code: IncidentCode
@@ -116,7 +116,5 @@ function hides(first: Cause, second: Cause): boolean {
   return blocksNewPods(first) && rankOf(first) < rankOf(second) && sharedSymptoms([first, second]).length > 0
 }
 
-const rankOf = ({ stage }: Pick<Cause, "stage">): number => (stage ? stages.indexOf(stage) : Infinity)
-
 /** Whether a cause keeps new Pods from becoming ready, and so does no harm until some are created. */
-export const blocksNewPods = (cause: Pick<Cause, "stage">): boolean => rankOf(cause) <= stages.indexOf("ready")
+export const blocksNewPods = (cause: Pick<Cause, "stage">): boolean => rankOf(cause) <= rankOf({ stage: "ready" })

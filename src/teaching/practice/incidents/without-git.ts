@@ -1,5 +1,5 @@
 // The archived catalogue of edition 1 has no repository. There, kubectl makes the release that a cause or symptom asks
-// for, and the runbook lists what must run. Stored results depend on every character of these texts.
+// for, and the runbook lists what must run. Stored results depend on every character of these commands.
 import { singleQuoted } from "../../../machine/shell/quote.ts"
 import { preserveRule } from "../common-rules.ts"
 import { addedReplicas, argumentsFor, desiredWorkloads, isReleased, versionOf, type Incident } from "./incident.ts"

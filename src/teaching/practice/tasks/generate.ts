@@ -2,6 +2,7 @@
 import { dump } from "js-yaml"
 import { numberAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
+import { withErrataIfArchived } from "../archived.ts"
 import { preserveRule } from "../common-rules.ts"
 import type { Bank } from "./bank.ts"
 import { checksOf, preserveOf } from "./checks.ts"
@@ -61,7 +62,8 @@ interface Heading {
 }
 
 export function writeTaskSet(tasks: readonly FilledTask[], heading: Heading): Pick<TaskSet, "scenario" | "solution"> {
-  return { scenario: yamlOf(scenarioOf(tasks, heading)), solution: yamlOf({ timeline: solutionOf(tasks) }) }
+  const scenario = withErrataIfArchived(scenarioOf(tasks, heading), heading.edition)
+  return { scenario: yamlOf(scenario), solution: yamlOf({ timeline: solutionOf(tasks) }) }
 }
 
 export const yamlOf = (value: JsonObject): string => dump(value, { lineWidth: -1, noRefs: true })

@@ -14,7 +14,7 @@ import { ScriptReader, type Condition } from "./reader.ts"
 import { readTaskList, type TaskList } from "./tasks.ts"
 import type { Knowledge } from "../knowledge.ts"
 import { readExpectation } from "./test.ts"
-import { withErrata } from "./errata.ts"
+import { readCorrected } from "../errata/read-corrected.ts"
 import { readTraffic, type TrafficAction } from "./traffic.ts"
 import { alertManifests, checkIncident } from "./incident.ts"
 import { readExperimentPlan, type ExperimentPlan } from "./experiment-plan.ts"
@@ -107,7 +107,7 @@ export function readScenario(script: Json): ParseResult {
 function parse(value: Json): ParseResult {
   const problems = scriptShape.problems(value, "")
   if (problems.length > 0) return { problems }
-  const script = scriptShape.parse(withErrata(value))
+  const script = readCorrected(value as JsonObject)
   const reader = new ScriptReader({ isExperiment: script.experiment !== undefined })
   const scenario = scenarioOf(reader, script)
   return reader.problems.length > 0 ? { problems: reader.problems } : { play: scenario }

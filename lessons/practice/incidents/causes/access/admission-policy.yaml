@@ -52,5 +52,12 @@ hints:
 explanation: >-
   A new ValidatingAdmissionPolicy requires the label `<<label>>` on Pods. It does not look at Deployments, so the change
   was accepted, and only the ReplicaSet was refused. Check the namespace's other Deployments too, before their Pods are replaced.
+culprits:
+- {type: object, key: validatingadmissionpolicies/required-labels}
+- {type: object, key: validatingadmissionpolicybindings/required-labels}
+change: The platform team began to require a label on new Pods
+prevention: >-
+  Bind a new policy with `validationActions: [Warn, Audit]` first, and change to `Deny` once nothing violates it. Check
+  the Pod templates of Deployments too, so that the error reaches whoever applies them.
 lesson: admission
 docs: https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/

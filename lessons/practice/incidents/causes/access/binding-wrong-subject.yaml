@@ -38,5 +38,12 @@ hints:
 explanation: >-
   The release runs as the new ServiceAccount `<<account>>`, but the RoleBinding still named `<<name>>`. The workers could not
   read their settings, and took no jobs. They have no readiness probe, so the rollout finished anyway.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+- {type: object, key: rolebindings/<<namespace>>/read-settings}
+change: A release moved <<name>> to a ServiceAccount that no RoleBinding names
+prevention: >-
+  Change a ServiceAccount and its RoleBindings in one commit, and test it with `kubectl auth can-i --as`. A readiness
+  probe that fails until the worker has read its settings would have stopped the rollout.
 lesson: rbac
 docs: https://kubernetes.io/docs/reference/access-authn-authz/rbac/#referring-to-subjects

@@ -60,5 +60,12 @@ hints:
 explanation: >-
   The webhook `image-check` must approve each new Pod. It gets so few requests that the platform team took it for idle, and
   scaled it to zero. Its `failurePolicy` is `Fail`, so the API server refused the Pods that it could not ask about.
+culprits:
+- {type: object, key: deployments/policy/image-check}
+- {type: object, key: validatingwebhookconfigurations/image-check}
+change: The platform team scaled the webhook image-check to zero
+prevention: >-
+  Treat a webhook with `failurePolicy: Fail` as part of the control plane: run several replicas, and alert when it has
+  no endpoints. A simple rule can be a ValidatingAdmissionPolicy, which needs no server.
 lesson: admission
 docs: https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#failure-policy

@@ -45,5 +45,13 @@ hints:
 explanation: >-
   The release removed the CPU limit of `<<name>>`, so the namespace's LimitRange gave it the default of 35m. That is added to
   each Pod at admission, so the Deployment did not show it. The kernel then throttled every request.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+- {type: commit, subject: Set resources for everything in <<namespace>>}
+- {type: object, key: limitranges/<<namespace>>/defaults}
+change: A release removed the CPU limit of <<name>>, so the LimitRange's default applied
+prevention: >-
+  Before you remove a limit, run `kubectl describe limitrange` to see which default takes its place. Alert on CPU
+  throttling, which `container_cpu_cfs_throttled_periods_total` counts.
 lesson: quotas
 docs: https://kubernetes.io/docs/tasks/administer-cluster/manage-resources/cpu-default-namespace/

@@ -27,5 +27,11 @@ explanation: >-
   The namespace began to enforce the level `restricted`. That leaves running Pods alone, but the next ones of `<<name>>` were
   refused: they neither dropped all capabilities nor set a seccomp profile. Check the namespace's other workloads too, before
   their Pods are replaced.
+culprits:
+- {type: object, key: namespaces/<<namespace>>}
+change: The security team began to enforce the Pod Security level restricted in <<namespace>>
+prevention: >-
+  Set the labels `warn` and `audit` to the new level before `enforce`. Adding the `enforce` label with
+  `--dry-run=server` lists the running Pods that would be refused.
 lesson: admission
 docs: https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted

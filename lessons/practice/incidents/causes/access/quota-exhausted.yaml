@@ -32,5 +32,12 @@ hints:
 explanation: >-
   A finished load test still held four Pods, and the quota `team` was used up. Admission refused every new Pod, so the
   error was on the ReplicaSet.
+culprits:
+- {type: object, key: deployments/<<namespace>>/load-test}
+- {type: object, key: resourcequotas/<<namespace>>/team}
+change: A developer started a load test whose Pods used up the quota
+prevention: >-
+  Run load tests as Jobs in a namespace of their own, because finished Pods do not count towards the quota `pods`. Alert
+  when usage nears a quota, and leave room for rollouts and scale-ups.
 lesson: quotas
 docs: https://kubernetes.io/docs/concepts/policy/resource-quotas/

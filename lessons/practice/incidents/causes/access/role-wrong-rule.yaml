@@ -32,5 +32,11 @@ hints:
 explanation: >-
   The Role was narrowed to `<<name>>-config`, after the pattern of the other ConfigMap, but the workers read `<<name>>-settings`.
   The API server does not check the names in a rule, so the mistake showed only as a refusal.
+culprits:
+- {type: commit, subject: Apply least privilege to}
+change: A commit narrowed the Role of <<name>> to the wrong ConfigMap
+prevention: >-
+  Look up in the audit log what an account really reads before you narrow its Role. Then test each of those requests
+  with `kubectl auth can-i --as`.
 lesson: rbac
 docs: https://kubernetes.io/docs/reference/access-authn-authz/rbac/#referring-to-resources

@@ -32,5 +32,12 @@ hints:
 explanation: >-
   The release dropped `automountServiceAccountToken: true`, which looks like a default. Without it the ServiceAccount decides,
   and an older commit had turned it off there. The new Pods had no token and no CA certificate, and could not call the API.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release dropped automountServiceAccountToken from <<name>>
+prevention: >-
+  Before you drop a field that looks like a default, compare the Pods that `kubectl create --dry-run=server` returns
+  with and without it. A readiness probe that fails until the worker has read its settings would have stopped the
+  rollout.
 lesson: rbac
 docs: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/#opt-out-of-api-credential-automounting

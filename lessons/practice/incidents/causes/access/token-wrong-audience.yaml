@@ -47,5 +47,11 @@ hints:
 explanation: >-
   A token with the audience `<<audience>>` was mounted over the default one. The API server accepts only tokens for its
   own audiences, so that a service cannot use the tokens that it receives against the cluster.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release mounted a token for another audience over the default one
+prevention: >-
+  Mount each additional token at a path of its own, and leave `/var/run/secrets/kubernetes.io/serviceaccount` to the
+  token for the API server.
 lesson: tokens
 docs: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/#serviceaccount-token-volume-projection

@@ -40,5 +40,13 @@ hints:
 explanation: >-
   The release added the label `example.com/tier=standard`, by which the webhook `rightsizer` selects Pods. It gave each a CPU
   limit of 35m. That showed only in the Pods, and neither in Git nor in the Deployment.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+- {type: object, key: mutatingwebhookconfigurations/rightsizer}
+- {type: object, key: deployments/cost-control/rightsizer}
+change: A release added a label by which a webhook selects Pods for a low CPU limit
+prevention: >-
+  Let workloads opt in to a mutating webhook with a label that means nothing else, and have it annotate the Pods that it
+  changes. Alert on CPU throttling, because a diff against Git shows no changes to Pods.
 lesson: admission
 docs: https://kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/

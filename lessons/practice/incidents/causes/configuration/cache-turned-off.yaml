@@ -30,6 +30,12 @@ explanation: >-
   The cache of `<<name>>` had answered almost every request, so two Pods of `<<upstream.name>>` were enough. With a TTL
   of 0, every request reached them, and each used a whole CPU. The workload that became slow had not changed. Even a
   TTL of a few seconds takes most of that load away.
+culprits:
+- {type: commit, subject: Show customers their changes sooner}
+change: A commit turned off the cache of <<name>>
+prevention: >-
+  Lower a cache's TTL in steps, and watch the backend's load after each. Load-test the backend with an empty cache, so
+  that you know how much it depends on it.
 lesson: metrics
 docs: https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-usage-monitoring/
 postMortem: {title: "GitHub: a shorter cache TTL overloaded a database", url: "https://github.blog/news-insights/company-news/addressing-githubs-recent-availability-issues-2/"}

@@ -40,5 +40,11 @@ explanation: >-
   A developer turned on `<<flag>>` with kubectl, and `<<name>>` began to keep a copy of each request. The change was in
   neither Git nor the rollout history, but Argo CD reported the ConfigMap as `OutOfSync`. Turning the flag off stops the
   growth, and only a restart frees the memory.
+culprits:
+- {type: object, key: configmaps/<<namespace>>/<<name>>-features}
+change: A developer turned on a debugging flag with kubectl
+prevention: >-
+  Change flags through Git, and turn on Argo CD's `selfHeal` or alert on `OutOfSync`. Give debugging features a size
+  limit and an expiry time.
 lesson: drift
 docs: https://kubernetes.io/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically

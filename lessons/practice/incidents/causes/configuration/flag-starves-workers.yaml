@@ -39,6 +39,12 @@ explanation: >-
   The flag `<<flag>>` made `/search` take over 3 seconds. Each Pod of `<<name>>` handles two requests at a time, so
   other paths waited behind the searches. The flags are in a mounted ConfigMap, which the kubelet updates after a delay
   and without a rollout. There was therefore no revision to undo.
+culprits:
+- {type: commit, subject: Start this week's experiments}
+change: A commit turned on a feature flag that makes searches slow
+prevention: >-
+  Turn on one flag at a time, for a small share of requests first. Limit how many workers one path can occupy, so that a
+  slow path cannot block the others.
 lesson: config
 docs: https://kubernetes.io/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically
 postMortem: {title: "GitHub: a slow query behind a feature flag", url: "https://github.blog/2023-05-03-github-availability-report-april-2023/"}

@@ -21,5 +21,12 @@ hints:
 explanation: >-
   The release reads the key `<<secretVariable>>` of the Secret `<<secret>>`. Secrets are not in the repository, and this one still
   had only `<<secretKey>>`. Unless a reference is optional, the kubelet does not create the container without it.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+- {type: object, key: secrets/<<namespace>>/<<secret>>}
+change: A release began to read a key that its Secret does not have
+prevention: >-
+  Rename a key in three steps: add the new key to the Secret, release the workload, and then remove the old key. Let the
+  pipeline wait for `kubectl rollout status`, so that a stuck release fails it.
 lesson: config
 docs: https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/

@@ -40,5 +40,11 @@ hints:
 explanation: >-
   The release mounts a ConfigMap at `/etc/app`. A mount covers what the image has in that directory, including
   `routes.conf`. With `subPath`, it adds a single file.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release mounted a ConfigMap over the directory /etc/app
+prevention: >-
+  Mount configuration in a directory that the image leaves empty. `subPath` adds a single file, but that file is not
+  updated when the ConfigMap changes.
 lesson: config
 docs: https://kubernetes.io/docs/concepts/storage/volumes/#using-subpath

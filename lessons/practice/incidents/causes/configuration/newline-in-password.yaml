@@ -27,5 +27,11 @@ hints:
 explanation: >-
   The security team's script wrote the Secret again with `echo PASSWORD | base64`, and restarted `<<name>>`. `echo` adds a newline,
   which became part of the variable, so the database refused the password. `echo -n` and `--from-literal` add none.
+culprits:
+- {type: object, key: secrets/<<namespace>>/<<secret>>}
+change: The security team rewrote a Secret with a newline after the password
+prevention: >-
+  Write Secrets with `stringData` or `--from-literal`, and never encode them by hand. Let new Pods become ready only
+  after their first login to the database, so that a bad password stops the rollout.
 lesson: config
 docs: https://kubernetes.io/docs/tasks/configmap-secret/managing-secret-using-config-file/

@@ -18,5 +18,11 @@ hints:
 explanation: >-
   A failover rehearsal ran `REPLICAOF NO ONE` on the replica, and did not undo it. Kubernetes and Argo CD compare only
   objects with their desired state, so neither sees what was changed inside a running process.
+culprits:
+- {type: object, key: deployments/<<namespace>>/<<name>>}
+change: A failover rehearsal promoted <<name>> and did not undo it
+prevention: >-
+  End each rehearsal by checking that the roles are restored. Alert on the role and the replication link that `INFO
+  replication` reports, because Kubernetes sees neither.
 lesson: drift
 docs: https://redis.io/docs/latest/commands/replicaof/

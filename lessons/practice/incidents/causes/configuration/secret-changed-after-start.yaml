@@ -22,5 +22,12 @@ hints:
 explanation: >-
   The security team changed the password in the database and in the Secret. A container's variables are set once, when it
   starts, so the Pods of `<<name>>` kept sending the old one.
+culprits:
+- {type: object, key: secrets/<<namespace>>/<<secret>>}
+- {type: object, key: deployments/<<namespace>>/<<name>>}
+change: The security team changed the database password without restarting <<name>>
+prevention: >-
+  Rotate with two valid credentials: add the new one, restart the clients, and then revoke the old one. A Secret that is
+  mounted as a volume is updated in running Pods, but the application must read it again.
 lesson: config
 docs: https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/#define-container-environment-variables-using-secret-data

@@ -35,5 +35,11 @@ explanation: >-
   The timeout of <<timeout>> ms was chosen from the median of all calls, but `<<path>>` normally takes up to 360 ms.
   `<<name>>` gave up and returned 504, while `<<upstream.name>>` logged the same requests as successes. Choose a timeout
   from a high percentile of the slowest path.
+culprits:
+- {type: commit, subject: Let <<name>> fail fast}
+change: A commit shortened the timeout of <<name>>
+prevention: >-
+  Choose a timeout from the 99th or a higher percentile of the slowest path, and add a margin. Try it on one replica
+  first, and compare the error rates for each path.
 lesson: metrics
 docs: https://aws.amazon.com/builders-library/timeouts-retries-and-backoff-with-jitter/

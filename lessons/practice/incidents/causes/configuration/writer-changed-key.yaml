@@ -18,5 +18,11 @@ hints:
 explanation: >-
   The release made `<<name>>` write to `eu:<<product>>`, while `<<site>>` kept reading `<<product>>`. The old key still
   existed, so nothing failed and no probe noticed. Only an alert on the age of the data can catch this.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release made <<name>> write to a new key
+prevention: >-
+  Move data in three steps: write to both keys, move the readers, and then stop writing the old key. Give cached data an
+  expiry, so that a forgotten reader fails visibly.
 lesson: alerts
 docs: https://prometheus.io/docs/practices/alerting/

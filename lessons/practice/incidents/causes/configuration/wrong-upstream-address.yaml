@@ -37,5 +37,11 @@ hints:
 explanation: >-
   A commit put the Pods' port, <<upstream.port>>, into `<<urlKey>>`, but the Service listens on <<upstream.servicePort>>. Variables are
   read when a container starts, so nothing failed until a drain replaced one Pod. Restarting the others would have broken them too.
+culprits:
+- {type: commit, subject: Use full addresses in the settings of}
+change: A commit put a wrong port into the ConfigMap of <<name>>
+prevention: >-
+  Make each change of configuration start a rollout, with a hash in the ConfigMap's name or in an annotation of the Pod
+  template. A mistake then shows at once, beside the commit that made it.
 lesson: namespaces
 docs: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#namespaces-of-services

@@ -37,5 +37,12 @@ hints:
 explanation: >-
   With `<<rule>>`, the budget required all <<replicas>> replicas, so no Pod could ever be evicted. Percentages are rounded up.
   A rollout does not use evictions, so a restart can still move the Pods off a cordoned node.
+culprits:
+- {type: commit, subject: Keep enough of <<name>> running during maintenance}
+- {type: object, key: poddisruptionbudgets/<<namespace>>/<<name>>}
+change: A drain of <<node>> met a disruption budget that allows no eviction
+prevention: >-
+  Prefer `maxUnavailable: 1` to a `minAvailable` that is close to the number of replicas. Alert when a budget's
+  `disruptionsAllowed` stays at 0.
 lesson: drain
 docs: https://kubernetes.io/docs/tasks/run-application/configure-pdb/

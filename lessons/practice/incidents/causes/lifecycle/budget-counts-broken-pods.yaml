@@ -52,5 +52,11 @@ hints:
 explanation: >-
   The budget allows one unavailable Pod with the label `app=<<name>>`. A canary had that label and could not
   start, so it used up the allowance for good.
+culprits:
+- {type: commit, subject: Try the nightly build of}
+change: A commit added a canary that cannot start and counts towards the budget of <<name>>
+prevention: >-
+  Give each workload labels that no other workload's budget selects. Alert when a budget's `disruptionsAllowed` stays at
+  0.
 lesson: drain
 docs: https://kubernetes.io/docs/concepts/workloads/pods/disruptions/#pod-disruption-budgets

@@ -33,5 +33,11 @@ hints:
 explanation: >-
   The Job retried the host `<<broker>>-replica` for ever, and this cluster has only `<<broker>>`. With `concurrencyPolicy: Forbid`, the
   CronJob skips its runs while one is active. `activeDeadlineSeconds` would have ended it.
+culprits:
+- {type: commit, subject: Take load off the primary Redis}
+change: A commit made the CronJob wait for a host that does not exist
+prevention: >-
+  Set `activeDeadlineSeconds` in the Job template of every CronJob that has `concurrencyPolicy: Forbid`, and limit the
+  retries in its script.
 lesson: workloads
 docs: https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#concurrency-policy

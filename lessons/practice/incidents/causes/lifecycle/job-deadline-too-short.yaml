@@ -42,5 +42,11 @@ hints:
 explanation: >-
   The Job takes about 10 seconds, and its `activeDeadlineSeconds` was 5. At the deadline the Job controller deletes the
   running Pod and fails the Job, so there was no log to read.
+culprits:
+- {type: commit, subject: Keep a stuck run from blocking}
+change: A commit gave the CronJob's runs a deadline of 5 seconds
+prevention: >-
+  Set `activeDeadlineSeconds` well above the longest recent run, including the time to schedule the Pod and pull its
+  image. Try a changed CronJob at once with `kubectl create job --from`.
 lesson: workloads
 docs: https://kubernetes.io/docs/concepts/workloads/controllers/job/#job-termination-and-cleanup

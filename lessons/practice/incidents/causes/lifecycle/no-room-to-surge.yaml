@@ -42,5 +42,13 @@ hints:
 explanation: >-
   The new DaemonSet `node-sensor` reserves a core on each node, which leaves room for only one Pod of `<<name>>` there. With
   `maxUnavailable: 0`, a rollout must add a Pod before it removes one, so that showed only at the next release.
+culprits:
+- {type: object, key: daemonsets/kube-system/node-sensor}
+- {type: commit, subject: Reserve capacity for the peaks of <<name>>}
+- {type: object, key: deployments/<<namespace>>/<<name>>}
+change: The security team added a DaemonSet that reserves a core on each node
+prevention: >-
+  Keep enough unreserved capacity for the largest Pod's surge, and check that again before you add a DaemonSet. Where
+  there is none, let the rollout remove a Pod first with `maxUnavailable: 1`.
 lesson: rollouts
 docs: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment

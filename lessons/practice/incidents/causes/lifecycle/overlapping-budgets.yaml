@@ -36,5 +36,12 @@ hints:
 explanation: >-
   A commit added the budget `baseline` for Pods that already had one. The Eviction API refuses a Pod that has more than one
   budget, whatever they allow. Nothing showed that until the next drain.
+culprits:
+- {type: commit, subject: Add the reliability baseline for public services}
+- {type: object, key: poddisruptionbudgets/<<namespace>>/baseline}
+change: A drain of <<node>> met Pods that two disruption budgets select
+prevention: >-
+  Give each Pod at most one budget, and keep it beside the workload's manifest. After you add one, try an eviction with
+  `kubectl drain --dry-run=server`.
 lesson: drain
 docs: https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/#how-api-initiated-eviction-works

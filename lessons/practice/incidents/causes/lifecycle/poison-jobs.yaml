@@ -24,5 +24,12 @@ hints:
 explanation: >-
   A customer sent files that the workers cannot process. Since an old commit, a failed job went back to the front of the
   queue, so a few of these poison messages occupied every worker. Limit retries, and keep failed jobs in a dead-letter queue.
+culprits:
+- {type: commit, subject: Retry failed jobs}
+- {type: object, key: deployments/<<namespace>>/<<name>>}
+change: A customer sent jobs that always fail, and the workers began to retry them for ever
+prevention: >-
+  Retry a job only a few times, with a growing delay. Then move it to a dead-letter queue, and alert on that queue's
+  length.
 lesson: jobs
 docs: https://kubernetes.io/docs/tasks/job/fine-parallel-processing-work-queue/

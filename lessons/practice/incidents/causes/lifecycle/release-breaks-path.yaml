@@ -21,6 +21,12 @@ hints:
 explanation: >-
   `<<name>>` <<nextVersion>> failed every request for `<<path>>`. Its probes request only `/healthz`, so the new Pods
   became ready and the rollout finished. A Deployment does not watch error rates, and never rolls back by itself.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release of <<name>> began to fail one path
+prevention: >-
+  Test every path before a release. Send a small share of requests to a canary first, and roll back if its error rate on
+  any path is higher than the old version's.
 lesson: git-rollback
 docs: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-back-a-deployment
 postMortem: {title: "crates.io: a deployment broke downloads", url: "https://blog.rust-lang.org/inside-rust/2023/07/21/crates-io-postmortem.html"}

@@ -28,5 +28,11 @@ hints:
 explanation: >-
   `<<name>>` was killed during an import, and a process that gets SIGKILL cannot release its lock. An old commit had raised
   the lock's lifetime to a day. Containers can be killed at any time, so a lock must expire soon, as a Lease does.
+culprits:
+- {type: commit, subject: Prevent overlapping imports}
+- {type: object, key: deployments/<<namespace>>/<<name>>}
+change: A chaos experiment killed <<name>> while it held a lock that lasts a day
+prevention: >-
+  Give a lock a short lifetime, and let its holder renew it while it works, as leader election does with a Lease.
 lesson: shutdown
 docs: https://kubernetes.io/docs/concepts/architecture/leases/

@@ -21,5 +21,12 @@ hints:
 explanation: >-
   The StatefulSet's `partition` was 2, left from a canary release. Only Pods with an ordinal of at least 2 get the new
   template. The others keep the old one, even when they are deleted.
+culprits:
+- {type: commit, subject: Be careful with the new journal format of <<name>>}
+- {type: object, key: statefulsets/<<namespace>>/<<name>>}
+change: A release of <<name>> stopped at a partition that an old commit had left
+prevention: >-
+  Make resetting `partition` to 0 the last step of each canary release. `kubectl rollout status` succeeds once the Pods
+  at or above the partition are updated, so also compare `updatedReplicas` with `replicas`.
 lesson: statefulsets
 docs: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#partitions

@@ -20,5 +20,11 @@ hints:
 explanation: >-
   The data team suspended the CronJob by hand during their work, and did not resume it. A suspended CronJob creates no Jobs,
   and no events either. Argo CD reported no difference, because the manifest in Git does not set `suspend`.
+culprits:
+- {type: object, key: cronjobs/<<namespace>>/<<exporter>>}
+change: The data team suspended a CronJob with kubectl
+prevention: >-
+  Write `suspend: false` in the manifest, so that Argo CD reports a suspension as a difference. Alert on a CronJob that
+  stays suspended.
 lesson: workloads
 docs: https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#schedule-suspension

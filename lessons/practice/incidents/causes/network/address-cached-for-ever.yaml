@@ -30,6 +30,14 @@ explanation: >-
   The Service `<<upstream.name>>` was deleted and created again, and so got a new cluster IP. DNS had the new address
   within 30 seconds, but `<<name>>` cached the old one for ever. Tests with curl succeeded, because each new process
   looks the name up. nginx's `proxy_pass` and some Java configurations keep an address in the same way.
+culprits:
+- {type: commit, subject: Tune the HTTP client of <<name>>}
+- {type: object, key: deployments/<<namespace>>/<<name>>}
+- {type: object, key: services/<<upstream.namespace>>/<<upstream.name>>}
+change: A recovery exercise recreated a Service, which got a new cluster IP
+prevention: >-
+  Cache DNS answers no longer than their TTL, and look the name up again after a failed connection. Update a Service in
+  place, because deleting it releases its cluster IP.
 lesson: services
 docs: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#services
 postMortem: {title: "AWS: a JVM that never refreshes DNS entries", url: "https://docs.aws.amazon.com/sdk-for-java/latest/developer-guide/jvm-ttl-dns.html"}

@@ -36,5 +36,12 @@ hints:
 explanation: >-
   The platform team gave the cluster the domain `<<domain>>` in the Corefile, in place of `cluster.local`. Pods still
   searched `cluster.local`, which the kubelets configure, so no Service's name resolved. CoreDNS itself stayed ready.
+culprits:
+- {type: object, key: configmaps/kube-system/coredns}
+- {type: object, key: deployments/kube-system/coredns}
+change: The platform team replaced the cluster's domain in the Corefile
+prevention: >-
+  Keep the Corefile in Git, and add a new domain beside `cluster.local` instead of replacing it. Monitor DNS by
+  resolving a Service's name from a Pod, because CoreDNS's own probes do not.
 lesson: services
 docs: https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/

@@ -34,5 +34,12 @@ explanation: >-
   `/etc/sysctl.d/<<file>>` set `net.ipv4.ip_forward = 0` on <<node>>, so its kernel dropped the packets to and from its Pods.
   The kubelet's probes need no forwarding, so the Pods stayed ready. The CNI plugin turns forwarding on for each new Pod, which
   hides the file until it is applied again.
+culprits:
+- {type: machine, name: <<node>>}
+- {type: object, key: nodes/<<node>>}
+change: The security team turned off IP forwarding on <<node>>
+prevention: >-
+  Exempt `net.ipv4.ip_forward` from hardening baselines for Kubernetes nodes. Try a change on a drained node, and test
+  traffic to a Pod there from another node before you uncordon it.
 lesson: prepare-hosts
 docs: https://kubernetes.io/docs/setup/production-environment/container-runtimes/

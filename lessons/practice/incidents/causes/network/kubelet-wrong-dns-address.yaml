@@ -28,5 +28,12 @@ hints:
 explanation: >-
   The kubelet on <<node>> got `clusterDNS: 169.254.20.10`, the address of a node-local DNS cache that this cluster does not
   run. A kubelet writes that address into `/etc/resolv.conf` when it creates a Pod, so it showed only after a routine restart of `<<name>>`.
+culprits:
+- {type: machine, name: <<node>>}
+- {type: object, key: nodes/<<node>>}
+change: The platform team gave the kubelet on <<node>> a wrong DNS address
+prevention: >-
+  Install a node-local DNS cache before you point `clusterDNS` at it. After a change of a kubelet, resolve a name from a
+  new Pod on that node, because existing Pods keep their old settings.
 lesson: pod-network
 docs: https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/#check-the-local-dns-configuration-first

@@ -35,5 +35,12 @@ hints:
 explanation: >-
   After a port scan, the security team added an iptables rule on <<node>>. It dropped the UDP packets in which Flannel carries
   Pod traffic between nodes. The Node stayed Ready, because the kubelet uses the machines' own network.
+culprits:
+- {type: machine, name: <<node>>}
+- {type: object, key: nodes/<<node>>}
+change: The security team added a firewall rule on <<node>> that drops the overlay's packets
+prevention: >-
+  Keep the network plugin's ports in the firewall's managed rules: for Flannel's VXLAN, UDP 8472 between all nodes.
+  Monitor Pod-to-Pod traffic between nodes, which a Node's Ready condition does not cover.
 lesson: overlay
 docs: https://kubernetes.io/docs/concepts/cluster-administration/networking/

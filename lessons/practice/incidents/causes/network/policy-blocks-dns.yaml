@@ -56,5 +56,11 @@ hints:
 explanation: >-
   The namespace denies all egress by default. Its rewritten rule for DNS named port 53 without a protocol, which means TCP.
   Resolvers send their queries over UDP, so every lookup timed out.
+culprits:
+- {type: commit, subject: Narrow the access of}
+change: A commit rewrote the egress rule for DNS without UDP
+prevention: >-
+  Allow port 53 over both UDP and TCP in every namespace that denies egress. After each change of a policy, test a
+  lookup from a Pod that it selects.
 lesson: network-policy
 docs: https://kubernetes.io/docs/concepts/services-networking/network-policies/#default-deny-all-egress-traffic

@@ -47,5 +47,11 @@ hints:
 explanation: >-
   The new policy `protect-<<name>>` admitted port <<servicePort>>, which clients call. A policy sees a packet after the Service
   has translated it to the Pod's port, <<port>>. Probes come from the node and are always allowed, so the Pods stayed ready.
+culprits:
+- {type: commit, subject: Close a finding of the penetration test}
+change: A commit added a NetworkPolicy that admits the wrong port of <<name>>
+prevention: >-
+  Refer to the container's port by its name in a NetworkPolicy, so that it cannot be confused with the Service's port.
+  Test a new policy in staging, with one connection that it must allow and one that it must refuse.
 lesson: network-policy
 docs: https://kubernetes.io/docs/concepts/services-networking/network-policies/

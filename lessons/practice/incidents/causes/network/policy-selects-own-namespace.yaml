@@ -41,5 +41,11 @@ explanation: >-
   The policy admitted `app=<<client.name>>` with a `podSelector` alone, which selects only in the policy's own namespace.
   Both selectors in one entry mean "these Pods in those namespaces". As two entries they would admit too much. The egress
   rule of `<<client.name>>` also uses a team label, and needs the same change before the teams are renamed.
+culprits:
+- {type: commit, subject: Stop relying on team labels in}
+change: A commit removed the namespaceSelector from the NetworkPolicy of <<name>>
+prevention: >-
+  Select a client's namespace by the label `kubernetes.io/metadata.name`, which Kubernetes sets itself. Test each
+  allowed connection in staging before a policy changes.
 lesson: network-policy
 docs: https://kubernetes.io/docs/concepts/services-networking/network-policies/#behavior-of-to-and-from-selectors

@@ -27,6 +27,13 @@ hints:
 explanation: >-
   Packets between the zone of <<node>> and the other zones were delayed. The kubelet's probes do not leave the node, so
   every Pod stayed ready and Kubernetes moved nothing. This is called a grey failure, and the remedy is to drain the zone.
+culprits:
+- {type: machine, name: <<node>>}
+- {type: object, key: nodes/<<node>>}
+change: The network between the zone of <<node>> and the other zones became slow
+prevention: >-
+  You cannot prevent a provider's fault, so graph latency by zone and keep enough capacity to drain one.
+  `trafficDistribution: PreferSameZone` keeps calls inside a zone that has endpoints.
 lesson: zones
 docs: https://kubernetes.io/docs/setup/best-practices/multiple-zones/
 postMortem: {title: Slack's migration to a cellular architecture, url: "https://slack.engineering/slacks-migration-to-a-cellular-architecture/"}

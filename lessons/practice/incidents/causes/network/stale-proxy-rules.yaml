@@ -23,5 +23,13 @@ hints:
 explanation: >-
   kube-proxy on <<node>> had hung. Its last rules stayed in force, so after `<<name>>` was restarted, that node still sent
   connections to Pods that no longer existed.
+culprits:
+- {type: machine, name: <<node>>}
+- {type: object, key: nodes/<<node>>}
+- {type: object, key: daemonsets/kube-system/kube-proxy}
+change: kube-proxy on <<node>> stopped updating its rules
+prevention: >-
+  Alert when kube-proxy on a node stops answering, or when its `kubeproxy_sync_proxy_rules_last_timestamp_seconds` falls
+  behind that of the other nodes.
 lesson: services
 docs: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/#is-the-kube-proxy-working

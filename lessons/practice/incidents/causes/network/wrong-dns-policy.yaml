@@ -30,5 +30,11 @@ hints:
 explanation: >-
   The release set `dnsPolicy: Default`. Despite its name, that is not the default: it gives a Pod its node's resolver,
   which knows no Services. The default is `ClusterFirst`.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: "A release set dnsPolicy: Default on <<name>>"
+prevention: >-
+  Run `kubectl diff` on a change that should only spell out defaults: it must show no difference in those fields. Try
+  each release on a canary that gets real requests.
 lesson: services
 docs: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#pod-s-dns-policy

@@ -53,5 +53,13 @@ hints:
 explanation: >-
   The security team added the audit flags without a volume. The API server is a static Pod and sees only the directories that its
   manifest mounts, so it exited at each start.
+culprits:
+- {type: machine, name: control-plane}
+- {type: object, key: nodes/control-plane}
+- {type: object, key: pods/kube-system/kube-apiserver-control-plane}
+change: The security team added audit flags to the API server without a volume for the policy
+prevention: >-
+  Add a flag's file with `extraVolumes` in kubeadm's configuration, together with the flag. With several control plane
+  nodes, change one at a time and wait for its `/readyz`.
 lesson: audit
 docs: https://kubernetes.io/docs/tasks/debug/debug-cluster/audit/#log-backend

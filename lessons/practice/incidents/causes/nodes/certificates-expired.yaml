@@ -23,5 +23,13 @@ hints:
 explanation: >-
   The certificates that kubeadm issues to the components last a year, and an upgrade renews them. This cluster had not
   been upgraded for longer than that, so its components rejected each other's certificates.
+culprits:
+- {type: machine, name: control-plane}
+- {type: object, key: nodes/control-plane}
+- {type: object, key: pods/kube-system/kube-apiserver-control-plane}
+change: The control plane's certificates expired
+prevention: >-
+  Upgrade the cluster at least once a year, because `kubeadm upgrade` renews the certificates. Run `kubeadm certs
+  check-expiration` on a schedule, and alert a month before they expire.
 lesson: kubeadm
 docs: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/

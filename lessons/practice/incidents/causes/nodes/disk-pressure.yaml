@@ -44,5 +44,11 @@ hints:
 explanation: >-
   `<<hog>>` wrote 34 GiB into its container, without a limit on `ephemeral-storage`. With less than 15% of the disk free,
   the kubelet evicted it and reported `DiskPressure`, which taints the node. Its replacement would have done the same.
+culprits:
+- {type: object, key: deployments/tools/<<hog>>}
+change: A developer started a debugging tool that filled the disk of <<node>>
+prevention: >-
+  Give every container a limit on `ephemeral-storage`, with a LimitRange as the default. The kubelet then evicts a Pod
+  that exceeds its own limit, usually before the node's disk is full.
 lesson: limits
 docs: https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/

@@ -38,5 +38,13 @@ explanation: >-
   A tool on trial rewrote one object so often that its old revisions filled etcd's quota. etcd raised the NOSPACE alarm, after
   which it refuses writes. A larger quota buys time. Compaction drops the old revisions, and defragmentation returns their space.
   The trial had ended; otherwise, stop the writer first.
+culprits:
+- {type: machine, name: control-plane}
+- {type: object, key: nodes/control-plane}
+- {type: object, key: pods/kube-system/etcd-control-plane}
+change: etcd reached its space quota and began to refuse writes
+prevention: >-
+  Alert when `etcd_mvcc_db_total_size_in_bytes` nears `etcd_server_quota_backend_bytes`, and defragment regularly. Keep
+  data that changes every few seconds out of API objects.
 lesson: etcd-restore
 docs: https://etcd.io/docs/v3.6/op-guide/maintenance/#space-quota

@@ -19,5 +19,12 @@ hints:
 explanation: >-
   The platform team pointed the kubelet on <<node>> at a local proxy for the API servers, which was not installed yet. The
   kubelet ran, but could neither renew its Lease nor learn of new Pods.
+culprits:
+- {type: machine, name: <<node>>}
+- {type: object, key: nodes/<<node>>}
+change: The platform team pointed the kubelet on <<node>> at an address where no API server listens
+prevention: >-
+  Test a new address from the node, for example with a request for `/readyz`, before you put it into `kubelet.conf`.
+  Drain a node before you change its kubelet.
 lesson: kubeadm
 docs: https://kubernetes.io/docs/tasks/debug/debug-cluster/

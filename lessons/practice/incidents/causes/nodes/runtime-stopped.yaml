@@ -19,5 +19,12 @@ hints:
 explanation: >-
   An interrupted package update left containerd on <<node>> stopped and disabled. The kubelet could no longer ask it about
   containers, and reported the Node as not ready. The containers themselves kept running under their shims.
+culprits:
+- {type: machine, name: <<node>>}
+- {type: object, key: nodes/<<node>>}
+change: An interrupted package update stopped containerd on <<node>>
+prevention: >-
+  Drain a node before you update its runtime, and uncordon it only when it is Ready again. Exclude containerd and the
+  kubelet from unattended updates.
 lesson: runtimes
 docs: https://kubernetes.io/docs/setup/production-environment/container-runtimes/

@@ -24,5 +24,13 @@ hints:
 explanation: >-
   An outdated checklist added `--<<flag.name>>=<<flag.value>>` to the scheduler. That flag was removed along with the insecure
   port, so the scheduler exited at each start. Running Pods do not need it, but new ones got no node, and no event either.
+culprits:
+- {type: machine, name: control-plane}
+- {type: object, key: nodes/control-plane}
+- {type: object, key: pods/kube-system/kube-scheduler-control-plane}
+change: The security team added a flag that the scheduler no longer has
+prevention: >-
+  Check each flag against the reference of your Kubernetes version, and watch a static Pod restart after you edit its
+  manifest. Alert when the scheduler's Lease is no longer renewed.
 lesson: control-plane
 docs: https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/

@@ -18,7 +18,14 @@ hints:
 - The node has stopped reporting. On the machine, read `journalctl -u kubelet`.
 - Run `swapoff -a`, and take the swap line out of `/etc/fstab` so that it stays off.
 explanation: >-
-  Swap on <<node>> had been turned off by hand, but was still listed in `/etc/fstab`. A reboot turned it on again, and the
+  Swap on <<node>> had been turned off, but an update restored its line in `/etc/fstab`. A reboot turned it on again, and the
   kubelet refuses to start with swap unless `failSwapOn` is false.
+culprits:
+- {type: machine, name: <<node>>}
+- {type: object, key: nodes/<<node>>}
+change: An update restored the swap line in /etc/fstab of <<node>>, and rebooted it
+prevention: >-
+  `swapoff -a` lasts only until the next boot, so also remove swap from `/etc/fstab`. Reboot a new node once before it
+  gets workloads.
 lesson: prepare-hosts
 docs: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/install-kubeadm/

@@ -45,5 +45,12 @@ hints:
 explanation: >-
   Traffic grew eightfold, but an old commit had lowered the autoscaler's `maxReplicas` to 3. Its condition `ScalingLimited`
   said that more were needed. At the usual load the limit had never mattered.
+culprits:
+- {type: commit, subject: Fit <<name>> to last quarter's usage}
+- {type: object, key: horizontalpodautoscalers/<<namespace>>/<<name>>}
+change: Traffic grew beyond what the autoscaler's maximum allows
+prevention: >-
+  Set `maxReplicas` from the expected peak with a margin, because replicas that are not running cost nothing. Alert when
+  an autoscaler stays at its maximum.
 lesson: autoscaling
 docs: https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale-walkthrough/#appendix-horizontal-pod-autoscaler-status-conditions

@@ -57,5 +57,11 @@ hints:
 explanation: >-
   The autoscaler aims at 60% utilization, which is a Pod's usage divided by its requests. The new sidecar had no CPU request,
   so the autoscaler could compute nothing. That did no harm until traffic grew.
+culprits:
+- {type: commit, subject: Send the traces of}
+change: A commit added a sidecar without a CPU request to <<name>>
+prevention: >-
+  Require a CPU request on every container, or scale on the main container with a `ContainerResource` metric. Alert when
+  an autoscaler's condition `ScalingActive` is false.
 lesson: autoscaling
 docs: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/#how-does-a-horizontalpodautoscaler-work

@@ -24,5 +24,11 @@ hints:
 explanation: >-
   The release limited `<<name>>` to <<limit>> of CPU, which is a few milliseconds in each 100 ms. A request needs 20 ms,
   so it was spread over several periods, however idle the node was. An average hides such bursts.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release gave <<name>> a low CPU limit
+prevention: >-
+  Set the CPU request from average use, and the limit, if any, well above the bursts. Alert on throttling, which
+  `container_cpu_cfs_throttled_periods_total` counts.
 lesson: limits
 docs: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#how-pods-with-resource-limits-are-run

@@ -44,5 +44,12 @@ hints:
 explanation: >-
   `<<feed>>` added four seconds of work each second, and there were <<replicas>> workers. A queue grows without limit
   while work arrives faster than it is done, and it shrinks only by the capacity that is left over.
+culprits:
+- {type: commit, subject: Start}
+- {type: object, key: deployments/<<namespace>>/<<name>>}
+change: A commit started a producer that adds more work than the workers can do
+prevention: >-
+  Estimate a new producer's load before it starts: jobs a second times seconds a job gives the workers that it needs.
+  Scale workers on the queue's length, with an external metric.
 lesson: autoscaling
 docs: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#scaling-a-deployment

@@ -33,5 +33,12 @@ hints:
 explanation: >-
   The new version takes 20 seconds to start, and its liveness probe gave up after about 9. The kubelet restarted it each
   time. A startup probe holds the liveness probe back until the application has answered once.
+culprits:
+- {type: commit, subject: Notice sooner when <<name>> hangs}
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release made <<name>> start more slowly than its liveness probe allows
+prevention: >-
+  Give every container with a liveness probe a startup probe too. Its `failureThreshold` times `periodSeconds` must
+  cover the slowest start.
 lesson: probes
 docs: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/#define-startup-probes

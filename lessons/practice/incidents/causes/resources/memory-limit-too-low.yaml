@@ -28,5 +28,11 @@ hints:
 explanation: >-
   The release set a memory limit of 6Mi, from the size of the heap. A limit counts all the memory of a container, including
   its runtime and stacks. The kernel killed the process, which the Pod reports as `OOMKilled` with exit code 137.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release lowered the memory limit of <<name>> to 6Mi
+prevention: >-
+  Set a memory limit from the container's peak working set under load, plus a margin. A profiler's heap size leaves out
+  the runtime, stacks and buffers.
 lesson: limits
 docs: https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/

@@ -54,6 +54,13 @@ hints:
 explanation: >-
   `<<job>>` used every core of its node. Busy cores are shared in proportion to CPU requests, and it requested 3 cores
   beside servers that requested 25m. At night there had been too few users for anyone to notice.
+culprits:
+- {type: object, key: jobs/default/<<job>>-rerun}
+- {type: object, key: cronjobs/default/<<job>>}
+change: The data team ran a nightly batch Job during the day
+prevention: >-
+  Give servers CPU requests that match their need, because busy cores are shared in proportion to requests. Give batch
+  Jobs a CPU limit, or nodes of their own.
 lesson: limits
 docs: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#how-pods-with-resource-limits-are-run
 postMortem: {title: Universe's search and reporting outage, url: "https://status.universe.com/incidents/115n3vxqwzcf"}

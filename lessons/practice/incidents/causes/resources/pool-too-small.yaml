@@ -26,6 +26,13 @@ explanation: >-
   Each Pod of `<<name>>` had 2 connections to `<<upstream.name>>`, and a call for `/` holds one for 350 ms. That
   allows fewer than 6 calls a second. When traffic came close to that, requests queued for a connection, while CPU use
   stayed low and the backend's own latency did not change.
+culprits:
+- {type: commit, subject: Reuse the connections of <<name>>}
+- {type: object, key: deployments/<<namespace>>/<<name>>}
+change: Traffic grew beyond what the connection pools of <<name>> can carry
+prevention: >-
+  Size a pool from the peak: calls a second times seconds a call, plus a margin. Graph how long requests wait for a
+  connection, because CPU use does not show it.
 lesson: metrics
 docs: https://kubernetes.io/docs/tasks/inject-data-application/define-environment-variable-container/
 postMortem: {title: "incident.io: requests waited for a connection pool", url: "https://incident.io/blog/database-performance"}

@@ -26,6 +26,12 @@ explanation: >-
   For each request to `<<path>>`, `<<name>>` <<nextVersion>> took a connection from its pool and never returned it. The
   release looked healthy for a minute, until one Pod after another had none left for any path. When a restart helps
   for only a while, look for something that leaks.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release of <<name>> began to leak connections
+prevention: >-
+  Before a release, send every path more requests than the pool has connections. Alert when the number of connections in
+  use keeps rising while traffic is level.
 lesson: metrics
 docs: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-back-a-deployment
 postMortem: {title: "Elastic: leaked connections prolonged an outage", url: "https://www.elastic.co/blog/elastic-cloud-incident-report-feburary-4-2019"}

@@ -20,6 +20,11 @@ hints:
 explanation: >-
   `<<name>>` <<nextVersion>> kept some memory after each request. The graph rose in a straight line from the release,
   while traffic stayed level. At the limit, the kernel kills the process. A restart or a higher limit only buys time.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release of <<name>> began to leak memory
+prevention: >-
+  Run each release under steady load for a while, in staging or as a canary, and check that its memory use levels off.
 lesson: limits
 docs: https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/
 postMortem: {title: "Skyliner: a library leaked memory", url: "https://blog.skyliner.io/post-mortem-outages-on-1-19-17-and-1-23-17-3f65cc6f693e"}

@@ -40,6 +40,14 @@ explanation: >-
   A peak of 8 seconds filled the queues of `<<upstream.name>>`. From then on every call failed, and `<<name>>` retried it
   three times. That turned the usual 5 requests a second into 20, where the backend can serve 14, so the overload
   sustained itself. Fewer retries, a short queue or more capacity lets it recover. A restart helps until the next peak.
+culprits:
+- {type: commit, subject: Make calls to <<upstream.name>> more reliable}
+- {type: object, key: deployments/<<namespace>>/<<name>>}
+- {type: object, key: deployments/<<upstream.namespace>>/<<upstream.name>>}
+change: A short peak of traffic set off a storm of retries
+prevention: >-
+  Limit retries to a small share of all calls, and space them with exponential backoff and jitter. Keep the backend's
+  queue so short that it rejects requests whose callers would time out.
 lesson: metrics
 docs: https://aws.amazon.com/builders-library/timeouts-retries-and-backoff-with-jitter/
 postMortem: {title: "Amazon DynamoDB: retries kept a service overloaded", url: "https://aws.amazon.com/message/5467D2/"}

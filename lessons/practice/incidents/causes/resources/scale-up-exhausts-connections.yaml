@@ -34,6 +34,14 @@ explanation: >-
   Each Pod of `<<name>>` keeps 4 connections open, whether or not it is busy. Nine replicas need 36, but the two Pods of
   `<<upstream.name>>` accept 13 each. The old Pods kept their connections, and the new ones were rejected. Replicas times
   pool size must fit the backend's limit, with room for a rollout's extra Pod.
+culprits:
+- {type: commit, subject: Prepare <<name>> for}
+- {type: commit, subject: Reuse the connections of <<name>>}
+- {type: object, key: deployments/<<upstream.namespace>>/<<upstream.name>>}
+change: A commit scaled <<name>> to more replicas than its backend has connections for
+prevention: >-
+  Before you scale, check that replicas times pool size fits the backend's limit, including a rollout's extra Pods. A
+  shared connection pooler makes the total independent of the replicas.
 lesson: autoscaling
 docs: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#scaling-a-deployment
 postMortem: {title: "Amazon Kinesis: more servers exceeded a limit on each one", url: "https://aws.amazon.com/message/11201/"}

@@ -61,5 +61,11 @@ explanation: >-
   The canary `<<name>>-next` has the label that the Service `<<name>>` selects, so it received a third of the requests.
   Its new version failed those for `<<path>>`. The main Deployment's graphs and rollout history showed nothing of it.
   A canary limits the damage, but only if its errors are watched.
+culprits:
+- {type: commit, subject: Prepare the next release of}
+change: A commit gave the canary of <<name>> a broken version
+prevention: >-
+  Graph a canary's error rate beside the stable version's, for each path, and roll it back automatically if it is worse.
+  Weights in an HTTPRoute can give it a smaller share than its number of Pods would.
 lesson: rollouts
 docs: https://kubernetes.io/docs/concepts/workloads/management/#canary-deployments

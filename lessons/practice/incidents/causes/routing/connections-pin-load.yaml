@@ -42,6 +42,13 @@ explanation: >-
   A Service picks a Pod for each connection, not for each request. `<<name>>` had opened its connections before
   `<<upstream.name>>` was scaled, and never replaced them. The old Pods took the whole sale while the new ones were idle.
   Restarting the client spreads the connections once, and a maximum age keeps them spread.
+culprits:
+- {type: commit, subject: Reuse the connections of <<name>>}
+- {type: object, key: deployments/<<namespace>>/<<name>>}
+change: The backend was scaled for a sale, but <<name>> kept its connections to the old Pods
+prevention: >-
+  Give long-lived connections a maximum age, or balance each request with a proxy or in the client. After a scale-up,
+  check that the new Pods get traffic.
 lesson: services
 docs: https://kubernetes.io/docs/reference/networking/virtual-ips/
 postMortem: {title: gRPC Load Balancing on Kubernetes without Tears, url: "https://kubernetes.io/blog/2018/11/07/grpc-load-balancing-on-kubernetes-without-tears/"}

@@ -29,5 +29,11 @@ hints:
 explanation: >-
   The Ingress got the class `<<class>>` from the staging cluster, and the controller here serves only `nginx`. It ignored
   the Ingress and answered with its default 404.
+culprits:
+- {type: commit, subject: Bring the manifests in line with staging}
+change: A commit gave the Ingress a class that no controller serves
+prevention: >-
+  Keep `ingressClassName` among the settings of each environment. The API server accepts a class that does not exist, so
+  request the public address after each deployment.
 lesson: ingress
 docs: https://kubernetes.io/docs/concepts/services-networking/ingress/#ingress-class

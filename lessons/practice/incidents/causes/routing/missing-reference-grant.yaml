@@ -41,5 +41,12 @@ hints:
 explanation: >-
   The route was moved to `<<edge>>`, while its Service stayed in `<<namespace>>`. A backend in another namespace needs a
   ReferenceGrant in that namespace. Without one, the proxy answers 500.
+culprits:
+- {type: commit, subject: Keep all public routes in one folder}
+- {type: object, key: httproutes.gateway.networking.k8s.io/<<namespace>>/<<name>>}
+change: A commit moved the HTTPRoute to another namespace without a ReferenceGrant
+prevention: >-
+  Create the ReferenceGrant and the new route first. Delete the old route only when the new one's conditions `Accepted`
+  and `ResolvedRefs` are true.
 lesson: gateway
 docs: https://gateway-api.sigs.k8s.io/reference/api-types/referencegrant/

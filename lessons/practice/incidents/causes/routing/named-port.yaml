@@ -25,5 +25,12 @@ hints:
 explanation: >-
   The release renamed the container's port to `<<portName>>`, while the Service's `targetPort` was still `http`. A name is
   looked up in each Pod, and a Pod without it gets no traffic. The new Pods were ready, so the rollout replaced them all.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+- {type: object, key: services/<<namespace>>/<<name>>}
+change: A release renamed the port that the Service <<name>> refers to
+prevention: >-
+  Treat a port's name as an interface: search Services, probes and NetworkPolicies for it before you rename it. Alert
+  when a Service has no ready endpoints.
 lesson: services
 docs: https://kubernetes.io/docs/concepts/services-networking/service/#field-spec-ports

@@ -34,5 +34,11 @@ explanation: >-
   The Gateway accepts routes only from namespaces labelled `gateway-access=public`, and the platform team's cleanup took
   that label from `<<namespace>>`. The route was no longer attached, so the proxy answered 404. Namespaces are not in the
   repository, so no commit showed the change.
+culprits:
+- {type: object, key: namespaces/<<namespace>>}
+change: The platform team removed the label gateway-access from the namespace <<namespace>>
+prevention: >-
+  Keep Namespaces and their labels in Git, so that a change is reviewed. Alert when a route's condition `Accepted` is
+  false.
 lesson: gateway
 docs: https://gateway-api.sigs.k8s.io/guides/user-guides/multiple-ns/

@@ -29,5 +29,11 @@ hints:
 explanation: >-
   A commit added `<<label.key>>=<<label.value>>` to the Service's selector and to the Deployment's own labels. Pods get only the
   labels of the template, so none matched, and the Service had no endpoints.
+culprits:
+- {type: commit, subject: Prepare <<name>> for}
+change: A commit added a label to the selector of the Service <<name>> that no Pod has
+prevention: >-
+  Add a label to the Pod template first, and to the Service's selector only after that rollout. Try the new selector
+  with `kubectl get pods -l`.
 lesson: services
 docs: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/#does-the-service-have-any-endpointslices

@@ -45,5 +45,11 @@ hints:
 explanation: >-
   The Deployment `<<other>>` was copied from `<<name>>` and kept its `app` label. A Service selects Pods by labels alone,
   so it sent them a share of the requests, which they refused.
+culprits:
+- {type: commit, subject: Run the}
+change: A commit added Pods that the Service <<name>> selects by mistake
+prevention: >-
+  Select Pods by a label that is unique to their role, such as `app.kubernetes.io/component`. With a named `targetPort`,
+  a Service sends nothing to Pods that lack that port.
 lesson: services
 docs: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/

@@ -21,5 +21,11 @@ hints:
 explanation: >-
   A commit removed `targetPort` from the Service `<<name>>`. Its default is the Service's own port, <<servicePort>>, but the
   Pods listen on <<port>>. Probes go straight to the Pods, so they stayed ready.
+culprits:
+- {type: commit, subject: Shorten the manifests of}
+change: A commit removed targetPort from the Service <<name>>
+prevention: >-
+  Run `kubectl diff` on a change that should only remove defaults: it must show no difference. After each deployment,
+  send a request through the Service, which probes never do.
 lesson: services
 docs: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/#is-the-service-defined-correctly

@@ -28,5 +28,11 @@ hints:
 explanation: >-
   With `internalTrafficPolicy: Local`, kube-proxy uses only the endpoints on the client's node. `<<name>>` has two Pods on
   three nodes, so on the third the traffic was dropped. `trafficDistribution` states a preference instead.
+culprits:
+- {type: commit, subject: Prefer nearby replicas of}
+change: "A commit set internalTrafficPolicy: Local on the Service <<name>>"
+prevention: >-
+  Use `internalTrafficPolicy: Local` only for a workload that runs on every node, such as a DaemonSet. For others use
+  `trafficDistribution`, which falls back to endpoints elsewhere.
 lesson: services
 docs: https://kubernetes.io/docs/concepts/services-networking/service-traffic-policy/

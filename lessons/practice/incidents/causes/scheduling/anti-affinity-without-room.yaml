@@ -44,5 +44,11 @@ hints:
 explanation: >-
   The release forbids two Pods of `<<name>>` on one node. All three nodes had one, and the rollout may not remove a Pod
   before its replacement is ready, so there was no room for it.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release forbade two Pods of <<name>> on one node
+prevention: >-
+  Spread replicas with `topologySpreadConstraints` or preferred anti-affinity. Required anti-affinity needs a spare node
+  for the rollout, or `maxUnavailable` of at least 1.
 lesson: zones
 docs: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity

@@ -26,5 +26,12 @@ hints:
 explanation: >-
   An old commit gave `<<name>>` the host port <<hostPort>>, which only one Pod on a node can have. Two replicas fitted on
   three nodes, so it did no harm until a fourth was needed.
+culprits:
+- {type: commit, subject: Let the old monitoring host poll <<name>>}
+- {type: object, key: deployments/<<namespace>>/<<name>>}
+change: A scale-up needed more Pods of <<name>> than its host port allows
+prevention: >-
+  Expose a Deployment through a Service, and keep `hostPort` for DaemonSets. The Pod Security level `baseline` refuses
+  host ports.
 lesson: who-lands-where
 docs: https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/#my-pod-stays-pending

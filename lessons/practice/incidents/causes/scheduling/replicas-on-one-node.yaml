@@ -27,6 +27,8 @@ mitigate: |
 mitigated:
 - expect: nodes().all(n, n.ready == 'True' || n.unschedulable)
   say: Users are served, but the failed node would get Pods as soon as it seems to recover. Cordon it.
+  # Kubernetes replaces the node's Pods by itself, but only after 5m40s. Until then, a recovery is the learner's.
+  or: since('cause') < duration('5m30s')
 fix:
   undo: true
   pod:
@@ -43,6 +45,14 @@ hints:
 explanation: >-
   A `podAffinity` had put all replicas of `<<name>>` on one node. When that node failed, Kubernetes would have waited five
   minutes before replacing them. Replicas protect against a node's failure only if they run on different nodes.
+culprits:
+- {type: commit, subject: Cut the cost of traffic between zones}
+- {type: object, key: deployments/<<namespace>>/<<name>>}
+- {type: fault, step: fault-1}
+change: The node that ran all replicas of <<name>> failed
+prevention: >-
+  Spread replicas over nodes and zones with `topologySpreadConstraints`. Rehearse the loss of a node, because the number
+  of replicas does not show where they run.
 lesson: silent-node
 docs: https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
 postMortem: {title: Moonlight's outage post-mortem, url: "https://updates.moonlightwork.com/outage-post-mortem-87370"}

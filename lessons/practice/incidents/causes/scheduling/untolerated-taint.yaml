@@ -22,5 +22,13 @@ hints:
 explanation: >-
   The platform team's script marks each worker with a taint while it works on it. At the end it changed the taint's value
   instead of removing it. `NoSchedule` does not affect running Pods, so that showed only when new ones were needed.
+culprits:
+- {type: object, key: nodes/node-1}
+- {type: object, key: nodes/node-2}
+- {type: object, key: nodes/node-3}
+change: The platform team's script left a NoSchedule taint on every worker
+prevention: >-
+  Use `kubectl cordon` and `uncordon` for maintenance, which `kubectl get nodes` shows. End the script by checking that
+  a new Pod can be scheduled on the node.
 lesson: who-lands-where
 docs: https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/

@@ -50,5 +50,11 @@ hints:
 explanation: >-
   The image is private, and the Pods had always got their pull Secret from the ServiceAccount `default`. The release gave them
   an account of their own, which listed none. A Pod copies its account's `imagePullSecrets` when it is created.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release moved <<name>> to a ServiceAccount without a pull Secret
+prevention: >-
+  Create ServiceAccounts from a template that includes `imagePullSecrets`, or give the nodes access to the registry with
+  a kubelet credential provider.
 lesson: containers
 docs: https://kubernetes.io/docs/tasks/configure-pod-container/pull-image-private-registry/

@@ -26,5 +26,11 @@ hints:
 explanation: >-
   The release set `readOnlyRootFilesystem`, but the application writes `/tmp/app.pid` when it starts. An `emptyDir` at
   `/tmp` gives it that one writable directory.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release made the root file system of <<name>> read-only
+prevention: >-
+  Run the image with a read-only root in CI first, for example with `docker run --read-only`. Mount an `emptyDir` at
+  each path that it writes.
 lesson: volumes
 docs: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/

@@ -26,5 +26,11 @@ hints:
 explanation: >-
   The last stage of the new build did not switch to another `USER` than root. With `runAsNonRoot: true` the kubelet refuses to start such
   a container, unless `runAsUser` names another user.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release of <<name>> shipped an image that runs as root
+prevention: >-
+  Set a numeric `USER` in the last stage of the Dockerfile, and check it in CI. `runAsUser` in the manifest makes the
+  Pod independent of the image's user.
 lesson: admission
 docs: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/

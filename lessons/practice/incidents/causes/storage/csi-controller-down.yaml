@@ -46,5 +46,11 @@ hints:
 explanation: >-
   The platform team stopped the CSI controller to change its credentials, and did not start it again. Mounted volumes kept
   working, but nothing provisioned the release's new claim. The release itself was correct.
+culprits:
+- {type: object, key: deployments/kube-system/csi-controller}
+change: The platform team scaled the CSI controller to zero
+prevention: >-
+  Change an add-on's credentials with a rolling restart, so that it is never stopped. Alert when the CSI controller has
+  no ready Pod, because mounted volumes keep working without it.
 lesson: csi
 docs: https://kubernetes.io/docs/concepts/storage/dynamic-provisioning/

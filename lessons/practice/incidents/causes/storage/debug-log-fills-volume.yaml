@@ -21,5 +21,10 @@ hints:
 explanation: >-
   With `LOG_LEVEL=debug`, `<<name>>` wrote 60 MiB a minute to files on its data volume. The kubelet rotates only what a
   container writes to standard output and standard error. A rollback stops the growth, but frees no space.
+culprits:
+- {type: commit, subject: Investigate the duplicate events}
+change: A commit turned on debug logging in <<name>>
+prevention: >-
+  Log to standard output, which the kubelet rotates, and keep logs off data volumes. Give debug logging an end time.
 lesson: volumes
 docs: https://kubernetes.io/docs/concepts/cluster-administration/logging/#log-rotation

@@ -49,5 +49,11 @@ hints:
 explanation: >-
   All replicas mount the claim `uploads`, a `ReadWriteOnce` disk. The first new Pod's node attached it, and the Pods on
   other nodes could not. Replicas that share files need a `ReadWriteMany` volume.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release made all replicas of <<name>> mount one ReadWriteOnce disk
+prevention: >-
+  Decide how replicas share data before you add a volume: a `ReadWriteMany` volume, object storage, or a StatefulSet
+  with a claim for each. Test with replicas on several nodes, because Pods on one node can share a `ReadWriteOnce` disk.
 lesson: csi
 docs: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes

@@ -27,5 +27,12 @@ hints:
 explanation: >-
   `KEEP_SEGMENTS` went from 3 to 360, which needs 3.5 GiB on a volume of 1 GiB. Nothing failed at the release, because
   the data takes an hour to build up. Expand the claim itself: the `volumeClaimTemplates` of a StatefulSet cannot change.
+culprits:
+- {type: commit, subject: Let support replay the last hour}
+- {type: object, key: persistentvolumeclaims/<<namespace>>/data-<<name>>-0}
+change: A commit made <<name>> keep more data than its volume holds
+prevention: >-
+  Multiply the rate of data by the retention period, and expand the claim before you raise it. Alert on the predicted
+  time until a volume is full, with `predict_linear`.
 lesson: csi
 docs: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#expanding-persistent-volumes-claims

@@ -24,5 +24,11 @@ hints:
 explanation: >-
   Version <<nextVersion>> made an encrypted copy of each segment, and never deleted it. The files were on a
   PersistentVolume, so neither a restart nor the rollback removed them.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release of <<name>> began to leave temporary files on its volume
+prevention: >-
+  Keep temporary files in an `emptyDir` with a `sizeLimit`, apart from the data. Run each release under load for a
+  while, and check that its disk use levels off.
 lesson: git-rollback
 docs: https://kubernetes.io/docs/concepts/storage/persistent-volumes/

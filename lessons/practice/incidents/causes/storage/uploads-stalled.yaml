@@ -50,6 +50,12 @@ hints:
 explanation: >-
   The new NetworkPolicy admitted the reader of `<<archive>>` and forgot its writer. `<<name>>` keeps each segment until it
   is uploaded, so a network fault showed as a filling disk. Its log had no error; only the lines about uploads had stopped.
+culprits:
+- {type: commit, subject: Close finding 12}
+change: A commit added a NetworkPolicy that blocks the uploads of <<name>>
+prevention: >-
+  List a workload's real clients from its access log before you isolate it. Log failed uploads, and alert on the age of
+  the oldest segment that is waiting.
 lesson: network-policy
 docs: https://kubernetes.io/docs/concepts/services-networking/network-policies/
 postMortem: {title: A stalled PostgreSQL archive fills its disk, url: "https://opensource-db.com/lvrr"}

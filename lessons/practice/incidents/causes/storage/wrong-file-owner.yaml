@@ -40,5 +40,11 @@ hints:
 explanation: >-
   The new image runs as user 2000, the files on the volume belong to 1000, and the release dropped `fsGroup`. With
   `fsGroup`, the kubelet gives the files to that group when it mounts the volume.
+culprits:
+- {type: commit, subject: Release <<name>> <<nextVersion>>}
+change: A release changed the user of <<name>> and dropped its fsGroup
+prevention: >-
+  Keep `fsGroup` on Pods that write to volumes, so that access does not depend on the image's user. Test a new image on
+  a copy of existing data, because an empty volume has no old files.
 lesson: statefulsets
 docs: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/#set-the-security-context-for-a-pod

@@ -1,0 +1,44 @@
+// Applies archive/errata.yaml to scenarios as they were released.
+import { expect, test } from "vitest"
+import { equalJson } from "../../src/core/base/json.ts"
+import { readErrata } from "../../src/tooling/archive/errata.ts"
+import { readArchive } from "../../src/tooling/archive/store.ts"
+import { rulesHash, versionOf, writtenRulesHash } from "../../src/worker/grading/rules.ts"
+import { withErrata } from "../../src/world/scenarios/errata/correct.ts"
+import { readCorrected } from "../../src/world/scenarios/errata/read-corrected.ts"
+import { sampleOf } from "./draws.ts"
+
+const samples = new Map(readArchive("samples").flatMap(({ content }) => Object.entries(content)))
+const scripts = [...samples.values()].map(({ script }) => script)
+const { tasks, incidents } = readErrata()
+
+test.each([
+  ...tasks.map((entry, i) => ({ name: `tasks[${i}]`, tasks: [entry], incidents: [] })),
+  ...incidents.map((entry, i) => ({ name: `incidents[${i}]`, tasks: [], incidents: [entry] })),
+])("the erratum $name changes a released scenario, but only once", (errata) => {
+  const wrong = scripts.find((script) => !equalJson(withErrata(script, errata), script))
+  expect(wrong, "no released scenario matches; quote the text as `--out` writes it").toBeDefined()
+  const corrected = withErrata(wrong!, errata)
+  expect(withErrata(corrected, errata)).toEqual(corrected)
+})
+
+const code = "incident-b1-0"
+const { topology, script } = samples.get(code)!
+
+test("a run from before an erratum has today's rules, and keeps the version that a course accepts", () => {
+  const today = sampleOf(code)
+  expect(rulesHash(topology, script)).toBe(rulesHash(today.topology, today.script))
+  expect(writtenRulesHash(topology, script)).not.toBe(writtenRulesHash(today.topology, today.script))
+  expect(versionOf(writtenRulesHash(topology, script))).toBe("860174f7e7b3")
+})
+
+test("an exported incident is mitigated by the threshold that its instructor gave the alert", () => {
+  const edited = JSON.parse(JSON.stringify(script).replaceAll("> 0.05", "> 0.33"))
+  expect(readCorrected(edited).goals?.[0]?.expect).toContain("> 0.33)[45s:15s]")
+})
+
+test("a copy that a correction would make invalid is read as it was written", () => {
+  const edited = structuredClone(script)
+  edited.goals[0].expect = edited.goals[0].expect.padEnd(5_000)
+  expect(readCorrected(edited).goals?.[0]?.expect).toBe(edited.goals[0].expect)
+})
