@@ -6,14 +6,14 @@ import type { Topology } from "../../world/cluster/topology.ts"
 import type { Saved } from "../../core/sim/recording.ts"
 import { readSaved } from "../../world/cluster/recording/read.ts"
 import type { ScenarioFile } from "../../world/cluster/scenario-file.ts"
-import { withErrata } from "../../world/scenarios/errata/correct.ts"
+import { effectiveScript } from "../../world/scenarios/errata/read-corrected.ts"
 import { scriptIn } from "./sheets/runs.ts"
 import { scenarioHash } from "./result.ts"
 import { withoutWording } from "../../teaching/lessons/wording.ts"
 
 /** The same for two scripts that differ only in wording, in errata, or in the comments and layout of their manifests. */
 export const rulesHash = (topology: Topology | JsonObject, script: JsonObject): string =>
-  writtenRulesHash(topology, withErrata(script))
+  writtenRulesHash(topology, effectiveScript(script))
 
 /** Courses quote this hash in `accept`, so a later erratum must not change it. */
 export function writtenRulesHash(topology: Topology | JsonObject, script: JsonObject): string {

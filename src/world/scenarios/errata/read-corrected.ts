@@ -8,12 +8,15 @@ import { withPostMortem } from "./post-mortem.on-demand.ts"
 const lacksPostMortem = ({ incident = "", causes }: Diagnosis): boolean =>
   incident.startsWith("B") && causes.some(({ change }) => change === undefined)
 
+/** The script that runs. An edited copy runs as it was written if a correction would make a field too long. */
+export function effectiveScript(written: JsonObject): JsonObject {
+  const corrected = withErrata(written)
+  return corrected === written || scriptShape.problems(corrected, "").length === 0 ? corrected : written
+}
+
 /** Parses a valid script, with every correction of released content. */
 export function readCorrected(written: JsonObject): Script {
-  const corrected = withErrata(written)
-  // In an edited copy, a correction can make a field too long.
-  const isValid = corrected === written || scriptShape.problems(corrected, "").length === 0
-  const script = scriptShape.parse(isValid ? corrected : written)
+  const script = scriptShape.parse(effectiveScript(written))
   const { diagnosis } = script
   return diagnosis && lacksPostMortem(diagnosis) ? { ...script, diagnosis: withPostMortem(diagnosis, written) } : script
 }
