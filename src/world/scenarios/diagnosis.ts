@@ -10,7 +10,7 @@ const name = text({ max: 60 })
 /** A culprit in a script. "fault" stands for the machines that a step's fault hits, which only the run decides. */
 export type DeclaredCulprit = Culprit | { readonly type: "fault"; readonly step: string }
 
-const culpritShapes = new Map<string, Shape<DeclaredCulprit>>([
+const culpritShapes = new Map<string, Shape<DeclaredCulprit, DeclaredCulprit>>([
   ["commit", record({ type: oneOf("commit"), subject: text({ max: 500 }) })],
   [
     "object",
@@ -25,7 +25,7 @@ const culpritShapes = new Map<string, Shape<DeclaredCulprit>>([
 
 const culpritShapeOf = (value: Json): Shape<DeclaredCulprit> | undefined => culpritShapes.get(textAt(value, "type"))
 
-const culprit: Shape<DeclaredCulprit> = {
+const culprit: Shape<DeclaredCulprit, DeclaredCulprit> = {
   schema: { anyOf: [...culpritShapes.values()].map(({ schema }) => schema) },
   problems: (value, path) =>
     culpritShapeOf(value)?.problems(value, path) ?? [

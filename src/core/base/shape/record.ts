@@ -1,9 +1,9 @@
 import { isObject, type Json, type JsonObject } from "../json.ts"
-import { fieldAt, quoted, type Problem, type Shape, type Shaped } from "./shape.ts"
+import { fieldAt, quoted, type Problem, type Shape, type Shaped, type Written } from "./shape.ts"
 
 /** A field that may be left out. */
-interface Optional<T> {
-  readonly optional: Shape<T>
+interface Optional<T, W = unknown> {
+  readonly optional: Shape<T, W>
 }
 
 type Fields = Readonly<Record<string, Shape<unknown> | Optional<unknown>>>
@@ -14,7 +14,15 @@ type Read<F extends Fields> = {
   readonly [K in keyof F as F[K] extends Optional<unknown> ? K : never]?: F[K] extends Optional<infer T> ? T : never
 }
 
-export const optional = <T>(shape: Shape<T>): Optional<T> => ({ optional: shape })
+type WrittenFields<F extends Fields> = {
+  readonly [K in keyof F as F[K] extends Optional<unknown> ? never : K]: Written<F[K]>
+} & {
+  readonly [K in keyof F as F[K] extends Optional<unknown> ? K : never]?: F[K] extends Optional<unknown, infer W>
+    ? W
+    : never
+}
+
+export const optional = <T, W>(shape: Shape<T, W>): Optional<T, W> => ({ optional: shape })
 
 interface Choice {
   /** Exactly one of the fields named in `one` must be present. If `none` is set, they may also all be absent. */
@@ -23,7 +31,7 @@ interface Choice {
 }
 
 /** A mapping with a fixed set of fields. The error for an unknown field lists the valid ones. */
-export function record<F extends Fields>(fields: F, ...choices: readonly Choice[]): Shape<Read<F>> {
+export function record<F extends Fields>(fields: F, ...choices: readonly Choice[]): Shape<Read<F>, WrittenFields<F>> {
   const shapes = Object.entries(fields).map(
     ([name, field]) => [name, "optional" in field ? field.optional : field, !("optional" in field)] as const,
   )

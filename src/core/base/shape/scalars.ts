@@ -11,7 +11,7 @@ export function text({
   readonly max: number
   readonly pattern?: RegExp
   readonly like?: string
-}): Shape<string> {
+}): Shape<string, string> {
   const schema = { type: "string", maxLength: max, ...(pattern ? { pattern: pattern.source } : {}) }
   return scalar(
     schema,
@@ -21,10 +21,10 @@ export function text({
   )
 }
 
-export const oneOf = <T extends string>(...words: readonly T[]): Shape<T> =>
+export const oneOf = <T extends string>(...words: readonly T[]): Shape<T, T> =>
   scalar({ type: "string", enum: words }, (value) => words.find((word) => word === value), `one of ${words.join(", ")}`)
 
-export const integerShape = (min: number, max: number): Shape<number> =>
+export const integerShape = (min: number, max: number): Shape<number, number> =>
   scalar(
     { type: "integer", minimum: min, maximum: max },
     (value) =>
@@ -32,14 +32,14 @@ export const integerShape = (min: number, max: number): Shape<number> =>
     `a whole number from ${min} to ${max}`,
   )
 
-export const booleanShape: Shape<boolean> = scalar(
+export const booleanShape: Shape<boolean, boolean> = scalar(
   { type: "boolean" },
   (value) => (typeof value === "boolean" ? value : undefined),
   "true or false",
 )
 
 /** A duration of at most one day, such as "90s", "2m" or "1h30m". */
-export const duration: Shape<Micros> = scalar(
+export const duration: Shape<Micros, string> = scalar(
   {
     type: "string",
     pattern: String.raw`^((\d+\.?\d*|\.\d+)(us|ms|s|m|h))+$`,

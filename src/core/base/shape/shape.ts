@@ -2,14 +2,16 @@ import { isObject, type Json, type JsonObject } from "../json.ts"
 
 /**
  * The schema for part of a file. One definition parses the input, reports errors by field path, and provides the JSON
- * Schema for editors.
+ * Schema for editors. `T` is the type of a parsed value, and `W` that of a valid value as it is written.
  */
-export interface Shape<T> {
+export interface Shape<T, W = unknown> {
   /** JSON Schema draft 7, which editors support. */
   readonly schema: JsonObject
   problems(value: Json, path: string): readonly Problem[]
   /** Converts a value for which `problems` has reported nothing. */
   parse(value: Json): T
+  /** Never set. It only carries the type. */
+  readonly written?: W
 }
 
 export interface Problem {
@@ -20,6 +22,9 @@ export interface Problem {
 
 export type Shaped<S> = S extends Shape<infer T> ? T : never
 
+/** The type of the JSON that a shape accepts. */
+export type Written<S> = S extends Shape<unknown, infer W> ? W : never
+
 /** Formats a value for an error message, truncated because input can be large. */
 export const quoted = (value: Json): string => {
   const text = JSON.stringify(value)
@@ -29,7 +34,11 @@ export const quoted = (value: Json): string => {
 export const fieldAt = (path: string, field: string): string => (path === "" ? field : `${path}.${field}`)
 
 /** A shape for scalar values, with one check and one error message. */
-export function scalar<T>(schema: JsonObject, read: (value: Json) => T | undefined, expected: string): Shape<T> {
+export function scalar<T, W = unknown>(
+  schema: JsonObject,
+  read: (value: Json) => T | undefined,
+  expected: string,
+): Shape<T, W> {
   return {
     schema,
     problems: (value, path) =>
@@ -39,22 +48,22 @@ export function scalar<T>(schema: JsonObject, read: (value: Json) => T | undefin
 }
 
 /** Transforms the value that a shape parses. */
-export const mapShape = <T, U>(shape: Shape<T>, make: (value: T) => U): Shape<U> => ({
+export const mapShape = <T, U, W>(shape: Shape<T, W>, make: (value: T) => U): Shape<U, W> => ({
   schema: shape.schema,
   problems: (value, path) => shape.problems(value, path),
   parse: (value) => make(shape.parse(value)),
 })
 
 /** Adds a description to the JSON Schema. */
-export const described = <T>(description: string, shape: Shape<T>): Shape<T> => ({
+export const described = <T, W>(description: string, shape: Shape<T, W>): Shape<T, W> => ({
   ...shape,
   schema: { ...shape.schema, description },
 })
 
-export function list<T>(
-  item: Shape<T>,
+export function list<T, W>(
+  item: Shape<T, W>,
   { min = 0, max }: { readonly min?: number; readonly max: number },
-): Shape<readonly T[]> {
+): Shape<readonly T[], readonly W[]> {
   return {
     schema: { type: "array", items: item.schema, ...(min > 0 ? { minItems: min } : {}), maxItems: max },
     problems: (value, path) => {
@@ -76,10 +85,10 @@ export function list<T>(
 }
 
 /** A mapping with user-chosen keys. */
-export function dictionary<T>(
-  item: Shape<T>,
+export function dictionary<T, W>(
+  item: Shape<T, W>,
   { name, max }: { readonly name: RegExp; readonly max: number },
-): Shape<Readonly<Record<string, T>>> {
+): Shape<Readonly<Record<string, T>>, Readonly<Record<string, W>>> {
   return {
     schema: {
       type: "object",
@@ -106,7 +115,7 @@ export function dictionary<T>(
  * Uses `first` if the value has the JSON type that its schema declares (such as string, array or object), and `second`
  * otherwise.
  */
-export function either<T, U>(first: Shape<T>, second: Shape<U>): Shape<T | U> {
+export function either<T, U, V, W>(first: Shape<T, V>, second: Shape<U, W>): Shape<T | U, V | W> {
   const choose = (value: Json): Shape<T | U> => (typeOf(value) === first.schema["type"] ? first : second)
   return {
     schema: { anyOf: [first.schema, second.schema] },

@@ -8,12 +8,12 @@ export const experimentLimits = { settings: 4, choices: 8, steps: 1_000, measure
 export type SettingValue = string | number | boolean
 export type SettingValues = Readonly<Record<string, SettingValue>>
 
-const numberShape = scalar(
+const numberShape = scalar<number, number>(
   { type: "number" },
   (value) => (typeof value === "number" && Number.isFinite(value) ? value : undefined),
   "a number",
 )
-const valueShape = scalar<SettingValue>(
+const valueShape = scalar<SettingValue, SettingValue>(
   { type: ["string", "number", "boolean"] },
   (value) => (typeof value !== "object" && /^.{1,200}$/.test(String(value)) ? value : undefined),
   "a number, true, false or one line of at most 200 characters",

@@ -40,13 +40,13 @@ const goalName = text({
 const param = /^[a-z][A-Za-z0-9]{0,39}$/
 const expression = described("A CEL expression, such as pods('app=web').size() >= 3", text({ max: 5_000 }))
 const prose = text({ max: 2_000 })
-const json: Shape<Json> = {
+const json: Shape<Json, Json> = {
   schema: {},
   problems: (value, path) =>
     whyNotJson(value, path, 20) === undefined ? [] : [{ path, message: "is nested too deeply" }],
   parse: (value) => value,
 }
-const mapping = scalar<JsonObject>(
+const mapping = scalar<JsonObject, JsonObject>(
   { type: "object" },
   (value) => (isObject(value) && whyNotJson(value, "", 20) === undefined ? value : undefined),
   "a mapping",
@@ -63,7 +63,7 @@ const fileName = text({
   pattern: /^(\w[\w.-]*\/)*\w[\w.-]*\.(ya?ml|json)$/,
   like: "the name of a YAML file in the scenario's folder",
 })
-const manifest: Shape<Manifest> = either(
+const manifest: Shape<Manifest, string | Required<Manifest>> = either(
   mapShape(fileName, (file): Manifest => ({ name: file })),
   record({ name: fileName, text: text({ max: scenarioTextMax }) }),
 )
@@ -88,7 +88,7 @@ export type ShellCommand = {
 }
 
 const source = text({ max: scenarioTextMax })
-const shellCommand: Shape<ShellCommand> = either(
+const shellCommand: Shape<ShellCommand, string | ShellCommand> = either(
   mapShape(source, (line): ShellCommand => ({ line })),
   record({
     line: source,
