@@ -111,7 +111,7 @@ const directions = [
       path: "^src/",
       pathNot: [
         folders(["teaching/practice", "core/base"]),
-        "^src/(core/api/yaml|core/sim/random|machine/shell/quote|world/scenarios/(diagnosis|direction|preserve/rules))\\.ts$",
+        "^src/(core/api/yaml|core/sim/random|machine/shell/quote|world/scenarios/(diagnosis|direction|preserve/rules|script/written))\\.ts$",
         "^src/core/(api/patch/(strategic-apply|patch-schema)|git/diff/lines)\\.ts$",
       ],
     },

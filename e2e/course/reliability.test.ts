@@ -6,7 +6,7 @@ import { builtinScenario } from "../../src/cli/grade/builtin.ts"
 import { gradedCourse } from "../../src/cli/grade/graded-course.ts"
 import { filesAt } from "../../src/cli/grade/sources.ts"
 import { readCourse } from "../../src/cli/site/course.ts"
-import { listAt, textAt } from "../../src/core/base/json-path.ts"
+import { textAt } from "../../src/core/base/json-path.ts"
 import type { Library } from "../../src/teaching/lessons/contract.ts"
 import { readLibrary } from "../../src/teaching/lessons/read/library.ts"
 import { courseFiles, handIn, inThisThread, takeLesson } from "../../src/worker/fixtures/class.ts"
@@ -40,7 +40,7 @@ test.each([
 
 test("a word that is changed in a task's text changes nothing", async () => {
   const scenario = builtinScenario("practice-a7_pod-pending_rollback")!
-  const tasks = listAt(scenario.script, "tasks").map((task) => ({ ...task, text: `Now: ${textAt(task, "text")}` }))
+  const tasks = (scenario.script.tasks ?? []).map((task) => ({ ...task, text: `Now: ${textAt(task, "text")}` }))
   const text = readFileSync(`${released}/results/practice.json`, "utf8")
   const row = await grade({ ...scenario, script: { ...scenario.script, tasks } }, { file: "a.json", text })
   expect(row).toMatchObject({ status: "ok", points: 5, pointsMax: 10 })

@@ -1,9 +1,9 @@
 // @slow
 import { beforeAll, expect, test } from "vitest"
-import type { JsonObject } from "../core/base/json.ts"
 import { seconds } from "../core/base/time.ts"
 import { boot, type HeadlessCluster } from "../world/cluster/headless-cluster.ts"
 import { readTopology, type Topology } from "../world/cluster/topology.ts"
+import type { WrittenScript } from "../world/scenarios/script/written.ts"
 import { goalFeedback } from "./diagnosis-text.ts"
 
 let start: HeadlessCluster
@@ -18,7 +18,7 @@ beforeAll(() => {
   start.run(seconds(10))
 })
 
-function after(script: JsonObject, commands: readonly string[]): HeadlessCluster {
+function after(script: WrittenScript, commands: readonly string[]): HeadlessCluster {
   const cluster = start.fork()
   cluster.sendToRunner({ type: "play/start", script })
   cluster.run(seconds(3))

@@ -6,7 +6,6 @@ import { causesText, findingsText } from "../messages/explanation-text.ts"
 import { diagnose } from "../teaching/why/not/diagnose.ts"
 import { clusterSnapshot } from "../teaching/why/not/snapshot.ts"
 import { withReview } from "../worker/session/goal-feedback/review-attempt.ts"
-import { listAt, textAt } from "../core/base/json-path.ts"
 import { micros } from "../core/base/time.ts"
 import type { Input } from "../core/sim/recording.ts"
 import { hasAnswered } from "../teaching/coach/attempts.ts"
@@ -76,11 +75,11 @@ function compareWithSolution(cluster: HeadlessCluster, run: ScenarioRunView, goa
 /** The learner's commands. Those of a solution file are the last steps of the timeline, and may fail. */
 function actionsIn({ kernel, recording, topology }: HeadlessCluster, run: ScenarioRunView): readonly Input[] {
   const { script, steps } = runnerStateIn(kernel)?.runState ?? {}
-  const timeline = listAt(script, "timeline")
+  const timeline = script?.timeline ?? []
   const scripted = timeline.slice(timeline.findLastIndex(({ mayFail }) => mayFail !== true) + 1).flatMap((step) => {
-    const name = textAt(step, "name")
+    const { name, do: action } = step
     const { at, line = "" } = steps?.get(name) ?? {}
-    const [node, stdin, shell] = ["node", "stdin", "shell"].map((field) => textAt(step, "do", "run", field))
+    const { node, stdin, shell } = typeof action?.run === "object" ? action.run : {}
     const to = terminalAt(node || undefined, kernel.hosts, topology)
     if (at === undefined || line === "" || to === undefined) return []
     const body = { type: "terminal/line", run: name, line, ...(stdin && { stdin }), ...(shell && { shell }) } as const

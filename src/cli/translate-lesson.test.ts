@@ -75,7 +75,7 @@ describe("a translation that holds only text", () => {
     expect(findings(files, "warnings")).toBe("")
     const corrected = edited(edited(files, "== 3", "== 4"), "replicas=3", "replicas=4")
     const lesson = read(corrected, "zh")
-    expect(lesson.script["goals"]).toMatchObject([
+    expect(lesson.script.goals).toMatchObject([
       { unless: [{ say: "还没有端点。" }] },
       { expect: "endpoints('web').ready == 4" },
     ])

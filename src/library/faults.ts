@@ -1,6 +1,5 @@
 // Faults go to the scenario runner, as they do from the page's instructor tools.
 import type { JsonObject } from "../core/base/json.ts"
-import { listAt } from "../core/base/json-path.ts"
 import { millis, plus, seconds } from "../core/base/time.ts"
 import { scenarioRunnerOf } from "../world/cluster/hosts.ts"
 import { manualStepPrefix } from "../world/scenarios/fault-injection.ts"
@@ -27,7 +26,7 @@ export function readFault(given: Fault): JsonObject {
 
 export async function injectFault(simulation: Simulation, fault: JsonObject): Promise<InjectedFault> {
   if (!simulation.runnerState?.runState) await send(simulation, { type: "play/start", script: { title: "Faults" } })
-  const count = listAt(simulation.runnerState?.runState?.script, "timeline").length
+  const count = simulation.runnerState?.runState?.script.timeline?.length ?? 0
   if (count >= faultsMax) throw new OrreryError("failed", `a cluster takes at most ${faultsMax} faults`)
   const id = `${manualStepPrefix}${count + 1}`
   await send(simulation, { type: "play/fault", fault })

@@ -1,8 +1,6 @@
 import { statSync, writeFileSync } from "node:fs"
 import { basename, dirname, join } from "node:path"
 import { formatDuration } from "../../core/base/duration.ts"
-import type { JsonObject } from "../../core/base/json.ts"
-import { listAt, text } from "../../core/base/json-path.ts"
 import type { Problem } from "../../core/base/shape/shape.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { encodeLink } from "../../worker/history/link.ts"
@@ -39,6 +37,7 @@ import type { ClusterHistory } from "../../world/history/contract.ts"
 import { historyOfRun } from "../../world/history/read-history.ts"
 import { siblingFiles } from "./sibling-files.ts"
 import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
+import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 import { attemptsBeside, checkScenario } from "../course/check-scenario.ts"
 
 const usage = `Usage: orrery scenario run FILE [--seeds N] [--from SEED] [--with SOLUTION] [--json] [--record FILE]
@@ -111,7 +110,7 @@ function check(args: readonly string[]): number {
   const { scenario, fileWarnings } = opened
   const [attempts, own] = [attemptsBeside(file), { file, source: textOf(file) }]
   const seeds = Array.from({ length: count }, (_, i) => scenario.seed + i)
-  console.log(`${text(scenario.script["title"]) || scenario.name} (${file})`)
+  console.log(`${scenario.script.title || scenario.name} (${file})`)
   for (const warning of fileWarnings) console.error(`warning: ${warning}`)
   return checkScenario(seeds.map((seed) => ({ label: `seed ${seed}`, scenario, seed, attempts, own })))
 }
@@ -178,7 +177,7 @@ function read(args: readonly string[]): Options {
 
 interface Opened {
   readonly scenario: ScenarioFile
-  readonly script: JsonObject
+  readonly script: WrittenScript
   /** The warnings found by reading the file, without running it. */
   readonly fileWarnings: readonly string[]
 }
@@ -188,8 +187,8 @@ function open({ file, solution }: Pick<Options, "file" | "solution">): Opened | 
   try {
     const read = readJudgedScenario(textOf(file), siblingFiles(file))
     if ("problems" in read) return read.problems.map((problem) => problemText(file, problem))
-    const manifestErrors = listAt(read.scenario.script, "manifests").flatMap(({ name, text: manifest }) =>
-      manifestProblems(join(dirname(file), text(name)), text(manifest)),
+    const manifestErrors = (read.scenario.script.manifests ?? []).flatMap((manifest) =>
+      typeof manifest === "string" ? [] : manifestProblems(join(dirname(file), manifest.name), manifest.text),
     )
     if (manifestErrors.length > 0) return manifestErrors
     const fileWarnings = read.warnings.map((warning) => problemText(file, warning))
@@ -290,7 +289,7 @@ async function runScenario(
 }
 
 /** Runs a script, and gives each unmet goal its whole feedback. "Why?" is asked when the goal fails, while the cause is there. */
-function runExplained(runner: BatchRunner, script: Opened["script"], seed: number): RunResult {
+function runExplained(runner: BatchRunner, script: WrittenScript, seed: number): RunResult {
   const feedback = new Map<string, GoalFeedback>()
   let last: HeadlessCluster | undefined
   const result = runForAuthor(runner, script, seed, (cluster) => {

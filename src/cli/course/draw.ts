@@ -7,6 +7,7 @@ import { studentSeed } from "../../world/scenarios/exam.ts"
 import { loadCatalogue } from "../incident/catalogue.ts"
 import { loadBank } from "../tasks/bank.ts"
 import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
+import { isExamScript } from "../../world/scenarios/script/written.ts"
 
 /** The scenario that a student gets. Throws if the assignment's pool cannot supply one. */
 export function drawAssignment(
@@ -28,4 +29,4 @@ export function scenarioOf({ file, files }: Draw): ScenarioFile {
 
 /** The seed with which the page runs a student's draw. */
 export const seedOf = (draw: Draw, { script, seed }: ScenarioFile, student: string): number =>
-  "exam" in script ? studentSeed(student, seed) : (draw.seed ?? seed)
+  isExamScript(script) ? studentSeed(student, seed) : (draw.seed ?? seed)

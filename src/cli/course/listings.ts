@@ -1,5 +1,4 @@
 // What `orrery course list` and `orrery course draw` print.
-import { listAt, textAt } from "../../core/base/json-path.ts"
 import { assignmentsOf } from "../../teaching/lessons/assignments.ts"
 import type { Assignment, LessonAssignment, Library } from "../../teaching/lessons/contract.ts"
 import { families } from "../../teaching/practice/incidents/families.ts"
@@ -76,9 +75,7 @@ export function drawTable(course: Library, students: readonly string[]): readonl
 function describeDraw(course: Library, assignment: Exclude<Assignment, LessonAssignment>, student: string): string {
   const draw = drawAssignment(course, assignment, student)
   const scenario = scenarioOf(draw)
-  if (assignment.kind === "incident") return `${scenario.name}: ${textAt(scenario.script, "title")}`
+  if (assignment.kind === "incident") return `${scenario.name}: ${scenario.script.title ?? ""}`
   if (!("pool" in assignment)) return `seed ${seedOf(draw, scenario, student)}`
-  return listAt(scenario.script, "tasks")
-    .map((task) => textAt(task, "name"))
-    .join(", ")
+  return (scenario.script.tasks ?? []).map((task) => task.name).join(", ")
 }

@@ -1,5 +1,4 @@
 import { join } from "node:path"
-import { listAt } from "../../core/base/json-path.ts"
 import { seconds } from "../../core/base/time.ts"
 import { isBuiltinKey } from "../../teaching/lessons/assignments.ts"
 import type { Library } from "../../teaching/lessons/contract.ts"
@@ -11,7 +10,7 @@ import { EndlessCommand, orEndless } from "../../world/cluster/work-limit.ts"
 
 /** Lets a started scenario run without a learner until all of its steps have run, or it has ended. */
 export function runTimeline(cluster: HeadlessCluster, { script }: ScenarioFile): HeadlessCluster {
-  const stepCount = listAt(script, "timeline").length
+  const stepCount = script.timeline?.length ?? 0
   const isOver = (): boolean => {
     const run = cluster.scenarioRun
     return cluster.hasEnded || (run?.status === "playing" && run.steps.length === stepCount)

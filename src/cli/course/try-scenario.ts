@@ -57,7 +57,7 @@ export function tryScenario(
 ): Tried {
   const booted = bootForCheck(scenario.topology)
   const start = booted.fork()
-  const hasTasks = "tasks" in scenario.script
+  const hasTasks = scenario.script.tasks !== undefined
   const warnings: string[] = []
   const rows = attempts.map((attempt) =>
     rowOf(

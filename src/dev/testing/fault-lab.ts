@@ -2,6 +2,7 @@ import type { JsonObject } from "../../core/base/json.ts"
 import { minutes, seconds } from "../../core/base/time.ts"
 import { boot, type HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
 import { defaultTopology, type Topology } from "../../world/cluster/topology.ts"
+import { validScript } from "./valid-script.ts"
 
 const probes = "readinessProbe: {httpGet: {port: 80}}, livenessProbe: {httpGet: {port: 80}}"
 
@@ -48,7 +49,10 @@ export function runScript(
   const named = (prefix: string, parts: readonly JsonObject[]): readonly JsonObject[] =>
     parts.map((part, i) => ({ name: `${prefix}-${i}`, ...part }))
   const headless = cluster.fork()
-  headless.sendToRunner({ type: "play/start", script: { timeline: named("step", steps), goals: named("goal", goals) } })
+  headless.sendToRunner({
+    type: "play/start",
+    script: validScript({ timeline: named("step", steps), goals: named("goal", goals) }),
+  })
   headless.runUntil(() => headless.hasEnded, minutes(15))
   return headless
 }

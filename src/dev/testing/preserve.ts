@@ -13,7 +13,7 @@ export const objectOf = (kind: string, ...patches: readonly string[]): JsonObjec
 export const aspectsOf = (changes: readonly Change[]): string =>
   [...new Set(changes.map(({ aspect, details }) => [aspect, ...details].join(":")))].join(" ")
 
-const script = { goals: [{ expect: "exists('Pod', 'web')" }] }
+const script = { goals: [{ name: "goal", expect: "exists('Pod', 'web')" }] }
 const openedAt = instant(Date.UTC(2026, 0, 1) * 1_000)
 
 /** The harm of creating, changing or deleting one object, while the others stay as they are. */

@@ -1,4 +1,4 @@
-import type { JsonObject } from "../../core/base/json.ts"
+import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 
 /** Three web servers and their Service. */
 export const shop = `apiVersion: apps/v1
@@ -20,7 +20,7 @@ spec: {selector: {app: web}, ports: [{port: 80}]}
 `
 
 /** A scenario in which a node crashes under traffic. The learner must get its Pods running elsewhere in time. */
-export const outage: JsonObject = {
+export const outage: WrittenScript = {
   title: "A node dies",
   marks: ["before"],
   params: { victim: { pick: "nodes().map(n, n.name)" } },
@@ -54,7 +54,7 @@ export const outage: JsonObject = {
 }
 
 /** The shop is turned off in the past. Serving users mitigates that, and three replicas fix it. */
-export const stagedIncident: JsonObject = {
+export const stagedIncident: WrittenScript = {
   title: "The shop is down",
   past: "20s",
   outageCost: 4,

@@ -4,6 +4,7 @@ import type { Direction } from "../../world/scenarios/direction.ts"
 import type { Panel } from "./panels/contract.ts"
 import type { ExperimentSource } from "../../world/experiments/contract.ts"
 import type { Setting, SettingValues } from "../../world/scenarios/script/experiment.ts"
+import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 
 /** The contents of a lesson's files by relative path: "lesson.md", "start/shop.yaml". Images are `data:` URLs. */
 export type Files = Readonly<Record<string, string>>
@@ -280,7 +281,7 @@ export interface Lesson {
    * The script that the scenario runner executes in the lesson's cluster: the lesson's goals, its initial manifests and
    * any timeline of faults.
    */
-  readonly script: JsonObject
+  readonly script: WrittenScript
   /** Set if it was read from a Killercoda or Katacoda folder. */
   readonly lab?: Lab
 }

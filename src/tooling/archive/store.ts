@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url"
 import { gunzipSync, gzipSync } from "node:zlib"
 import type { JsonObject } from "../../core/base/json.ts"
 import type { ExperimentSource } from "../../world/experiments/contract.ts"
+import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 
 type ByName<T> = Readonly<Record<string, T>>
 
@@ -20,7 +21,7 @@ export interface ArchivedExperiment {
 export interface ArchivedScenario {
   readonly seed: number
   readonly topology: JsonObject
-  readonly script: JsonObject
+  readonly script: WrittenScript
 }
 
 /** What the archive keeps of a release. */

@@ -1,5 +1,6 @@
 import type { Lesson, Problem } from "../../teaching/lessons/contract.ts"
 import type { ScenarioRead, ScenarioSetup } from "../../worker/protocol/lesson.ts"
+import { hasPast, type WrittenScript } from "../../worker/protocol/scenario.ts"
 import type { Destination, Page, ScenarioSource } from "./destination.ts"
 import type { StagedExperiment } from "../view-state/staged-experiment.ts"
 
@@ -74,7 +75,7 @@ export const pageOn = (screen: Screen): Page | undefined => (screen.type === "pa
 export const comingSetup = (screen: Screen): ScenarioSetup | undefined => ("setup" in screen ? screen.setup : undefined)
 
 /** The script of the scenario that is starting, while its past is simulated. */
-export function awaitedIncident(screen: Screen): ScenarioSetup["script"] | undefined {
+export function awaitedIncident(screen: Screen): WrittenScript | undefined {
   const script = comingSetup(screen)?.script
-  return script && "past" in script ? script : undefined
+  return script && hasPast(script) ? script : undefined
 }

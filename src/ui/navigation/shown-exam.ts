@@ -1,4 +1,5 @@
 import type { ExamView } from "../../worker/protocol/grading.ts"
+import { isExamScript } from "../../worker/protocol/scenario.ts"
 import { useWorld } from "../cluster/engine/world.ts"
 import { isEmbedded } from "../platform/is-embedded.ts"
 import type { Scenario } from "./destination.ts"
@@ -6,7 +7,7 @@ import { useScreen } from "./navigate.ts"
 
 /** Whether the scenario or the page's URL asks for exam mode. */
 export const isExam = ({ script }: Scenario): boolean =>
-  !isEmbedded && ("exam" in script || new URLSearchParams(location.search).has("exam"))
+  !isEmbedded && (isExamScript(script) || new URLSearchParams(location.search).has("exam"))
 
 /** The open cluster's exam, unless the user has opened something else. */
 export function useShownExam(): ExamView | undefined {

@@ -7,17 +7,17 @@ import { scriptId } from "../../teaching/lessons/versions.ts"
 import type { LessonWork } from "../protocol/class-sheet.ts"
 import type { Saved } from "../../core/sim/recording.ts"
 import type { JsonObject } from "../../core/base/json.ts"
-import { listAt, textAt } from "../../core/base/json-path.ts"
 import { rulesHash } from "./rules.ts"
 import { checkOf } from "../../teaching/lessons/renames.ts"
 import { goalsIn } from "../../teaching/lessons/lesson-state.ts"
+import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 
 /** One attempt at a lesson. */
 export interface LessonRecording {
   readonly id: string
   readonly saved: Saved
   /** The scripts that it was given, oldest first. Empty if the progress shows that they were changed in the file. */
-  readonly scripts: readonly JsonObject[]
+  readonly scripts: readonly WrittenScript[]
 }
 
 /** Leaves out the clusters that are damaged. Throws for one of a later release, whose claims cannot be judged. */
@@ -48,8 +48,7 @@ export function hasOtherRules(lesson: Lesson, recording: LessonRecording): boole
   return rulesIn(recording).some((hash) => hash !== own)
 }
 
-export const goalNames = (script: JsonObject): readonly string[] =>
-  listAt(script, "goals").map((goal) => textAt(goal, "name"))
+export const goalNames = ({ goals = [] }: WrittenScript): readonly string[] => goals.map(({ name }) => name)
 
 /** The recorded answers to a prediction or an experiment. */
 export const answersTo = ({ branches }: Saved, id: string): readonly string[] =>
@@ -57,10 +56,10 @@ export const answersTo = ({ branches }: Saved, id: string): readonly string[] =>
     .flatMap(({ inputs }) => inputs)
     .flatMap(({ body }) => (body.type === "play/answer" && body.id === id ? [body.answer] : []))
 
-export const marksOf = ({ marks }: JsonObject): readonly string[] => (Array.isArray(marks) ? marks.map(String) : [])
+export const marksOf = ({ marks = [] }: WrittenScript): readonly string[] => marks
 
 /** The name that a mark or attack of one script has in another: its own, or a new one in the same place. */
-export function markIn(to: JsonObject, from: JsonObject, mark: string): string {
+export function markIn(to: WrittenScript, from: WrittenScript, mark: string): string {
   // A lab's goal has the name of its page, which is also a mark.
   const page = marksOf(to).includes(mark) ? undefined : renamedGoal(from, to, mark)
   if (page !== undefined && marksOf(to).includes(page)) return page
@@ -71,7 +70,7 @@ export function markIn(to: JsonObject, from: JsonObject, mark: string): string {
 }
 
 /** The id that a step had in a recorded script, if the instructor has renamed it since. */
-export function formerId({ script }: Lesson, step: Step, recorded: JsonObject): string | undefined {
+export function formerId({ script }: Lesson, step: Step, recorded: WrittenScript): string | undefined {
   if (step.type === "attack") {
     const mark = markIn(recorded, script, step.id)
     const checks = new Set(goalNames(recorded).map((goal) => checkOf(recorded, goal)))
@@ -84,5 +83,5 @@ export function formerId({ script }: Lesson, step: Step, recorded: JsonObject): 
 }
 
 /** The goal of `other` that has the same check under a name that `script` lacks. */
-const renamedGoal = (script: JsonObject, other: JsonObject, goal: string): string | undefined =>
+const renamedGoal = (script: WrittenScript, other: WrittenScript, goal: string): string | undefined =>
   goalNames(other).find((name) => !goalNames(script).includes(name) && checkOf(other, name) === checkOf(script, goal))

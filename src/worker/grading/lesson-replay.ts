@@ -12,6 +12,7 @@ import type { Input, Saved, SavedBranch } from "../../core/sim/recording.ts"
 import { openReplay, redateRun, replayMax, retimeRun, type TrustedRun } from "./replay.ts"
 import { isStart } from "./result.ts"
 import type { JsonObject } from "../../core/base/json.ts"
+import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 import { rulesHash } from "./rules.ts"
 import { markIn, topologyOf, type LessonRecording } from "./lesson-recordings.ts"
 
@@ -25,7 +26,7 @@ const stride = seconds(2)
 interface Trial {
   readonly saved: Saved
   readonly cluster: JsonObject
-  readonly script?: JsonObject
+  readonly script?: WrittenScript
 }
 
 /** Those of the goals that pass by the instructor's checks, in the instructor's cluster. */
@@ -118,7 +119,7 @@ function passedInReplay(
 }
 
 /** The student's inputs with the instructor's script, and without those that would replace or end it. */
-function withScript(script: JsonObject, recorded: readonly Input<string>[]): readonly Input<string>[] {
+function withScript(script: WrittenScript, recorded: readonly Input<string>[]): readonly Input<string>[] {
   const start = recorded.find(isStart)
   return recorded.flatMap((input): readonly Input<string>[] => {
     const { body } = input

@@ -4,12 +4,12 @@ import { goalsIn, isRequirement } from "../../teaching/lessons/lesson-state.ts"
 import { realign } from "../../teaching/lessons/realign.ts"
 import type { LessonWork } from "../protocol/class-sheet.ts"
 import type { Saved } from "../../core/sim/recording.ts"
-import type { JsonObject } from "../../core/base/json.ts"
 import { formerId, goalNames, hasOtherRules, type LessonRecording, answersTo, marksOf } from "./lesson-recordings.ts"
 import { provenAsBegun, provenGoals, seenGoals } from "./lesson-replay.ts"
 import { clustersOf, earnedTasks, type LessonRecord } from "../../teaching/lessons/progress.ts"
 import { nameInId, tasksAmong } from "../../teaching/lessons/step-ids.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
+import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 import { earnsPoint, judgeExperiment, type ExperimentVerdict } from "./lesson-experiments.ts"
 
 export type Outcome =
@@ -110,7 +110,7 @@ function claimsOf(lesson: Lesson, record: LessonRecord, recordings: readonly Les
     const step = lesson.steps[index] as Step
     const ids = [...new Set([id, ...scripts.flatMap((script) => formerId(lesson, step, script) ?? [])])]
     const wasShown = ids.some((each) => record.steps?.includes(each))
-    const lacksIt = (script: JsonObject): boolean =>
+    const lacksIt = (script: WrittenScript): boolean =>
       step.type === "experiment"
         ? !marksOf(script).includes(step.id)
         : !goalsIn(step).some((goal) => goalNames(script).includes(goal)) && !formerId(lesson, step, script)

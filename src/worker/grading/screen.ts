@@ -1,4 +1,4 @@
-import { listAt, textAt } from "../../core/base/json-path.ts"
+import { textAt } from "../../core/base/json-path.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { micros, seconds, type Micros } from "../../core/base/time.ts"
 import { hostsOf, scenarioRunnerOf } from "../../world/cluster/hosts.ts"
@@ -11,6 +11,7 @@ import type { HostEntry } from "../../core/sim/kernel-api.ts"
 import type { Input, Saved } from "../../core/sim/recording.ts"
 import { openingTime } from "./replay.ts"
 import type { Delay } from "../../world/cluster/recording/delays.ts"
+import { hasPast } from "../../world/scenarios/script/written.ts"
 
 interface Violation {
   readonly at: Micros
@@ -47,10 +48,10 @@ export function screenInputs(
   isExact: boolean,
 ): Screened {
   const allowed = allowedFeatures(script)
-  const openedAt = "past" in script ? openingTime(topology, { ...start, to: scenarioRunnerOf(topology) }) : 0
+  const openedAt = hasPast(script) ? openingTime(topology, { ...start, to: scenarioRunnerOf(topology) }) : 0
   // A learner who gives up keeps the points of the goals that have passed.
   const isAttempt = start.body.type === "play/start" && start.body.attempt !== undefined
-  const mayGiveUp = isAttempt || listAt(script, "goals").some((goal) => "stage" in goal)
+  const mayGiveUp = isAttempt || (script.goals ?? []).some(({ stage }) => stage !== undefined)
   const isAllowed = (type: string): boolean => isAllowedInput(type, allowed) || (mayGiveUp && type === "play/end")
   const inputs: Input[] = []
   const violations: Violation[] = []

@@ -1,6 +1,5 @@
 // Finds the assignment that a run of a drill, incident or exam belongs to, and grades it against that.
 import { goalTitle } from "../../core/base/goal-title.ts"
-import { listAt, textAt } from "../../core/base/json-path.ts"
 import { normalizeStudent } from "../../core/base/student-name.ts"
 import { inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
 import { withUpgradeAdvice } from "../../world/cluster/recording/newer-release.ts"
@@ -11,6 +10,7 @@ import type { GradedRun } from "../protocol/grading.ts"
 import { allowedFeatures } from "../../world/scenarios/exam.ts"
 import { isScenarioInput } from "../../world/scenarios/inputs.ts"
 import type { Saved } from "../../core/sim/recording.ts"
+import { isExamScript } from "../../world/scenarios/script/written.ts"
 import { cutToAttempt } from "./attempt-cut.ts"
 import { fingerprintsOf } from "./fingerprints.ts"
 import { gradeRun, wasEdited } from "./grade.ts"
@@ -31,7 +31,7 @@ export function verifyRun({ student, cluster, candidates, attemptInputs }: RunWo
   const saved = read.value
   const start = inputsOf(saved, saved.branch).find(isStart)?.body
   if (!start) throw new Error("no scenario was started in it")
-  const title = textAt(start.script, "title")
+  const title = start.script.title ?? ""
   const scenarioName = scenarioNameIn(cluster)
   const match = findMatch(candidates, saved, start, scenarioName)
   if (!match) return { ignored: `"${title}" is not one of this student's assignments` }
@@ -39,7 +39,7 @@ export function verifyRun({ student, cluster, candidates, attemptInputs }: RunWo
 
   const { scenario } = match
   const submitted: Submitted = { saved, scenarioName, ...(cluster.result && { claims: claimsIn(cluster.result) }) }
-  const isPractice = start.student === undefined && !("exam" in scenario.script)
+  const isPractice = start.student === undefined && !isExamScript(scenario.script)
   const ofAttempt = attemptInputs ? cutToAttempt(saved, attemptInputs) : saved
   const graded =
     isPractice && !start.attempt ? gradeBestBranch(match, submitted) : gradeAttempt(match, submitted, ofAttempt)
@@ -121,7 +121,7 @@ function findMatch(candidates: readonly Candidate[], saved: Saved, start: Start,
 
 /** Exam mode derives the seed from the student's name instead. */
 const hasAssignedSeed = ({ seed, scenario }: Match, start: Start): boolean =>
-  seed === undefined || start.student !== undefined || "exam" in scenario.script || start.seed === seed
+  seed === undefined || start.student !== undefined || isExamScript(scenario.script) || start.seed === seed
 
 /** Every run is compared with every assignment, so each file is parsed once. */
 const parsed = new Map<string, ScenarioFile>()
@@ -181,19 +181,17 @@ function withFindingsOf({ warnings, differences, recordedPoints }: Graded, best:
 
 /** The tasks of a timed exam, or else the goals. */
 function stepsOf({ script }: ScenarioFile, { goals }: Graded, saved: Saved): readonly StepOutcome[] {
-  const tasks = listAt(script, "tasks").map((task) => {
-    const id = textAt(task, "name")
+  const tasks = (script.tasks ?? []).map(({ name: id, title }) => {
     const checks = goals.filter(({ name }) => name.replace(/-\d+$/, "") === id)
-    return { id, title: textAt(task, "title"), passed: checks.every(({ passed }) => passed), tookHint: false }
+    return { id, title, passed: checks.every(({ passed }) => passed), tookHint: false }
   })
   if (tasks.length > 0) return tasks
-  const hints = listAt(script, "hints")
   const opened = inputsOf(saved, saved.branch).flatMap(({ body }) =>
-    isScenarioInput(body) && body.type === "play/hint" ? [textAt(hints[body.hint], "goal")] : [],
+    isScenarioInput(body) && body.type === "play/hint" ? [script.hints?.[body.hint]?.goal ?? ""] : [],
   )
   return goals.map(({ name, passed }, i) => ({
     id: name,
-    title: goalTitle(name, textAt(listAt(script, "goals")[i], "title")),
+    title: goalTitle(name, script.goals?.[i]?.title),
     passed,
     tookHint: opened.some((goal) => goal === name || goal === ""),
   }))

@@ -1,11 +1,11 @@
 // @slow
 import { expect, it } from "vitest"
-import type { JsonObject } from "../../core/base/json.ts"
 import { seconds } from "../../core/base/time.ts"
 import { replay } from "../../world/cluster/cluster.ts"
 import { readSaved } from "../../world/cluster/recording/read.ts"
 import type { Recording } from "../../core/sim/recording.ts"
 import { outage } from "../../dev/testing/scenario-fixtures.ts"
+import type { WrittenScript, WrittenStep } from "../../world/scenarios/script/written.ts"
 import { FakePage } from "../fixtures/page.ts"
 import type { ScenarioInput, ScenarioRunView } from "../protocol/scenario.ts"
 import type { EventLogLine } from "../protocol/protocol.ts"
@@ -93,10 +93,12 @@ it("an invalid script is refused with the field's name, and nothing runs", async
   expect(scenarioRunOf(page)).toBeUndefined()
 })
 
-const [crash, ...rest] = outage["timeline"] as readonly JsonObject[]
+const withHiddenCrash = (outage.timeline ?? []).map((step, i): WrittenStep =>
+  i === 0 ? { ...step, reveal: "Never" } : step,
+)
 
 it.each<readonly [who: string, start: Extract<ScenarioInput, { type: "play/start" }>]>([
-  ["the script", { type: "play/start", script: { ...outage, timeline: [{ ...crash, reveal: "Never" }, ...rest] } }],
+  ["the script", { type: "play/start", script: { ...outage, timeline: withHiddenCrash } }],
   ["the player", { type: "play/start", script: outage, hides: true }],
 ])(
   "a fault that %s hides is absent from the event log and from explanations until it is revealed, and then appears at its original time",
@@ -127,7 +129,7 @@ it.each<readonly [who: string, start: Extract<ScenarioInput, { type: "play/start
 )
 
 it("the answer to a diagnosis survives a rewind, and cannot be replaced", async () => {
-  const script = {
+  const script: WrittenScript = {
     timeline: [{ name: "cause", at: "0s", fault: { kind: "KubeletDown", target: { names: ["node-1"] } } }],
     goals: [{ name: "late", expect: "elapsed > duration('2s')" }],
     diagnosis: {

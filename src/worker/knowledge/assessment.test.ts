@@ -1,17 +1,17 @@
 import { expect, test } from "vitest"
-import type { JsonObject } from "../../core/base/json.ts"
 import type { Input } from "../../core/sim/recording.ts"
+import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 import { hasAssessment } from "./assessment.ts"
 
-const allows = (script: JsonObject): boolean => !hasAssessment([{ body: { type: "play/start", script } } as Input])
+const allows = (script: WrittenScript): boolean => !hasAssessment([{ body: { type: "play/start", script } } as Input])
 
-test.each<JsonObject>([
+test.each<WrittenScript>([
   { stopWhen: [{ when: "true", verdict: "Failed" }] },
-  { timeline: [{ reveal: "Never" }] },
-  { timeline: [{ reveal: "OnGoal" }] },
+  { timeline: [{ name: "a", reveal: "Never" }] },
+  { timeline: [{ name: "a", reveal: "OnGoal" }] },
 ])("only an experiment may have %j", (script) => {
   expect(allows(script)).toBe(false)
-  expect(allows({ ...script, experiment: {} })).toBe(true)
+  expect(allows({ ...script, experiment: { duration: "1m" } })).toBe(true)
 })
 
 test("a figure with visible steps is allowed", () => {

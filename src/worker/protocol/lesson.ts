@@ -4,6 +4,7 @@ import type { FileProblem, ScenarioFile } from "../../world/cluster/scenario-fil
 import type { BuilderRequest, DraftInspected, SolutionWritten } from "./builder.ts"
 import type { Saved } from "./time.ts"
 import type { Block, Catalog, Files, Lesson, Library, Problem } from "../../teaching/lessons/contract.ts"
+import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 
 /** Requests about lessons and scenarios. They do not need an open cluster. */
 export type LessonRequest =
@@ -79,7 +80,7 @@ export interface Listed {
 export interface ScenarioSetup {
   readonly name: string
   readonly cluster: JsonObject
-  readonly script: JsonObject
+  readonly script: WrittenScript
   readonly seed: number
 }
 

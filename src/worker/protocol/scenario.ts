@@ -10,6 +10,14 @@ import type { ClusterHistory } from "../../world/history/contract.ts"
 export { outageInterval, recoveryTime, stages, type OwnOutagesView } from "../../world/scenarios/incident/contract.ts"
 export { pagingAlertsOf, reportOf } from "../../world/scenarios/incident/paging.ts"
 export { levelHint, solutionHint } from "../../world/scenarios/inputs.ts"
+export {
+  hasPast,
+  isExamScript,
+  isLessonScript,
+  summarizeScript,
+  type WrittenGoal,
+  type WrittenScript,
+} from "../../world/scenarios/script/written.ts"
 export type { ExpressionResult } from "../../world/scenarios/evaluate-expression.ts"
 export type { DiagnosisView } from "../../world/scenarios/diagnosis-view.ts"
 export type { AttemptStamp, ScenarioInput } from "../../world/scenarios/inputs.ts"

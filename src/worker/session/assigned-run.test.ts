@@ -1,12 +1,12 @@
 // @slow
 import { expect, test } from "vitest"
-import type { JsonObject } from "../../core/base/json.ts"
 import { seconds } from "../../core/base/time.ts"
+import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 import { FakePage } from "../fixtures/page.ts"
 import type { WorkerRequest } from "../protocol/protocol.ts"
 import { levelHint } from "../protocol/scenario.ts"
 
-const script: JsonObject = {
+const script: WrittenScript = {
   knowledge: "Commands",
   timeline: [
     { name: "stop", at: "1s", reveal: "OnGoal", fault: { kind: "KubeletDown", target: { names: ["node-1"] } } },

@@ -1,5 +1,4 @@
 // Runs the scenario builder's draft without its solution and with it.
-import type { JsonObject } from "../../core/base/json.ts"
 import { listAt, text } from "../../core/base/json-path.ts"
 import type { Problem } from "../../core/base/shape/shape.ts"
 import { isReady, type Pod } from "../../core/api/kinds/core/pod/types.ts"
@@ -15,6 +14,7 @@ import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
 import { foldHistory } from "../../world/history/fold.ts"
 import { historyOfRun } from "../../world/history/read-history.ts"
 import { tryLazyRepairs, type LazyResult } from "../../world/cluster/lazy-repairs.ts"
+import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 
 /** The runs of a valid draft, seed by seed. */
 export function* checkDraft(draft: DraftFiles, seeds: number): Generator<CheckRun> {
@@ -41,7 +41,12 @@ function scenarioOf(draft: DraftFiles): ScenarioFile {
   return read.scenario
 }
 
-function runOnce(runner: BatchRunner, script: JsonObject, seed: number, isDrawn: boolean): Omit<CheckRun, "isSolved"> {
+function runOnce(
+  runner: BatchRunner,
+  script: WrittenScript,
+  seed: number,
+  isDrawn: boolean,
+): Omit<CheckRun, "isSolved"> {
   let last: HeadlessCluster | undefined
   let unreadyPods: readonly string[] = []
   const { scenarioRun, until, warnings } = runForAuthor(runner, script, seed, (cluster) => {
@@ -79,7 +84,7 @@ function unreadyPodsIn(cluster: HeadlessCluster): readonly string[] {
 }
 
 /** Names the step or goal in place of its path, such as "timeline[2]". */
-function warningText(script: JsonObject, { path, message }: Problem): string {
+function warningText(script: WrittenScript, { path, message }: Problem): string {
   const [, list = "", index = ""] = /^(\w+)\[(\d+)\]/.exec(path) ?? []
   return `${text(listAt(script, list)[Number(index)]?.["name"]) || path}: ${message}`
 }

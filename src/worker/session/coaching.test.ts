@@ -1,7 +1,7 @@
 // @slow
 import { expect, test } from "vitest"
-import type { JsonObject } from "../../core/base/json.ts"
 import { seconds } from "../../core/base/time.ts"
+import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 import type { Advice } from "../protocol/coach.ts"
 import { examText, scenarioOf } from "../fixtures/exam.ts"
 import { FakePage } from "../fixtures/page.ts"
@@ -23,7 +23,7 @@ async function ask(page: FakePage, [line, output]: readonly [string, string]): P
   return page.last("coached")?.advice
 }
 
-async function start(script?: JsonObject, student?: string): Promise<FakePage> {
+async function start(script?: WrittenScript, student?: string): Promise<FakePage> {
   const page = await new FakePage(1).boot(1, { profile: 3, nodes: 2 })
   if (script) page.send({ type: "play", input: { type: "play/start", script, ...(student && { student }) } })
   await page.frame()

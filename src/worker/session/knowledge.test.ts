@@ -1,11 +1,11 @@
 // @slow
 import { expect, test } from "vitest"
-import type { JsonObject } from "../../core/base/json.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"
+import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 import type { Frame, WorkerRequest } from "../protocol/protocol.ts"
 import { FakePage } from "../fixtures/page.ts"
 
-const script: JsonObject = {
+const script: WrittenScript = {
   knowledge: "Commands",
   timeline: [
     { name: "deploy", at: "0s", reveal: "OnGoal", do: { kubectl: "create deployment web --image=nginx:1.28" } },

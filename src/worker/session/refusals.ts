@@ -12,6 +12,7 @@ import type { Moment } from "../protocol/lecture.ts"
 import type { Refused } from "../protocol/refusal.ts"
 import type { RunPolicy } from "../protocol/policy.ts"
 import { isSimulatingPast } from "../../world/scenarios/run-state.ts"
+import { hasPast } from "../../world/scenarios/script/written.ts"
 import { runnerStateIn } from "../history/scenario-runs.ts"
 
 /** Why a request is refused, and what the user can do about it. */
@@ -93,7 +94,7 @@ function isAboutRun(request: WorldRequest, isRewound: boolean): boolean {
 function isBeforeOpening({ local, branch, now }: Circumstances["history"]): boolean {
   const runState = runnerStateIn(local.kernel)?.runState
   if (runState) return isSimulatingPast(runState)
-  return branch.inputs.some(({ at, body }) => at > now && body.type === "play/start" && "past" in body.script)
+  return branch.inputs.some(({ at, body }) => at > now && body.type === "play/start" && hasPast(body.script))
 }
 
 /** The responses to a refused request. A refused command or hangup also ends, so that its terminal does not wait. */

@@ -24,6 +24,7 @@ import { Outbox } from "./terminal-output.ts"
 import { Timing } from "./timing.ts"
 import type { Opening } from "./opening.ts"
 import { commitsField } from "../../core/sim/commit-times.ts"
+import { isLessonScript } from "../../world/scenarios/script/written.ts"
 
 /** How many events run between checks of the wall clock. */
 export const eventsPerPoll = 200
@@ -87,7 +88,7 @@ export class SessionState {
     if (this.exam) return "exam"
     const start = this.history.branch.inputs.findLast(({ body }) => body.type === "play/start")?.body
     if (start?.type !== "play/start") return undefined
-    return "lesson" in start.script ? "lesson" : "experiment" in start.script ? "experiment" : "scenario"
+    return isLessonScript(start.script) ? "lesson" : start.script.experiment ? "experiment" : "scenario"
   }
 
   /** Computed on each use, so that no request is judged by an earlier state of the run. */

@@ -1,6 +1,4 @@
 import { parseDuration } from "../../core/base/duration.ts"
-import type { JsonObject } from "../../core/base/json.ts"
-import { listAt, numberAt, textAt } from "../../core/base/json-path.ts"
 import type { Problem } from "../../core/base/shape/shape.ts"
 import { minutes, seconds, type Micros } from "../../core/base/time.ts"
 import type { ScenarioRunView } from "../scenarios/view.ts"
@@ -8,6 +6,7 @@ import type { Recording } from "../../core/sim/recording.ts"
 import { bootForCheck, type HeadlessCluster } from "./headless-cluster.ts"
 import type { Topology } from "./topology.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
+import type { WrittenScript } from "../scenarios/script/written.ts"
 
 /** The result of a scenario run. */
 export interface RunResult {
@@ -30,17 +29,13 @@ export interface RunResult {
 const runTimeout = minutes(60)
 
 /** The simulated time after which a run of this script is given up. */
-export function runTimeoutOf(script: JsonObject): Micros {
-  const latest = (field: string, ...names: readonly string[]): number =>
-    Math.max(
-      0,
-      ...listAt(script, field).map((each) =>
-        names.reduce((sum, name) => sum + (parseDuration(textAt(each, name)) ?? 0), 0),
-      ),
-    )
-  const timeLimit = minutes(listAt(script, "tasks").length > 0 ? numberAt(script, "minutes") : 0)
-  const past = parseDuration(textAt(script, "past")) ?? 0
-  return (past + timeLimit + latest("timeline", "at") + latest("goals", "within", "stable") + runTimeout) as Micros
+export function runTimeoutOf(script: WrittenScript): Micros {
+  const { timeline = [], goals = [] } = script
+  const lengthOf = (duration = ""): number => parseDuration(duration) ?? 0
+  const lastStep = Math.max(0, ...timeline.map(({ at }) => lengthOf(at)))
+  const longestGoal = Math.max(0, ...goals.map(({ within, stable }) => lengthOf(within) + lengthOf(stable)))
+  const timeLimit = minutes(script.tasks ? (script.minutes ?? 0) : 0)
+  return (lengthOf(script.past) + timeLimit + lastStep + longestGoal + runTimeout) as Micros
 }
 
 /** The interval between checks of whether the run has ended. */
@@ -77,7 +72,7 @@ export class BatchRunner {
    * Runs a script until it ends or times out.
    * `observe` may read the cluster every `pollInterval`.
    */
-  run(script: JsonObject, seed: number, observe?: (cluster: HeadlessCluster) => void): RunResult {
+  run(script: WrittenScript, seed: number, observe?: (cluster: HeadlessCluster) => void): RunResult {
     const cluster = this.#booted.fork()
     cluster.sendToRunner({ type: "play/start", script, seed })
     const hasEnded = (): boolean => {

@@ -1,6 +1,5 @@
-import { listAt } from "../../core/base/json-path.ts"
-import type { JsonObject } from "../../core/base/json.ts"
+import type { WrittenScript } from "../scenarios/script/written.ts"
 
 /** Whether a run of this script can pass or fail. */
-export const hasVerdict = (script: JsonObject): boolean =>
-  "tasks" in script || ["goals", "stopWhen"].some((field) => listAt(script, field).length > 0)
+export const hasVerdict = ({ tasks, goals = [], stopWhen = [] }: WrittenScript): boolean =>
+  tasks !== undefined || goals.length > 0 || stopWhen.length > 0

@@ -8,7 +8,7 @@ export function readJudgedScenario(source: string, files: Files): ReturnType<typ
   const read = readScenarioFile(source, files)
   if ("problems" in read) return read
   const { script } = read.scenario
-  if ("experiment" in script || hasVerdict(script)) return read
+  if (script.experiment || hasVerdict(script)) return read
   const path = "spec.goals"
   const message =
     "a scenario without goals is valid as an embedded figure, but has no result to check: add a goal or stopWhen"

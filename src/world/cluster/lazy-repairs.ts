@@ -1,12 +1,13 @@
 // Tries what students do without a diagnosis. If one of these passes a scenario, its goals probably ask too little.
 import { parseDuration } from "../../core/base/duration.ts"
 import type { JsonObject } from "../../core/base/json.ts"
-import { listAt, numberAt, textAt } from "../../core/base/json-path.ts"
+import { numberAt, textAt } from "../../core/base/json-path.ts"
 import { minutes, seconds, type Micros } from "../../core/base/time.ts"
 import { runTimeoutOf } from "./batch-runner.ts"
 import type { HeadlessCluster } from "./headless-cluster.ts"
 import { kinds } from "../scenarios/conditions/objects.ts"
 import type { Kind } from "../../core/api/kind.ts"
+import type { WrittenScript, WrittenStep } from "../scenarios/script/written.ts"
 
 interface Workload {
   /** As kubectl names it: "deployment/web". */
@@ -86,23 +87,22 @@ const podNamespacesIn = (cluster: HeadlessCluster): readonly string[] => [
 ]
 
 /** The steps to which a student reacts: those that change the cluster, and those that open a goal. */
-function noticedStepsOf(script: JsonObject): readonly string[] {
-  const opening = new Set(listAt(script, "goals").map((goal) => textAt(goal, "since")))
-  const changes = (step: JsonObject): boolean =>
-    "fault" in step ||
-    Object.keys(step["do"] ?? {}).some((type) => !["say", "focus", "diagram", "pause"].includes(type))
-  return listAt(script, "timeline")
-    .filter((step) => changes(step) || opening.has(textAt(step, "name")))
-    .map((step) => textAt(step, "name"))
+function noticedStepsOf({ goals = [], timeline = [] }: WrittenScript): readonly string[] {
+  const opening = new Set(goals.map(({ since }) => since))
+  const changes = (step: WrittenStep): boolean =>
+    step.fault !== undefined ||
+    Object.keys(step.do ?? {}).some((type) => !["say", "focus", "diagram", "pause"].includes(type))
+  return timeline.filter((step) => changes(step) || opening.has(step.name)).map((step) => step.name)
 }
 
-const longestOf = (items: readonly JsonObject[], field: string): number =>
-  Math.max(0, ...items.map((item) => parseDuration(textAt(item, field)) ?? 0))
+const longestOf = <Field extends string>(
+  items: readonly Partial<Record<NoInfer<Field>, string>>[],
+  field: Field,
+): number => Math.max(0, ...items.map((item) => parseDuration(item[field] ?? "") ?? 0))
 
 /** How long after a repair the scenario can have passed. */
-function verdictTimeOf(script: JsonObject): number {
-  const goals = listAt(script, "goals")
-  const lasting = goals.filter((goal) => !["", "Eventually"].includes(textAt(goal, "mode")))
+function verdictTimeOf({ goals = [] }: WrittenScript): number {
+  const lasting = goals.filter(({ mode = "Eventually" }) => mode !== "Eventually")
   return repairTime + longestOf(goals, "stable") + longestOf(lasting, "within")
 }
 
@@ -110,8 +110,8 @@ function verdictTimeOf(script: JsonObject): number {
  * Tries each repair in a copy of `booted`, in which no scenario has started yet. The repair is repeated after
  * each step of the timeline, and spares the cluster's own add-ons. An exam's tasks are not repairs, so it gets none.
  */
-export function* tryLazyRepairs(booted: HeadlessCluster, script: JsonObject, seed: number): Generator<LazyResult> {
-  if ("tasks" in script) return
+export function* tryLazyRepairs(booted: HeadlessCluster, script: WrittenScript, seed: number): Generator<LazyResult> {
+  if (script.tasks) return
   const noticed = noticedStepsOf(script)
   const stepsStarted = ({ scenarioRun }: HeadlessCluster): number =>
     scenarioRun?.steps.filter(({ name }) => noticed.includes(name)).length ?? 0
@@ -120,7 +120,7 @@ export function* tryLazyRepairs(booted: HeadlessCluster, script: JsonObject, see
   const isDue = (): boolean =>
     first.scenarioRun?.status === "playing" && (noticed.length === 0 || stepsStarted(first) > 0)
   first.runUntil(() => first.hasEnded || isDue(), runTimeoutOf(script), pollInterval)
-  const lastStepAt = (first.scenarioRun?.startedAt ?? first.now) + longestOf(listAt(script, "timeline"), "at")
+  const lastStepAt = (first.scenarioRun?.startedAt ?? first.now) + longestOf(script.timeline ?? [], "at")
   const addonNamespaces = podNamespacesIn(booted)
   const isOwn = (namespace: string): boolean => !addonNamespaces.includes(namespace)
 

@@ -67,7 +67,7 @@ function stateOf(kernel: Kernel): ReadonlyMap<string, string> {
   const runner = kernel.inspect("director")[0] as RunnerState | undefined
   for (const [name, goal] of runner?.runState?.goals.entries() ?? [])
     state.set(goalSubject(name), goal.state === "passed" || goal.state === "failed" ? goal.state : "undecided")
-  const costMax = numberAt(runner?.runState?.script, "outageCost")
+  const costMax = runner?.runState?.script.outageCost ?? 0
   if (costMax > 0) state.set(outageCostSubject, `${viewOwnOutages(runner?.runState?.outageWatch, costMax).cost}`)
   for (const workload of userWorkloads(kernel)) {
     const namespace = textAt(workload, "metadata", "namespace")

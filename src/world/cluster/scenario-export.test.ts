@@ -1,11 +1,11 @@
 // @slow
 import { expect, it } from "vitest"
-import type { JsonObject } from "../../core/base/json.ts"
 import { minutes, seconds, type Micros } from "../../core/base/time.ts"
 import type { ScenarioRunView } from "../scenarios/view.ts"
 import type { Saved } from "../../core/sim/recording.ts"
 import { actorId, type ActorId, type Body, type HostId } from "../../core/sim/types.ts"
 import { shop } from "../../dev/testing/scenario-fixtures.ts"
+import type { WrittenScript } from "../scenarios/script/written.ts"
 import { scenarioRunnerOf, laptopOf } from "./hosts.ts"
 import { savedAt } from "./recording/saved-at.ts"
 import { readScenarioFile } from "./scenario-file.ts"
@@ -33,7 +33,7 @@ function savedWith(...given: readonly (readonly [at: number, to: ActorId, body: 
   }
 }
 
-const exported = (saved: Saved, from?: Micros): { readonly script: JsonObject; readonly left: number } => {
+const exported = (saved: Saved, from?: Micros): { readonly script: WrittenScript; readonly left: number } => {
   const { text, omitted } = writeScenario(saved, from)
   const read = readScenarioFile(text, () => undefined)
   if ("problems" in read) throw new Error(`${text}\n${JSON.stringify(read.problems)}`)
@@ -157,7 +157,7 @@ it("appends an instructor's faults to the running script, with their actual dura
     timeline: [{ name: "hello" }, { name: "by-hand-2", at: "18s", fault: { ...fault, duration: "15s" } }],
     goals: [{ name: "one" }],
   })
-  expect(script["stopWhen"]).toBeUndefined()
+  expect(script.stopWhen).toBeUndefined()
 })
 
 it("replays interleaved instructor and learner actions with the same result", () => {

@@ -2,7 +2,7 @@ import { dump } from "js-yaml"
 import { readDocuments } from "../../core/api/yaml.ts"
 import { formatDuration, parseDuration } from "../../core/base/duration.ts"
 import { equalJson, isObject, type Json, type JsonObject } from "../../core/base/json.ts"
-import { listAt, text } from "../../core/base/json-path.ts"
+import { text } from "../../core/base/json-path.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { isHostInput } from "../../core/sim/inputs.ts"
 import type { FaultKind } from "../scenarios/faults/index.ts"
@@ -18,11 +18,12 @@ import { hostsOf } from "./hosts.ts"
 import { inputsOf } from "./recording/branch-inputs.ts"
 import { defaultTopology, readTopology, type Topology } from "./topology.ts"
 import { exportedCommand } from "../scenarios/script/scenario.ts"
+import { isLessonScript, type WrittenScript } from "../scenarios/script/written.ts"
 
 /** The scenario that was last started in a cluster, with everything needed to run it again. */
 export interface StartedScenario {
   readonly topology: Topology
-  readonly script: JsonObject
+  readonly script: WrittenScript
   readonly seed: number
 }
 
@@ -30,14 +31,13 @@ export interface StartedScenario {
 export function startedScenarioIn(saved: Saved): StartedScenario | undefined {
   const topology = topologyOf(saved)
   const start = startIn(saved)
-  return (
-    start &&
-    topology && { topology, script: start["script"] as JsonObject, seed: (start["seed"] as number | undefined) ?? 0 }
-  )
+  return start && topology && { topology, script: start.script, seed: start.seed ?? 0 }
 }
 
-const startIn = (saved: Saved): JsonObject | undefined =>
-  inputsUntil(saved).findLast(({ body }) => body.type === "play/start")?.body as JsonObject | undefined
+const startIn = (saved: Saved): Extract<Input["body"], { readonly type: "play/start" }> | undefined =>
+  inputsUntil(saved)
+    .map(({ body }) => body)
+    .findLast((body) => body.type === "play/start")
 
 const inputsUntil = (saved: Saved): readonly Input[] =>
   inputsOf(saved, saved.branch).filter(({ at }) => at <= saved.now)
@@ -66,11 +66,11 @@ export function writeScenario(saved: Saved, begunAt: Micros = headStart): Export
   const started = startedScenarioIn(saved)
   // If the recorded "play/start" has no seed, the run was started in an existing cluster, to inject faults by hand. In
   // that case the actions before the run are exported too.
-  const startedAt = startIn(saved)?.["seed"] === undefined ? headStart : begunAt
+  const startedAt = startIn(saved)?.seed === undefined ? headStart : begunAt
   const topology = topologyOf(saved) ?? defaultTopology
   const script = started?.script ?? {}
   const builder = new TimelineBuilder(startedAt, hostsOf(topology), script)
-  if ("lesson" in script) builder.leaveLesson()
+  if (isLessonScript(script)) builder.leaveLesson()
   for (const input of inputsUntil(saved)) if (input.at > startedAt) builder.add(input)
   const {
     title = "What happened",
@@ -80,7 +80,7 @@ export function writeScenario(saved: Saved, begunAt: Micros = headStart): Export
     goals,
     stopWhen,
     ...rest
-  } = "lesson" in script ? setupOfLesson(script) : script
+  } = isLessonScript(script) ? setupOfLesson(script) : script
   const end = { when: `elapsed > duration('${formatDuration(wholeMillis(saved.now - startedAt))}')`, verdict: "Passed" }
   const cluster = Object.fromEntries(
     Object.entries(topology).filter(
@@ -95,7 +95,7 @@ export function writeScenario(saved: Saved, begunAt: Micros = headStart): Export
       cluster,
       manifests,
       ...rest,
-      timeline: "outageCost" in script ? builder.timeline.map(withLearnerMarked) : builder.timeline,
+      timeline: script.outageCost !== undefined ? builder.timeline.map(withLearnerMarked) : builder.timeline,
       goals,
       stopWhen: goals === undefined ? (stopWhen ?? [end]) : stopWhen,
     }),
@@ -119,7 +119,7 @@ function withLearnerMarked(step: JsonObject): JsonObject {
 }
 
 /** What a lesson sets up. Its goals, marks and hints are left out, because only the lesson's text can advance them. */
-const setupOfLesson = ({ params, addons, manifests, traffic }: JsonObject): JsonObject =>
+const setupOfLesson = ({ params, addons, manifests, traffic }: WrittenScript): JsonObject =>
   nonEmpty({ params, addons, manifests, traffic })
 
 /** Exports what the user did since `begunAt`, when the scenario's clock started, as the steps of a solution. */
@@ -215,10 +215,10 @@ class TimelineBuilder {
    */
   #runnerStepCount: number
 
-  constructor(startedAt: Micros, hosts: readonly HostSpec[], script: JsonObject) {
+  constructor(startedAt: Micros, hosts: readonly HostSpec[], script: WrittenScript) {
     this.#startedAt = startedAt
     this.#hosts = hosts
-    this.timeline = [...listAt(script, "timeline")]
+    this.timeline = [...(script.timeline ?? [])]
     this.#runnerStepCount = this.timeline.length
   }
 

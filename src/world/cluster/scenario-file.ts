@@ -7,7 +7,6 @@ import { oneOf, text, integerShape } from "../../core/base/shape/scalars.ts"
 import { described, type Problem, type Shape } from "../../core/base/shape/shape.ts"
 import { scriptFields, solutionShape } from "../scenarios/script/fields.ts"
 import { withFiles, type Files } from "../scenarios/script/files.ts"
-import { readScenario } from "../scenarios/script/scenario.ts"
 import { firstProfile, missingProfileWarning } from "./profile-ids.ts"
 import { unquotedTemplate } from "../scenarios/script/unquoted-template.ts"
 import { copyingMistake } from "../scenarios/script/yaml-mistakes.ts"
@@ -17,6 +16,8 @@ import { readTopology, type Topology } from "./topology.ts"
 import { topologyShape } from "./topology-shape.ts"
 import { experimentLimits, type SettingValues } from "../scenarios/script/experiment.ts"
 import { withSettings, type ChosenSettings } from "../scenarios/script/with-settings.ts"
+import { hasPast, type WrittenScript } from "../scenarios/script/written.ts"
+import { validateScript } from "../scenarios/script/validate.ts"
 
 /** A parsed scenario file. */
 export interface ScenarioFile {
@@ -28,7 +29,7 @@ export interface ScenarioFile {
   /** Markdown to show when the scenario has ended. */
   readonly debrief?: string | undefined
   /** The script, with its referenced files inlined. */
-  readonly script: JsonObject
+  readonly script: WrittenScript
   /** For an experiment, the settings that were filled in. */
   readonly chosen?: ChosenSettings
 }
@@ -111,19 +112,18 @@ export function readSolution(
   source: string,
   files: Files,
   { script }: ScenarioFile,
-): { readonly script: JsonObject } | InvalidFile {
+): { readonly script: WrittenScript } | InvalidFile {
   const document = documentOf(source)
   const read = "problems" in document ? document : validated(source, document.value, solutionShape)
   if ("problems" in read) return read
-  const own = (script["timeline"] ?? []) as readonly Json[]
+  const own = script.timeline ?? []
   // A solution stands for a learner, whose mistyped commands do not end the run.
-  const defaults = { mayFail: true, ...(("past" in script || "outageCost" in script) && { byLearner: true }) }
+  const defaults = { mayFail: true, ...((hasPast(script) || script.outageCost !== undefined) && { byLearner: true }) }
   const steps = listAt(withFiles(read.value, files), "timeline").map((step) => ({ ...defaults, ...step }))
-  const solved = { ...script, timeline: [...own, ...steps] }
-  const parsed = readScenario(solved)
+  const parsed = validateScript({ ...script, timeline: [...own, ...steps] })
   // Report step indices relative to the solution's own timeline.
   return "play" in parsed
-    ? { script: solved }
+    ? { script: parsed.script }
     : withPositions(
         source,
         parsed.problems.map(({ path, message }) => ({
@@ -143,12 +143,12 @@ export function readScenarioFile(
   if ("problems" in document) return document
   const { metadata, spec } = document.value as {
     readonly metadata: { readonly name: string }
-    readonly spec: JsonObject & { readonly minutes?: number; readonly debrief?: string }
+    readonly spec: JsonObject
   }
   const { seed = 1, cluster = {}, ...rest } = spec
-  const script = withFiles({ title: metadata.name, ...rest }, files)
-  const read = readScenario(script)
+  const read = validateScript(withFiles({ title: metadata.name, ...rest }, files))
   if ("problems" in read) return withPositions(source, [...booleanParams(spec), ...read.problems.map(inSpec)])
+  const { script } = read
   if (
     !read.play.experiment &&
     !read.play.taskList &&
@@ -182,8 +182,8 @@ export function readScenarioFile(
           name: metadata.name,
           seed: seed as number,
           topology,
-          minutes: spec.minutes,
-          debrief: spec.debrief,
+          minutes: script.minutes,
+          debrief: script.debrief,
           script,
           ...(document.chosen && { chosen: document.chosen }),
         },

@@ -1,8 +1,9 @@
 // Likely mistakes in a scenario file that its schema accepts.
-import { listAt, textAt, valueAt } from "../../core/base/json-path.ts"
-import { isObject, type JsonObject } from "../../core/base/json.ts"
+import { valueAt } from "../../core/base/json-path.ts"
+import type { JsonObject } from "../../core/base/json.ts"
 import type { Problem } from "../../core/base/shape/shape.ts"
 import { studentScript } from "../scenarios/student-copy.ts"
+import type { WrittenScript } from "../scenarios/script/written.ts"
 
 /** As in kubectl, some unquoted words are booleans, so a parameter named `n` is declared as "false". */
 export const booleanParams = (spec: JsonObject): readonly Problem[] =>
@@ -10,27 +11,27 @@ export const booleanParams = (spec: JsonObject): readonly Problem[] =>
     .filter(([name]) => valueAt(spec, ["params", name]) !== undefined)
     .map(([name, words]) => ({ path: "spec.params", message: `YAML reads the name ${words} as ${name}; quote it` }))
 
-export const emptyHints = (script: JsonObject): readonly Problem[] =>
-  listAt(script, "hints").flatMap((hint, i) =>
-    textAt(hint, "text").trim() === "" ? [{ path: `spec.hints[${i}]`, message: "the hint has no text" }] : [],
+export const emptyHints = ({ hints = [] }: WrittenScript): readonly Problem[] =>
+  hints.flatMap((hint, i) =>
+    hint.text.trim() === "" ? [{ path: `spec.hints[${i}]`, message: "the hint has no text" }] : [],
   )
 
 /** The students' copy of an exam has its manifests as they are. `script` has them inlined. */
-export function publishedComments(script: JsonObject): readonly Problem[] {
+export function publishedComments(script: WrittenScript): readonly Problem[] {
   if (studentScript(script) === script) return []
   const manifests = [
-    ...listAt(script, "manifests").map((manifest, i) => ({ path: `spec.manifests[${i}]`, manifest })),
-    ...listAt(script, "timeline").map((step, i) => ({
+    ...(script.manifests ?? []).map((manifest, i) => ({ path: `spec.manifests[${i}]`, manifest })),
+    ...(script.timeline ?? []).map((step, i) => ({
       path: `spec.timeline[${i}].do.apply`,
-      manifest: valueAt(step, ["do", "apply"]),
+      manifest: step.do?.apply,
     })),
   ]
   return manifests.flatMap(({ path, manifest }) => {
-    if (!isObject(manifest)) return []
-    const lines = textAt(manifest, "text").split("\n")
+    if (typeof manifest !== "object") return []
+    const lines = manifest.text.split("\n")
     const [first, ...more] = lines.flatMap((line, i) => (/(^|\s)#(?!!)/.test(line) ? [i + 1] : []))
     if (first === undefined) return []
     const others = more.length > 0 ? `, and ${more.length} more` : ""
-    return [{ path, message: `students can read the comment in ${textAt(manifest, "name")}:${first}${others}` }]
+    return [{ path, message: `students can read the comment in ${manifest.name}:${first}${others}` }]
   })
 }

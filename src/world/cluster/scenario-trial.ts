@@ -1,12 +1,12 @@
-import type { JsonObject } from "../../core/base/json.ts"
 import { alertWarnings } from "../scenarios/incident/silent-alerts.ts"
+import type { WrittenScript } from "../scenarios/script/written.ts"
 import type { BatchRunner, RunResult } from "./batch-runner.ts"
 import type { HeadlessCluster } from "./headless-cluster.ts"
 
 /** Runs a script for its author, and adds the warnings about its alerts. A broken run may end before any scrape. */
 export function runForAuthor(
   runner: BatchRunner,
-  script: JsonObject,
+  script: WrittenScript,
   seed: number,
   observe: (cluster: HeadlessCluster) => void,
 ): RunResult {

@@ -7,7 +7,6 @@ import { runExperiment } from "./experiment-runner.ts"
 import { readExperiment, type ExperimentSetup } from "./read-experiment.ts"
 import { failedRequestCount } from "../history/contract.ts"
 import { parseDuration } from "../../core/base/duration.ts"
-import { listAt, textAt } from "../../core/base/json-path.ts"
 
 export interface CheckedValues {
   readonly values: SettingValues
@@ -121,16 +120,16 @@ function luckIn(first: CheckedValues, other: CheckedValues): readonly string[] {
 
 const unusedSettings = ({ chosen, scenario: { script } }: ExperimentSetup): readonly string[] =>
   chosen.unused
-    .filter((name) => !mentions([script["timeline"], script["goals"], script["let"]], name))
+    .filter((name) => !mentions([script.timeline, script.goals, script.let], name))
     .map((name) => `no placeholder uses the setting ${name}: write {{ ${name} }} where its value belongs`)
 
 /** An expression can use a setting without a placeholder. */
 const mentions = (fields: unknown, name: string): boolean => JSON.stringify(fields).split(/\W/).includes(name)
 
 const lateSteps = ({ scenario, plan }: ExperimentSetup): readonly string[] =>
-  listAt(scenario.script, "timeline")
-    .filter((step) => (parseDuration(textAt(step, "at")) ?? 0) >= plan.duration)
-    .map((step) => `the step ${textAt(step, "name")} comes too late: make experiment.duration longer`)
+  (scenario.script.timeline ?? [])
+    .filter((step) => (parseDuration(step.at ?? "") ?? 0) >= plan.duration)
+    .map((step) => `the step ${step.name} comes too late: make experiment.duration longer`)
 
 /** In some runs, these may be the experiment's point. In all of them, they are likely a mistake. */
 function mistakesInAll(runs: readonly ExperimentRun[]): readonly string[] {

@@ -1,7 +1,6 @@
 import { problemText, readScenarioFile, type ScenarioFile } from "../cluster/scenario-file.ts"
 import { readScenario } from "../scenarios/script/scenario.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
-import { textAt } from "../../core/base/json-path.ts"
 import { toSeconds } from "../history/intervals.ts"
 import type { SettingValues } from "../scenarios/script/experiment.ts"
 import type { ChosenSettings } from "../scenarios/script/with-settings.ts"
@@ -61,7 +60,7 @@ export function readExperiment(
   if (!plan || !chosen)
     return { problems: [`${file}: this scenario is not an experiment: add spec.experiment`], missingFiles: [] }
   const experiment = {
-    title: textAt(scenario.script, "title"),
+    title: scenario.script.title ?? "",
     seconds: toSeconds(plan.duration),
     settings: chosen.settings,
   }

@@ -1,9 +1,8 @@
 import { sha256 } from "@noble/hashes/sha2.js"
 import { utf8ToBytes } from "@noble/hashes/utils.js"
-import type { JsonObject } from "../../core/base/json.ts"
 import { optional, record } from "../../core/base/shape/record.ts"
 import { booleanShape, oneOf } from "../../core/base/shape/scalars.ts"
-import { described, list } from "../../core/base/shape/shape.ts"
+import { described, list, type Written } from "../../core/base/shape/shape.ts"
 import { normalizeStudent } from "../../core/base/student-name.ts"
 
 const features = ["diagram", "narration", "why", "rewind", "machines", "instructor", "solutions"] as const
@@ -20,12 +19,15 @@ export const examShape = described(
   }),
 )
 
+/** `WrittenScript` is derived from `examShape`, so importing it here would be a cycle. */
+type ScriptWithExam = { readonly exam?: Written<typeof examShape> }
+
 /** Whether a valid script lets students pause its exam. */
-export const allowsPausing = (script: JsonObject): boolean => examShape.parse(script["exam"] ?? {}).pause !== false
+export const allowsPausing = ({ exam }: ScriptWithExam): boolean => exam?.pause !== false
 
 /** The features that a valid script allows in an exam. */
-export function allowedFeatures(script: JsonObject): readonly ExamFeature[] {
-  const { allow = [] } = examShape.parse(script["exam"] ?? {})
+export function allowedFeatures({ exam }: ScriptWithExam): readonly ExamFeature[] {
+  const allow = exam?.allow ?? []
   const needsDiagram = allow.some((feature) => feature === "why" || feature === "machines" || feature === "instructor")
   return needsDiagram && !allow.includes("diagram") ? [...allow, "diagram"] : allow
 }

@@ -1,5 +1,6 @@
 import type { JsonObject } from "../../core/base/json.ts"
 import type { TimeFactor } from "../../core/base/time-factor.ts"
+import type { WrittenScript } from "./script/written.ts"
 
 /** Marks a run of an assignment, and with it every copy of its recording. The simulation does not read it. */
 export type AttemptStamp = {
@@ -24,7 +25,7 @@ export type ScenarioInput =
    */
   | {
       readonly type: "play/start"
-      readonly script: JsonObject
+      readonly script: WrittenScript
       readonly seed?: number
       readonly hides?: true
       /** Makes the run an exam of the student with this name or code. */
@@ -37,7 +38,7 @@ export type ScenarioInput =
    * Replaces the script with a newer version. Goals and steps keep their state by name; manifests are not applied
    * again.
    */
-  | { readonly type: "play/update"; readonly script: JsonObject }
+  | { readonly type: "play/update"; readonly script: WrittenScript }
   /**
    * Sets a mark (a named checkpoint that conditions can refer to) at the current time, and resets the traffic counts.
    */

@@ -1,4 +1,4 @@
-import type { Json, JsonObject } from "../../core/base/json.ts"
+import type { Json } from "../../core/base/json.ts"
 import type { Direction } from "./direction.ts"
 import type { Problem } from "../../core/base/shape/shape.ts"
 import type { Table } from "../../core/base/table.ts"
@@ -17,6 +17,7 @@ import type { EntranceQuery } from "./script/traffic.ts"
 import type { OutageQuestion, OutageWatch } from "./incident/outage-state.ts"
 import type { TimeFactor } from "../../core/base/time-factor.ts"
 import type { TargetedContainer } from "./faults/fault.ts"
+import { hasPast, type WrittenScript } from "./script/written.ts"
 
 /** The request counts of a stream of simulated user traffic (a flow) since it began. Frozen. */
 interface FlowCount {
@@ -39,7 +40,7 @@ export const initialRunnerState = (): RunnerState => ({ runState: undefined, run
 /** The state of one scenario run, as plain data. */
 export interface RunState {
   /** The original script, plus the faults that an instructor has added by hand. Frozen. */
-  script: JsonObject
+  script: WrittenScript
   /** Whether steps that affect the cluster are revealed only at the end, whatever the script says. */
   readonly hides: boolean
   readonly timeFactor?: TimeFactor
@@ -209,7 +210,7 @@ export interface StepState {
 
 /** Whether the run has a `past`, and has not opened yet. */
 export const isSimulatingPast = ({ script, openedAt, endedAt }: RunState): boolean =>
-  "past" in script && openedAt === undefined && endedAt === undefined
+  hasPast(script) && openedAt === undefined && endedAt === undefined
 
 /** The time at which a mark was set or a step first ran. */
 export const timeOf =

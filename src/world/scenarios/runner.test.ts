@@ -4,6 +4,7 @@ import type { JsonObject } from "../../core/base/json.ts"
 import { BatchRunner } from "../cluster/batch-runner.ts"
 import { defaultTopology } from "../cluster/topology.ts"
 import { shop } from "../../dev/testing/scenario-fixtures.ts"
+import { validScript } from "../../dev/testing/valid-script.ts"
 import type { ScenarioRunView } from "./view.ts"
 
 const runner = new BatchRunner(defaultTopology)
@@ -11,7 +12,11 @@ const named = (prefix: string, parts: readonly JsonObject[]): readonly JsonObjec
   parts.map((part, i) => ({ name: `${prefix}-${i}`, ...part }))
 const runScenario = (timeline: readonly JsonObject[], ...goals: readonly JsonObject[]): ScenarioRunView =>
   runner.run(
-    { manifests: [{ name: "shop.yaml", text: shop }], timeline: named("cue", timeline), goals: named("goal", goals) },
+    validScript({
+      manifests: [{ name: "shop.yaml", text: shop }],
+      timeline: named("cue", timeline),
+      goals: named("goal", goals),
+    }),
     1,
   ).scenarioRun
 

@@ -1,5 +1,4 @@
 import { launchBrowser } from "../../commands/browser/inputs.ts"
-import { browserShape } from "./script/browser.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { Table } from "../../core/base/table.ts"
@@ -63,6 +62,8 @@ import { excuseLearner, receiveAnswer, watchOutages } from "./incident/outage-wa
 import { periodWithPast } from "./incident/contract.ts"
 import { takeMeasurements, withPodsByNode } from "./experiment-run.ts"
 import { withExtraTime } from "./extra-time.ts"
+import { hasPast, type WrittenScript } from "./script/written.ts"
+import { validateScript } from "./script/validate.ts"
 
 declare module "../../core/sim/types.ts" {
   interface Messages {
@@ -213,7 +214,7 @@ function onInput(ctx: RunContext, input: ScenarioInput): void {
   }
 }
 
-function update({ runState, context }: RunContext, script: JsonObject): void {
+function update({ runState, context }: RunContext, script: WrittenScript): void {
   if (!("play" in readScenario(script))) return
   runState.script = deepFreeze(script)
   if (runState.phase !== "passed") return
@@ -231,12 +232,12 @@ function reseed(ctx: RunContext, seed: number): void {
 
 /** Appends an instructor's manual fault to the script's timeline, so that it can be saved and run again. */
 function addManualFault({ runState, context }: RunContext, fault: JsonObject): void {
-  const timeline = (runState.script["timeline"] ?? []) as readonly JsonObject[]
+  const timeline = runState.script.timeline ?? []
   const name = `${manualStepPrefix}${timeline.length + 1}`
   const offset = `${Math.floor((context.now - (runState.startedAt ?? context.now)) / 1_000)}ms`
-  const script = deepFreeze({ ...runState.script, timeline: [...timeline, { name, at: offset, fault }] })
-  if (!("play" in readScenario(script))) return
-  runState.script = script
+  const read = validateScript(deepFreeze({ ...runState.script, timeline: [...timeline, { name, at: offset, fault }] }))
+  if ("problems" in read) return
+  runState.script = read.script
   if (context.armed("turn") === undefined)
     context.backgroundTimer("turn", plus(context.now, 1 as Micros), { type: "play/turn" })
 }
@@ -320,7 +321,7 @@ function startClock(ctx: RunContext): void {
     params[param.name] = picked ? (picked[context.draw(`param/${param.name}`, picked.length)] as never) : value
   }
   runState.params = deepFreeze(params)
-  const page = runState.script["browser"] && browserShape.parse(runState.script["browser"])
+  const page = runState.script.browser
   const problem = page ? launchBrowser(context, page.url, page.autoRefresh) : undefined
   if (problem !== undefined) return endRun(ctx, "broken", `browser: ${problem}`)
   runState.phase = "playing"
@@ -335,7 +336,7 @@ const scheduleTick = (context: Context, interval = period): void =>
 function tick(ctx: RunContext): void {
   const { runState, scenario, context } = ctx
   if (runState.startedAt === undefined) return advanceSetup(ctx)
-  const interval = "past" in runState.script ? periodWithPast : period
+  const interval = hasPast(runState.script) ? periodWithPast : period
   expireSamples(context, runState)
   if (runState.testRun) return tickTest(ctx, runState.testRun) ? scheduleTick(context, interval) : undefined
   if (runState.outageQuestion)

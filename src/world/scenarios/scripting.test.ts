@@ -6,6 +6,7 @@ import { boot, type HeadlessCluster } from "../cluster/headless-cluster.ts"
 import { defaultTopology } from "../cluster/topology.ts"
 import { runScript } from "../../dev/testing/fault-lab.ts"
 import { shop } from "../../dev/testing/scenario-fixtures.ts"
+import type { WrittenScript } from "./script/written.ts"
 
 const manifest = `${shop}---
 apiVersion: v1
@@ -124,7 +125,7 @@ describe("warnings", () => {
 })
 
 describe("the start of a scenario", () => {
-  const started = (script: JsonObject): HeadlessCluster => {
+  const started = (script: WrittenScript): HeadlessCluster => {
     const headless = cluster.fork()
     headless.sendToRunner({ type: "play/start", script, seed: 1 })
     headless.runUntil(() => headless.scenarioRun?.status !== "setting", seconds(200))

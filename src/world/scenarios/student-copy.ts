@@ -3,8 +3,11 @@
 import { dump } from "js-yaml"
 import { readDocuments } from "../../core/api/yaml.ts"
 import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import type { WrittenScript } from "./script/written.ts"
 
 /** A script without its debrief, its diagnosis, and the explanations and solutions of its tasks. */
+export function withoutAnswers(script: WrittenScript): WrittenScript
+export function withoutAnswers(script: JsonObject): JsonObject
 export function withoutAnswers({ debrief: _debrief, diagnosis: _diagnosis, ...script }: JsonObject): JsonObject {
   const { tasks } = script
   return Array.isArray(tasks) ? { ...script, tasks: (tasks as readonly Json[]).map(taskWithoutAnswers) } : script
@@ -18,8 +21,10 @@ function taskWithoutAnswers(task: Json): Json {
 
 /**
  * The script that students get: the script itself, unless it is an exam that does not allow solutions. `isExam` is for
- * a drill that is taken as an exam although its file does not say so.
+ * a drill that is taken as an exam although its file does not say so. A draft may be invalid.
  */
+export function studentScript(script: WrittenScript, isExam?: boolean): WrittenScript
+export function studentScript(draft: JsonObject): JsonObject
 export function studentScript(script: JsonObject, isExam = "exam" in script): JsonObject {
   const allow = isObject(script["exam"]) ? script["exam"]["allow"] : undefined
   const allowsSolutions = Array.isArray(allow) && allow.includes("solutions")

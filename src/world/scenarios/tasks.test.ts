@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { seconds } from "../../core/base/time.ts"
+import { validScript } from "../../dev/testing/valid-script.ts"
 import { boot, type HeadlessCluster } from "../cluster/headless-cluster.ts"
 import { defaultTopology } from "../cluster/topology.ts"
 import { readScenario } from "./script/scenario.ts"
@@ -19,7 +20,7 @@ const cluster = boot({ ...defaultTopology, nodes: 1 })
 
 function start(): HeadlessCluster {
   const headless = cluster.fork()
-  headless.sendToRunner({ type: "play/start", script: { minutes: 1, passPercent: 66, tasks } })
+  headless.sendToRunner({ type: "play/start", script: validScript({ minutes: 1, passPercent: 66, tasks }) })
   headless.run(seconds(1))
   return headless
 }
@@ -53,7 +54,7 @@ test("a practice task can be checked again until it passes", () => {
     practice.sendToRunner({ type: "play/submit" })
     practice.run(seconds(35))
   }
-  practice.sendToRunner({ type: "play/start", script })
+  practice.sendToRunner({ type: "play/start", script: validScript(script) })
   check()
   expect(practice.scenarioRun).toMatchObject({ status: "playing", goals: [{ state: "failed" }] })
   practice.enter("touch answer")

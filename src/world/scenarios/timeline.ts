@@ -10,6 +10,7 @@ import { whyMalformed } from "./malformed-command.ts"
 import { changeTraffic } from "./users/streams.ts"
 import type { LineEnded } from "../../machine/shell/terminal.ts"
 import { isIncomplete } from "../../machine/shell/index.ts"
+import { isLessonScript } from "./script/written.ts"
 
 /** The timeline steps that are due now. */
 export function dueSteps(ctx: RunContext): readonly TimelineStep[] {
@@ -131,6 +132,7 @@ export function onStepCommandEnded(ctx: RunContext, name: string, ended: Pick<Li
   if (error === undefined) return
   reportProblem(ctx, name, ended.errors)
   const mistake = { path: `timeline[${index}]`, message: `the command of step ${name} is malformed: ${error}` }
-  if (runState.phase === "playing" && !("lesson" in runState.script)) endWithMistake(ctx, mistake.path, mistake.message)
+  if (runState.phase === "playing" && !isLessonScript(runState.script))
+    endWithMistake(ctx, mistake.path, mistake.message)
   else runState.toleratedMistake ??= Object.freeze(mistake)
 }

@@ -21,6 +21,7 @@ import { viewOwnOutages } from "./incident/outage-state.ts"
 import type { TimeFactor } from "../../core/base/time-factor.ts"
 import type { AttemptStamp } from "./inputs.ts"
 import { withExtraTime } from "./extra-time.ts"
+import { isLessonScript } from "./script/written.ts"
 
 /**
  * How much of a scenario's hidden steps the learner may see: none ("down"), those revealed at the end of the run
@@ -239,7 +240,7 @@ function viewOf(
     ...viewGoal(
       runState,
       goal,
-      "lesson" in runState.script ? viewOpeningStep(runState, scenario.steps, visible, goal.since) : undefined,
+      isLessonScript(runState.script) ? viewOpeningStep(runState, scenario.steps, visible, goal.since) : undefined,
     ),
     ...(awaitsMitigation(runState, scenario.goals, goal) && { awaitsMitigation: true, why: "", evidence: "" }),
   }))
@@ -256,7 +257,7 @@ function viewOf(
   const levelHint = levelHintOf(scenario, sum(goals))
   return {
     number,
-    isOfLesson: "lesson" in runState.script,
+    isOfLesson: isLessonScript(runState.script),
     title: scenario.title,
     description: scenario.description,
     ...(revealLevel === "down" || scenario.debrief === "" ? {} : { debrief: scenario.debrief }),
@@ -297,7 +298,7 @@ function viewOf(
     ...(scenario.stops.length > 0 && { canEndAnyTime: true }),
     said: messages,
     focus,
-    diagram: { ...(runState.script["diagram"] as Direction | undefined), ...runState.diagram },
+    diagram: { ...runState.script.diagram, ...runState.diagram },
     pausedAt,
     hints,
     ...(levelHint && { levelHint }),

@@ -1,7 +1,7 @@
-import type { JsonObject } from "../../../core/base/json.ts"
 import { minutes, type Micros } from "../../../core/base/time.ts"
 import { bootForCheck, type HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
 import { readTopology } from "../../../world/cluster/topology.ts"
+import type { WrittenScript } from "../../../world/scenarios/script/written.ts"
 import type { Files, Lesson, Problem } from "../contract.ts"
 import { readActions, splitAtRepair, type Action } from "./actions.ts"
 import { AttemptPlayer } from "./attempt-player.ts"
@@ -70,7 +70,7 @@ export function inStartingCluster<T>(lesson: Lesson, use: (cluster: HeadlessClus
 }
 
 /** Applies the lesson's manifests in a copy of the cluster, with randomness drawn from the seed. */
-function setUp(booted: HeadlessCluster, script: JsonObject, seed: number): HeadlessCluster {
+function setUp(booted: HeadlessCluster, script: WrittenScript, seed: number): HeadlessCluster {
   const cluster = booted.fork()
   cluster.sendToRunner({ type: "play/start", script, seed })
   if (!cluster.runUntil(() => cluster.scenarioRun?.status !== "setting", setupTimeout))

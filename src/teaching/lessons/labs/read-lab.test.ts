@@ -230,7 +230,7 @@ test("an empty verify script is no task", () => {
 
 test("steps that share a text have different ids", () => {
   const steps = ["a-2.md", "a.md", "a.md"].map((text) => ({ text }))
-  expect(lessonOf(labWith({ "a-2.md": "" }, { steps })).script["marks"]).toEqual(["a-2", "a", "a-3"])
+  expect(lessonOf(labWith({ "a-2.md": "" }, { steps })).script.marks).toEqual(["a-2", "a", "a-3"])
 })
 
 test("an index.json that breaks off before its details is reported as invalid", () => {

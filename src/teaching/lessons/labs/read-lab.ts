@@ -1,6 +1,6 @@
 // Reads the folder of a Killercoda or Katacoda lab as a lesson.
 import type { JsonObject } from "../../../core/base/json.ts"
-import { readScenario } from "../../../world/scenarios/script/scenario.ts"
+import { validateScript } from "../../../world/scenarios/script/validate.ts"
 import type { Block, Files, Lesson, Step } from "../contract.ts"
 import { fileAt } from "../paths.ts"
 import { clusterOf, controlPlane } from "./environment.ts"
@@ -55,8 +55,7 @@ export function readLab(files: Files): Lesson | Problems {
   const index = withPlayground({ ...written, pages: written.pages.map((page) => withoutBlankCheck(files, page)) })
   const { id, title, summary, minutes, image, pages } = index
   const texts = pages.map((page) => textOfPage(files, page))
-  const script = scriptOf(files, index)
-  const scenario = readScenario(script)
+  const scenario = validateScript(scriptOf(files, index))
   const problems = [
     ...pages.flatMap((page) =>
       (["text", "verify"] as const)
@@ -66,7 +65,8 @@ export function readLab(files: Files): Lesson | Problems {
     ...texts.flatMap((text) => text.problems),
     ...("play" in scenario ? [] : scenario.problems.map(({ path, message }) => problemInIndex(files, path, message))),
   ]
-  if (problems.length > 0) return { problems }
+  if ("problems" in scenario || problems.length > 0) return { problems }
+  const { script } = scenario
   const blocks = texts.map((text) => text.blocks)
   const missingImages = pages.flatMap(({ text: file }, i) =>
     (texts[i]?.images ?? [])

@@ -1,9 +1,7 @@
 // The scenario file that an `experiment` directive names.
 import { positionsIn } from "../../../core/api/yaml-positions.ts"
-import { listAt, valueAt } from "../../../core/base/json-path.ts"
 import { readScenarioFile } from "../../../world/cluster/scenario-file.ts"
 import type { ExperimentSource } from "../../../world/experiments/contract.ts"
-import type { SettingValues } from "../../../world/scenarios/script/experiment.ts"
 import type { ExperimentStep, Files, Problem, Step } from "../contract.ts"
 import { mappingIn } from "./references.ts"
 import { scenarioReferences } from "../../../world/cluster/scenario-references.ts"
@@ -42,8 +40,8 @@ export function readExperimentFile(source: ExperimentSource): ExperimentRead {
     invalid(problemInExperiment(source, field, message))
   if (!chosen) return refuse("spec", "this scenario is not an experiment: add spec.experiment")
   const { settings } = chosen
-  if (listAt(script, "goals").length === 0) return { settings, solution: undefined, problems: [] }
-  const solution = valueAt(script, ["experiment", "solution"]) as SettingValues | undefined
+  if (!script.goals?.length) return { settings, solution: undefined, problems: [] }
+  const solution = script.experiment?.solution
   if (!solution) return refuse("spec.experiment", "in a lesson, an experiment with goals needs a solution")
   const solved = readScenarioFile(text, contentOf, solution)
   return "problems" in solved

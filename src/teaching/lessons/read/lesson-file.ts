@@ -1,7 +1,6 @@
 import { compile } from "../../../core/cel/compile.ts"
 import { ExpressionError } from "../../../core/cel/syntax.ts"
 import { fits } from "../../../core/cel/types.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
 import { firstProfile } from "../../../world/cluster/profile-ids.ts"
 import type { Expression, Files, Lesson, Problem } from "../contract.ts"
 import { stepsIn } from "./directives.ts"
@@ -12,6 +11,7 @@ import { splitLesson, readFrontMatter, type ParsedFrontMatter } from "./split.ts
 import { readScript } from "./script.ts"
 import type { ReportProblem } from "./blocks.ts"
 import { canonicalTag } from "../../../core/base/language.ts"
+import type { WrittenScript } from "../../../world/scenarios/script/written.ts"
 import { experimentProblems } from "./experiment.ts"
 
 /** Collects the problems of one file. */
@@ -109,7 +109,7 @@ const lessonOf = (
     recap = [],
   }: FrontMatter,
   steps: Lesson["steps"],
-  script: JsonObject,
+  script: WrittenScript,
 ): Lesson => ({
   id,
   title,

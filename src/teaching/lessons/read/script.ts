@@ -5,8 +5,10 @@ import type { Json, JsonObject } from "../../../core/base/json.ts"
 import type { Problem as FieldProblem } from "../../../core/base/shape/shape.ts"
 import { scenarioShape } from "../../../world/cluster/scenario-file.ts"
 import { withFiles } from "../../../world/scenarios/script/files.ts"
-import { readScenario, type Scenario } from "../../../world/scenarios/script/scenario.ts"
+import type { Scenario } from "../../../world/scenarios/script/scenario.ts"
 import { unquotedTemplate } from "../../../world/scenarios/script/unquoted-template.ts"
+import type { WrittenScript } from "../../../world/scenarios/script/written.ts"
+import { validateScript } from "../../../world/scenarios/script/validate.ts"
 import type { Files, Problem, Step } from "../contract.ts"
 import { goalsOf, type FrontMatter } from "./front-matter.ts"
 import type { ParsedFrontMatter } from "./split.ts"
@@ -25,7 +27,7 @@ export function readScript(
   file: string,
   { head, lineOf }: ParsedFrontMatter,
   steps: readonly Step[],
-): { readonly script: JsonObject; readonly play: Scenario } | Problems {
+): { readonly script: WrittenScript; readonly play: Scenario } | Problems {
   const spec = head.scenario === undefined ? {} : readSpec(files)
   if (hasProblems(spec)) return spec
   const goals = goalsOf(head)
@@ -51,8 +53,8 @@ export function readScript(
     manifests: [...(manifests as readonly Json[]), ...start.map((name) => ({ name, text: files[name] ?? "" }))],
     goals: [...goals.map(scriptGoalOf), ...(more as readonly Json[])],
   }
-  const read = readScenario(script)
-  if ("play" in read) return { script, play: read.play }
+  const read = validateScript(script)
+  if ("play" in read) return read
   return { problems: read.problems.map((problem) => locate(problem, files, file, { head, lineOf })) }
 }
 

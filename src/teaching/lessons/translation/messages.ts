@@ -1,6 +1,7 @@
 // The texts of a lesson that are not in its Markdown: feedback, a scenario's messages, and the labels of panels and
 // experiments.
-import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { isObject, type Json } from "../../../core/base/json.ts"
+import type { WrittenScript } from "../../../world/scenarios/script/written.ts"
 import type { Lesson } from "../contract.ts"
 import type { Panel } from "../panels/contract.ts"
 import { mapLabels } from "./experiment.ts"
@@ -41,7 +42,7 @@ export function mapMessages(lesson: Lesson, translate: Translate): Lesson {
     steps: lesson.steps.map((step) =>
       step.type === "experiment" ? { ...step, source: mapLabels(step.source, translate) } : step,
     ),
-    script: mapSay(script, translate) as JsonObject,
+    script: mapSay(script, translate) as WrittenScript,
     panels: panels && Object.fromEntries(Object.entries(panels).map(([id, panel]) => [id, mapPanel(panel)])),
     diagram: diagram?.callouts
       ? { ...diagram, callouts: diagram.callouts.map((each) => ({ ...each, text: translate(each.text) })) }

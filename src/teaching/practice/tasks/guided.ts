@@ -34,9 +34,10 @@ export function generateGuidedTask(bank: Bank, code: GuidedCode): string {
   const [filled] = tasks
   if (!filled) throw new DrawError(`${nameOf(set)} has no task ${number}.`)
   const { namespace, fields } = filled
-  const { text, hint, explanation, solution, track } = fields
+  const { title, text, hint, explanation, solution, track } = fields
   const task = {
     ...taskOf(filled, tasks),
+    title,
     text: text.trimEnd(),
     explanation,
     solution: solution.map((command) => ({ ...command })),

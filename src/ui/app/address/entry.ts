@@ -1,6 +1,5 @@
 // Derives the browser's history entry from what is shown.
 import { unreachable } from "../../../core/base/assert.ts"
-import { textAt } from "../../../core/base/json-path.ts"
 import { translateMessage } from "../../../messages/format.ts"
 import { codeInName, parseCode, scenarioNameOf } from "../../../teaching/practice/incidents/code.ts"
 import { parseGuidedName, parseName } from "../../../teaching/practice/tasks/code.ts"
@@ -76,8 +75,8 @@ function startPageEntry(scenario: Scenario): Entry {
 }
 
 function setupEntry({ name, script }: ScenarioSetup): Entry {
-  const title = textAt(script, "title")
-  const taskSet = script["practice"] ? textAt(script, "taskSet") : ""
+  const title = script.title ?? ""
+  const taskSet = script.practice ? (script.taskSet ?? "") : ""
   return { query: scenarioQuery(taskSet || name, title), title }
 }
 

@@ -1,5 +1,4 @@
 import { useEffect, type ReactNode } from "react"
-import { textAt } from "../../../core/base/json-path.ts"
 import { parseCode, scenarioNameOf } from "../../../teaching/practice/incidents/code.ts"
 import { useText } from "../../widgets/text.ts"
 import { ExamStart } from "../../learning/exam/exam-start.tsx"
@@ -52,7 +51,7 @@ export function ScenarioPane(): ReactNode {
         : isOfLesson
           ? t("scenario>direct>title")
           : preparing
-            ? textAt(comingSetup(screen)?.script, "title")
+            ? (comingSetup(screen)?.script.title ?? "")
             : scenarioRun?.title) || t("scenario>untitled")
   const listed = [drill, ...drillsIn(useLibrary())].find((each) => each?.title === title)
   const code = chosen ? undefined : parseCode(scenarioRun?.incident ?? "")

@@ -7,7 +7,7 @@ import { isRunningCluster } from "../saving/current-cluster.ts"
 import { createCluster, type BootOptions } from "./open-cluster.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import type { PreparedCluster } from "../../../worker/protocol/protocol.ts"
-import type { ExamAttempt, ScenarioStart } from "../../../worker/protocol/scenario.ts"
+import { hasPast, type ExamAttempt, type ScenarioStart } from "../../../worker/protocol/scenario.ts"
 
 /** The playback speed during a scenario's setup: slow enough to watch, but fast enough that the wait is short. */
 const setupSpeed = 30
@@ -41,7 +41,7 @@ export async function startScenario(options: StartOptions, signal: AbortSignal):
     scenarioRun || refused === earlier ? undefined : refused
   sendToScenario(start, attempt)
   // The engine runs a past at full speed by itself.
-  pace(true, "past" in start.script ? 1 : setupSpeed)
+  pace(true, hasPast(start.script) ? 1 : setupSpeed)
   try {
     await worldReaches((state) => isSetUp(state) || refusalIn(state) !== undefined, signal)
   } finally {
@@ -54,7 +54,7 @@ export async function startScenario(options: StartOptions, signal: AbortSignal):
 /** The fields of a `boot` that starts the scenario too. Undefined if that takes a request of its own, as an exam does. */
 function startWithBoot({ start, attempt, prepared }: StartOptions): Partial<BootOptions> | undefined {
   if (prepared) return { start: { until: prepared.frame.now, resume: true }, prepared }
-  return "past" in start.script && !attempt ? { scenario: start } : undefined
+  return hasPast(start.script) && !attempt ? { scenario: start } : undefined
 }
 
 const isSetUp = ({ scenarioRun }: World): boolean => scenarioRun !== undefined && scenarioRun.status !== "setting"

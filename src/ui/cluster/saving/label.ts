@@ -1,6 +1,7 @@
 import { listAt, textAt } from "../../../core/base/json-path.ts"
 import { isObject, type JsonObject } from "../../../core/base/json.ts"
 import type { Text } from "../../../messages/format.ts"
+import { summarizeScript } from "../../../worker/protocol/scenario.ts"
 import { activityIn, hasBasicFields, sandboxActivity, type SavedCluster } from "./cluster-store.ts"
 
 const nameMax = 60
@@ -15,7 +16,7 @@ export const inputBodies = ({ saved }: Pick<SavedCluster, "saved">): readonly Js
 export function scenarioIn(cluster: SavedCluster): { readonly title: string; readonly student: string } {
   const starts = inputBodies(cluster).filter(({ type }) => type === "play/start")
   const start = starts.find((body) => "student" in body) ?? starts[0] ?? {}
-  return { title: textAt(start, "script", "title"), student: textAt(start, "student") }
+  return { title: summarizeScript(start["script"]).title, student: textAt(start, "student") }
 }
 
 /** Whether a cluster runs no lesson or scenario. Injecting a fault starts a script too, but one with only a title. */

@@ -3,6 +3,7 @@ import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import { textAt } from "../../../core/base/json-path.ts"
 import { firstLesson } from "../../../teaching/lessons/content.ts"
+import { summarizeScript } from "../../../worker/protocol/scenario.ts"
 import { storage } from "../../platform/storage.ts"
 import type { SavedCluster } from "./cluster-store.ts"
 import { inputBodies } from "./label.ts"
@@ -54,7 +55,7 @@ export async function requestPersistence(cluster: SavedCluster): Promise<void> {
 /** Whether the user has done more than open a lesson with its web page, or take the five minutes of the first one. */
 function holdsWork(cluster: SavedCluster): boolean {
   const inputs = inputBodies(cluster)
-  if (inputs.some((input) => textAt(input, "script", "lesson") === firstLesson)) return false
+  if (inputs.some(({ script }) => summarizeScript(script).lesson === firstLesson)) return false
   return inputs.some((input) => !/^(play\/start$|browser\/)/.test(textAt(input, "type")))
 }
 

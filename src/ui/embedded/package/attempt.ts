@@ -5,6 +5,7 @@ import { equalJson, isObject, type Json, type JsonObject } from "../../../core/b
 import { readProgress, type LessonRecord } from "../../../teaching/lessons/progress.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
 import { withoutWording } from "../../../teaching/lessons/wording.ts"
+import { isLessonScript, type WrittenScript } from "../../../worker/protocol/scenario.ts"
 
 export interface Attempt {
   /** The student's place, if it is a lesson. */
@@ -15,7 +16,7 @@ export interface Attempt {
 
 export interface ResumedAttempt extends Attempt {
   /** The version of the script that the state was written for. */
-  readonly script?: JsonObject | undefined
+  readonly script?: WrittenScript | undefined
 }
 
 /** Stands for the assignment's script, which the package has, and which is most of a recording. */
@@ -24,9 +25,9 @@ const scriptMarker = "assignment"
 const idOf = (script: JsonObject): string => fingerprint(JSON.stringify(script), 1)
 
 /** What a recording depends on. It can be replayed with other wording and, in a lesson, with other goals. */
-function setupIdOf(script: JsonObject): string {
+function setupIdOf(script: WrittenScript): string {
   const rules = withoutWording(script)
-  return idOf("lesson" in script ? { ...rules, goals: [], marks: [] } : rules)
+  return idOf(isLessonScript(script) ? { ...rules, goals: [], marks: [] } : rules)
 }
 
 function replaceScript(saved: Saved, from: Json, to: Json): Saved {
@@ -44,7 +45,7 @@ const encode = (value: object): string =>
   btoa(strFromU8(deflateSync(strToU8(JSON.stringify(value)), { level: 9 }), true))
 
 /** The attempt in full, then without its cluster, and then also without the values in the lesson's text. */
-export function encodeAttempt({ record, saved }: Attempt, script: JsonObject): readonly string[] {
+export function encodeAttempt({ record, saved }: Attempt, script: WrittenScript): readonly string[] {
   const recording = saved && { ...replaceScript(saved, script, scriptMarker), outcomes: undefined, hash: undefined }
   const full = { script: idOf(script), setup: setupIdOf(script), record, saved: recording }
   if (!record) return [full, { script: full.script }].map(encode)
@@ -52,7 +53,7 @@ export function encodeAttempt({ record, saved }: Attempt, script: JsonObject): r
 }
 
 /** What is readable of a state. Its cluster is left out unless it was begun with one of these versions of the script. */
-export function decodeAttempt(state: string, ...scripts: readonly JsonObject[]): ResumedAttempt {
+export function decodeAttempt(state: string, ...scripts: readonly WrittenScript[]): ResumedAttempt {
   try {
     const value = JSON.parse(strFromU8(inflateSync(strToU8(atob(state), true)))) as Json
     if (!isObject(value)) return {}
@@ -75,8 +76,8 @@ export function decodeAttempt(state: string, ...scripts: readonly JsonObject[]):
 /** Like `decodeAttempt`, but looks among the `released` versions if the script has changed. They are loaded only then. */
 export async function resumeAttempt(
   state: string,
-  script: JsonObject,
-  released: () => Promise<readonly JsonObject[]>,
+  script: WrittenScript,
+  released: () => Promise<readonly WrittenScript[]>,
 ): Promise<ResumedAttempt> {
   const attempt = decodeAttempt(state, script)
   return attempt.script || state === "" ? attempt : decodeAttempt(state, ...(await released()))

@@ -1,10 +1,9 @@
 // Runs the assignment of a SCORM package: resumes it, and keeps the LMS up to date.
-import type { JsonObject } from "../../../core/base/json.ts"
 import { assignmentsOf } from "../../../teaching/lessons/assignments.ts"
 import type { Assignment, Catalog, Lesson, LessonAssignment } from "../../../teaching/lessons/contract.ts"
 import { isAtEnd } from "../../../teaching/lessons/lesson-state.ts"
 import type { LessonRecord } from "../../../teaching/lessons/progress.ts"
-import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
+import type { ScenarioRunView, WrittenScript } from "../../../worker/protocol/scenario.ts"
 import type { PackageHost, Standing } from "../../../worker/protocol/scorm.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
 import { library, loadLibrary, replaceCatalog } from "../../learning/course/library.ts"
@@ -118,7 +117,7 @@ async function startScenario(
   })
   // An attempt ends on the version that it began on, and a restart moves on to the latest.
   const titles = [titleIn(scenario), titleIn({ ...scenario, script: script ?? scenario.script })]
-  const scriptNow = (): JsonObject =>
+  const scriptNow = (): WrittenScript =>
     saved && script && currentCluster.getState().id === assignment.id ? script : scenario.script
   const runNow = (): ScenarioRunView | undefined => {
     const { scenarioRun: run } = world.getState()
@@ -155,7 +154,11 @@ async function openRecording(saved: Saved, cluster: ClusterIdentity, { signal }:
  * Gives the LMS the attempt whenever the cluster has changed. `current` is undefined while the open cluster is not
  * that of an attempt. Returns a function that asks for it after other changes.
  */
-function suspendOnChanges(host: PackageHost, script: () => JsonObject, current: () => Attempt | undefined): () => void {
+function suspendOnChanges(
+  host: PackageHost,
+  script: () => WrittenScript,
+  current: () => Attempt | undefined,
+): () => void {
   const suspend = async (): Promise<void> => {
     if (isReplaying() || world.getState().failed) return
     const { id } = currentCluster.getState()

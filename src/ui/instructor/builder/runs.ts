@@ -1,6 +1,7 @@
 // Runs the draft in the page: as a student would, or to record a solution.
 import { listAt } from "../../../core/base/json-path.ts"
 import type { DraftInspected } from "../../../worker/protocol/builder.ts"
+import { isExamScript } from "../../../worker/protocol/scenario.ts"
 import { type BuilderRun, setBuilderRun } from "../../learning/scenario/builder-session.ts"
 import { pageLink } from "../../learning/course/page-link.ts"
 import { encodeScenario, linkDataMax } from "../../learning/scenario/scenario-link-data.ts"
@@ -34,7 +35,7 @@ function beginRun(purpose: BuilderRun["purpose"], { scenario }: ValidDraft): voi
 
 /** An exam takes over its tab until it is submitted, so it opens in another. */
 export function tryAsStudent(valid: ValidDraft): void {
-  const link = "exam" in valid.scenario.script ? studentLink(valid) : undefined
+  const link = isExamScript(valid.scenario.script) ? studentLink(valid) : undefined
   if (link !== undefined) return void window.open(link, "_blank", "noopener")
   beginRun("try", valid)
   openScenario({ source: { scenario: valid.scenario, text: valid.studentText } })
@@ -44,7 +45,7 @@ export function tryAsStudent(valid: ValidDraft): void {
 export function recordSolution(valid: ValidDraft): void {
   const { exam: _exam, knowledge: _knowledge, diagnosis: _diagnosis, ...script } = valid.scenario.script
   beginRun("record", valid)
-  const timeline = listAt(script, "timeline").map((step) => ({ ...step, reveal: "Always" }))
+  const timeline = (script.timeline ?? []).map((step) => ({ ...step, reveal: "Always" as const }))
   runScenario({ ...valid.scenario, script: { ...script, timeline } })
 }
 

@@ -1,6 +1,4 @@
 import { useEffect, useRef, useState, type ReactNode } from "react"
-import { numberAt, textAt } from "../../../core/base/json-path.ts"
-import { isObject, type Json } from "../../../core/base/json.ts"
 import { minutes } from "../../../core/base/time.ts"
 import { studentMax } from "../../../worker/protocol/grading.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
@@ -39,7 +37,7 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
   const [earlier, setEarlier] = useState<SavedCluster>()
   const current = useWorld(({ exam }) => exam)
   const { script } = scenario
-  const isPractice = allowsSolutions(script["exam"])
+  const isPractice = script.exam?.allow?.includes("solutions") ?? false
   const factor = useExtraTime()
   const [isUntimed, setUntimed] = useState(false)
   const form = useRef<HTMLFormElement>(null)
@@ -71,16 +69,16 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
       <p className="whitespace-pre-line">
         {isPractice ? <TextWithCode text={descriptionIn(scenario)} /> : t("exam>about")}
       </p>
-      {"tasks" in script && (
+      {script.tasks && (
         <p>
           {t(isUntimed ? "exam>tasks>untimedRules" : "exam>tasks>rules", {
-            time: spanText(t, extendedLimit(minutes(numberAt(script, "minutes")), factor)),
-            percent: numberAt(script, "passPercent") || 100,
+            time: spanText(t, extendedLimit(minutes(script.minutes ?? 0), factor)),
+            percent: script.passPercent ?? 100,
           })}
         </p>
       )}
-      {"tasks" in script && isPractice && !isAssigned && <UntimedChoice isUntimed={isUntimed} onChange={setUntimed} />}
-      {forbidsPausing(script["exam"]) && <p className="font-medium">{t("exam>noPause")}</p>}
+      {script.tasks && isPractice && !isAssigned && <UntimedChoice isUntimed={isUntimed} onChange={setUntimed} />}
+      {script.exam?.pause === false && <p className="font-medium">{t("exam>noPause")}</p>}
       <label className="grid gap-1 text-small font-medium">
         {t(isPractice ? "exam>optionalStudent" : "exam>student")}
         <input
@@ -100,7 +98,7 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
       {earlier && <p role="alert">{t("exam>earlier", { date: dateText(earlier.keptAt) })}</p>}
       <ButtonRow>
         <Button variant="primary" type="submit">
-          {t(earlier ? "exam>continueEarlier" : `exam>start>${occasionOf(textAt(script, "taskSet"))}`)}
+          {t(earlier ? "exam>continueEarlier" : `exam>start>${occasionOf(script.taskSet ?? "")}`)}
         </Button>
         {earlier && <Button onClick={() => void start()}>{t("exam>startAgain")}</Button>}
         {current && !earlier && (
@@ -114,11 +112,6 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
     </form>
   )
 }
-
-const allowsSolutions = (exam: Json = null): boolean =>
-  isObject(exam) && Array.isArray(exam["allow"]) && exam["allow"].includes("solutions")
-
-const forbidsPausing = (exam: Json = null): boolean => isObject(exam) && exam["pause"] === false
 
 async function newAttempt(scenario: Scenario, student: string, isUntimed: boolean): Promise<Destination> {
   const attempt = await countAttempt(scenario, student)

@@ -1,4 +1,3 @@
-import type { JsonObject } from "../../../core/base/json.ts"
 import { orreryVersion } from "../../../core/base/orrery-version.ts"
 import { type LessonRecord, clustersOf, earnedTasks } from "../../../teaching/lessons/progress.ts"
 import type { HandIn, RunRecord } from "../../../worker/protocol/class-sheet.ts"
@@ -8,6 +7,7 @@ import type { Assignment } from "../../../teaching/lessons/contract.ts"
 import { codeInName } from "../../../teaching/practice/incidents/code.ts"
 import { attemptStartIn, scriptIn, lessonIn, scenarioNameIn } from "../../../worker/grading/sheets/runs.ts"
 import { countingRuns, drawOf, hintDebtOf, numberOf, shownResult } from "../../../worker/grading/sheets/attempts.ts"
+import { summarizeScript } from "../../../worker/protocol/scenario.ts"
 import type { Work } from "../course/work.ts"
 
 /** The part of a student's work that can be handed in. */
@@ -25,17 +25,16 @@ interface LessonWork {
   readonly clusters: readonly SavedCluster[]
 }
 
-/** Daily practice, or a task that was reopened from an exam. */
-const isOwnPractice = (script: JsonObject): boolean => "practice" in script && "taskSet" in script
-
 /** Of a cluster in the format of a later release, only the activity can be read. */
 const lacksScript = (cluster: SavedCluster): boolean => Object.keys(scriptIn(cluster)).length === 0
 
 function isRun(cluster: SavedCluster): boolean {
   if (lacksScript(cluster)) return scenarioNameIn(cluster) !== ""
-  const script = scriptIn(cluster)
-  const hasResult = "goals" in script || "tasks" in script || "stopWhen" in script
-  return hasResult && !("lesson" in script) && !isOwnPractice(script)
+  const { has } = summarizeScript(scriptIn(cluster))
+  const hasResult = has("goals") || has("tasks") || has("stopWhen")
+  // Daily practice, or a task that was reopened from an exam.
+  const isOwnPractice = has("practice") && has("taskSet")
+  return hasResult && !has("lesson") && !isOwnPractice
 }
 
 export function gradableIn({ course, progress, clusters, runs: records = [] }: Work): Gradable {

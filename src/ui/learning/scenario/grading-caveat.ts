@@ -1,8 +1,8 @@
-import { textAt, valueAt } from "../../../core/base/json-path.ts"
+import { textAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import type { Assignment } from "../../../teaching/lessons/contract.ts"
 import { assignedSeed } from "../../../teaching/practice/assigned.ts"
-import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
+import { summarizeScript, type ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 
 export type GradingCaveat = "otherSeed" | "leftOut"
 
@@ -17,9 +17,9 @@ export function gradingCaveat(
   scenarioName = "",
 ): GradingCaveat | undefined {
   const start = inputs.find(({ type }) => type === "play/start")
+  const { title, has } = summarizeScript(start?.["script"])
   // Exam mode sets the seed itself, and refuses what grading would leave out.
-  if (!start || "student" in start || valueAt(start, ["script", "exam"]) !== undefined) return undefined
-  const title = textAt(start, "script", "title")
+  if (!start || "student" in start || has("exam")) return undefined
   const seeds = assignments.flatMap((each) =>
     each.kind === "drill" && (scenarioName === "" ? each.title === title : each.name === scenarioName)
       ? [assignedSeed(each, student)]

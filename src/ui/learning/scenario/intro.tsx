@@ -1,7 +1,6 @@
 import { FastForward, PenLine, Play } from "lucide-react"
 import { useState } from "react"
 import { goalTitle } from "../../../core/base/goal-title.ts"
-import { listAt, textAt } from "../../../core/base/json-path.ts"
 import { useText } from "../../widgets/text.ts"
 import { isGraded } from "./assigned-drill.ts"
 import { descriptionIn, useScenarioStore, setHidesFaults } from "./scenario-store.ts"
@@ -16,7 +15,7 @@ export function ScenarioIntro({ written: { scenario, text } }: { readonly writte
   const t = useText()
   const [seed, setSeed] = useState(scenario.seed)
   const isAssigned = isGraded(scenario.name)
-  const goals = listAt(scenario.script, "goals").map((goal) => goalTitle(textAt(goal, "name"), textAt(goal, "title")))
+  const goals = (scenario.script.goals ?? []).map(({ name, title }) => goalTitle(name, title))
   return (
     <form
       className="grid gap-3"

@@ -1,7 +1,5 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { text } from "../../../core/base/json-path.ts"
-import { isObject } from "../../../core/base/json.ts"
 import type { FaultFacts, ScenarioSetup } from "../../../worker/protocol/lesson.ts"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import type { DrillTitle } from "../../../teaching/lessons/contract.ts"
@@ -11,12 +9,12 @@ import { currentCluster } from "../../cluster/saving/current-cluster.ts"
 import type { Scenario } from "../../navigation/destination.ts"
 
 /** A scenario's display title. */
-export const titleIn = ({ script }: Pick<Scenario, "script">): string => text(script["title"])
+export const titleIn = ({ script }: Pick<Scenario, "script">): string => script.title ?? ""
 
 /** A scenario's description before it runs, when its parameters have no values yet. */
 export function descriptionIn({ script }: Pick<Scenario, "script">): string {
-  const params = isObject(script["params"]) ? script["params"] : {}
-  return text(script["description"]).replaceAll(/\{\{.{1,500}?\}\}/g, (placeholder) =>
+  const { params = {}, description = "" } = script
+  return description.replaceAll(/\{\{.{1,500}?\}\}/g, (placeholder) =>
     placeholder.split(/\W+/).some((word) => Object.hasOwn(params, word)) ? "…" : placeholder,
   )
 }

@@ -3,7 +3,6 @@ import type { ScenarioRead } from "../../../worker/protocol/lesson.ts"
 import type { Files } from "../../../teaching/lessons/contract.ts"
 import { readScenario } from "../../cluster/engine/connection.ts"
 import { createStore } from "zustand/vanilla"
-import { textAt } from "../../../core/base/json-path.ts"
 
 /**
  * The built-in `shop.yaml`. Scenarios written for the first Orrery release may name this manifest without supplying it.
@@ -30,6 +29,6 @@ export const scenarioFiles = (): Files => ({ ...fallback, ...lastReadScenario.ge
 export async function readWithFiles(text: string, files: Files): Promise<ScenarioRead | undefined> {
   const own = await readScenario(text, files)
   const retried = own?.scenario ? undefined : await readScenario(text, { ...fallback, ...files })
-  lastReadScenario.setState({ files, usesBuiltinShop: retried?.scenario && textAt(retried.scenario.script, "title") })
+  lastReadScenario.setState({ files, usesBuiltinShop: retried?.scenario && (retried.scenario.script.title ?? "") })
   return retried ?? own
 }

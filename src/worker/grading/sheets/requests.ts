@@ -17,6 +17,7 @@ import { isOpen, type RunAssignment } from "./attempts.ts"
 import { attemptStartIn, scenarioNameIn, scriptIn, lessonIn } from "./runs.ts"
 import type { Student } from "./students.ts"
 import { clustersOf, earnedTasks, type LessonRecord } from "../../../teaching/lessons/progress.ts"
+import { summarizeScript } from "../../../world/scenarios/script/written.ts"
 
 /** The instructor's course. The page and the CLI each load its files in their own way. */
 export interface GradedCourse extends Pick<Syllabus, "id" | "accept"> {
@@ -86,7 +87,7 @@ export function drawsOf(course: GradedCourse): Draws {
 export function runRequests(course: GradedCourse, student: Student, draws: Draws): readonly PendingRequest[] {
   const ofLessons = new Set([...student.lessons.values()].flatMap(clustersOf))
   return student.clusters
-    .filter(({ cluster }) => !("lesson" in scriptIn(cluster)) && !ofLessons.has(cluster.id))
+    .filter(({ cluster }) => !summarizeScript(scriptIn(cluster)).has("lesson") && !ofLessons.has(cluster.id))
     .map(({ cluster, name }) => async () => ({
       type: "verify",
       student: name,
@@ -134,10 +135,9 @@ async function candidateOf(course: GradedCourse, assignment: RunAssignment, stud
 
 /** The built-in incident or set of tasks that a run names, if any. */
 async function unassigned(course: GradedCourse, cluster: HandedInCluster): Promise<readonly Candidate[]> {
-  const script = scriptIn(cluster)
-  const incident =
-    parseCode(textAt(script, "diagnosis", "incident")) ?? codeInName(textAt(cluster.saved, "sitting", "scenario"))
-  const name = incident ? scenarioNameOf(incident) : textAt(script, "taskSet")
+  const script = summarizeScript(scriptIn(cluster))
+  const incident = parseCode(script.incident) ?? codeInName(textAt(cluster.saved, "sitting", "scenario"))
+  const name = incident ? scenarioNameOf(incident) : script.taskSet
   if (!incident && !parseName(name)) return []
   const draw = await course.generate(name).catch(() => undefined)
   return draw ? [{ ...draw, assignment: (incident ? otherIncidents : otherTaskSets).id, isUnassigned: true }] : []

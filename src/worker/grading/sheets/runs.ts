@@ -1,6 +1,7 @@
 // What a saved cluster is a run of. The page and the grader both decide it here, before the engine has validated it.
 import { listAt, numberAt, textAt } from "../../../core/base/json-path.ts"
 import { equalJson, isObject, type JsonObject } from "../../../core/base/json.ts"
+import { summarizeScript } from "../../../world/scenarios/script/written.ts"
 
 interface Cluster {
   readonly saved: object
@@ -33,7 +34,7 @@ export const scenarioNameIn = ({ saved, activity }: Cluster): string =>
 
 /** All labs have the same `lesson` in their scripts, so that is used only for a cluster without an activity. */
 export const lessonIn = (cluster: Cluster): string =>
-  /^lesson\/(.+)/.exec(cluster.activity ?? "")?.[1] ?? textAt(scriptIn(cluster), "lesson")
+  /^lesson\/(.+)/.exec(cluster.activity ?? "")?.[1] ?? summarizeScript(scriptIn(cluster)).lesson
 
 interface Named {
   readonly name: string
@@ -43,7 +44,8 @@ interface Named {
 /** Whether a run is of some version of a scenario. Only a run that lacks the name is recognized by its wording. */
 export function isVersionOf(run: Named, { name, script }: Named): boolean {
   if (run.name !== "") return run.name === name
-  return ["title", "description"].some((field) => textAt(script, field) !== "" && run.script[field] === script[field])
+  const [recorded, own] = [summarizeScript(run.script), summarizeScript(script)]
+  return (["title", "description"] as const).some((field) => own[field] !== "" && recorded[field] === own[field])
 }
 
 export const isRunOf = (cluster: Cluster, scenario: Named): boolean =>

@@ -1,11 +1,11 @@
 // @slow
 import { expect, test } from "vitest"
-import type { JsonObject } from "../../../core/base/json.ts"
 import { micros, seconds } from "../../../core/base/time.ts"
 import { stagedIncident } from "../../../dev/testing/scenario-fixtures.ts"
 import { openCluster, type DrawnCluster } from "../../fixtures/diagram.ts"
 import type { ChangesRequest } from "../../protocol/changes.ts"
 import { culpritAnswerId } from "../../../world/scenarios/culprit.ts"
+import type { WrittenScript } from "../../../world/scenarios/script/written.ts"
 
 async function ask<Type extends "changes/listed" | "changes/suspects" | "changes/story">(
   { page }: DrawnCluster,
@@ -71,7 +71,7 @@ test("lists commits, objects and files with their differences, and nothing for a
   expect(await linesOf(created, patched)).toEqual(["'*** (before)'", "'*** (after)'"])
 })
 
-const incident: JsonObject = {
+const incident: WrittenScript = {
   ...stagedIncident,
   knowledge: "Commands",
   diagnosis: {

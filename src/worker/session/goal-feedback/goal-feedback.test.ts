@@ -1,13 +1,13 @@
 // @slow
 import { assert, expect, test } from "vitest"
-import type { JsonObject } from "../../../core/base/json.ts"
 import { seconds } from "../../../core/base/time.ts"
 import { application, web } from "../../../dev/testing/argocd.ts"
+import type { WrittenScript } from "../../../world/scenarios/script/written.ts"
 import { FakePage } from "../../fixtures/page.ts"
 import type { WorkerRequest } from "../../protocol/protocol.ts"
 import type { GoalQuestion, GoalReport } from "../../protocol/scenario.ts"
 
-const broken: JsonObject = {
+const broken: WrittenScript = {
   timeline: [{ name: "deploy", at: "0s", do: { kubectl: "create deployment web --image=nginx:typo" } }],
   goals: [
     { name: "goal", expect: "deployment('web').rolledOut && deployment('web').containers[0].image == 'nginx:1.27'" },
@@ -27,7 +27,7 @@ async function reportAfter(page: FakePage, ...requests: readonly WorkerRequest[]
   return report
 }
 
-async function started(script: JsonObject, exam: { readonly student?: string } = {}): Promise<FakePage> {
+async function started(script: WrittenScript, exam: { readonly student?: string } = {}): Promise<FakePage> {
   const page = await new FakePage(1).boot(1, { profile: 3, nodes: 1 })
   await reportAfter(page, { type: "play", input: { type: "play/start", script, ...exam } }, until(80))
   return page
@@ -114,13 +114,16 @@ test("says nothing in a running exam", async () => {
   expect(page.last("frame")?.now).toBe(seconds(110))
 })
 
-test.each(["Everything", "API"])("shows a failed test's history only if nothing is hidden: %s", async (knowledge) => {
-  const steps = [{ run: "kubectl delete pod web" }, { expect: "exists('Pod', 'web')", within: "2s" }]
-  const page = await started({ knowledge, goals: [{ name: "goal", expect: "exists('Pod', 'web')", test: steps }] })
-  const { stage, trial } = await reportAfter(page, run("kubectl run web --image=nginx:1.27"), until(110))
-  expect(stage).toBe("settled")
-  expect(trial?.lanes.map(({ name }) => name)).toEqual(knowledge === "API" ? undefined : ["web"])
-})
+test.each(["Everything", "API"] as const)(
+  "shows a failed test's history only if nothing is hidden: %s",
+  async (knowledge) => {
+    const steps = [{ run: "kubectl delete pod web" }, { expect: "exists('Pod', 'web')", within: "2s" }]
+    const page = await started({ knowledge, goals: [{ name: "goal", expect: "exists('Pod', 'web')", test: steps }] })
+    const { stage, trial } = await reportAfter(page, run("kubectl run web --image=nginx:1.27"), until(110))
+    expect(stage).toBe("settled")
+    expect(trial?.lanes.map(({ name }) => name)).toEqual(knowledge === "API" ? undefined : ["web"])
+  },
+)
 
 test("a failed test's history hides causes as the scenario says, unless a lesson says otherwise", async () => {
   const steps = [
@@ -145,7 +148,7 @@ async function ask(page: FakePage, question: Partial<GoalQuestion>): Promise<Goa
 }
 
 const mark: WorkerRequest = { type: "play", input: { type: "play/mark", name: "before" } }
-const freezing = (reveal: string): JsonObject => ({
+const freezing = (reveal: "Always" | "Never"): WrittenScript => ({
   lesson: "demo",
   marks: ["before"],
   timeline: [
@@ -166,14 +169,17 @@ test("a lesson's task shows no failure before the first attempt", async () => {
   expect(await ask(page, { given: [] })).toMatchObject({ stage: "unattempted", text: "" })
 })
 
-test.each(["Always", "Never"])("a lesson's fault is blamed only if it is hidden: reveal %s", async (reveal) => {
-  const page = await started(freezing(reveal))
-  await reportAfter(page, mark, until(82))
-  await reportAfter(page, run("kubectl create namespace other"), until(165))
-  const report = await ask(page, { given: [] })
-  expect(report?.stage).toBe("settled")
-  expect(report?.causes.map(({ say }) => say)).toEqual(reveal === "Never" ? ["not/node-silent"] : [])
-})
+test.each(["Always", "Never"] as const)(
+  "a lesson's fault is blamed only if it is hidden: reveal %s",
+  async (reveal) => {
+    const page = await started(freezing(reveal))
+    await reportAfter(page, mark, until(82))
+    await reportAfter(page, run("kubectl create namespace other"), until(165))
+    const report = await ask(page, { given: [] })
+    expect(report?.stage).toBe("settled")
+    expect(report?.causes.map(({ say }) => say)).toEqual(reveal === "Never" ? ["not/node-silent"] : [])
+  },
+)
 
 test("a lesson's test that has passed can be watched later", async () => {
   const steps = [{ run: "kubectl delete pod web", wait: "5s" }]

@@ -1,6 +1,4 @@
 // What a task and its checks are about.
-import { listAt, textAt, valueAt } from "../../../core/base/json-path.ts"
-import { isObject } from "../../../core/base/json.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { TaskView } from "../../../world/scenarios/task-view.ts"
 import type { ScenarioRunView } from "../../../world/scenarios/view.ts"
@@ -19,11 +17,10 @@ export function scopeOf({ taskList }: ScenarioRunView, task: TaskView | undefine
 export function wordsOfCheck(kernel: Kernel, goal: string): ReadonlySet<string> {
   const { script, goals } = runnerStateIn(kernel)?.runState ?? {}
   const [, name, number] = /^(.*)-(\d+)$/.exec(goal) ?? []
-  const task = listAt(script, "tasks").find((each) => each["name"] === name)
-  const values = valueAt(task, ["let"])
-  const source = Object.keys(isObject(values) ? values : {}).reduceRight(
-    (text, value) => (text.split(/\W+/).includes(value) ? `${text} ${textAt(values, value)}` : text),
-    JSON.stringify(listAt(task, "checks")[Number(number) - 1] ?? ""),
+  const task = script?.tasks?.find((each) => each.name === name)
+  const source = Object.entries(task?.let ?? {}).reduceRight(
+    (text, [value, expression]) => (text.split(/\W+/).includes(value) ? `${text} ${expression}` : text),
+    JSON.stringify(task?.checks[Number(number) - 1] ?? ""),
   )
   const text = `${source} ${goals?.get(goal)?.finding?.text}`
   return new Set([...text.split(/[^\w-]+/), ...text.split(/[^\w.-]+/)])

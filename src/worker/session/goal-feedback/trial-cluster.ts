@@ -1,7 +1,5 @@
 // A copy of a cluster, in which commands run and a task's check is tried. Nothing that happens in it is recorded.
 import { deepFreeze } from "../../../core/base/freeze.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
-import { listAt, textAt } from "../../../core/base/json-path.ts"
 import { micros, millis, minutes, seconds } from "../../../core/base/time.ts"
 import type { Budget } from "../../../core/sim/copy.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
@@ -14,6 +12,7 @@ import { servedUnder } from "../../../world/cluster/observe.ts"
 import { initialGoalState, isDecided } from "../../../world/scenarios/goals.ts"
 import type { RunnerState, RunState } from "../../../world/scenarios/run-state.ts"
 import type { ShellCommand } from "../../../world/scenarios/script/fields.ts"
+import type { WrittenTask } from "../../../world/scenarios/script/written.ts"
 import { runnerStateIn } from "../../history/scenario-runs.ts"
 
 const eventsPerSlice = 2_000
@@ -36,7 +35,7 @@ export class TrialCluster {
     this.kernel = this.#copy.kernel
     // The run is open again, also after an exam. No later step of its timeline runs, since it may be the learner's.
     this.#changeRun((run) => {
-      const timeline = listAt(run.script, "timeline").filter((step) => run.steps.has(textAt(step, "name")))
+      const timeline = (run.script.timeline ?? []).filter((step) => run.steps.has(step.name))
       run.script = deepFreeze({ ...run.script, minutes: practiceMinutes, timeline })
       Object.assign(run, { phase: "playing", endedAt: undefined, isOpening: false })
       run.openedAt ??= this.kernel.now
@@ -77,14 +76,14 @@ export class TrialCluster {
   /** Submits the work for these checks alone. */
   *passes(goals: readonly string[]): Sliced<boolean> {
     yield* this.#waitForRollouts()
-    const onlyChecks = (task: JsonObject): JsonObject => ({
+    const onlyChecks = (task: WrittenTask): WrittenTask => ({
       ...task,
-      checks: listAt(task, "checks").map((check, i) =>
-        goals.includes(`${textAt(task, "name")}-${i + 1}`) ? check : { text: "Not tried", expect: "true" },
+      checks: task.checks.map((check, i) =>
+        goals.includes(`${task.name}-${i + 1}`) ? check : { text: "Not tried", expect: "true" },
       ),
     })
     this.#changeRun((run) => {
-      run.script = deepFreeze({ ...run.script, tasks: listAt(run.script, "tasks").map(onlyChecks) })
+      run.script = deepFreeze({ ...run.script, tasks: (run.script.tasks ?? []).map(onlyChecks) })
       // To adopt a field, an object may have been replaced, which `preserve` must not hold against the learner.
       delete run.baselines
       for (const table of [run.goals, run.tests, run.samples]) for (const key of table.keys()) table.delete(key)

@@ -1,8 +1,8 @@
 // @slow
 import { beforeEach, describe, expect, test } from "vitest"
-import type { JsonObject } from "../../../core/base/json.ts"
 import { micros, seconds } from "../../../core/base/time.ts"
 import { stagedIncident } from "../../../dev/testing/scenario-fixtures.ts"
+import type { WrittenScript } from "../../../world/scenarios/script/written.ts"
 import { FakePage } from "../../fixtures/page.ts"
 import type { WorkerRequest } from "../../protocol/protocol.ts"
 
@@ -169,7 +169,7 @@ describe("in the sandbox", () => {
   })
 })
 
-async function start(script: JsonObject, student?: string) {
+async function start(script: WrittenScript, student?: string) {
   page = await new FakePage(1).boot(1, { nodes: 1 })
   await send({ type: "play", input: { type: "play/start", script, ...(student && { student }) } })
   const { scenarioRun } = await goTo(110)

@@ -1,6 +1,6 @@
 // Finds the manifests and commands in a recording that "What if?" can change.
 import { readToolDocuments } from "../../../core/api/yaml.ts"
-import { listAt, textAt } from "../../../core/base/json-path.ts"
+import { textAt } from "../../../core/base/json-path.ts"
 import { isObject } from "../../../core/base/json.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { Input } from "../../../core/sim/recording.ts"
@@ -45,12 +45,14 @@ export const setupsOf = ({ id, inputs }: Branch): readonly RecordedSetup[] =>
 
 function editableTexts(body: Body): readonly EditableText[] {
   if (body.type === "play/start") {
-    const manifests = listAt(body.script, "manifests")
+    const manifests = body.script.manifests ?? []
     return manifests.flatMap((manifest, i) =>
-      asManifest(textAt(manifest, "text"), (text) => ({
-        ...body,
-        script: { ...body.script, manifests: manifests.with(i, { ...manifest, text }) },
-      })),
+      typeof manifest === "string"
+        ? []
+        : asManifest(manifest.text, (text) => ({
+            ...body,
+            script: { ...body.script, manifests: manifests.with(i, { ...manifest, text }) },
+          })),
     )
   }
   if (body.type === "terminal/edited" || body.type === "terminal/downloaded")

@@ -1,8 +1,8 @@
 // @slow
 import { assert, expect, onTestFinished, test, vi } from "vitest"
-import type { JsonObject } from "../../../core/base/json.ts"
 import { seconds } from "../../../core/base/time.ts"
 import { branchesMax } from "../../../world/cluster/recording/limits.ts"
+import type { WrittenScript } from "../../../world/scenarios/script/written.ts"
 import { FakePage } from "../../fixtures/page.ts"
 import { History } from "../../history/history.ts"
 import type { BranchHistory } from "../../protocol/history.ts"
@@ -39,7 +39,7 @@ const run = (line: string, stdin = ""): WorkerRequest => ({
   stdin,
   follow: false,
 })
-const start = (script: JsonObject): WorkerRequest => ({ type: "play", input: { type: "play/start", script } })
+const start = (script: WrittenScript): WorkerRequest => ({ type: "play", input: { type: "play/start", script } })
 const traffic: WorkerRequest = {
   type: "act",
   action: {

@@ -4,6 +4,7 @@ import { micros, millis, minutes, plus, type Micros } from "../../../core/base/t
 import type { CommitTime } from "../../../core/sim/commit-times.ts"
 import type { Setup } from "../../../core/sim/kernel-api.ts"
 import type { Input, Saved, SavedBranch } from "../../../core/sim/recording.ts"
+import { hasPast } from "../../scenarios/script/written.ts"
 import { compareDecided, compareOutcomes } from "../outcomes.ts"
 import { inputsOf } from "./branch-inputs.ts"
 import { CommandReplay, type RunningCommand } from "./command-replay.ts"
@@ -135,7 +136,7 @@ export class Attempt {
   /** Whether this is the learner's first action in a scenario with a past. Only a rewind lets them act earlier. */
   #followsPast(branch: SavedBranch, input: Input): boolean {
     const before = branch.inputs[branch.inputs.indexOf(input) - 1]?.body
-    return this.#policy.commands.length > 0 && before?.type === "play/start" && "past" in before.script
+    return this.#policy.commands.length > 0 && before?.type === "play/start" && hasPast(before.script)
   }
 
   /** How long after `due` the scenario's past is over. */

@@ -20,7 +20,7 @@ export function earlierEnginesField(
 function hasPassedExperiment(branches: readonly SavedBranch[]): boolean {
   const bodies = branches.flatMap(({ inputs }) => inputs.map(({ body }) => body))
   const marks = bodies.flatMap((body) =>
-    body.type === "play/start" || body.type === "play/update" ? (body.script["marks"] ?? []) : [],
+    body.type === "play/start" || body.type === "play/update" ? (body.script.marks ?? []) : [],
   )
   return bodies.some((body) => body.type === "play/answer" && marks.includes(body.id))
 }

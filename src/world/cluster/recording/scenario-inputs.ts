@@ -2,13 +2,14 @@ import { isObject, whyNotJson, type JsonObject } from "../../../core/base/json.t
 import { yamlCharactersMax } from "../../../core/api/yaml-limits.ts"
 import { answerMax } from "../../scenarios/culprit.ts"
 import type { AttemptStamp, ScenarioInput } from "../../scenarios/inputs.ts"
-import { readScenario } from "../../scenarios/script/scenario.ts"
 import { RecordingError, type FieldReader } from "./fields.ts"
 import { studentMax } from "./limits.ts"
 import { optional, record } from "../../../core/base/shape/record.ts"
 import { integerShape } from "../../../core/base/shape/scalars.ts"
 import { scalar, type Shape } from "../../../core/base/shape/shape.ts"
 import { timeFactorShape } from "../../../core/base/time-limit.ts"
+import type { WrittenScript } from "../../scenarios/script/written.ts"
+import { validateScript } from "../../scenarios/script/validate.ts"
 
 /** The allowed fields of each scenario runner input. */
 export const scenarioInputFields: Readonly<Record<ScenarioInput["type"], readonly string[]>> = {
@@ -33,7 +34,7 @@ export function readScenarioInput(fields: FieldReader, type: ScenarioInput["type
     case "play/start":
       return {
         type,
-        script: scriptIn(fields, "script", (script) => script),
+        script: scriptIn(fields),
         ...(fields.get("seed") === undefined ? {} : { seed: fields.integer("seed", 0, 2 ** 31 - 1) }),
         ...(fields.get("hides") === true ? { hides: true as const } : {}),
         ...(fields.get("student") === undefined ? {} : { student: fields.text("student", studentMax) }),
@@ -43,7 +44,7 @@ export function readScenarioInput(fields: FieldReader, type: ScenarioInput["type
         ...(fields.get("attempt") === undefined ? {} : { attempt: attemptIn(fields) }),
       }
     case "play/update":
-      return { type, script: scriptIn(fields, "script", (script) => script) }
+      return { type, script: scriptIn(fields) }
     case "play/mark":
       return { type, name: fields.text("name", nameMax) }
     case "play/answer":
@@ -55,7 +56,7 @@ export function readScenarioInput(fields: FieldReader, type: ScenarioInput["type
     case "play/recover":
       return { type, cue: fields.text("cue", nameMax) }
     case "play/fault":
-      return { type, fault: scriptIn(fields, "fault", (fault) => ({ timeline: [{ name: "fault", at: "0s", fault }] })) }
+      return { type, fault: faultIn(fields) }
     default:
       return { type }
   }
@@ -77,11 +78,17 @@ function shapedIn<T>(fields: FieldReader, field: string, shape: Shape<T>): T {
   return shape.parse(value)
 }
 
-/**
- * Reads a field that holds a scenario script or a part of one, and throws unless it is valid. `toScript` wraps a part
- * in a complete script, so that it can be validated.
- */
-function scriptIn(fields: FieldReader, field: string, toScript: (part: JsonObject) => JsonObject): JsonObject {
+const scriptIn = (fields: FieldReader): WrittenScript =>
+  validScript(mappingIn(fields, "script"), fields.pathOf("script"))
+
+/** A fault is validated as the only step of a script. */
+function faultIn(fields: FieldReader): JsonObject {
+  const fault = mappingIn(fields, "fault")
+  validScript({ timeline: [{ name: "fault", at: "0s", fault }] }, fields.pathOf("fault"))
+  return fault
+}
+
+function mappingIn(fields: FieldReader, field: string): JsonObject {
   const value = fields.get(field)
   if (
     !isObject(value) ||
@@ -89,8 +96,12 @@ function scriptIn(fields: FieldReader, field: string, toScript: (part: JsonObjec
     JSON.stringify(value).length > 2 * yamlCharactersMax
   )
     throw new RecordingError(`${fields.pathOf(field)}: must be a mapping within the size and nesting limits`)
-  const read = readScenario(toScript(value))
-  if ("play" in read) return value
+  return value
+}
+
+function validScript(value: JsonObject, path: string): WrittenScript {
+  const read = validateScript(value)
+  if ("script" in read) return read.script
   const [problem] = read.problems
-  throw new RecordingError(`${fields.pathOf(field)}.${problem?.path}: ${problem?.message}`)
+  throw new RecordingError(`${path}.${problem?.path}: ${problem?.message}`)
 }

@@ -1,6 +1,7 @@
-import type { Json, JsonObject } from "../../../core/base/json.ts"
+import type { Json } from "../../../core/base/json.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { AgentResult, AgentTask } from "../agent-protocol.ts"
+import type { WrittenScript } from "../script/written.ts"
 import type { ClusterReader } from "./cluster-reader.ts"
 
 /** Everything that a condition can read: the cluster, and the state of the scenario run. */
@@ -11,7 +12,7 @@ export interface EvalContext {
   /** When the learner was let in, if that was later. */
   readonly openedAt?: Micros | undefined
   /** The script of the run. */
-  readonly script?: JsonObject
+  readonly script?: WrittenScript
   /** Whether this is the copy of the cluster in which a test runs. */
   readonly isCopy?: boolean
   /** When the timeline step or the mark (a named checkpoint) of that name was reached; undefined if it has not been. */

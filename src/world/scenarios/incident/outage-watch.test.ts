@@ -6,6 +6,7 @@ import { stagedIncident } from "../../../dev/testing/scenario-fixtures.ts"
 import { readSnapshot } from "../../../core/sim/snapshot/read.ts"
 import { writeSnapshot } from "../../../core/sim/snapshot/write.ts"
 import type { WorldCheckpoint } from "../../../core/sim/world.ts"
+import { validScript } from "../../../dev/testing/valid-script.ts"
 import { replay } from "../../cluster/cluster.ts"
 import { HeadlessCluster } from "../../cluster/headless-cluster.ts"
 import { snapshotFormat } from "../../cluster/snapshot-format.ts"
@@ -31,11 +32,11 @@ const causes = {
 function expectCost(cause: keyof typeof causes, line: string, cost: number): void {
   const steps = causes[cause].map((step) => ({ name: "cause", ...step }))
   const script = { ...stagedIncident, goals: [{ name: "endless", expect: "false" }] }
-  const typed = openScenario({ ...script, timeline: steps })
+  const typed = openScenario(validScript({ ...script, timeline: steps }))
   typed.run(seconds(1))
   typed.start(line)
   const solution = { name: "solution", at: "1s", byLearner: true, do: { run: line } }
-  for (const cluster of [typed, openScenario({ ...script, timeline: [...steps, solution] })]) {
+  for (const cluster of [typed, openScenario(validScript({ ...script, timeline: [...steps, solution] }))]) {
     cluster.run(seconds(220))
     expect(cluster.scenarioRun?.ownOutages).toMatchObject(cost === 0 ? { cost, lostRequests: 0 } : { cost })
   }

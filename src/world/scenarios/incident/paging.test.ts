@@ -2,7 +2,10 @@ import { expect, test } from "vitest"
 import { pagingAlertsOf, reportOf } from "./paging.ts"
 
 const script = {
-  alerts: [{ name: "DiskFull" }, { name: "RequestsFailing" }],
+  alerts: [
+    { name: "DiskFull", expr: "free == 0" },
+    { name: "RequestsFailing", expr: "errors > 0" },
+  ],
   openWhen: "since('report') >= duration('0s')",
   timeline: [
     { name: "page", when: "firing('RequestsFailing')", do: { focus: [] } },

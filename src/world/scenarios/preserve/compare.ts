@@ -3,6 +3,7 @@ import { parseInstant, type Instant } from "../../../core/base/instant.ts"
 import { listAt, nameOf, textAt, valueAt } from "../../../core/base/json-path.ts"
 import { equalJson, type JsonObject } from "../../../core/base/json.ts"
 import { nodeFacts } from "../conditions/objects.ts"
+import type { WrittenScript } from "../script/written.ts"
 import { creationHarms, isDefaultClass, leakHarms } from "./additions.ts"
 import { changesTo, harmIf, type Change, type Harm } from "./change.ts"
 import { componentHarms } from "./control-plane.ts"
@@ -35,7 +36,7 @@ import { shortcutsOf, workloadHarms } from "./workloads.ts"
 export function changesBetween(
   before: Inventory,
   after: Inventory,
-  script: JsonObject,
+  script: WrittenScript,
   openedAt: Instant,
 ): readonly Change[] {
   const isTidiedUp = (old: JsonObject): boolean => {
@@ -53,7 +54,7 @@ export function changesBetween(
 const experimentKinds = ["Pod", "Deployment", "Service", "ConfigMap", "Namespace"]
 
 /** Whether the learner made the object for their own purposes, before the baseline was taken. */
-function isExperiment(object: JsonObject, script: JsonObject, openedAt: Instant): boolean {
+function isExperiment(object: JsonObject, script: WrittenScript, openedAt: Instant): boolean {
   const createdAt = parseInstant(textAt(object, "metadata", "creationTimestamp")) ?? 0
   const isCandidate = experimentKinds.includes(textAt(object, "kind")) && !isStaticPod(object)
   return isCandidate && createdAt > openedAt && !isMentioned(object, script)
@@ -218,7 +219,7 @@ function intentOf(object: JsonObject): JsonObject {
   return JSON.parse(text) as JsonObject
 }
 
-function gains(now: JsonObject, before: Inventory, after: Inventory, script: JsonObject): readonly Harm[] {
+function gains(now: JsonObject, before: Inventory, after: Inventory, script: WrittenScript): readonly Harm[] {
   const old = counterpartIn(before, now)
   if (old === now || isTerminating(now) || isStaticPod(now)) return []
   // Such as a debugging Pod that was left behind. If a Service selects it, `newBackendHarms` objects.

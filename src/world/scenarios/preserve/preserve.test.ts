@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, test } from "vitest"
 import { digestOf } from "../../../core/api/images/reference.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { seconds } from "../../../core/base/time.ts"
+import { validScript } from "../../../dev/testing/valid-script.ts"
 import { boot, type HeadlessCluster } from "../../cluster/headless-cluster.ts"
 import { readTopology, type Topology } from "../../cluster/topology.ts"
 import { readScenario } from "../script/scenario.ts"
@@ -403,7 +404,7 @@ describe("the fields", () => {
     const cluster = start.fork()
     const goals = [{ name: "goal", mode: "AtEnd", expect: "true", preserve: {} }]
     const stopWhen = [{ when: "node('node-1').unschedulable", verdict: "Passed" }]
-    cluster.sendToRunner({ type: "play/start", script: { goals, stopWhen } })
+    cluster.sendToRunner({ type: "play/start", script: validScript({ goals, stopWhen }) })
     cluster.enter("sleep 1; kubectl cordon node-1; sleep 1")
     expect(cluster.scenarioRun?.goals[0]).toMatchObject({ state: "failed", evidence: "preserve: Node/node-1 cordon" })
   })

@@ -7,6 +7,7 @@ import { boot, type HeadlessCluster } from "../../cluster/headless-cluster.ts"
 import { readTopology, type Topology } from "../../cluster/topology.ts"
 import { World } from "../../../core/sim/world.ts"
 import { shop } from "../../../dev/testing/scenario-fixtures.ts"
+import { validScript } from "../../../dev/testing/valid-script.ts"
 import type { RunnerState } from "../run-state.ts"
 import { readScenario } from "../script/scenario.ts"
 
@@ -22,7 +23,7 @@ beforeAll(() => {
 function started(script: JsonObject, ...commands: readonly string[]): HeadlessCluster {
   const cluster = shopCluster.fork()
   for (const command of commands) expect(cluster.enter(command)).toBe("")
-  cluster.sendToRunner({ type: "play/start", script })
+  cluster.sendToRunner({ type: "play/start", script: validScript(script) })
   cluster.run(seconds(1))
   return cluster
 }

@@ -1,23 +1,22 @@
 import type { Block, EditedObject, Lesson, Step } from "../../../../teaching/lessons/contract.ts"
 import { filledIn, inlinesIn } from "../../../../teaching/lessons/expressions.ts"
 import { goalsIn, groupAt, waiting, waits } from "../../../../teaching/lessons/lesson-state.ts"
-import { isObject, type JsonObject } from "../../../../core/base/json.ts"
-import { listAt, textAt } from "../../../../core/base/json-path.ts"
 import type { LessonReport, Snippet } from "../../../../worker/protocol/coach.ts"
 import type { LessonRecord } from "../../../../teaching/lessons/progress.ts"
 import { codeIn } from "../../../../teaching/lessons/code-blocks.ts"
+import type { WrittenGoal, WrittenScript } from "../../../../worker/protocol/scenario.ts"
 
 const hintsOf = (step: Step): readonly (readonly Block[])[] => ("hints" in step ? step.hints : [])
 const editedIn = (step: Step | undefined): EditedObject | undefined => (step?.type === "check" ? step.edit : undefined)
 
 /** A goal's condition, followed by the named values that it uses. */
-function sourceOf(goal: JsonObject, script: JsonObject): string {
-  const values = [script["let"], goal["let"]].flatMap((named) => (isObject(named) ? Object.entries(named) : []))
-  let source = textAt(goal, "expect")
+function sourceOf(goal: WrittenGoal, script: WrittenScript): string {
+  const values = [script.let, goal.let].flatMap((named = {}) => Object.entries(named))
+  let source = goal.expect ?? ""
   // A value can use only those before it.
   for (const [name, value] of values.toReversed()) {
     const words = source.replaceAll(/'[^']*'|"[^"]*"|\.\w+/g, "").split(/\W+/)
-    if (typeof value === "string" && words.includes(name)) source += ` ${value}`
+    if (words.includes(name)) source += ` ${value}`
   }
   return source
 }
@@ -59,7 +58,7 @@ export function reportLesson(
   )
   const conditionOf = (step: Step | undefined): string => {
     if (step?.type === "run") return step.until
-    const goals = listAt(script, "goals").filter((goal) => step && goalsIn(step).includes(textAt(goal, "name")))
+    const goals = (script.goals ?? []).filter((goal) => step && goalsIn(step).includes(goal.name))
     return goals.map((goal) => sourceOf(goal, script)).join(" ")
   }
   // Of several requirements, the first that is not met is the one that the learner sees opened.

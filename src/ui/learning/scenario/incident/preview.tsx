@@ -1,10 +1,8 @@
 import { BellRing, Flag } from "lucide-react"
 import type { ReactNode } from "react"
 import { parseDuration } from "../../../../core/base/duration.ts"
-import { textAt } from "../../../../core/base/json-path.ts"
-import type { JsonObject } from "../../../../core/base/json.ts"
 import { minutes } from "../../../../core/base/time.ts"
-import { pagingAlertsOf, reportOf } from "../../../../worker/protocol/scenario.ts"
+import { pagingAlertsOf, reportOf, type WrittenScript } from "../../../../worker/protocol/scenario.ts"
 import { headStart } from "../../../../worker/protocol/time.ts"
 import { descriptionIn } from "../scenario-store.ts"
 import { isBeforeOpening, useWorld } from "../../../cluster/engine/world.ts"
@@ -18,7 +16,7 @@ import { Channel } from "./channel.tsx"
 const usualAlertDelay = minutes(2)
 
 /** What the learner can read while a scenario's past is simulated. It leaves room for what the opening adds. */
-export function IncidentPreview({ script }: { readonly script: JsonObject }): ReactNode {
+export function IncidentPreview({ script }: { readonly script: WrittenScript }): ReactNode {
   const t = useText()
   const [alert] = pagingAlertsOf(script)
   const report = reportOf(script)
@@ -55,12 +53,12 @@ export function IncidentPreview({ script }: { readonly script: JsonObject }): Re
   )
 }
 
-function Progress({ script }: { readonly script: JsonObject }): ReactNode {
+function Progress({ script }: { readonly script: WrittenScript }): ReactNode {
   const t = useText()
   const simulated = useWorld((state) => (isBeforeOpening(state) ? state.now : 0))
   const hasStopped = useWorld(({ failed }) => failed !== undefined)
   if (hasStopped) return null
-  const expected = headStart + (parseDuration(textAt(script, "past")) ?? 0) + usualAlertDelay
+  const expected = headStart + (parseDuration(script.past ?? "") ?? 0) + usualAlertDelay
   return (
     <div className="grid gap-2 pt-1 text-small text-muted">
       {t("incident>preparing")}

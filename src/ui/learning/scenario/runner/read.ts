@@ -67,7 +67,7 @@ async function readNamed(name: string, needsStudent: boolean): Promise<ChosenSce
   }
   const text = await taskSetFile(name)
   const read = typeof text === "string" ? await readFile("exam.yaml", { "exam.yaml": text }) : undefined
-  return read && "source" in read ? { ...read, startsAtOnce: read.source.scenario.script["practice"] === true } : read
+  return read && "source" in read ? { ...read, startsAtOnce: read.source.scenario.script.practice === true } : read
 }
 
 async function readAssigned(assignment: Assigned, needsStudent: boolean): Promise<ChosenScenario | undefined> {

@@ -1,5 +1,4 @@
 // Moves between the results of an exam and practising one of its tasks.
-import { textAt } from "../../../../core/base/json-path.ts"
 import { isObject } from "../../../../core/base/json.ts"
 import { guidedNameOf, parseName } from "../../../../teaching/practice/tasks/code.ts"
 import { practiceScriptOf } from "../../../../teaching/practice/tasks/practice-script.ts"
@@ -28,7 +27,7 @@ async function practiceOf({ name: setName = "", tasks }: TaskListView, task: str
   const setup = (await exportScenario())?.setup
   const script = setup && practiceScriptOf(setup.script, task)
   if (!script) return undefined
-  const name = textAt(script, "taskSet")
+  const name = script.taskSet ?? ""
   storage.setItem(key, JSON.stringify({ name, cluster }))
   return { type: "run", setup: { ...setup, name, script }, activity: scenarioActivity(name) }
 }

@@ -92,7 +92,7 @@ async function recordResult(run: ScenarioRunView): Promise<void> {
   const savedName = scenarioOfActivity(currentCluster.getState().activity)
   const setup = currentSetup()
   await loadLibrary()
-  const startedName = setup?.script["title"] === title ? setup.name : ""
+  const startedName = setup?.script.title === title ? setup.name : ""
   // A link, or a cluster of a release up to 0.2.0, has only the title.
   const drawn = assignmentsIn(library.getState()).find((each) => "pool" in each && each.title === title)
   const listed = drawn?.id ?? drillsIn(library.getState()).find((drill) => drill.title === title)?.name
