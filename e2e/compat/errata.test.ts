@@ -38,7 +38,7 @@ test("an exported incident is mitigated by the threshold that its instructor gav
 })
 
 test("a copy that a correction would make invalid is read and graded as it was written", () => {
-  const edited = structuredClone(script)
+  const edited = JSON.parse(JSON.stringify(script))
   edited.goals[0].expect = edited.goals[0].expect.padEnd(5_000)
   expect(readCorrected(edited).goals?.[0]?.expect).toBe(edited.goals[0].expect)
   expect(rulesHash(topology, edited)).toBe(writtenRulesHash(topology, edited))

@@ -1,5 +1,4 @@
 import { withoutExamMode } from "./sheets/without-exam-mode.ts"
-import { textAt, listAt } from "../../core/base/json-path.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
 import { commitsOf, inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
@@ -9,6 +8,7 @@ import type { ScenarioFile } from "../../world/cluster/scenario-file.ts"
 import { answersThatCount, isDiagnosed } from "../../world/scenarios/diagnosed.ts"
 import { allowsPausing, studentSeed } from "../../world/scenarios/exam.ts"
 import { highestLevel } from "../../world/scenarios/knowledge.ts"
+import { isExamScript, type WrittenScript } from "../../world/scenarios/script/written.ts"
 import { clockStartOf, type ScenarioRunView } from "../../world/scenarios/view.ts"
 import type { Input, Saved, Sitting } from "../../core/sim/recording.ts"
 import type { Grade, GradedRun, ScenarioArchive, SelfReported, Submission } from "../protocol/grading.ts"
@@ -158,10 +158,10 @@ function gradeAsSeen(
 }
 
 /** A hint is recorded by its position, which moves when the instructor adds one before it. */
-function withSameHint(input: Input, recorded: JsonObject, script: JsonObject): Input {
+function withSameHint(input: Input, recorded: WrittenScript, script: WrittenScript): Input {
   if (input.body.type !== "play/hint" || recorded === script) return input
-  const text = textAt(listAt(recorded, "hints")[input.body.hint], "text")
-  const hints = listAt(script, "hints").map((hint) => textAt(hint, "text"))
+  const text = recorded.hints?.[input.body.hint]?.text ?? ""
+  const hints = (script.hints ?? []).map((hint) => hint.text)
   const hasMoved = hints[input.body.hint] !== text && hints.includes(text)
   return hasMoved ? { ...input, body: { ...input.body, hint: hints.indexOf(text) } } : input
 }
@@ -222,10 +222,10 @@ function checkIdentity(
   isSameScenario: boolean,
 ): string[] {
   const warnings: string[] = []
-  if (!isSameScenario) warnings.push(`the recorded scenario ("${textAt(start.script, "title")}") differs from yours`)
+  if (!isSameScenario) warnings.push(`the recorded scenario ("${start.script.title ?? ""}") differs from yours`)
   else if (claims && claims.hash !== scenarioHash(saved.topology, start.script))
     warnings.push("the scenario hash in the file does not match its recording")
-  if (start.student === undefined && (claims || "exam" in scenario.script))
+  if (start.student === undefined && (claims || isExamScript(scenario.script)))
     warnings.push("the run was not in exam mode")
   else if (claims && claims.student !== start.student)
     warnings.push(`the name in the file was changed to "${claims.student.slice(0, 100)}"`)

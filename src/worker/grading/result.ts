@@ -36,7 +36,7 @@ export const writeResult = (saved: Saved, { student = "", script }: Start, point
   version: 1,
   orreryVersion,
   student,
-  scenario: { title: textAt(script, "title"), hash: scenarioHash(saved.topology, script) },
+  scenario: { title: script.title ?? "", hash: scenarioHash(saved.topology, script) },
   points,
   recording: writeSaved(saved),
 })

@@ -1,6 +1,5 @@
 // Tells the student whether a run counts: before it, during it and after it.
 import { useEffect, useRef, useState, type ReactNode, type Ref } from "react"
-import { valueAt } from "../../../../core/base/json-path.ts"
 import {
   attemptsMax,
   debriefAccess,
@@ -119,7 +118,7 @@ export function NextAttemptNote({ scenario }: { readonly scenario: Scenario }): 
 }
 
 const showsSolutions = ({ script }: Scenario): boolean =>
-  "tasks" in script && JSON.stringify(valueAt(script, ["exam", "allow"]) ?? []).includes("solutions")
+  script.tasks !== undefined && (script.exam?.allow ?? []).includes("solutions")
 
 /** For the pane of a run. It is empty unless this browser started the run for an assignment. */
 export function AttemptNote({ scenarioRun }: { readonly scenarioRun: ScenarioRunView }): ReactNode {

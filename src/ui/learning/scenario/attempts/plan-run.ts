@@ -1,5 +1,4 @@
 // Decides what a run that is about to start is for the student's course.
-import { textAt } from "../../../../core/base/json-path.ts"
 import { savedNameOf } from "../../../../teaching/lessons/assignments.ts"
 import type { IncidentAssignment } from "../../../../teaching/lessons/contract.ts"
 import { assignedSeed } from "../../../../teaching/practice/assigned.ts"
@@ -41,7 +40,7 @@ export async function findAssigned({
   if (isEmbedded) return undefined
   await loadLibrary()
   const all = assignmentsIn(library.getState()).filter((each) => each.kind !== "lesson")
-  const code = codeInName(name) ?? parseCode(textAt(script, "diagnosis", "incident"))
+  const code = codeInName(name) ?? parseCode(script.diagnosis?.incident ?? "")
   if (code) {
     const drawn = scenarioNameOf(code)
     for (const assignment of all.filter((each) => each.kind === "incident"))
@@ -49,9 +48,9 @@ export async function findAssigned({
     return undefined
   }
   // A task that is reopened from an exam is never graded.
-  const listed = "practice" in script ? [] : all.filter(({ kind }) => kind !== "incident")
+  const listed = script.practice ? [] : all.filter(({ kind }) => kind !== "incident")
   const assignment =
-    listed.findLast((each) => savedNameOf(each) === name) ?? listed.findLast(({ title }) => title === script["title"])
+    listed.findLast((each) => savedNameOf(each) === name) ?? listed.findLast(({ title }) => title === script.title)
   return assignment && { assignment, name: savedNameOf(assignment) }
 }
 
