@@ -38,6 +38,33 @@ test("Canvas's points are scaled to its columns, and every other cell stays as i
   })
 })
 
+const withCell = (cell: string): string =>
+  `Student,ID,Section,Namespaces (1)\nPoints Possible,,,3\nSam Lee,12,A,${cell}\n`
+
+test.each(["spaces", totalSource])("%s is written for work without points, but not for missing work", (source) => {
+  const sam = { ...row("Sam Lee"), total: 0 }
+  const work = sam.work.map((each) => ({ ...each, points: 0 }))
+  expect(fill(withCell(""), [{ ...sam, work }], source)).toMatchObject({ text: withCell("0.00"), grades: 1 })
+  expect(fill(withCell("1"), [{ ...sam, work: [] }], source)).toMatchObject({ text: withCell("1"), grades: 0 })
+})
+
+test.each([
+  ["", "2.00", 0, 0],
+  ["-", "2.00", 0, 0],
+  ["2.0", "2.00", 0, 0],
+  ["0", "2.00", 1, 0],
+  ["ex", "ex", 0, 1],
+  ["N/A", "N/A", 0, 1],
+])("the cell %j becomes %j, with %i reported as replaced and %i as kept", (before, after, replaced, kept) => {
+  const { text, report } = fill(withCell(before), [row("Sam Lee")])
+  expect([text, report.replaced.length, report.kept.length]).toEqual([withCell(after), replaced, kept])
+})
+
+test("a student with two grades is counted and flagged once, and one without a row not at all", () => {
+  const students = ["Zoe Muller", "Bo"].map((name) => ({ ...row(name), flags: ["edited"] }))
+  expect(fill(canvas, students)).toMatchObject({ grades: 2, students: 1, report: { flagged: ["Zoe Muller"] } })
+})
+
 test("nobody gets points for a name that fits two rows, that two files have, or that another account has typed", () => {
   const students = [row("Sam Lee"), row("Ada O’Neil"), row("0010"), row("Chidi Okafor", onCanvas("99")), row("Bo")]
   expect(fill(canvas, students)).toMatchObject({
