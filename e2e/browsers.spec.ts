@@ -1,6 +1,7 @@
 // @slow
 import { execFileSync } from "node:child_process"
 import { chromium, expect, test, type Locator } from "@playwright/test"
+import { databaseActivities, leaveBusyDatabase } from "./support/busy-database.ts"
 import { returningVisitor } from "./support/chromium.ts"
 import { findProgram, playwrightDriver, startWebKit, type Driver } from "./support/drivers.ts"
 import { openEditor, pasteText } from "./support/editor.ts"
@@ -14,17 +15,16 @@ import { olderSafariFiles } from "./support/older-safari.ts"
 import { Terminal } from "./support/terminal.ts"
 import { serveWatchedSite, type WatchedSite } from "./support/watched-site.ts"
 
+function startWebKitOrSkip(): Promise<Driver> {
+  test.skip(!findProgram("WebKitWebDriver") || !findProgram("xvfb-run"), "Install webkit2gtk-driver, xvfb and xauth")
+  return startWebKit()
+}
+
 const otherBrowsers = [
   {
     name: "WebKit",
     needs: "needs WebKitWebDriver and Xvfb",
-    start: (): Promise<Driver> => {
-      test.skip(
-        !findProgram("WebKitWebDriver") || !findProgram("xvfb-run"),
-        "Install webkit2gtk-driver, xvfb and xauth",
-      )
-      return startWebKit()
-    },
+    start: startWebKitOrSkip,
   },
   {
     name: "Firefox",
@@ -37,7 +37,7 @@ const otherBrowsers = [
   },
 ]
 
-type Journey = "essay" | "embeds" | "sandbox" | "lesson" | "offlineCopy" | "incident" | "exam"
+type Journey = "essay" | "embeds" | "sandbox" | "lesson" | "incident" | "exam"
 
 /** Takes the journeys one after another, and closes the browser. */
 async function take(names: readonly Journey[], driver: Driver, changedFiles?: typeof olderSafariFiles): Promise<void> {
@@ -65,8 +65,20 @@ for (const { name, needs, start } of sample(otherBrowsers))
 
 for (const { name, needs, start } of otherBrowsers)
   test(`${name} takes the essay, two embeds, a lesson and an incident without a fallback (${needs})`, async () => {
-    await take(["essay", "embeds", "sandbox", "lesson", "offlineCopy", "incident"], await start())
+    await take(["essay", "embeds", "sandbox", "lesson", "incident"], await start())
   })
+
+test("a page in WebKit's back/forward cache locks no database (needs WebKitWebDriver and Xvfb)", async () => {
+  test.slow()
+  const driver = await startWebKitOrSkip()
+  try {
+    // Creating a database has several stages, and the page can be frozen in any of them.
+    for (let round = 0; round < 4; round++)
+      for (const activity of databaseActivities) await leaveBusyDatabase(driver, activity)
+  } finally {
+    await driver.close()
+  }
+})
 
 test("the journeys and an exam need nothing that Safari 16.4 lacks @long", async ({ launchOptions }) => {
   const driver = await playwrightDriver(await chromium.launch(launchOptions))

@@ -43,15 +43,9 @@ export class Journeys {
     })
   }
 
-  /** Stays on the current page until the site is cached, so that this download does not overlap the next journey. */
-  offlineCopy(): Promise<void> {
-    return test.step("the offline copy", () => this.#waitUntil("navigator.serviceWorker.controller", 180))
-  }
-
   incident(): Promise<void> {
     return this.#visit("an incident", `${this.#site.url}?scenario=incident-b2-48213`, "own", async () => {
-      // On a busy machine, WebKit needs a minute to simulate the incident's past.
-      await this.#waitUntil(`${find("[data-alert]")} && ${find(".uplot canvas")}`, 180)
+      await this.#waitUntil(`${find("[data-alert]")} && ${find(".uplot canvas")}`)
       await this.#run("curl -sS http://localhost:1", "connect")
     })
   }
@@ -89,11 +83,11 @@ export class Journeys {
   }
 
   /** Firefox and WebKit render in software here, which is slow on a busy machine. */
-  async #waitUntil(condition: string, seconds = 90): Promise<void> {
+  async #waitUntil(condition: string): Promise<void> {
     const isOver = async (): Promise<unknown> =>
       this.#site.problems.length > 0 || this.#driver.evaluate(`Boolean(${condition})`)
     try {
-      await expect.poll(isOver, { intervals: [250], timeout: timeout(seconds) }).toBe(true)
+      await expect.poll(isOver, { intervals: [250], timeout: timeout(90) }).toBe(true)
     } catch (cause) {
       // These browsers leave no screenshot.
       const text = JSON.stringify(await this.#driver.evaluate("document.body.innerText"))

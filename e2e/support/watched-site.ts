@@ -66,7 +66,7 @@ function watch(): void {
   }
 }
 
-async function listen(handler: RequestListener): Promise<{ readonly server: Server; readonly url: string }> {
+export async function listen(handler: RequestListener): Promise<{ readonly server: Server; readonly url: string }> {
   const server = createServer(handler).listen(0, "127.0.0.1")
   await once(server, "listening")
   return { server, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/` }

@@ -1,4 +1,4 @@
-import { createStore, entries, keys, setMany, type UseStore } from "idb-keyval"
+import { createStore, entries, keys, setMany, type UseStore } from "./key-value.ts"
 import { inheritsKey, scope, storage } from "./storage.ts"
 
 /** A course's own copy of an IndexedDB database. */

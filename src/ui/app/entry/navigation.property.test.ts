@@ -117,7 +117,7 @@ test("no cluster is saved under another's ID, no command is lost, and the last r
     writes.push([key, value as SavedCluster])
     return fakeDatabases.module.set(key, value, database)
   }
-  vi.doMock("idb-keyval", () => ({ ...fakeDatabases.module, set }))
+  vi.doMock("../../platform/key-value.ts", () => ({ ...fakeDatabases.module, set }))
 
   function expectedAt(url: URL, state: unknown, otherwise: Expected): Expected {
     if (url.hash !== "") return url.hash.startsWith("#cut") ? otherwise : { origin: url.hash.slice(1) }

@@ -85,7 +85,7 @@ const visit = fc.record({
 test("older and newer releases take turns with one browser's storage, and lose nothing", async () => {
   vi.useFakeTimers()
   vi.doMock("../../platform/site-data.ts", () => ({ loadSiteData: async () => ({ courses: [], drills: [] }) }))
-  vi.doMock("idb-keyval", () => fakeDatabases.module)
+  vi.doMock("../../platform/key-value.ts", () => fakeDatabases.module)
 
   const property = fc.asyncProperty(fc.array(visit, { minLength: 4, maxLength: 8 }), async (visits) => {
     const browser = new FakeBrowser()

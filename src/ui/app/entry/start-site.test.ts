@@ -16,7 +16,7 @@ vi.mock("../../platform/site-data.ts", () => ({ loadSiteData: async () => ({ cou
 let browser: FakeBrowser
 beforeEach(() => {
   vi.useFakeTimers()
-  vi.doMock("idb-keyval", () => fakeDatabases.module)
+  vi.doMock("../../platform/key-value.ts", () => fakeDatabases.module)
   browser = new FakeBrowser()
   localStorage.setItem("orrery.been-here", "yes")
 })

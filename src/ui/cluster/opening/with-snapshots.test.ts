@@ -3,7 +3,7 @@ import { savedCluster } from "../fixtures/fake-browser.ts"
 import { FakeEngine } from "../fixtures/fake-engine.ts"
 import { withSnapshots } from "./with-snapshots.ts"
 
-vi.mock("idb-keyval", async () => (await import("../fixtures/fake-databases.ts")).fakeDatabases.module)
+vi.mock("../../platform/key-value.ts", async () => (await import("../fixtures/fake-databases.ts")).fakeDatabases.module)
 vi.mock("../../platform/site-data.ts", () => ({ loadSiteData: () => new Promise(() => undefined) }))
 vi.useFakeTimers()
 

@@ -7,7 +7,7 @@ import { takeBackClusters } from "./take-back.ts"
 import { findSnapshot, storeSnapshot } from "./snapshot-store.ts"
 import { keepUnwritten, recoverUnwritten } from "./unwritten.ts"
 
-vi.mock("idb-keyval", async () => (await import("../fixtures/fake-databases.ts")).fakeDatabases.module)
+vi.mock("../../platform/key-value.ts", async () => (await import("../fixtures/fake-databases.ts")).fakeDatabases.module)
 
 let browser: FakeBrowser
 let store: ClusterStore

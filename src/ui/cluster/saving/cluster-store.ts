@@ -1,4 +1,4 @@
-import { del, delMany, entries, get, keys, set, type UseStore } from "idb-keyval"
+import { del, delMany, entries, get, keys, set, type UseStore } from "../../platform/key-value.ts"
 import { isObject, type Json } from "../../../core/base/json.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
 import { removeSnapshot, withRoomFromSnapshots } from "./snapshot-store.ts"

@@ -4,7 +4,7 @@ import { fakeDatabases } from "../fixtures/fake-databases.ts"
 import { ClusterStore } from "./cluster-store.ts"
 import { findSnapshot, storeSnapshot } from "./snapshot-store.ts"
 
-vi.mock("idb-keyval", async () => (await import("../fixtures/fake-databases.ts")).fakeDatabases.module)
+vi.mock("../../platform/key-value.ts", async () => (await import("../fixtures/fake-databases.ts")).fakeDatabases.module)
 
 beforeEach(() => fakeDatabases.reset())
 

@@ -1,6 +1,6 @@
 // Snapshots are a cache, so every failure here is ignored. They have a database of their own, which earlier releases
 // never open.
-import { clear, del, delMany, get, set, type UseStore } from "idb-keyval"
+import { clear, del, delMany, get, set, type UseStore } from "../../platform/key-value.ts"
 import type { SnapshotBytes } from "../../../worker/protocol/snapshot.ts"
 import { isQuotaError, scope } from "../../platform/storage.ts"
 import { databaseIn } from "../../platform/database.ts"

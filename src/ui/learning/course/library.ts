@@ -1,5 +1,5 @@
 // The lessons and drills that the page offers: the site's course, and what the user has imported.
-import { delMany, setMany, values } from "idb-keyval"
+import { delMany, setMany, values } from "../../platform/key-value.ts"
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import { builtinPrefix, isBuiltinKey } from "../../../teaching/lessons/assignments.ts"

@@ -17,7 +17,10 @@ import { type Router, setRouter } from "../../../navigation/navigate.ts"
 import { type Notice, shownNotice } from "../../../cluster/saving/notices.ts"
 import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
 
-vi.mock("idb-keyval", async () => (await import("../../../cluster/fixtures/fake-databases.ts")).fakeDatabases.module)
+vi.mock(
+  "../../../platform/key-value.ts",
+  async () => (await import("../../../cluster/fixtures/fake-databases.ts")).fakeDatabases.module,
+)
 vi.mock("../../../platform/download.ts")
 // The open cluster is "a". It reaches the store only when it is saved.
 vi.mock("../../../cluster/saving/save.ts", () => ({
