@@ -26,7 +26,18 @@ function save(change: (runs: readonly RunRecord[]) => readonly RunRecord[]): voi
 export const addRuns = (added: readonly RunRecord[]): void => save((runs) => mergeRunRecords(added, runs))
 
 export const changeRun = (startedAt: number, change: Partial<RunRecord>): void =>
-  save((runs) => runs.map((run) => (run.startedAt === startedAt ? { ...run, ...change } : run)))
+  save((runs) => runs.map((run) => (run.startedAt === startedAt ? changed(run, change) : run)))
+
+/** The caller may not know yet that another tab has ended the run, or has opened a hint. */
+function changed(run: RunRecord, change: Partial<RunRecord>): RunRecord {
+  const answerSeenAt = run.answerSeenAt ?? change.answerSeenAt
+  return {
+    ...run,
+    ...(run.endedAt === undefined && change),
+    ...(change.hints && { hints: { ...run.hints, ...change.hints } }),
+    ...(answerSeenAt !== undefined && { answerSeenAt }),
+  }
+}
 
 /** The current time, but after everything in the log, even if the computer's clock was set back. */
 export function nextLogTime(): number {
@@ -38,9 +49,10 @@ export function nextLogTime(): number {
 
 storage.onOtherTab(key, () => {
   const theirs = stored()
-  const ended = new Set(runLog.getState().flatMap(({ startedAt, endedAt }) => (endedAt === undefined ? [] : startedAt)))
-  // A tab with a copy of a run can write at the moment when this one records its end.
-  const hasLostEnd = theirs.some(({ startedAt, endedAt }) => endedAt === undefined && ended.has(startedAt))
-  if (hasLostEnd) save((runs) => runs)
+  const ours = new Map(runLog.getState().map((run) => [run.startedAt, run]))
+  const hasLost = (field: "endedAt" | "answerSeenAt"): boolean =>
+    theirs.some((run) => run[field] === undefined && ours.get(run.startedAt)?.[field] !== undefined)
+  // A tab with a copy of a run can write at the moment when this one records its end or its debrief.
+  if (hasLost("endedAt") || hasLost("answerSeenAt")) save((runs) => runs)
   else runLog.setState(mergeRunRecords(runLog.getState(), theirs), true)
 })
