@@ -141,6 +141,33 @@ test("giving up while viewing the past keeps the points of the present", async (
   await expect(page.getByTestId("attempt-note")).toContainText("It earned 2 of 4 points")
 })
 
+test("the course home tells a finished attempt from a rewind and from practice", async ({ page }) => {
+  await openCourse(page, courseWith("weight: 1", `${drill}  timeline: [{name: hello, at: 0s, do: {say: Hello}}]\n`))
+  const row = page.getByTestId("assignment-spaces")
+  await row.click()
+  await page.getByTestId("play-scenario").click()
+  await run(page, "sleep 2; kubectl create namespace a")
+  await expect(page.getByTestId("goal-a")).toHaveAttribute("data-state", "passed")
+  await pressTwice(page, "Give up")
+  await expect(page.getByTestId("attempt-note")).toContainText("It earned 2 of 4 points")
+  await page.getByRole("listitem").filter({ hasText: "Hello" }).getByRole("button").first().click()
+  await expect(page.getByTestId("to-present")).toBeVisible()
+  await page.getByTestId("lessons").click()
+  await expect(row).toContainText("2/4")
+  await expect(row).not.toContainText("resume")
+
+  await row.click()
+  await page.getByTestId("play-scenario").click()
+  await expect(page.getByTestId("attempt-note")).toContainText("Practice")
+  await page.getByTestId("lessons").click()
+  await expect(row).toContainText("Practice run: resume")
+  await row.click()
+  await run(page, "sleep 2; kubectl create namespace a; kubectl create namespace b")
+  await expect(page.getByTestId("verdict")).toContainText("4 of 4")
+  await page.getByTestId("lessons").click()
+  await expect(row).toContainText("2/4")
+})
+
 test("an exam asks too, and declining uses no attempt", async ({ page }) => {
   await openCourse(page, courseWith("attempts: 2, counts: last", `${drill}  exam: {}\n`))
   await page.getByTestId("assignment-spaces").click()

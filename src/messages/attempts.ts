@@ -40,6 +40,7 @@ export const attempts = {
   resume: "Resume attempt {{number}}",
   start: "Start attempt {{number}}",
   practise: "Run again as practice",
+  practising: "Practice run: resume",
   showDebrief: "Show the debrief",
   confirmDebrief: "Give up your remaining attempts, and see the debrief?",
   confirmDebriefNow: "End the unfinished attempt with the points that it has, and see the debrief?",

@@ -33,6 +33,8 @@ export interface AssignmentStatus {
   readonly isPending?: boolean
   /** Whether it is running in the open cluster. */
   readonly isRunning?: boolean
+  /** Whether the run in the open cluster is only practice. */
+  readonly isPractice?: boolean
   /** The id of its latest saved cluster, if that can still earn points and is not open. */
   readonly unfinished?: string | undefined
 }
@@ -53,6 +55,8 @@ export function useAssignmentStatus(syllabus: Syllabus): (assignment: Assignment
     const code = parseCode(run.incident ?? "")
     return code ? scenarioNameOf(code) : openName || run.title
   })
+  const openStartedAt = useWorld(({ scenarioRun }) => scenarioRun?.attempt?.startedAt)
+  const openRecord = runs.find(({ startedAt }) => startedAt === openStartedAt)
   return (assignment) => {
     if (assignment.kind === "lesson") {
       const record = journeys[assignment.name]
@@ -69,7 +73,10 @@ export function useAssignmentStatus(syllabus: Syllabus): (assignment: Assignment
     const draw = drawOf(assignment, student)
     const result = shownResult(history, draw, stored)
     const names = isIncident ? [name] : [savedNameOf(assignment), assignment.title]
-    const isRunning = !isReplaying && running !== undefined && names.includes(running)
+    const isPractice = openRecord !== undefined && practiceReason(history, openRecord) !== undefined
+    // The cluster of a finished attempt still runs after a rewind, or if another tab has started the next attempt.
+    const isOver = openRecord !== undefined && !isOpen(history, openRecord)
+    const isRunning = !isReplaying && !isOver && running !== undefined && names.includes(running)
     const openAttempt = countingRuns(history, draw).find((run) => isOpen(history, run))
     const hasNoAttempt = !openAttempt && practiceReason(history, nextRun(draw)) !== undefined
     // An exam is over once it is graded, whatever the score, and so is work that can earn no more.
@@ -83,6 +90,7 @@ export function useAssignmentStatus(syllabus: Syllabus): (assignment: Assignment
       status: isDone ? "completed" : result || isRunning || unfinished ? "begun" : "new",
       result,
       isRunning,
+      isPractice,
       unfinished,
     }
   }

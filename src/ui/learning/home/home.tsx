@@ -149,7 +149,7 @@ function Sections({
       {(!syllabus || chosen) && (
         <MasterySection key={chosen?.path.exam} lessons={lessonsIn(library)} exam={chosen?.path.exam} />
       )}
-      <Practice drills={query === "" && !syllabus ? drills : []} />
+      <Practice drills={query === "" && !syllabus ? drills.filter(({ path }) => !assigned.has(path)) : []} />
       <footer className="grid grid-cols-1 items-start gap-8 border-t border-line pt-6 @4xl:grid-cols-3">
         {backup}
         <ImportForm />

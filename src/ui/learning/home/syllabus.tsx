@@ -159,7 +159,7 @@ function AssignmentRow({ assignment, status, isCorrected }: RowProps & { readonl
         },
       ),
     unfinished && t("course>syllabus>unfinished"),
-    isRunning && t("scenario>playing"),
+    isRunning && (status.isPractice ? attemptText("practising") : t("scenario>playing")),
   ]
   const terms = [
     minutes > 0 && t("lesson>minutes", { minutes }),
