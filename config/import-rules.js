@@ -1,4 +1,4 @@
-// The rules that dependency-cruiser enforces in `npm run check`.
+// The rules that dependency-cruiser enforces in `npm run check`. src/tooling/check-imports.ts also rejects cycles.
 import { engineGroups, layers, upwardImports } from "./layers.js"
 
 const folders = (list, root = "src") => `^${root}/(${list.flat(Infinity).join("|")})/`
@@ -167,12 +167,6 @@ export default {
     ...directions,
     ...packages,
     {
-      name: "no-cycles",
-      comment: "There are no import cycles, not even of types",
-      from: {},
-      to: { circular: true },
-    },
-    {
       name: "resolvable",
       comment: "Every import resolves",
       from: {},
@@ -180,6 +174,7 @@ export default {
     },
   ].map((rule) => ({ severity: "error", ...rule })),
   options: {
+    skipAnalysisNotInRules: true,
     doNotFollow: { path: "node_modules" },
     // Test output, which includes a built site, and users' programs.
     exclude: { path: "^e2e/output/|^e2e/compat/(0472ffac|709eb452|03a42e12)/" },

@@ -6,9 +6,9 @@ import { generate } from "./generate/generate.ts"
 
 const checks = [
   { title: "formatting", command: "oxfmt", options: ["--check"] },
-  { title: "import directions", command: "depcruise", options: ["src", "e2e", "--config", "config/import-rules.js"] },
+  { title: "import directions", command: "node", options: ["src/tooling/check-imports.ts", "src", "e2e"] },
   { title: "dead code", command: "knip", options: ["--config", "config/knip.jsonc", "--treat-config-hints-as-errors"] },
-  // These use every core, so they come last, when `npm test -- --all` has built the site.
+  // These use every core, so they come last: `npm test -- --all` builds the site during the others.
   { title: "types", command: "tsc", options: ["-b", "--pretty"] },
   { title: "lint", command: "oxlint", options: [] },
 ]

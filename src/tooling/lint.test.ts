@@ -168,7 +168,12 @@ test("the import rules reject upward, sideways, circular and unknown imports, in
   write("src/core/sim/a.ts", 'import type { B } from "./b.ts"\nexport type A = B | 1\n')
   write("src/core/sim/b.ts", 'import type { A } from "./a.ts"\nexport type B = A[]\n')
 
-  const found = run("depcruise", ["src", "--config", "config/import-rules.js"]).match(/(?<=error ).*/g)
+  const args = [resolve("src/tooling/check-imports.ts"), "src"]
+  const { stdout, status } = spawnSync(process.execPath, args, { cwd: tree, encoding: "utf8" })
+  expect(status).toBe(1)
+  const found = stdout.match(/(?<=error ).*/g)
   const expected = imports.flatMap(([from, to, ...rules]) => rules.map((rule) => `${rule}: src/${from} → src/${to}`))
-  expect(found?.toSorted()).toEqual([...expected, "no-cycles: src/core/sim/a.ts → "].toSorted())
+  expect(found?.toSorted()).toEqual(
+    [...expected, "no-cycles: src/core/sim/a.ts → src/core/sim/b.ts → src/core/sim/a.ts"].toSorted(),
+  )
 })
