@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs"
 import { assert, expect, test } from "vitest"
 import { listAt, textAt, valueAt } from "../../src/core/base/json-path.ts"
 import type { JsonObject } from "../../src/core/base/json.ts"
+import { memoised } from "../../src/core/base/memo.ts"
 import { readTopology } from "../../src/world/cluster/topology.ts"
 import type { Files, Lesson } from "../../src/teaching/lessons/contract.ts"
 import { groupAt, waiting, waits } from "../../src/teaching/lessons/lesson-state.ts"
@@ -25,9 +26,15 @@ function parse(files: Files = {}): Lesson {
   return lesson
 }
 
-const released = (id: string): readonly Lesson[] => (archive.get(id) ?? []).map(({ files }) => parse(files))
-const latest = (id: string): Lesson =>
-  parse(bundles[courses.flatMap(({ lessons }) => lessons).find((each) => each.id === id)?.folder ?? ""])
+const released = memoised(
+  (id): readonly Lesson[] => (archive.get(id) ?? []).map(({ files }) => parse(files)),
+  archive.size,
+)
+const latest = memoised(
+  (id): Lesson =>
+    parse(bundles[courses.flatMap(({ lessons }) => lessons).find((each) => each.id === id)?.folder ?? ""]),
+  archive.size,
+)
 
 const releasedLessons = recordings.filter((name) => /\/lessons\/(?!.*-before-rewind$)/.test(name))
 
