@@ -2,7 +2,7 @@ import { defineConfig } from "@playwright/test"
 import { returningVisitor } from "./e2e/support/chromium.ts"
 import { freePort } from "./e2e/support/free-port.ts"
 import { timeout } from "./e2e/support/timeout.ts"
-import { currentTier, filesIn, titlesIn } from "./src/tooling/test-tiers.ts"
+import { currentTier, filesToRun, titlesIn } from "./src/tooling/test-tiers.ts"
 
 // Workers also load this file. They inherit these variables from the main process and the global setup.
 const executablePath = process.env["CHROME_PATH"]
@@ -10,7 +10,7 @@ const port = (process.env["ORRERY_TEST_PORT"] ??= String(await freePort()))
 
 export default defineConfig({
   testDir: "e2e",
-  testMatch: filesIn(currentTier, "e2e/**/*.spec.ts"),
+  testMatch: filesToRun("e2e/**/*.spec.ts"),
   grep: titlesIn(currentTier),
   globalSetup: "./e2e/support/chromium.ts",
   // Node runs the sources as they are, which is much faster than transpiling the engine.

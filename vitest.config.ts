@@ -2,12 +2,12 @@ import { matchesGlob } from "node:path"
 import { defineConfig, type TestUserConfig } from "vitest/config"
 import { shareCompileCache } from "./src/tooling/compile-cache.ts"
 import { generate } from "./src/tooling/generate/generate.ts"
-import { currentTier, filesIn, titlesIn } from "./src/tooling/test-tiers.ts"
+import { currentTier, filesToRun, titlesIn } from "./src/tooling/test-tiers.ts"
 
 shareCompileCache()
 generate()
 
-const files = filesIn(currentTier, "{src,e2e}/**/*.test.ts")
+const files = filesToRun("{src,e2e}/**/*.test.ts")
 const matching = (...globs: string[]): string[] => files.filter((path) => globs.some((glob) => matchesGlob(path, glob)))
 
 /** These tests of the page run whole clusters and change no module's state, so they can share the faster modules. */
@@ -25,10 +25,13 @@ const shared = { isolate: false, experimental: { viteModuleRunner: false, nodeLo
 
 const sharedIn = (folder: string): string[] => matching(`${folder}/**`).filter((path) => !isolated.includes(path))
 
-// Vitest starts projects in the order of their names. The longest files are in e2e/, and starting them first leaves no
-// core idle at the end.
+const longest = matching("e2e/course/{lessons,*-in-depth}.test.ts")
+
+// Vitest starts projects in the order of their names. Starting the longest files first, and then the others in e2e/,
+// leaves no core idle at the end.
 const projects: TestUserConfig[] = [
-  { name: "e2e", include: sharedIn("e2e"), ...shared },
+  { name: "course", include: longest, ...shared },
+  { name: "e2e", include: sharedIn("e2e").filter((path) => !longest.includes(path)), ...shared },
   { name: "src", include: sharedIn("src"), ...shared },
   { name: "unshared", include: isolated },
 ]

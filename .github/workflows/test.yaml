@@ -14,13 +14,18 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  # The whole slow tier, in parts. The workflow succeeds, and so lets publish.yaml run, only if every part does.
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6]
     runs-on: ubuntu-latest
     # The tests use Debian's browsers, and compare the simulated commands with Debian's.
     container:
       image: node:24-bookworm
       options: --init --ipc=host
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
     - uses: actions/checkout@v6
       with:
@@ -29,9 +34,9 @@ jobs:
         persist-credentials: false
     - name: Own the files, as Git and Firefox require
       run: chown -R root . "$HOME"
-    - run: .ci/run
+    - run: .ci/run --all --shard=${{ matrix.shard }}/${{ strategy.job-total }}
     - if: failure()
       uses: actions/upload-artifact@v6
       with:
-        name: browser-failures
+        name: browser-failures-${{ matrix.shard }}
         path: e2e/output/browser/

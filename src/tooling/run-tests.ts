@@ -1,23 +1,64 @@
-// `npm test`: runs the quick unit and browser tests. `--all` adds the checks and the slow tests.
-// It ends with what was skipped or failed, and the line `N passed, M failed, K skipped`.
-import { spawn } from "node:child_process"
+// `npm test`: runs the quick unit and browser tests. `--all` adds the checks and the slow tests, and `--sample` adds the
+// checks and some of the slow tests. `--shard=1/4` runs one of four parts, of which the first has the checks.
+// It ends with what was left out, skipped or failed, and the line `N passed, M failed, K skipped`.
+import { spawn, spawnSync } from "node:child_process"
 import { once } from "node:events"
-import { mkdirSync } from "node:fs"
+import { mkdirSync, writeFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { parseArgs } from "node:util"
+import durations from "../../config/test-durations.json" with { type: "json" }
 import { check } from "./check.ts"
 import { shareCompileCache } from "./compile-cache.ts"
 import { generate } from "./generate/generate.ts"
 import { explainSkipped } from "./skipped-tests.ts"
-import { runPlaywright, runVitest, type Results } from "./test-suites.ts"
+import { durationsToStore, sampleFiles } from "./test-sample.ts"
+import { runPlaywright, runVitest, type Results, type Selection } from "./test-suites.ts"
+import { filesIn, filesWithSlowTests, seed, testFiles } from "./test-tiers.ts"
 
-const { values: options } = parseArgs({ options: { all: { type: "boolean" } } })
-const tier = options.all ? "slow" : "quick"
+const { all, sample, shard } = parseArgs({
+  options: { all: { type: "boolean" }, sample: { type: "boolean" }, shard: { type: "string" } },
+}).values
+if (sample && (all || shard)) throw new Error("Use --sample without --all and --shard.")
+const tier = all || sample ? "slow" : "quick"
+
+/** The files with uncommitted changes, and those of the last commit. Empty outside a repository. */
+function changedFiles(): readonly string[] {
+  const git = (...args: string[]): string[] => spawnSync("git", args, { encoding: "utf8" }).stdout?.match(/.+/g) ?? []
+  return [...git("diff", "--name-only", "HEAD~"), ...git("ls-files", "--others", "--exclude-standard")]
+}
+
+/** What to run, and a note on what that leaves out. */
+function plan(): { readonly selections: readonly Selection[]; readonly note?: string } {
+  if (!sample) return { selections: [{ tier, shard }] }
+  const candidates = filesWithSlowTests()
+  const sampled = sampleFiles(candidates, { seed, durations, changed: changedFiles() })
+  const leftOut = candidates.filter((path) => !sampled.includes(path))
+  writeFileSync("e2e/output/left-out.txt", `${leftOut.toSorted().join("\n")}\n`)
+  return {
+    selections: [
+      { tier: "slow", files: sampled },
+      { tier: "quick", files: filesIn("quick", testFiles).filter((path) => !sampled.includes(path)) },
+    ],
+    note:
+      `Left out, and not counted: the slow tests in ${leftOut.length} of the ${candidates.length} files that have some.\n` +
+      "e2e/output/left-out.txt lists those files, and `npm test -- --all` runs them.",
+  }
+}
 
 process.chdir(fileURLToPath(new URL("../..", import.meta.url)))
 shareCompileCache()
 mkdirSync("e2e/output", { recursive: true })
 generate()
+
+const { selections, note } = plan()
+function describeRun(): void {
+  if (tier === "quick") return
+  console.log(
+    `Seed ${seed}. To repeat this run: ORRERY_TEST_SEED=${seed} npm test -- ${process.argv.slice(2).join(" ")}`,
+  )
+  if (note) console.log(note)
+}
+describeRun()
 
 // The build mostly uses one core, so it runs in the background. If it fails, so do the browser tests, which retry it.
 const build = spawn(process.execPath, ["e2e/support/test-site.ts"], {
@@ -25,11 +66,20 @@ const build = spawn(process.execPath, ["e2e/support/test-site.ts"], {
   env: { ...process.env, ORRERY_TEST_TIER: tier },
 })
 const built = once(build, "exit")
-const results: Results[] = options.all ? [{ ...check(), skipped: [] }] : []
-results.push(runVitest(tier))
+const hasChecks = tier === "slow" && (!shard || shard.startsWith("1/"))
+const results: Results[] = hasChecks ? [{ ...check(), skipped: [] }] : []
+results.push(...selections.map(runVitest))
 await built
-results.push(runPlaywright(tier))
+// Otherwise a sample's quick tests would replace the whole site with their smaller one.
+if (build.exitCode === 0) process.env["ORRERY_TEST_REUSE_BUILD"] = "1"
+results.push(...selections.map(runPlaywright))
 console.log(`\nThe tests took ${(process.uptime() / 60).toFixed(1)} minutes.`)
+describeRun()
+
+if (all && !shard) {
+  const measured = Object.fromEntries(results.flatMap((each) => Object.entries(each.durations ?? {})))
+  writeFileSync("e2e/output/test-durations.json", `${JSON.stringify(durationsToStore(measured), null, 2)}\n`)
+}
 
 const passed = results.reduce((sum, each) => sum + each.passed, 0)
 const failed = results.flatMap((each) => each.failed)

@@ -1,9 +1,19 @@
 // Runs Vitest or Playwright, and reads the results from its JSON report.
 import { spawnSync } from "node:child_process"
-import { readFileSync, rmSync } from "node:fs"
+import { readFileSync, rmSync, writeFileSync } from "node:fs"
+import { relative } from "node:path"
 import type { JSONReport, JSONReportSpec, JSONReportSuite } from "@playwright/test/reporter"
 import type { JsonTestResults } from "vitest/node"
+import type { Durations } from "./test-sample.ts"
 import { titlesIn, type Tier } from "./test-tiers.ts"
+
+export interface Selection {
+  readonly tier: Tier
+  /** By default, all files of the tier. */
+  readonly files?: readonly string[]
+  /** One part of the tests, such as `1/4`. */
+  readonly shard?: string | undefined
+}
 
 export interface Results {
   readonly passed: number
@@ -11,12 +21,13 @@ export interface Results {
   readonly failed: readonly string[]
   /** The full titles of the skipped tests. */
   readonly skipped: readonly string[]
+  readonly durations?: Durations
 }
 
-export function runVitest(tier: Tier): Results {
+export function runVitest(selection: Selection): Results {
   const path = "e2e/output/vitest.json"
   const options = ["run", "--reporter=default", "--reporter=json", `--outputFile.json=${path}`]
-  return runSuite(tier, "vitest", options, path, (report: JsonTestResults) => ({
+  return runSuite(selection, "vitest", options, path, (report: JsonTestResults) => ({
     passed: report.numPassedTests,
     failed: report.testResults
       .flatMap(({ assertionResults }) => assertionResults)
@@ -27,13 +38,21 @@ export function runVitest(tier: Tier): Results {
       .filter(({ status }) => status !== "passed" && status !== "failed")
       .map(({ fullName }) => fullName)
       // Vitest also reports the tests of later tiers as skipped.
-      .filter((title) => titlesIn(tier).test(title)),
+      .filter((title) => titlesIn(selection.tier).test(title)),
+    durations: Object.fromEntries(
+      report.testResults.map(({ name, startTime, endTime }) => [
+        relative(".", name).replaceAll("\\", "/"),
+        (endTime - startTime) / 1_000,
+      ]),
+    ),
   }))
 }
 
-export function runPlaywright(tier: Tier): Results {
+export function runPlaywright(selection: Selection): Results {
+  // Playwright fails if it finds no test.
+  if (selection.files?.every((path) => !path.endsWith(".spec.ts"))) return { passed: 0, failed: [], skipped: [] }
   return runSuite(
-    tier,
+    selection,
     "playwright",
     ["test", "--reporter=list,json"],
     "e2e/output/playwright.json",
@@ -45,12 +64,27 @@ export function runPlaywright(tier: Tier): Results {
       skipped: specsIn(suites)
         .filter(({ tests }) => tests.some(({ status }) => status === "skipped"))
         .map(({ title }) => title),
+      durations: browserDurations(specsIn(suites)),
     }),
   )
 }
 
 const specsIn = (suites: readonly JSONReportSuite[] = []): readonly JSONReportSpec[] =>
   suites.flatMap((suite) => [...suite.specs, ...specsIn(suite.suites)])
+
+/** Playwright's durations omit `beforeAll`, so a test counts until its worker starts the next one. */
+function browserDurations(specs: readonly JSONReportSpec[]): Durations {
+  const runs = specs
+    .flatMap(({ file, tests }) => tests.flatMap(({ results }) => results.map((result) => ({ ...result, file }))))
+    .toSorted((a, b) => Date.parse(a.startTime) - Date.parse(b.startTime))
+  const seconds: Record<string, number> = {}
+  for (const [index, { file, startTime, duration, parallelIndex }] of runs.entries()) {
+    const next = runs.slice(index + 1).find((each) => each.parallelIndex === parallelIndex)
+    const millis = next ? Date.parse(next.startTime) - Date.parse(startTime) : duration
+    seconds[`e2e/${file}`] = (seconds[`e2e/${file}`] ?? 0) + millis / 1_000
+  }
+  return seconds
+}
 
 const failureText = (title: string, error = ""): string => [title, ...error.slice(0, 1_000).split("\n")].join("\n  ")
 
@@ -59,18 +93,25 @@ const failureText = (title: string, error = ""): string => [title, ...error.slic
  * as one failure.
  */
 function runSuite<Report>(
-  tier: Tier,
+  { tier, files, shard }: Selection,
   command: string,
   options: string[],
   reportPath: string,
   read: (report: Report) => Results,
 ): Results {
   rmSync(reportPath, { force: true })
-  const { status } = spawnSync([command, ...options].join(" "), {
+  const listPath = "e2e/output/test-list.txt"
+  if (files) writeFileSync(listPath, files.join("\n"))
+  const { status } = spawnSync([command, ...options, ...(shard ? [`--shard=${shard}`] : [])].join(" "), {
     stdio: "inherit",
     // On Windows, npm installs tools as .cmd files, which only a shell can start.
     shell: true,
-    env: { ...process.env, ORRERY_TEST_TIER: tier, PLAYWRIGHT_JSON_OUTPUT_FILE: reportPath },
+    env: {
+      ...process.env,
+      ORRERY_TEST_TIER: tier,
+      ORRERY_TEST_LIST: files && listPath,
+      PLAYWRIGHT_JSON_OUTPUT_FILE: reportPath,
+    },
   })
   const results = readReport(reportPath, read)
   return status === 0 || results.failed.length > 0 ? results : { ...results, failed: [`${command}, outside any test`] }

@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
-import { expect, onTestFinished, test } from "vitest"
-import { filesIn, titlesIn } from "./test-tiers.ts"
+import { expect, onTestFinished, test, vi } from "vitest"
+import { filesIn, filesToRun, filesWithSlowTests, titlesIn } from "./test-tiers.ts"
 
 /** Writes the files to a temporary folder, and returns a glob for them. */
 function globOf(files: Record<string, string>): string {
@@ -22,6 +22,22 @@ test.each([
   expect(names.toSorted()).toEqual(expected)
   const titles = ["a mail to me@slow.example", "b has\ntwo lines @slow", "c is a group @long with a test"]
   expect(titles.filter((title) => titlesIn(tier).test(title)).map((title) => title[0])).toEqual(expected)
+})
+
+test("a file has slow tests if it or one of its titles has the tag", () => {
+  const glob = globOf({ a: 'test("one @slow")\n', b: "// @slow\n", c: "// @long\n", d: 'test("one")\n' })
+  const names = filesWithSlowTests(glob).map((path) => basename(path))
+  expect(names.toSorted()).toEqual(["a", "b"])
+})
+
+test("a list narrows the files of a run", () => {
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const glob = globOf({ a: "", b: "" })
+  vi.stubEnv("ORRERY_TEST_LIST", undefined)
+  const [first = "", ...others] = filesToRun(glob)
+  expect(others).toHaveLength(1)
+  vi.stubEnv("ORRERY_TEST_LIST", globOf({ list: `${first}\nother` }).replace("*", "list"))
+  expect(filesToRun(glob)).toEqual([first])
 })
 
 test("a misspelled tag of a file is an error", () => {

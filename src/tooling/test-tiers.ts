@@ -18,6 +18,10 @@ const defaultTier: Tier = process.env["npm_lifecycle_event"]?.startsWith("test:l
 
 export const currentTier: Tier = tierNamed(process.env["ORRERY_TEST_TIER"] ?? defaultTier, "ORRERY_TEST_TIER")
 
+/** The seed of property tests and samples. */
+export const seed: number = Number(process.env["ORRERY_TEST_SEED"] ?? 1)
+if (!Number.isInteger(seed) || seed < 1) throw new Error("ORRERY_TEST_SEED must be a positive whole number.")
+
 const tiersAfter = (tier: Tier): readonly Tier[] => tiers.slice(tiers.indexOf(tier) + 1)
 
 function tierOfFile(path: string): Tier {
@@ -30,6 +34,20 @@ export const filesIn = (tier: Tier, glob: string): string[] =>
   globSync(glob, { exclude: ["e2e/output", "**/node_modules"] })
     .filter((path) => !tiersAfter(tier).includes(tierOfFile(path)))
     .map((path) => path.replaceAll("\\", "/"))
+
+export const testFiles = "{src,e2e}/**/*.{test,spec}.ts"
+
+export const filesWithSlowTests = (glob: string = testFiles): string[] =>
+  filesIn("slow", glob).filter((path) => / @slow\b/.test(readFileSync(path, "utf8")))
+
+/** The files that this run loads. `npm test -- --sample` narrows them to a list, which is too long for a command line. */
+export function filesToRun(glob: string): string[] {
+  const files = filesIn(currentTier, glob)
+  const listPath = process.env["ORRERY_TEST_LIST"]
+  if (!listPath) return files
+  const listed = new Set(readFileSync(listPath, "utf8").split("\n"))
+  return files.filter((path) => listed.has(path))
+}
 
 /** Matches the full titles of the tests that a run of the tier includes. */
 export function titlesIn(tier: Tier): RegExp {

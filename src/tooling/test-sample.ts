@@ -1,0 +1,73 @@
+// Chooses the files whose slow tests `npm test -- --sample` runs. The choice depends on stored durations and never on a
+// clock, so a seed chooses the same files on every machine, and every seed takes about as long.
+import { Picker } from "../teaching/practice/picker.ts"
+
+/** Seconds on one worker, by the path of a test file. */
+export type Durations = Readonly<Record<string, number>>
+
+/** Every sample has these. They check the course and the manual, and open what earlier releases stored. */
+export const alwaysSampled: readonly string[] = [
+  "e2e/compat/corpus/sampled-recordings.test.ts",
+  "e2e/compat/editions.test.ts",
+  "e2e/compat/files.test.ts",
+  "e2e/compat/lesson-archive.test.ts",
+  "e2e/compat/messages.test.ts",
+  "e2e/course/competencies.test.ts",
+  "e2e/course/drills.test.ts",
+  "e2e/course/exams.test.ts",
+  "e2e/course/incident-catalogue.test.ts",
+  "e2e/course/incident-repairs.test.ts",
+  "e2e/course/lessons.test.ts",
+  "e2e/course/quoted-commands.test.ts",
+  "e2e/course/task-bank.test.ts",
+  "e2e/course/task-solutions.test.ts",
+  "e2e/manual/examples.test.ts",
+]
+
+/** The total duration of a sample's other files. Two workers take half as long. */
+export const budgetSeconds = 700
+
+/** Shorter unit tests are not stored, so that the list seldom changes. */
+const shortSeconds = 3
+const isBrowserTest = (path: string): boolean => path.endsWith(".spec.ts")
+
+export const secondsOf = (path: string, durations: Durations): number =>
+  durations[path] ?? (isBrowserTest(path) ? 60 : shortSeconds)
+
+/** The content of config/test-durations.json, given the durations of a whole run. */
+export function durationsToStore(measured: Durations): Durations {
+  const rounded = Object.entries(measured).map(([path, seconds]) => [path, Math.ceil(seconds)] as const)
+  const kept = rounded.filter(([path, seconds]) => isBrowserTest(path) || seconds > shortSeconds)
+  return Object.fromEntries(kept.toSorted(([a], [b]) => (a < b ? -1 : 1)))
+}
+
+export interface SampleOptions {
+  readonly seed: number
+  readonly durations: Durations
+  /** The paths of the files that were changed last. */
+  readonly changed: readonly string[]
+}
+
+const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1)
+
+/** Changed tests, and then tests beside changed files, get up to half of the budget. The seed chooses the rest. */
+export function sampleFiles(files: readonly string[], { seed, durations, changed }: SampleOptions): readonly string[] {
+  const chosen = new Set(files.filter((path) => alwaysSampled.includes(path)))
+  let spentSeconds = 0
+  function fill(candidates: readonly string[], limitSeconds: number): void {
+    for (const path of candidates) {
+      const seconds = secondsOf(path, durations)
+      if (chosen.has(path) || spentSeconds + seconds > limitSeconds) continue
+      chosen.add(path)
+      spentSeconds += seconds
+    }
+  }
+
+  const shuffled = new Picker(seed, "test files").shuffled(files.toSorted())
+  const changedFolders = new Set(changed.map(folderOf))
+  const edited = shuffled.filter((path) => changed.includes(path))
+  const nearby = shuffled.filter((path) => changedFolders.has(folderOf(path)))
+  fill([...edited, ...nearby], budgetSeconds / 2)
+  fill(shuffled, budgetSeconds)
+  return [...chosen].toSorted()
+}
