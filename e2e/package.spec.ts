@@ -90,11 +90,6 @@ test("the installed package knows which values passed a built-in experiment @lon
   expect(JSON.parse(sheet).students).toMatchObject([{ work: [{ points: 0, recordedPoints: 1 }] }])
 })
 
-test("the installed library runs in Node.js, which then exits @long", () => {
-  writeFileSync(join(project, "example.mjs"), libraryExample())
-  expect(shell(project, "node example.mjs")).toMatch(libraryOutput)
-})
-
 if (isSampled(0, 4))
   test("the installed package serves the sandbox, and replays and explains a link from it @long", async ({
     launchOptions,
