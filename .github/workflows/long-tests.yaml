@@ -28,13 +28,14 @@ jobs:
         seed=${SEED:-$((RANDOM + 2))}
         [[ $seed =~ ^[1-9][0-9]*$ ]] || { echo "::error::The seed must be a positive whole number."; exit 1; }
         echo "seed=$seed" >> "$GITHUB_OUTPUT"
-        echo "To repeat this run: ORRERY_TEST_SEED=$seed npm run test:long" | tee -a "$GITHUB_STEP_SUMMARY"
+        echo "To repeat this run: ORRERY_TEST_EVERY_CASE=1 ORRERY_TEST_SEED=$seed npm run test:long" | tee -a "$GITHUB_STEP_SUMMARY"
 
   test:
     needs: seed
     timeout-minutes: 300
     env:
       ORRERY_TEST_SEED: ${{ needs.seed.outputs.seed }}
+      ORRERY_TEST_EVERY_CASE: "1"
       ORRERY_SHARED: /tmp/test-data
     strategy:
       fail-fast: false

@@ -1,5 +1,6 @@
 // @long
 import { test } from "vitest"
+import { sampleCases } from "../../src/dev/testing/sample-cases.ts"
 import { answerCases } from "./check-answers.ts"
 
-test.each(answerCases)("%s", (_, run) => run())
+test.each(sampleCases(answerCases, 40))("%s", (_, run) => run())

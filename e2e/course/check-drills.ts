@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { beforeAll, describe, expect, test } from "vitest"
+import { sampleCases } from "../../src/dev/testing/sample-cases.ts"
 import { minutes, seconds, type Micros } from "../../src/core/base/time.ts"
 import { builtinLessons } from "../../src/cli/lesson-folders.ts"
 import {
@@ -71,7 +72,7 @@ export function expectDrillSolved(name: string): void {
   expect(untouched.scenarioRun?.status, "doing nothing").not.toBe("passed")
 }
 
-/** Declares tests of all solutions and mistakes of these drills. */
+/** Declares tests of all solutions and mistakes of a sample of these drills and seeds. */
 export function testDrills(names: readonly string[], seeds: number): void {
   function expectNoPass(cluster: HeadlessCluster): void {
     cluster.runUntil(() => cluster.hasEnded, wholeRun, seconds(2))
@@ -80,7 +81,7 @@ export function testDrills(names: readonly string[], seeds: number): void {
   }
 
   const runs = names.flatMap((name) => Array.from({ length: seeds }, (_, i) => [name, i + 1] as const))
-  describe.each(runs)("drill %s, seed %i", (name, seed) => {
+  describe.each(sampleCases(runs, 3))("drill %s, seed %i", (name, seed) => {
     const mistakes = files.filter((file) => file.startsWith(`${name}.wrong-`))
     let scenario: ScenarioFile
     let start: HeadlessCluster

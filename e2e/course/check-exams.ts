@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { beforeAll, describe, expect, test } from "vitest"
+import { sampleCases } from "../../src/dev/testing/sample-cases.ts"
 import { readDocuments } from "../../src/core/api/yaml.ts"
 import { minutes, seconds } from "../../src/core/base/time.ts"
 import { builtinLessons } from "../../src/cli/lesson-folders.ts"
@@ -76,7 +77,7 @@ const maxPoints = ({ checks }: Task): number => checks.reduce((sum, { goal }) =>
 export function testExams({ seeds, thorough }: { readonly seeds: number; readonly thorough: boolean }): void {
   const exams = Object.keys(weights) as (keyof typeof weights)[]
   const runs = exams.flatMap((exam) => Array.from({ length: seeds }, (_, i) => [exam, i + 1] as const))
-  describe.each(runs)("exam %s, seed %i", { timeout: 300_000 }, (exam, seed) => {
+  describe.each(thorough ? sampleCases(runs, 1) : runs)("exam %s, seed %i", { timeout: 300_000 }, (exam, seed) => {
     const file = readScenarioFile(read(`${exam}.yaml`), read)
     if ("problems" in file) throw new Error(file.problems.map((each) => problemText(exam, each)).join("\n"))
     const { topology, script } = file.scenario

@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs"
 import { load } from "js-yaml"
 import { assert, expect, test } from "vitest"
+import { sampleCases } from "../../src/dev/testing/sample-cases.ts"
 import { minutes, seconds } from "../../src/core/base/time.ts"
 import { openIncident } from "../../src/cli/incident/audit.ts"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
@@ -39,17 +40,18 @@ function incidentFor(id: string, { application, workload, valid, wrong }: Answer
   return generateIncident(catalogue, { ...plan, causes: [answered] })
 }
 
-for (const [id, list] of Object.entries(answers))
-  for (const [i, answer] of list.entries()) {
-    const isValid = "valid" in answer
-    test(`${id}: ${isValid ? "valid" : "wrong"} answer ${i + 1}`, () => {
-      const { incident, files } = incidentFor(id, answer)
-      const cluster = openIncident(files)
-      if (typeof cluster === "string") expect.fail(cluster)
-      expect(cluster.enter(scriptOf(["set -e", ...repairOf(incident, undefined)]))).toBe("")
-      cluster.runUntil(() => cluster.hasEnded, minutes(isValid ? 8 : 2), seconds(2))
-      const { state, why = "" } = cluster.scenarioRun?.goals[0] ?? {}
-      expect(state === "passed", why).toBe(isValid)
-      expect(why).toContain(answer.says ?? "")
-    })
-  }
+const cases = Object.entries(answers).flatMap(([id, list]) => list.map((answer, i) => ({ id, answer, i })))
+
+for (const { id, answer, i } of sampleCases(cases, 6)) {
+  const isValid = "valid" in answer
+  test(`${id}: ${isValid ? "valid" : "wrong"} answer ${i + 1}`, () => {
+    const { incident, files } = incidentFor(id, answer)
+    const cluster = openIncident(files)
+    if (typeof cluster === "string") expect.fail(cluster)
+    expect(cluster.enter(scriptOf(["set -e", ...repairOf(incident, undefined)]))).toBe("")
+    cluster.runUntil(() => cluster.hasEnded, minutes(isValid ? 8 : 2), seconds(2))
+    const { state, why = "" } = cluster.scenarioRun?.goals[0] ?? {}
+    expect(state === "passed", why).toBe(isValid)
+    expect(why).toContain(answer.says ?? "")
+  })
+}

@@ -1,5 +1,7 @@
 // What each incident of edition 2 names as at fault, compared with what its generator knows.
 import { assert, describe, expect, test } from "vitest"
+import { seed } from "../../src/tooling/test-tiers.ts"
+import { sampleCases } from "../../src/dev/testing/sample-cases.ts"
 import { openIncident } from "../../src/cli/incident/audit.ts"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
 import { builtinLessons, filesIn } from "../../src/cli/lesson-folders.ts"
@@ -16,7 +18,6 @@ import { diagnosisShape } from "../../src/world/scenarios/diagnosis.ts"
 import { readScenario } from "../../src/world/scenarios/script/scenario.ts"
 
 const catalogue = loadCatalogue()
-const seed = Math.abs(Number(process.env["ORRERY_TEST_SEED"] ?? 1))
 const planOf = (cause: Cause, from = catalogue): IncidentPlan =>
   planIncident(from, { edition: 2, level: cause.level as Level, seed }, cause)
 
@@ -113,7 +114,7 @@ describe("the culprits @long", () => {
     }
   })
 
-  test.for(catalogue.causes)("of $id exist in its cluster", (cause) => {
+  test.for(sampleCases(catalogue.causes, 4))("of $id exist in its cluster", (cause) => {
     const cluster = openIncident(read(planOf(cause)).files)
     if (typeof cluster === "string") assert.fail(cluster)
     const culprits = cluster.scenarioRun?.diagnosis?.culprits ?? []

@@ -6,7 +6,7 @@ import { latestEdition as edition } from "../../src/teaching/practice/editions.t
 import type { Level } from "../../src/teaching/practice/incidents/code.ts"
 import { generateIncident } from "../../src/teaching/practice/incidents/generate.ts"
 import { planIncident } from "../../src/teaching/practice/incidents/plan.ts"
-import { seed } from "../support/sample.ts"
+import { seed } from "../../src/tooling/test-tiers.ts"
 import { sampleContent } from "./sample-content.ts"
 
 const catalogue = loadCatalogue()

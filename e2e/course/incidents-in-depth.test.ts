@@ -1,5 +1,7 @@
 // @long
 import { describe, expect, test } from "vitest"
+import { runsEveryCase, seed } from "../../src/tooling/test-tiers.ts"
+import { sampleCases } from "../../src/dev/testing/sample-cases.ts"
 import { minutes } from "../../src/core/base/time.ts"
 import { auditIncident, openIncident } from "../../src/cli/incident/audit.ts"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
@@ -9,15 +11,15 @@ import { generateIncident } from "../../src/teaching/practice/incidents/generate
 import { planIncident } from "../../src/teaching/practice/incidents/plan.ts"
 
 const catalogue = loadCatalogue()
-const firstSeed = 1_000 * Math.abs(Number(process.env["ORRERY_TEST_SEED"] ?? 1))
+const firstSeed = 1_000 * seed
 
-describe("201 seeds", () => {
+describe("a drawn incident", () => {
   const codes = levels.flatMap((level) =>
     Array.from({ length: 67 }, (_, i) => ({ edition: latestEdition, level, seed: firstSeed + i })),
   )
   const explained: boolean[] = []
 
-  for (const code of codes) {
+  for (const code of sampleCases(codes, 3)) {
     const plan = planIncident(catalogue, code)
     test(`${formatCode(code)} (${plan.causes.map(({ id }) => id).join(", ")}) is fair`, () => {
       const { problems, isExplained } = auditIncident(generateIncident(catalogue, plan))
@@ -26,6 +28,8 @@ describe("201 seeds", () => {
     })
   }
 
+  // A sample is too small for a percentage.
+  if (!runsEveryCase) return
   test("Why? names the cause of at least 95% of those that it can see", () => {
     const count = explained.filter(Boolean).length
     console.info(`Why? names the cause of ${count} of ${explained.length} incidents.`)
@@ -34,7 +38,7 @@ describe("201 seeds", () => {
 })
 
 describe("left alone until the deadline", () => {
-  test.for(catalogue.causes)("$id earns no points", (cause) => {
+  test.for(sampleCases(catalogue.causes, 1))("$id earns no points", (cause) => {
     const plan = planIncident(
       catalogue,
       { edition: latestEdition, level: cause.level as Level, seed: firstSeed },

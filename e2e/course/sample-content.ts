@@ -1,8 +1,8 @@
-import { isSampled } from "../support/sample.ts"
+import { runsEveryCase, seed } from "../../src/tooling/test-tiers.ts"
 import { lastEdited } from "./last-edited.ts"
 
 /**
- * Every item in a long run. Otherwise one in `shares`, which the seed chooses, and those that were edited last.
+ * One item in `shares`, which the seed chooses, and those that were edited last, unless every case was asked for.
  * `prefixOf` gives the start of the paths of an item's files, relative to lessons/.
  */
 export function sampleContent<Item>(
@@ -10,6 +10,7 @@ export function sampleContent<Item>(
   shares: number,
   prefixOf: (item: Item) => string,
 ): readonly Item[] {
+  if (runsEveryCase) return items
   const edited = lastEdited(items, 3, prefixOf)
-  return items.filter((item, index) => isSampled(index % shares, shares) || edited.includes(item))
+  return items.filter((item, index) => index % shares === seed % shares || edited.includes(item))
 }

@@ -1,14 +1,17 @@
 // @slow
 import { expect, test } from "vitest"
+import { seed } from "../../src/tooling/test-tiers.ts"
 import { auditSolutions } from "../../src/cli/tasks/audit.ts"
 import { loadBank } from "../../src/cli/tasks/bank.ts"
 import { latestEdition as edition } from "../../src/teaching/practice/editions.ts"
 import { generateTaskSet } from "../../src/teaching/practice/tasks/generate.ts"
-import { seed } from "../support/sample.ts"
+import { isLongRun } from "../support/sample.ts"
 import { sampleContent } from "./sample-content.ts"
 
 const bank = loadBank()
 
-test.each(sampleContent(bank, 10, ({ path }) => `practice/tasks/${path}`).map(({ id }) => id))("task %s", (id) => {
+const tasks = isLongRun ? bank : sampleContent(bank, 10, ({ path }) => `practice/tasks/${path}`)
+
+test.each(tasks.map(({ id }) => id))("task %s", (id) => {
   expect(auditSolutions(generateTaskSet(bank, { kind: "practice", ids: [id], edition, seed }))).toEqual([])
 })

@@ -1,5 +1,6 @@
 // @long
-import { describe, expect, test } from "vitest"
+import { expect, test } from "vitest"
+import { sampleCases } from "../../src/dev/testing/sample-cases.ts"
 import { minutes } from "../../src/core/base/time.ts"
 import { auditSlowLearner, auditTaskSet } from "../../src/cli/tasks/audit.ts"
 import { loadBank } from "../../src/cli/tasks/bank.ts"
@@ -10,22 +11,32 @@ import { variantsOf } from "./task-variants.ts"
 
 const bank = loadBank()
 
-test.each(bank)("every variant of $id scores only right answers", { timeout: 300_000 }, (task) => {
+test.each(sampleCases(bank, 10))("every variant of $id scores only right answers", { timeout: 300_000 }, (task) => {
   expect(variantsOf(task).flatMap(auditTaskSet)).toEqual([])
 })
 
-describe.each([1, 2, 3])("seed %i", { timeout: 300_000 }, (seed) => {
-  test.each(drawnSelections)("the tasks of %j do not break each other", (selection) => {
+const draws = [1, 2, 3].flatMap((seed) => drawnSelections.map((selection) => [seed, selection] as const))
+
+test.each(sampleCases(draws, 1))(
+  "seed %i: the tasks of %j do not break each other",
+  { timeout: 300_000 },
+  (seed, selection) => {
     expect(auditTaskSet(generateTaskSet(bank, { ...selection, edition, seed }))).toEqual([])
-  })
-})
+  },
+)
 
 // The two CKA exams have a stalled rollout, a Deployment past its progress deadline and a crashing API server.
-test.each([
+const lateExams = [
   ["cka", 17],
   ["cka", 35],
   ["ckad", 1],
   ["ckad", 2],
-] as const)("the %s exam of seed %i can be solved or submitted 70 minutes late", { timeout: 600_000 }, (exam, seed) => {
-  expect(auditSlowLearner(generateTaskSet(bank, { kind: "exam", exam, edition, seed }), minutes(70))).toEqual([])
-})
+] as const
+
+test.each(sampleCases(lateExams, 1))(
+  "the %s exam of seed %i can be solved or submitted 70 minutes late",
+  { timeout: 600_000 },
+  (exam, seed) => {
+    expect(auditSlowLearner(generateTaskSet(bank, { kind: "exam", exam, edition, seed }), minutes(70))).toEqual([])
+  },
+)

@@ -2,6 +2,7 @@
 // Leaves screenshots in e2e/output/sites/.
 import { readFileSync } from "node:fs"
 import { expect, test, type Page } from "@playwright/test"
+import { sampleCases } from "../../src/dev/testing/sample-cases.ts"
 import { listFiles } from "../../src/tooling/site/files.ts"
 import { closeServers, serve } from "../support/hosting.ts"
 import { dockOf, layoutOf, press, reachableIn, runControl } from "../support/run-buttons.ts"
@@ -15,6 +16,7 @@ const windows = [
   { width: 1366, height: 700 },
   { width: 1920, height: 1080 },
 ]
+const displays = windows.flatMap((size) => (["light", "dark"] as const).map((colorScheme) => ({ size, colorScheme })))
 
 // The sites of one generator share a folder.
 test.describe.configure({ mode: "default" })
@@ -102,20 +104,19 @@ for (const generator of generators)
       url = (await serve(() => site)) + generator.firstPage
     })
 
-    for (const size of windows)
-      for (const colorScheme of ["light", "dark"] as const)
-        test(`a tutorial of two pages, ${size.width} pixels wide and ${colorScheme}`, async ({ page }) => {
-          const errors: string[] = []
-          page.on("pageerror", ({ message }) => errors.push(message))
-          page.on("console", (message) => /hydrat|React error/i.test(message.text()) && errors.push(message.text()))
-          await page.setViewportSize(size)
-          await page.emulateMedia({ colorScheme })
-          await expectUnchangedPage(page, url, colorScheme)
-          const prefix = `e2e/output/sites/${generator.name.split(" ")[0]}-${size.width}-${colorScheme}`
-          await followTutorial(page, (name) => page.screenshot({ path: `${prefix}-${name}.png` }))
-          await expect(dockOf(page).locator("html")).toHaveAttribute("data-theme", colorScheme)
-          expect(errors).toEqual([])
-        })
+    for (const { size, colorScheme } of sampleCases(displays, 1))
+      test(`a tutorial of two pages, ${size.width} pixels wide and ${colorScheme}`, async ({ page }) => {
+        const errors: string[] = []
+        page.on("pageerror", ({ message }) => errors.push(message))
+        page.on("console", (message) => /hydrat|React error/i.test(message.text()) && errors.push(message.text()))
+        await page.setViewportSize(size)
+        await page.emulateMedia({ colorScheme })
+        await expectUnchangedPage(page, url, colorScheme)
+        const prefix = `e2e/output/sites/${generator.name.split(" ")[0]}-${size.width}-${colorScheme}`
+        await followTutorial(page, (name) => page.screenshot({ path: `${prefix}-${name}.png` }))
+        await expect(dockOf(page).locator("html")).toHaveAttribute("data-theme", colorScheme)
+        expect(errors).toEqual([])
+      })
   })
 
 test("an author's VitePress site keeps its tabs, and its titles and removed lines are understood @long", async ({

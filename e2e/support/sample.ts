@@ -1,16 +1,17 @@
-// Repeated cases run as a seeded sample in the quick and slow tiers, and in full in `npm run test:long`.
-import { currentTier } from "../../src/tooling/test-tiers.ts"
+// Seeded samples of a test's few variants. For a long test with many cases, see src/dev/testing/sample-cases.ts.
+import { currentTier, runsEveryCase, seed } from "../../src/tooling/test-tiers.ts"
 
 export const isLongRun: boolean = currentTier === "long"
 
-export const seed: number = Math.abs(Number(process.env["ORRERY_TEST_SEED"] ?? 1))
+const oneOf = <Case>(cases: readonly Case[], offset: number): readonly Case[] =>
+  cases.filter((_, index) => index === (seed + offset) % cases.length)
 
 /**
  * All cases in a long run, and otherwise one. Consecutive seeds take consecutive cases.
  * Callers with the same cases pass different offsets, so that one run covers several.
  */
 export function sample<Case>(cases: readonly Case[], offset = 0): readonly Case[] {
-  return isLongRun ? cases : cases.filter((_, index) => index === (seed + offset) % cases.length)
+  return isLongRun ? cases : oneOf(cases, offset)
 }
 
 /** Whether a {@link sample} of `count` cases includes the case with this index. For tests that share no body. */
@@ -26,7 +27,7 @@ export const colorSchemes = ["light", "dark"] as const
 
 type Size = keyof typeof viewports
 
-/** A {@link sample} of these viewports in both color schemes. */
+/** One of these viewports in one color scheme, unless every case was asked for. */
 export function sampleDisplays(offset: number, sizes: readonly Size[] = ["desktop", "embed", "phone"]) {
   const displays = sizes.flatMap((size) =>
     colorSchemes.map((colorScheme) => ({
@@ -36,5 +37,5 @@ export function sampleDisplays(offset: number, sizes: readonly Size[] = ["deskto
       colorScheme,
     })),
   )
-  return sample(displays, offset)
+  return runsEveryCase ? displays : oneOf(displays, offset)
 }

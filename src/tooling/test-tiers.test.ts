@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
 import { expect, onTestFinished, test, vi } from "vitest"
-import { filesIn, filesToRun, filesWithSlowTests, titlesIn } from "./test-tiers.ts"
+import { filesIn, filesToRun, filesWithSlowTests, hasTitleFilter, titlesIn } from "./test-tiers.ts"
 
 /** Writes the files to a temporary folder, and returns a glob for them. */
 function globOf(files: Record<string, string>): string {
@@ -38,6 +38,11 @@ test("a list narrows the files of a run", () => {
   expect(others).toHaveLength(1)
   vi.stubEnv("ORRERY_TEST_LIST", globOf({ list: `${first}\nother` }).replace("*", "list"))
   expect(filesToRun(glob)).toEqual([first])
+})
+
+test("only an option that selects titles asks for cases by name", () => {
+  const args = ["-t", "--testNamePattern=a", "-g", "--grep", "--grep-invert", "--trace", "a-t"]
+  expect(args.filter((arg) => hasTitleFilter(["run", arg]))).toEqual(args.slice(0, 4))
 })
 
 test("a misspelled tag of a file is an error", () => {

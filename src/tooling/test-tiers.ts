@@ -22,6 +22,16 @@ export const currentTier: Tier = tierNamed(process.env["ORRERY_TEST_TIER"] ?? de
 export const seed: number = Number(process.env["ORRERY_TEST_SEED"] ?? 1)
 if (!Number.isInteger(seed) || seed < 1) throw new Error("ORRERY_TEST_SEED must be a positive whole number.")
 
+/** Whether the arguments of Vitest or Playwright select tests by their title. */
+export const hasTitleFilter = (args: readonly string[]): boolean =>
+  args.some((arg) => /^(-t|--testNamePattern|--test-name-pattern|-g|--grep)(=|$)/.test(arg))
+
+// A case that is asked for by name must exist, whatever the seed. Workers inherit the variable, but not the arguments.
+if (hasTitleFilter(process.argv)) process.env["ORRERY_TEST_EVERY_CASE"] ??= "1"
+
+/** Whether long tests that repeat one check take all their cases, instead of a sample. */
+export const runsEveryCase: boolean = currentTier === "long" && process.env["ORRERY_TEST_EVERY_CASE"] === "1"
+
 const tiersAfter = (tier: Tier): readonly Tier[] => tiers.slice(tiers.indexOf(tier) + 1)
 
 function tierOfFile(path: string): Tier {

@@ -1,7 +1,10 @@
 // @long
+import { sampleCases } from "../../../src/dev/testing/sample-cases.ts"
 import { testRecordings } from "./check-corpus.ts"
 import { testGrading } from "./check-grading.ts"
 import { recordings } from "./files.ts"
 
-testRecordings(recordings)
-testGrading(recordings.filter((name) => !name.includes("/lessons/")))
+const results = recordings.filter((name) => !name.includes("/lessons/"))
+
+testRecordings(sampleCases(recordings, 24))
+testGrading(sampleCases(results, 4))

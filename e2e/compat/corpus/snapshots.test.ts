@@ -1,5 +1,6 @@
 // @long
+import { sampleCases } from "../../../src/dev/testing/sample-cases.ts"
 import { testSnapshots } from "./check-snapshots.ts"
 import { recordings } from "./files.ts"
 
-testSnapshots(recordings)
+testSnapshots(sampleCases(recordings, 4))

@@ -1,5 +1,6 @@
 // @long
 import { expect, test } from "vitest"
+import { sampleCases } from "../../../src/dev/testing/sample-cases.ts"
 import { open } from "../headless.ts"
 import { fixture, fixturePath } from "../release-709eb452.ts"
 import { alteredOrrery, replayAltered } from "./altered/engine.ts"
@@ -9,8 +10,9 @@ import { sample } from "./sample.ts"
 
 const quoting = quotingResults.map((name): NamedText => [name, quotingResult(name)])
 
-test.each(["slower", "slowest", "faster"] as const)("the ids quoted in 0.3.0 are found on the %s engine", (timings) =>
-  expectSameOutcomes(timings, quoting),
+test.each(sampleCases(["slower", "slowest", "faster"] as const, 1))(
+  "the ids quoted in 0.3.0 are found on the %s engine",
+  (timings) => expectSameOutcomes(timings, quoting),
 )
 
 test("they are kept once this engine has saved the results", async () => {
@@ -26,13 +28,16 @@ test("they are kept once this engine has saved the results", async () => {
   await expectSameOutcomes("slowest", resaved)
 })
 
-test.each(["slower", "faster"] as const)("a sample keeps its outcomes and points on the %s engine", (timings) => {
-  const names = [...sample(ofKind("lessons"), 6), ...sample(ofKind("drills"), 3)]
-  return expectSameOutcomes(
-    timings,
-    names.map((name) => [name, recordingNamed(name).text]),
-  )
-})
+test.each(sampleCases(["slower", "faster"] as const, 1))(
+  "a sample keeps its outcomes and points on the %s engine",
+  (timings) => {
+    const names = [...sample(ofKind("lessons"), 6), ...sample(ofKind("drills"), 3)]
+    return expectSameOutcomes(
+      timings,
+      names.map((name) => [name, recordingNamed(name).text]),
+    )
+  },
+)
 
 test("a command waits for the Pods that were ready when it was recorded", () => {
   const names = ["0.2.0/lessons/statefulsets", "0.3.0/lessons/hardening"]

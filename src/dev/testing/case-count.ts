@@ -1,5 +1,5 @@
-import { currentTier } from "../../tooling/test-tiers.ts"
+import { currentTier, runsEveryCase } from "../../tooling/test-tiers.ts"
 
-/** The number of cases for a property test, given the number for a run of each tier. */
-export const caseCount = (long: number, slow: number = Math.ceil(long / 4), quick: number = slow): number =>
-  ({ long, slow, quick })[currentTier]
+/** The number of cases for a property test. A long run takes twice as many as a slow one, unless it takes every case. */
+export const caseCount = (every: number, slow: number = Math.ceil(every / 4), quick: number = slow): number =>
+  runsEveryCase ? every : { long: Math.min(every, 2 * slow), slow, quick }[currentTier]

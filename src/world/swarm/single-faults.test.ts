@@ -1,5 +1,6 @@
 // @long
 import { expect, test } from "vitest"
+import { sampleCases } from "../../dev/testing/sample-cases.ts"
 import { defaultTopology } from "../cluster/topology.ts"
 import { planOf } from "./plan.ts"
 import { swarmedFaults } from "./registry-faults.ts"
@@ -7,7 +8,7 @@ import { runPlan } from "./swarm.ts"
 import { deployments } from "./workloads/deployments.ts"
 import { statefulSets } from "./workloads/stateful-sets.ts"
 
-test.each(swarmedFaults)("%s alone finds a target, and the cluster recovers", (kind) => {
+test.each(sampleCases(swarmedFaults, 5))("%s alone finds a target, and the cluster recovers", (kind) => {
   const plan = planOf({
     topology: defaultTopology,
     faults: [kind],
