@@ -12,7 +12,7 @@ import { inputOfRequest } from "../terminal-input.ts"
 import { terminalStateOf } from "../terminal-state.ts"
 import { startInCopy } from "./copied-command.on-demand.ts"
 import type { CopiedCommand, RepeatedInput } from "./copied-command.ts"
-import { lineToMatch } from "./shell-changes.ts"
+import { hasChanged, lineToMatch } from "./shell-changes.ts"
 
 interface Running {
   readonly request: RequestOf<"run">
@@ -133,7 +133,7 @@ export class PastCommands {
     this.listings = [...this.listings, ...listings].slice(-rememberedMax)
     const { initialShell, shell: current } = command
     const name = request.shell ?? ""
-    if (initialShell && current && lineToMatch(initialShell, current) !== "")
+    if (initialShell && current && hasChanged(initialShell, current))
       this.#shells.set(name, { recorded: this.#shells.get(name)?.recorded ?? initialShell, current })
   }
 

@@ -70,6 +70,14 @@ test("all changes to the shell are recorded once, before its first write", async
   expect(recorded).toEqual(["cd '/tmp'; export A='1'; B='1'", "touch a", "touch b"])
 })
 
+test("a later export and a function last, and the export reaches the branch", async () => {
+  const { outbox, recorded, type } = open()
+  await type("A=1", "export A", "f() { printenv A; }", "f")
+  expect(outbox.printed).toBe("1\n")
+  await type("touch a")
+  expect(recorded).toEqual(["export A='1'", "touch a"])
+})
+
 test("changes that were undone, or made in another tab, are not recorded", async () => {
   const { past, recorded, type } = open()
   await past.enter(request("B=1", "other"))

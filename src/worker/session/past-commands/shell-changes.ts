@@ -10,6 +10,9 @@ export function lineToMatch(shell: Shell, model: Shell): string {
     Object.entries(model[field]).filter(([name, value]) => shell[field][name] !== value)
   const removed = (field: "variables" | "aliases"): readonly string[] =>
     Object.keys(shell[field]).filter((name) => !(name in model[field]))
+  const onlyExported = (model.exported ?? []).filter(
+    (name) => !shell.exported?.includes(name) && shell.variables[name] === model.variables[name],
+  )
   return [
     ...removed("variables").flatMap((name) => (automatic.test(name) ? [] : `unset ${name}`)),
     ...removed("aliases").map((name) => `unalias ${singleQuoted(name)}`),
@@ -17,6 +20,13 @@ export function lineToMatch(shell: Shell, model: Shell): string {
     ...changed("variables")
       .filter(([name]) => !automatic.test(name))
       .map(([name, value]) => `${model.exported?.includes(name) ? "export " : ""}${name}=${singleQuoted(value)}`),
+    ...onlyExported.flatMap((name) => (automatic.test(name) ? [] : `export ${name}`)),
     ...changed("aliases").map(([name, value]) => `alias ${singleQuoted(`${name}=${value}`)}`),
   ].join("; ")
 }
+
+/** Functions and options last among the commands in the past, although no line takes them to a branch. */
+export const hasChanged = (before: Shell, after: Shell): boolean =>
+  lineToMatch(before, after) !== "" || settingsOf(before) !== settingsOf(after)
+
+const settingsOf = ({ functions, options = [] }: Shell): string => JSON.stringify([functions, options])
