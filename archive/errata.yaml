@@ -40,7 +40,7 @@ incidents:
     right: The code of <<release>> is at fault. Run <<version>>, the last release that worked.
 
 # In edition 1, these requirements refused the removal of the setting that caused the incident.
-- goal: {}
+- goal: {stage: null}
   withdraw:
   - must still choose its nodes by the label
   - must keep a deadline, or a run that hangs
@@ -72,21 +72,21 @@ incidents:
     stage: Mitigation
     unless:
     - &serving {when: "!(traffic<<serving>>)", say: <<notServing>>}
-    - &fast {when: "!(traffic('users', duration('5s')).p<<fast>>)", say: <<notFast>>}
-    expect: (traffic<<serving>>) && (traffic('users', duration('5s')).p<<fast>>)<<*>>
+    - &fast {when: "!(traffic('users', <<window>>).p<<fast>>)", say: <<notFast>>}
+    expect: (traffic<<serving>>) && (traffic('users', <<window>>).p<<fast>>)<<*>>
   replace:
-  - wrong: (traffic<<serving>>) && (traffic('users', duration('5s')).p<<fast>>)
+  - wrong: (traffic<<serving>>) && (traffic('users', <<window>>).p<<fast>>)
     right: >-
-      (((traffic<<serving>>) && (traffic('users', duration('5s')).p<<fast>>)) == true
+      (((traffic<<serving>>) && (traffic('users', <<window>>).p<<fast>>)) == true
       || promql('sum(rate(user_requests_total[45s])) > 0').size() > 0
       && !firing('UserRequestsFailing') && !firing('UserRequestsSlow')
       && ([] + promql('count_over_time((<<failing>>)[45s:15s])')
       + promql('count_over_time((<<slow>>)[45s:15s])')).size() == 0)
   - wrong: "!(traffic<<serving>>)"
-    right: firing('UserRequestsFailing') && !((traffic<<serving>>) && (traffic('users', duration('5s')).p<<fast>>))
-  - wrong: "!(traffic('users', duration('5s')).p<<fast>>)"
-    right: firing('UserRequestsSlow') && !((traffic<<serving>>) && (traffic('users', duration('5s')).p<<fast>>))
-  - wrong: <<notFast>>
+    right: firing('UserRequestsFailing') && !((traffic<<serving>>) && (traffic('users', <<window>>).p<<fast>>))
+  - wrong: "!(traffic('users', <<window>>).p<<fast>>)"
+    right: firing('UserRequestsSlow') && !((traffic<<serving>>) && (traffic('users', <<window>>).p<<fast>>))
+  - wrong: Some responses take more than 500 ms.
     right: More than 10% of users' requests take over 500 ms.
   advise:
   - when: >-
@@ -94,7 +94,7 @@ incidents:
       && !firing('UserRequestsFailing') && !firing('UserRequestsSlow')
       && ([] + promql('count_over_time((<<failing>>)[45s:15s])')
       + promql('count_over_time((<<slow>>)[45s:15s])')).size() == 0)
-      && !((traffic<<serving>>) && (traffic('users', duration('5s')).p<<fast>>))
+      && !((traffic<<serving>>) && (traffic('users', <<window>>).p<<fast>>))
     say: No alert about users' requests is firing now. That must last for about a minute.
   - *serving
   - *fast

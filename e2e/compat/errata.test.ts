@@ -37,6 +37,17 @@ test("an exported incident is mitigated by the threshold that its instructor gav
   expect(readCorrected(edited).goals?.[0]?.expect).toContain("> 0.33)[45s:15s]")
 })
 
+test.each([
+  ["Some responses take more than 500 ms.", "Slow"],
+  ["duration('5s')", "duration('10s')"],
+  ["must be fully rolled out", "The spread constraint"],
+])("an exported incident gets the same conditions after %j was changed to %j", (released, own) => {
+  const edit = (value: unknown) => JSON.parse(JSON.stringify(value).replaceAll(released, own))
+  const conditionsOf = (copy: typeof script) => readCorrected(copy).goals?.map((goal) => goal.expect)
+  expect(edit(script)).not.toEqual(script)
+  expect(conditionsOf(edit(script))).toEqual(edit(conditionsOf(script)))
+})
+
 test("a copy that a correction would make invalid is read and graded as it was written", () => {
   const edited = JSON.parse(JSON.stringify(script))
   edited.goals[0].expect = edited.goals[0].expect.padEnd(5_000)

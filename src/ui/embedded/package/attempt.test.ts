@@ -3,7 +3,7 @@ import { fingerprint } from "../../../core/base/hash.ts"
 import { micros } from "../../../core/base/time.ts"
 import type { LessonRecord } from "../../../teaching/lessons/progress.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
-import { decodeAttempt, encodeAttempt, resumeAttempt } from "./attempt.ts"
+import { decodeAttempt, encodeAttempt, resumeAttempt, resumeIncident } from "./attempt.ts"
 
 const script = { description: Array.from({ length: 1_000 }, (_, i) => fingerprint(`${i}`, 1)).join() }
 const record: LessonRecord = {
@@ -62,4 +62,15 @@ test("a reworded package continues the attempt, in the new wording", () => {
     type: "play/start",
     script: reworded,
   })
+})
+
+test("an incident continues with its corrected goals, but not as another incident", () => {
+  const clusterWith = (name: string) => ({ images: [{ name }] })
+  const [state = ""] = encodeAttempt({ saved: { ...saved, topology: clusterWith("api:4.7.1") } }, script)
+  const corrected = { goals: [{ name: "mitigated", expect: "true" }] }
+  expect(resumeIncident(state, corrected, clusterWith("api:4.7.1"))).toHaveProperty(
+    "saved.branches.0.inputs.0.body.script",
+    corrected,
+  )
+  expect(resumeIncident(state, corrected, clusterWith("api:2.3.0"))).toEqual({})
 })

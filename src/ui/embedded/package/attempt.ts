@@ -1,6 +1,7 @@
 // An unfinished attempt as a text for the LMS, which stores only a few thousand characters.
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate"
 import { fingerprint } from "../../../core/base/hash.ts"
+import { listAt, valueAt } from "../../../core/base/json-path.ts"
 import { equalJson, isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { readProgress, type LessonRecord } from "../../../teaching/lessons/progress.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
@@ -54,13 +55,30 @@ export function encodeAttempt({ record, saved }: Attempt, script: WrittenScript)
 
 /** What is readable of a state. Its cluster is left out unless it was begun with one of these versions of the script. */
 export function decodeAttempt(state: string, ...scripts: readonly WrittenScript[]): ResumedAttempt {
+  return decode(
+    state,
+    (value) =>
+      scripts.find((each) => idOf(each) === value["script"]) ??
+      scripts.find((each) => setupIdOf(each) === value["setup"]),
+  )
+}
+
+/**
+ * An erratum can change the script that an incident's code generates, but not its cluster. A state has no code, so the
+ * incident is recognized by its images, whose names and versions the code picks.
+ */
+export function resumeIncident(state: string, script: WrittenScript, cluster: JsonObject): ResumedAttempt {
+  const isSame = (value: JsonObject): boolean =>
+    equalJson(valueAt(value, ["saved", "topology", "images"]) ?? null, listAt(cluster, "images"))
+  return decode(state, (value) => (isSame(value) ? script : undefined))
+}
+
+function decode(state: string, scriptOf: (value: JsonObject) => WrittenScript | undefined): ResumedAttempt {
   try {
     const value = JSON.parse(strFromU8(inflateSync(strToU8(atob(state), true)))) as Json
     if (!isObject(value)) return {}
     const read = readProgress(JSON.stringify({ version: 2, journeys: { lesson: value["record"] } }))
-    const script =
-      scripts.find((each) => idOf(each) === value["script"]) ??
-      scripts.find((each) => setupIdOf(each) === value["setup"])
+    const script = scriptOf(value)
     // The engine validates the recording when it opens it.
     const saved = value["saved"] as unknown as Saved | undefined
     return {

@@ -15,7 +15,7 @@ import { pace, save } from "../../cluster/engine/connection.ts"
 import { inHistory, world } from "../../cluster/engine/world.ts"
 import { loadArchive } from "../../instructor/grading/archive.ts"
 import { scheduleSaves } from "../../cluster/saving/schedule-saves.ts"
-import { decodeAttempt, encodeAttempt, resumeAttempt, type Attempt } from "./attempt.ts"
+import { decodeAttempt, encodeAttempt, resumeAttempt, resumeIncident, type Attempt } from "./attempt.ts"
 import { lessonScore } from "../../../teaching/lessons/standing.ts"
 import { courseHome, runOf } from "../../navigation/destination.ts"
 import { currentScreen, type RouteContext } from "../../navigation/navigate.ts"
@@ -111,10 +111,11 @@ async function startScenario(
   if (!read) return context.redirect(courseHome)
   if ("invalid" in read) return { type: "start-page", status: "failed", invalid: read.invalid }
   const { scenario } = read.source
-  const { saved, script } = await resumeAttempt(isFirst ? host.suspended() : "", scenario.script, async () => {
-    const archive = await loadArchive(scenario.name).catch(() => undefined)
-    return (archive?.released ?? []).map((each) => each.scenario.script)
-  })
+  const suspended = isFirst ? host.suspended() : ""
+  const { saved, script } =
+    assignment.kind === "incident"
+      ? resumeIncident(suspended, scenario.script, scenario.cluster)
+      : await resumeAttempt(suspended, scenario.script, () => releasedScripts(scenario.name))
   // An attempt ends on the version that it began on, and a restart moves on to the latest.
   const titles = [titleIn(scenario), titleIn({ ...scenario, script: script ?? scenario.script })]
   const scriptNow = (): WrittenScript =>
@@ -140,6 +141,11 @@ async function startScenario(
     return clusterScreen("scenario")
   if (isFirst && host.suspended() !== "") showNotice({ say: "runMissing", values: {} })
   return context.redirect(runOf(scenario))
+}
+
+async function releasedScripts(name: string): Promise<readonly WrittenScript[]> {
+  const archive = await loadArchive(name).catch(() => undefined)
+  return (archive?.released ?? []).map(({ scenario }) => scenario.script)
 }
 
 const isReplaying = (): boolean => currentCluster.getState().until !== undefined
