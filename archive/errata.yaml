@@ -103,6 +103,9 @@ incidents:
 # The first value that is found counts.
 placeholders:
 - goals: [{test: [{run: kubectl rollout restart <<*>>/<<name>> -n <<namespace>> <<*>>}]}]
+- goals: [{test: [{run: kubectl rollout restart <<resource>> <<*>>}]}]
+- goals: [{unless: [{when: "!(exists('<<kind>>', '<<name>>', <<*>>"}]}]
+- timeline: [{name: pull, do: {run: git -C ~/<<product>> <<*>>}}]
 - timeline: [{when: since('cause')<<*>>, fault: {with: {message: "Release <<name>> <<nextVersion>>:<<*>>"}}}]
 - timeline: [{name: fault-1, fault: {target: {names: [<<node>>]}}}]
 - timeline: [{name: cause, do: {run: {line: <<*>>ssh <<node>> <<*>>}}}]

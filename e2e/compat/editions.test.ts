@@ -13,10 +13,13 @@ import { changedRules } from "./template-rules.ts"
 const next = lastReleasedEdition() + 1
 const instruction = [
   "This change alters the rules of a released edition, of which only the wording may change.",
-  ...(latestEdition < next ? [`Add edition ${next} to src/teaching/practice/editions.ts.`] : []),
-  `Make a change of the generator apply from edition ${next} only.`,
+  `Undo it, or put it into edition ${next}. If it only accepts more answers, add an erratum.`,
   "See docs/reference/compatibility.md#adding-a-profile-or-an-edition",
 ].join(" ")
+
+const placeholderAdvice =
+  "its cause's culprits, change or prevention has a placeholder whose value is unknown in older copies. " +
+  "Leave it out, or add it to `placeholders` in archive/errata.yaml"
 
 const samples = readArchive("samples")
 
@@ -27,13 +30,12 @@ function postMortemOf({ script }: ArchivedScenario) {
   return { culprits, texts: causes?.map(({ change, prevention }) => [change, prevention]) }
 }
 
-test.each(samples)("the codes of $release generate the same rules, and need no erratum @slow", ({ content }) => {
+test.each(samples)("the codes of $release agree with their corrected samples @slow", ({ content }) => {
   for (const [code, released] of Object.entries(content)) {
     const today = sampleOf(code)
     expect(rulesOf(today), `${code}: ${instruction}`).toEqual(rulesOf(released))
     expect(today.script, `${code}: correct its file in lessons/practice/ too`).toEqual(withErrata(today.script))
-    const advice = "say under `placeholders` in archive/errata.yaml where a released copy has each value"
-    expect(postMortemOf(released), `${code}: ${advice}`).toEqual(postMortemOf(today))
+    expect(postMortemOf(released), `${code}: ${placeholderAdvice}`).toEqual(postMortemOf(today))
   }
 })
 

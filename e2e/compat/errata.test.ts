@@ -5,12 +5,13 @@ import { readErrata } from "../../src/tooling/archive/errata.ts"
 import { readArchive } from "../../src/tooling/archive/store.ts"
 import { rulesHash, versionOf, writtenRulesHash } from "../../src/worker/grading/rules.ts"
 import { withErrata } from "../../src/world/scenarios/errata/correct.ts"
+import { match, type Values } from "../../src/world/scenarios/errata/pattern.ts"
 import { readCorrected } from "../../src/world/scenarios/errata/read-corrected.ts"
 import { sampleOf } from "./draws.ts"
 
 const samples = new Map(readArchive("samples").flatMap(({ content }) => Object.entries(content)))
 const scripts = [...samples.values()].map(({ script }) => script)
-const { tasks, incidents } = readErrata()
+const { tasks, incidents, placeholders } = readErrata()
 
 test.each([
   ...tasks.map((entry, i) => ({ name: `tasks[${i}]`, tasks: [entry], incidents: [] })),
@@ -30,6 +31,16 @@ test("a run from before an erratum has today's rules, and keeps the version that
   expect(rulesHash(topology, script)).toBe(rulesHash(today.topology, today.script))
   expect(writtenRulesHash(topology, script)).not.toBe(writtenRulesHash(today.topology, today.script))
   expect(versionOf(writtenRulesHash(topology, script))).toBe("860174f7e7b3")
+})
+
+test("the common placeholders are found in a released incident", () => {
+  const values = placeholders.reduce<Values>((known, pattern) => match(pattern, script, known) ?? known, {})
+  expect(values).toMatchObject({
+    kind: "Deployment",
+    resource: "deployment/api",
+    namespace: "retail",
+    product: "outlet",
+  })
 })
 
 test("an exported incident is mitigated by the threshold that its instructor gave the alert", () => {

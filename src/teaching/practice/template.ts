@@ -61,7 +61,11 @@ export function pickValues(template: Template, variables: Variables, known: Valu
 /** The template's text with its placeholders replaced. */
 export function fill(template: Template, values: Values): string {
   return template.text.replaceAll(placeholder, (whole, name: string) => {
-    if (!Object.hasOwn(values, name)) throw new TemplateError(template, `${whole} has no value`)
+    if (!Object.hasOwn(values, name))
+      throw new TemplateError(
+        template,
+        `${whole} has no value; valid placeholders are ${Object.keys(values).join(", ")}`,
+      )
     return values[name] as string
   })
 }

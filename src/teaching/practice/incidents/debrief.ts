@@ -8,7 +8,7 @@ import { commandsOf, mitigationOf, syncOf } from "./solution.ts"
 
 const block = (language: string, text: string): string => ["```" + language, text, "```"].join("\n")
 
-const startupWarnings = "Healthy Pods can warn briefly while they start or move, about a probe or a volume."
+const startupWarnings = "While a healthy Pod starts or moves, it can get warning events about a probe or a volume."
 
 export function debriefOf(incident: Incident, history: History | undefined): string {
   const { causes, distractors } = incident
