@@ -164,6 +164,7 @@ export const views = {
     scaledToZero: "{{kind}} {{name}} is scaled to 0",
     workloadHasNoPods: "{{kind}} {{name}} has no Pods",
     closedPort: "Sends to port {{target}}, but its Pods listen on {{listening}}",
+    undeclaredPort: "Its Pods have no port named {{name}}",
     utilization: "{{resource}} at {{used}}%, target {{desired}}%",
     noMetrics: "Cannot scale: {{cause}}",
     noReadyEndpoints: "No ready endpoints",

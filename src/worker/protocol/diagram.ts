@@ -85,6 +85,7 @@ type FactName =
   | "workloadHasNoPods"
   | "noReadyEndpoints"
   | "closedPort"
+  | "undeclaredPort"
   | "utilization"
   | "noMetrics"
   | "externalIpPending"

@@ -203,6 +203,8 @@ test("a Service whose target port is closed says so, unless causes are hidden", 
     say: "closedPort",
     about: { target: 81, listening: "80" },
   })
+  await run("kubectl expose deploy web --name=named --port=80 --target-port=http", 5)
+  expect(object("services/default/named")?.problem).toEqual({ say: "undeclaredPort", about: { name: "http" } })
   page.send({ type: "direction", causes: "hidden" })
   await look()
   expect(object("services/default/to-81")).toMatchObject({ look: "ready", problem: undefined })

@@ -16,12 +16,14 @@ export function closedPortFault(
 ): Fact | undefined {
   const attempts = (spec?.clusterIP === "None" ? [] : (spec?.ports ?? [])).flatMap((port) =>
     endpoints.map((pod) => ({
-      target: targetPortOn(pod, port) ?? 0,
+      name: String(port.targetPort),
+      target: targetPortOn(pod, port),
       listening: runtime.listeningPorts(pod, port.protocol ?? "TCP") ?? [],
     })),
   )
   const [first] = attempts
-  if (!first || attempts.some(({ target, listening }) => listening.length === 0 || listening.includes(target)))
+  if (!first || attempts.some(({ target = 0, listening }) => listening.length === 0 || listening.includes(target)))
     return undefined
+  if (first.target === undefined) return { say: "undeclaredPort", about: { name: first.name } }
   return { say: "closedPort", about: { target: first.target, listening: first.listening.join(", ") } }
 }
