@@ -19,6 +19,9 @@ checks:
   expect: >-
     readinessProbe.periodSeconds == <<period>>
     && (has(readinessProbe.exec) ? readinessProbe.exec.command.join(' ').matches(':<<port>><<path>>($|[^a-z/])') : '<<path>>' in [readinessProbe.httpGet.path, '/' + readinessProbe.httpGet.path])
+  unless:
+  - when: <<workload>>.containers.all(c, has(c.livenessProbe) && !has(c.readinessProbe))
+    say: A liveness probe restarts the container. To only take the Pod out of the Service, use a readiness probe.
 - text: A Pod that fails the check leaves the Service, and is not restarted.
   expect: has(<<workload>>.containers[0].readinessProbe)
   test:
