@@ -1,6 +1,7 @@
 // What each incident of edition 2 names as at fault, compared with what its generator knows.
 import { assert, describe, expect, test } from "vitest"
 import { seed } from "../../src/tooling/test-tiers.ts"
+import { caseCount } from "../../src/dev/testing/case-count.ts"
 import { sampleCases } from "../../src/dev/testing/sample-cases.ts"
 import { openIncident } from "../../src/cli/incident/audit.ts"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
@@ -99,8 +100,8 @@ function exists(cluster: HeadlessCluster, culprit: Culprit): boolean {
 }
 
 describe("the culprits @long", () => {
-  test.each(levels)("of 300 incidents of level %i are their own commits and objects", (level) => {
-    for (let i = 0; i < 300; i++)
+  test.each(levels)("of drawn incidents of level %i are their own commits and objects", (level) => {
+    for (let i = 0; i < caseCount(300, 25); i++)
       expectSoundDiagnosis(planIncident(catalogue, { edition: 2, level, seed: 1_000 * seed + i }))
   })
 
