@@ -148,12 +148,6 @@ describe("in the sandbox", () => {
     expect(resultOf(run).text).toBe("root@node-1:~# node-1\nroot@node-1:~# ")
   })
 
-  test("a shell forgets what is unset", async () => {
-    await type("export A=1")
-    await type("unset A")
-    expect((await type("echo [$A]")).text).toBe("[]\n")
-  })
-
   test("the present's shell is not changed", async () => {
     await type("cd notes")
     await goTo(100)

@@ -4,6 +4,7 @@ import { plus, seconds } from "../../../core/base/time.ts"
 import type { ActorId } from "../../../core/sim/types.ts"
 import type { TerminalInput } from "../../../machine/shell/terminal.ts"
 import { boot, type HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
+import { terminalAt } from "../../../world/cluster/hosts.ts"
 import { defaultTopology } from "../../../world/cluster/topology.ts"
 import type { SessionState } from "../session-state.ts"
 import { Outbox } from "../terminal-output.ts"
@@ -48,6 +49,7 @@ function open(overrides: Partial<Record<keyof SessionState, unknown>> = {}) {
 test.each([
   [{}, true],
   [{ history: { isInPast: false } }, false],
+  [{ history: { isInPast: true, local: { kernel: { setup: { owns: {} } } } } }, false],
   [{ exam: {} }, false],
   [{ runs: "lesson" }, false],
   [{ isOpening: true }, false],
@@ -76,6 +78,12 @@ test("a later export and a function last, and the export reaches the branch", as
   expect(outbox.printed).toBe("1\n")
   await type("touch a")
   expect(recorded).toEqual(["export A='1'", "touch a"])
+})
+
+test("a shell forgets what is unset", async () => {
+  const { outbox, type } = open()
+  await type("export A=1", "unset A", "echo [$A]")
+  expect(outbox.printed).toBe("[]\n")
 })
 
 test("changes that were undone, or made in another tab, are not recorded", async () => {
@@ -132,4 +140,67 @@ test("the interrupt of a recorded command waits for a write, unless the user ret
   expect(recorded).toEqual([])
   await type("touch a")
   expect(recorded).toEqual(["terminal/interrupt left", "touch a"])
+})
+
+test("a line without a shell does not run in a copy, and input goes there only for a command that does", async () => {
+  const { past, type } = open()
+  await type("cat")
+  expect(past.takes({ type: "run", run: "a", line: "pwd", follow: false })).toBe(false)
+  expect(past.takes({ type: "type", run: "recorded", text: "a" })).toBe(false)
+  expect(past.takes({ type: "type", run: "cat", text: "a" })).toBe(true)
+  expect(past.takes({ type: "interrupt", run: "recorded" })).toBe(true)
+})
+
+test.each([
+  ["sleep 34; echo a", "a\n"],
+  ["sleep 36; echo a", ""],
+  ["echo a; sleep 0.8; echo b; sleep 1; echo c", "a\nb\n"],
+])("while the clock is paused, %j prints %j", async (line, printed) => {
+  const { outbox, type } = open()
+  await type(line)
+  expect(outbox.printed).toBe(printed)
+})
+
+test("a copy receives each later recorded input once, at its time", async () => {
+  const { history, outbox, recorded, type } = open()
+  const to = terminalAt(undefined, cluster.kernel.hosts, cluster.topology)
+  const inputs = [0, 1, 2, 4].map((delay, i) => ({
+    number: i + 1,
+    at: plus(history.now, seconds(delay)),
+    to,
+    body: { type: "terminal/line", run: `later-${i}`, line: `echo ${delay} >> log` },
+  }))
+  Object.assign(history.branch, { inputs })
+  await type("sleep 3; cat log")
+  expect([outbox.printed, recorded]).toEqual(["1\n2\n", []])
+})
+
+test("an interactive command is recorded with all of its input once it writes", async () => {
+  const { past, outbox, recorded, type } = open()
+  const run = "ssh node-1"
+  await type(run)
+  await past.enter({ type: "type", run, text: "hostname\n" })
+  expect([outbox.printed, recorded]).toEqual([expect.stringContaining("# node-1\n"), []])
+  await past.enter({ type: "type", run, text: "touch a; echo written\n" })
+  expect(recorded).toEqual([run, `terminal/type ${run}`, `terminal/type ${run}`])
+  expect(outbox.printed).not.toContain("written")
+  expect(past.takes({ type: "type", run, text: "exit\n" })).toBe(false)
+})
+
+// A command that has not written gets 0.3 s more, in case the cluster is slower than its copy.
+test.each([
+  ["sleep 1; touch a", 0],
+  ["sleep 1; echo a; sleep 0.5; touch a", 1],
+  ["sleep 1; echo a; sleep 2; echo b; sleep 100", 1.3],
+])("when %j is repeated in the cluster, its known output is skipped for %d s", async (line, time) => {
+  const skipped: number[] = []
+  const { past, history, type } = open({
+    advanceTo: async (until: number): Promise<void> => void skipped.push((until - history.now) / seconds(1)),
+  })
+  await type(line)
+  history.now = plus(history.now, seconds(5))
+  await past.catchUp()
+  history.isInPast = false
+  await past.catchUp()
+  expect(Math.max(...skipped)).toBeCloseTo(time, 1)
 })

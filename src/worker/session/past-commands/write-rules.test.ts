@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { exitKey, layerOf, logKey, usageKey } from "../../../machine/containers/files/disk-layout.ts"
 import { isWritingRequest } from "../../../world/cluster/writing-requests.ts"
-import { changesMachine, isLastingKey } from "./write-rules.ts"
+import { changesMachine, isLastingKey, isSharedService } from "./write-rules.ts"
 
 const container = "containerd://1a2b"
 const pods = "/api/v1/namespaces/default/pods"
@@ -10,6 +10,13 @@ test.each([
   [`${layerOf(container)}/var/log`, true],
   [exitKey(container), true],
   ["a/key/of/a/new/program", true],
+  ["/etc/systemd/system/backup.service", true],
+  ["/root/.ssh/authorized_keys", true],
+  ["/root/.cache/helm/index.yaml", false],
+  ["/run/journal-cursor-12", false],
+  ["docker/command-count", false],
+  ["systemd-boot", false],
+  ["runtime/pid", false],
   [logKey(container), false],
   [usageKey(container), false],
   ["kubectl-cache/discovery", false],
@@ -38,5 +45,16 @@ test.each([
   ["process/stop", true],
   ["signal/hup", true],
   ["cri/StopContainer", true],
+  ["cri/RemoveContainer", true],
+  ["cri/StopPodSandbox", true],
+  ["cri/RemovePodSandbox", true],
+  ["cri/PullImage", true],
+  ["signal/term", true],
+  ["tables/changed", true],
+  ["routes/changed", true],
   ["cri/Exec", false],
 ] as const)("%s changes a machine: %s", (type, changes) => expect(changesMachine({ type })).toBe(changes))
+
+test.each(["etcd", "kube-apiserver", "kubelet", "haproxy"])("%s keeps records even of a read", (program) => {
+  expect(isSharedService(program)).toBe(true)
+})
