@@ -4,7 +4,7 @@ import type { ClusterHistory } from "../history/contract.ts"
 import { checkExperiment } from "./check-experiment.ts"
 import type { ExperimentSource } from "./contract.ts"
 import { runExperiment } from "./experiment-runner.ts"
-import { readPreview } from "./preview.ts"
+import { readPreview, writePreview, type ExperimentPreview } from "./preview.ts"
 import { readExperiment, type ExperimentSetup } from "./read-experiment.ts"
 
 const app = readFileSync("public/rollout/period-app.yaml", "utf8")
@@ -143,6 +143,17 @@ describe("a run", () => {
     expect(result).toMatchObject({ status: "failed", problems: [expect.stringContaining("periodSeconds")] })
   })
 
+  test("names a plot that never has a value without failing, and titles a goal with its name", () => {
+    const plots = [{ label: "a", value: "events('None')[0].message" }]
+    const spec = { timeline: [], goals: [{ name: "keep-all-pods", expect: "true" }] }
+    expect(run(sourceOf({ duration: "1s", plots }, spec))).toMatchObject({
+      status: "done",
+      problems: [],
+      unmeasured: [expect.stringContaining("plots[0]")],
+      goals: [{ title: "keep all pods", isMet: true }],
+    })
+  })
+
   test("accepts a fault that lasts no time", () => {
     const timeline = [{ name: "break", at: "1s", fault: { kind: "RegistryOutage", duration: "0s" } }]
     expect(run(sourceOf({ duration: "3s" }, { timeline }))).toMatchObject({ status: "done", problems: [] })
@@ -193,4 +204,12 @@ test("a preview that was cut off or edited is ignored", () => {
   expect(readPreview(text)?.run.status).toBe("done")
   for (const damaged of [text.slice(0, 500), text.replace('"lanes"', '"rows"'), "null", ""])
     expect(readPreview(damaged)).toBeUndefined()
+})
+
+test("a written preview can be read, unless its version or its experiment differs", () => {
+  const preview = { experiment: { title: "Probes" }, run: { status: "done" } } as ExperimentPreview
+  const text = writePreview(preview)
+  expect(readPreview(text)).toMatchObject(preview)
+  expect(readPreview(text.replace('"version":1', '"version":2'))).toBeUndefined()
+  expect(readPreview(text.replace("Probes", "Rollouts"))).toBeUndefined()
 })
