@@ -115,3 +115,41 @@ test("requests that may still time out are not told as a recovery", () => {
 test("the cursor gives no length for a state that still holds", () => {
   expect(readAt(readings[3] as RowReading, 0)).toEqual(["Ready"])
 })
+
+function readingsOf(fields: Partial<ClusterHistory>, isCompact = false) {
+  const shown = historyWith(fields)
+  return historyReadings(t, shown, historyRows(shown, isCompact), isCompact)
+}
+
+const failures = [{ from: 30, until: 40, failure: "off" }] as const
+
+test("a failed machine, a stack and each of several streams get a sentence", () => {
+  const traffic = ["a", "b"].map((name) => ({ name, succeeded: 0, failed: 0, errors: {}, counts: [] }))
+  const lanes = [laneWith("etcd-1", { type: "node", spans: [], failures })]
+  const steps = [{ from: 10, until: 100, counts: [{ state: "Ready", look: "ready", count: 20 }] }] as const
+  expect(sentencesOf({ traffic, lanes, stacks: [{ group: "deployments/default/web", steps }] })).toEqual([
+    "Requests of a: no failures.",
+    "Requests of b: no failures.",
+    expect.stringMatching(/etcd-1: working until 30 s, then .*off until 40 s, then working/i),
+    "web: 0 until 10 s, then 20 Ready.",
+  ])
+})
+
+test("the cursor stops where a plot's value changes, and its sentence has both values", () => {
+  const plots = [{ label: "Memory", unit: "Mi", points: [3, 3, 7].map((value, i) => [i * 25, value] as const) }]
+  expect(readingsOf({ plots })).toMatchObject([{ name: "Memory", times: [0, 50, 100] }])
+  expect(sentencesOf({ plots })).toEqual([expect.stringMatching(/^Memory: .*3\s?Mi.*7\s?Mi/)])
+})
+
+test("a lane's events are in order, and a strip omits its failed requests and the ends of its delays", () => {
+  const delays = [{ from: 15, until: 20, type: "preStop", setting: "preStop" }] as const
+  const lanes = [laneWith("a", { failures, delays, requests: [requestCount(10, 11, 0, 2)] })]
+  expect(readingsOf({ lanes })).toMatchObject([{ events: [{ at: 10 }, { at: 20 }, { at: 30 }] }])
+  expect(readingsOf({ lanes }, true)).toMatchObject([{ events: [{ at: 30 }] }])
+})
+
+test("the cursor reads a state's version, node and detail", () => {
+  const spans = [span(0, 100, "Error", { version: "web:2", node: "node-1", detail: "Exit code 1" })]
+  const [row] = readingsOf({ lanes: [laneWith("a", { spans })] })
+  expect(readAt(row as RowReading, 0)).toEqual(["Error, web:2, node-1, Exit code 1"])
+})

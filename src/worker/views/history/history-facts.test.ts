@@ -14,6 +14,7 @@ import {
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { JournalEntry } from "../../../world/cluster/journal/journal.ts"
 import type { ScenarioRunView } from "../../../world/scenarios/view.ts"
+import { storedWorld } from "../../fixtures/stored-world.ts"
 import type { History } from "../../history/history.ts"
 import type { DiagramRequest } from "../../protocol/diagram.ts"
 import type { HistoryRange } from "../../protocol/history.ts"
@@ -228,4 +229,60 @@ test.each<[string, boolean, number, Kernel, Partial<DiagramRequest>]>([
     )
   const first = await view(storedKernel(firstAt, []))
   expect((await view(next, change)) === first).toBe(isReused)
+})
+
+describe("the feed of a session", () => {
+  /** Branch 1 is open and ends at 140 s. Branch 2 ends at 130 s. */
+  function open(kernel: Kernel) {
+    const feed = new HistoryFeed()
+    const copies: string[] = []
+    const branches = [140, 130].map((end, i) => ({ id: i + 1, end: seconds(end), inputs: [] }))
+    const history = {
+      branches,
+      branch: branches[0],
+      now: kernel.now,
+      end: seconds(140),
+      local: { kernel },
+      lastCheckpointAt: (_: unknown, at: number) => at,
+      async scratch(id: number, at: number) {
+        copies.push(`${id} at ${at / seconds(1)}`)
+        return storedWorld(storedKernel(at / seconds(1), []))
+      },
+    } as unknown as History
+    const view = (otherBranch?: number, run?: ScenarioRunView) =>
+      feed.view(
+        history,
+        { historyRange: zoom, otherBranch } as DiagramRequest,
+        () => run,
+        () => Promise.resolve(),
+      )
+    return { view, copies, branches }
+  }
+  const endingAt = (until: number) => ({ history: { until } })
+
+  test.each([
+    ["needs no copy in the present", storedKernel(140, []), undefined, endingAt(140), []],
+    ["still reaches the branch's end after a rewind", storedKernel(110, []), undefined, endingAt(140), ["1 at 140"]],
+    ["shows another branch up to its end", storedKernel(140, []), 2, { pair: [140, 130].map(endingAt) }, ["2 at 130"]],
+    ["does not compare a branch with itself", storedKernel(140, []), 1, endingAt(140), []],
+    ["copies no cluster without a journal", storedKernel(110, undefined), 2, { type: "too large" }, []],
+  ])("%s", async (_, kernel, other, facts, copied) => {
+    const { view, copies } = open(kernel)
+    expect([await view(other), await view(other)]).toMatchObject([facts, facts])
+    expect(copies).toEqual(copied)
+  })
+
+  test("follows the other branch when it grows, and drops it when the comparison ends", async () => {
+    const { view, branches } = open(storedKernel(140, []))
+    await view(2)
+    branches[1] = { id: 2, end: seconds(135), inputs: [] }
+    expect(await view(2)).toMatchObject({ pair: [140, 135].map(endingAt) })
+    expect(await view()).not.toHaveProperty("pair")
+  })
+
+  test("computes the history again once the learner has given a diagnosis", async () => {
+    const { view } = open(storedKernel(140, []))
+    const run = runOf(60, 70)
+    expect(await view(undefined, run)).not.toBe(await view(undefined, { ...run, diagnosed: true }))
+  })
 })
