@@ -37,3 +37,12 @@ test.each([
 ])("in %s, the fields %j are ignored", (parent, keys) => {
   expect(keys.flatMap((key) => pathsOf({ [parent]: { [key]: 1 } }, { [parent]: { [key]: 2 } }))).toEqual([])
 })
+
+test.each(["data", "binaryData", "labels", "matchLabels", "selector", "nodeSelector"])(
+  "in %s, the user's keys uid and generation are compared",
+  (parent) => {
+    const [before, after] = [{ [parent]: { uid: "1" } }, { [parent]: { uid: "2", generation: "2" } }]
+    expect(pathsOf(before, after)).toEqual([`${parent}.generation`, `${parent}.uid`])
+    expect(pathsOf({ spec: before }, { spec: after })).toHaveLength(2)
+  },
+)

@@ -26,6 +26,9 @@ const ignoredFields: ReadonlySet<string> = new Set([
   "kubectl.kubernetes.io/last-applied-configuration",
 ])
 
+/** Users choose the keys of these mappings, so a `uid` or `generation` there is an ordinary value. */
+const userMappings = /(^|\.)(data|binaryData|labels|matchLabels|selector|nodeSelector)$/
+
 export function* differingFields(
   before: Json | undefined,
   after: Json | undefined,
@@ -34,7 +37,8 @@ export function* differingFields(
   if (before === after) return
   if (isObject(before) && isObject(after)) {
     for (const key of [...new Set([...Object.keys(before), ...Object.keys(after)])].sort())
-      if (!ignoredFields.has(key)) yield* differingFields(before[key], after[key], joined(path, key))
+      if (!ignoredFields.has(key) || userMappings.test(path))
+        yield* differingFields(before[key], after[key], joined(path, key))
   } else if (Array.isArray(before) && Array.isArray(after)) {
     const [old, current] = pairedItems(before, after)
     for (const key of new Set([...old.keys(), ...current.keys()]))
