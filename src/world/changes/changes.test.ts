@@ -129,6 +129,9 @@ describe("new commits", () => {
     ["include the first of a new repository", { a: [1] }, { a: [1], b: [2] }, [2]],
     ["are all but each repository's first without an earlier moment", undefined, { a: [1, 2], b: [3] }, [2]],
     ["are limited to the latest 30", {}, { a: many }, many.slice(1)],
+    ["of several repositories are merged by time", {}, { a: [1, 3], b: [2, 4] }, [1, 2, 3, 4]],
+    ["are not displaced by another repository's older ones", {}, { a: many, b: [50] }, [...many.slice(2), 50]],
+    ["follow their parents, even with an earlier date", {}, { a: [1, 3, 2] }, [1, 3, 2]],
   ])("%s", (_, before, after, times) => {
     const commits = newCommits(before && storedCluster(0, { commits: before }), storedCluster(100, { commits: after }))
     expect(commits.map(({ at }) => at / seconds(1))).toEqual(times)

@@ -11,12 +11,21 @@ import { excerptsOfFiles } from "./excerpts.ts"
 
 const commitsMax = 30
 
+/** The commits of all repositories, newest first. */
 function logsIn(kernel: Kernel): readonly { disk: GitDisk; repository: string; commit: CommitSummary }[] {
   const disk = readerOfKernel(kernel).gitServer()
   if (!disk) return []
-  return hostedRepositories(disk).flatMap(({ name }) =>
-    logOf(disk, name, "HEAD").map((commit) => ({ disk, repository: name, commit })),
-  )
+  const logs = hostedRepositories(disk).flatMap(({ name }) => {
+    // A rebased commit can have an earlier date than its parent, and must still count as newer.
+    let sortTime = 0
+    return logOf(disk, name, "HEAD")
+      .toReversed()
+      .map((commit) => {
+        sortTime = Math.max(sortTime, parseInstant(commit.time) ?? 0)
+        return { disk, repository: name, commit, sortTime }
+      })
+  })
+  return logs.toSorted((a, b) => a.sortTime - b.sortTime).toReversed()
 }
 
 /** The latest commits that `after` has and `before` lacks, oldest first. Without `before`, all but the first of each repository. */
