@@ -152,6 +152,12 @@ const packages = [
     to: { path: "^node_modules/kubernetes-models/", dependencyTypesNot: ["type-only"] },
   },
   {
+    name: "one-way-to-indexeddb",
+    comment: "Use ui/platform/key-value.ts, whose stores hold no lock while WebKit has frozen the page",
+    from: { path: "^src/", pathNot: "^src/ui/platform/key-value.ts$" },
+    to: { path: "^node_modules/idb-keyval/" },
+  },
+  {
     name: "no-tooling-in-product",
     comment: "The product is bundled with all that it imports, which must not include build or test tools",
     from: { path: "^src/", pathNot: [test, "^src/(dev|tooling)/"] },
