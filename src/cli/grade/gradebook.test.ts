@@ -105,6 +105,10 @@ test.each([
   [{ pair: ["Bob=slee1"] }, '--pair "Bo=Canvas ID 12"'],
   [{ pair: ["Bo=12", "Al=slee1"] }, "already belongs to the work of Bo"],
   [{ pair: ["Bo"] }, "expected STUDENT=ROW"],
+  [{ column: ["probe"] }, "expected ID=COLUMN"],
+  [{ column: ["dns=Essay"] }, "the course has no assignment dns"],
+  [{ column: ["probe=Essay", "total=#6"] }, "cannot get both probe and TOTAL"],
+  [{ "out-of": ["0"] }, "expected a number above 0"],
   [{ unpair: ["Bo"] }, "is not paired by hand"],
 ])("%j is refused, and nothing is stored or written", (flags, advice) => {
   expect(refusalOf(fixture("canvas"), flags, ["Bo", "Al"])).toContain(advice)
@@ -122,3 +126,17 @@ test.each([
   ["$(id)'s=Ada", `--pair '$(id)'"'"'s=Ada'`],
   ["-x=Ada", `--pair="-x=Ada"`],
 ])("the name in %s stays text in a shell", (value, flag) => expect(flagText("pair", value)).toBe(flag))
+
+test.each([
+  ["canvas", ["100"], 5],
+  ["canvas", ["probe=7.5"], 7.5],
+  ["moodle", ["100"], 100],
+  ["moodle", ["probe=10", "100"], 10],
+])("in a file from %s, --out-of %j gives the maximum %d", (name, maxima, pointsMax) => {
+  const { report } = fill(fixture(name), { column: ["probe=Namespaces"], "out-of": maxima })
+  expect(report).toContain(`probe, out of ${pointsMax}\n`)
+})
+
+test("a column without a maximum needs --out-of", () => {
+  expect(refusalOf(fixture("moodle"), { column: ["probe=Namespaces"] })).toContain("cannot read the maximum grade")
+})

@@ -1,4 +1,3 @@
-// @slow
 import { assert, expect, test } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { inStartingCluster } from "../../teaching/lessons/check/attempts.ts"

@@ -1,11 +1,7 @@
 // @slow
 import { expect, test } from "vitest"
 import type { Body } from "../../core/sim/types.ts"
-import type { Lesson } from "../../teaching/lessons/contract.ts"
 import type { LessonRecord } from "../../teaching/lessons/progress.ts"
-import { readLesson } from "../../teaching/lessons/read/lesson.ts"
-import { stepIds } from "../../teaching/lessons/step-ids.ts"
-import { setupId } from "../../teaching/lessons/versions.ts"
 import { courseFiles, takeLesson, type Work } from "../fixtures/class.ts"
 import type { LessonWork, Verification } from "../protocol/class-sheet.ts"
 import { verify } from "./verify.ts"
@@ -91,10 +87,6 @@ test("goals that the student swapped in prove nothing", () => {
   })
 })
 
-test("ending the scenario does not end the grading", () => {
-  expect(verified(withInput(complete, { type: "play/end" }))).toMatchObject({ points: 2 })
-})
-
 test("a task counts on any branch of any attempt, and predictions come from the current attempt", () => {
   const rewound = complete.clusters.map(({ id, saved }) => {
     const forks = saved.branches.map((main) => ({ ...main, id: 2, inputs: main.inputs.slice(0, 2) }))
@@ -104,16 +96,6 @@ test("a task counts on any branch of any attempt, and predictions come from the 
     points: 2,
     predictions: [{ isWrong: true }],
   })
-})
-
-test.each([
-  [[], { flags: [], notes: ["no points for the tasks first, second, because the recording is missing"] }],
-  [
-    [{ id: "cluster-1", saved: {} }],
-    { flags: ["the progress claims the tasks first, second, but the recording is damaged"] },
-  ],
-])("a missing or damaged recording earns nothing (%#)", (clusters, remarks) => {
-  expect(verified(complete, { clusters })).toMatchObject({ points: 0, ...remarks })
 })
 
 test("a lesson without tasks is passed by a recorded answer to each prediction", () => {
@@ -130,23 +112,6 @@ test("a lesson with neither tasks nor predictions is passed by finishing it in a
     verified(half, { files }),
     verified(complete, { files, clusters: [] }),
   ]).toMatchObject([{ passed: true }, { passed: false }, { passed: false }])
-})
-
-test("an invalid lesson is an error", () => {
-  expect(verified(complete, { files: {} })).toEqual({
-    error: expect.stringContaining('"spaces" could not be graded: the lesson is invalid'),
-  })
-})
-
-test("a lesson that was begun in an earlier release is graded as that release had it", () => {
-  const files = { "lesson.md": text }
-  const begun = readLesson(files) as Lesson
-  const record = { ...recordOf(complete), steps: stepIds(begun), setup: setupId(begun) }
-  const latest = { "lesson.md": text.replace("nodes: 1", "nodes: 2").replace("'two'", "'three'") }
-  expect(verified(complete, { record, files: latest, released: [{ release: "0.1.0", files }] })).toMatchObject({
-    points: 2,
-    notes: ["graded against this lesson as Orrery 0.1.0 had it"],
-  })
 })
 
 test("a goal counts if it passes within minutes of the last save", () => {

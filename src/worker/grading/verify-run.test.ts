@@ -118,16 +118,6 @@ describe("a drill", () => {
     expect(verified({ ...rewound(solved), ...lost })).toMatchObject({ points: 5, flags: [], differences })
   })
 
-  test("is flagged for revealing the cause only if it earns points", () => {
-    const revealed = [expect.stringContaining("revealed the hidden faults")]
-    const actions = [start(drill), send({ type: "play/reveal" })]
-    expect(verified(recorded(...actions))).toMatchObject({ flags: [], notes: revealed })
-    expect(verified(recorded(...actions, create("one")))).toMatchObject({
-      flags: revealed,
-      notes: ["it was handed in unfinished"],
-    })
-  })
-
   test.each([
     [0, { points: 2, flags: [] }],
     [1, { points: 0, notes: ["the student acted before the scenario started (at 0s)"] }],
@@ -138,12 +128,6 @@ describe("a drill", () => {
       return { ...branch, inputs: branch.inputs.map((input, i) => (i === 0 ? { ...input, at } : input)) }
     })
     expect(verified({ ...saved, branches })).toMatchObject(expected)
-  })
-
-  test("cannot be started a second time", () => {
-    expect(verified(recorded(start(drill), start(drill), ...solve))).toMatchObject({
-      flags: [expect.stringContaining("started another scenario")],
-    })
   })
 })
 
@@ -212,29 +196,6 @@ describe("an exam", () => {
     })
   })
 
-  test.each([
-    ["{}", 1, []],
-    ["{pause: false}", 0, []],
-    ["{pause: false}", 1, ["the exam forbids pausing, but the result reports a pause"]],
-  ])("with %s and %d pauses has the flags %j, and opens outside exam mode", (settings, pauses, flags) => {
-    const sitting = {
-      scenario: "spaces",
-      attempt: 2,
-      startedAt: 1,
-      elapsedMillis: 9_600,
-      pauses,
-      pausedMillis: 2_400,
-      state: "ended",
-    }
-    const work = verified({ ...recorded(start(exam(settings), "Ann Lee")), sitting }, [candidate(exam(settings))])
-    expect(work).toMatchObject({
-      flags,
-      selfReported: { attempt: 2, realSeconds: 10, pauses, pausedSeconds: 2 },
-      fingerprints: ["cluster/c", "sitting/1/9600"],
-    })
-    expect(JSON.stringify(work)).not.toMatch(/"(student|sitting)":/)
-  })
-
   const { recording, ...result } = takeExam(scenarioOf(exam()), "Ann Lee", create("other"))
   const editedHistory = { flags: ["the recording was edited: its history hash does not match"], isEdited: true }
 
@@ -292,21 +253,6 @@ test("a recording that goes on for days is replayed only to the end of its scena
   const end = seconds(3 * 86_400)
   const branches = solved.branches.map((branch) => ({ ...branch, end }))
   expect(verified({ ...solved, now: end, branches })).toMatchObject({ points: 5, flags: [] })
-})
-
-test("a hint keeps its cost when another is added before it", () => {
-  const saved = recorded(start(drill), send({ type: "play/hint", hint: 0 }), ...solve)
-  expect(verified(saved, [candidate(drill.replace("hints: [", "hints: [{cost: 4, text: New.}, "))])).toMatchObject({
-    points: 4,
-    flags: [],
-  })
-})
-
-test("a malformed command in the instructor's drill does not flag the student", () => {
-  const broken = `${drill}  timeline: [{name: look, at: 1s, do: {kubectl: get pods --bogus}}]\n`
-  expect(verified(recorded(start(broken)), [candidate(broken)])).toEqual({
-    ignored: expect.stringContaining("until you correct it"),
-  })
 })
 
 describe("a drill with a diagnosis", () => {

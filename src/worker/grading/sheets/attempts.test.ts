@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import type { Terms } from "../../../teaching/lessons/contract.ts"
 import type { RunRecord } from "../../protocol/class-sheet.ts"
-import { debriefAccess, displacedBy, hintDebtOf, hintsRead, type RunHistory } from "./attempts.ts"
+import { debriefAccess, displacedBy, hintDebtOf, hintsRead, shownResult, type RunHistory } from "./attempts.ts"
 
 const draw = "1/zoe"
 const unfinished = (number: number, points = 0): RunRecord => ({
@@ -60,4 +60,15 @@ test("a hint that 0.4.0 recorded as debt is charged once, whatever later attempt
   const run = { ...ended(1), hints: { 0: 1, 51: 3 }, hintDebt: 4 }
   const history = historyOf({}, run, { ...ended(2), hints: { 1: 3 } })
   expect([0, 3, 4].map((charged) => hintDebtOf(history, run, charged))).toEqual([4, 1, 0])
+})
+
+test.each<[string, Terms, RunRecord[], number]>([
+  ["the best attempt that is over", {}, [ended(1, 6), ended(2, 8), unfinished(3, 9)], 8],
+  ["the last attempt as soon as it starts", { counts: "last" }, [ended(1, 8), unfinished(2, 6)], 6],
+  ["an attempt less its earlier hints", {}, [{ ...ended(1, 8), hintDebt: 2 }], 6],
+  ["a better result that has no record", {}, [ended(1, 2)], 5],
+  ["no stored result that is a replaced attempt's", { counts: "last" }, [ended(4, 5), ended(5, 2)], 2],
+])("the course home shows %s", (_, terms, runs, points) => {
+  const stored = { points: 5, pointsMax: 10, passed: false, endedAt: 450 }
+  expect(shownResult(historyOf(terms, ...runs), draw, stored)?.points).toBe(points)
 })
