@@ -9,11 +9,12 @@ export type StoredWork = Pick<StudentFile, "progress" | "runs" | "clusters">
 
 /** Adds what a student has sent to what is stored. Nothing that was stored is lost, even if their browser has deleted it. */
 export function mergeWork(stored: StoredWork, sent: StoredWork): StoredWork {
-  const saves = groupBy([...stored.clusters, ...sent.clusters], ({ id }) => id)
+  const saves = new Map<string, readonly HandedInCluster[]>(groupBy(stored.clusters, ({ id }) => id))
+  for (const save of sent.clusters) saves.set(save.id, withSave(saves.get(save.id) ?? [], save))
   return {
     progress: mergeProgress(sent.progress, stored.progress),
     runs: mergeRunRecords(stored.runs, sent.runs),
-    clusters: [...saves.values()].flatMap((all) => all.reduce(withSave, [])),
+    clusters: [...saves.values()].flat(),
   }
 }
 
