@@ -12,10 +12,10 @@ import {
 import { request } from "node:http"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { afterEach, beforeEach, describe, expect, it } from "vitest"
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest"
 import { ClassClient, postJoin } from "./fixtures/class-client.ts"
 import { groupByStudent } from "../../worker/grading/sheets/students.ts"
-import { classLimits, stampOf } from "../../worker/protocol/live-class.ts"
+import { aliveMillis, classLimits, stampOf } from "../../worker/protocol/live-class.ts"
 import type { BoardStudent, ClassLimits, Joined, ToBoard, ToStudent } from "../../worker/protocol/live-class.ts"
 import { filesAt } from "../grade/sources.ts"
 import { ClassFolder } from "./class-folder.ts"
@@ -446,6 +446,58 @@ describe("the board", () => {
     expect(readdirSync(path)).toEqual([".class"])
     expect(readdirSync(join(path, ".class/removed"))).toHaveLength(1)
     expect(await tryJoin("Ada")).toMatchObject({ type: "joined" })
+  })
+})
+
+describe("as time passes", () => {
+  beforeEach(async () => {
+    await server.close()
+    vi.useFakeTimers({ toFake: ["setInterval", "clearInterval", "Date"] })
+    await start()
+    return () => void vi.useRealTimers()
+  })
+
+  const sendBatch = () => vi.advanceTimersByTime(200)
+
+  async function openBoard() {
+    const board = new ClassClient<ToBoard>(site, settings.token)
+    await board.next()
+    return board
+  }
+
+  it("every board gets the changed students in one message, and no message without a change", async () => {
+    const boards = [await openBoard(), await openBoard()]
+    sendBatch()
+    for (const names of [["Ada", "Bob"], ["Eve"]]) {
+      for (const name of names) await student(name)
+      sendBatch()
+      const students = names.map((name) => ({ name }))
+      for (const board of boards) expect(await board.next()).toMatchObject({ type: "changed", students, removed: [] })
+    }
+  })
+
+  it("the board learns of a removal, even if nothing else has changed", async () => {
+    const board = await openBoard()
+    const ada = await student("Ada")
+    sendBatch()
+    const { id } = await rowWhere(board, () => true)
+    board.send({ type: "remove", student: id })
+    await ada.client.ended
+    sendBatch()
+    // A later message makes the test fail at once if the removal was not sent.
+    await student("Bob")
+    sendBatch()
+    expect(await board.next()).toEqual({ type: "changed", students: [], removed: [id] })
+  })
+
+  it("a connection survives three silent intervals after each message, but not four", async () => {
+    const ada = await student("Ada")
+    for (const id of ["a", "b"]) {
+      vi.advanceTimersByTime(3 * aliveMillis)
+      expect(await ada.store([cluster(id, ["ls"])])).toEqual({ type: "stored" })
+    }
+    vi.advanceTimersByTime(4 * aliveMillis)
+    await expect(ada.store([])).rejects.toThrow("the connection ended")
   })
 })
 

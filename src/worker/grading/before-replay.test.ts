@@ -17,7 +17,7 @@ import { markIn } from "./lesson-recordings.ts"
 import { recordedPointsOf } from "./recorded-points.ts"
 import type { Replayed } from "./replay.ts"
 import { isStart, scenarioHash } from "./result.ts"
-import { rulesHash } from "./rules.ts"
+import { hadOtherRules, rulesHash } from "./rules.ts"
 import { screenInputs } from "./screen.ts"
 import { withoutExamMode } from "./sheets/without-exam-mode.ts"
 import { versionToGrade } from "./versions.ts"
@@ -210,4 +210,23 @@ test("the instructor opens every branch of a run without the student's restricti
   const saved = (body: object) => writeSaved(savedWith(branch(1, [1, body], line(2)), branch(2, [1, body])))
   const restricted = { ...saved({ ...start, seed: 7, student: "Ann", hides: [], attempt: {} }), sitting: {} as never }
   expect(withoutExamMode(restricted)).toEqual({ ...saved({ ...start, seed: 7 }), hash: undefined })
+})
+
+describe("the rules of a saved run", () => {
+  const recording = writeSaved({ ...savedWith(branch(1, [1, start])), hash: "0".repeat(16) })
+
+  test.each([
+    ["debrief", false, "was stopped", "was down"],
+    ["hint's text", false, "Create it.", "Add it."],
+    ["hint's cost", true, "cost: 2", "cost: 1"],
+    ["goal", true, "within: 20s", "within: 30s"],
+    ["fault", true, "node-2", "node-1"],
+    ["cluster", true, "exam: {}", "exam: {}\n  cluster: {nodes: 5}"],
+  ])("differ after an edit of the %s: %s", (_, differs, from, to) => {
+    expect(hadOtherRules(recording, edited(from, to))).toBe(differs)
+  })
+
+  test("are not reported as different if the recording is invalid", () => {
+    expect(hadOtherRules({ ...recording, branches: [] }, edited("cost: 2", "cost: 1"))).toBe(false)
+  })
 })
