@@ -1,4 +1,3 @@
-// @slow
 import { deflateRawSync } from "node:zlib"
 import fc from "fast-check"
 import { expect, it } from "vitest"
@@ -67,6 +66,24 @@ it("encodes only the current branch, up to the current time", async () => {
   })
 })
 
+it.each([
+  [1, 12, [[1, 12, 1]]],
+  [
+    2,
+    16,
+    [
+      [1, 15, 1],
+      [2, 16, 1],
+    ],
+  ],
+])("keeps only the history up to a moment on branch %i at time %i", async (branch, at, kept) => {
+  const moments = [{ name: "crash", view: {}, branch, at: micros(at) }]
+  const read = await decodeLink(await encode({ ...saved, branch: 1, now: micros(5), moments }))
+  expect(read.ok ? read.value.saved.branches.map((each) => [each.id, each.end, each.inputs.length]) : read).toEqual(
+    kept,
+  )
+})
+
 it.each([" ", "\r", "\r\n", ".", ").", "%20", ">"])("opens when followed by %j", async (end) => {
   const link = `https://example.org/#${await encode()}`
   expect(await decodeLink(link + end)).toEqual({ ...(await decodeLink(link)), ok: true })
@@ -118,7 +135,7 @@ it.each<[string, string, string]>([
   expect(await problem(link)).toContain(words)
 })
 
-it("rejects or decodes a corrupted link, and never throws", async () => {
+it("rejects or decodes a corrupted link, and never throws @slow", async () => {
   const link = await encode()
   await fc.assert(
     fc.asyncProperty(
