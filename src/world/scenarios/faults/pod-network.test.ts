@@ -1,7 +1,7 @@
 // @slow
 import { describe, expect, test } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
-import { faultLab, runScript } from "../../../dev/testing/fault-lab.ts"
+import { faultLab } from "../../../dev/testing/fault-lab.ts"
 import { timed, withFaults } from "../../../dev/testing/running-faults.ts"
 import { faults } from "./index.ts"
 
@@ -53,7 +53,7 @@ describe("external targets", () => {
 
   test("received packets cannot be chosen", () => {
     const fault = { kind: "PodLatency", target: far, with: { external: ["8.8.8.8"], direction: "received" } }
-    expect(runScript(lab, [{ at: "0s", fault }], { expect: "true" }).scenarioRun?.why).toContain("only sent packets")
+    expect(() => withFaults(lab, fault)).toThrow("only sent packets")
   })
 })
 
