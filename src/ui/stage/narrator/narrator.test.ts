@@ -27,6 +27,11 @@ test.each([
   ["++++++-+-+++++-++++++++++-+++-++++++++++++--+++++++++-", "up failing up failing up"],
   ["+++-++++++++++++++++++++-+", "up"],
   ["+++-+-+-++++++-++++++++-----++", "up failing up down up"],
+  // Only the results since the latest healthy run count.
+  ["++++++++-+-+-++++++++-++", "up failing up"],
+  ["++++++++-+-+-++++++++---++", "up failing up down up"],
+  ["++++++++-+-+------++++++++-+-+--------", "up failing up failing down"],
+  ["+++----+-------+-------", "up down failing"],
   [`++++++-+-----+------------+${"-".repeat(90)}++`, "up failing down up"],
 ])("a site with the results %s is %s", (results, states) => expect(statesOf(results)).toBe(states))
 
