@@ -112,6 +112,7 @@ const directions = [
       pathNot: [
         folders(["teaching/practice", "core/base"]),
         "^src/(core/api/yaml|core/sim/random|machine/shell/quote|world/scenarios/(diagnosis|direction|preserve/rules|script/written))\\.ts$",
+        "^src/world/scenarios/(errata/correct|incident/pushed-objects)\\.ts$",
         "^src/core/(api/patch/(strategic-apply|patch-schema)|git/diff/lines)\\.ts$",
       ],
     },

@@ -279,6 +279,17 @@ test("a package draws an exam from the name in the LMS, and resumes it @long", a
   expect(await stored(page)).toEqual(["incomplete", "0"])
 })
 
+test("a package resumes an incident @long", async ({ page }) => {
+  const frame = await openPackage(page, readCourse("e2e/inputs/graded-work"), "on-call")
+  const giveUp = frame.getByRole("button", { name: "Give up" })
+  await giveUp.waitFor()
+  await runInPackage(page, "kubectl create configmap kept")
+  await expectSuspended(page, "configmap kept")
+  await page.reload()
+  await giveUp.waitFor()
+  await runInPackage(page, "kubectl get configmap kept -o name", "configmap/kept")
+})
+
 async function enterName(page: Page): Promise<void> {
   await page.getByTestId("student-name").fill("Student 1")
   await page.getByRole("button", { name: "Save", exact: true }).click()

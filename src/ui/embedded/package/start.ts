@@ -114,7 +114,7 @@ async function startScenario(
   const suspended = isFirst ? host.suspended() : ""
   const { saved, script } =
     assignment.kind === "incident"
-      ? resumeIncident(suspended, scenario.script, scenario.cluster)
+      ? resumeIncident(suspended, scenario.script, scenario.topology)
       : await resumeAttempt(suspended, scenario.script, () => releasedScripts(scenario.name))
   // An attempt ends on the version that it began on, and a restart moves on to the latest.
   const titles = [titleIn(scenario), titleIn({ ...scenario, script: script ?? scenario.script })]
