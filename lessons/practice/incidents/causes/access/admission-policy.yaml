@@ -58,6 +58,6 @@ culprits:
 change: The platform team began to require a label on new Pods
 prevention: >-
   Bind a new policy with `validationActions: [Warn, Audit]` first, and change to `Deny` once nothing violates it. Check
-  the Pod templates of Deployments too, so that the error reaches whoever applies them.
+  the Pod templates of Deployments too, so that `kubectl apply` reports the error.
 lesson: admission
 docs: https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/
