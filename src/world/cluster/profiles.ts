@@ -41,6 +41,8 @@ export interface Profile {
   readonly optionalAddons?: true
   /** Whether the internet has a Git server. */
   readonly gitServer?: true
+  /** Whether users arrive at random, unless their traffic sets `arrivals`. */
+  readonly randomArrivals?: true
   /** The one exception to "data only": see `Setup.firstRelease`. */
   readonly firstRelease?: true
 }
@@ -92,8 +94,13 @@ const profile5: Profile = {
   laptopFiles: (endpoint) => ({ ...profile4.laptopFiles(endpoint), ...revisedAddonFiles(endpoint) }),
 }
 
+const profile6: Profile = {
+  ...profile5,
+  randomArrivals: true,
+}
+
 /** A profile is kept for ever, so add one only for a change that would alter a released one. */
-const profiles: readonly Profile[] = [profile1, profile2, profile3, profile4, profile5]
+const profiles: readonly Profile[] = [profile1, profile2, profile3, profile4, profile5, profile6]
 
 /** The profile that a topology names. */
 export function profileOf({ profile }: Pick<Topology, "profile">): Profile {

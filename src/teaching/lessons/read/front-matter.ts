@@ -67,7 +67,7 @@ export const frontMatterShape = record({
   minutes: described("The estimated duration", integerShape(1, 600)),
   cluster: optional(
     described(
-      "The cluster's topology. Set `profile: 5`, or the lesson gets the first release's cluster",
+      "The cluster's topology. Set `profile: 6`, or the lesson gets the first release's cluster",
       topologyShape,
     ),
   ),
