@@ -5,7 +5,7 @@ spec:
   title: What a CPU limit does to a call
   cluster: {profile: 4}
   manifests: [quota-app.yaml]
-  traffic: [{name: users, to: svc/api, rps: 1}]
+  traffic: [{name: users, to: svc/api, rps: 1, arrivals: random}]
   experiment:
     duration: 30s
     settings:

@@ -12,9 +12,7 @@ spec:
         image: orrery.dev/server:1
         env:
         - {name: START_SECONDS, value: "5"}
-        - {name: LATENCY_MS, value: "1500"}
         - {name: HEALTH_PATH, value: /healthz}
-        - {name: SHUTDOWN, value: abrupt}
         readinessProbe:
           httpGet: {path: /healthz, port: 8080}
           periodSeconds: 1

@@ -2,8 +2,8 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: shutdown}
 spec:
-  title: A server that exits at once
-  cluster: {profile: 4}
+  title: A server that stops before its requests do
+  cluster: {profile: 4, delays: {routing: 3s}}
   manifests: [shutdown-app.yaml]
   traffic: [{name: users, to: svc/web, rps: 8}]
   timeline:

@@ -14,6 +14,7 @@ import {
   type RequestCount,
   type TrafficLane,
   failedRequestCount,
+  retryCount,
 } from "../world/history/contract.ts"
 import type { SettingValue } from "../world/scenarios/script/experiment.ts"
 
@@ -33,8 +34,14 @@ export function measureText(value: SettingValue | null, unit: string): string {
   return unit === "" || unit === "%" ? `${text}${unit}` : `${text} ${unit}`
 }
 
-export const readoutText = ({ value, unit, isAtLeast }: Readout): string =>
-  isAtLeast ? t("experiment>atLeast", { value: measureText(value, unit) }) : measureText(value, unit)
+/** Adds to a percentile of latency how many requests it leaves out. */
+export const withLeftOut = (text: string, { failedLeftOut }: Pick<Readout, "failedLeftOut">): string =>
+  failedLeftOut ? t("history>leftOut", { text, count: failedLeftOut }) : text
+
+export function readoutText(readout: Readout): string {
+  const value = measureText(readout.value, readout.unit)
+  return withLeftOut(readout.isAtLeast ? t("experiment>atLeast", { value }) : value, readout)
+}
 
 export function historyActionText(action: HistoryAction): string {
   if ("text" in action) return action.text
@@ -65,10 +72,17 @@ export function failedRequestsText(history: ClusterHistory): string {
   return total === 0 ? "" : t("history>failed", { count: failedRequestCount(history), total })
 }
 
+/** "12 retries". Empty without any. */
+export function retriesText(history: ClusterHistory): string {
+  const count = retryCount(history)
+  return count === 0 ? "" : t("history>retryCount", { count })
+}
+
 /** Everything that a run of an experiment has counted. */
 export const runResultsText = ({ history, readouts, goals }: ExperimentRun): string =>
   [
     history && failedRequestsText(history),
+    history && retriesText(history),
     ...readouts.map((readout) => `${readout.label}: ${readoutText(readout)}`),
     ...goals.map(
       ({ title, isMet }) => `${t("experiment>goal", { title })} (${t(isMet ? "experiment>met" : "experiment>unmet")})`,
@@ -172,11 +186,13 @@ export function failureBursts(counts: readonly RequestCount[]): readonly (Interv
   return bursts
 }
 
-function describeFailures({ name, counts }: TrafficLane): readonly HistorySentence[] {
-  return failureBursts(counts).map(({ from, until, failed }) => ({
-    at: from,
-    text: t("history>sentence>failed", { count: failed, name, time: secondsText(until - from) }),
-  }))
+function describeFailures({ name, counts, retries = [] }: TrafficLane): readonly HistorySentence[] {
+  const describe = (outcome: "failed" | "retried", own: readonly RequestCount[]): readonly HistorySentence[] =>
+    failureBursts(own).map(({ from, until, failed }) => ({
+      at: from,
+      text: t(`history>sentence>${outcome}`, { count: failed, name, time: secondsText(until - from) }),
+    }))
+  return [...describe("retried", retries), ...describe("failed", counts)]
 }
 
 const stackSentencesMax = 8
@@ -191,7 +207,9 @@ function describeStack({ group, steps }: PodStack): readonly HistorySentence[] {
     }))
 }
 
-function describePlot({ label, unit, points }: HistoryPlot, { until }: Interval): readonly HistorySentence[] {
+function describePlot(plot: HistoryPlot, { until }: Interval): readonly HistorySentence[] {
+  const { unit, points } = plot
+  const label = withLeftOut(plot.label, plot)
   const values = points.flatMap(([, value]) => value ?? [])
   const [first, min, max, last] = [values[0], Math.min(...values), Math.max(...values), values.at(-1)].map((value) =>
     measureText(value ?? null, unit),

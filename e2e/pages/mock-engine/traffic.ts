@@ -24,7 +24,7 @@ function spanAt(second: number): SpanView {
     sent: 10,
     ok: { "2xx": ok },
     errors: dead > 0 ? { timeout: dead } : {},
-    latency: { 53: ok - 1, 57: 1 },
+    latency: { 12_288: ok - 1, 24_576: 1 },
     endpoints: { "10.244.1.2:80": ok - 3, "10.244.3.2:80": 3 },
     failing: dead > 0 ? { "10.244.2.2:80": dead } : {},
   }

@@ -25,6 +25,8 @@ export interface Watched {
   readonly reads?: readonly string[]
   /** Asks the server for {@link Informer.neededResources}. */
   readonly isCollector?: true
+  /** How long each change takes to reach the cache. A list is not delayed. */
+  readonly lagMicros?: number
   /** The secondary indexes to maintain. */
   readonly indexes?: readonly IndexName[]
 }
@@ -83,9 +85,15 @@ export interface InformerTimer {
   readonly informer: string
 }
 
+interface LateReply {
+  readonly type: "informer/late"
+  readonly informer: string
+  readonly reply: ApiReply
+}
+
 declare module "../../core/sim/types.ts" {
   interface Messages {
-    informer: InformerTimer
+    informer: InformerTimer | LateReply
   }
 }
 
@@ -152,7 +160,7 @@ export function stopInformer(context: Context, net: Sockets, client: ApiClient, 
 /** Whether a reply or timer belongs to this informer. */
 export function isForInformer(self: Informer, input: ApiReply | Body): boolean {
   if ("tag" in input) return (input.tag as Partial<InformerTag> | undefined)?.informer === self.name
-  return input.type === "informer/retry" && input.informer === self.name
+  return (input.type === "informer/retry" || input.type === "informer/late") && input.informer === self.name
 }
 
 /** Handles a reply or timer for this informer. Returns the changes to its cache, in order. */
@@ -163,12 +171,20 @@ export function onInformerInput(
   self: Informer,
   input: ApiReply | Body,
 ): readonly Change[] {
+  if (input.type === "informer/late") return takeReply(context, self, input.reply)
   if (!("tag" in input)) {
     startInformer(context, net, client, self)
     return []
   }
-  if ((input.tag as InformerTag).attempt !== self.attempt) return []
-  const reply = input as ApiReply
+  const { lagMicros } = self.watched
+  if (!lagMicros || self.listing) return takeReply(context, self, input as ApiReply)
+  const late: LateReply = { type: "informer/late", informer: self.name, reply: input as ApiReply }
+  context.send(context.self, context.incarnation, (context.now + lagMicros) as Micros, late)
+  return []
+}
+
+function takeReply(context: Context, self: Informer, reply: ApiReply): readonly Change[] {
+  if ((reply.tag as unknown as InformerTag).attempt !== self.attempt) return []
   if (reply.type === "events") return takeEvents(context, self, reply.items as readonly WatchItem[])
   if (reply.type === "answer" && reply.response.status === 200) return []
   if (reply.type === "answer" && reply.response.status === 410) self.revision = ""

@@ -97,6 +97,14 @@ export interface FabricState {
 
 export const fabricOf = (context: Context): FabricState => context.fabric as FabricState
 
+/** One of the `facts` in the spec of the current process's host. */
+export const factOf = ({ machines, host }: Context, name: string): Json | undefined =>
+  machines[host - 1]?.spec.facts[name]
+
+/** How late proxies learn of a changed endpoint. All nodes have the same delay, and the first host is a node. */
+export const routingDelayOf = (hosts: readonly { readonly spec: HostSpec }[]): Micros =>
+  Number(hosts[0]?.spec.facts["routingMicros"] ?? 0) as Micros
+
 /**
  * The host that has this address, or else the host that owns the address's /24. A host declares such a range with
  * `block` in the `facts` of its spec.

@@ -21,7 +21,15 @@ import { withSurroundings } from "./surroundings.ts"
 const topology: Topology = { ...defaultTopology, zones: 3, nodes: 6 }
 const largeNode = { ...topology.nodeSize, cpu: "128", memory: "512Gi" }
 export const requestsPerSecond = 10
-const flowSpec = { rate: requestsPerSecond, path: "/", timeoutMillis: 2_000, from: "inside", keepAlive: false } as const
+/** Even arrivals make the number of lost requests a measure of time. */
+const flowSpec = {
+  rate: requestsPerSecond,
+  arrivals: "even",
+  path: "/",
+  timeoutMillis: 2_000,
+  from: "inside",
+  keepAlive: false,
+} as const
 /** MySQL, PostgreSQL, RabbitMQ, Redis, memcached and MongoDB. */
 const databasePorts: readonly number[] = [3_306, 5_432, 5_672, 6_379, 11_211, 27_017]
 const flowsMax = 10

@@ -2,6 +2,7 @@ import { textAt } from "../../core/base/json-path.ts"
 import type { HostId } from "../../core/sim/types.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import { bucketsOf } from "../../world/traffic/buckets.ts"
+import { unfinishedOf } from "../../world/traffic/outcomes.ts"
 import type { FlowState, TrafficState } from "../../world/traffic/types.ts"
 import type { Trace } from "../../world/traffic/traces.ts"
 import type { TrafficTotals, FlowView, PathView, TrafficView } from "../protocol/traffic.ts"
@@ -59,8 +60,8 @@ export class TrafficWatch {
     const head = `${flow.spec.rate} ${flow.stopped} ${flow.unsent} ${flow.traces.last()?.[0]} ${[...flow.failing.values()].map(({ number }) => number).join()}`
     if (before && spans.length === 0 && before.head === head) return undefined
     this.#reported.set(id, { until: spans.at(-1)?.at ?? before?.until ?? -1, startedAt, head })
-    const { sent, answered, failed, unsent, stopped, spec, open } = flow
-    const counts = { sent, answered, failed, unsent, open: open.size }
+    const { sent, answered, failed, unsent, stopped, spec } = flow
+    const counts = { sent, answered, failed, unsent, open: unfinishedOf(flow) }
     const seen = [...flow.traces.values().slice(-paths), ...flow.failing.values()].map((trace) => this.#pathOf(trace))
     return {
       ...spec,

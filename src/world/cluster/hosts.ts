@@ -193,7 +193,7 @@ function controlPlane(topology: Topology, index: number): HostSpec {
   const name = planeName(topology, index)
   const zone = zoneName(index % topology.zones)
   const address = planeAddress(topology, index)
-  const facts = { role: "control-plane", zone, address }
+  const facts = { role: "control-plane", zone, address, ...nodeFacts(topology) }
   const clusterCidr = clusterCidrOf(topology)
   const components = componentsOf(topology, index)
   const stacked = stackedMembers(topology)
@@ -379,10 +379,21 @@ function worker(topology: Topology, index: number, zone: string): HostSpec {
     ? []
     : [unit("kubelet", kubeletConfig(topology, endpointOf(topology), address, zone), kubeletRestart), runtime(topology)]
   return asInstance(topology, {
-    ...host(name, { role: "worker", zone, address }, [...units, consoleUnit, agentUnit, monitorUnit], workersStart),
+    ...host(
+      name,
+      { role: "worker", zone, address, ...nodeFacts(topology) },
+      [...units, consoleUnit, agentUnit, monitorUnit],
+      workersStart,
+    ),
     ...(hasAddons(topology) ? { disk: prePulled(addonImagesOf(topology)) } : {}),
   })
 }
+
+/** What the programs in a node's containers take from the topology. */
+const nodeFacts = (topology: Topology): JsonObject => ({
+  ...(topology.delays.routing && { routingMicros: parseDuration(topology.delays.routing) ?? 0 }),
+  ...(profileOf(topology).serverThreads && { serverThreads: true }),
+})
 
 function kubeletConfig(
   topology: Topology,
@@ -410,7 +421,8 @@ const runtime = (topology: Topology): Unit =>
 
 /** The topology's overrides of how long runtime operations take. */
 function delaysOf({ delays }: Topology): JsonObject {
-  return Object.fromEntries(Object.entries(delays).map(([work, delay]) => [`${work}Micros`, parseDuration(delay) ?? 0]))
+  const own = Object.entries(delays).filter(([work]) => work !== "routing")
+  return Object.fromEntries(own.map(([work, delay]) => [`${work}Micros`, parseDuration(delay) ?? 0]))
 }
 
 /** The load balancer in front of the API servers: a separate machine in the first control plane's zone. */
@@ -445,7 +457,7 @@ export const registry = ({ images }: Topology): HostSpec =>
 
 /**
  * The source of user traffic: a machine outside the datacenter that is on the cluster network, like a node without a
- * kubelet.
+ * kubelet. Its kube-proxy only installs the rules of a real node: see `machine/net/shared-rules.ts`.
  */
 const users = (topology: Topology): HostSpec =>
   host(
@@ -458,7 +470,11 @@ const users = (topology: Topology): HostSpec =>
         componentRestart,
       ),
       unit("kube-proxy", { server: endpointOf(topology), clusterCidr: clusterCidrOf(topology) }, componentRestart),
-      unit("traffic", { address: usersAddress }, componentRestart),
+      unit(
+        "traffic",
+        { address: usersAddress, ...(profileOf(topology).randomArrivals && { arrivals: "random" }) },
+        componentRestart,
+      ),
     ],
     usersStart,
   )

@@ -41,6 +41,8 @@ export interface Profile {
   readonly optionalAddons?: true
   /** Whether the internet has a Git server. */
   readonly gitServer?: true
+  /** Whether the demo server answers health checks on the threads that do its work, even if `THREADS` is not set. */
+  readonly serverThreads?: true
   /** Whether users arrive at random, unless their traffic sets `arrivals`. */
   readonly randomArrivals?: true
   /** The one exception to "data only": see `Setup.firstRelease`. */
@@ -96,6 +98,7 @@ const profile5: Profile = {
 
 const profile6: Profile = {
   ...profile5,
+  serverThreads: true,
   randomArrivals: true,
 }
 

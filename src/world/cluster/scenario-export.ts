@@ -427,6 +427,7 @@ function trafficActionOf(input: TrafficInput): JsonObject {
     name,
     to,
     rps,
+    ...(input.arrivals && { arrivals: input.arrivals }),
     path,
     from,
     keepAlive,

@@ -1,4 +1,5 @@
 // The fields of a topology and their limits. Listing a course needs these, and must not load the simulator.
+import { seconds } from "../../core/base/time.ts"
 import { parseDuration } from "../../core/base/duration.ts"
 import { parseQuantity } from "../../core/base/quantity.ts"
 import { availableMinors } from "../../core/base/release.ts"
@@ -46,6 +47,15 @@ const delay = scalar(
   'a duration such as "500ms"',
 )
 
+const routingDelay = scalar(
+  { type: "string" },
+  (value) => {
+    const micros = typeof value === "string" ? (parseDuration(value) ?? -1) : -1
+    return typeof value === "string" && micros >= 0 && micros <= seconds(30) ? value : undefined
+  },
+  "a duration from 0s to 30s",
+)
+
 const componentNames: readonly OptionalComponent[] = ["scheduler", "controllers", "kubelets", "addons"]
 
 /** The components that may be left out. */
@@ -90,8 +100,14 @@ export const topologyShape = record(
     ),
     delays: optional(
       described(
-        "How long the runtime takes for `sandbox`, `pull`, `start` and `stop`, such as `{pull: 5s}`",
-        record({ sandbox: optional(delay), pull: optional(delay), start: optional(delay), stop: optional(delay) }),
+        "How long the runtime takes for `sandbox`, `pull`, `start` and `stop`, and how long `routing` takes to follow a changed endpoint, such as `{pull: 5s}`",
+        record({
+          sandbox: optional(delay),
+          pull: optional(delay),
+          start: optional(delay),
+          stop: optional(delay),
+          routing: optional(routingDelay),
+        }),
       ),
     ),
     version: optional(

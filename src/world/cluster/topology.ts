@@ -94,7 +94,7 @@ export type Topology = {
  * How long the container runtime takes to create a sandbox, pull an image, and start or stop a container, as durations
  * such as "500ms". Unless `pull` is given, a pull's duration depends on the image's size.
  */
-export type RuntimeDelays = Partial<Readonly<Record<"sandbox" | "pull" | "start" | "stop", string>>>
+export type RuntimeDelays = Partial<Readonly<Record<"sandbox" | "pull" | "start" | "stop" | "routing", string>>>
 
 export type NodeSize = {
   /** `cpu`, `memory` and `ephemeralStorage` are Kubernetes quantities, such as "4" or "8Gi". */

@@ -135,3 +135,17 @@ describe("the check warns", () => {
     expect(warnings).toEqual(warns ? [expect.stringContaining("not ready when the clock starts")] : [])
   })
 })
+
+test.each([
+  [5, {}, "p99", true],
+  [5, { arrivals: "random" }, "p99", false],
+  [5, {}, "failed", false],
+  [6, {}, "p50", false],
+  [6, { arrivals: "even" }, "p50", true],
+])("on profile %d with %j, a readout of %s gets a warning about even arrivals: %s", (profile, own, field, warns) => {
+  const readouts = [{ label: "Result", value: `traffic('users').${field}` }]
+  const traffic = [{ name: "users", to: "10.96.0.7:80", rps: 1, ...own }]
+  const { warnings, errors } = check(() => ({}), { readouts }, { cluster: { profile }, traffic })
+  expect(errors).toEqual([])
+  expect(warnings.some((text) => text.includes("even arrivals"))).toBe(warns)
+})

@@ -1,6 +1,7 @@
 // The author's check: does the experiment work at the ends of its ranges, and does its conclusion survive other seeds?
 import { groupBy } from "../../core/base/group.ts"
 import { EndlessCommand, orEndless, WorkLimit } from "../cluster/work-limit.ts"
+import { profileOf } from "../cluster/profiles.ts"
 import type { SettingValues } from "../scenarios/script/experiment.ts"
 import { failedRun, meetsGoals, type ExperimentRun, type ExperimentSource } from "./contract.ts"
 import { runExperiment } from "./experiment-runner.ts"
@@ -65,6 +66,7 @@ export function checkExperiment(source: ExperimentSource, options: ExperimentChe
       ...setup.warnings,
       ...unusedSettings(setup),
       ...lateSteps(setup),
+      ...evenArrivals(setup),
       ...mistakesInAll([...checked.values()].flatMap(({ runs }) => runs)),
       ...warnings,
     ],
@@ -130,6 +132,19 @@ const lateSteps = ({ scenario, plan }: ExperimentSetup): readonly string[] =>
   (scenario.script.timeline ?? [])
     .filter((step) => (parseDuration(step.at ?? "") ?? 0) >= plan.duration)
     .map((step) => `the step ${step.name} comes too late: make experiment.duration longer`)
+
+/** Users who take turns never wait for each other, so a server looks fast until it is full. */
+function evenArrivals({ scenario: { script, topology } }: ExperimentSetup): readonly string[] {
+  const expressions = [script.experiment, script.goals, script.let]
+  const isFromPrometheus = mentions(expressions, "histogram_quantile")
+  if (!isFromPrometheus && !mentions(expressions, "p50") && !mentions(expressions, "p99")) return []
+  const byDefault = profileOf(topology).randomArrivals ? "random" : "even"
+  const streams = [...(script.traffic ?? []), ...(script.timeline ?? []).flatMap((step) => step.do?.traffic ?? [])]
+  const even = streams.filter(({ to, arrivals = byDefault }) => to !== undefined && arrivals === "even")
+  return [...new Set(even.map(({ name }) => name))]
+    .filter((name) => isFromPrometheus || JSON.stringify(expressions).includes(name))
+    .map((name) => `the latency of ${name} is measured with even arrivals, which hide queues: set arrivals: random`)
+}
 
 /** In some runs, these may be the experiment's point. In all of them, they are likely a mistake. */
 function mistakesInAll(runs: readonly ExperimentRun[]): readonly string[] {

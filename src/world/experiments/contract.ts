@@ -37,6 +37,8 @@ export interface Readout {
   readonly value: SettingValue | null
   /** Set for a time that was still being counted when the run ended. */
   readonly isAtLeast?: true
+  /** For a percentile of latency: the failed requests, which it does not count. */
+  readonly failedLeftOut?: number
 }
 
 export const meetsGoals = ({ status, goals }: ExperimentRun): boolean =>

@@ -18,7 +18,7 @@ test.each([
   ["strategy", { strategy: "RollingUpdate" }, 0.5],
   ["readiness", { probe: true }, 0.2],
   ["period", { period: 2 }, 0.35],
-  ["shutdown", { sleep: 3 }, 0],
+  ["shutdown", { sleep: 4 }, 0],
   ["release", { surge: 3, unavailable: 0, sleep: 3 }, 0],
 ])("the figure %s shows what the essay says, and its preview is current", async (name, values, share) => {
   const setup = setupOf(name)

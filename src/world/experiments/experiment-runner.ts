@@ -85,6 +85,7 @@ export class ExperimentRunner {
       plan.measures,
       runner?.runState?.measurements?.values() ?? [],
       history,
+      history.traffic,
     )
     const folded = foldHistory(history)
     return { ...result, readouts, history: { ...folded, lanes: [...folded.lanes, ...lanes], plots } }

@@ -1,6 +1,6 @@
 // Turns the samples that the scenario runner took into readouts, plots and lanes.
 import type { Measurement } from "../scenarios/run-state.ts"
-import type { HistoryPlot, Interval, Lane, StateSpan } from "../history/contract.ts"
+import type { HistoryPlot, Interval, Lane, StateSpan, TrafficLane } from "../history/contract.ts"
 import { joinAdjacent, toSeconds } from "../history/intervals.ts"
 import type { SettingValue } from "../scenarios/script/experiment.ts"
 import type { Readout } from "./contract.ts"
@@ -20,6 +20,7 @@ export function readMeasures(
   measures: readonly Measure[],
   samples: readonly Measurement[],
   window: Interval,
+  traffic: readonly TrafficLane[] = [],
 ): Measured {
   const measured = { readouts: [] as Readout[], plots: [] as HistoryPlot[], lanes: [] as Lane[] }
   const starts = samples.map(({ at }, i) => (i === 0 ? window.from : toSeconds(at)))
@@ -33,12 +34,29 @@ export function readMeasures(
       })),
       (a, b) => a.value === b.value,
     )
-    if (measure.type !== "plot") measured.readouts.push(readoutOf(measure, held))
-    else if (held.some(({ value }) => value !== null && typeof value !== "number"))
+    const leftOutOfRun = traffic
+      .filter(({ name }) => samples.some(({ leftOut }) => leftOut?.[index]?.[name] !== undefined))
+      .map(({ failed }) => failed)
+    if (measure.type !== "plot") {
+      const leftOutOfLast = Object.values(samples.at(-1)?.leftOut?.[index] ?? {})
+      const leftOut = measure.type === "value" ? leftOutOfLast : leftOutOfRun
+      measured.readouts.push({ ...readoutOf(measure, held), ...failedLeftOut(leftOut) })
+    } else if (held.some(({ value }) => value !== null && typeof value !== "number"))
       measured.lanes.push(valueLane(index, label, held))
-    else measured.plots.push({ label, unit, points: held.map(({ from, value }) => [from, value as number | null]) })
+    else
+      measured.plots.push({
+        label,
+        unit,
+        points: held.map(({ from, value }) => [from, value as number | null]),
+        ...failedLeftOut(leftOutOfRun),
+      })
   }
   return measured
+}
+
+function failedLeftOut(counts: readonly number[]): Pick<Readout, "failedLeftOut"> {
+  const total = counts.reduce((sum, count) => sum + count, 0)
+  return total > 0 ? { failedLeftOut: total } : {}
 }
 
 function readoutOf({ type, label, unit }: Measure, held: readonly Held[]): Readout {

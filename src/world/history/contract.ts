@@ -73,7 +73,7 @@ export interface HistoryMark extends HistoryCause {
 /** An interval whose length a setting decides. */
 export interface Delay extends Interval {
   /** "probeFailures" starts at the first failed probe, because no failed request shows when the Pod broke. */
-  readonly type: Wait["type"] | "probeFailures"
+  readonly type: Wait["type"] | "probeFailures" | "routing"
   readonly setting: string
 }
 
@@ -90,6 +90,8 @@ export interface TrafficLane {
   /** The failures by kind, such as "refused" or "5xx". */
   readonly errors: Readonly<Record<string, number>>
   readonly counts: readonly RequestCount[]
+  /** The tries that failed and were repeated, if there are any. `counts` has each request once, with its last try. */
+  readonly retries?: readonly RequestCount[]
   /** Set if requests from this time on still wait for a response, so that more of them may yet fail. */
   readonly waitingSince?: number
 }
@@ -107,6 +109,8 @@ export interface HistoryPlot {
   readonly label: string
   readonly unit: string
   readonly points: readonly (readonly [at: number, value: number | null])[]
+  /** For a percentile of latency: the failed requests, which it does not count. */
+  readonly failedLeftOut?: number
 }
 
 /** Stands for a workload with too many Pods for a lane each. */
@@ -119,3 +123,6 @@ export interface PodStack {
 
 export const failedRequestCount = ({ traffic }: ClusterHistory): number =>
   traffic.reduce((sum, { failed }) => sum + failed, 0)
+
+export const retryCount = ({ traffic }: ClusterHistory): number =>
+  traffic.flatMap(({ retries = [] }) => retries).reduce((sum, { failed }) => sum + failed, 0)

@@ -11,6 +11,8 @@ export interface LaneSources {
   readonly window: Interval
   readonly requests: ReadonlyMap<string, readonly RequestCount[]>
   readonly withoutCauses: boolean
+  /** The topology's `delays.routing`. */
+  readonly routingSeconds: number
 }
 
 const laneTypes: Readonly<Record<string, Lane["type"]>> = {
@@ -76,7 +78,10 @@ function laneOf(track: Track, sources: LaneSources, versions: ReadonlyMap<string
       ...(entry.container && { container: entry.container }),
       ...(entry.failures && { failures: entry.failures }),
     })),
-    delays: shownMarks.flatMap((mark) => delayBefore(mark, marks, failures, requests) ?? []),
+    delays: [
+      ...(requests.length > 0 ? routingDelays(statuses, sources) : []),
+      ...shownMarks.flatMap((mark) => delayBefore(mark, marks, failures, requests) ?? []),
+    ],
     requests,
   }
 }
@@ -116,6 +121,15 @@ function delayBefore(
     if (!firstRequest || firstRequest.from > until) type = "probeFailures"
   }
   return until - from < 0.5 ? undefined : { from, until, type, setting: wait.setting }
+}
+
+/** A Pod still gets requests for a while after it has stopped being ready. */
+function routingDelays(statuses: readonly HeldStatus[], { routingSeconds, window }: LaneSources): readonly Delay[] {
+  if (routingSeconds === 0) return []
+  return statuses
+    .filter(({ look }, i) => look !== "ready" && statuses[i - 1]?.look === "ready")
+    .map(({ from }): Delay => ({ from, until: from + routingSeconds, type: "routing", setting: "routing delay" }))
+    .filter(({ until }) => includesTime(window, until))
 }
 
 const templateKey = ({ group, template }: PodFacts): string => `${group} ${template}`

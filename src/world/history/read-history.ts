@@ -1,4 +1,5 @@
 import type { Kernel } from "../../core/sim/kernel.ts"
+import { routingDelayOf } from "../../machine/net/places.ts"
 import { journalOf } from "../cluster/journal/journal.ts"
 import type { ScenarioRunView } from "../scenarios/view.ts"
 import { failuresOf } from "../traffic/buckets.ts"
@@ -31,9 +32,10 @@ export function readHistory(
   const tracks = readTracks(journal, options)
   const streams = readBuckets(kernel, window)
   const requests = requestsByPod(tracks.values(), withoutCauses ? [] : [...streams.values()].flat(), window)
+  const routingSeconds = toSeconds(routingDelayOf(kernel.hosts))
   return {
     ...window,
-    lanes: readLanes({ tracks, window, requests, withoutCauses }),
+    lanes: readLanes({ tracks, window, requests, withoutCauses, routingSeconds }),
     actions: inOrder(actions)
       .filter(({ at }) => includesTime(window, at))
       .slice(-actionsMax),

@@ -111,3 +111,11 @@ test("a Pod that gets its address during a bucket has that bucket's requests", (
   const kernel = storedKernel(100, [podAt(20.5, "a", "Ready")], { users: { buckets: [bucketAt(20, 3)] } })
   expect(readHistory(kernel, { from: 10, until: 100 })?.lanes[0]?.requests).toMatchObject([{ succeeded: 3 }])
 })
+
+test("retries are counted apart from requests", () => {
+  expect(trafficOf({ buckets: [{ ...bucketAt(20, 1), retried: 2 }] })).toMatchObject({
+    succeeded: 1,
+    failed: 0,
+    retries: [requestCount(20, 21, 0, 2)],
+  })
+})

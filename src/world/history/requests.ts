@@ -61,7 +61,9 @@ export const trafficLanes = (
   streams: ReadonlyMap<string, readonly TimedBucket[]>,
   window: Interval,
 ): readonly TrafficLane[] =>
-  [...streams].map(([name, buckets]) => trafficLane(name, buckets, window)).filter(({ counts }) => counts.length > 0)
+  [...streams]
+    .map(([name, buckets]) => trafficLane(name, buckets, window))
+    .filter(({ counts, retries }) => counts.length > 0 || retries)
 
 function trafficLane(name: string, buckets: readonly TimedBucket[], window: Interval): TrafficLane {
   const errors: Record<string, number> = {}
@@ -72,12 +74,16 @@ function trafficLane(name: string, buckets: readonly TimedBucket[], window: Inte
     succeeded: responsesOf(bucket),
     failed: failuresOf(bucket),
   }))
+  const retries = buckets
+    .filter(({ bucket }) => bucket.retried > 0)
+    .map(({ from, until, bucket }) => ({ from, until, succeeded: 0, failed: bucket.retried }))
   return {
     name,
     succeeded: counts.reduce((sum, { succeeded }) => sum + succeeded, 0),
     failed: counts.reduce((sum, { failed }) => sum + failed, 0),
     errors,
     counts: coarsen(counts, window),
+    ...(retries.length > 0 && { retries: coarsen(retries, window) }),
   }
 }
 

@@ -25,8 +25,13 @@ export function takeMeasurements(ctx: RunContext, { duration, measures }: Experi
   const [slot = -1, last] = measurements.last() ?? []
   const current = Math.floor(((context.now - (runState.startedAt ?? 0)) * samplesMax) / duration)
   if (current === slot || measures.length === 0) return
+  const leftOut: Record<number, Record<string, number>> = {}
   const values = measures.map(({ expression }, i) => {
-    const result = expression.run({ ...evalContext, omitsEmptyPercentiles: true }, valueIn(evalContext), scenario.fuel)
+    const onPercentile = (stream: string, failed: number): void => {
+      leftOut[i] = { ...leftOut[i], [stream]: failed }
+    }
+    const measuring = { ...evalContext, omitsEmptyPercentiles: true, onPercentile }
+    const result = expression.run(measuring, valueIn(evalContext), scenario.fuel)
     if ("error" in result && result.error === samplePending) return last?.values[i] ?? null
     noteResult(runState, expression.path, "error" in result ? result.error : undefined)
     if ("error" in result) return null
@@ -35,7 +40,7 @@ export function takeMeasurements(ctx: RunContext, { duration, measures }: Experi
     if (typeof value !== "number") return shortened(expression.text(value).trim())
     return expression.type === "duration" ? value / seconds(1) : Number.isFinite(value) ? value : null
   })
-  measurements.set(current, deepFreeze({ at: context.now, values }))
+  measurements.set(current, deepFreeze({ at: context.now, values, leftOut }))
 }
 
 /**

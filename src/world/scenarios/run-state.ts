@@ -159,6 +159,8 @@ export interface Measurement {
   readonly at: Micros
   /** One for each measure. Null if its expression has no value. */
   readonly values: readonly (string | number | boolean | null)[]
+  /** The failed requests that percentiles left out, by the index of the measure and then by stream. */
+  readonly leftOut?: Readonly<Record<number, Readonly<Record<string, number>>>>
 }
 
 interface Sample {

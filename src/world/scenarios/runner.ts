@@ -7,6 +7,7 @@ import type { LineEnded } from "../../machine/shell/terminal.ts"
 import type { ForkEnded } from "../../core/sim/fork.ts"
 import type { ReseedInput } from "../../core/sim/inputs.ts"
 import type { ActorId, Context, Program } from "../../core/sim/types.ts"
+import { routingDelayOf } from "../../machine/net/places.ts"
 import { expireSamples, receiveReply } from "./agent-client.ts"
 import type { AgentReply } from "./agent-protocol.ts"
 import type { ClusterReader } from "./conditions/cluster-reader.ts"
@@ -275,8 +276,9 @@ function advanceSetup(ctx: RunContext): void {
       (ctx.reader.store && areWorkloadsReady(ctx.reader.store)))
   )
     next("services")
-  const waitsForRules = scenario.manifests.length > 0 && scenario.traffic.length > 0
-  if (runState.phase === "services" && (!waitsForRules || isLate(rulesDelay))) {
+  const routingDelay = routingDelayOf(context.machines)
+  const waitsForRules = scenario.manifests.length > 0 && (scenario.traffic.length > 0 || routingDelay > 0)
+  if (runState.phase === "services" && (!waitsForRules || isLate(plus(rulesDelay, routingDelay)))) {
     next("entrances")
     for (const users of scenario.traffic) changeTraffic(ctx, users)
   }

@@ -29,7 +29,9 @@ export function machinesOf(
   // A target with `selector`, `count` or `percent` matches only the fault's first role, so that it does not hit the
   // control plane by accident. Faults on etcd are the exception.
   const isIndirect = selector !== undefined || count !== undefined || percent !== undefined
-  const eligibleRoles = !isIndirect || unit === "etcd" ? roles : roles.slice(0, 1)
+  // Nobody can repair the users' machine, so a fault hits it only by name.
+  const allRoles = requested ? roles : roles.filter((role) => role !== "users")
+  const eligibleRoles = !isIndirect || unit === "etcd" ? allRoles : roles.slice(0, 1)
   const all = ctx.context.machines.flatMap(({ spec, removed }, i): Machine[] => {
     const isMatch =
       !removed &&

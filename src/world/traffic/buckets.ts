@@ -15,6 +15,8 @@ export interface Bucket {
   readonly at: Micros
   readonly span: Micros
   readonly sent: number
+  /** The tries that failed and are repeated. No other count includes them. */
+  readonly retried: number
   /** Responses below 500, by status class such as "2xx". */
   readonly ok: Counts
   /** Failed requests, by {@link Failure}. */
@@ -32,6 +34,7 @@ export interface Bucket {
 export interface OpenBucket {
   at: Micros
   sent: number
+  retried: number
   readonly ok: Record<string, number>
   readonly errors: Record<string, number>
   readonly latency: Record<number, number>
@@ -45,6 +48,7 @@ export const tickOf = (at: Micros): Micros => (at - (at % tick)) as Micros
 export const openBucket = (at: Micros): OpenBucket => ({
   at,
   sent: 0,
+  retried: 0,
   ok: {},
   errors: {},
   latency: {},
@@ -75,27 +79,15 @@ export function addEndpoint(counts: Record<string, number>, key: string, by = 1)
 /** Closes a bucket whose time span has ended. */
 export const closeBucket = (counts: OpenBucket): Bucket => ({ ...counts, span: tick })
 
-/**
- * The histogram slot for a latency in whole microseconds. There are four slots per doubling, so the latencies in one
- * slot differ by at most 25%.
- */
-export function latencySlot(micros: Micros): number {
-  if (micros < 4) return Math.max(0, micros)
-  const octave = 31 - Math.clz32(micros)
-  return 4 * octave + ((micros >> (octave - 2)) & 3)
+const significantBits = 6
+
+/** The histogram slot for a latency: the latency itself, rounded by at most 1.6%. */
+export function latencySlot(micros: Micros): Micros {
+  const step = 1 << Math.max(0, 32 - Math.clz32(micros) - significantBits)
+  return (Math.round(micros / step) * step) as Micros
 }
 
-/** The highest latency in a slot. */
-export function slotEnd(slot: number): Micros {
-  if (slot < 8) return slot as Micros
-  const octave = Math.floor(slot / 4)
-  return ((5 + (slot % 4)) * (1 << (octave - 2)) - 1) as Micros
-}
-
-/**
- * The latency at the percentile `permille / 10` (990 gives p99), rounded up to the end of its slot. Undefined if there
- * are no responses.
- */
+/** The latency at the percentile `permille / 10` (990 gives p99). Undefined if there are no responses. */
 export function percentile(latency: Bucket["latency"], permille: number): Micros | undefined {
   const slots = Object.keys(latency)
     .map(Number)
@@ -105,7 +97,7 @@ export function percentile(latency: Bucket["latency"], permille: number): Micros
   let left = Math.ceil((total * permille) / 1_000)
   for (const slot of slots) {
     left -= latency[slot] ?? 0
-    if (left <= 0) return slotEnd(slot)
+    if (left <= 0) return slot as Micros
   }
   return undefined
 }
@@ -115,6 +107,7 @@ function merged(at: Micros, span: Micros, buckets: readonly Bucket[]): Bucket {
   const all = openBucket(at)
   for (const bucket of buckets) {
     all.sent += bucket.sent
+    all.retried += bucket.retried
     for (const key in bucket.ok) addTo(all.ok, key, bucket.ok[key])
     for (const key in bucket.errors) addTo(all.errors, key, bucket.errors[key])
     for (const slot of Object.keys(bucket.latency).map(Number)) addToSlot(all.latency, slot, bucket.latency[slot])

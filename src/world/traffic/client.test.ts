@@ -4,7 +4,7 @@ import { seconds, type Micros } from "../../core/base/time.ts"
 import { actorId, type Body, type Context, type HostId } from "../../core/sim/types.ts"
 import { World } from "../../core/sim/world.ts"
 import { connect, start, trafficSetup, type PodState } from "../../dev/testing/traffic-net.ts"
-import { responsesOf, bucketsOf, failuresOf, latencySlot, percentile, slotEnd } from "./buckets.ts"
+import { responsesOf, bucketsOf, failuresOf, percentile } from "./buckets.ts"
 import type { FlowState, TrafficState } from "./types.ts"
 import { flowsMax, noFlows, readTarget, refusalOf, runningAfter, type FlowSpec, type TrafficInput } from "./flows.ts"
 
@@ -252,14 +252,40 @@ describe("a flow's request statistics", () => {
     expect(net.sums.sent).toBe(net.flow.sent)
     expect(net.sums.ok + net.sums.errors + net.sums.open).toBe(net.sums.sent)
   })
+})
 
-  it("report percentiles to within 25%", () => {
-    for (const micros of [0, 1, 3, 4, 7, 8, 1_000, 65_535, 2_000_000]) {
-      expect(slotEnd(latencySlot(micros as Micros))).toBeGreaterThanOrEqual(micros)
-      expect(slotEnd(latencySlot(micros as Micros))).toBeLessThanOrEqual(micros * 1.25 + 1)
-    }
-    const latency = { [latencySlot(1_000 as Micros)]: 95, [latencySlot(50_000 as Micros)]: 5 }
-    expect(percentile(latency, 500)).toBeLessThan(1_250)
-    expect(percentile(latency, 990)).toBeGreaterThan(49_000)
+describe("retries", () => {
+  const failingNet = (status: number, flow: Partial<FlowSpec>) => {
+    const net = new Net(["10.244.1.2"])
+    net.input(1, 2, { type: "status", status })
+    net.traffic(start({ rate: 1, retry: { tries: 3, backoffMicros: seconds(1) }, ...flow }))
+    net.run(0.5)
+    net.traffic({ type: "traffic/stop", id: "f" })
+    return net
+  }
+  const received = (net: Net) => (net.state(1, 2) as PodState).heard
+
+  it("double their back-off, and count as one failed request", () => {
+    const net = failingNet(503, {})
+    const tries = [1, 2, 3, 4].map(() => {
+      net.run(1)
+      return received(net)
+    })
+    expect(tries).toEqual([2, 2, 3, 3])
+    expect(net.flow).toMatchObject({ sent: 1, answered: 0, failed: 1 })
+  })
+
+  it("each get the whole timeout, and the latency includes them all", () => {
+    const net = failingNet(0, { timeoutMillis: 2_000 })
+    net.input(1, 2, { type: "status", status: 200 })
+    net.run(10)
+    expect(net.flow).toMatchObject({ sent: 1, answered: 1, failed: 0 })
+    expect(Number(percentile(net.flow.latencies, 500)) / seconds(1)).toBeCloseTo(3, 1)
+  })
+
+  it("do not follow a 4xx response", () => {
+    const net = failingNet(404, { failOn4xx: true })
+    net.run(10)
+    expect([received(net), net.flow.failed]).toEqual([1, 1])
   })
 })

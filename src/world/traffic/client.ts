@@ -19,19 +19,9 @@ import { fabricOf } from "../../machine/net/places.ts"
 import type { RoutingResult } from "../../machine/net/routing-result.ts"
 import type { Body, Context, Program } from "../../core/sim/types.ts"
 import { initialTrafficState } from "./initial-state.ts"
-import {
-  addEndpoint,
-  addTo,
-  addToSlot,
-  closeBucket,
-  openBucket,
-  addBucket,
-  latencySlot,
-  tickOf,
-  type OpenBucket,
-  type Failure,
-  type History,
-} from "./buckets.ts"
+import { planArrival, restartArrivals } from "./arrivals.ts"
+import { openBucket, tickOf, type History } from "./buckets.ts"
+import { currentBucket, fail, hostPortOf, succeed, unfinishedOf, type RetryDue } from "./outcomes.ts"
 import { clusterDns } from "../../machine/net/resolver.ts"
 import {
   isTrafficInput,
@@ -45,8 +35,8 @@ import {
 } from "./flows.ts"
 import type { FlowState, InFlightRequest, TrafficState } from "./types.ts"
 import { cacheResponse, lookUp, failQuery, type DnsEntry } from "./dns-cache.ts"
-import { countResponse, exporterPort, noResponse, serveMetrics } from "./exporter.ts"
-import { keepTrace, type Trace } from "./traces.ts"
+import { countResponse, exporterPort, serveMetrics } from "./exporter.ts"
+import type { Trace } from "./traces.ts"
 
 declare module "../../core/sim/types.ts" {
   interface Messages {
@@ -62,13 +52,7 @@ const openMax = 50_000
 const idleMax = 100
 /** The minimum delay of the send timer, in microseconds. Requests that fall due in the meantime are sent together. */
 const paceMin = 1_000
-/**
- * If a flow falls this many microseconds behind, for example after a hang, it restarts its schedule instead of catching
- * up.
- */
-const behindMax = 1_000_000
 const earlierMax = 5
-const failuresMax = 2_000
 const agent = "orrery-traffic/1.0"
 
 /** Sends requests and counts their outcomes. Inputs control it; see {@link TrafficInput}. */
@@ -87,6 +71,7 @@ function handleEvent(state: TrafficState, body: Body, context: Context): void {
   else if (body.type === "traffic/entrance") onEntranceChanged(state, body)
   else if (body.type === "traffic/pace") pace(state, context)
   else if (body.type === "traffic/late") onTimeout(state, context)
+  else if (body.type === "traffic/retry") onRetry(state, context, body)
   else if (body.type === "exchange/again") onRetryOpen(state, context, body)
   else if (body.type === "exchange/failed") onExchangeFailed(state, context, body)
   else if (body.type === "container/outcome") onResponse(state, context, body)
@@ -113,9 +98,7 @@ function onInput(state: TrafficState, context: Context, input: TrafficInput): vo
   if (input.type === "traffic/stop") flow.stopped = true
   else {
     flow.spec = Object.freeze({ ...flow.spec, rate: input.rate })
-    flow.since = context.now
-    flow.planned = 0
-    plan(flow, context)
+    restartArrivals(flow, context)
   }
   armPace(state, context)
 }
@@ -127,23 +110,9 @@ function onEntranceChanged({ flows }: TrafficState, { id, entrance }: EntranceCh
   flow.target = Object.freeze({ ...flow.target, ...entrance })
 }
 
-function begin(
-  state: TrafficState,
-  context: Context,
-  { id, target: targetText, rate, path, timeoutMillis, from, keepAlive, failOn4xx, retryDns, entrance }: FlowSpec,
-): void {
-  const spec: FlowSpec = Object.freeze({
-    id,
-    target: targetText,
-    rate,
-    path,
-    timeoutMillis,
-    from,
-    keepAlive,
-    ...(failOn4xx && { failOn4xx }),
-    ...(retryDns && { retryDns }),
-    ...(entrance && { entrance }),
-  })
+function begin(state: TrafficState, context: Context, input: TrafficInput & FlowSpec): void {
+  const { type: _type, ...given } = input
+  const spec: FlowSpec = Object.freeze({ arrivals: state.arrivals, ...given })
   const target = targetOf(spec)
   if (!target) return
   const history: History = { tenths: new Table(), seconds: new Table(), tens: new Table() }
@@ -187,24 +156,6 @@ const recordsOf = ({ earlier, startedAt, history, now, failures }: FlowState): F
   [`since ${startedAt}`]: { history, now, failures },
 })
 
-/** Schedules the next request at even intervals, with a jitter of up to a fifth of the interval. */
-function plan(flow: FlowState, context: Context): void {
-  const { rate } = flow.spec
-  if (context.now - flow.since > behindMax + 1_000_000) {
-    flow.since = context.now
-    flow.planned = 0
-  }
-  const spacing = Math.floor(1_000_000 / rate)
-  flow.dueAt = (flow.since +
-    Math.floor((flow.planned * 1_000_000) / rate) +
-    (spacing >= 5 ? context.draw("pace", Math.floor(spacing / 5)) : 0)) as Micros
-  flow.planned++
-  if (flow.planned >= rate) {
-    flow.planned -= rate
-    flow.since = (flow.since + 1_000_000) as Micros
-  }
-}
-
 function armPace(state: TrafficState, context: Context): void {
   let first = Infinity
   for (const id in state.running) first = Math.min(first, state.flows[id]?.dueAt ?? Infinity)
@@ -217,14 +168,14 @@ function pace(state: TrafficState, context: Context): void {
     const flow = state.flows[id]
     while (flow && flow.dueAt <= context.now) {
       send(state, context, flow)
-      plan(flow, context)
+      planArrival(flow, context)
     }
   }
   armPace(state, context)
 }
 
 function send(state: TrafficState, context: Context, flow: FlowState): void {
-  if (flow.open.size >= openMax) {
+  if (unfinishedOf(flow) >= openMax) {
     flow.unsent++
     return
   }
@@ -235,6 +186,18 @@ function send(state: TrafficState, context: Context, flow: FlowState): void {
   const traced = flow.tracedAt !== counts.at
   if (traced) flow.tracedAt = counts.at
   attempt(state, context, flow, number, { at: context.now, traced })
+  armTimeout(flow, context)
+}
+
+/** A retry gets a new number, so that a late response to the earlier try is ignored. */
+function onRetry(state: TrafficState, context: Context, { id, earlier }: RetryDue): void {
+  const flow = state.flows[id]
+  if (!flow || flow.startedAt > earlier.firstAt) return
+  attempt(state, context, flow, flow.nextNumber++, { at: context.now, traced: false, earlier })
+  armTimeout(flow, context)
+}
+
+function armTimeout(flow: FlowState, context: Context): void {
   const deadline = context.now + flow.spec.timeoutMillis * 1_000
   if ((context.armed("late") ?? Infinity) > deadline)
     context.backgroundTimer("late", deadline as Micros, { type: "traffic/late" })
@@ -246,7 +209,7 @@ function attempt(
   context: Context,
   flow: FlowState,
   number: number,
-  { at, traced }: Pick<InFlightRequest, "at" | "traced">,
+  { at, traced, earlier }: Pick<InFlightRequest, "at" | "traced" | "earlier">,
 ): void {
   const idle = flow.spec.keepAlive ? flow.idle.last() : undefined
   if (idle) {
@@ -254,6 +217,7 @@ function attempt(
     flow.idle.delete(key)
     flow.open.set(number, {
       at,
+      earlier,
       traced,
       steps: noSteps,
       name: undefined,
@@ -265,9 +229,17 @@ function attempt(
   const destination = addressOf(state, context, flow)
   if (destination === "asked") {
     flow.waiting.set(number, true)
-    flow.open.set(number, { at, traced, steps: noSteps, name: pendingLookup(flow.target), endpoint: "", reused: false })
+    flow.open.set(number, {
+      at,
+      earlier,
+      traced,
+      steps: noSteps,
+      name: pendingLookup(flow.target),
+      endpoint: "",
+      reused: false,
+    })
   } else if (destination.address === undefined) {
-    flow.open.set(number, { at, traced, steps: noSteps, name: destination.name, endpoint: "", reused: false })
+    flow.open.set(number, { at, earlier, traced, steps: noSteps, name: destination.name, endpoint: "", reused: false })
     fail(flow, context, number, "dns")
   } else {
     const { target } = flow
@@ -280,6 +252,7 @@ function attempt(
     )
     flow.open.set(number, {
       at,
+      earlier,
       traced,
       steps: traced
         ? stepsOf(context, route, { protocol: "tcp", address: destination.address, port: target.port })
@@ -299,7 +272,6 @@ const stepsOf = ({ host, now }: Context, route: RoutingResult, to: RequestPath["
 ]
 
 const endpointOf = (route: RoutingResult): string => (route.type === "to" ? hostPortOf(route.to) : "")
-const hostPortOf = ({ address, port }: RequestPath["to"]): string => `${address}:${port}`
 
 const requestOf = ({ address }: TrafficState, { spec }: FlowState, number: number): ExchangeRequest => ({
   type: "container/get",
@@ -389,15 +361,7 @@ function onResponse(state: TrafficState, context: Context, { tag, result, passed
   if (keepsAlive) flow.idle.set(flow.nextIdle++, passed as OpenConnection)
   if (status >= 500) return fail(flow, context, number, "5xx", passed)
   if (status >= 400 && flow.spec.failOn4xx) return fail(flow, context, number, "4xx", passed)
-  const counts = currentBucket(flow, context)
-  flow.open.delete(number)
-  flow.answered++
-  addTo(counts.ok, `${Math.floor(status / 100)}xx`)
-  const slot = latencySlot((context.now - open.at) as Micros)
-  addToSlot(counts.latency, slot)
-  addToSlot(flow.latencies, slot)
-  addEndpoint(counts.endpoints, passed ? hostPortOf(passed.to) : open.endpoint)
-  if (open.traced) keepTrace(flow.traces, traceOf(flow, context, number, open, String(status), passed))
+  succeed(flow, context, number, status, passed)
 }
 
 function onExchangeFailed(state: TrafficState, context: Context, { tag, error, passed }: ExchangeFailed): void {
@@ -407,55 +371,12 @@ function onExchangeFailed(state: TrafficState, context: Context, { tag, error, p
   const { flow, number, open } = found
   // The reused keep-alive connection had been closed by the server. Retry on another connection, as Go's client does
   // for an idempotent request.
-  if (error.code === "reset" && open.reused) return attempt(state, context, flow, number, open)
+  if (error.code === "reset" && open.reused && !flow.spec.retry) {
+    currentBucket(flow, context).retried++
+    return attempt(state, context, flow, number, open)
+  }
   fail(flow, context, number, error.code === "refused" || error.code === "unreachable" ? error.code : "reset", passed)
 }
-
-function fail(flow: FlowState, context: Context, number: number, kind: Failure, passed?: RequestPath): void {
-  const open = flow.open.get(number)
-  if (!open) return
-  const counts = currentBucket(flow, context)
-  flow.open.delete(number)
-  flow.waiting.delete(number)
-  flow.failed++
-  if (kind !== "4xx" && kind !== "5xx") countResponse(flow, noResponse, context.now - open.at)
-  addTo(counts.errors, kind)
-  const endpoint = passed ? hostPortOf(passed.to) : open.endpoint
-  // A request that spent most of its time waiting for DNS says nothing about the endpoint.
-  const isLookupSlow = kind === "timeout" && (open.resolvedAt ?? open.at) - open.at > (context.now - open.at) / 2
-  if (endpoint !== "" && !isLookupSlow) addEndpoint(counts.failing, endpoint)
-  flow.failures.set(flow.failed, {
-    sentAt: open.at,
-    endedAt: context.now,
-    kind,
-    endpoint: isLookupSlow ? "" : endpoint,
-  })
-  flow.failures.delete(flow.failed - failuresMax)
-  const trace = traceOf(flow, context, number, { ...open, endpoint }, kind, passed)
-  flow.failing.set(kind, trace)
-  if (open.traced) keepTrace(flow.traces, trace)
-}
-
-const traceOf = (
-  flow: FlowState,
-  context: Context,
-  number: number,
-  open: InFlightRequest,
-  outcome: string,
-  passed: RequestPath | undefined,
-): Trace => ({
-  number,
-  at: open.at,
-  micros: (context.now - open.at) as Micros,
-  target: flow.spec.target,
-  outcome,
-  endpoint: passed ? hostPortOf(passed.to) : open.endpoint,
-  reused: open.reused,
-  name: open.name,
-  steps: passed?.steps ?? open.steps,
-  server: passed?.server?.actor,
-  ...(open.drop && outcome === "timeout" ? { drop: open.drop } : {}),
-})
 
 /** Fails the requests that have timed out. Each flow's requests are ordered oldest first. */
 function onTimeout(state: TrafficState, context: Context): void {
@@ -496,13 +417,3 @@ function onDnsRefused(state: TrafficState, context: Context, payload: Json): voi
 
 const flowsTo = ({ flows }: TrafficState, name: string): readonly FlowState[] =>
   Object.values(flows).filter(({ target }) => target.type === "name" && target.name === name)
-
-/** Returns the current bucket, closing the previous one if its time span has ended. */
-function currentBucket(flow: FlowState, { now }: Pick<Context, "now">): OpenBucket {
-  const at = tickOf(now)
-  if (flow.now.at === at) return flow.now
-  if (flow.now.sent > 0 || Object.keys(flow.now.ok).length > 0 || Object.keys(flow.now.errors).length > 0)
-    addBucket(flow.history, closeBucket(flow.now))
-  flow.now = openBucket(at)
-  return flow.now
-}

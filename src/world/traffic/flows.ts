@@ -16,8 +16,12 @@ export interface FlowSpec {
   readonly target: string
   /** Requests per second. */
   readonly rate: number
+  /** The default depends on the cluster's profile. */
+  readonly arrivals?: Arrivals
+  /** By default, a request is repeated only if its reused connection was reset, as Go's HTTP client does. */
+  readonly retry?: Retry
   readonly path: string
-  /** The timeout for each request. */
+  /** The timeout for each try. */
   readonly timeoutMillis: number
   /** An inside client is on the cluster's network. An outside client can reach only nodes and load balancers. */
   readonly from: "inside" | "outside"
@@ -29,6 +33,16 @@ export interface FlowSpec {
   readonly retryDns?: true
   /** Set if `target` names an object, such as "ingress/shop", whose addresses a scenario has looked up. */
   readonly entrance?: Entrance
+}
+
+export const arrivalPatterns = ["random", "even"] as const
+export type Arrivals = (typeof arrivalPatterns)[number]
+
+export type Retry = {
+  /** Includes the first one. */
+  readonly tries: number
+  /** The wait before the second try. It doubles for each further one. */
+  readonly backoffMicros: number
 }
 
 /** How users outside the cluster reach an Ingress, a Gateway or an exposed Service. */

@@ -10,6 +10,7 @@ import { emptyDnsCache } from "./dns-cache.ts"
  */
 export const initialTrafficState = (_: Context, config: Json): TrafficState => ({
   address: textAt(isObject(config) ? config : {}, "address"),
+  arrivals: isObject(config) && config["arrivals"] === "random" ? "random" : "even",
   names: emptyDnsCache(),
   flows: {},
   running: Object.freeze({}),

@@ -5,13 +5,20 @@ import type { OpenConnection } from "../../machine/net/exchange.ts"
 import type { Hop } from "../../machine/net/packet-header.ts"
 import type { PolicyDrop } from "../../machine/net/policy-rules.ts"
 import type { OpenBucket, History, Failure } from "./buckets.ts"
-import type { FlowSpec, RunningFlows, Target } from "./flows.ts"
+import type { Arrivals, FlowSpec, RunningFlows, Target } from "./flows.ts"
 import type { DnsCache } from "./dns-cache.ts"
 import type { Trace } from "./traces.ts"
 
-/** A request in flight. */
+/** The earlier tries of a request. */
+export interface EarlierTries {
+  readonly count: number
+  readonly firstAt: Micros
+}
+
+/** A try of a request that is in flight. */
 export interface InFlightRequest {
   readonly at: Micros
+  readonly earlier?: EarlierTries | undefined
   /** When it was sent, if it had to wait for a DNS lookup. */
   readonly resolvedAt?: Micros
   /** The address and port that this host's rules chose, if known. "" during the DNS lookup. */
@@ -84,6 +91,8 @@ export interface FlowState {
 export interface TrafficState {
   /** This machine's own address. */
   readonly address: string
+  /** For flows that do not set their own. */
+  readonly arrivals: Arrivals
   readonly names: DnsCache
   /** The flows (steady streams of requests to one target) by ID, including stopped ones. */
   readonly flows: Record<string, FlowState>

@@ -23,6 +23,7 @@ import {
   type Informer,
   type Watched,
 } from "../../client/informer.ts"
+import { withRoutingLag } from "../routing-lag.ts"
 import { stamps } from "../../../machine/containers/logs.ts"
 import {
   respondToRequest,
@@ -107,7 +108,9 @@ export const gatewayController: Program<ControllerState, ProcessConfig> = {
       net: noSockets(),
       client: apiClient([`${host}:${port}`], true, config.address),
       asker: own,
-      informers: Object.fromEntries(watched.map((each) => [each.plural, informer(each.plural, deepFreeze(each), own)])),
+      informers: Object.fromEntries(
+        watched.map((each) => [each.plural, informer(each.plural, deepFreeze(withRoutingLag(context, each)), own)]),
+      ),
       configs: new Table(),
       unanswered: new Table(),
       nextPoll: 1,

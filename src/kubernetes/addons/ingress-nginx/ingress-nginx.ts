@@ -46,6 +46,7 @@ import {
   type ProcessConfig,
 } from "../../../machine/containers/programs/contract.ts"
 import type { EndpointSlice, Service } from "../kube-proxy/services.ts"
+import { withRoutingLag } from "../routing-lag.ts"
 import { endpointsOf } from "../service-endpoints.ts"
 import { certificateFor, fakeCertificate, redirectsToHttps } from "./tls.ts"
 import { affinityOf, stickyEndpoint, withSessionCookie, type Affinity } from "./affinity.ts"
@@ -137,7 +138,7 @@ export const ingressNginx: Program<IngressState, ProcessConfig> = {
     })
     const { KUBERNETES_SERVICE_HOST: host = "", KUBERNETES_SERVICE_PORT: port = "443" } = config.env
     const watched = (group: string, plural: string, namespaced = true): Informer =>
-      informer(plural, { group, version: "v1", plural, namespaced }, user)
+      informer(plural, withRoutingLag(context, { group, version: "v1", plural, namespaced }), user)
     const { flags, notice } = readCommandLine(config.argv)
     const state: IngressState = {
       config,
@@ -194,7 +195,7 @@ export const ingressNginx: Program<IngressState, ProcessConfig> = {
     for (const own of informersOf(state))
       for (const each of [...events, body])
         if (isForInformer(own, each)) onInformerInput(context, state.net, state.client, own, each)
-    if (events.length > 0) logFindings(state, context)
+    if (events.length > 0 || body.type === "informer/late") logFindings(state, context)
     if (context.armed("status") === undefined && withStaleStatus(state, context).length > 0)
       context.backgroundTimer("status", nextOnGrid(state.startedAt, statusPeriod, context.now), {
         type: "ingress/status",

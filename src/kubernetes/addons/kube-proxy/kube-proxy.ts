@@ -22,6 +22,8 @@ import { noTables, type Tables } from "../../../machine/net/netfilter.ts"
 import { noSockets, type Sockets } from "../../../machine/net/sockets.ts"
 import type { Body, Context, Program } from "../../../core/sim/types.ts"
 import { filesOf, writeOutput, type ProcessConfig } from "../../../machine/containers/programs/contract.ts"
+import { withRoutingLag } from "../routing-lag.ts"
+import { sharedRulesNotice, shareRules, usesSharedRules } from "../../../machine/net/shared-rules.ts"
 import type { EndpointSlice, Service } from "./services.ts"
 import { tablesFor, type ServiceWithSlices, type Place } from "./tables.ts"
 import { metricsBinding, syncHealthChecks, type HealthChecks } from "./health-checks.ts"
@@ -99,7 +101,7 @@ export const kubeProxy: Program<KubeProxyState, ProcessConfig & Partial<ProxySet
       burst: 10,
     })
     const state = initialState(context, own, settings ?? { server: "", clusterCidr: "" })
-    context.bind(tablesNotice)
+    context.bind(usesSharedRules(context) ? sharedRulesNotice : tablesNotice)
     context.bind(metricsBinding)
     if (!settings) context.timer("exit", (context.now + 1) as Micros, { type: "kube-proxy/exit" })
     if (settings)
@@ -109,6 +111,7 @@ export const kubeProxy: Program<KubeProxyState, ProcessConfig & Partial<ProxySet
   handle(state, body, context) {
     if (body.type === "kube-proxy/exit") return context.exit(1)
     if (body.type === "proxy/sync") return sync(state, context)
+    if (body.type === "tables/shared") return setTables(context, body.tables)
     if (body.type === "tables/changed") return onTablesChanged(state, context)
     if (body.type === "proxy/look" || body.type === "proxy/full")
       return checkCanary(state, context, body.type === "proxy/full")
@@ -118,6 +121,8 @@ export const kubeProxy: Program<KubeProxyState, ProcessConfig & Partial<ProxySet
         .filter((each) => isForInformer(own, each))
         .flatMap((each) => onInformerInput(context, state.net, state.client, own, each)),
     )
+    // On the users' machine, the watches remain only because the timing of recordings depends on their messages.
+    if (usesSharedRules(context)) return
     if (state.services.synced && state.slices.synced && (changes.length > 0 || state.syncedAt === undefined))
       syncSoon(state, context)
   },
@@ -142,7 +147,13 @@ function initialState(
     ),
     slices: informer(
       "slices",
-      { group: "discovery.k8s.io", version: "v1", plural: "endpointslices", namespaced: true, labelSelector },
+      withRoutingLag(context, {
+        group: "discovery.k8s.io",
+        version: "v1",
+        plural: "endpointslices",
+        namespaced: true,
+        labelSelector,
+      }),
       own,
     ),
     place: Object.freeze({ node: context.hostName, clusterCidr }),
@@ -183,6 +194,7 @@ function syncSoon(state: KubeProxyState, context: Context): void {
  */
 function onTablesChanged(state: KubeProxyState, context: Context): void {
   if (state.syncedAt === undefined) return
+  shareRules(context)
   if (!hasCanary(context))
     context.timer("proxy/look", nextOnGrid(state.origin, checkPeriod, context.now), { type: "proxy/look" })
   else if (context.armed("proxy/full") === undefined)
@@ -213,6 +225,7 @@ function sync(state: KubeProxyState, context: Context, full = state.desired === 
     context,
     found === noTables || found === state.desired ? desired : mergeTables(found, desired, state.desired, full),
   )
+  shareRules(context)
   state.desired = desired
   state.healthChecks = syncHealthChecks(
     context,

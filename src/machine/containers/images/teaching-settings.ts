@@ -11,10 +11,10 @@ interface Setting {
   readonly read: (text: string) => Json
 }
 
-const number = (defaultValue: string, description: string, max = 1_000_000): Setting => ({
+const number = (defaultValue: string, description: string, max = 1_000_000, min = 0): Setting => ({
   defaultValue,
   description,
-  read: (text) => (/^\d{1,7}$/.test(text) && Number(text) <= max ? Number(text) : null),
+  read: (text) => (/^\d{1,7}$/.test(text) && Number(text) >= min && Number(text) <= max ? Number(text) : null),
 })
 
 const anyText = (defaultValue: string, description: string): Setting => ({
@@ -35,7 +35,8 @@ export const commonVariables: Variables<Behaviour> = {
   ],
   latencyMillis: ["LATENCY_MS", number("0", "processing time per request")],
   jitterMillis: ["JITTER_MS", number("0", "maximum random delay added to each request")],
-  processorMillis: ["CPU_MS", number("0", "CPU time per request, used by one request at a time; 0: negligible")],
+  processorMillis: ["CPU_MS", number("0", "CPU time per request, for which it needs a thread; 0: negligible")],
+  threads: ["THREADS", number("1", "requests that can use a CPU at once, from 1 to 64", 64, 1)],
   capacity: ["CAPACITY", number("0", "maximum concurrent requests, with the rest queued; 0: unlimited")],
   queue: ["QUEUE", number("100", "maximum queued requests; any more get a 503", 10_000)],
   failPercent: ["FAIL_PERCENT", number("0", "percentage of requests that return a 500", 100)],

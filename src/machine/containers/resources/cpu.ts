@@ -36,8 +36,15 @@ function shareCpu(demands: readonly Demand[], capacityMilli: number): readonly n
 interface RunQueue {
   /** Threads that are permanently busy, by container. */
   readonly busy: Readonly<Record<string, number>>
-  /** Threads that have a piece of work to finish. */
-  readonly working: readonly { readonly container: string; readonly thread: number; readonly until: Micros }[]
+  readonly working: readonly Working[]
+}
+
+/** A thread that has a piece of work to finish, or `count` threads of a pool. */
+interface Working {
+  readonly container: string
+  readonly thread: number
+  readonly count?: number
+  readonly until: Micros
 }
 
 const queueKey = "cgroups/run-queue"
@@ -122,10 +129,9 @@ export function finishAt(
   const start = Math.max(now, from)
   const group = micros > 0 ? cgroupOf(disk, container) : undefined
   if (!group) return (start + micros) as Micros
-  const { busy, working } = queueOf(disk)
-  const others = working.filter((each) => each.until > now && (each.container !== container || each.thread !== thread))
-  const threads = new Map([[container, 0], ...Object.entries(busy)])
-  for (const each of [{ container }, ...others]) threads.set(each.container, (threads.get(each.container) ?? 0) + 1)
+  const { busy } = queueOf(disk)
+  const others = otherThreads(disk, now, container, thread)
+  const threads = runnableThreads(disk, { container }, others)
   const demands = Array.from(threads, ([id, own]) => demandOf(cgroupOf(disk, id), own))
   const [granted = 0] = shareCpu(demands, nodeResourcesOf(disk)?.cpuMilli ?? 0)
   const requested = (threads.get(container) ?? 1) * milliPerThread
@@ -137,6 +143,73 @@ export function finishAt(
   ) as Micros
   disk.write(queueKey, { busy, working: [...others, { container, thread, until }] })
   return until
+}
+
+const otherThreads = (disk: Reader, now: Micros, container: string, thread: number): readonly Working[] =>
+  queueOf(disk).working.filter((each) => each.until > now && (each.container !== container || each.thread !== thread))
+
+/** The number of threads that want a CPU in each container, starting with that of `own`. */
+function runnableThreads(
+  disk: Reader,
+  own: Pick<Working, "container" | "count">,
+  others: readonly Working[],
+): ReadonlyMap<string, number> {
+  const threads = new Map([[own.container, 0], ...Object.entries(queueOf(disk).busy)])
+  for (const each of [own, ...others])
+    threads.set(each.container, (threads.get(each.container) ?? 0) + (each.count ?? 1))
+  return threads
+}
+
+export interface CpuShare {
+  /** The part of a CPU that each thread gets while it is not throttled. */
+  readonly speed: number
+  /** The part of the container's quota that its other threads leave to these. */
+  readonly quotaMicros: number
+}
+
+/** What a number of a server's threads get now. */
+export function cpuShareOf({ disk, now }: Pick<Context, "disk" | "now">, container: string, own: number): CpuShare {
+  const group = cgroupOf(disk, container)
+  if (!group) return { speed: 1, quotaMicros: Infinity }
+  const threads = runnableThreads(disk, { container, count: own }, otherThreads(disk, now, container, 0))
+  const all = threads.get(container) ?? own
+  const unlimited = { ...demandOf(group, all), milli: all * milliPerThread }
+  const demands = Array.from(threads, ([id, each]) =>
+    id === container ? unlimited : demandOf(cgroupOf(disk, id), each),
+  )
+  const [granted = 0] = shareCpu(demands, nodeResourcesOf(disk)?.cpuMilli ?? 0)
+  return {
+    speed: granted / unlimited.milli,
+    quotaMicros: (quotaOf(group.settings.cpuLimitMilli ?? Infinity) * own) / all,
+  }
+}
+
+export function setWorkingThreads(
+  { disk, now }: Pick<Context, "disk" | "now">,
+  container: string,
+  threads: number,
+  until: Micros,
+): void {
+  const working = [...otherThreads(disk, now, container, 0), { container, thread: 0, count: threads, until }]
+  disk.write(queueKey, { busy: queueOf(disk).busy, working })
+}
+
+/** Adds to cpu.stat that a period with work has begun, or that the rest of one is spent waiting. */
+export function countPeriods(
+  { disk, now }: Pick<Context, "disk" | "now">,
+  container: string,
+  { begun = 0, throttledUntil = 0 }: { readonly begun?: number; readonly throttledUntil?: number },
+): void {
+  const bandwidth = bandwidthOf(disk, container, now)
+  if (bandwidth.saturated) return
+  const waited = Math.max(0, throttledUntil - now)
+  disk.write(bandwidthKey(container), {
+    ...bandwidth,
+    periods: (bandwidth.periods ?? 0) + begun,
+    throttledPeriods: bandwidth.throttledPeriods + Number(waited > 0),
+    throttledMicros: bandwidth.throttledMicros + waited,
+    throttledUntil: Math.max(bandwidth.throttledUntil, throttledUntil),
+  })
 }
 
 interface Work {

@@ -40,6 +40,7 @@ const flow = (id: string, target: string, perSecond = rate): Action => ({
   id: `${workloadName}-${id}`,
   target,
   rate: perSecond,
+  arrivals: "even",
   path: "/",
   timeoutMillis: 1_000,
   from: "inside",

@@ -37,9 +37,12 @@ export function flowHistory(t: Text, flow: FlowView, marks: readonly EventLogLin
       .map((line) => ({ type: "step", at: line.at / 1e6, text: lineText(line) })),
     traffic: [{ name: flow.id, succeeded: total.answered, failed: total.failed, errors: total.errors, counts }],
     plots: [
-      plot(`${t("traffic>chart>latency")}, ${t("traffic>table>p95")}`, "ms", ({ p95 }) =>
-        p95 === undefined ? null : p95 / 1_000,
-      ),
+      {
+        failedLeftOut: total.failed,
+        ...plot(`${t("traffic>chart>latency")}, ${t("traffic>table>p95")}`, "ms", ({ p95 }) =>
+          p95 === undefined ? null : p95 / 1_000,
+        ),
+      },
       plot(t("traffic>chart>requests"), "", ({ sent, span }) => (sent * 1e6) / span),
     ],
   }

@@ -16,7 +16,7 @@ const span = (at: number, ok: number, errors: Readonly<Record<string, number>> =
   sent: ok,
   ok: { "2xx": ok },
   errors,
-  latency: { 54: ok },
+  latency: { 14_335: ok },
   endpoints: {},
   failing: {},
 })
@@ -28,7 +28,7 @@ it("summarizes the last ten seconds", () => {
       translateMessage,
       recentStatsOf(flow([span(5, 50, { timeout: 50 }), span(65, 94, { timeout: 6 })]), seconds(70)),
     ),
-  ).toMatch(/^94% of requests succeed, 6% time out; p95 \d+ ms$/)
+  ).toMatch(/^94% of requests succeed, 6% time out; p95 14 ms, not counting 6 failed requests$/)
   expect(outcomeText(translateMessage, recentStatsOf(flow([span(65, 94)]), seconds(70)))).toMatch(
     /^all requests succeed; p95/,
   )

@@ -116,8 +116,8 @@ export function recentStatsOf({ spans }: Pick<FlowView, "spans">, now: Micros): 
 const failures = ["timeout", "refused", "reset", "unreachable", "dns", "4xx", "5xx"] as const
 
 /**
- * Summarizes statistics in words: "94% of requests succeed, 6% time out; p95 12 ms". Undefined if no request has
- * finished.
+ * Summarizes statistics in words: "94% of requests succeed, 6% time out; p95 12 ms, not counting 6 failed
+ * requests". Undefined if no request has finished.
  */
 export function outcomeText(t: Text, { ok, answered, failed, errors, p95 }: Stats): string | undefined {
   const all = answered + failed
@@ -134,7 +134,9 @@ export function outcomeText(t: Text, { ok, answered, failed, errors, p95 }: Stat
   if (misses > 0) words.push(t("traffic>say>4xx", { share: shareText(misses, all) }))
   for (const kind of failures)
     if (errors[kind]) words.push(t(`traffic>say>${kind}` as MessageKey, { share: shareText(errors[kind], all) }))
-  return words.join(", ") + (p95 === undefined ? "" : `; ${t("traffic>say>latency", { p95: latencyText(p95) })}`)
+  if (p95 === undefined) return words.join(", ")
+  const latency = t("traffic>say>latency", { p95: latencyText(p95) })
+  return `${words.join(", ")}; ${failed > 0 ? t("history>leftOut", { text: latency, count: failed }) : latency}`
 }
 
 /** A percentage that never rounds a partial share to 0 or 100. */

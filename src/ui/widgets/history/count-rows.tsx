@@ -1,10 +1,11 @@
 import { translateMessage as t } from "../../../messages/format.ts"
 import type { ReactNode } from "react"
-import { measureText, stackCountsText } from "../../../messages/history-text.ts"
+import { measureText, stackCountsText, withLeftOut } from "../../../messages/history-text.ts"
 import type { HistoryPlot, PodStack, RequestCount } from "../../../worker/protocol/history.ts"
 import { fitLabel, placeLabel } from "./labels.ts"
 import { RowLabel } from "./lane-rows.tsx"
 import { requestTicks, tickLengths } from "./request-ticks.ts"
+import { barHeight } from "./rows.ts"
 import type { TimeScale } from "./scale.ts"
 import { StateBar } from "./state-bar.tsx"
 
@@ -26,6 +27,25 @@ export function RequestTicks({ counts, scale, y, length }: TicksProps): ReactNod
       <path d={successes.join("")} className="history-succeeded" />
       <path d={failures.join("")} className="stroke-failed" />
     </g>
+  )
+}
+
+/** A tick for each try that was repeated. Where they share ticks, its length shows their number. */
+export function RetriesRow({
+  retries,
+  scale,
+}: {
+  readonly retries: readonly RequestCount[]
+  readonly scale: TimeScale
+}): ReactNode {
+  const ticks = requestTicks(retries, scale)
+  const most = Math.max(2, ...ticks.map(({ total }) => total))
+  const path = ticks.map(({ x, total }) => `M${x} ${barHeight}v${-Math.max(3, (barHeight * total) / most)}`)
+  return (
+    <>
+      <RowLabel text={fitLabel(t("history>retries"), scale.left - 6)} fullText={t("history>retries")} />
+      <path d={path.join("")} strokeWidth={2} className="stroke-not-ready" />
+    </>
   )
 }
 
@@ -114,7 +134,7 @@ export function PlotRow({ plot, peers, until, scale: { x, left, right }, height 
   return (
     <>
       <text y={12} className="history-halo">
-        {fitLabel(unit === axisUnit ? label : `${label} (${unit})`, right)}
+        {fitLabel(withLeftOut(unit === axisUnit ? label : `${label} (${unit})`, plot), right)}
       </text>
       <g textAnchor="end" className="fill-muted">
         <text x={left - 6} y={top + 8}>

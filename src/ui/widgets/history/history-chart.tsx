@@ -2,7 +2,7 @@ import { translateMessage as t } from "../../../messages/format.ts"
 import { useId, type ReactNode } from "react"
 import { historyActionText } from "../../../messages/history-text.ts"
 import type { HistoryChartProps } from "./chart-props.ts"
-import { PlotRow, RequestTicks, StackRow } from "./count-rows.tsx"
+import { PlotRow, RequestTicks, RetriesRow, StackRow } from "./count-rows.tsx"
 import { HistoryReader, type RowBox } from "./history-reader.tsx"
 import { fitLabel, placeActionLabels, type ActionLabel } from "./labels.ts"
 import { DelayRow, LaneRow, MachineRow, RowLabel } from "./lane-rows.tsx"
@@ -155,6 +155,8 @@ function Row({
         </>
       )
     }
+    case "retries":
+      return <RetriesRow retries={row.traffic.retries ?? []} scale={scale} />
     case "lane":
       return (
         <>

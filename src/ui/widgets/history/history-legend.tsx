@@ -1,7 +1,7 @@
 import { translateMessage as t } from "../../../messages/format.ts"
 import { useId, type ReactNode } from "react"
 import { groupBy } from "../../../core/base/group.ts"
-import { failedRequestsText, requestErrorsText } from "../../../messages/history-text.ts"
+import { failedRequestsText, requestErrorsText, retriesText } from "../../../messages/history-text.ts"
 import {
   failedRequestCount,
   type ClusterHistory,
@@ -105,6 +105,7 @@ export function FailedRequests({
 }): ReactNode {
   if (history.traffic.length === 0) return null
   const errors = requestErrorsText(history)
+  const retries = retriesText(history)
   return (
     <span data-testid="failed-requests" data-count={failedRequestCount(history)}>
       <strong className={`font-semibold tabular-nums ${errors ? "text-failed" : "text-ready"}`}>
@@ -113,6 +114,7 @@ export function FailedRequests({
       {showsPeriod &&
         ` ${t("history>period", { from: historyTimeText(history.from, undefined), until: historyTimeText(history.until, undefined) })}`}
       {errors && <span className="text-small text-muted"> ({errors})</span>}
+      {retries && `, ${retries}`}
     </span>
   )
 }

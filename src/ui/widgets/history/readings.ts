@@ -81,6 +81,14 @@ function contentOf(t: FigureText, history: ClusterHistory, row: HistoryRow, isCo
         events: [],
       }
     }
+    case "retries": {
+      const bursts = failureBursts(row.traffic.retries ?? []).map((burst) => ({
+        ...burst,
+        text: translateMessage("history>retryCount", { count: burst.failed }),
+      }))
+      const none = translateMessage("history>retryCount", { count: 0 })
+      return { name: translateMessage("history>retries"), states: statesOf(history, bursts, none), events: [] }
+    }
     case "lane":
       return laneContent(t, history, row.lane, isCompact)
     case "machine": {

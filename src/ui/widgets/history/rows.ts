@@ -9,7 +9,7 @@ import type {
 } from "../../../worker/protocol/history.ts"
 
 type RowContent =
-  | { readonly type: "traffic"; readonly traffic: TrafficLane }
+  | { readonly type: "traffic" | "retries"; readonly traffic: TrafficLane }
   | { readonly type: "lane" | "machine" | "heading"; readonly lane: Lane }
   | { readonly type: "delay"; readonly delay: Delay }
   | { readonly type: "stack"; readonly stack: PodStack }
@@ -22,12 +22,10 @@ export const barHeight = 18
 /** The users' requests come first, so that they stay in place while lanes are added. */
 export function historyRows(history: ClusterHistory, isCompact: boolean): readonly HistoryRow[] {
   const { traffic, lanes, stacks = [], plots = [] } = history
-  const rows: HistoryRow[] = traffic.map((each) => ({
-    type: "traffic",
-    key: `traffic ${each.name}`,
-    traffic: each,
-    height: isCompact ? 22 : 28,
-  }))
+  const rows = traffic.flatMap((each): HistoryRow[] => {
+    const types = each.retries && !isCompact ? (["traffic", "retries"] as const) : (["traffic"] as const)
+    return types.map((type) => ({ type, key: `${type} ${each.name}`, traffic: each, height: isCompact ? 22 : 28 }))
+  })
   const labelled = new Set<string>()
   const hasPodRequests = !isCompact && lanes.some(({ requests }) => requests.length > 0)
   for (const [i, lane] of lanes.entries()) {

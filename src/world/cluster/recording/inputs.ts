@@ -11,6 +11,7 @@ import type { Input } from "../../../core/sim/recording.ts"
 import { isScenarioInput, type ScenarioInput } from "../../scenarios/inputs.ts"
 import { actorId, hostOf, slotOf, type ActorId, type Body, type HostSpec } from "../../../core/sim/types.ts"
 import {
+  arrivalPatterns,
   isTrafficInput,
   noFlows,
   refusalOf as refusalOfTraffic,
@@ -205,7 +206,18 @@ const fieldsOf = {
   "terminal/downloaded": ["run", "text"],
   "net/rule": ["rule"],
   "net/unrule": ["id"],
-  "traffic/start": ["id", "target", "rate", "path", "timeoutMillis", "from", "keepAlive", "failOn4xx", "retryDns"],
+  "traffic/start": [
+    "id",
+    "target",
+    "rate",
+    "arrivals",
+    "path",
+    "timeoutMillis",
+    "from",
+    "keepAlive",
+    "failOn4xx",
+    "retryDns",
+  ],
   "traffic/stop": ["id"],
   "traffic/rate": ["id", "rate"],
   "topology/add-node": ["zone"],
@@ -238,6 +250,7 @@ function readTraffic(fields: FieldReader, type: TrafficInput["type"], tracker: I
             type,
             id,
             rate: rate(),
+            ...(fields.get("arrivals") !== undefined && { arrivals: fields.oneOf("arrivals", arrivalPatterns) }),
             target: fields.text("target", 300),
             path: fields.text("path", 300),
             timeoutMillis: fields.integer("timeoutMillis", 1),

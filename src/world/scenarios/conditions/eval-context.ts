@@ -23,6 +23,8 @@ export interface EvalContext {
   readonly sampleSizeMin?: number
   /** Whether percentiles have no value while no request has succeeded. Otherwise they are 0, which goals rely on. */
   readonly omitsEmptyPercentiles?: boolean
+  /** Called when a percentile is read, with the failed requests that it leaves out. */
+  readonly onPercentile?: (stream: string, failed: number) => void
   /** Called with a description of each selector, and whether it matched anything. */
   readonly onSelect?: (sought: string, found: boolean) => void
   /**

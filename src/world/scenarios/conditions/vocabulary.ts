@@ -245,7 +245,11 @@ const functions: Vocabulary<EvalContext>["functions"] = {
     takes: ["string", "duration"],
     optional: 1,
     gives: trafficType,
-    run: ({ traffic, reader, sampleSizeMin = 1, omitsEmptyPercentiles }, flowName = "", window): Json | NoValue => {
+    run: (
+      { traffic, reader, sampleSizeMin = 1, omitsEmptyPercentiles, onPercentile },
+      flowName = "",
+      window,
+    ): Json | NoValue => {
       const name = asText(flowName)
       const flow = window === undefined ? traffic(name) : recentTraffic(reader, name, window)
       if (!flow) return new NoValue(`no traffic named ${name} has started`)
@@ -254,6 +258,10 @@ const functions: Vocabulary<EvalContext>["functions"] = {
       if (finished === 0 && window !== undefined) return new NoValue(`no request of ${name} ended in that time`)
       const success = finished < sampleSizeMin ? 1 : succeeded / finished
       if (succeeded === 0 && omitsEmptyPercentiles) return { sent, succeeded, failed, success }
+      const percentileAt = (permille: number): number => {
+        onPercentile?.(name, failed)
+        return latencyAt(permille)
+      }
       // Getters, so that percentiles are computed only when they are read.
       return {
         sent,
@@ -261,10 +269,10 @@ const functions: Vocabulary<EvalContext>["functions"] = {
         failed,
         success,
         get p50() {
-          return latencyAt(500)
+          return percentileAt(500)
         },
         get p99() {
-          return latencyAt(990)
+          return percentileAt(990)
         },
       }
     },

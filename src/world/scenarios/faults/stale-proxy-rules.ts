@@ -7,7 +7,7 @@ import type { MachineFault } from "./fault.ts"
  */
 export const staleProxyRules: MachineFault = {
   hits: "machines",
-  // "users" is the machine that sends simulated user traffic. It runs its own kube-proxy.
+  // "users" is the machine that sends simulated user traffic. Its rules are a copy of a control plane node's.
   roles: ["worker", "control-plane", "users"],
   everywhere: true,
   addon: "kube-proxy",

@@ -100,8 +100,10 @@ export function comparisonStatement(ctx: EvalContext, comparison: Comparison): S
   }
   const endpoints = relation === "in" && desired && key === "ip" ? callBehind(expected, "endpoints") : undefined
   if (endpoints && whole) return notAnEndpoint(ctx, objectOf(whole) ?? {}, ...stringArguments(endpoints))
-  if (whole?.function === "traffic" && key !== "p50" && key !== "p99")
-    return trafficStatement(ctx, whole, key, comparison)
+  if (whole?.function === "traffic")
+    return key === "p50" || key === "p99"
+      ? percentileStatement(ctx, whole, actual, should)
+      : trafficStatement(ctx, whole, key, comparison)
   if (whole?.function === "http" && key === "status")
     return { ...requestOutcome(ctx, whole), should: should?.replace(/\bbe\b/, "get") }
   const readiness =
@@ -143,6 +145,18 @@ function asksForEnough({ json }: Part, comparison: Comparison): boolean {
   const replicas = isObject(json) ? Number(json["replicas"]) : 0
   const needed = Number(comparison.expected.json)
   return isTooLow(comparison) && (comparison.relation === "==" ? replicas === needed : replicas >= Math.max(1, needed))
+}
+
+function percentileStatement(
+  ctx: EvalContext,
+  call: Part,
+  actual: Part,
+  should: string | undefined,
+): Statement | undefined {
+  const statement = valueStatement(ctx, actual, should)
+  const failed = isObject(call.json) ? Number(call.json["failed"]) : 0
+  if (!statement || failed === 0) return statement
+  return { ...statement, details: [`That does not count ${failed} failed ${failed === 1 ? "request" : "requests"}.`] }
 }
 
 function trafficStatement(

@@ -1,4 +1,5 @@
 import { scenarioTextMax } from "../../../core/api/yaml-limits.ts"
+import { arrivalPatterns } from "../../traffic/flows.ts"
 import { addonNames } from "../../../core/base/addons.ts"
 import type { Json, JsonObject } from "../../../core/base/json.ts"
 import { isObject, whyNotJson } from "../../../core/base/json.ts"
@@ -103,6 +104,9 @@ const trafficTarget = described(
   text({ max: 300 }),
 )
 const requestFields = {
+  arrivals: optional(
+    described("How users arrive. Default: `random` from profile 6, and otherwise `even`", oneOf(...arrivalPatterns)),
+  ),
   host: optional(
     described(
       "The Host header. Default: the first host of the Ingress or of the Gateway's routes",
@@ -119,10 +123,16 @@ const requestFields = {
   failOn4xx: optional(
     described("Count a 4xx response as a failed request. Default: only through an Ingress or a Gateway", booleanShape),
   ),
+  retry: optional(
+    described(
+      "`none`, or up to 10 tries in all with a back-off that doubles: `{tries: 3, backoff: 100ms}`",
+      either(oneOf("none"), record({ tries: integerShape(1, 10), backoff: optional(duration) })),
+    ),
+  ),
   retryDns: optional(
     described("Each new request repeats an unanswered DNS query. Default: only in an experiment", booleanShape),
   ),
-  timeout: optional(described("From 100ms to 30s. Default: 2s", duration)),
+  timeout: optional(described("For each try, from 100ms to 30s. Default: 2s", duration)),
 }
 
 /**

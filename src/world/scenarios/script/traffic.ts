@@ -1,9 +1,10 @@
-import { seconds } from "../../../core/base/time.ts"
+import { minutes, seconds } from "../../../core/base/time.ts"
 import {
   noFlows,
   readTarget,
   refusalOf,
   type FlowSpec,
+  type Retry,
   type TrafficInput,
   type TrafficReason,
 } from "../../traffic/flows.ts"
@@ -29,6 +30,7 @@ export interface TrafficAction {
 }
 
 const defaultTimeout = seconds(2)
+const backoffMax = minutes(10)
 
 const targetRule =
   "must be svc/NAME, ingress/NAME or gateway/NAME, each with an optional .NAMESPACE and :PORT, or else IP:PORT or node:PORT"
@@ -45,8 +47,11 @@ const mistakes: Partial<Record<TrafficReason["say"], readonly [field: string, me
 
 export function readTraffic(reader: ScriptReader, spec: TrafficSpec, path: string): TrafficAction {
   const { name: id, to, rps: rate, keepAlive = false, retryDns = reader.isExperiment, timeout = defaultTimeout } = spec
-  if (to === undefined)
+  if (to === undefined) {
+    for (const field of ["arrivals", "retry"] as const)
+      if (spec[field]) reader.problem(`${path}.${field}`, "cannot change in running traffic: set it together with to")
     return { type: "traffic", input: rate === 0 ? { type: "traffic/stop", id } : { type: "traffic/rate", id, rate } }
+  }
   const through = entranceIn(to, spec)
   const isProxied = through !== undefined && through.kind !== "Service"
   // A proxy that has lost its route answers 404, which is an outage for its users.
@@ -55,6 +60,8 @@ export function readTraffic(reader: ScriptReader, spec: TrafficSpec, path: strin
     id,
     target: through ? to : to.replace(/^(svc|service)\//, ""),
     rate,
+    ...(spec.arrivals && { arrivals: spec.arrivals }),
+    ...(spec.retry && { retry: readRetry(reader, spec.retry, `${path}.retry`) }),
     path: spec.path ?? "/",
     timeoutMillis: timeout / 1_000,
     from,
@@ -70,6 +77,13 @@ export function readTraffic(reader: ScriptReader, spec: TrafficSpec, path: strin
   if (!through && spec.host !== undefined)
     reader.problem(`${path}.host`, "requires an Ingress, a Gateway, or a Service with from: outside")
   return { type: "traffic", input, ...(through && { through }) }
+}
+
+function readRetry(reader: ScriptReader, retry: NonNullable<TrafficSpec["retry"]>, path: string): Retry {
+  const { tries, backoff = 0 } = retry === "none" ? { tries: 1 } : retry
+  const longestWait = backoff * (1 << Math.max(0, tries - 2))
+  if (longestWait > backoffMax) reader.problem(`${path}.backoff`, "doubles with each try, and must not grow beyond 10m")
+  return { tries, backoffMicros: backoff }
 }
 
 const kindsByPrefix: ReadonlyMap<string, EntranceQuery["kind"]> = new Map([

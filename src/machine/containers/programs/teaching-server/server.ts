@@ -2,6 +2,8 @@ import { Table } from "../../../../core/base/table.ts"
 import { seconds, type Micros } from "../../../../core/base/time.ts"
 import { hasPrefix, type Context, type Program } from "../../../../core/sim/types.ts"
 import { refuseExchange } from "../../../net/exchange.ts"
+import { factOf } from "../../../net/places.ts"
+import { newThreadPool } from "../../resources/thread-pool.ts"
 import { mayBind } from "../../security.ts"
 import { bindPort, exitWith, isProcessRequest, respondToRequest, type ProcessRequest } from "../contract.ts"
 import { onExec, onProcessEvent } from "../exec.ts"
@@ -11,7 +13,7 @@ import { connectionKey } from "./connections.ts"
 import { metricsOf } from "./metrics.ts"
 import type { TeachingConfig } from "./settings.ts"
 import { isVersion2, newService, type ServerTimer, type TeachingServer } from "./state.ts"
-import { admit, exitIfDrained, onCallEvent, onPoolTimer, worked } from "./work.ts"
+import { admit, exitIfDrained, onCallEvent, onPoolTimer, runTasks, worked } from "./work.ts"
 
 /**
  * A demo server that can be configured to be slow, limited in capacity, failing, slow to start, or dependent on
@@ -26,6 +28,7 @@ export const teachingServer: Program<TeachingServer, TeachingConfig> = {
     if (crashSeconds > 0) schedule(context, "crash", seconds(crashSeconds))
     if (hangSeconds > 0) schedule(context, "hang", seconds(hangSeconds))
     if (startSeconds > 0) log({ config }, context, "INFO", `starting, which takes ${startSeconds} s (START_SECONDS)`)
+    const hasThreads = "THREADS" in config.env || factOf(context, "serverThreads") === true
     return {
       config,
       processes: noContainerProcesses(),
@@ -34,6 +37,7 @@ export const teachingServer: Program<TeachingServer, TeachingConfig> = {
       waiting: new Table(),
       calls: new Table(),
       stage: "starting",
+      ...(hasThreads && { threads: newThreadPool(config.container, config.behaviour.threads) }),
       busyUntil: context.now,
       next: 1,
       failing: false,
@@ -61,6 +65,7 @@ function onTimer(state: TeachingServer, context: Context, { type, work }: Server
   const { config } = state
   const { port, crashSeconds, hangSeconds } = config.behaviour
   if (type === "teaching/worked") return worked(state, context, work)
+  if (type === "teaching/threads") return runTasks(state, context)
   if (type === "teaching/pool") return onPoolTimer(state, context, work)
   if (type === "teaching/crash") {
     log(state, context, "ERROR", `crashing after ${crashSeconds} s (CRASH_AFTER)`)

@@ -5,11 +5,12 @@ import type { Handler } from "./handlers.ts"
 export type Behaviour = {
   readonly text: string
   readonly port: number
-  /** If set, this path is answered at once, and any other than "/" is not found. */
+  /** If set, this path is answered without work, and any other than "/" is not found. */
   readonly healthPath: string
   readonly latencyMillis: number
   readonly jitterMillis: number
   readonly processorMillis: number
+  readonly threads: number
   /** The maximum number of concurrent requests, or 0 for no limit. */
   readonly capacity: number
   readonly queue: number

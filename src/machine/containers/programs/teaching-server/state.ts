@@ -3,6 +3,7 @@ import type { Micros } from "../../../../core/base/time.ts"
 import type { ProcessRequest } from "../contract.ts"
 import type { ContainerProcesses } from "../process-table.ts"
 import type { RequestCounts } from "../../../net/request-counts.ts"
+import type { ThreadPool } from "../../resources/thread-pool.ts"
 import type { Request } from "../requests.ts"
 import type { Handler } from "./handlers.ts"
 import { newPool, type Pool, type Slot } from "./pool.ts"
@@ -13,6 +14,8 @@ export type Get = Extract<ProcessRequest, { readonly type: "container/get" }>
 /** A request being processed: its start time, and the upstream responses so far. Frozen. */
 interface Work {
   readonly since: Micros
+  /** When its latency has passed. Its CPU work may take longer. */
+  readonly readyAt: Micros
   readonly responses: readonly string[]
 }
 
@@ -28,7 +31,9 @@ export interface TeachingServer {
   /** Upstream calls in flight, by number, with the request that each belongs to. */
   readonly calls: Table<number, { readonly work: number; readonly request: Request }>
   stage: "starting" | "serving" | "hung" | "ending"
-  /** When its queued CPU work finishes. */
+  /** Absent in a cluster before profile 6, unless THREADS is set. Health checks then wait for nothing. */
+  readonly threads?: ThreadPool
+  /** Without `threads`: when its queued CPU work finishes. */
   busyUntil: Micros
   next: number
   /** Set by an injected fault. Every HTTP GET then gets a 503, unless the server hangs or is shutting down. */
@@ -125,7 +130,13 @@ export function routeOf({ settings }: Service, request: Get | undefined): string
 }
 
 export interface ServerTimer {
-  readonly type: "teaching/listen" | "teaching/crash" | "teaching/hang" | "teaching/worked" | "teaching/pool"
+  readonly type:
+    | "teaching/listen"
+    | "teaching/crash"
+    | "teaching/hang"
+    | "teaching/worked"
+    | "teaching/pool"
+    | "teaching/threads"
   readonly work: number
 }
 

@@ -3,6 +3,7 @@ import { millis, type Micros } from "../../../../core/base/time.ts"
 import type { Body, Context } from "../../../../core/sim/types.ts"
 import { statusLine } from "../../../net/web.ts"
 import { finishAt, isNodeBusy } from "../../resources/cpu.ts"
+import { addTask, runThreads } from "../../resources/thread-pool.ts"
 import { exitWith, fileOf, respondToRequest } from "../contract.ts"
 import type { CommandOutput } from "../request-results.ts"
 import { beginRequest, onRequestEvent, requesterOf } from "../requests.ts"
@@ -30,7 +31,7 @@ export function admit(state: TeachingServer, context: Context, request: Get): vo
   // memory promptly.
   hold(context, config, state.unanswered.size * requestBytes + (service?.retainedBytes ?? 0))
   if (state.stage === "hung") return
-  const isHealthCheck = healthPath !== "" && request.path === healthPath
+  const isHealthCheck = isForHealthPath(state, number)
   const isKnown = service ? routeOf(service, request) !== undefined : !healthPath || request.path === "/"
   if (!isHealthCheck)
     service?.records.set(number, {
@@ -41,13 +42,16 @@ export function admit(state: TeachingServer, context: Context, request: Get): vo
     })
   const reject = (error: string): void => respond(state, context, number, 503, errorBody(state, number, 503, error))
   if (state.failing) reject(statusLine(503))
-  else if (isHealthCheck) respond(state, context, number, 200, "ok\n")
-  else if (service && !acceptConnection(service, request, context.now)) reject("too many connections")
-  else if (!isKnown) (service ? respond : finish)(state, context, number, 404, "not found\n")
+  else if (isHealthCheck && !state.threads) respond(state, context, number, 200, "ok\n")
+  else if (!isHealthCheck && service && !acceptConnection(service, request, context.now)) reject("too many connections")
+  else if (!isHealthCheck && !isKnown) (service ? respond : finish)(state, context, number, 404, "not found\n")
   else if (capacity === 0 || state.work.size < capacity) begin(state, context, number)
   else if (state.waiting.size < queue) state.waiting.set(number, true)
   else reject(service ? "server is busy" : "request queue is full (QUEUE)")
 }
+
+const isForHealthPath = ({ config, unanswered }: TeachingServer, number: number): boolean =>
+  unanswered.get(number)?.path === config.behaviour.healthPath
 
 /** Version 1 sends an error to the client. Version 2 keeps it for the access log. */
 function errorBody({ service }: TeachingServer, number: number, status: number, error: string): string {
@@ -71,14 +75,42 @@ const cpuMicrosOf = (state: TeachingServer, number: number): number =>
   millis(state.config.behaviour.processorMillis + totalOf(handlersOf(state, number), "cpuMillis"))
 
 function begin(state: TeachingServer, context: Context, number: number, atLeast = 0): void {
-  state.work.set(number, Object.freeze({ since: context.now, responses: Object.freeze([]) }))
+  const { latencyMicros, cpuMicros } = isForHealthPath(state, number) ? noCost : costOf(state, context, number)
+  const readyAt = (context.now + atLeast + latencyMicros) as Micros
+  state.work.set(number, Object.freeze({ since: context.now, readyAt, responses: Object.freeze([]) }))
+  if (state.threads) {
+    addTask(state.threads, number, cpuMicros)
+    return runTasks(state, context)
+  }
+  state.busyUntil = finishAt(context, state.config, state.busyUntil, cpuMicros)
+  workUntil(state, context, number, Math.max(readyAt, state.busyUntil) as Micros)
+}
+
+interface Cost {
+  readonly latencyMicros: number
+  readonly cpuMicros: number
+}
+
+const noCost: Cost = { latencyMicros: 0, cpuMicros: 0 }
+
+function costOf(state: TeachingServer, context: Context, number: number): Cost {
   startHandlers(state, context, number)
   const delays = [state.config.behaviour, ...handlersOf(state, number)]
   const jitter = millis(totalOf(delays, "jitterMillis"))
-  const micros = atLeast + millis(totalOf(delays, "latencyMillis")) + (jitter > 0 ? context.draw("latency", jitter) : 0)
-  const cpuMicros = cpuMicrosOf(state, number) || (isNodeBusy(context) ? defaultCpuMicros : 0)
-  state.busyUntil = finishAt(context, state.config, state.busyUntil, cpuMicros)
-  const until = Math.max(context.now + micros, state.busyUntil) as Micros
+  return {
+    latencyMicros: millis(totalOf(delays, "latencyMillis")) + (jitter > 0 ? context.draw("latency", jitter) : 0),
+    cpuMicros: cpuMicrosOf(state, number) || (isNodeBusy(context) ? defaultCpuMicros : 0),
+  }
+}
+
+export function runTasks(state: TeachingServer, context: Context): void {
+  if (!state.threads) return
+  const { finished, nextAt } = runThreads(context, state.threads)
+  if (nextAt !== undefined) context.timer("threads", nextAt, { type: "teaching/threads", work: 0 })
+  for (const number of finished) workUntil(state, context, number, state.work.get(number)?.readyAt ?? context.now)
+}
+
+function workUntil(state: TeachingServer, context: Context, number: number, until: Micros): void {
   if (until > context.now) context.timer(`work/${number}`, until, { type: "teaching/worked", work: number })
   else worked(state, context, number)
 }
@@ -94,6 +126,7 @@ function callerOf(state: TeachingServer, context: Context, number: number): Call
 
 /** Runs after a request's own work is done. Calls the upstreams one at a time, then responds. */
 export function worked(state: TeachingServer, context: Context, number: number): void {
+  if (isForHealthPath(state, number)) return release(state, context, number, 200, "ok\n")
   const { calls, callMillisMax } = state.config.behaviour
   const next = calls[responsesOf(state, number).length]
   if (!next) return render(state, context, number)
@@ -161,18 +194,22 @@ function render(state: TeachingServer, context: Context, number: number): void {
   else finish(state, context, number, 200, `${text}\n${responsesOf(state, number).join("")}`)
 }
 
-/** Responds, and begins the next request in the queue. */
 function finish(state: TeachingServer, context: Context, number: number, status: number, body: string): void {
   const { since = context.now } = state.work.get(number) ?? {}
   compute(context, state.config, cpuMicrosOf(state, number) || defaultCpuMicros)
-  state.work.delete(number)
   if (!state.service) {
     const line = `${state.unanswered.get(number)?.path ?? ""} ${status} after ${Math.round((context.now - since) / 1_000)} ms`
     // The body of a 502 says why the upstream call failed.
     log(state, context, "INFO", status === 502 ? `${line}: ${body.trimEnd()}` : line)
   }
   const { errorText } = state.config.behaviour
-  respond(state, context, number, status, status === 502 && errorText ? `${errorText}\n` : body)
+  release(state, context, number, status, status === 502 && errorText ? `${errorText}\n` : body)
+}
+
+/** Responds, and begins the next request in the queue. */
+function release(state: TeachingServer, context: Context, number: number, status: number, body: string): void {
+  state.work.delete(number)
+  respond(state, context, number, status, body)
   const first = state.waiting.first()
   if (!first) return
   state.waiting.delete(first[0])
