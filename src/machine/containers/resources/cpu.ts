@@ -94,6 +94,34 @@ function demandOf(group: Cgroup | undefined, threads: number): Demand {
   return { weight: Math.max(minimumWeight, cpuRequestMilli), milli: Math.min(threads * milliPerThread, cpuLimitMilli) }
 }
 
+/** The CPU that a container could get with a thread on every CPU, beside the node's permanently busy threads. */
+export function obtainableMilli(disk: Reader, group: Cgroup): number {
+  const nodeMilli = nodeResourcesOf(disk)?.cpuMilli ?? Infinity
+  const { [group.container]: ownBusy = 0, ...others } = queueOf(disk).busy
+  const threads = Math.ceil(nodeMilli / milliPerThread)
+  const rivals = Object.entries(others).map(([id, own]) => demandOf(cgroupOf(disk, id), own))
+  const [granted = 0] = shareCpu([demandOf(group, threads), ...rivals], nodeMilli)
+  return granted / (1 + ownBusy / threads)
+}
+
+/** Adds to cpu.stat for work that `finishAt` did not plan. */
+export function countPeriods(
+  { disk, now }: Pick<Context, "disk" | "now">,
+  container: string,
+  more: Required<Pick<Bandwidth, "periods" | "throttledPeriods" | "throttledMicros" | "throttledUntil">>,
+): void {
+  const before = bandwidthOf(disk, container, now)
+  if (before.saturated) return
+  if (more.throttledPeriods > 0 && !hasRunQueue(disk)) disk.write(queueKey, { busy: {}, working: [] })
+  disk.write(bandwidthKey(container), {
+    ...before,
+    periods: (before.periods ?? 0) + more.periods,
+    throttledPeriods: before.throttledPeriods + more.throttledPeriods,
+    throttledMicros: before.throttledMicros + more.throttledMicros,
+    throttledUntil: Math.max(before.throttledUntil, more.throttledUntil),
+  })
+}
+
 /** Sets a container's number of permanently busy threads, and redistributes the CPUs among all such containers. */
 export function setBusyThreads(context: Context, container: string, threads: number): void {
   const { disk, now } = context
