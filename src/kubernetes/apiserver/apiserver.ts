@@ -47,6 +47,7 @@ import type { ProcessConfig } from "../../machine/containers/programs/contract.t
 import { configure } from "../../machine/containers/programs/startup.ts"
 import { ensureLogFile } from "./audit-log/log-file.ts"
 import { armEncryptionReload, reloadEncryption } from "./encryption/reload.ts"
+import { onOverdue, onQueueTimer } from "./load/queue.ts"
 
 type Tag = BootstrapTag | EtcdTag | ProxyTag | FeedTag | CompactionTag | PortsTag
 
@@ -54,11 +55,12 @@ type TimerBody =
   | FlowTimer
   | WatchTimer
   | ConversionTimer
-  | { readonly type: "apiserver/until"; readonly flow: number }
+  | { readonly type: "apiserver/until" | "apiserver/overdue"; readonly flow: number }
   | { readonly type: "apiserver/definition"; readonly name: string }
   | {
       readonly type:
         | "apiserver/feed"
+        | "apiserver/queue"
         | "apiserver/minute"
         | "apiserver/service-cidrs"
         | "apiserver/system-objects"
@@ -200,6 +202,10 @@ function onTimer(
       return resume(driver, state, context, body.flow, null)
     case "apiserver/until":
       return onCacheWaitTimeout(driver, state, context, body.flow)
+    case "apiserver/queue":
+      return onQueueTimer(driver, state, context)
+    case "apiserver/overdue":
+      return onOverdue(driver, state, context, body.flow)
     case "apiserver/watch":
       return onWatchTimer(state, context, body.watch)
     case "apiserver/convert":

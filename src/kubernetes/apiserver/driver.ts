@@ -36,6 +36,7 @@ import { selectedPlugins } from "./admission/selection.ts"
 import { conversionFlow, convertChanges, onChangesConverted, type ConversionArgs } from "./cache/convert-events.ts"
 import { keyOfValue, storedPrefixOf } from "./encryption/ciphers.ts"
 import { encryptPuts, unreadableIn, unreadableUnder } from "./encryption/storage.ts"
+import { requestWork } from "./load/queue.ts"
 
 export type ApiDriver = FlowDriver<ServerCall, ApiServerState>
 
@@ -109,6 +110,8 @@ function handleCall(
   switch (call.type) {
     case "etcd":
       return sendToEtcd(state, context, flow, encrypted(state, context, flow, call.request), false)
+    case "work":
+      return requestWork(state, context, flow, call.cost)
     case "cached":
       return { now: state.caches[prefixOfKey(call.key) ?? ""]?.objects.get(call.key) ?? null }
     case "cached list": {

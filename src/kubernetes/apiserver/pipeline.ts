@@ -7,7 +7,7 @@ import type { Verb } from "../../core/api/kind.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { admitConnect, isConnect } from "./admission/dynamic/connect.ts"
 import { isUnavailable } from "./aggregation/unavailable.ts"
-import { instantNow, isFlow, type RequestFlow, type MaybeFlow } from "./server-calls.ts"
+import { instantNow, isFlow, work, type RequestFlow, type MaybeFlow } from "./server-calls.ts"
 import { authorize } from "./authorization.ts"
 import { objectTypes, readBody } from "./body.ts"
 import { checkBody } from "./decode.ts"
@@ -43,6 +43,7 @@ import { proxy } from "./verbs/proxy.ts"
 import { isReview, review } from "./verbs/review.ts"
 import { update } from "./verbs/update.ts"
 import { watch } from "./verbs/watch.ts"
+import { readCost, writeCost } from "./load/costs.ts"
 
 /**
  * A step that every request passes before it is served. It returns a Status to reject the request. It may be a
@@ -54,7 +55,7 @@ type Stage = (args: ServedArgs) => MaybeFlow<Status | undefined>
  * The stages in upstream's order (DefaultBuildHandlerChain). Authentication, path parsing and the in-flight limits run
  * before `serveRequest` starts.
  */
-const stages: readonly Stage[] = [processingDelay, limitBody, authorize]
+const stages: readonly Stage[] = [processingDelay, limitBody, authorize, payInAdvance]
 
 /** Serves one request: runs every stage, then the verb's handler. */
 export function* serveRequest(given: Server, served: ServedArgs): RequestFlow<HandlerResult | Status> {
@@ -139,6 +140,13 @@ function* convertResult(
 function* processingDelay({ config }: ServedArgs): RequestFlow<undefined> {
   yield { type: "sleep", micros: config.handlingMicros }
   return undefined
+}
+
+/** Reads of stored objects pay later, when their size is known. */
+function payInAdvance({ request, info }: ServedArgs): MaybeFlow<Status | undefined> {
+  if (request.method !== "GET") return work(writeCost)
+  const readsObjects = info.isResourceRequest && info.subresource === "" && info.apiGroup !== metricsGroup
+  return readsObjects ? undefined : work(readCost)
 }
 
 function limitBody({ request, config }: ServedArgs): Status | undefined {

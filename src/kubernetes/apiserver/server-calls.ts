@@ -13,6 +13,7 @@ import type { NodeReference } from "./access/node-graph.ts"
 import type { RequestStep } from "./access/steps.ts"
 import { etcdFailure, type StorageError } from "./etcd-failure.ts"
 import type { WatchPlan } from "./cache/watchers.ts"
+import type { Cost } from "./load/costs.ts"
 
 /**
  * A call to the API server, yielded by the generator that serves a request. Such a generator is called a flow (see
@@ -20,6 +21,8 @@ import type { WatchPlan } from "./cache/watchers.ts"
  */
 export type ServerCall =
   | { readonly type: "etcd"; readonly request: UnaryEtcdRequest }
+  /** Waits for a CPU. See {@link work}. */
+  | { readonly type: "work"; readonly cost: Cost }
   /** Returns the object at a key in the watch cache, or null. */
   | { readonly type: "cached"; readonly key: string }
   /** Returns the cached objects with this key prefix, in key order. */
@@ -128,6 +131,14 @@ export function* callEtcdRaw<R extends UnaryEtcdRequest>(
   request: R,
 ): RequestFlow<EtcdResponses[R["type"]] | StorageError> {
   return (yield { type: "etcd", request }) as EtcdResponses[R["type"]] | EtcdError
+}
+
+/** Pays for a request, which takes time only if the server is behind. Returns a Status if the request timed out. */
+export function* work(cost: Cost): RequestFlow<Status | undefined> {
+  const outcome = (yield { type: "work", cost }) as Micros | Status
+  if (typeof outcome !== "number") return outcome
+  if (outcome > 0) yield { type: "sleep", micros: outcome }
+  return undefined
 }
 
 export function* cached(key: string): RequestFlow<ApiObject | undefined> {

@@ -15,6 +15,7 @@ import type { ApiServerConfig } from "./config.ts"
 import { noProxies, type Proxies } from "./nodes/proxies.ts"
 import type { Origin, LoopbackRequest } from "./origin.ts"
 import type { ProcessConfig } from "../../machine/containers/programs/contract.ts"
+import { noLoad, type Load } from "./load/load-state.ts"
 
 /** An API server's in-memory state. Everything that must outlive the process is in etcd. */
 export interface ApiServerState {
@@ -59,6 +60,7 @@ export interface ApiServerState {
   readonly proxies: Proxies
   readonly eventLease: EventLease
   readonly upkeep: Upkeep
+  readonly load: Load
   /** Why the last connection to etcd could not be made. */
   etcdError?: string
 }
@@ -138,6 +140,7 @@ export const newState = (
   childResults: new Table(),
   waiting: new Table(),
   proxies: noProxies(),
+  load: noLoad(config.container),
   eventLease: { id: 0 as LeaseId, grantedAt: 0 as Micros, attached: 0 },
   upkeep: {
     identity,

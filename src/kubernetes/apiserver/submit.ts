@@ -20,6 +20,9 @@ import { dropChildFlows } from "./child-flows.ts"
 import { forgetRequest, recordAudit, responseOf } from "./respond.ts"
 import type { ApiServerState } from "./state.ts"
 import { beginAudit, endAuditedStream } from "./audit-log/events.ts"
+import { acceptMicros } from "./load/costs.ts"
+import { abandonWork } from "./load/queue.ts"
+import { spend } from "./load/usage.ts"
 
 const noInfo: RequestInfo = requestInfo("GET", "/")
 
@@ -32,6 +35,7 @@ export function accept(
   incoming: HttpRequest,
 ): void {
   state.audit.delivered++
+  spend(state, context, acceptMicros)
   const info = readInfo(incoming)
   const authenticated = authenticate(state, context, stream, incoming)
   const known = "status" in info ? noInfo : info
@@ -145,6 +149,7 @@ export function cancelled(driver: ApiDriver, state: ApiServerState, context: Con
   const flow = state.flowOfStream.get(streamKey(stream))
   const origin = flow === undefined ? undefined : state.origins.get(flow)
   if (flow === undefined || !origin) return closeWatch(state, context, stream)
+  abandonWork(state, context, flow)
   drop(driver, state, context, flow)
   dropChildFlows(driver, state, context, flow)
   state.waiting.delete(flow)

@@ -21,7 +21,7 @@ function bytesOf(value: Json): number {
 }
 
 /** Cached, because the size is needed when a value is proposed, written by each member, and compacted. */
-const bytesOfObject = derived((value: object): number => bytesOf(value as Json))
+export const bytesOfObject = derived((value: object): number => bytesOf(value as Json))
 
 /**
  * The size of a value that is not an object. A string may be a short placeholder for a large file, such as one written

@@ -10,17 +10,22 @@ import type { HostSpec, Unit } from "../../core/sim/types.ts"
 import { withCloudVolumes } from "./cloud-storage.ts"
 import { hasCloud } from "./cloud.ts"
 import type { NodeSize, Topology } from "./topology.ts"
+import { controlPlaneSize } from "./control-plane-size.ts"
 
 /** A node's machine as a cloud instance. On bare metal it is unchanged. */
 export function asInstance(topology: Topology, spec: HostSpec): HostSpec {
   if (!hasCloud(topology)) return spec
+  const isControlPlane = spec.facts["role"] === "control-plane"
   const instance: HostSpec = {
     ...spec,
     virtual: true,
-    facts: { ...spec.facts, instanceType: instanceTypeOf(topology.nodeSize) },
+    facts: {
+      ...spec.facts,
+      instanceType: instanceTypeOf(isControlPlane ? controlPlaneSize(topology) : topology.nodeSize),
+    },
     units: spec.units.map((unit) => (unit.name === "kubelet" ? withExternalProvider(unit) : unit)),
   }
-  return withCloudVolumes(spec.facts["role"] === "control-plane" ? withManager(topology, instance) : instance)
+  return withCloudVolumes(isControlPlane ? withManager(topology, instance) : instance)
 }
 
 /** Long enough to see Pods wait for their node. Real instances take a minute or more. */

@@ -12,6 +12,7 @@ import { processWatch, type Context, type Program, type State } from "../../core
 import { textAt } from "../../core/base/json-path.ts"
 import { commandFailed } from "../../machine/config/klog.ts"
 import { klog } from "../../machine/containers/programs/startup.ts"
+import type { Micros } from "../../core/base/time.ts"
 
 /** A component's health endpoints: their ports, and a check for each path. */
 interface Health<S> {
@@ -35,6 +36,17 @@ interface Health<S> {
    * requests.
    */
   readonly serve?: (state: S, context: Context, request: ProcessRequest) => boolean
+  /** While the component is overloaded, its health checks wait as long as its other requests. */
+  readonly overload?: {
+    readonly isOverloaded: (state: S) => boolean
+    readonly waitOf: (state: S, now: Micros) => Micros
+  }
+}
+
+declare module "../../core/sim/types.ts" {
+  interface Messages {
+    component: { readonly type: "component/waited"; readonly request: ProcessRequest }
+  }
 }
 
 /** A component's state, and whether a fault makes its readiness check fail. */
@@ -45,7 +57,8 @@ type Impairable<S> = S & { impaired?: boolean }
  * without a kubelet, and is then never probed.
  */
 export function component<S extends State>(program: Program<S>, health?: Health<S>): Program {
-  const checks = [...new Set(Object.values(health?.paths ?? {}))]
+  const overload = health?.overload
+  const checks = [...new Set(Object.values(health?.paths ?? {})), ...(overload ? [overload.isOverloaded] : [])]
   const healthBits = (state: S): number => checks.reduce((bits, isHealthy) => 2 * bits + (isHealthy(state) ? 1 : 0), 0)
   const contained: Program<Impairable<S>> = {
     ...program,
@@ -57,7 +70,11 @@ export function component<S extends State>(program: Program<S>, health?: Health<
       return state
     },
     handle(state, body, context) {
-      if (isProcessRequest(body) && !isServed(health, body)) respond(health, state, context, body)
+      if (isProcessRequest(body) && body.type === "container/get" && overload?.isOverloaded(state)) {
+        const at = (context.now + 1 + overload.waitOf(state, context.now)) as Micros
+        context.send(context.self, context.incarnation, at, { type: "component/waited", request: body })
+      } else if (body.type === "component/waited") respond(health, state, context, body.request)
+      else if (isProcessRequest(body) && !isServed(health, body)) respond(health, state, context, body)
       else if (body.type === "process/impaired") {
         state.impaired = body.failing
         notifyHealthChange(context)
@@ -140,6 +157,6 @@ function respond<S>(
     isHealthy(state) && !(state.impaired && request.path.startsWith("/ready"))
       ? { type: "http", status: 200, body: "ok" }
       : { type: "http", status: health?.failureStatus ?? 500, body: "check failed\n" },
-    true,
+    !health?.overload?.isOverloaded(state),
   )
 }

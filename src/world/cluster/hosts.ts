@@ -39,6 +39,7 @@ import { releaseOf, type NodeSize, type Topology } from "./topology.ts"
 import { profileOf, type Profile } from "./profiles.ts"
 import { localPathAddon } from "./addons/published.ts"
 import { optionalAddonFiles } from "./addons/optional.ts"
+import { controlPlaneSize } from "./control-plane-size.ts"
 
 /** systemd restarts the kubelet 10 s after it exits (kubeadm's drop-in). */
 const kubeletRestart = seconds(10)
@@ -224,6 +225,7 @@ function controlPlane(topology: Topology, index: number): HostSpec {
       "kubelet",
       {
         ...kubeletConfig(topology, address, address, zone, planeLabels),
+        ...(!firstRelease && { size: { ...controlPlaneSize(topology) } }),
         taints: topology.nodes > 0 ? planeTaints : [],
       },
       kubeletRestart,

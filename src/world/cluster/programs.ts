@@ -1,6 +1,7 @@
 import { argocdPrograms } from "../../commands/argocd/programs.ts"
 import { apiServer } from "../../kubernetes/apiserver/apiserver.ts"
 import { isReady as isApiServerReady, isServing } from "../../kubernetes/apiserver/health.ts"
+import { waitOf } from "../../kubernetes/apiserver/load/queue.ts"
 import { csiNodePlugin } from "../../kubernetes/addons/csi/node-plugin.ts"
 import { storageServer } from "../../kubernetes/cloud/storage-server.ts"
 import { volumeIo } from "../../machine/containers/files/volume-io.ts"
@@ -68,6 +69,7 @@ export const programs: Readonly<Record<string, Program>> = {
       secure: true,
       paths: { "/healthz": isServing, "/livez": isServing, "/readyz": isApiServerReady },
       needsCredentials: ({ config }) => !config.anonymousAuth,
+      overload: { isOverloaded: ({ load }) => load.isOverloaded, waitOf: ({ load }, now) => waitOf(load, now) },
     }),
     "server.go:150",
     "Starting kube-apiserver",

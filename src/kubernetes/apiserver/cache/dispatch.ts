@@ -24,7 +24,7 @@ interface PendingEvents {
 
 /**
  * Queues a change for the watchers that it matches. Watchers that get the same event share one object, so it is hashed
- * and cloned once.
+ * and cloned once. Returns the number of those watchers.
  */
 export function collect(
   outbox: Outbox,
@@ -33,7 +33,8 @@ export function collect(
   resource: Resource,
   event: CacheEvent,
   cause: EventId,
-): void {
+): number {
+  let count = 0
   let shared: { readonly events: readonly [WatchEvent]; readonly causes: readonly [EventId] } | undefined
   for (const id of watchersOf(watchers, resource, event)) {
     const watcher = watchers.byId.get(id)
@@ -44,6 +45,7 @@ export function collect(
     }
     const seen = eventFor(watcher, resource, event)
     if (!seen) continue
+    count++
     if (shared?.events[0].type !== seen.type || shared.events[0].object !== seen.object)
       shared = { events: Object.freeze([seen] as const), causes: [cause] }
     const pending = outbox.get(id)
@@ -52,6 +54,7 @@ export function collect(
       pending ? { events: [...pending.events, shared.events[0]], causes: [...pending.causes, cause] } : shared,
     )
   }
+  return count
 }
 
 /** Sends each watcher all of its pending events in one message. */

@@ -22,6 +22,9 @@ import { collect, deliver, type Outbox } from "./dispatch.ts"
 import { removeWatcher } from "./watchers.ts"
 import { endAuditedStream } from "../audit-log/events.ts"
 import { noteIfUnreadable } from "../encryption/storage.ts"
+import { bytesOfVersion } from "../../etcd/size.ts"
+import { cachedBytes } from "../load/costs.ts"
+import { payForChange } from "../load/usage.ts"
 
 // The feed is a single etcd watch over all keys, which keeps the API server's watch caches up to date. A real server
 // instead lists and watches each resource separately, and requests a progress notification when it needs the current
@@ -96,6 +99,7 @@ function onRead(
   for (const prefix of Object.keys(state.caches)) state.caches[prefix] = emptyCache(revision)
   for (const key of state.podsByNode.keys()) state.podsByNode.delete(key)
   for (const key of state.unreadable.keys()) state.unreadable.delete(key)
+  state.load.cachedBytes = 0
   for (const kv of response.kvs) fill(state, context, kv)
   state.access = takeSnapshot(state.caches, state.access)
   noteDefinitions(state)
@@ -121,6 +125,7 @@ function fill(state: ApiServerState, context: Context, kv: KeyValue): void {
   const prefix = prefixOfKey(kv.key)
   if (prefix === undefined || noteIfUnreadable(state, context, prefix, kv)) return
   cacheOf(state, prefix).objects.set(kv.key, objectOf(kv))
+  state.load.cachedBytes += cachedBytes(bytesOfVersion(kv))
   if (prefix === podsPrefix) indexPod(state.podsByNode, kv.key, objectOf(kv))
   noteNeededResources(state, objectOf(kv))
 }
@@ -167,8 +172,10 @@ function onMessages(
       if (prefix === definitionsPrefix) onDefinition(state, context, event)
       else if (prefix === serviceCidrsPrefix && event.key !== `${prefix}kubernetes`)
         context.timer("service-cidrs", (context.now + 1) as Context["now"], { type: "apiserver/service-cidrs" })
+      let watchers = 0
       for (const resource of withDefined(resources, state.definitions).under(prefix))
-        collect(outbox, state, context, resource, event, cause)
+        watchers += collect(outbox, state, context, resource, event, cause)
+      payForChange(state, context, change, watchers)
     }
     feed.revision = header.revision
   }

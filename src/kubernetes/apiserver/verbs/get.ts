@@ -2,11 +2,12 @@ import { fieldErrorText, invalid } from "../../../core/api/field-error.ts"
 import type { ApiObject, Status } from "../../../core/api/meta.ts"
 import { first } from "../../../core/api/path.ts"
 import { failure, isFailure, notFound } from "../../../core/api/status.ts"
-import { cached, untilFresh, type RequestFlow } from "../server-calls.ts"
+import { cached, untilFresh, work, type RequestFlow } from "../server-calls.ts"
 import { ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
 import { readStored } from "../lookup.ts"
 import { objectKey, serve } from "../resources.ts"
 import { inServedVersion } from "../conversion.ts"
+import { readCost, responseCost } from "../load/costs.ts"
 
 /**
  * GET of an object. If the request has a resourceVersion, the object is read from the watch cache once the cache has
@@ -14,6 +15,8 @@ import { inServedVersion } from "../conversion.ts"
  */
 export function* get(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const object = yield* readOne(exchange)
+  const late = yield* work(isFailure(object) ? readCost : responseCost(1, [object], exchange.format !== undefined))
+  if (late) return late
   return isFailure(object) ? object : ok(serve(exchange.resource, object), exchange)
 }
 

@@ -15,7 +15,7 @@ import { compactedError, futureRevisionError } from "../../etcd/errors.ts"
 import { base64Url, fromBase64Url } from "../../../core/base/base64.ts"
 import { isObject, type Json } from "../../../core/base/json.ts"
 import type { Revision } from "../../etcd/key-value.ts"
-import { callEtcd, callEtcdRaw, cachedList, recordStep, untilFresh, type RequestFlow } from "../server-calls.ts"
+import { callEtcd, callEtcdRaw, cachedList, recordStep, untilFresh, work, type RequestFlow } from "../server-calls.ts"
 import { selects } from "../cache/dispatch.ts"
 import { ok, targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
 import { collectionKey, serve } from "../resources.ts"
@@ -25,6 +25,7 @@ import { listOptions, type ListOptions } from "./list-options.ts"
 import { allInServedVersion } from "../conversion.ts"
 import { listError } from "../encryption/providers.ts"
 import { undecryptable } from "../access/steps.ts"
+import { responseCost } from "../load/costs.ts"
 
 /** The objects that a list read, in key order from its start key. */
 export interface Found {
@@ -46,6 +47,8 @@ export function* list(exchange: Exchange): RequestFlow<HandlerResult | Status> {
       ? found.objects
       : found.objects.filter((object) => selects(options, resource, object))
   const items = options.limit > 0 ? selected.slice(0, options.limit) : selected
+  const late = yield* payForList(exchange, options, found.objects, items)
+  if (late) return late
   const { kind } = resource
   const metadata: ListMeta = { resourceVersion: String(found.revision) }
   const last = items.length < selected.length ? items.at(-1) : undefined
@@ -64,6 +67,17 @@ export function* list(exchange: Exchange): RequestFlow<HandlerResult | Status> {
     },
     exchange,
   )
+}
+
+/** A selector is tried on every object, unless it names a node: the real watch cache has an index for that. */
+export function payForList(
+  { format }: Exchange,
+  { labels, fields }: ListOptions,
+  found: readonly ApiObject[],
+  returned: readonly ApiObject[],
+): RequestFlow<Status | undefined> {
+  const scansAll = labels.length + fields.length > 0 && exactField(fields, "spec.nodeName") === undefined
+  return work(responseCost(scansAll ? found.length : returned.length, returned, format !== undefined))
 }
 
 /**

@@ -8,7 +8,7 @@ import { initialEventsEnd } from "../cache/bookmarks.ts"
 import { selects, wrapListed } from "../cache/dispatch.ts"
 import { targetOf, type HandlerResult, type Exchange } from "../exchange.ts"
 import { serve } from "../resources.ts"
-import { searchedKey, etcdRevision } from "./list.ts"
+import { searchedKey, etcdRevision, payForList } from "./list.ts"
 import { listOptions, type ListOptions } from "./list-options.ts"
 import { allInServedVersion } from "../conversion.ts"
 import { undecryptable } from "../access/steps.ts"
@@ -77,9 +77,10 @@ function* initialEvents(
   const { revision, objects: stored } = yield* cachedList(searchedKey(exchange, options))
   const objects = yield* allInServedVersion(exchange, stored)
   if (isFailure(objects)) return objects
-  const events = objects
-    .filter((object) => selects(options, resource, object))
-    .map((object) => wrapListed(serve(resource, object)))
+  const selected = objects.filter((object) => selects(options, resource, object))
+  const late = yield* payForList(exchange, options, objects, selected)
+  if (late) return late
+  const events = selected.map((object) => wrapListed(serve(resource, object)))
   return {
     from: revision,
     events: sendInitialEvents && bookmarks ? [...events, initialEventsEnd(resource, revision)] : events,
