@@ -24,6 +24,8 @@ export interface ApiServerConfig {
   readonly readingMax: number
   readonly writingMax: number
   readonly bodyBytesMax: number
+  /** Multiplies the cost of listing the whole cluster's Pods. Drills raise it, because they cannot run thousands. */
+  readonly listWeight: number
   /**
    * The watch cache keeps changes for `historyMicros`, so that watches can resume. Regardless of age, it keeps at least
    * `historyMin` and at most `historyMax` revisions per resource.
@@ -110,6 +112,7 @@ export const defaults: ApiServerConfig = Object.freeze({
   auditMax: 1_000,
   readingMax: 400,
   writingMax: 200,
+  listWeight: 1,
   bodyBytesMax: 3 * 1024 * 1024,
   historyMicros: seconds(75),
   historyMin: 100,

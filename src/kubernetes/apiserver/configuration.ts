@@ -26,6 +26,7 @@ import { encryptionOf } from "./encryption/configuration.ts"
 type Settings = Partial<ApiServerConfig>
 
 const metricsApi = "metrics.k8s.io/v1beta1=true"
+const listWeightMax = 10_000
 
 /** kubeadm's values for flags of which only that value is simulated. */
 const assumed = {
@@ -55,6 +56,7 @@ export function readApiServerConfig(startup: Startup): Settings & { readonly hea
     ...accessOf(startup, flags),
     ...etcdOf(startup, flags),
     ...limitsOf(flags),
+    listWeight: Math.min(listWeightMax, Math.max(1, Math.floor(Number(startup.env["ORRERY_LIST_WEIGHT"])) || 1)),
     kubeletTls: kubeletTlsOf(startup, flags),
     accountTokens: tokenSettingsOf(startup, flags),
     audit: auditOf(startup, flags),

@@ -15,15 +15,15 @@ export interface Cost {
 export const acceptMicros = 100
 export const readCost: Cost = Object.freeze({ micros: 200, bytes: 0 })
 /** Decoding, admission and field ownership. The object's size is paid for with {@link changeCost}. */
-export const writeCost: Cost = Object.freeze({ micros: 1_500, bytes: 0 })
+export const writeCost: Cost = Object.freeze({ micros: 1_900, bytes: 0 })
 
 const scanMicros = 1
-const encodeMicros = 40
+const encodeMicros = 25
 const encodedBytesPerMicro = 125
 /** A Table or a list of metadata leaves out most of a large object. */
 const summaryBytesMax = 5_000
-/** The converted object, and its encoding. */
-const copies = 2.25
+/** The memory of a response, relative to the size of its objects. */
+const copies = 1.3
 
 /** Searching `scanned` objects and sending `returned`, for a get, a list or the start of a watch. */
 export function responseCost(scanned: number, returned: readonly ApiObject[], isSummary: boolean): Cost {

@@ -71,13 +71,16 @@ export function* list(exchange: Exchange): RequestFlow<HandlerResult | Status> {
 
 /** A selector is tried on every object, unless it names a node: the real watch cache has an index for that. */
 export function payForList(
-  { format }: Exchange,
+  { format, config, info }: Exchange,
   { labels, fields }: ListOptions,
   found: readonly ApiObject[],
   returned: readonly ApiObject[],
 ): RequestFlow<Status | undefined> {
-  const scansAll = labels.length + fields.length > 0 && exactField(fields, "spec.nodeName") === undefined
-  return work(responseCost(scansAll ? found.length : returned.length, returned, format !== undefined))
+  const isIndexed = exactField(fields, "spec.nodeName") !== undefined
+  const scansAll = labels.length + fields.length > 0 && !isIndexed
+  const { micros, bytes } = responseCost(scansAll ? found.length : returned.length, returned, format !== undefined)
+  const weight = info.resource === "pods" && info.namespace === "" && !isIndexed ? config.listWeight : 1
+  return work({ micros: micros * weight, bytes: bytes * weight })
 }
 
 /**

@@ -9,7 +9,7 @@ import type { Context } from "../../../core/sim/types.ts"
 import { nodeDisk } from "../../../machine/containers/files/mount-table.ts"
 import { cgroupOf, nodeResourcesOf, sumOf } from "../../../machine/containers/resources/cgroups.ts"
 import { cpuMicrosOf } from "../../../machine/containers/resources/counters.ts"
-import { bandwidthOf } from "../../../machine/containers/resources/cpu.ts"
+import { bandwidthOf, quotaPeriod } from "../../../machine/containers/resources/cpu.ts"
 import { memoryOf } from "../../../machine/containers/resources/memory.ts"
 import { restingUsage } from "../../../machine/containers/resources/resting.ts"
 import { nodeStorageOf } from "../../../machine/containers/resources/storage.ts"
@@ -84,15 +84,20 @@ export function cadvisorMetrics({ config: { size } }: KubeletState, { disk, now 
     let [podMicros, podBytes] = [0, 0]
     for (const { id, isRunning, startedAt = now, finishedAt = now, resting, usage, throttling } of containers) {
       const age = Math.max(0, finishedAt - startedAt)
-      const cpuMicros = cpuMicrosOf(disk, id, now) + Math.round((resting.milli * age) / 1_000)
+      const group = cgroupOf(disk, id)
+      const limitMilli = group?.settings.cpuLimitMilli
+      // A period whose quota was used up leaves nothing for the resting usage.
+      const fullPeriods = limitMilli === undefined ? 0 : bandwidthOf(disk, id, now).throttledPeriods
+      const restingAge = Math.max(0, age - fullPeriods * quotaPeriod)
+      const restingMilli = Math.min(resting.milli, limitMilli ?? Infinity)
+      const cpuMicros = cpuMicrosOf(disk, id, now) + Math.round((restingMilli * restingAge) / 1_000)
       podMicros += cpuMicros
       if (!isRunning) continue
-      const group = cgroupOf(disk, id)
       const bytes = group ? memoryOf(group, now) : resting.bytes
       podBytes += bytes
       labels.push(...usage)
       values.push(cpuMicros / 1e6, bytes)
-      if (group?.settings.cpuLimitMilli === undefined) continue
+      if (limitMilli === undefined) continue
       const { periods = 0, throttledPeriods, throttledMicros } = bandwidthOf(disk, id, now)
       labels.push(...throttling)
       values.push(periods + Math.ceil(age / wakeUpInterval), throttledPeriods, throttledMicros / 1e6)

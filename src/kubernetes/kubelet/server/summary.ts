@@ -4,7 +4,7 @@ import { milliValue, wholeValue } from "../../../core/base/quantity.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { Context } from "../../../core/sim/types.ts"
 import type { KubeletState } from "../kubelet-state.ts"
-import { cgroupOf, sumOf, threadsOf } from "../../../machine/containers/resources/cgroups.ts"
+import { cgroupOf, nodeResourcesOf, sumOf, threadsOf } from "../../../machine/containers/resources/cgroups.ts"
 import { lastSample, lastSampleAt, samplePeriod } from "../../../machine/containers/resources/counters.ts"
 import { restingUsage, systemUsage } from "../../../machine/containers/resources/resting.ts"
 import { podsIn, type RuntimeContainer } from "../../../machine/containers/runtime/records.ts"
@@ -81,10 +81,11 @@ export function usedBy(
   const group = cgroupOf(context.disk, id)
   const { micros, microsBefore, bytes } = lastSample(context.disk, id, context.now)
   const nanos = Math.round(((micros - microsBefore) * 1e9) / (at - since)) + resting.milli * nanosPerMilli
+  const milliMax = group?.settings.cpuLimitMilli ?? nodeResourcesOf(context.disk)?.cpuMilli ?? Infinity
   return {
     // Cap the usage at the container's CPU limit. Work is counted when it ends, so one period can include work that was
     // mostly done in an earlier one.
-    nanos: Math.min(nanos, (group?.settings.cpuLimitMilli ?? Infinity) * nanosPerMilli),
+    nanos: Math.min(nanos, milliMax * nanosPerMilli),
     coreNanos: micros * 1_000 + resting.milli * (at - startedAt),
     bytes: (group?.restingBytes ?? resting.bytes) + bytes,
     isBusy: group !== undefined && threadsOf(group) > 0,
