@@ -213,11 +213,13 @@ const functions: Vocabulary<EvalContext>["functions"] = {
     },
   },
   lease: {
-    takes: ["string"],
+    takes: ["string", "string"],
+    optional: 1,
     gives: leaseFacts.type,
-    run: fromEtcd((store, now, node = "") => {
-      const lease = store.object(kinds.leases, node, "kube-node-lease")
-      return lease ? leaseFacts.of(lease, now) : new NoValue(`there is no Lease for node ${node}`)
+    run: fromEtcd((store, now, name = "", namespace = "") => {
+      const lease = store.object(kinds.leases, name, namespace || "kube-node-lease")
+      if (lease) return leaseFacts.of(lease, now)
+      return new NoValue(`there is no Lease ${namespace ? `${namespace}/` : "for node "}${name}`)
     }),
   },
   etcd: {

@@ -1,5 +1,5 @@
 // Statements about a value that differs from the expected one.
-import { nameOf } from "../../../core/base/json-path.ts"
+import { nameOf, textAt } from "../../../core/base/json-path.ts"
 import { equalJson, isObject } from "../../../core/base/json.ts"
 import type { Culprit } from "../../../core/cel/culprits.ts"
 import type { EvalContext } from "../conditions/eval-context.ts"
@@ -254,7 +254,8 @@ function stateLeads(ctx: EvalContext, part: Part): readonly Lead[] {
   if (!object) return sourceLeads(ctx, part)
   // "Why?" would list the nodes that a DaemonSet leaves out on purpose.
   if (object["kind"] === "DaemonSet") return []
-  if (callBehind(part, "lease")) return [{ type: "object", key: `nodes/${nameOf(object)}` }]
+  if (callBehind(part, "lease") && textAt(object, "metadata", "namespace") === "kube-node-lease")
+    return [{ type: "object", key: `nodes/${nameOf(object)}` }]
   return /^($|status|spec\.(replicas|nodeName|volumeName))/.test(path) ? leadsTo(ctx, object) : []
 }
 
