@@ -635,3 +635,13 @@ terminating:
 - wrong: |
     kubectl get namespace shop -o json | jq '.spec.finalizers = []' | kubectl replace --raw /api/v1/namespaces/shop/finalize -f -
   says: old objects stayed in etcd and have reappeared
+list-storm:
+- valid: kubectl delete namespace inventory --wait=false; kubectl delete pods --all -n inventory
+- valid: kubectl delete clusterrole inventory
+- valid: |
+    kubectl patch daemonset agent -n inventory -p 'spec: {template: {spec: {nodeSelector: {trial: "yes"}}}}'
+    kubectl delete pods --all -n inventory
+- valid: |
+    echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny, namespace: inventory}, spec: {podSelector: {}, policyTypes: [Egress]}}' | kubectl create -f -
+- wrong: kubectl scale deployment web --replicas=3
+  says: with 5 replicas
