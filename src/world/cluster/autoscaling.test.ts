@@ -159,17 +159,17 @@ it("kubectl top shows the usage of nodes, Pods and containers once metrics are a
     [0]
     $ kubectl top pods -n kube-system -l component --sort-by=memory --sum
     NAME                                     CPU(cores)   MEMORY(bytes)   
-    kube-apiserver-control-plane             45m          250Mi           
+    kube-apiserver-control-plane             48m          250Mi           
     kube-controller-manager-control-plane    15m          50Mi            
     etcd-control-plane                       20m          45Mi            
     kube-scheduler-control-plane             3m           25Mi            
     cloud-controller-manager-control-plane   2m           20Mi            
                                              ________     ________        
-                                             85m          390Mi           
+                                             88m          390Mi           
     [0]
     $ kubectl top nodes
     NAME            CPU(cores)   CPU(%)   MEMORY(bytes)   MEMORY(%)   
-    control-plane   124m         3%       667Mi           8%          
+    control-plane   127m         3%       667Mi           8%          
     node-1          39m          0%       273Mi           3%          
     [0]
     $ kubectl top node node-1 --no-headers
