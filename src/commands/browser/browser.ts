@@ -8,6 +8,7 @@ import { retryOpen } from "../../machine/net/exchange.ts"
 import { drop, noFlows, resume, start, type FlowDriver, type Flows } from "../../core/sim/flows.ts"
 import type { Context, Program } from "../../core/sim/types.ts"
 import type { Effect } from "../../machine/terminal/effects.ts"
+import { asksForAaaa } from "../../machine/net/address-families.ts"
 import { resultOf, sendNetworkRequest } from "../../machine/terminal/network/driver.ts"
 import type { NetworkEffect } from "../../machine/terminal/network/effects.ts"
 import { browserLimits, emptyTab, type BrowserInput, type BrowserTab, type Resource } from "./contract.ts"
@@ -158,6 +159,7 @@ const driver: FlowDriver<Effect | NetworkEffect, BrowserState> = {
       sendNetworkRequest(context, "request", ++state.requests, effect)
       return "later"
     }
+    if (effect.type === "asks for AAAA") return { now: asksForAaaa(context) }
     if (effect.type === "instant") return { now: context.epochMicros + context.now }
     // The resolver reads its files. The HTTP client also asks for a public URL as a file, which only the terminal
     // downloads.

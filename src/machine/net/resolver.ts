@@ -14,6 +14,8 @@ export interface ResolverConfig {
   /** The options `attempts` and `timeout`, if they are set. */
   readonly attempts?: number
   readonly timeoutSeconds?: number
+  /** When to ask for AAAA records, if `no-aaaa`, `single-request` or `single-request-reopen` is set. */
+  readonly aaaa?: "never" | "afterwards"
 }
 
 /** By default, Linux queries each server twice, with a five-second timeout. */
@@ -39,6 +41,8 @@ export const parseResolvConf = memoised((text): ResolverConfig => {
     ndots: option("ndots", ndotsMax) ?? 1,
     ...(tries ? { attempts: tries } : {}),
     ...(timeout ? { timeoutSeconds: timeout } : {}),
+    ...(all("options").some((each) => /^single-request(-reopen)?$/.test(each)) && { aaaa: "afterwards" }),
+    ...(all("options").includes("no-aaaa") && { aaaa: "never" }),
   }
 })
 
@@ -51,10 +55,9 @@ export function candidatesOf(name: string, { search, ndots }: ResolverConfig): r
 }
 
 /**
- * Whether the C library gives up on a name instead of trying the search domains. musl, Alpine's, does so after the name
- * itself, which it tries first if it has at least `ndots` dots.
+ * Whether the C library is musl, as on Alpine. It never tries the search domains for a name with at least `ndots` dots.
  */
-export const skipsSearch = (osRelease: string): boolean => /^ID=alpine$/m.test(osRelease)
+export const isMusl = (osRelease: string): boolean => /^ID=alpine$/m.test(osRelease)
 
 interface HostsEntry {
   readonly address: string
@@ -82,6 +85,12 @@ export interface DnsQuery extends JsonObject {
   readonly type: RecordType | "PTR" | "HINFO"
   /** How many servers have forwarded it. Real queries have no such field; it only ends forwarding loops. */
   readonly hops?: number
+  /**
+   * Adds an AAAA query for the same name. glibc and musl send both from one socket, so conntrack takes them to the same
+   * server, and wait for both answers. Here the two share a message, which halves the events: the server works on each,
+   * and returns the A query's answer when it has both.
+   */
+  readonly withAaaa?: true
 }
 
 /** A DNS response. If the name exists but has no records of the requested type, `code` is still NOERROR. */

@@ -22,6 +22,7 @@ import { forgetCall, idle, isSameEndpoint, updateCall, payloadOf, serverOf, tlsO
 import { performFileEffect } from "./files.ts"
 import type { Machine, ProgramArgs, Terminal } from "./machine.ts"
 import type { CallState, ProgramState, TerminalState } from "./types.ts"
+import { asksForAaaa } from "../net/address-families.ts"
 import { activateSsh, startNetworkRequest } from "./network/driver.ts"
 import type { NetworkEffect } from "./network/effects.ts"
 import { kubectlEditor } from "./editors.ts"
@@ -158,6 +159,8 @@ function perform(
     case "activate ssh":
       activateSsh(terminal.context, request.address)
       return { now: null }
+    case "asks for AAAA":
+      return { now: asksForAaaa(terminal.context) }
     case "operation":
       return { now: terminal.machine.perform?.(terminal.context, request.operation, request.args) ?? null }
     case "environment":

@@ -7,7 +7,7 @@ import type { Recording } from "../../core/sim/recording.ts"
 import { World, type Split } from "../../core/sim/world.ts"
 import { engineId } from "./engine-id.ts"
 import { hostsOf, shardOf } from "./hosts.ts"
-import { withOperatingSystem } from "./operating-system.ts"
+import { withOperatingSystem, withResolver } from "./operating-system.ts"
 import { noteOutcome } from "./outcomes.ts"
 import { profileOf } from "./profiles.ts"
 import { programs } from "./programs.ts"
@@ -46,8 +46,10 @@ export function openCluster(topology: Topology, options: ClusterOptions): Cluste
   const withSetup = kubeadmSetup(topology)
   const withRuntime = runtimeSetup(topology)
   const withLab = labSetup(topology)
-  const provision = (spec: HostSpec): HostSpec =>
-    withOperatingSystem(withLab(withRuntime(withSetup(withNodeFiles(spec, topology, options.epochMicros)))), topology)
+  const provision = (spec: HostSpec): HostSpec => {
+    const installed = withLab(withRuntime(withSetup(withNodeFiles(spec, topology, options.epochMicros))))
+    return withResolver(withOperatingSystem(installed, topology), topology)
+  }
   const change: Setup["change"] = (members, body) => {
     const changed = changeOf(topology, members, body)
     return changed && { ...changed, joins: changed.joins.map(provision) }

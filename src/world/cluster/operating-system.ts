@@ -41,7 +41,11 @@ const prepared: MachineImage["disk"] = {
 /** Debian mounts a tmpfs on these directories. Its /var/run is a link to /run. */
 const volatile = ["/tmp/", "/dev/shm/", "/run/", "/var/run/"].flatMap((path) => [path, ownershipRoot + path])
 
-/** Adds those files to a machine that has a shell, and to its image. */
+/** Sets the fact that `machine/net/address-families.ts` reads. */
+export const withResolver = (spec: HostSpec, topology: Topology): HostSpec =>
+  profileOf(topology).asksForAaaa ? { ...spec, facts: Object.freeze({ ...spec.facts, asksForAaaa: true }) } : spec
+
+/** Adds the files above to a machine that has a shell, and to its image. */
 export function withOperatingSystem(spec: HostSpec, topology: Topology): HostSpec {
   if (!profileOf(topology).kernelSettings || !hasConsole(spec)) return spec
   const isNode = spec.units.some(({ name }) => name === "kubelet")

@@ -45,6 +45,8 @@ export interface Profile {
   readonly serverThreads?: true
   /** Whether users arrive at random, unless their traffic sets `arrivals`. */
   readonly randomArrivals?: true
+  /** Whether lookups ask for AAAA records as well as A records. */
+  readonly asksForAaaa?: true
   /** The one exception to "data only": see `Setup.firstRelease`. */
   readonly firstRelease?: true
 }
@@ -100,6 +102,7 @@ const profile6: Profile = {
   ...profile5,
   serverThreads: true,
   randomArrivals: true,
+  asksForAaaa: true,
 }
 
 /** A profile is kept for ever, so add one only for a change that would alter a released one. */

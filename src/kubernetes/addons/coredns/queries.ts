@@ -56,6 +56,8 @@ interface Query {
   readonly carrier?: Carrier
   /** An ExternalName Service's CNAME, whose target is being resolved. */
   readonly alias?: DnsResponse
+  /** Shared by an A and an AAAA query that arrived together. */
+  readonly pair?: number
 }
 
 interface Forwarded {
@@ -71,6 +73,8 @@ export interface Queries {
   readonly forwarded: Table<number, Forwarded>
   /** How often each of the loop plugin's names has come back. */
   readonly probes: Table<string, number>
+  /** The first answer of each pair of queries, until the second is known. */
+  readonly halves: Table<number, DnsResponse>
   readonly counts: QueryCounts
   nextId: number
 }
@@ -107,6 +111,7 @@ export const noQueries = (): Queries => ({
   cache: new Table(),
   forwarded: new Table(),
   probes: new Table(),
+  halves: new Table(),
   counts: new Table(),
   nextId: 1,
 })
@@ -189,7 +194,15 @@ function onQuestion(resolver: Resolver, carrier: Carrier, question: DnsQuery): v
   }
   if (returns !== undefined) queries.probes.set(question.name, returns + 1)
   const query: Query = { question, server, carrier, startedAt: context.now }
-  const known = cached(queries.cache, server, question, context.now)
+  if (!question.withAaaa) return begin(resolver, query)
+  const pair = queries.nextId++
+  begin(resolver, { ...query, pair })
+  begin(resolver, { ...query, pair, question: { id: question.id + 1, name: question.name, type: "AAAA" } })
+}
+
+function begin(resolver: Resolver, query: Query): void {
+  const { server, question } = query
+  const known = cached(resolver.queries.cache, server, question, resolver.context.now)
   if (known) reply(resolver, query, known)
   else resolve(resolver, query, question.name)
 }
@@ -209,7 +222,8 @@ function resolve(resolver: Resolver, query: Query, name: string): void {
   const { answer, error } = step
   if (error !== undefined) return fail(resolver, query, error)
   const target = answer.leads?.at(-1)
-  const isOpen = target !== undefined && query.question.type === "A" && answer.addresses.length === 0
+  const wantsAddress = query.question.type === "A" || query.question.type === "AAAA"
+  const isOpen = target !== undefined && wantsAddress && answer.addresses.length === 0
   if (isOpen && !query.alias && !name.endsWith(".arpa")) resolve(resolver, { ...query, alias: answer }, target)
   else complete(resolver, query, answer)
 }
@@ -285,7 +299,8 @@ function reply({ context, config, queries }: Resolver, query: Query, answer: Dns
   const { addresses } = answer
   const turn = server.loadbalance && addresses.length > 1 ? context.draw("loadbalance", addresses.length) : 0
   const rotated = [...addresses.slice(turn), ...addresses.slice(0, turn)]
-  respond(context, carrier, { ...answer, id: question.id, name: question.name, addresses: rotated })
+  const response = joinPair(queries, query, { ...answer, id: question.id, name: question.name, addresses: rotated })
+  if (response) respond(context, carrier, response)
   countAnswer(queries.counts, {
     proto: carrier.type === "datagram" ? "udp" : "tcp",
     rcode: answer.code,
@@ -297,6 +312,18 @@ function reply({ context, config, queries }: Resolver, query: Query, answer: Dns
   const isLogged = log?.classes.some((name) => name === "all" || name === classOf(answer))
   if (isLogged && inZones(normalName(question.name), log?.zones ?? []))
     writeOutput(context, config, logLine(query, carrier, answer, context.now))
+}
+
+/** The response to send, or undefined while the other query of a pair is open. See `DnsQuery.withAaaa`. */
+function joinPair({ halves }: Queries, { pair, question }: Query, answer: DnsResponse): DnsResponse | undefined {
+  if (pair === undefined) return answer
+  const other = halves.get(pair)
+  if (!other) {
+    halves.set(pair, deepFreeze(answer))
+    return undefined
+  }
+  halves.delete(pair)
+  return question.type === "A" ? answer : other
 }
 
 const classOf = (answer: DnsResponse): string =>

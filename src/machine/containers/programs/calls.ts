@@ -32,7 +32,8 @@ export interface Lookup {
   readonly type: "resolve"
   readonly host: string
   readonly server?: string
-  readonly record?: "SRV"
+  /** Without it, the lookup asks for addresses as the C library does. */
+  readonly record?: "A" | "SRV"
 }
 
 export interface DnsReply {

@@ -17,6 +17,7 @@ import type { Body, Context } from "../../../core/sim/types.ts"
 import { isUrl, type Effect, type Request } from "../../terminal/effects.ts"
 import { payloadOf, serverOf } from "../../terminal/calls.ts"
 import type { CallProgram, ProgramArgs } from "../../terminal/machine.ts"
+import { asksForAaaa } from "../../net/address-families.ts"
 import { activateSsh, resultOf, sendNetworkRequest } from "../../terminal/network/driver.ts"
 import type { NetworkEffect } from "../../terminal/network/effects.ts"
 import { curl } from "../../terminal/network/curl.ts"
@@ -179,6 +180,8 @@ function perform(
       const problem = files().write(request.path, request.text)
       return { now: problem === undefined ? null : { problem } }
     }
+    case "asks for AAAA":
+      return { now: asksForAaaa(context) }
     case "instant":
       return { now: containerClock(context, config.container) }
     case "folder":

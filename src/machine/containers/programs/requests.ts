@@ -1,6 +1,7 @@
 import { parseAddress } from "../../../core/base/cidr.ts"
 import { deepFreeze } from "../../../core/base/freeze.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
+import { aaaaQueryOf, asksForAaaa, type AaaaQuery } from "../../net/address-families.ts"
 import { noteFlow } from "../../net/conntrack.ts"
 import { isDatagram, isDatagramRefused, sendDatagram, isTextPayload } from "../../net/datagram.ts"
 import { exchange, exchangeOnConnection, retryOpen, type OpenConnection, type PortPayload } from "../../net/exchange.ts"
@@ -11,7 +12,7 @@ import {
   inHosts,
   isDnsResponse,
   parseResolvConf,
-  skipsSearch,
+  isMusl,
   timeoutSeconds,
   type ResolverConfig,
   type DnsResponse,
@@ -38,6 +39,9 @@ export interface Request extends RequestProgress {
   /** `tries` is the number of DNS queries sent for the current name. `question` is the ID of the latest query. */
   readonly tries: number
   readonly question: number
+  readonly aaaa?: AaaaQuery
+  /** The answer to the A query, while an AAAA query that followed it is open. */
+  readonly firstAnswer?: DnsResponse | undefined
 }
 
 /** The process settings that a request needs: the source address, and the files that configure the resolver. */
@@ -77,7 +81,7 @@ export function requesterOf(body: Body): number | undefined {
 
 /**
  * The number of DNS query IDs reserved for each process. It is more than one lookup can need: 33 candidate names, three
- * servers, five attempts each.
+ * servers, five attempts each, two record types.
  */
 const queriesPerProcess = 1_000
 
@@ -95,8 +99,16 @@ export function beginRequest(
   if (known !== undefined) return connect(context, config, process, request)
   const files = filesOf(context, config)
   const names = candidatesOf(spec.host, resolverOf(files))
-  const isOnlyName = spec.type === "call" && names[0] === spec.host && skipsSearch(files.read("/etc/os-release") ?? "")
-  return queryDns(context, config, process, { ...request, candidates: isOnlyName ? [spec.host] : names })
+  const isOnlyName = spec.type === "call" && names[0] === spec.host && isMusl(files.read("/etc/os-release") ?? "")
+  const candidates = isOnlyName ? [spec.host] : names
+  return queryDns(context, config, process, { ...request, candidates, aaaa: aaaaQueryFor(context, files, spec) })
+}
+
+function aaaaQueryFor(context: Context, files: FileSystem, spec: RequestSpec): AaaaQuery {
+  const wantsOneType = spec.type === "resolve" && (spec.record !== undefined || parseAddress(spec.host) !== undefined)
+  if (wantsOneType || !asksForAaaa(context)) return "never"
+  const resolver = resolverOf(files)
+  return resolver.aaaa ? aaaaQueryOf(resolver, files.read("/etc/os-release") ?? "") : "parallel"
 }
 
 /** Starts a call on a connection that is already open to the address `spec.host`. */
@@ -151,15 +163,20 @@ function serverOf(request: Request, files: FileSystem): string {
   return servers[Math.max(0, request.tries - 1) % servers.length] ?? ""
 }
 
+function questionOf({ spec, question: id, aaaa, firstAnswer }: Request, name: string): DnsQuery {
+  if (spec.type === "resolve" && spec.record === "SRV") return { id, name, type: "SRV" }
+  if (name.endsWith(".arpa")) return { id, name, type: "PTR" }
+  if (firstAnswer) return { id, name, type: "AAAA" }
+  return aaaa === "parallel" ? { id, name, type: "A", withAaaa: true } : { id, name, type: "A" }
+}
+
 /** Queries the next name server for the current candidate name. */
 function queryDns(context: Context, config: RequestSource, process: number, request: Request): Request | CommandOutput {
   const [name] = request.candidates
   if (name === undefined) return ended(context, request, { type: "unresolved", server: undefined })
   const queried = deepFreeze({ ...request, tries: request.tries + 1, question: request.question + 1 })
-  const record = request.spec.type === "resolve" ? request.spec.record : undefined
-  const question: DnsQuery = { id: queried.question, name, type: record ?? (name.endsWith(".arpa") ? "PTR" : "A") }
   const files = filesOf(context, config)
-  sendDatagram(context, serverOf(queried, files), 53, Object.freeze(question), config.address)
+  sendDatagram(context, serverOf(queried, files), 53, Object.freeze(questionOf(queried, name)), config.address)
   context.timer(
     `dns/${process}`,
     (context.now + seconds(resolverOf(files).timeoutSeconds ?? timeoutSeconds)) as Micros,
@@ -226,6 +243,8 @@ function onDnsTimeout(
   process: number,
   request: Request,
 ): Request | CommandOutput {
+  // glibc makes do with the one answer that it has.
+  if (request.firstAnswer) return onDnsResponse(context, config, process, request, request.firstAnswer)
   const files = filesOf(context, config)
   if (request.tries < (resolverOf(files).attempts ?? attempts) * serversOf(request, files).length)
     return queryDns(context, config, process, request)
@@ -234,6 +253,20 @@ function onDnsTimeout(
 }
 
 function onDnsResponse(
+  context: Context,
+  config: RequestSource,
+  process: number,
+  request: Request,
+  answer: DnsResponse,
+): Request | CommandOutput {
+  const { aaaa, firstAnswer, tries } = request
+  if (aaaa !== "afterwards") return onNameAnswered(context, config, process, request, answer)
+  if (firstAnswer) return onNameAnswered(context, config, process, { ...request, firstAnswer: undefined }, firstAnswer)
+  // The second query is part of the same try, so it goes to the same server.
+  return queryDns(context, config, process, { ...request, firstAnswer: answer, tries: tries - 1 })
+}
+
+function onNameAnswered(
   context: Context,
   config: RequestSource,
   process: number,

@@ -23,7 +23,7 @@ import {
 import { writeOut } from "./write-out.on-demand.ts"
 import type { Attempt } from "./write-out.ts"
 
-// There is no progress meter, buffering, globbing, compression, .curlrc or IPv6, so the options that turn them off hold as they are.
+// There is no progress meter, buffering, globbing, compression or .curlrc, so the options that turn them off hold as they are.
 // A client has one address, so --interface changes nothing.
 const spec: OptionSpec = {
   flags: "ksSiINLfvgO4q",
@@ -290,7 +290,7 @@ function* transferOf(url: Url, { given, has, value, values }: Options, stdin: st
   const method = value("X") ?? (has("I") ? "HEAD" : body === undefined ? "GET" : "POST")
   const limit = limits.length > 0 ? seconds(Math.min(...limits)) : undefined
   const trust = { trusts: has("k") || authority !== undefined, authority: has("k") ? undefined : trusted }
-  return { url, method, headers, body, limit, certificate, ...trust }
+  return { url, method, headers, body, limit, certificate, onlyIpv4: has("4"), ...trust }
 }
 
 function errorOf({ why }: Failure, { host, port }: Url, millis: number): CurlError {

@@ -24,13 +24,11 @@ export function* dig({ argv }: ProgramArgs): NetworkRun<number> {
   }
   const { host, server, plus, record } = options
   const before = yield* instantNow()
-  const found = yield* resolve(
-    plus.has("search") || host.endsWith(".") || /^[\d.]+$/.test(host) ? host : `${host}.`,
+  const found = yield* resolve(plus.has("search") || host.endsWith(".") || /^[\d.]+$/.test(host) ? host : `${host}.`, {
     server,
-    undefined,
     record,
-    plus.has("tcp"),
-  )
+    overTcp: plus.has("tcp"),
+  })
   const head = `\n; <<>> DiG 9.20.11-4-Debian <<>> ${argv.join(" ")}\n`
   if (typeof found.answer === "string") {
     yield* print(

@@ -12,7 +12,10 @@ import { updateCall } from "../calls.ts"
 import type { Terminal } from "../machine.ts"
 import type { NetworkEffect } from "./effects.ts"
 
-type Sent = Exclude<NetworkEffect, { readonly type: "activate ssh" | "rpc" | "operation" | "input" | "environment" }>
+type Sent = Exclude<
+  NetworkEffect,
+  { readonly type: "activate ssh" | "asks for AAAA" | "rpc" | "operation" | "input" | "environment" }
+>
 
 interface Late {
   readonly type: "network/late"
@@ -77,7 +80,12 @@ export function sendNetworkRequest(
     sendDatagram(context, address, request.port, Object.freeze({ id, text: request.text }), podAddress)
   } else {
     const isReverse = request.record === "A" && request.name.endsWith(".in-addr.arpa")
-    const question: DnsQuery = { id, name: request.name, type: isReverse ? "PTR" : request.record }
+    const question: DnsQuery = {
+      id,
+      name: request.name,
+      type: isReverse ? "PTR" : request.record,
+      ...(request.withAaaa && { withAaaa: true }),
+    }
     sendDatagram(context, request.server, 53, Object.freeze(question), podAddress)
   }
 }

@@ -1,5 +1,6 @@
 import { parseAddress } from "../../../core/base/cidr.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
+import { aaaaQueryOf, type AaaaQuery } from "../../net/address-families.ts"
 import type { LocalPayload } from "../../net/local.ts"
 import {
   attempts,
@@ -7,11 +8,12 @@ import {
   hasRecords,
   inHosts,
   parseResolvConf,
-  skipsSearch,
+  isMusl,
   timeoutSeconds,
   type DnsResponse,
   type DnsQuery,
   type RecordType,
+  type ResolverConfig,
 } from "../../net/resolver.ts"
 import type { NetError } from "../../net/sockets.ts"
 import type { TlsHello, TlsReply, WebRequest, WebResponse } from "../../net/web.ts"
@@ -57,8 +59,11 @@ export type NetworkEffect =
       readonly server: string
       readonly name: string
       readonly record: RecordType
+      readonly withAaaa?: boolean
       readonly withinMicros: Micros
     }
+  /** The result is whether this machine's lookups ask for AAAA records too. */
+  | { readonly type: "asks for AAAA" }
   /** Calls the process that listens on one of the machine's Unix sockets. Without a response, the result is "late". */
   | {
       readonly type: "local"
@@ -103,18 +108,34 @@ export interface Resolved {
 
 const text = (file: unknown): string => (typeof file === "string" ? file : "")
 
+export interface LookupOptions {
+  /** Replaces the servers in /etc/resolv.conf. */
+  readonly server?: string | undefined
+  readonly limit?: Micros | undefined
+  /** Without it, the lookup asks for the addresses of both families. */
+  readonly record?: RecordType | undefined
+  readonly overTcp?: boolean
+  readonly usesLibc?: boolean
+}
+
+/** Whether a lookup of this host's addresses includes AAAA records. A reverse lookup has none. */
+export function* includesAaaa(host: string): NetworkRun<boolean> {
+  return !parseAddress(host) && !/\.arpa\.?$/.test(host) && (yield { type: "asks for AAAA" }) === true
+}
+
+function* aaaaQueryFor(host: string, config: ResolverConfig, options: LookupOptions): NetworkRun<AaaaQuery> {
+  if (options.record || !(yield* includesAaaa(host))) return "never"
+  return options.usesLibc && config.aaaa ? aaaaQueryOf(config, text(yield* readFile("/etc/os-release"))) : "parallel"
+}
+
 /** Resolves a name according to the machine's /etc/resolv.conf, or with the given server. */
-export function* resolve(
-  host: string,
-  onlyServer?: string,
-  limit?: Micros,
-  record: RecordType = "A",
-  overTcp = false,
-  usesLibc = false,
-): NetworkRun<Resolved> {
+export function* resolve(host: string, options: LookupOptions): NetworkRun<Resolved> {
+  const { server: onlyServer, limit, record = "A", overTcp, usesLibc } = options
   const deadline = limit === undefined ? Infinity : ((yield { type: "now" }) as Micros) + limit
   const config = parseResolvConf(text(yield* readFile("/etc/resolv.conf")))
   const servers = onlyServer === undefined ? config.servers : [onlyServer]
+  const aaaa = yield* aaaaQueryFor(host, config, options)
+  const withAaaa = aaaa === "parallel"
   const missed: DnsResponse[] = []
   let last: Resolved = { server: servers[0] ?? "127.0.0.1", name: host, answer: "refused", missed }
   for (const name of candidatesOf(host, config)) {
@@ -125,16 +146,18 @@ export function* resolve(
       const withinMicros = Math.min(left, seconds(config.timeoutSeconds ?? timeoutSeconds)) as Micros
       const answer = overTcp
         ? yield* queryOverTcp(server, { id: 0, name, type: record }, withinMicros)
-        : ((yield { type: "question", server, name, record, withinMicros }) as Resolved["answer"])
+        : ((yield { type: "question", server, name, record, withAaaa, withinMicros }) as Resolved["answer"])
       last = { server, name, answer, missed }
-      if (typeof answer === "object") break
+      if (typeof answer !== "object") continue
+      if (aaaa === "afterwards") yield { type: "question", server, name, record: "AAAA", withinMicros }
+      break
     }
     // Stop at the first name that has records. Also stop if no server responded, since a query for the next name would
     // fail in the same way.
     if (typeof last.answer === "string" || hasRecords(last.answer)) return last
     missed.push(last.answer)
     const hasSearchNext = name === host && missed.length === 1 && config.search.length > 0
-    if (usesLibc && hasSearchNext && skipsSearch(text(yield* readFile("/etc/os-release")))) break
+    if (usesLibc && hasSearchNext && isMusl(text(yield* readFile("/etc/os-release")))) break
   }
   return last
 }
@@ -148,11 +171,11 @@ function* queryOverTcp(address: string, message: DnsQuery, withinMicros: Micros)
 }
 
 /** A host's address: the host itself if it is an IP address, or else from /etc/hosts or DNS. */
-export function* addressOf(host: string, limit?: Micros): NetworkRun<string | undefined> {
+export function* addressOf(host: string, limit?: Micros, onlyIpv4 = false): NetworkRun<string | undefined> {
   if (host === "localhost") return "127.0.0.1"
   if (parseAddress(host)?.family === 4) return host
   const known = inHosts(text(yield* readFile("/etc/hosts")), host)
   if (known !== undefined) return known
-  const { answer } = yield* resolve(host, undefined, limit, "A", false, true)
+  const { answer } = yield* resolve(host, { limit, record: onlyIpv4 ? "A" : undefined, usesLibc: true })
   return typeof answer === "object" ? answer.addresses[0] : undefined
 }

@@ -56,6 +56,8 @@ export interface Transfer {
   readonly limit: Micros | undefined
   /** Used instead of resolving the host. */
   readonly address?: string | undefined
+  /** Whether the lookup leaves out the AAAA query. */
+  readonly onlyIpv4?: boolean
   /** Whether the server's certificate is accepted. No system trusts a cluster's own authority. */
   readonly trusts: boolean
   /** The certificates to verify the server's against, instead of the system's. */
@@ -93,7 +95,8 @@ export function* transfer(
   const { url, limit } = requested
   const start = (yield { type: "now" }) as Micros
   const address =
-    requested.address ?? (yield* url.host.startsWith("[") ? insteadOfIpv6(url.host) : addressOf(url.host, limit))
+    requested.address ??
+    (yield* url.host.startsWith("[") ? insteadOfIpv6(url.host) : addressOf(url.host, limit, requested.onlyIpv4))
   const left = limit === undefined ? undefined : ((limit - (((yield { type: "now" }) as Micros) - start)) as Micros)
   if (left !== undefined && left <= 0) return { type: "failure", address: "", why: "resolving timed out" }
   if (address === undefined) return (yield* download(requested)) ?? { type: "failure", address: "", why: "unresolved" }

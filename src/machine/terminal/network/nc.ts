@@ -10,7 +10,7 @@ import type { CallProgram, ProgramArgs } from "../machine.ts"
 import { addressOf, type ExchangePayload, type ExchangeResult, type NetworkRun } from "./effects.ts"
 
 /** -N closes the connection after the input, as always happens here. */
-export const ncSpec: OptionSpec = { flags: "zvulk", valued: "wp", noEffect: { flags: "4nNt" } }
+export const ncSpec: OptionSpec = { flags: "zvulk4", valued: "wp", noEffect: { flags: "nNt" } }
 
 /** Linux gives up on a connection attempt after about two minutes. */
 const connectTimeout = seconds(130)
@@ -98,7 +98,7 @@ function* nc(args: ProgramArgs, wording: Wording): NetworkRun<number> {
     return yield* fail("an open session is not simulated: use -z or -w, or pipe text in")
   const words = payloadOf(text)
   if (!words) return yield* fail("HTTP requests other than GET and HEAD are not simulated: use curl or wget")
-  const address = yield* addressOf(host, limit)
+  const address = yield* addressOf(host, limit, has("4"))
   if (address === undefined) return yield* fail(wording.unresolved(host, port))
 
   const target: Target = { host, address, port: Number(port) }

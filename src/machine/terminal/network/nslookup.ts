@@ -3,12 +3,14 @@ import { parseAddress } from "../../../core/base/cidr.ts"
 import { hasRecords, isPublicName, parseResolvConf, type DnsResponse, type RecordType } from "../../net/resolver.ts"
 import { print, printError, readFile } from "../effects.ts"
 import type { CallProgram, ProgramArgs } from "../machine.ts"
-import { addressOf, resolve, type NetworkRun, type Resolved } from "./effects.ts"
+import { addressOf, includesAaaa, resolve, type NetworkRun, type Resolved } from "./effects.ts"
 import { publicAddressOf } from "../../net/public-sites.ts"
 
 interface Variant {
   /** The name to resolve. A final dot keeps the search domains from being tried. */
   readonly queryOf: (host: string) => string
+  /** Whether it searches with A queries alone, and asks for AAAA records only under the name that it found. */
+  readonly searchesWithA?: true
   readonly format: (host: string, result: Resolved) => string
 }
 
@@ -34,6 +36,7 @@ function recordLines({ name, addresses, leads = [], services = [] }: DnsResponse
 
 const bind: Variant = {
   queryOf: (host) => host,
+  searchesWithA: true,
   format(host, { server, answer }) {
     if (typeof answer === "string") {
       const attempt = `;; communications error to ${server}#53: ${answer === "late" ? "timed out" : "connection refused"}\n`
@@ -62,8 +65,8 @@ export const busyboxNslookup: CallProgram = { run: (args) => nslookup(args, busy
 /** For an image whose system is unknown, and which may therefore rely on the search domains. */
 export const searchingNslookup: CallProgram = { run: (args) => nslookup(args, { ...busyBox, queryOf: bind.queryOf }) }
 
-function* nslookup({ argv }: ProgramArgs, { queryOf, format }: Variant): NetworkRun<number> {
-  let record: RecordType | undefined = "A"
+function* nslookup({ argv }: ProgramArgs, { queryOf, format, searchesWithA }: Variant): NetworkRun<number> {
+  let record: RecordType | undefined
   for (const option of argv.filter((word) => word.startsWith("-"))) {
     const requested = /^-(?:type|q|query|querytype)=(.*)/i.exec(option)?.[1]?.toUpperCase()
     record = recordTypes.find((type) => type === requested)
@@ -74,10 +77,12 @@ function* nslookup({ argv }: ProgramArgs, { queryOf, format }: Variant): Network
   const server = serverName === undefined ? undefined : yield* addressOf(serverName)
   if (serverName !== undefined && server === undefined)
     return yield* fail(`nslookup: couldn't get address for '${serverName}': not found`)
-  const result = yield* resolve(queryOf(host), server, undefined, record)
+  const result = yield* resolve(queryOf(host), { server, record: record ?? (searchesWithA && "A") })
   yield* print(format(host, result))
   const { answer } = result
   if (typeof answer === "string") return 1
+  if (!record && searchesWithA && hasRecords(answer) && (yield* includesAaaa(host)))
+    yield* resolve(`${answer.leads?.at(-1) ?? answer.name}.`, { server, record: "AAAA" })
   if (answer.code === "SERVFAIL" && isPublicName(host) && publicAddressOf(host.replace(/\.$/, "")) === undefined)
     yield* printError(`Note: most of the internet is not simulated, so ${host} has no address here.\n`)
   return hasRecords(answer) ? 0 : 1
@@ -101,7 +106,7 @@ export const oldBusyboxNslookup: CallProgram = {
 }
 
 function* answerFor(host: string, server: string | undefined): NetworkRun<DnsResponse | undefined> {
-  const { answer } = yield* resolve(host, server)
+  const { answer } = yield* resolve(host, { server })
   return typeof answer === "string" ? undefined : answer
 }
 

@@ -69,7 +69,7 @@ function* fail(code: number, message: string): NetworkRun<number> {
 
 /** Pings an address once a second, as often as -c says or else indefinitely. */
 function* ping(format: Format, { argv, resumed }: ProgramArgs): NetworkRun<number | ProgramArgs> {
-  const options = parseOptions("ping", argv, { flags: "q", valued: "cW", noEffect: { flags: "4n" } })
+  const options = parseOptions("ping", argv, { flags: "q4", valued: "cW", noEffect: { flags: "n" } })
   if ("type" in options) return yield* fail(options.code, options.errors.slice("ping: ".length, -1))
   const [host] = options.rest
   const [count, timeout] = [Number(options.value("c") ?? Infinity), Number(options.value("W") ?? defaultTimeoutSeconds)]
@@ -77,7 +77,7 @@ function* ping(format: Format, { argv, resumed }: ProgramArgs): NetworkRun<numbe
   if (!(count > 0) || !(timeout > 0)) return yield* fail(1, "-c and -W must be positive numbers")
   let statistics = resumed as Statistics | undefined
   if (!statistics) {
-    const address = yield* addressOf(host)
+    const address = yield* addressOf(host, undefined, options.has("4"))
     if (address === undefined) return yield* fail(...format.unresolved(host))
     yield* print(format.heading(host, address))
     const startedAt = yield* now()

@@ -40,7 +40,8 @@ export class CapturedRequest {
     if (this.connections.length >= connectionsMax) return false
     const [asked, asks] = [dnsQueryIn(departure.payload), dnsQueryIn(payload)]
     if (!asked) return isTlsHello(departure.payload) && answeredAt === now && departure.to.address === to.address
-    if (!asks) return answeredAt === now && reply?.addresses.includes(to.address) === true
+    // With the resolver option single-request, the last answer is that of the AAAA query, which has no address.
+    if (!asks) return answeredAt === now && this.connections.some((each) => each.reply?.addresses.includes(to.address))
     if (answeredAt === undefined)
       return firstLabel(asked.name) === firstLabel(asks.name) && now - at <= seconds(timeoutSeconds)
     const triesAnother = reply?.addresses.length === 0 || asked.type !== asks.type

@@ -117,7 +117,7 @@ describe("the path of a request", () => {
     const path = webCluster().trace(fromClient("nowhere"))
     expect(path).toMatchObject({ outcome: "failed", result: "NXDOMAIN" })
     expect(path.connections.map(({ title }) => title)).toEqual(
-      expect.arrayContaining(["DNS A nowhere.svc.cluster.local", "DNS A nowhere"]),
+      expect.arrayContaining(["DNS A and AAAA nowhere.svc.cluster.local", "DNS A and AAAA nowhere"]),
     )
   })
 

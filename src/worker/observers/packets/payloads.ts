@@ -13,7 +13,7 @@ export const isTlsHello = (payload: unknown): boolean =>
 /** `name` is the DNS name that the address came from, if any. */
 export function describeRequest(payload: unknown, { protocol, address, port }: Endpoint, name = address): string {
   const query = dnsQueryIn(payload)
-  if (query) return `DNS ${query.type} ${query.name}`
+  if (query) return `DNS ${query.withAaaa ? "A and AAAA" : query.type} ${query.name}`
   if (protocol === "icmp") return `ping ${name}`
   const { type, method = "GET", host = name, path = "", tls } = (payload ?? {}) as Partial<WebRequest>
   if (type !== "container/get") return `${isTlsHello(payload) ? "TLS" : protocol.toUpperCase()} ${name}:${port}`

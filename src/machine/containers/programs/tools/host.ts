@@ -7,7 +7,7 @@ export const host: Tool = function* ({ args }) {
   const [name, server] = args
   if (name === undefined || /^[\d.]+$/.test(name) || args.some((word) => word.startsWith("-")))
     return yield* fail("host: anything but `host NAME [SERVER]` is not simulated")
-  const answer = (yield* lookUp(name, server))?.answer
+  const answer = (yield* lookUp(name, server, "A"))?.answer
   if (!answer) return yield* fail(unreachable)
   if (answer.code !== "NOERROR")
     return yield* fail(`Host ${name} not found: ${answer.code === "NXDOMAIN" ? 3 : 2}(${answer.code})`)

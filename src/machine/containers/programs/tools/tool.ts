@@ -88,11 +88,12 @@ export function* processes(): Running<readonly Process[]> {
 }
 
 /** Queries a name server, by default the Pod's. Undefined if none responds. */
-export function* lookUp(host: string, server: string | undefined): Running<DnsReply | undefined> {
+export function* lookUp(host: string, server: string | undefined, record?: "A"): Running<DnsReply | undefined> {
   const result = (yield {
     type: "resolve",
     host,
     ...(server ? { server } : {}),
+    ...(record && { record }),
   }) as CallResult
   return result.type === "done" && result.response?.type === "dns" ? result.response : undefined
 }

@@ -15,6 +15,8 @@ export const podNotSimulated: Readonly<Record<string, string>> = {
   "resources.limits": "each container may use the whole Pod-level limit, instead of sharing it",
   "hostUsers=false": "user namespaces are not created",
   setHostnameAsFQDN: "the hostname is not set to the fully qualified domain name",
+  "dnsConfig.options.name=use-vc": "lookups use UDP, not TCP",
+  "dnsConfig.options.name=rotate": "lookups always start with the first name server",
   hostnameOverride: "the hostname is not overridden",
   ...ofContainers({
     ...ofSecurityModules("securityContext"),
