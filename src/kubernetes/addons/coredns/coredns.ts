@@ -14,10 +14,8 @@ import {
   objectsOf,
   type Informer,
 } from "../../client/informer.ts"
-import { isDatagram } from "../../../machine/net/datagram.ts"
-import { isDnsQuery } from "../../../machine/net/resolver.ts"
 import { noSockets, type Sockets } from "../../../machine/net/sockets.ts"
-import type { Context, Program } from "../../../core/sim/types.ts"
+import type { Body, Context, Program } from "../../../core/sim/types.ts"
 import {
   fileOf,
   filesOf,
@@ -32,7 +30,8 @@ import { fingerprintOf, readCorefile, type Corefile } from "./corefile.ts"
 import type { ConfigFiles } from "./imports.ts"
 import { metricsPage } from "./metrics.ts"
 import { handleQueryEvent, noQueries, probeForLoops, type Queries, type Resolver } from "./queries.ts"
-import { countQuery, newQueryMemory, type QueryMemory } from "./query-memory.ts"
+import { countQueries, countRecords, holdMemory } from "./memory.ts"
+import { newWork, type Work } from "./work.ts"
 import { serviceOf, type Zone } from "./records.ts"
 import { reloadedZone } from "./zone-file.ts"
 import { formatDuration } from "../../../core/base/duration.ts"
@@ -60,7 +59,7 @@ interface CoreDnsState {
   fingerprint: string
   zonesCheckedAt: Micros
   readonly queries: Queries
-  readonly memory: QueryMemory
+  readonly work: Work
   isShuttingDown?: true
 }
 
@@ -100,7 +99,7 @@ export const coreDns: Program<CoreDnsState, ProcessConfig> = {
       fingerprint: fingerprintOf(text ?? "", configFilesOf(context, config)),
       zonesCheckedAt: context.now,
       queries: noQueries(),
-      memory: newQueryMemory(config),
+      work: newWork(config),
     }
     const read = load(state, context)
     if (!read.ok) {
@@ -121,17 +120,23 @@ export const coreDns: Program<CoreDnsState, ProcessConfig> = {
     if (body.type === "signal/term") return shutDown(state, context)
     reloadIfDue(state, context)
     reloadZonesIfDue(state, context)
-    if (isDatagram(body) && isDnsQuery(body.payload)) countQuery(state.memory, context)
-    if (handleQueryEvent(resolverOf(state, context), body)) return
-    const events = receiveReplies(context, state.net, state.client, body)?.replies ?? []
-    for (const event of events) {
-      const denial = event.type === "answer" && denialIn(event.response)
-      if (denial) writeOutput(context, state.config, `[ERROR] plugin/kubernetes: Failed to watch: ${denial}\n`)
-    }
-    for (const own of [state.services, state.slices, state.namespaces])
-      for (const each of [...events, body])
-        if (isForInformer(own, each)) onInformerInput(context, state.net, state.client, own, each)
+    const { queries, work } = state
+    if (body.type === "coredns/collect") countQueries(work.memory, context, 0)
+    else if (!handleQueryEvent(resolverOf(state, context), body)) onWatchEvent(state, context, body)
+    holdMemory(work.memory, context, (queries.forwarded.size + queries.delayed) * work.weight, queries.cache.size)
   },
+}
+
+function onWatchEvent(state: CoreDnsState, context: Context, body: Body): void {
+  const events = receiveReplies(context, state.net, state.client, body)?.replies ?? []
+  for (const event of events) {
+    const denial = event.type === "answer" && denialIn(event.response)
+    if (denial) writeOutput(context, state.config, `[ERROR] plugin/kubernetes: Failed to watch: ${denial}\n`)
+  }
+  for (const own of [state.services, state.slices, state.namespaces])
+    for (const each of [...events, body])
+      if (isForInformer(own, each))
+        countRecords(state.work.memory, onInformerInput(context, state.net, state.client, own, each))
 }
 
 /** The lame duck period covers the time in which kube-proxy still sends queries to a deleted Pod. */
@@ -248,6 +253,7 @@ const resolverOf = (state: CoreDnsState, context: Context): Resolver => ({
   config: state.config,
   corefile: state.corefile,
   queries: state.queries,
+  work: state.work,
   records: (domain, ttl) => zoneOf(state, domain, ttl),
 })
 

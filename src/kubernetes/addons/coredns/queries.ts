@@ -10,6 +10,7 @@ import {
   type ProcessConfig,
 } from "../../../machine/containers/programs/contract.ts"
 import { portOf, type IncomingProtocol } from "../../../machine/containers/programs/servers/handler.ts"
+import { behindBy } from "../../../machine/containers/resources/backlog.ts"
 import { noteFlow } from "../../../machine/net/conntrack.ts"
 import {
   replyToDatagram,
@@ -43,6 +44,7 @@ import { emptyAnswer, lookUp } from "./chain.ts"
 import { concurrentMax, type Corefile, type Forward, type Server } from "./corefile.ts"
 import { countAnswer, type QueryCounts } from "./metrics.ts"
 import type { Zone } from "./records.ts"
+import { admit, chargeForward, type Work } from "./work.ts"
 import { closest, inZones, normalName } from "./zones.ts"
 
 /** The transport of a query: a UDP datagram or a TCP connection. */
@@ -76,6 +78,8 @@ export interface Queries {
   /** The first answer of each pair of queries, until the second is known. */
   readonly halves: Table<number, DnsResponse>
   readonly counts: QueryCounts
+  /** The number of answers that wait for the CPU. */
+  delayed: number
   nextId: number
 }
 
@@ -85,6 +89,7 @@ export interface Resolver {
   readonly config: ProcessConfig
   readonly corefile: Corefile
   readonly queries: Queries
+  readonly work: Work
   readonly records: (domain: string, ttl: number) => Zone | undefined
 }
 
@@ -96,9 +101,15 @@ interface UpstreamTimeout {
   readonly id: number
 }
 
+interface DelayedAnswer {
+  readonly type: "coredns/answer"
+  readonly query: Query
+  readonly answer: DnsResponse
+}
+
 declare module "../../../core/sim/types.ts" {
   interface Messages {
-    coreDnsQueries: UpstreamTimeout
+    coreDnsQueries: UpstreamTimeout | DelayedAnswer
   }
 }
 
@@ -113,12 +124,14 @@ export const noQueries = (): Queries => ({
   probes: new Table(),
   halves: new Table(),
   counts: new Table(),
+  delayed: 0,
   nextId: 1,
 })
 
-/** Handles a question, an upstream's reply or its timeout. False for any other event. */
+/** Handles a question, an upstream's reply or a query's timer. False for any other event. */
 export function handleQueryEvent(resolver: Resolver, body: Body): boolean {
   if (body.type === "coredns/timeout") retry(resolver, body.id, "i/o timeout")
+  else if (body.type === "coredns/answer") onAnswerDue(resolver, body)
   else if (isDatagramRefused(body) && isDnsQuery(body.payload))
     retry(resolver, body.payload.id, "read: connection refused")
   else if (body.type === "container/request") onConnection(resolver, body)
@@ -183,6 +196,7 @@ function onConnection(resolver: Resolver, request: IncomingProtocol): void {
 
 function onQuestion(resolver: Resolver, carrier: Carrier, question: DnsQuery): void {
   const { context, config, corefile, queries } = resolver
+  if (!admit(resolver.work, context, question.withAaaa ? 2 : 1)) return
   const server = serverFor(corefile, carrier.type === "datagram" ? carrier.port : portOf(carrier), question.name)
   if (!server) return respond(context, carrier, emptyAnswer(question, "REFUSED"))
   const returns = queries.probes.get(question.name)
@@ -237,6 +251,7 @@ function send(resolver: Resolver, forwarded: Forwarded): void {
   const hops = (query.question.hops ?? 0) + 1
   if (hops > hopsMax) return fail(resolver, query, "forwarding loop: running out of memory is not simulated")
   if (queries.forwarded.size >= concurrentMax) return complete(resolver, query, emptyAnswer(query.question, "REFUSED"))
+  chargeForward(resolver.work, context)
   const timeout: UpstreamTimeout = { type: "coredns/timeout", id: queries.nextId++ }
   queries.forwarded.set(timeout.id, deepFreeze(forwarded))
   const question: DnsQuery = { id: timeout.id, name, type: query.question.type, hops }
@@ -293,7 +308,22 @@ function complete(resolver: Resolver, query: Query, found: DnsResponse): void {
   reply(resolver, query, store(resolver.queries.cache, server, question, deepFreeze(answer), resolver.context.now))
 }
 
-function reply({ context, config, queries }: Resolver, query: Query, answer: DnsResponse): void {
+/** An answer is worked out at once, and then held back for as long as the server is behind. */
+function reply(resolver: Resolver, query: Query, answer: DnsResponse): void {
+  const { context, queries, work } = resolver
+  const delay = behindBy(work.backlog, context.now)
+  if (delay === 0) return deliver(resolver, query, answer)
+  const delayed: DelayedAnswer = { type: "coredns/answer", query, answer }
+  queries.delayed++
+  context.timer(`answer/${queries.nextId++}`, plus(context.now, delay), deepFreeze(delayed))
+}
+
+function onAnswerDue(resolver: Resolver, { query, answer }: DelayedAnswer): void {
+  resolver.queries.delayed--
+  deliver(resolver, query, answer)
+}
+
+function deliver({ context, config, queries }: Resolver, query: Query, answer: DnsResponse): void {
   const { carrier, server, question } = query
   if (!carrier) return
   const { addresses } = answer
