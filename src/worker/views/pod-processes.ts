@@ -1,6 +1,6 @@
 // A Pod's namespaces and cgroup limits, from its object. The node's own view is in machine/containers/host/processes.ts.
 import type { Container, Pod } from "../../core/api/kinds/core/pod/types.ts"
-import { quotaOf, quotaPeriod } from "../../machine/containers/resources/cpu.ts"
+import { quotaOf, quotaPeriod } from "../../machine/containers/resources/quota.ts"
 import { appliedResources } from "../../kubernetes/kubelet/kuberuntime/container-resources.ts"
 import { sandboxOptionsOf } from "../../kubernetes/kubelet/kuberuntime/security-context.ts"
 import type { ProcessDetail } from "../protocol/diagram.ts"

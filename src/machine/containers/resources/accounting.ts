@@ -12,7 +12,8 @@ import {
   type Load,
 } from "./cgroups.ts"
 import { count } from "./counters.ts"
-import { forgetBandwidth, setBusyThreads } from "./cpu.ts"
+import { setBusyThreads } from "./cpu.ts"
+import { forgetBandwidth } from "./quota.ts"
 import { availableMemory, growthOf, isOverLimit, memoryOf } from "./memory.ts"
 import { isShortOfPids } from "./pids.ts"
 

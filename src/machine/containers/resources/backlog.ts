@@ -5,7 +5,8 @@ import { millis, seconds, type Micros } from "../../../core/base/time.ts"
 import type { Context } from "../../../core/sim/types.ts"
 import { cgroupOf } from "./cgroups.ts"
 import { count } from "./counters.ts"
-import { countPeriods, obtainableMilli, quotaOf, quotaPeriod } from "./cpu.ts"
+import { countPeriods, obtainableMilli } from "./cpu.ts"
+import { quotaOf, quotaPeriod } from "./quota.ts"
 
 /** Keep it in the server's state. The functions below change it in place. */
 export interface Backlog {

@@ -2,7 +2,7 @@ import { exponential, naturalLog } from "../../../core/base/logarithm.ts"
 import type { Context } from "../../../core/sim/types.ts"
 import { cgroupOf } from "./cgroups.ts"
 import { cpuMicrosOf } from "./counters.ts"
-import { bandwidthOf, quotaOf, quotaPeriod } from "./cpu.ts"
+import { bandwidthOf, quotaOf, quotaPeriod } from "./quota.ts"
 import { memoryOf } from "./memory.ts"
 
 const [sharesPerCpu, sharesMin, sharesMax] = [1_024, 2, 262_144]

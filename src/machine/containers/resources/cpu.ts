@@ -1,17 +1,12 @@
-// The kernel's CPU scheduler: busy CPUs are shared in proportion to requests, and a limit is a quota per period.
-import { millis, type Micros } from "../../../core/base/time.ts"
-import type { Context, Disk } from "../../../core/sim/types.ts"
+// The kernel's CPU scheduler: busy CPUs are shared in proportion to requests.
+import type { Micros } from "../../../core/base/time.ts"
+import type { Context } from "../../../core/sim/types.ts"
+import { bandwidthKey, bandwidthOf, milliPerThread, quotaOf, throttle, type Bandwidth } from "./quota.ts"
 import { cgroupOf, nodeResourcesOf, sumOf, type Cgroup, type Reader } from "./cgroups.ts"
 import { count } from "./counters.ts"
 
-export const quotaPeriod = millis(100)
-const milliPerThread = 1_000
 /** The weight of a container without a CPU request. */
 const minimumWeight = 2
-const minimumQuota = millis(1)
-
-export const quotaOf = (limitMilli: number): number =>
-  Math.max(minimumQuota, (limitMilli * quotaPeriod) / milliPerThread)
 
 export interface Demand {
   readonly weight: number
@@ -54,41 +49,6 @@ const queueOf = (disk: Reader): RunQueue => (disk.read(queueKey) as RunQueue | u
 /** False on a node where nothing has ever competed for a CPU or reached a limit. */
 export const hasRunQueue = (disk: Reader): boolean => queueOf(disk) !== emptyQueue
 
-/** A container's use of its quota, as in cpu.stat. */
-interface Bandwidth {
-  /** The last period for which work is planned, and how much of its quota that takes. */
-  readonly period: number
-  readonly usedMicros: number
-  /** The periods in which it had work that the quota applied to. */
-  readonly periods?: number
-  readonly throttledPeriods: number
-  readonly throttledMicros: number
-  /** When planned work is last held back. */
-  readonly throttledUntil: number
-  /** While busy threads use up every quota: since when, and the part of each period that they wait. */
-  readonly saturated?: { readonly since: Micros; readonly waiting: number } | undefined
-}
-
-const bandwidthKey = (container: string): string => `containers/${container}/bandwidth`
-const unthrottled: Bandwidth = { period: -1, usedMicros: 0, throttledPeriods: 0, throttledMicros: 0, throttledUntil: 0 }
-
-export function bandwidthOf(disk: Reader, container: string, now: Micros): Bandwidth {
-  const stored = (disk.read(bandwidthKey(container)) as Bandwidth | undefined) ?? unthrottled
-  if (!stored.saturated) return stored
-  const { since, waiting } = stored.saturated
-  const elapsed = Math.floor(now / quotaPeriod) - Math.floor(since / quotaPeriod)
-  return {
-    ...stored,
-    periods: (stored.periods ?? 0) + elapsed,
-    throttledPeriods: stored.throttledPeriods + elapsed,
-    throttledMicros: stored.throttledMicros + Math.round((now - since) * waiting),
-    throttledUntil: Math.max(stored.throttledUntil, now),
-    saturated: { since: now, waiting },
-  }
-}
-
-export const forgetBandwidth = (disk: Disk, container: string): void => disk.remove(bandwidthKey(container))
-
 function demandOf(group: Cgroup | undefined, threads: number): Demand {
   const { cpuRequestMilli = 0, cpuLimitMilli = Infinity } = group?.settings ?? {}
   return { weight: Math.max(minimumWeight, cpuRequestMilli), milli: Math.min(threads * milliPerThread, cpuLimitMilli) }
@@ -108,17 +68,17 @@ export function obtainableMilli(disk: Reader, group: Cgroup): number {
 export function countPeriods(
   { disk, now }: Pick<Context, "disk" | "now">,
   container: string,
-  more: Required<Pick<Bandwidth, "periods" | "throttledPeriods" | "throttledMicros" | "throttledUntil">>,
+  { periods = 0, throttledPeriods = 0, throttledMicros = 0, throttledUntil = 0 }: Partial<Bandwidth>,
 ): void {
   const before = bandwidthOf(disk, container, now)
   if (before.saturated) return
-  if (more.throttledPeriods > 0 && !hasRunQueue(disk)) disk.write(queueKey, { busy: {}, working: [] })
+  if (throttledPeriods > 0 && !hasRunQueue(disk)) disk.write(queueKey, { busy: {}, working: [] })
   disk.write(bandwidthKey(container), {
     ...before,
-    periods: (before.periods ?? 0) + more.periods,
-    throttledPeriods: before.throttledPeriods + more.throttledPeriods,
-    throttledMicros: before.throttledMicros + more.throttledMicros,
-    throttledUntil: Math.max(before.throttledUntil, more.throttledUntil),
+    periods: (before.periods ?? 0) + periods,
+    throttledPeriods: before.throttledPeriods + throttledPeriods,
+    throttledMicros: before.throttledMicros + throttledMicros,
+    throttledUntil: Math.max(before.throttledUntil, throttledUntil),
   })
 }
 
@@ -220,56 +180,4 @@ export function setWorkingThreads(
 ): void {
   const working = [...otherThreads(disk, now, container, 0), { container, thread: 0, count: threads, until }]
   disk.write(queueKey, { busy: queueOf(disk).busy, working })
-}
-
-/** Adds to cpu.stat that a period with work has begun, or that the rest of one is spent waiting. */
-export function countPeriods(
-  { disk, now }: Pick<Context, "disk" | "now">,
-  container: string,
-  { begun = 0, throttledUntil = 0 }: { readonly begun?: number; readonly throttledUntil?: number },
-): void {
-  const bandwidth = bandwidthOf(disk, container, now)
-  if (bandwidth.saturated) return
-  const waited = Math.max(0, throttledUntil - now)
-  disk.write(bandwidthKey(container), {
-    ...bandwidth,
-    periods: (bandwidth.periods ?? 0) + begun,
-    throttledPeriods: bandwidth.throttledPeriods + Number(waited > 0),
-    throttledMicros: bandwidth.throttledMicros + waited,
-    throttledUntil: Math.max(bandwidth.throttledUntil, throttledUntil),
-  })
-}
-
-interface Work {
-  readonly start: number
-  readonly micros: number
-  readonly quota: number
-  readonly busyThreads: number
-}
-
-/** Work runs at full speed until the period's quota is used up, and then waits for the next period. */
-function throttle(disk: Disk, now: Micros, container: string, { start, micros, quota, busyThreads }: Work): number {
-  const bandwidth = bandwidthOf(disk, container, now)
-  const period = Math.max(bandwidth.period, Math.floor(start / quotaPeriod))
-  const begins = Math.max(start, period * quotaPeriod)
-  const used = period === bandwidth.period ? bandwidth.usedMicros : 0
-  // Busy threads take their part of the quota from the first moment of each period.
-  const perPeriod = Math.max(1, Math.floor(Math.min(quotaPeriod, quota / (busyThreads + 1))))
-  const stopsAt = period * quotaPeriod + (busyThreads > 0 ? perPeriod : quotaPeriod)
-  const room = Math.max(0, Math.min(quota - used, stopsAt - begins))
-  const periods = Math.max(0, Math.ceil((micros - room) / perPeriod))
-  const usedMicros = periods === 0 ? used + micros : micros - room - (periods - 1) * perPeriod
-  const end = periods === 0 ? begins + micros : (period + periods) * quotaPeriod + usedMicros
-  const waited = bandwidth.saturated ? 0 : end - begins - micros
-  const newPeriods = bandwidth.saturated ? 0 : periods + Number(period > bandwidth.period)
-  disk.write(bandwidthKey(container), {
-    ...bandwidth,
-    periods: (bandwidth.periods ?? 0) + newPeriods,
-    period: period + periods,
-    usedMicros,
-    throttledPeriods: bandwidth.throttledPeriods + (waited > 0 ? periods : 0),
-    throttledMicros: bandwidth.throttledMicros + waited,
-    throttledUntil: waited > 0 ? end : bandwidth.throttledUntil,
-  })
-  return end
 }

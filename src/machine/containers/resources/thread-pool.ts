@@ -3,7 +3,8 @@
 import { Table } from "../../../core/base/table.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { Context } from "../../../core/sim/types.ts"
-import { countPeriods, cpuShareOf, quotaPeriod, setWorkingThreads } from "./cpu.ts"
+import { countPeriods, cpuShareOf, setWorkingThreads } from "./cpu.ts"
+import { quotaPeriod } from "./quota.ts"
 
 export interface ThreadPool {
   readonly container: string
@@ -78,10 +79,14 @@ function nextSlice(machine: Machine, { container, running, slice: last }: Thread
   if (isInterrupted && last.speed === 0) return last
   const quotaLeft = quotaMicros - usedMicros
   if (usedMicros > 0 && quotaLeft <= negligibleMicros) {
-    countPeriods(machine, container, { throttledUntil: periodEnd })
+    countPeriods(machine, container, {
+      throttledPeriods: 1,
+      throttledMicros: periodEnd - now,
+      throttledUntil: periodEnd,
+    })
     return { from: now, until: periodEnd, speed: 0, usedMicros }
   }
-  if (usedMicros === 0 && !isInterrupted && quotaMicros < Infinity) countPeriods(machine, container, { begun: 1 })
+  if (usedMicros === 0 && !isInterrupted && quotaMicros < Infinity) countPeriods(machine, container, { periods: 1 })
   const workMicros = Math.min(quotaLeft / threads, ...running.values())
   const until = Math.min(periodEnd, now + Math.ceil(workMicros / speed))
   // The extra microsecond lets pools whose slices end together see each other.

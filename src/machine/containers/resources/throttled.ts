@@ -1,7 +1,8 @@
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import type { Host } from "../../../core/sim/host.ts"
 import { cgroupsOf } from "./cgroups.ts"
-import { bandwidthOf, hasRunQueue } from "./cpu.ts"
+import { hasRunQueue } from "./cpu.ts"
+import { bandwidthOf } from "./quota.ts"
 
 /** A container counts as throttled for this long after it last had to wait, so that the result does not flicker. */
 const countsFor = seconds(10)
