@@ -52,7 +52,8 @@ function enqueue(state: ApiServerState, context: Context, flow: number, cost: Co
   load.queuedBytes += cost.bytes
   load.isOverloaded ||= waitOf(load, context.now) > shortestProbeTimeout
   allocate(state, context, cost.bytes)
-  context.backgroundTimer(`overdue/${flow}`, deadlineOf(state, context, flow), { type: "apiserver/overdue", flow })
+  const deadline = inFuture(context, deadlineOf(state, context, flow))
+  context.backgroundTimer(`overdue/${flow}`, deadline, { type: "apiserver/overdue", flow })
   if (load.queue.size === 1) armQueue(load, context)
   return "later"
 }
@@ -63,8 +64,13 @@ function deadlineOf({ origins }: ApiServerState, { now }: Context, flow: number)
   return plus(origin?.at ?? now, asked > 0 && asked < requestTimeout ? asked : requestTimeout)
 }
 
-const armQueue = ({ backlog }: Load, context: Context): void =>
-  context.backgroundTimer("queue", plus(context.now, behindBy(backlog, context.now)), { type: "apiserver/queue" })
+/** A deadline can pass while a request waits for etcd, and the backlog drains while the process is frozen. */
+const inFuture = ({ now }: Context, at: Micros): Micros => Math.max(now + 1, at) as Micros
+
+function armQueue({ backlog }: Load, context: Context): void {
+  const freeAt = plus(context.now, behindBy(backlog, context.now))
+  context.backgroundTimer("queue", inFuture(context, freeAt), { type: "apiserver/queue" })
+}
 
 function dequeue(load: Load, context: Context, flow: number, { micros, bytes }: Cost): void {
   load.queue.delete(flow)
