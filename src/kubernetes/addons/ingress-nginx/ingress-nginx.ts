@@ -30,7 +30,7 @@ import {
   objectsOf,
   type Informer,
 } from "../../client/informer.ts"
-import { exchange, retryOpen } from "../../../machine/net/exchange.ts"
+import { exchange, retryOpen, type ExchangeFailed } from "../../../machine/net/exchange.ts"
 import { tapOf } from "../../../machine/net/packet-tap.ts"
 import { noSockets, type Sockets } from "../../../machine/net/sockets.ts"
 import type { Context, Program } from "../../../core/sim/types.ts"
@@ -50,6 +50,7 @@ import { withRoutingLag } from "../routing-lag.ts"
 import { endpointsOf } from "../service-endpoints.ts"
 import { certificateFor, fakeCertificate, redirectsToHttps } from "./tls.ts"
 import { affinityOf, stickyEndpoint, withSessionCookie, type Affinity } from "./affinity.ts"
+import { armTimeout, awaitResponse, cancelTimeout, checkConnection, connectMax, readMaxOf } from "./timeouts.ts"
 import { admitIngress } from "./admission.ts"
 import { asPlain, bodyBytesMax, type Ingress } from "./ingress.ts"
 import { publishedAddresses } from "./published-addresses.ts"
@@ -75,6 +76,8 @@ interface ProxiedRequest {
   readonly affinity?: Affinity
   /** Absent if it is answered at once. */
   readonly receivedAt?: Micros
+  /** When the latest endpoint must have responded. */
+  readonly readUntil?: Micros
 }
 
 interface IngressState {
@@ -102,12 +105,7 @@ const httpPort = 80
 const httpsPort = 443
 /** The port of the health check (`--healthz-port`). */
 const healthPort = 10254
-/**
- * `connectMax` is how long to wait for an endpoint to respond before the "ingress/late" timer fires and the next
- * endpoint is tried (nginx's `proxy_connect_timeout`). `triesMax` is the maximum number of endpoints to try for one
- * request.
- */
-const connectMax = seconds(5)
+/** The most endpoints to try for one request. */
 const triesMax = 3
 /** `--post-shutdown-grace-period`. */
 const shutdownDelay = seconds(10)
@@ -181,9 +179,10 @@ export const ingressNginx: Program<IngressState, ProcessConfig> = {
     if (body.type === "ingress/stopped") return exitWith(context, state.config, 0)
     if (body.type === "process/impaired") return void (state.failing = body.failing)
     if (body.type === "ingress/status") return updateStatuses(state, context)
-    if (body.type === "ingress/late") return tryNextEndpoint(state, context, body.number)
+    if (body.type === "ingress/late") return tryNextEndpoint(state, context, body.number, body.phase)
+    if (body.type === "ingress/check") return checkConnection(context, state.config.address, body)
     if (body.type === "container/outcome") return onResponse(state, context, body.tag, body.result)
-    if (body.type === "exchange/failed") return tryNextEndpoint(state, context, Number(body.tag))
+    if (body.type === "exchange/failed") return onFailure(state, context, body)
     if (body.type === "exchange/again") return void retryOpen(context, body)
     if (isDatagram(body) && isDnsResponse(body.payload)) return onResolved(state, context, body.payload)
     if (isProcessRequest(body)) return onRequest(state, context, body)
@@ -203,14 +202,9 @@ export const ingressNginx: Program<IngressState, ProcessConfig> = {
   },
 }
 
-interface ConnectTimeout {
-  readonly type: "ingress/late"
-  readonly number: number
-}
-
 declare module "../../../core/sim/types.ts" {
   interface Messages {
-    ingressNginx: ConnectTimeout | { readonly type: "ingress/exit" | "ingress/status" | "ingress/stopped" }
+    ingressNginx: { readonly type: "ingress/exit" | "ingress/status" | "ingress/stopped" }
   }
 }
 
@@ -382,14 +376,14 @@ const ownIngresses = (state: IngressState): readonly Ingress[] =>
 type ClassObject = Ingress & { readonly spec?: { readonly controller?: string } }
 
 /** Sends a request to the next untried endpoint, round robin. */
-function send(state: IngressState, context: Context, number: number): void {
+function send(state: IngressState, context: Context, number: number, ifNoneIsLeft = page(502, "Bad Gateway")): void {
   const proxied = state.proxied.get(number)
   if (!proxied) return
   const { request, route, tried, external, affinity } = proxied
   const [name] = external?.candidates ?? []
   if (external && name !== undefined) {
     sendDatagram(context, external.nameServer, 53, Object.freeze({ id: number, name, type: "A" }), state.config.address)
-    return armTimeout(context, number)
+    return armTimeout(context, number, "connect", plus(context.now, connectMax))
   }
   const endpoints = (external?.endpoints ?? backendsOf(state, route.service, route.port)).filter(
     (endpoint) => !tried.includes(hostPortOf(endpoint)),
@@ -397,20 +391,20 @@ function send(state: IngressState, context: Context, number: number): void {
   const sticky = stickyEndpoint(affinity, endpoints.map(hostPortOf))
   const endpoint = endpoints[sticky ?? number % Math.max(1, endpoints.length)]
   if (!endpoint)
-    return end(
-      state,
-      context,
-      number,
-      tried.length === 0 ? page(503, "Service Temporarily Unavailable") : page(502, "Bad Gateway"),
-    )
-  state.proxied.set(number, deepFreeze({ ...proxied, tried: [...tried, hostPortOf(endpoint)] }))
+    return end(state, context, number, tried.length === 0 ? page(503, "Service Temporarily Unavailable") : ifNoneIsLeft)
+  const tag = `${number}/${tried.length + 1}`
+  const readMax = readMaxOf(route.ingress)
+  state.proxied.set(
+    number,
+    deepFreeze({ ...proxied, readUntil: plus(context.now, readMax), tried: [...tried, hostPortOf(endpoint)] }),
+  )
   exchange(
     context,
     state.config.address,
     { protocol: "tcp", address: endpoint.address, port: endpoint.port },
     {
       type: "container/get",
-      tag: String(number),
+      tag,
       path: route.path,
       agent: request.agent,
       client: request.client,
@@ -419,12 +413,7 @@ function send(state: IngressState, context: Context, number: number): void {
     },
     request.passage?.steps !== undefined,
   )
-  armTimeout(context, number)
-}
-
-function armTimeout(context: Context, number: number): void {
-  const timeout: ConnectTimeout = { type: "ingress/late", number }
-  context.backgroundTimer(`late/${number}`, plus(context.now, connectMax), timeout)
+  awaitResponse(context, { number, tag, endpoint }, readMax)
 }
 
 const hostPortOf = ({ address, port }: Target): string => `${address}:${port}`
@@ -434,24 +423,56 @@ function backendsOf({ services, slices }: IngressState, name: string, port: numb
   return (service && endpointsOf(service, objectsOf<EndpointSlice>(slices), port)) ?? []
 }
 
-/** Retries a request with another endpoint after one failed to respond. Responds with 504 after `triesMax` tries. */
-function tryNextEndpoint(state: IngressState, context: Context, number: number): void {
-  context.cancel(`late/${number}`)
+/** Retries a request with another endpoint. Like nginx, it never repeats a POST or PATCH that may have arrived. */
+function tryNextEndpoint(
+  state: IngressState,
+  context: Context,
+  number: number,
+  failure: "connect" | "read" | "reset",
+): void {
+  cancelTimeout(context, number)
   const proxied = state.proxied.get(number)
   if (!proxied) return
+  const timedOut = page(504, "Gateway Time-out")
+  const error = failure === "read" ? timedOut : page(502, "Bad Gateway")
+  const mayRepeat = failure === "connect" || !["POST", "PATCH"].includes(proxied.request.method ?? "GET")
   if (proxied.external?.candidates.length) end(state, context, number, page(503, "Service Temporarily Unavailable"))
-  else if (proxied.tried.length < triesMax) send(state, context, number)
-  else end(state, context, number, page(504, "Gateway Time-out"))
+  else if (!mayRepeat) end(state, context, number, error)
+  else if (proxied.tried.length < triesMax) send(state, context, number, error)
+  else end(state, context, number, timedOut)
 }
 
-const onResponse = (state: IngressState, context: Context, tag: string, result: Outcome["result"]): void =>
-  end(state, context, Number(tag), result)
+interface CurrentTry {
+  readonly number: number
+  readonly readUntil: Micros
+  readonly isCheck: boolean
+}
+
+/** Undefined if the tag is that of an endpoint on which the controller has given up. */
+function currentTry({ proxied }: IngressState, tag: string): CurrentTry | undefined {
+  const [number, count, check] = tag.split("/")
+  const { tried, readUntil } = proxied.get(Number(number)) ?? {}
+  if (readUntil === undefined || tried?.length !== Number(count)) return undefined
+  return { number: Number(number), readUntil, isCheck: check !== undefined }
+}
+
+function onResponse(state: IngressState, context: Context, tag: string, result: Outcome["result"]): void {
+  const current = currentTry(state, tag)
+  if (current?.isCheck) armTimeout(context, current.number, "read", current.readUntil)
+  else if (current) end(state, context, current.number, result)
+}
+
+function onFailure(state: IngressState, context: Context, { tag, error }: ExchangeFailed): void {
+  const current = currentTry(state, tag)
+  if (current && !current.isCheck)
+    tryNextEndpoint(state, context, current.number, error.code === "reset" ? "reset" : "connect")
+}
 
 function end(state: IngressState, context: Context, number: number, result: Outcome["result"]): void {
   const proxied = state.proxied.get(number)
   if (!proxied) return
   state.proxied.delete(number)
-  context.cancel(`late/${number}`)
+  cancelTimeout(context, number)
   answer(state, context, proxied, result)
 }
 

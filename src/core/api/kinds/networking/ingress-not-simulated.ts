@@ -8,6 +8,7 @@ const obeyed: readonly string[] = [
   "ssl-redirect",
   "force-ssl-redirect",
   "proxy-body-size",
+  "proxy-read-timeout",
   "affinity",
   "session-cookie-name",
   "session-cookie-path",
