@@ -31,6 +31,8 @@ export interface ClusterOptions {
     readonly pull?: Duration
     readonly start?: Duration
     readonly stop?: Duration
+    /** How long proxies take to follow a changed endpoint. At most 30 seconds. */
+    readonly routing?: Duration
   }
   /** With `false`, the controllers, the scheduler and the kubelets ignore their client rate limits. */
   readonly clientLimits?: boolean

@@ -96,6 +96,7 @@ describe("a write on a server with a stale cache", () => {
       body: { metadata: { resourceVersion: "8" }, spec: { holderIdentity: "z" } },
     })
     expect(calls.filter((type) => type !== "sleep" && type !== "step" && type !== "instant")).toEqual([
+      "work",
       "cached",
       "range",
       "txn",
@@ -119,6 +120,6 @@ describe("a write on a server with a stale cache", () => {
 
   it("needs one etcd request if the cache is current", () => {
     const { asked: calls } = serve("PUT", at(stored("z"), "7"), at(stored("y"), "7"), etcd)
-    expect(calls).toEqual(["sleep", "step", "cached", "instant", "txn"])
+    expect(calls).toEqual(["sleep", "step", "work", "cached", "instant", "txn"])
   })
 })

@@ -4,6 +4,7 @@ import { plus } from "../../core/base/time.ts"
 import type { Context, HostId } from "../../core/sim/types.ts"
 import { networkOf } from "./host-network.ts"
 import type { LocalNotification } from "./local.ts"
+import { tablesNotice } from "./manual-changes.ts"
 import type { Chains, Rule, Tables } from "./netfilter.ts"
 import { fabricOf, factOf, latencyBetween, stackOf } from "./places.ts"
 
@@ -15,27 +16,43 @@ interface SharedRules extends LocalNotification {
   readonly tables: Tables
 }
 
+interface RulesRequested extends LocalNotification {
+  readonly type: "tables/requested"
+}
+
 declare module "../../core/sim/types.ts" {
   interface Messages {
-    sharedRules: SharedRules
+    sharedRules: SharedRules | RulesRequested
   }
 }
 
 export const usesSharedRules = (context: Context): boolean => factOf(context, "role") === "users"
 
+const hostsWithRole = ({ machines }: Context, role: string): readonly HostId[] =>
+  machines.flatMap(({ spec }, i) => (spec.facts["role"] === role ? [(i + 1) as HostId] : []))
+
+/** The copy stands for being on that node, so no network fault affects it. */
+function notify(context: Context, host: HostId, notice: SharedRules | RulesRequested): void {
+  const { typical } = latencyBetween(fabricOf(context), context.host, host)
+  context.send(stackOf(host), 0, plus(context.now, typical), notice)
+}
+
+export function askForRules(context: Context): void {
+  for (const host of hostsWithRole(context, "control-plane"))
+    notify(context, host, { type: "tables/requested", binding: tablesNotice })
+}
+
 /**
- * On a control plane node, gives the users a copy of kube-proxy's current chains. The copy stands for being on that
- * node, so no network fault affects it. With several such nodes, the latest copy counts.
+ * On a control plane node, gives the users a copy of kube-proxy's chains. With several such nodes the latest copy counts,
+ * so it is the `desired` one: an edit by hand on one of them must not fail every user.
  */
-export function shareRules(context: Context): void {
-  if (factOf(context, "role") !== "control-plane") return
-  const users = (context.machines.findIndex(({ spec }) => spec.facts["role"] === "users") + 1) as HostId
-  if (users === 0) return
-  const { nat, filter } = networkOf(context).tables
+export function shareRules(context: Context, desired: Tables | undefined): void {
+  if (!desired || factOf(context, "role") !== "control-plane") return
+  const isOnlyOne = hostsWithRole(context, "control-plane").length === 1
+  const { nat, filter } = isOnlyOne ? networkOf(context).tables : desired
   const tables = { nat: proxyChainsOf(nat), filter: proxyChainsOf(filter) }
-  const { typical } = latencyBetween(fabricOf(context), context.host, users)
-  const shared: SharedRules = { type: "tables/shared", binding: sharedRulesNotice, tables }
-  context.send(stackOf(users), 0, plus(context.now, typical), shared)
+  for (const host of hostsWithRole(context, "users"))
+    notify(context, host, { type: "tables/shared", binding: sharedRulesNotice, tables })
 }
 
 const isProxyChain = (name: string): boolean => name.startsWith("KUBE-")

@@ -428,6 +428,7 @@ function trafficActionOf(input: TrafficInput): JsonObject {
     to,
     rps,
     ...(input.arrivals && { arrivals: input.arrivals }),
+    ...(input.retry && { retry: { tries: input.retry.tries, backoff: `${input.retry.backoffMicros / 1_000}ms` } }),
     path,
     from,
     keepAlive,

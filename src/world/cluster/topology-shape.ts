@@ -53,7 +53,7 @@ const routingDelay = scalar(
     const micros = typeof value === "string" ? (parseDuration(value) ?? -1) : -1
     return typeof value === "string" && micros >= 0 && micros <= seconds(30) ? value : undefined
   },
-  "a duration from 0s to 30s",
+  'a duration such as "5s", of at most 30 seconds',
 )
 
 const componentNames: readonly OptionalComponent[] = ["scheduler", "controllers", "kubelets", "addons"]

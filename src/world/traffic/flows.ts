@@ -1,5 +1,6 @@
 import { parseAddress } from "../../core/base/cidr.ts"
 import { because, type Reason } from "../../core/base/reason.ts"
+import { minutes } from "../../core/base/time.ts"
 import { addressPool } from "../../kubernetes/cloud/load-balancer.ts"
 import { clusterDns } from "../../machine/net/resolver.ts"
 
@@ -44,6 +45,11 @@ export type Retry = {
   /** The wait before the second try. It doubles for each further one. */
   readonly backoffMicros: number
 }
+
+export const triesMax = 10
+
+/** The longest first back-off, so that the last one is at most ten minutes. */
+export const backoffMicrosMax = (tries: number): number => minutes(10) >> Math.max(0, tries - 2)
 
 /** How users outside the cluster reach an Ingress, a Gateway or an exposed Service. */
 export type Entrance = {

@@ -3,6 +3,7 @@ import { optional, record } from "../../../core/base/shape/record.ts"
 import { oneOf, booleanShape, integerShape } from "../../../core/base/shape/scalars.ts"
 import { either, scalar, type Shape } from "../../../core/base/shape/shape.ts"
 import type { Action, WorkerRequest, TerminalRequest } from "../../../worker/protocol/protocol.ts"
+import { arrivalPatterns, triesMax } from "../../../world/traffic/flows.ts"
 
 const string = scalar({}, (value) => (typeof value === "string" ? value : undefined), "a string")
 const none = scalar({}, (value) => (value === null ? true : undefined), "null")
@@ -52,6 +53,8 @@ const actions: Readonly<Record<Action["type"], Shape<unknown>>> = {
     keepAlive: booleanShape,
     failOn4xx: flag,
     retryDns: flag,
+    arrivals: optional(oneOf(...arrivalPatterns)),
+    retry: optional(record({ tries: integerShape(1, triesMax), backoffMicros: count })),
   }),
 }
 

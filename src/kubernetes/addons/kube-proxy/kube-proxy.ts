@@ -23,7 +23,7 @@ import { noSockets, type Sockets } from "../../../machine/net/sockets.ts"
 import type { Body, Context, Program } from "../../../core/sim/types.ts"
 import { filesOf, writeOutput, type ProcessConfig } from "../../../machine/containers/programs/contract.ts"
 import { withRoutingLag } from "../routing-lag.ts"
-import { sharedRulesNotice, shareRules, usesSharedRules } from "../../../machine/net/shared-rules.ts"
+import { askForRules, sharedRulesNotice, shareRules, usesSharedRules } from "../../../machine/net/shared-rules.ts"
 import type { EndpointSlice, Service } from "./services.ts"
 import { tablesFor, type ServiceWithSlices, type Place } from "./tables.ts"
 import { metricsBinding, syncHealthChecks, type HealthChecks } from "./health-checks.ts"
@@ -103,6 +103,7 @@ export const kubeProxy: Program<KubeProxyState, ProcessConfig & Partial<ProxySet
     const state = initialState(context, own, settings ?? { server: "", clusterCidr: "" })
     context.bind(usesSharedRules(context) ? sharedRulesNotice : tablesNotice)
     context.bind(metricsBinding)
+    if (usesSharedRules(context)) askForRules(context)
     if (!settings) context.timer("exit", (context.now + 1) as Micros, { type: "kube-proxy/exit" })
     if (settings)
       for (const each of [state.services, state.slices]) startInformer(context, state.net, state.client, each)
@@ -112,6 +113,7 @@ export const kubeProxy: Program<KubeProxyState, ProcessConfig & Partial<ProxySet
     if (body.type === "kube-proxy/exit") return context.exit(1)
     if (body.type === "proxy/sync") return sync(state, context)
     if (body.type === "tables/shared") return setTables(context, body.tables)
+    if (body.type === "tables/requested") return shareRules(context, state.desired)
     if (body.type === "tables/changed") return onTablesChanged(state, context)
     if (body.type === "proxy/look" || body.type === "proxy/full")
       return checkCanary(state, context, body.type === "proxy/full")
@@ -194,7 +196,7 @@ function syncSoon(state: KubeProxyState, context: Context): void {
  */
 function onTablesChanged(state: KubeProxyState, context: Context): void {
   if (state.syncedAt === undefined) return
-  shareRules(context)
+  shareRules(context, state.desired)
   if (!hasCanary(context))
     context.timer("proxy/look", nextOnGrid(state.origin, checkPeriod, context.now), { type: "proxy/look" })
   else if (context.armed("proxy/full") === undefined)
@@ -225,7 +227,7 @@ function sync(state: KubeProxyState, context: Context, full = state.desired === 
     context,
     found === noTables || found === state.desired ? desired : mergeTables(found, desired, state.desired, full),
   )
-  shareRules(context)
+  shareRules(context, desired)
   state.desired = desired
   state.healthChecks = syncHealthChecks(
     context,

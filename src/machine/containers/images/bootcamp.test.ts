@@ -36,7 +36,7 @@ it("responds with its Pod name and version, and logs each request", () => {
     Kubernetes Bootcamp App Started At: 2026-01-01T12:00:21.564Z | Running On:  boot 
 
     Running On: boot | Total Requests: 1 | App Uptime: 3.023 seconds | Log Time: 2026-01-01T12:00:24.587Z
-    Running On: boot | Total Requests: 2 | App Uptime: 3.037 seconds | Log Time: 2026-01-01T12:00:24.601Z
+    Running On: boot | Total Requests: 2 | App Uptime: 3.039 seconds | Log Time: 2026-01-01T12:00:24.603Z
     [0]"
   `)
 })

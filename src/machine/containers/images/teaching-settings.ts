@@ -38,7 +38,7 @@ export const commonVariables: Variables<Behaviour> = {
   processorMillis: ["CPU_MS", number("0", "CPU time per request, for which it needs a thread; 0: negligible")],
   threads: ["THREADS", number("1", "requests that can use a CPU at once, from 1 to 64", 64, 1)],
   capacity: ["CAPACITY", number("0", "maximum concurrent requests, with the rest queued; 0: unlimited")],
-  queue: ["QUEUE", number("100", "maximum queued requests; any more get a 503", 10_000)],
+  queue: ["QUEUE", number("100", "with CAPACITY: maximum queued requests; any more get a 503", 10_000)],
   failPercent: ["FAIL_PERCENT", number("0", "percentage of requests that return a 500", 100)],
   startSeconds: ["START_SECONDS", number("0", "startup delay before listening")],
   crashSeconds: ["CRASH_AFTER", number("0", "seconds until the server exits with an error; 0: never")],

@@ -43,6 +43,10 @@ export const newThreadPool = (container: string, size: number): ThreadPool => ({
 /** Call {@link runThreads} afterwards. A task without work ends as soon as it gets a thread. */
 export const addTask = ({ waiting }: ThreadPool, task: number, micros: number): void => waiting.set(task, micros)
 
+/** The CPU time that is left for each thread. */
+export const workPerThread = ({ running, waiting, size }: ThreadPool): number =>
+  [...running.values(), ...waiting.values()].reduce((sum, micros) => sum + micros, 0) / size
+
 export interface PoolProgress {
   readonly finished: readonly number[]
   /** When to run the threads again. Undefined if they are idle. */

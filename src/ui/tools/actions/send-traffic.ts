@@ -40,6 +40,8 @@ export function startAgain({
   from,
   keepAlive,
   failOn4xx,
+  arrivals,
+  retry,
 }: FlowSpec): void {
   act({
     type: "traffic/start",
@@ -52,6 +54,8 @@ export function startAgain({
     keepAlive,
     retryDns: true,
     ...(failOn4xx && { failOn4xx }),
+    ...(arrivals && { arrivals }),
+    ...(retry && { retry }),
   })
 }
 

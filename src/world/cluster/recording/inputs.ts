@@ -12,6 +12,9 @@ import { isScenarioInput, type ScenarioInput } from "../../scenarios/inputs.ts"
 import { actorId, hostOf, slotOf, type ActorId, type Body, type HostSpec } from "../../../core/sim/types.ts"
 import {
   arrivalPatterns,
+  backoffMicrosMax,
+  triesMax,
+  type Retry,
   isTrafficInput,
   noFlows,
   refusalOf as refusalOfTraffic,
@@ -211,6 +214,7 @@ const fieldsOf = {
     "target",
     "rate",
     "arrivals",
+    "retry",
     "path",
     "timeoutMillis",
     "from",
@@ -238,6 +242,12 @@ function readBrowserInput(fields: FieldReader, type: BrowserInput["type"]): Brow
   return input
 }
 
+function readRetry(flow: FieldReader): Retry {
+  const fields = new FieldReader(flow.pathOf("retry"), flow.get("retry"), ["tries", "backoffMicros"])
+  const tries = fields.integer("tries", 1, triesMax)
+  return { tries, backoffMicros: fields.integer("backoffMicros", 0, backoffMicrosMax(tries)) }
+}
+
 function readTraffic(fields: FieldReader, type: TrafficInput["type"], tracker: InputTracker): Body {
   const id = fields.text("id", 100)
   const rate = (): number => fields.integer("rate", 1, Number.MAX_SAFE_INTEGER)
@@ -251,6 +261,7 @@ function readTraffic(fields: FieldReader, type: TrafficInput["type"], tracker: I
             id,
             rate: rate(),
             ...(fields.get("arrivals") !== undefined && { arrivals: fields.oneOf("arrivals", arrivalPatterns) }),
+            ...(fields.get("retry") !== undefined && { retry: readRetry(fields) }),
             target: fields.text("target", 300),
             path: fields.text("path", 300),
             timeoutMillis: fields.integer("timeoutMillis", 1),

@@ -1,5 +1,5 @@
 import { scenarioTextMax } from "../../../core/api/yaml-limits.ts"
-import { arrivalPatterns } from "../../traffic/flows.ts"
+import { arrivalPatterns, triesMax } from "../../traffic/flows.ts"
 import { addonNames } from "../../../core/base/addons.ts"
 import type { Json, JsonObject } from "../../../core/base/json.ts"
 import { isObject, whyNotJson } from "../../../core/base/json.ts"
@@ -103,6 +103,11 @@ const trafficTarget = described(
   "Where users send requests: svc/web, ingress/shop, gateway/main, or svc/web.NAMESPACE:PORT",
   text({ max: 300 }),
 )
+const noRetry: Shape<"none", "none"> = scalar(
+  { type: "string", enum: ["none"] },
+  (value) => (value === "none" ? value : undefined),
+  "none, or a mapping such as {tries: 3}",
+)
 const requestFields = {
   arrivals: optional(
     described("How users arrive. Default: `random` from profile 6, and otherwise `even`", oneOf(...arrivalPatterns)),
@@ -126,7 +131,7 @@ const requestFields = {
   retry: optional(
     described(
       "`none`, or up to 10 tries in all with a back-off that doubles: `{tries: 3, backoff: 100ms}`",
-      either(oneOf("none"), record({ tries: integerShape(1, 10), backoff: optional(duration) })),
+      either(record({ tries: integerShape(1, triesMax), backoff: optional(duration) }), noRetry),
     ),
   ),
   retryDns: optional(

@@ -1,5 +1,6 @@
-import { minutes, seconds } from "../../../core/base/time.ts"
+import { seconds } from "../../../core/base/time.ts"
 import {
+  backoffMicrosMax,
   noFlows,
   readTarget,
   refusalOf,
@@ -30,7 +31,6 @@ export interface TrafficAction {
 }
 
 const defaultTimeout = seconds(2)
-const backoffMax = minutes(10)
 
 const targetRule =
   "must be svc/NAME, ingress/NAME or gateway/NAME, each with an optional .NAMESPACE and :PORT, or else IP:PORT or node:PORT"
@@ -81,8 +81,8 @@ export function readTraffic(reader: ScriptReader, spec: TrafficSpec, path: strin
 
 function readRetry(reader: ScriptReader, retry: NonNullable<TrafficSpec["retry"]>, path: string): Retry {
   const { tries, backoff = 0 } = retry === "none" ? { tries: 1 } : retry
-  const longestWait = backoff * (1 << Math.max(0, tries - 2))
-  if (longestWait > backoffMax) reader.problem(`${path}.backoff`, "doubles with each try, and must not grow beyond 10m")
+  if (backoff > backoffMicrosMax(tries))
+    reader.problem(`${path}.backoff`, "doubles with each try, and must not grow beyond 10m")
   return { tries, backoffMicros: backoff }
 }
 

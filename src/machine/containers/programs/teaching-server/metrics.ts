@@ -4,7 +4,7 @@ import { metricsHeaders, metricsResponse, type WebResponse } from "../../../net/
 import { filesOf } from "../contract.ts"
 import { pathExporter, withResponse, zeroCounts, type Gauge } from "../../../net/path-counts.ts"
 import { openConnections } from "./connections.ts"
-import { routeOf, type Get, type Service, type Version2 } from "./state.ts"
+import { queuedCount, routeOf, type Get, type Service, type Version2 } from "./state.ts"
 
 /** Scripts add metrics by writing `.prom` files here, as for the node exporter's textfile collector. */
 const textfileDirectory = "/tmp/metrics"
@@ -22,7 +22,8 @@ export function countRequest(service: Service, request: Get, status: number, mic
   service.counts.set(path, withResponse(service.counts.get(path) ?? initialCounts, status, micros))
 }
 
-function gaugesOf({ service, work, waiting }: Version2, { now }: Context): readonly Gauge[] {
+function gaugesOf(server: Version2, { now }: Context): readonly Gauge[] {
+  const { service, work, threads } = server
   const upstreams = Object.values(service.upstreams)
   const slots = upstreams.length * service.settings.poolSize
   const freeSlots = upstreams.reduce((sum, { pool }) => sum + pool.free.size, 0)
@@ -31,8 +32,8 @@ function gaugesOf({ service, work, waiting }: Version2, { now }: Context): reado
     ["upstream_pool_in_use", "Connections that have been taken from the pools and not returned.", slots - freeSlots],
   ]
   return [
-    ["http_requests_in_flight", "Requests that are being handled.", work.size],
-    ["http_requests_queued", "Requests that wait for a worker.", waiting.size],
+    ["http_requests_in_flight", "Requests that are being handled.", work.size - (threads?.waiting.size ?? 0)],
+    ["http_requests_queued", "Requests that wait for a worker.", queuedCount(server)],
     ["http_open_connections", "Keep-alive connections from clients.", openConnections(service, now)],
     ...(slots > 0 ? pool : []),
   ]

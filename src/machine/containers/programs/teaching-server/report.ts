@@ -1,5 +1,6 @@
 // What "Why?" may know about a running server of version 2.
 import type { Micros } from "../../../../core/base/time.ts"
+import { workPerThread } from "../../resources/thread-pool.ts"
 import type { Handler } from "./handlers.ts"
 import type { ServiceSettings, TeachingConfig } from "./settings.ts"
 import { isVersion2, type TeachingServer, type Upstream } from "./state.ts"
@@ -46,13 +47,14 @@ export function serverReport(processes: readonly Process[], address: string, now
   if (!server || !isVersion2(server)) return undefined
   const { settings, handlers, records, retainedBytes, connections } = server.service
   const upstreams = Object.values(server.service.upstreams)
+  const backlog = server.threads ? workPerThread(server.threads) : Math.max(0, server.busyUntil - now)
   return {
     config: server.config,
     settings,
     handlers,
     runningHandlers: records.values().flatMap((record) => record.handlers),
     queuedRequests: server.waiting.size,
-    cpuBacklogMicros: server.work.size > 1 ? Math.max(0, server.busyUntil - now) : 0,
+    cpuBacklogMicros: server.work.size > 1 ? backlog : 0,
     retainedBytes,
     hasLeakedConnections: upstreams.some((upstream) => knownSlots(upstream) < settings.poolSize),
     clientConnections: connections.size,

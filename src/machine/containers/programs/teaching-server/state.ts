@@ -61,6 +61,9 @@ export type Version2 = TeachingServer & { readonly service: Service }
 
 export const isVersion2 = (state: TeachingServer): state is Version2 => state.service !== undefined
 
+/** The requests that wait for capacity or for a thread. */
+export const queuedCount = ({ waiting, threads }: TeachingServer): number => waiting.size + (threads?.waiting.size ?? 0)
+
 export type LogFields = Readonly<Record<string, string | number>>
 
 export interface RequestRecord {
