@@ -38,6 +38,7 @@ import { sendResponse, headerOf, type MemberState } from "./member.ts"
 import { type EtcdFailure, type EtcdRequest, type LeaseKeepAliveRequest, type Proposal } from "./protocol.ts"
 import { dbSize, whyFull } from "./quota.ts"
 import { range } from "./range.ts"
+import { isStalled, warnOfSlowSync } from "./slow-sync.ts"
 import { isReadOnly, transact } from "./transaction.ts"
 import { whyInvalid } from "./validation.ts"
 import { closeWatch, onProgressTimer, openWatch, type ProgressTimer, sendProgress } from "./watches.ts"
@@ -103,9 +104,14 @@ function resumePendingWork(state: MemberState, context: Context): void {
     )
   if (state.leader === "") return
   if (context.now >= state.publishAt) publish(state, context)
-  if (early.size === 0) return
-  const waiting = early.values()
-  early.clear()
+  serveQueued(state, context, early)
+  if (!isStalled(state, context)) serveQueued(state, context, state.stalled)
+}
+
+function serveQueued(state: MemberState, context: Context, queued: MemberState["early"]): void {
+  if (queued.size === 0) return
+  const waiting = queued.values()
+  queued.clear()
   for (const { client, request, cause } of waiting)
     context.onBehalf(cause, () => serve(state, context, client, request))
 }
@@ -134,6 +140,7 @@ function onLocalEvent(state: MemberState, context: Context, body: MemberBody): v
       return campaign(state, context)
     case "etcd/synced":
       onSynced(state, body)
+      warnOfSlowSync(state, context)
       advanceCommit(state, context)
       if (state.last > state.written || state.unsynced) flush(state, context)
       return armExpiry(state, context)
@@ -260,10 +267,15 @@ function onPeerResponse(state: MemberState, context: Context, tag: PeerTag, payl
 }
 
 /** Queues a request. The port is open before there is a leader, but etcd does not serve requests until then. */
-function queue(state: MemberState, context: Context, client: Handle, request: QueuedRequest): void {
-  if (state.early.size >= earlyMax)
-    return sendResponse(state, context, client, { error: "etcdserver: too many requests" })
-  state.early.set((state.early.last()?.[0] ?? 0) + 1, Object.freeze({ client, request, cause: context.cause }))
+function queue(
+  state: MemberState,
+  context: Context,
+  client: Handle,
+  request: QueuedRequest,
+  queued = state.early,
+): void {
+  if (queued.size >= earlyMax) return sendResponse(state, context, client, { error: "etcdserver: too many requests" })
+  queued.set((queued.last()?.[0] ?? 0) + 1, Object.freeze({ client, request, cause: context.cause }))
 }
 
 function serve(state: MemberState, context: Context, client: Handle, request: QueuedRequest): void {
@@ -324,7 +336,9 @@ const servesAsLearner = (request: QueuedRequest): boolean =>
  */
 function read(state: MemberState, context: Context, client: Handle, request: ReadOnlyRequest): void {
   const isLoneLeader = isAlone(state.group) && state.group.role === "leader"
-  if (isLoneLeader || (request.type !== "txn" && request.serializable)) serveRead(state, context, client, request)
+  const isSerializable = request.type !== "txn" && request.serializable
+  if (!isSerializable && isStalled(state, context)) queue(state, context, client, request, state.stalled)
+  else if (isLoneLeader || isSerializable) serveRead(state, context, client, request)
   else readLater(state, context, client, request)
 }
 

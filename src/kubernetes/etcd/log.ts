@@ -101,6 +101,7 @@ export function flush(state: MemberState, context: Context): void {
   if (state.applied - state.snapshot >= state.config.snapshotCount) writeDb(state, disk)
   writeWal(state, disk)
   state.syncing = true
+  state.syncStartedAt = context.now
   state.unsynced = false
   const synced: LogSynced = { type: "etcd/synced", written: state.written, sync: ++state.syncs }
   context.onBehalf(first?.cause ?? nothing, () => disk.sync(synced))

@@ -104,6 +104,9 @@ export interface MemberState {
   syncsDone: number
   syncing: boolean
   unsynced: boolean
+  syncStartedAt: number
+  /** Linearizable reads that wait for a slow fsync. */
+  readonly stalled: MemberState["early"]
   readonly pending: Table<number, Pending>
   /**
    * `snapshot` is the log index of the last snapshot, and `trimmed` is the index of the last entry trimmed from the
@@ -158,6 +161,8 @@ export function newMember(config: EtcdConfig, recovered: Recovered, now: Micros)
     syncsDone: 0,
     syncing: false,
     unsynced: false,
+    syncStartedAt: 0,
+    stalled: new Table(),
     pending: new Table(
       entries.map((entry) => [entry.index, Object.freeze({ entry, client: undefined, since: now, cause: nothing })]),
     ),

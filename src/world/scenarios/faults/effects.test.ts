@@ -103,6 +103,16 @@ describe("overlapping faults", () => {
     ).toBe("passed")
   })
 
+  test("a very slow disk stalls reads too, and etcd logs it", () => {
+    const fault = { kind: "SlowDisk", duration: "20s", with: { delay: "6s" } }
+    const scope = runScript(lab, [{ at: "0s", fault }], { expect: "elapsed > duration('3s')" })
+    const start = scope.now
+    expect(scope.enter("kubectl get namespace default")).toBe("")
+    expect(scope.now - start).toBeGreaterThan(seconds(1))
+    scope.run(seconds(40))
+    expect(scope.enter("kubectl logs -n kube-system -l component=etcd | grep 'slow fdatasync'")).toBe("")
+  })
+
   test("writes are slow until the last SlowDisk ends", () => {
     const steps = ["2s", "20s"].map((duration) => ({ at: "0s", fault: { kind: "SlowDisk", duration } }))
     const scope = runScript(lab, steps, { expect: "elapsed > duration('8s')" })
