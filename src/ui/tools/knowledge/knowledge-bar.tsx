@@ -19,12 +19,12 @@ export function KnowledgeBar(): ReactNode {
   const next = level === "Commands" ? "API" : "Everything"
   return (
     <div
-      className="flex items-center gap-2 border-t border-line bg-surface px-3 py-0.5 text-small text-muted"
+      className="flex flex-wrap items-center gap-x-2 border-t border-line bg-surface px-3 py-0.5 text-small text-muted"
       data-testid="knowledge"
       data-level={level}
     >
       <EyeOff size={14} aria-hidden="true" className="shrink-0" />
-      <span className="min-w-0">{t(`knowledge>showing>${level}`)}</span>
+      <span className="max-w-max grow basis-48">{t(`knowledge>showing>${level}`)}</span>
       {folded > 0 && (
         <button
           type="button"
