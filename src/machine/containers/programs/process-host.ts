@@ -145,6 +145,7 @@ function output(host: ContainerHost, { session }: Process, { fd, text, first }: 
   const { table, context, config } = host
   // The errors of builtins do not pass through `onCommandError`.
   if (fd === 2) onError(host, session, text)
+  if (first) context.changed()
   if (first || session === mainSession) return writeOutput(context, config, text)
   const exec = table.execs.get(session)
   if (!exec) return

@@ -49,6 +49,7 @@ test.each([
   "kubectl exec cache -- redis-cli hset user name Ada",
   "kubectl exec cache -- redis-cli config set maxmemory 10mb",
   "echo 'create table t (a int);' | kubectl exec -i db -- psql -U postgres",
+  "kubectl exec web -- sh -c 'echo hello > /proc/1/fd/1'",
   "kubectl cp clean.sh web:/tmp/clean.sh",
   "sh clean.sh",
   "kubectl wait pod late --for=condition=Ready; sh clean.sh",
