@@ -81,6 +81,17 @@ test.each([
   expect(throughput / rate).toBeCloseTo(1, 1)
 })
 
+test.each([
+  ["orrery.dev/server:1", "/", 20],
+  ["nginxinc/nginx-unprivileged", "/", 20],
+  ["orrery.dev/webhook", "/healthz", 10],
+])("with a hundredth of a CPU, %s answers %s about %d times a second", (image, path, rate) => {
+  const container = { image, resources: { limits: { cpu: "10m" } } }
+  const { throughput, isThrottled } = run({ env: { PORT: 8080 }, container, traffic: { rps: 30, path } })
+  expect(throughput / rate).toBeCloseTo(1, 1)
+  expect(isThrottled).toBe(true)
+})
+
 test("many threads are throttled at half of a limit that one thread never reaches", () => {
   const container = { resources: { limits: { cpu: "1" } } }
   const throttled = [1, 4].map((threads) => run({ env: { CPU_MS: 50, THREADS: threads }, container }).isThrottled)

@@ -3,6 +3,8 @@ import type { JsonObject } from "../../../core/base/json.ts"
 import type { Result } from "../../../core/base/result.ts"
 import { stamps } from "../../../machine/containers/logs.ts"
 import { reviewIn, reviewResponse } from "../../../machine/containers/programs/webhook-server.ts"
+import { newBacklog, type Backlog } from "../../../machine/containers/resources/backlog.ts"
+import { mayServe } from "../../../machine/containers/programs/request-backlog.ts"
 import { klog, machineOf } from "../../../machine/containers/programs/startup.ts"
 import {
   withoutPort,
@@ -98,6 +100,7 @@ interface IngressState {
   /** Whether an injected fault makes the health check fail. */
   failing: boolean
   readonly proxied: Table<number, ProxiedRequest>
+  readonly backlog: Backlog
   readonly counts: RouteCounts
 }
 
@@ -107,6 +110,7 @@ const httpsPort = 443
 const healthPort = 10254
 /** The most endpoints to try for one request. */
 const triesMax = 3
+const cpuMicrosPerRequest = 150
 /** `--post-shutdown-grace-period`. */
 const shutdownDelay = seconds(10)
 /**
@@ -148,6 +152,7 @@ export const ingressNginx: Program<IngressState, ProcessConfig> = {
       next: 1,
       failing: false,
       proxied: new Table(),
+      backlog: newBacklog(config.container),
       counts: new Table(),
       ingresses: watched("networking.k8s.io", "ingresses"),
       classes: watched("networking.k8s.io", "ingressclasses", false),
@@ -291,7 +296,7 @@ function onRequest(state: IngressState, context: Context, request: ProcessReques
     const tls = isHttps(request) ? handshake(state, context, request.serverName) : "plain HTTP"
     return respondToRequest(context, request, { type: "connected", tls })
   }
-  if (request.type !== "container/get") return
+  if (request.type !== "container/get" || !mayServe(state.backlog, context, request, cpuMicrosPerRequest)) return
   if (request.binding.endsWith(`:${healthPort}`) && request.path === "/metrics")
     return respondToRequest(context, request, metricsResponse(request, ingressMetrics(state.counts)))
   if (request.binding.endsWith(`:${healthPort}`))

@@ -47,7 +47,7 @@ export const commonVariables: Variables<Behaviour> = {
     "CALLS",
     {
       defaultValue: "",
-      description: "upstream URLs to call for each request, such as http://backend:80/",
+      description: "upstream URLs to call one after another for each request, such as http://backend:80/",
       read: callsOf,
     },
   ],

@@ -27,12 +27,12 @@ import { createNeededFiles } from "./servers/needed-files.ts"
 import { acceptsHtml } from "./servers/sample-page.ts"
 import { newHandlerState, ServerProcess, type HandlerState } from "./servers/process.ts"
 import { compute } from "./usage.ts"
-import { finishAt, isNodeBusy } from "../resources/cpu.ts"
+import { competesForCpu, finishAt, type LightServer } from "../resources/cpu.ts"
 import { mayBind } from "../security.ts"
 import { takeIoWait } from "../files/impaired-volumes.ts"
 import { isAttached } from "./attached.ts"
 
-interface ServerState {
+interface ServerState extends LightServer {
   readonly config: ServerConfig
   readonly processes: ContainerProcesses
   readonly startedAt: Micros
@@ -179,7 +179,8 @@ function onRequest(state: ServerState, context: Context, request: ProcessRequest
 }
 
 function respond(state: ServerState, context: Context, request: ProcessRequest, result: Outcome["result"]): void {
-  const { workMicros = isNodeBusy(context) ? defaultCpuMicros : undefined } = state.config.server
+  const { workMicros = competesForCpu(context, state, defaultCpuMicros) ? defaultCpuMicros : undefined } =
+    state.config.server
   const ioWait = takeIoWait(context, state.config.container)
   if (workMicros === undefined && ioWait === 0) {
     compute(context, state.config, defaultCpuMicros)

@@ -16,6 +16,8 @@ import {
   type ProcessRequest,
   type ProcessConfig,
 } from "./contract.ts"
+import { newBacklog, type Backlog } from "../resources/backlog.ts"
+import { mayServe } from "./request-backlog.ts"
 import { goListenError } from "./servers/handler.ts"
 
 /** See the help text in images/webhook.ts. */
@@ -32,6 +34,7 @@ export type WebhookSettings = {
 interface WebhookState {
   readonly config: ProcessConfig & { readonly settings: WebhookSettings }
   readonly startedAt: Micros
+  readonly backlog: Backlog
   reviews: number
   /** Set by the faults that make probes fail. */
   failing: boolean
@@ -49,6 +52,8 @@ declare module "../../../core/sim/types.ts" {
   }
 }
 
+const cpuMicrosPerRequest = 1_000
+
 /** Answers AdmissionReviews, and logs each decision. */
 export const webhookServer: Program<WebhookState, WebhookState["config"]> = {
   name: "webhook-server",
@@ -58,14 +63,15 @@ export const webhookServer: Program<WebhookState, WebhookState["config"]> = {
     const isFree = bindPort(context, config, port)
     writeOutput(context, config, isFree ? `listening on :${port}\n` : goListenError(config, port))
     if (!isFree) context.timer("exit", plus(context.now, 1 as Micros), { type: "webhook/exit" })
-    return { config, startedAt: context.now, reviews: 0, failing: false }
+    return { config, startedAt: context.now, backlog: newBacklog(config.container), reviews: 0, failing: false }
   },
   handle(state, body, context) {
     if (body.type === "webhook/exit") exitWith(context, state.config, 1)
     else if (body.type === "signal/term") exitWith(context, state.config, 0)
     else if (body.type === "process/impaired") state.failing = body.failing
     else if (body.type === "webhook/reviewed") respondToRequest(context, body.ask, body.response)
-    else if (isProcessRequest(body)) answer(state, context, body)
+    else if (isProcessRequest(body) && mayServe(state.backlog, context, body, cpuMicrosPerRequest))
+      answer(state, context, body)
   },
 }
 

@@ -1,7 +1,7 @@
 // The kernel's CPU scheduler: busy CPUs are shared in proportion to requests.
 import type { Micros } from "../../../core/base/time.ts"
 import type { Context } from "../../../core/sim/types.ts"
-import { bandwidthKey, bandwidthOf, milliPerThread, quotaOf, throttle, type Bandwidth } from "./quota.ts"
+import { bandwidthKey, bandwidthOf, milliPerThread, quotaOf, quotaPeriod, throttle, type Bandwidth } from "./quota.ts"
 import { cgroupOf, nodeResourcesOf, sumOf, type Cgroup, type Reader } from "./cgroups.ts"
 import { count } from "./counters.ts"
 
@@ -101,7 +101,24 @@ export function setBusyThreads(context: Context, container: string, threads: num
 }
 
 /** Whether the node has permanently busy threads, so that even a cheap request may have to wait for a CPU. */
-export const isNodeBusy = ({ disk }: Pick<Context, "disk">): boolean => Object.keys(queueOf(disk).busy).length > 0
+const isNodeBusy = ({ disk }: Pick<Context, "disk">): boolean => Object.keys(queueOf(disk).busy).length > 0
+
+/** A server whose requests take so little CPU time that they are usually answered at once. */
+export interface LightServer {
+  readonly config: { readonly container: string }
+  /** Until when its requests so far use up its CPU limit. */
+  quotaSpentUntil?: number
+}
+
+/** Counts such a request. Returns whether it must wait for a CPU: on a busy node, or beyond the container's limit. */
+export function competesForCpu(context: Pick<Context, "disk" | "now">, server: LightServer, micros: number): boolean {
+  const { disk, now } = context
+  const limitMilli = cgroupOf(disk, server.config.container)?.settings.cpuLimitMilli
+  if (limitMilli === undefined) return isNodeBusy(context)
+  const spentUntil = Math.max(now, server.quotaSpentUntil ?? now)
+  server.quotaSpentUntil = spentUntil + Math.ceil((micros * quotaPeriod) / quotaOf(limitMilli))
+  return spentUntil > now + quotaPeriod || isNodeBusy(context)
+}
 
 /**
  * When a thread of a container finishes work that takes `micros` of CPU time and starts no earlier than `from`. The time

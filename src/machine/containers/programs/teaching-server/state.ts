@@ -3,6 +3,7 @@ import type { Micros } from "../../../../core/base/time.ts"
 import type { ProcessRequest } from "../contract.ts"
 import type { ContainerProcesses } from "../process-table.ts"
 import type { RequestCounts } from "../../../net/request-counts.ts"
+import type { LightServer } from "../../resources/cpu.ts"
 import type { ThreadPool } from "../../resources/thread-pool.ts"
 import type { Request } from "../requests.ts"
 import type { Handler } from "./handlers.ts"
@@ -19,7 +20,7 @@ interface Work {
   readonly responses: readonly string[]
 }
 
-export interface TeachingServer {
+export interface TeachingServer extends LightServer {
   readonly config: TeachingConfig
   readonly processes: ContainerProcesses
   /**

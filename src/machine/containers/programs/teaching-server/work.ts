@@ -2,7 +2,7 @@
 import { millis, type Micros } from "../../../../core/base/time.ts"
 import type { Body, Context } from "../../../../core/sim/types.ts"
 import { statusLine } from "../../../net/web.ts"
-import { finishAt, isNodeBusy } from "../../resources/cpu.ts"
+import { competesForCpu, finishAt } from "../../resources/cpu.ts"
 import { addTask, runThreads } from "../../resources/thread-pool.ts"
 import { exitWith, fileOf, respondToRequest } from "../contract.ts"
 import type { CommandOutput } from "../request-results.ts"
@@ -16,7 +16,7 @@ import { disconnect } from "./pool.ts"
 import { isVersion2, routeOf, updateRecord, type CallOutcome, type Get, type TeachingServer } from "./state.ts"
 import { callUpstream, onCallResult, onPoolWaitEnded, type Caller } from "./upstream.ts"
 
-/** The CPU time charged per request if `processorMillis` is 0. It delays the response only while the node is busy. */
+/** The CPU time charged per request if `processorMillis` is 0. It delays the response only if CPU is short. */
 const defaultCpuMicros = 500
 
 /** The memory used per request in flight. */
@@ -99,7 +99,7 @@ function costOf(state: TeachingServer, context: Context, number: number): Cost {
   const jitter = millis(totalOf(delays, "jitterMillis"))
   return {
     latencyMicros: millis(totalOf(delays, "latencyMillis")) + (jitter > 0 ? context.draw("latency", jitter) : 0),
-    cpuMicros: cpuMicrosOf(state, number) || (isNodeBusy(context) ? defaultCpuMicros : 0),
+    cpuMicros: cpuMicrosOf(state, number) || (competesForCpu(context, state, defaultCpuMicros) ? defaultCpuMicros : 0),
   }
 }
 
