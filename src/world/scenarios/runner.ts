@@ -54,7 +54,7 @@ import { receiveResult, withFinalTest, withTest } from "./tests/request-test.ts"
 import { beginTest, onTestCommandEnded, scenarioUnderTest, tickTest } from "./tests/run-test.ts"
 import type { BeginTest } from "./tests/test-state.ts"
 import { manualStepPrefix, syncFaults, recover, reinject } from "./fault-injection.ts"
-import { changeTraffic, entranceTimeout, syncEntrances, whyWaiting } from "./users/streams.ts"
+import { canStart, changeTraffic, entranceTimeout, syncEntrances, whyWaiting } from "./users/streams.ts"
 import { passMitigationIfFixed } from "./incident/stages.ts"
 import { openIfDue } from "./opening.ts"
 import { interruptLearner, tickWithoutLearner } from "./incident/outage-copy.ts"
@@ -278,7 +278,11 @@ function advanceSetup(ctx: RunContext): void {
     next("services")
   const routingDelay = routingDelayOf(context.machines)
   const waitsForRules = scenario.manifests.length > 0 && (scenario.traffic.length > 0 || routingDelay > 0)
+  const hasTimedOut = isLate(entranceTimeout)
   if (runState.phase === "services" && (!waitsForRules || isLate(plus(rulesDelay, routingDelay)))) {
+    // Streams start together. One that did not wait for the others' addresses would fill queues before the clock starts.
+    const mustWait = scenario.traffic.length > 1 && !scenario.traffic.every((users) => canStart(ctx, users))
+    if (mustWait && !hasTimedOut) return scheduleTick(context)
     next("entrances")
     for (const users of scenario.traffic) changeTraffic(ctx, users)
   }
@@ -287,7 +291,7 @@ function advanceSetup(ctx: RunContext): void {
     const problems = scenario.traffic.map(({ input }) => whyWaiting(ctx, input.id))
     const problem = problems.find((each) => each !== undefined)
     if (problem === undefined) next("traffic")
-    else if (isLate(entranceTimeout)) {
+    else if (hasTimedOut) {
       const causes = ctx.reader.store ? applicationErrors(ctx.reader.store) : []
       return endWithMistake(ctx, `traffic[${problems.indexOf(problem)}].to`, [problem, ...causes].join(". "))
     }

@@ -21,13 +21,13 @@ export function cgroupFiles({ disk, now }: Context, container: string): Readonly
   const group = cgroupOf(disk, container)
   if (!group) return {}
   const { cpuRequestMilli, cpuLimitMilli, memoryLimitBytes, oomScoreAdjust } = group.settings
-  const { throttledPeriods, throttledMicros } = bandwidthOf(disk, container, now)
+  const { periods = 0, throttledPeriods, throttledMicros } = bandwidthOf(disk, container, now)
   const usage = cpuMicrosOf(disk, container, now)
   return {
     "/proc/1/oom_score_adj": `${oomScoreAdjust}\n`,
     "/proc/self/oom_score_adj": `${oomScoreAdjust}\n`,
     "/sys/fs/cgroup/cpu.max": `${cpuLimitMilli === undefined ? "max" : quotaOf(cpuLimitMilli)} ${quotaPeriod}\n`,
-    "/sys/fs/cgroup/cpu.stat": `usage_usec ${usage}\nnr_throttled ${throttledPeriods}\nthrottled_usec ${throttledMicros}\n`,
+    "/sys/fs/cgroup/cpu.stat": `usage_usec ${usage}\nnr_periods ${periods}\nnr_throttled ${throttledPeriods}\nthrottled_usec ${throttledMicros}\n`,
     "/sys/fs/cgroup/cpu.weight": `${cpuWeightOf(cpuRequestMilli)}\n`,
     "/sys/fs/cgroup/memory.current": `${memoryOf(group, now)}\n`,
     "/sys/fs/cgroup/memory.max": `${memoryLimitBytes ?? "max"}\n`,

@@ -26,6 +26,9 @@ function setStream({ runState }: RunContext, id: string, stream: OutsideStream |
 /** Why a stream has not started yet, if it is waiting for its entrance. */
 export const whyWaiting = (ctx: RunContext, id: string): string | undefined => streamNamed(ctx, id)?.problem
 
+export const canStart = ({ reader: { store } }: RunContext, { through }: TrafficAction): boolean =>
+  !through || (store !== undefined && findEntrance(store, through).ok)
+
 /** `step` is the timeline step that reports a problem. */
 export function changeTraffic(ctx: RunContext, { input, through }: TrafficAction, step = ""): void {
   const { id } = input
