@@ -39,8 +39,8 @@ test.each(sampleCases(["slower", "faster"] as const, 1))(
   },
 )
 
-test("a command waits for the Pods that were ready when it was recorded", () => {
-  const names = ["0.2.0/lessons/statefulsets", "0.3.0/lessons/hardening"]
+test("a command or a lesson's step waits for the Pods that were ready when it was recorded", () => {
+  const names = ["0.2.0/lessons/statefulsets", "0.3.0/lessons/hardening", "0.4.0/lessons/start"]
   return expectSameOutcomes(
     "slower",
     names.map((name) => [name, recordingNamed(name).text]),

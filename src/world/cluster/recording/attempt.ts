@@ -26,6 +26,8 @@ export interface Policy {
   readonly commands: readonly Waited[]
   /** Whether a command also waits for a rollout, if it would otherwise end differently. */
   readonly rollouts?: true
+  /** The time that each step of a lesson gains, before its mark. So does the lesson's setup. */
+  readonly pause?: Micros
 }
 
 /** How far the replay of a branch has come. */
@@ -100,8 +102,9 @@ export class Attempt {
       const waited = this.#followsPast(branch, input)
         ? yield* this.#timeToOpening(replay, due)
         : yield* this.#extraTime(replay, due, (command) => waits.before(input, command))
-      const at = plus(delayedInputTime(input, delays), waited)
-      const by = plus(waited, yield* this.#timeForRollout(replay, input, at, waits))
+      const paused = plus(waited, this.#pauseBefore(branch, input))
+      const at = plus(delayedInputTime(input, delays), paused)
+      const by = plus(paused, yield* this.#timeForRollout(replay, input, at, waits))
       if (by > 0) delays.push({ from: input.at, firstInput: input.number, by })
       replay.send(input, delayedInputTime(input, delays))
       this.#redating.follow({ branch, delays, lastSent: input.number })
@@ -137,6 +140,15 @@ export class Attempt {
   #followsPast(branch: SavedBranch, input: Input): boolean {
     const before = branch.inputs[branch.inputs.indexOf(input) - 1]?.body
     return this.#policy.commands.length > 0 && before?.type === "play/start" && hasPast(before.script)
+  }
+
+  #pauseBefore({ inputs }: SavedBranch, input: Input): Micros {
+    const { pause = micros(0) } = this.#policy
+    if (pause === 0 || pause > this.#waitLeft) return micros(0)
+    const isFirstAction = inputs[inputs.indexOf(input) - 1]?.body.type === "play/start"
+    if (!isFirstAction && input.body.type !== "play/mark") return micros(0)
+    this.#waitLeft -= pause
+    return pause
   }
 
   /** How long after `due` the scenario's past is over. */

@@ -4,12 +4,14 @@
 import { assert } from "../../../core/base/assert.ts"
 import { deepFreeze } from "../../../core/base/freeze.ts"
 import { runSlices, type Sliced } from "../../../core/base/slices.ts"
+import { minutes, seconds } from "../../../core/base/time.ts"
 import { commitsField } from "../../../core/sim/commit-times.ts"
 import type { Setup } from "../../../core/sim/kernel-api.ts"
 import type { Saved } from "../../../core/sim/recording.ts"
 import { engineId, openCluster } from "../cluster.ts"
 import { readTopology } from "../topology.ts"
 import { Attempt, type Policy } from "./attempt.ts"
+import { inputsOf } from "./branch-inputs.ts"
 import { Guesses, Redating } from "./commits/redating.ts"
 import { withDelays, type Delay, type Delays } from "./delays.ts"
 import type { Waited } from "./waits.ts"
@@ -19,6 +21,9 @@ const policies: readonly (readonly Waited[])[] = [["yes", "probably"], ["yes", "
 
 /** A command whose id was corrected can make a commit that a later one quotes. Each such step may take a replay. */
 const replaysMax = 12
+
+const stepPause = seconds(4)
+const idleMax = minutes(10)
 
 export interface Retimed {
   /** The recording itself if it needs no change. */
@@ -46,22 +51,37 @@ export function* findTimes(saved: Saved, applied: readonly Delay[] = []): Sliced
   if (saved.engine === engineId) return best
   const retiming = new Retiming(saved, applied)
   let fewest = Infinity
-  let retry: Policy | undefined
+  let retries: readonly Policy[] = []
+  const hasSteps = isLessonToCheck(saved)
   for (const commands of policies) {
     const { attempt, ...retimed } = yield* retiming.under({ commands })
     const { hasOverlap, hasOtherOutcome } = attempt
-    if (!hasOverlap && !hasOtherOutcome) return retimed
+    if (!hasOverlap && !hasOtherOutcome && !hasSteps) return retimed
     const differences = yield* attempt.countDifferences(retimed.saved)
     if (differences < fewest) {
       best = retimed
       fewest = differences
-      retry = hasOtherOutcome ? { commands, rollouts: true } : undefined
+      const policy: Policy = { commands, ...(hasOtherOutcome && { rollouts: true }) }
+      retries = [...(hasOtherOutcome ? [policy] : []), ...(hasSteps ? [{ ...policy, pause: stepPause }] : [])]
     }
     if (differences === 0 || !hasOverlap) break
   }
-  if (!retry) return best
-  const { attempt, ...retimed } = yield* retiming.under(retry)
-  return (yield* attempt.countDifferences(retimed.saved)) < fewest ? retimed : best
+  for (const policy of retries) {
+    if (fewest === 0) break
+    const { attempt, ...retimed } = yield* retiming.under(policy)
+    const differences = yield* attempt.countDifferences(retimed.saved)
+    if (differences < fewest) [best, fewest] = [retimed, differences]
+  }
+  return best
+}
+
+/**
+ * A learner may go on as soon as a goal is met, which no command shows. Finding a goal that is now met too late takes a
+ * replay to the saved moment, so a lesson that was left running is not checked.
+ */
+function isLessonToCheck(saved: Saved): boolean {
+  const inputs = inputsOf(saved, saved.branch)
+  return inputs.some(({ body }) => body.type === "play/mark") && saved.now - (inputs.at(-1)?.at ?? 0) <= idleMax
 }
 
 /** The attempts at one recording, which share what they have found out about its commits. */
