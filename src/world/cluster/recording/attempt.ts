@@ -5,7 +5,7 @@ import type { CommitTime } from "../../../core/sim/commit-times.ts"
 import type { Setup } from "../../../core/sim/kernel-api.ts"
 import type { Input, Saved, SavedBranch } from "../../../core/sim/recording.ts"
 import { hasPast } from "../../scenarios/script/written.ts"
-import { compareDecided, compareOutcomes } from "../outcomes.ts"
+import { compareDecided, compareOutcomes, type OutcomeDifference } from "../outcomes.ts"
 import { inputsOf } from "./branch-inputs.ts"
 import { CommandReplay, type RunningCommand } from "./command-replay.ts"
 import type { Redating } from "./commits/redating.ts"
@@ -79,14 +79,14 @@ export class Attempt {
     return compareDecided(commands, this.#beforeSaving.replay.kernel, inputsOf(this.#saved, branch)).length > 0
   }
 
-  /** How many of the recorded outcomes differ with the delays of `run`. */
-  *countDifferences(retimed: Saved): Sliced<number> {
-    if (!retimed.outcomes) return 0
+  /** The recorded outcomes that differ with the delays of `run`. */
+  *differences(retimed: Saved): Sliced<readonly OutcomeDifference[]> {
+    if (!retimed.outcomes) return []
     assert(this.#beforeSaving, "the attempt has run")
     const { replay, branch, delays } = this.#beforeSaving
     this.#redating.follow({ branch, delays, lastSent: (this.#firstAfterSaving?.number ?? Infinity) - 1 })
     yield* replay.runTo(retimed.now)
-    return compareOutcomes(retimed.outcomes, replay.kernel, inputsOf(retimed, retimed.branch)).length
+    return compareOutcomes(retimed.outcomes, replay.kernel, inputsOf(retimed, retimed.branch))
   }
 
   *#delaysOf(branch: SavedBranch): Sliced<readonly Delay[]> {

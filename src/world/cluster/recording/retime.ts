@@ -57,20 +57,22 @@ export function* findTimes(saved: Saved, applied: readonly Delay[] = []): Sliced
     const { attempt, ...retimed } = yield* retiming.under({ commands })
     const { hasOverlap, hasOtherOutcome } = attempt
     if (!hasOverlap && !hasOtherOutcome && !hasSteps) return retimed
-    const differences = yield* attempt.countDifferences(retimed.saved)
-    if (differences < fewest) {
+    const differences = yield* attempt.differences(retimed.saved)
+    if (differences.length < fewest) {
       best = retimed
-      fewest = differences
+      fewest = differences.length
       const policy: Policy = { commands, ...(hasOtherOutcome && { rollouts: true }) }
-      retries = [...(hasOtherOutcome ? [policy] : []), ...(hasSteps ? [{ ...policy, pause: stepPause }] : [])]
+      // Pauses can change generated names, so only a lost goal is worth them.
+      const isGoalLost = hasSteps && differences.some(({ recorded }) => recorded === "passed")
+      retries = [...(hasOtherOutcome ? [policy] : []), ...(isGoalLost ? [{ ...policy, pause: stepPause }] : [])]
     }
-    if (differences === 0 || !hasOverlap) break
+    if (differences.length === 0 || !hasOverlap) break
   }
   for (const policy of retries) {
     if (fewest === 0) break
     const { attempt, ...retimed } = yield* retiming.under(policy)
-    const differences = yield* attempt.countDifferences(retimed.saved)
-    if (differences < fewest) [best, fewest] = [retimed, differences]
+    const differences = yield* attempt.differences(retimed.saved)
+    if (differences.length < fewest) [best, fewest] = [retimed, differences.length]
   }
   return best
 }
