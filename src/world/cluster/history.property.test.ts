@@ -226,22 +226,22 @@ describe("the history of a cluster", () => {
       for (const seed of [7]) {
         const first = begin(worldOf(seed))
         const checkpoint = first.checkpoint()
-        first.run(seconds(200))
+        first.run(seconds(230))
         const hash = first.hash()
         expect(first.kernels[0]?.inspect("director")[0]).toMatchObject({
           runState: { phase: expect.stringMatching(/passed|failed/), steps: { size: 3 } },
         })
         for (const shards of [2, 5]) {
           const split = begin(worldOf(seed, shards))
-          split.run(seconds(200))
+          split.run(seconds(230))
           expect(split.hash()).toBe(hash)
         }
         const fork = new World(clusterOf(seed, 1).setup, { from: checkpoint })
-        fork.run(seconds(200))
+        fork.run(seconds(230))
         expect(fork.hash()).toBe(hash)
         const replay = worldOf(seed)
         replay.addInputs(first.inputs)
-        replay.run(seconds(200))
+        replay.run(seconds(230))
         expect(replay.hash()).toBe(hash)
       }
     },

@@ -203,7 +203,15 @@ it("replays interleaved instructor and learner actions with the same result", ()
 })
 
 it("replays traffic at its original times, and recreates the files written on the laptop", () => {
-  const flow = { id: "visitors", target: "web", path: "/", timeoutMillis: 2_000, from: "inside", keepAlive: false }
+  const flow = {
+    id: "visitors",
+    target: "web",
+    arrivals: "even",
+    path: "/",
+    timeoutMillis: 2_000,
+    from: "inside",
+    keepAlive: false,
+  }
   const configMap = (name: string): string => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}\n`
   const { script, left: omitted } = exported(
     savedWith(

@@ -23,8 +23,12 @@ beforeAll(async () => {
   )
   await cluster.run("kubectl apply -f shop.yaml; kubectl create deployment shop --image=nginx", 60)
   const users = { id: "users", target: "shop-web", rate: 2, path: "/", timeoutMillis: 2_000, keepAlive: false }
-  releasedAt = (await cluster.after({ type: "act", action: { type: "traffic/start", from: "inside", ...users } }, 75))
-    .now
+  releasedAt = (
+    await cluster.after(
+      { type: "act", action: { type: "traffic/start", from: "inside", arrivals: "even", ...users } },
+      75,
+    )
+  ).now
   await cluster.run("kubectl set image deployment/shop-web web=orrery.dev/shop/web:2.1", 180)
 })
 
