@@ -3,9 +3,9 @@ kind: Scenario
 metadata: {name: period}
 spec:
   title: How long a broken Pod gets requests
-  cluster: {profile: 4}
+  cluster: {profile: 6}
   manifests: [period-app.yaml]
-  traffic: [{name: users, to: svc/web, rps: 4}]
+  traffic: [{name: users, to: svc/web, rps: 4, arrivals: even}]
   timeline:
   - name: break
     title: A Pod breaks

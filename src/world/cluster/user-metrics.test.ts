@@ -8,7 +8,9 @@ test("Prometheus sees a request as the users and the server do, and the users' f
   act(cluster, `kubectl run back ${server} --expose; kubectl run front ${server} --env=CALLS=back:8080`, 10)
   act(cluster, "kubectl expose pod front --type=NodePort")
   act(cluster, "kubectl exec back -- sh -c 'mkdir /tmp/metrics; echo backlog 7 > /tmp/metrics/queue.prom'")
-  const traffic = [{ name: "search", to: "svc/front", from: "outside", path: "/search?q=a", rps: 2 }] as const
+  const traffic = [
+    { name: "search", to: "svc/front", from: "outside", path: "/search?q=a", rps: 2, arrivals: "even" },
+  ] as const
   cluster.sendToRunner({ type: "play/start", script: { traffic, goals: [{ name: "open", expect: "false" }] } })
   act(cluster, "true", 60)
   const rateOf = (selector: string): readonly number[] => valuesOf(cluster, `round(irate(${selector}[1m]))`)
