@@ -3,7 +3,6 @@ import type { ClusterHistory, HistoryAction, Interval } from "../../world/histor
 export type { MarkType } from "../../world/cluster/journal/journal.ts"
 export {
   failedRequestCount,
-  retryCount,
   type ClusterHistory,
   type Delay,
   type HistoryCause,
