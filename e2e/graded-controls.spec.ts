@@ -105,6 +105,8 @@ async function openAssignment(page: Page, id: string): Promise<void> {
 function answersIn(value: Json | undefined, isAnswer = false): readonly string[] {
   if (typeof value === "string") return isAnswer ? (/\w[\w ,.'()]{24}/.exec(value) ?? []) : []
   if (typeof value !== "object" || value === null) return []
+  // Students can read every commit's subject. The secret is that this one is the culprit.
+  if (isAnswer && "subject" in value) return [JSON.stringify(value)]
   return Object.entries(value).flatMap(([field, each]) => {
     const isSecret = isAnswer || ["debrief", "hints", "diagnosis", "solution", "expect"].includes(field)
     return answersIn(each, isSecret)
