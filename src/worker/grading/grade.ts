@@ -63,7 +63,8 @@ export function gradeRun(
   const isSameScenario = hasSameRules || isVersionOf({ name, script: start.body.script }, scenario)
   const warnings = checkIdentity(scenario, submitted, start.body, seed, isSameScenario)
   // With the same rules the start is replayed as recorded, because the history hash depends on its wording too.
-  const isAsRecorded = hasSameRules && warnings.length === 0
+  // Only experiments have a warm-up. In a graded run, it would let a student move the start of the clock.
+  const isAsRecorded = hasSameRules && warnings.length === 0 && start.body.warmUp === undefined
   const body: Start = isAsRecorded
     ? start.body
     : { type: "play/start", script: scenario.script, seed, ...extraTime, ...(attempt && { attempt }) }

@@ -1,13 +1,10 @@
 import { World, type WorldCheckpoint } from "../../core/sim/world.ts"
 import { setupOf, HeadlessCluster } from "../cluster/headless-cluster.ts"
 import { warningsOf } from "../scenarios/warnings.ts"
-import { micros, millis, nextOnGrid } from "../../core/base/time.ts"
+import { micros, millis, nextOnGrid, type Micros } from "../../core/base/time.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import type { Saved } from "../../core/sim/recording.ts"
-import { bootedWorld } from "../cluster/boot-cache.ts"
-import { headStart } from "../cluster/epoch.ts"
 import { scenarioRunnerOf } from "../cluster/hosts.ts"
-import { journalOf } from "../cluster/journal/journal.ts"
 import type { WorkLimit } from "../cluster/work-limit.ts"
 import { savedAt } from "../cluster/recording/saved-at.ts"
 import { foldHistory } from "../history/fold.ts"
@@ -17,13 +14,18 @@ import { viewScenarioRun } from "../scenarios/view.ts"
 import type { ExperimentRun } from "./contract.ts"
 import { readMeasures } from "./measures.ts"
 import type { ExperimentSetup } from "./read-experiment.ts"
-
-const runLimits = { events: 500_000, pods: 200 } as const
+import { exceededLimit } from "./run-limits.ts"
+import { bootedCheckpoint, warmUpBeginsAt, warmUpOf } from "./warm-up.ts"
 
 interface RunOptions {
   readonly seed?: number
   /** For an author's commands. A reader's run and its grading have none. */
   readonly limit?: WorkLimit
+  /**
+   * By default it is found at once, which blocks the thread: see `findWarmUp`. With "untilReady", the clock starts when
+   * the Pods are ready, as it did in 0.4.0.
+   */
+  readonly warmUp?: Micros | "untilReady"
 }
 
 /** Simulates one run of an experiment in a cluster of its own, a slice at a time. */
@@ -34,12 +36,15 @@ export class ExperimentRunner {
   #events = 0
 
   /** `booted` is the scenario's cluster after its first minute. */
-  constructor(setup: ExperimentSetup, booted: WorldCheckpoint, { seed = setup.scenario.seed, limit }: RunOptions = {}) {
+  constructor(setup: ExperimentSetup, booted: WorldCheckpoint, options: RunOptions = {}) {
+    const { seed = setup.scenario.seed, limit, warmUp = warmUpOf(setup.source) } = options
     const { topology, script } = setup.scenario
     this.#setup = setup
     this.#world = new World({ ...setupOf(topology), meter: limit }, { from: booted })
     this.#kernel = this.#world.kernels[0] as Kernel
-    this.#world.input(scenarioRunnerOf(topology), { type: "play/start", script, seed })
+    const start = { type: "play/start", script, seed } as const
+    if (warmUp === "untilReady") this.#world.input(scenarioRunnerOf(topology), start)
+    else this.#world.input(scenarioRunnerOf(topology), { ...start, warmUp }, warmUpBeginsAt(booted))
   }
 
   /** Whether the manifests have been applied, and the clock runs. */
@@ -105,18 +110,13 @@ export class ExperimentRunner {
   }
 
   get #exceededLimit(): string | undefined {
-    if ((journalOf(this.#kernel)?.podKeys.size ?? 0) > runLimits.pods)
-      return `A run can have at most ${runLimits.pods} Pods, including those of the cluster itself.`
-    if (this.#events > runLimits.events)
-      return `A run can simulate at most ${runLimits.events} messages and timers. Use less traffic, fewer Pods or a shorter duration.`
-    return undefined
+    return exceededLimit(this.#kernel, this.#events)
   }
 }
 
 /** Simulates a whole run at once. */
 export function runExperiment(setup: ExperimentSetup, options?: RunOptions): ExperimentRun {
-  const { topology } = setup.scenario
-  const runner = new ExperimentRunner(setup, bootedWorld(topology, setupOf(topology), headStart).checkpoint(), options)
+  const runner = new ExperimentRunner(setup, bootedCheckpoint(setup.scenario.topology), options)
   while (!runner.isOver) runner.advance()
   return runner.result
 }

@@ -12,6 +12,7 @@ import type { ExperimentPlan } from "../scenarios/script/experiment-plan.ts"
 
 /** An experiment with a value for each setting. */
 export interface ExperimentSetup {
+  readonly source: ExperimentSource
   readonly experiment: Experiment
   readonly scenario: ScenarioFile
   readonly chosen: ChosenSettings
@@ -64,5 +65,12 @@ export function readExperiment(
     seconds: toSeconds(plan.duration),
     settings: chosen.settings,
   }
-  return { experiment, scenario, chosen, plan, warnings: warnings.map((each) => problemText(file, each)) }
+  return {
+    source: { file, files },
+    experiment,
+    scenario,
+    chosen,
+    plan,
+    warnings: warnings.map((each) => problemText(file, each)),
+  }
 }

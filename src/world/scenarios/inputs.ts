@@ -1,4 +1,5 @@
 import type { JsonObject } from "../../core/base/json.ts"
+import type { Micros } from "../../core/base/time.ts"
 import type { TimeFactor } from "../../core/base/time-factor.ts"
 import type { WrittenScript } from "./script/written.ts"
 
@@ -33,6 +34,13 @@ export type ScenarioInput =
       /** Multiplies the time limits. */
       readonly timeFactor?: TimeFactor
       readonly attempt?: AttemptStamp
+      /**
+       * Starts the clock this long after the input, whether or not the Pods are ready. Only a manifest that is still
+       * being applied delays it.
+       */
+      readonly warmUp?: Micros
+      /** How long to wait for ready Pods. It is for the trials that find a warm-up, and a recording cannot have it. */
+      readonly workloadsTimeout?: Micros
     }
   /**
    * Replaces the script with a newer version. Goals and steps keep their state by name; manifests are not applied
@@ -58,6 +66,9 @@ export type ScenarioInput =
   | { readonly type: "play/recover"; readonly cue: string }
   /** Ends the run and its active faults. */
   | { readonly type: "play/end" }
+
+/** Ten minutes. */
+export const warmUpMax = 600_000_000 as Micros
 
 /** The index with which `play/hint` opens the solution of a practice task. No script has that many hints. */
 export const solutionHint = 50

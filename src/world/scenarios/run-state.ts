@@ -44,6 +44,9 @@ export interface RunState {
   /** Whether steps that affect the cluster are revealed only at the end, whatever the script says. */
   readonly hides: boolean
   readonly timeFactor?: TimeFactor
+  /** As in `play/start`. */
+  readonly warmUp?: Micros
+  readonly workloadsTimeout?: Micros
   /** The run's sequence number. It distinguishes this run's commands and network rules from those of earlier runs. */
   readonly number: number
   /**

@@ -1,17 +1,14 @@
-import { launchBrowser } from "../../commands/browser/inputs.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { Table } from "../../core/base/table.ts"
-import { millis, never, nextOnGrid, plus, seconds, type Micros } from "../../core/base/time.ts"
+import { millis, never, plus, seconds, type Micros } from "../../core/base/time.ts"
 import type { LineEnded } from "../../machine/shell/terminal.ts"
 import type { ForkEnded } from "../../core/sim/fork.ts"
 import type { ReseedInput } from "../../core/sim/inputs.ts"
 import type { ActorId, Context, Program } from "../../core/sim/types.ts"
-import { routingDelayOf } from "../../machine/net/places.ts"
 import { expireSamples, receiveReply } from "./agent-client.ts"
 import type { AgentReply } from "./agent-protocol.ts"
 import type { ClusterReader } from "./conditions/cluster-reader.ts"
-import { valueIn } from "./conditions/vocabulary.ts"
 import { isTooLate } from "./diagnosed.ts"
 import { withFinding } from "./findings/goal-finding.ts"
 import { dueSteps, onStepCommandEnded, runStep } from "./timeline.ts"
@@ -19,7 +16,6 @@ import { isDecided, isSameState, finalizeGoal, advanceGoal, opened, initialGoalS
 import {
   sendInput,
   endRun,
-  startCommand,
   evaluate,
   evidenceOf,
   runContextOf,
@@ -29,7 +25,6 @@ import {
   lineName,
   reportProblem,
   textOf,
-  endWithMistake,
   type RunContext,
 } from "./run-context.ts"
 import { advanceLab, onLabCommandEnded, requestCheck } from "./lab/run-scripts.ts"
@@ -47,14 +42,15 @@ import { touchesCluster } from "./script/actions.ts"
 import type { Goal } from "./script/goal.ts"
 import { flowNamesOf, readScenario } from "./script/scenario.ts"
 import type { TaskList } from "./script/tasks.ts"
-import { applicationErrors, areWorkloadsReady } from "./workload-readiness.ts"
+import { advanceSetup } from "./setup-phases.ts"
+import { period, scheduleTick } from "./ticks.ts"
 import { objectionTo, recordBaselines, withPreserve, withRemarks } from "./preserve/check.ts"
 import { gradeTasks, gradingTime, submitTasks } from "./tasks.ts"
 import { receiveResult, withFinalTest, withTest } from "./tests/request-test.ts"
 import { beginTest, onTestCommandEnded, scenarioUnderTest, tickTest } from "./tests/run-test.ts"
 import type { BeginTest } from "./tests/test-state.ts"
 import { manualStepPrefix, syncFaults, recover, reinject } from "./fault-injection.ts"
-import { canStart, changeTraffic, entranceTimeout, syncEntrances, whyWaiting } from "./users/streams.ts"
+import { changeTraffic, syncEntrances } from "./users/streams.ts"
 import { passMitigationIfFixed } from "./incident/stages.ts"
 import { openIfDue } from "./opening.ts"
 import { interruptLearner, tickWithoutLearner } from "./incident/outage-copy.ts"
@@ -72,19 +68,6 @@ declare module "../../core/sim/types.ts" {
   }
 }
 
-/** The interval between evaluations of goals and conditions. */
-const period = 100_000 as Micros
-/**
- * How long the setup waits for the applied workloads to become ready (`workloadsTimeout`), and for the first responses
- * to user traffic (`trafficTimeout`). After a timeout the run starts anyway.
- */
-const workloadsTimeout = seconds(60)
-const trafficTimeout = seconds(15)
-/**
- * How long to wait after the last Pod is ready, until every node has the Service rules for it. kube-proxy writes its
- * rules at most once a second.
- */
-const rulesDelay = millis(1_500)
 /**
  * How long a run continues after a step, so that its effects can appear. A cluster needs most of this time to detect an
  * unresponsive node. For a fault that lasts at most `shortFaultMax`, the period starts when the fault ends.
@@ -134,7 +117,7 @@ export function scenarioRunner(readerFrom: (context: Context) => ClusterReader):
 function begin(
   state: RunnerState,
   context: Context,
-  { script, hides, timeFactor }: Extract<ScenarioInput, { readonly type: "play/start" }>,
+  { script, hides, timeFactor, warmUp, workloadsTimeout }: Extract<ScenarioInput, { readonly type: "play/start" }>,
   runContextFor: (context: Context, runState: RunState) => RunContext | undefined,
 ): void {
   const before = state.runState && runContextFor(context, state.runState)
@@ -143,6 +126,8 @@ function begin(
     script: deepFreeze(script),
     hides: hides === true,
     ...(timeFactor !== undefined && { timeFactor }),
+    ...(warmUp !== undefined && { warmUp }),
+    ...(workloadsTimeout !== undefined && { workloadsTimeout }),
     number: ++state.runCount,
     phase: "manifests",
     why: "",
@@ -253,91 +238,6 @@ function end(ctx: RunContext): void {
   runState.phase = "ended"
   runState.endedAt = context.now
 }
-
-/** Advances the setup through every phase that is already complete. After the last phase, it starts the clock. */
-function advanceSetup(ctx: RunContext): void {
-  const { runState, scenario, context } = ctx
-  const next = (phase: RunState["phase"]): void => {
-    runState.phase = phase
-    runState.since = context.now
-  }
-  if (runState.phase === "manifests") {
-    const manifest = scenario.manifests[runState.applied]
-    const run = `manifest-${runState.applied}`
-    if (manifest?.text !== undefined) return startCommand(ctx, run, "kubectl apply -f -", { stdin: manifest.text })
-    if (manifest) return startCommand(ctx, run, `kubectl apply -f ${manifest.name}`, {})
-    next("workloads")
-  }
-  const isLate = (timeout: Micros): boolean => context.now >= plus(runState.since, timeout)
-  if (
-    runState.phase === "workloads" &&
-    (scenario.manifests.length === 0 ||
-      isLate(workloadsTimeout) ||
-      (ctx.reader.store && areWorkloadsReady(ctx.reader.store)))
-  )
-    next("services")
-  const routingDelay = routingDelayOf(context.machines)
-  const waitsForRules = scenario.manifests.length > 0 && (scenario.traffic.length > 0 || routingDelay > 0)
-  const hasTimedOut = isLate(entranceTimeout)
-  if (runState.phase === "services" && (!waitsForRules || isLate(plus(rulesDelay, routingDelay)))) {
-    // Streams start together. One that did not wait for the others' addresses would fill queues before the clock starts.
-    const mustWait = scenario.traffic.length > 1 && !scenario.traffic.every((users) => canStart(ctx, users))
-    if (mustWait && !hasTimedOut) return scheduleTick(context)
-    next("entrances")
-    for (const users of scenario.traffic) changeTraffic(ctx, users)
-  }
-  if (runState.phase === "entrances") {
-    syncEntrances(ctx)
-    const problems = scenario.traffic.map(({ input }) => whyWaiting(ctx, input.id))
-    const problem = problems.find((each) => each !== undefined)
-    if (problem === undefined) next("traffic")
-    else if (hasTimedOut) {
-      const causes = ctx.reader.store ? applicationErrors(ctx.reader.store) : []
-      return endWithMistake(ctx, `traffic[${problems.indexOf(problem)}].to`, [problem, ...causes].join(". "))
-    }
-  }
-  if (
-    runState.phase === "traffic" &&
-    (isLate(runState.outside ? entranceTimeout : trafficTimeout) ||
-      scenario.traffic.every(({ input }) => (runState.traffic[input.id]?.answered ?? 0) > 0))
-  )
-    return startClock(ctx)
-  scheduleTick(context)
-}
-
-/** Picks the random parameters and starts the scenario's clock. */
-function startClock(ctx: RunContext): void {
-  const { runState, scenario, context, evalContext } = ctx
-  runState.trafficAtMark = runState.traffic
-  runState.startedAt = context.now
-  const params: Record<string, (typeof runState.params)[string]> = {}
-  for (const param of scenario.params) {
-    const result =
-      "pick" in param
-        ? param.pick.run({ ...evalContext, params }, valueIn({ ...evalContext, params }))
-        : { value: param.value }
-    const value = "value" in result ? result.value : undefined
-    const picked = "pick" in param && Array.isArray(value) ? (value as readonly (typeof value)[]) : undefined
-    if (value === undefined || picked?.length === 0)
-      return endRun(
-        ctx,
-        "broken",
-        `params.${param.name}.pick: ${"error" in result ? result.error : "the list is empty"}`,
-      )
-    params[param.name] = picked ? (picked[context.draw(`param/${param.name}`, picked.length)] as never) : value
-  }
-  runState.params = deepFreeze(params)
-  const page = runState.script.browser
-  const problem = page ? launchBrowser(context, page.url, page.autoRefresh) : undefined
-  if (problem !== undefined) return endRun(ctx, "broken", `browser: ${problem}`)
-  runState.phase = "playing"
-  if (scenario.openWhen || scenario.past !== undefined) runState.isOpening = true
-  recordBaselines(ctx)
-  scheduleTick(context)
-}
-
-const scheduleTick = (context: Context, interval = period): void =>
-  context.backgroundTimer("turn", nextOnGrid(0 as Micros, interval, context.now), { type: "play/turn" })
 
 function tick(ctx: RunContext): void {
   const { runState, scenario, context } = ctx

@@ -1,7 +1,8 @@
 import { isObject, whyNotJson, type JsonObject } from "../../../core/base/json.ts"
 import { yamlCharactersMax } from "../../../core/api/yaml-limits.ts"
 import { answerMax } from "../../scenarios/culprit.ts"
-import type { AttemptStamp, ScenarioInput } from "../../scenarios/inputs.ts"
+import { micros } from "../../../core/base/time.ts"
+import { warmUpMax, type AttemptStamp, type ScenarioInput } from "../../scenarios/inputs.ts"
 import { RecordingError, type FieldReader } from "./fields.ts"
 import { studentMax } from "./limits.ts"
 import { optional, record } from "../../../core/base/shape/record.ts"
@@ -13,7 +14,7 @@ import { validateScript } from "../../scenarios/script/validate.ts"
 
 /** The allowed fields of each scenario runner input. */
 export const scenarioInputFields: Readonly<Record<ScenarioInput["type"], readonly string[]>> = {
-  "play/start": ["script", "seed", "hides", "student", "timeFactor", "attempt"],
+  "play/start": ["script", "seed", "hides", "student", "timeFactor", "attempt", "warmUp"],
   "play/update": ["script"],
   "play/mark": ["name"],
   "play/answer": ["id", "answer"],
@@ -42,6 +43,7 @@ export function readScenarioInput(fields: FieldReader, type: ScenarioInput["type
           ? {}
           : { timeFactor: shapedIn(fields, "timeFactor", timeFactorShape) }),
         ...(fields.get("attempt") === undefined ? {} : { attempt: attemptIn(fields) }),
+        ...(fields.get("warmUp") === undefined ? {} : { warmUp: micros(fields.integer("warmUp", 0, warmUpMax)) }),
       }
     case "play/update":
       return { type, script: scriptIn(fields) }
