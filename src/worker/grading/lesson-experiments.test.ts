@@ -143,3 +143,21 @@ test("a neighbour has one slider moved by one step", () => {
     { a: 5, b: 5, c: 5 },
   ])
 })
+
+test.each([
+  [{ engine: "c5d2ca8c6c5bbbfa" }, 1],
+  [{ earlierEngines: ["c5d2ca8c6c5bbbfa"] }, 1],
+  [{ engine: "other" }, 0],
+  [{}, 0],
+])("with %j, values that pass only with the start of 0.4.0 earn %i", (fields, points) => {
+  // 0.4.0 waited for 60 s at most, so its run ends before these Pods are ready.
+  const slow = "readinessProbe: {tcpSocket: {port: 8080}, initialDelaySeconds: 80}"
+  const files = {
+    ...experimentLesson,
+    "size.yaml": experimentLesson["size.yaml"].replace("pods('app=web').size() >= 3", "deployment('web').ready == 0"),
+    "web.yaml": experimentLesson["web.yaml"].replace("image:", `${slow}, image:`),
+  }
+  const work = workWith(["replicas=1"], files, files)
+  const clusters = work.clusters.map(({ id, saved }) => ({ id, saved: { ...saved, ...fields } }))
+  expect(verifyLesson({ ...work, clusters })).toMatchObject({ points, ...(points > 0 && { notes: [] }) })
+})

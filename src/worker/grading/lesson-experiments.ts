@@ -13,6 +13,9 @@ import type { LessonWork } from "../protocol/class-sheet.ts"
 import { experimentRules } from "./experiment-rules.ts"
 import { answersTo, type LessonRecording } from "./lesson-recordings.ts"
 
+/** The engine of 0.4.0, which started an experiment's clock as soon as the Pods were ready. */
+const engineWithoutWarmUp = "c5d2ca8c6c5bbbfa"
+
 export type ExperimentVerdict =
   | { readonly type: "passed" }
   /** Values from another engine miss the goals on this one, and a neighbour of theirs meets them. */
@@ -44,14 +47,19 @@ export function judgeExperiment(
 
   // The values are now known to fail on this engine, and on each engine whose passing values were recorded.
   const known = new Set([engineId, ...releases.map(({ engine }) => engine)])
-  const values = claims
-    .filter(({ engines }) => engines.some((engine) => !known.has(engine)))
-    .map(({ answer }) => readAnswer(step, answer))
-    .find((each) => each !== undefined)
-  if (!values) return { type: "refuted" }
+  const unsettled = claims.flatMap(({ answer, engines }) => {
+    const values = readAnswer(step, answer)
+    const others = engines.filter((engine) => !known.has(engine))
+    return values && others.length > 0 ? [{ values, startsWhenReady: others.includes(engineWithoutWarmUp) }] : []
+  })
+  // Arrivals need no such care: they are even in every profile that 0.4.0 had, and in a file without a profile.
+  if (unsettled.some((each) => each.startsWhenReady && passes(step, each.values, each))) return { type: "passed" }
+  const [claim] = unsettled
+  if (!claim) return { type: "refuted" }
+  const { values } = claim
   // Every released engine has passing values for a built-in experiment that still ships, so it needs no tolerance.
   const neighbours = builtin?.isCurrent ? [] : neighboursOf(step.settings, values)
-  const neighbour = neighbours.find((each) => passes(step, each))
+  const neighbour = neighbours.find((each) => passes(step, each, claim))
   return neighbour
     ? { type: "nearlyPassed", values: valuesText(values), neighbour: valuesText(neighbour) }
     : { type: "engineDiffers", values: valuesText(values) }
@@ -67,9 +75,17 @@ export const neighboursOf = (settings: readonly Setting[], chosen: SettingValues
       return beside.map((value) => ({ ...chosen, [name]: value }))
     })
 
-function passes({ source }: ExperimentStep, values: SettingValues | undefined): boolean {
+function passes(
+  { source }: ExperimentStep,
+  values: SettingValues | undefined,
+  { startsWhenReady = false } = {},
+): boolean {
   const setup = values && readExperiment(source, values)
-  return setup !== undefined && !("problems" in setup) && meetsGoals(runExperiment(setup))
+  return (
+    setup !== undefined &&
+    !("problems" in setup) &&
+    meetsGoals(runExperiment(setup, startsWhenReady ? { warmUp: "untilReady" } : {}))
+  )
 }
 
 /** A copy of an experiment may list its settings in another order. */
