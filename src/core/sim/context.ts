@@ -144,6 +144,10 @@ export class ActorContext implements Context {
     return this.#kernel.setup.meter
   }
 
+  get cpuTap(): Context["cpuTap"] {
+    return this.#kernel.setup.cpuTap
+  }
+
   get scratch(): Map<string | number, unknown> {
     return this.#kernel.scratchOf(this.actor)
   }

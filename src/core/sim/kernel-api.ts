@@ -11,6 +11,7 @@ import type {
   HostId,
   HostSpec,
   Meter,
+  CpuTap,
   Program,
   State,
 } from "./types.ts"
@@ -64,6 +65,7 @@ export interface Setup {
   /** Set in a copy that an actor has asked for (see `fork.ts`). */
   readonly isCopy?: true
   readonly meter?: Meter | undefined
+  readonly cpuTap?: CpuTap | undefined
   /**
    * Freezes every message as it is sent, and makes components assert their invariants. Tests and the randomized runs in
    * `swarm/` turn it on.

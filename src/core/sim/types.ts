@@ -159,6 +159,7 @@ export interface Context {
    */
   readonly scratch: Map<string | number, unknown>
   readonly meter: Meter | undefined
+  readonly cpuTap?: CpuTap | undefined
   readonly disk: Disk
   /**
    * The host kernel's network state: interfaces, routes, rules and tracked connections. All of the host's processes
@@ -432,6 +433,19 @@ export interface Fabric {
   /** Cleans up after a process exits on a live host, and notifies its peers as the operating system would. */
   ended(stack: Context, state: State): void
 }
+
+/** A time in which a container's work runs, or waits for the next period of its CPU quota. */
+export interface CpuSpan {
+  readonly from: number
+  readonly until: number
+  readonly state: "Running" | "Throttled"
+}
+
+/**
+ * Is told, in microseconds, when a container's work runs. The spans are in order, and may reach far into the future. It
+ * changes no state.
+ */
+export type CpuTap = (disk: DiskReader, container: string, spans: Iterable<CpuSpan>) => void
 
 /** Is told how much work each command line does. It changes no state, but may throw to stop the simulation. */
 export interface Meter {

@@ -4,6 +4,8 @@ import { warningsOf } from "../scenarios/warnings.ts"
 import { micros, millis, nextOnGrid, type Micros } from "../../core/base/time.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import type { Saved } from "../../core/sim/recording.ts"
+import type { CpuSpan, CpuTap } from "../../core/sim/types.ts"
+import { warmUpMax } from "../scenarios/inputs.ts"
 import { scenarioRunnerOf } from "../cluster/hosts.ts"
 import type { WorkLimit } from "../cluster/work-limit.ts"
 import { savedAt } from "../cluster/recording/saved-at.ts"
@@ -12,7 +14,10 @@ import { historyOfRun } from "../history/read-history.ts"
 import type { RunnerState } from "../scenarios/run-state.ts"
 import { viewScenarioRun } from "../scenarios/view.ts"
 import type { ExperimentRun } from "./contract.ts"
+import { CpuRecorder } from "./cpu-spans.ts"
 import { readMeasures } from "./measures.ts"
+import { readNodeBins, type BinResource, type NodeBins } from "./node-bins.ts"
+import { NoticeCollector } from "./not-simulated.ts"
 import type { ExperimentSetup } from "./read-experiment.ts"
 import { exceededLimit } from "./run-limits.ts"
 import { bootedCheckpoint, warmUpBeginsAt, warmUpOf } from "./warm-up.ts"
@@ -26,6 +31,8 @@ interface RunOptions {
    * the Pods are ready, as it did in 0.4.0.
    */
   readonly warmUp?: Micros | "untilReady"
+  /** Whether to fill `cpuSpans`. */
+  readonly recordsCpu?: boolean
 }
 
 /** Simulates one run of an experiment in a cluster of its own, a slice at a time. */
@@ -33,6 +40,8 @@ export class ExperimentRunner {
   readonly #setup: ExperimentSetup
   readonly #world: World
   readonly #kernel: Kernel
+  readonly #notices: NoticeCollector
+  readonly #cpu: CpuRecorder
   #events = 0
 
   /** `booted` is the scenario's cluster after its first minute. */
@@ -40,8 +49,12 @@ export class ExperimentRunner {
     const { seed = setup.scenario.seed, limit, warmUp = warmUpOf(setup.source) } = options
     const { topology, script } = setup.scenario
     this.#setup = setup
-    this.#world = new World({ ...setupOf(topology), meter: limit }, { from: booted })
+    const cpuTap: CpuTap | undefined = options.recordsCpu ? (...work) => this.#cpu.record(...work) : undefined
+    this.#world = new World({ ...setupOf(topology), meter: limit, cpuTap }, { from: booted })
     this.#kernel = this.#world.kernels[0] as Kernel
+    this.#cpu = new CpuRecorder(this.#kernel, warmUpBeginsAt(booted) + warmUpMax + setup.plan.duration)
+    this.#notices = new NoticeCollector(this.#kernel)
+    this.#kernel.observer = this.#notices
     const start = { type: "play/start", script, seed } as const
     if (warmUp === "untilReady") this.#world.input(scenarioRunnerOf(topology), start)
     else this.#world.input(scenarioRunnerOf(topology), { ...start, warmUp }, warmUpBeginsAt(booted))
@@ -60,7 +73,23 @@ export class ExperimentRunner {
     // The runner ends a run on one of its ticks, and no request after that may be counted.
     const { now, nextAt } = this.#world
     this.#events += this.#world.run(nextAt <= now ? now : nextOnGrid(micros(0), millis(100), now), 200)
-    this.#world.takeOutputs()
+    this.#notices.collect(this.#world.takeOutputs())
+    this.#cpu.noteStoppedContainers()
+  }
+
+  /** Each distinct line in which a command, an Event, a status or a log has said that something is not simulated. */
+  get notSimulated(): readonly string[] {
+    return this.#notices.notices
+  }
+
+  /** By the Pod's key, such as "pods/default/api-x", in seconds of cluster time. Empty without `recordsCpu`. */
+  get cpuSpans(): ReadonlyMap<string, readonly CpuSpan[]> {
+    return this.#cpu.spansByPod
+  }
+
+  /** The requests on each node at the present moment. */
+  nodeBins(resource: BinResource): NodeBins {
+    return readNodeBins(this.#kernel, resource)
   }
 
   get result(): ExperimentRun {

@@ -125,12 +125,13 @@ export function competesForCpu(context: Pick<Context, "disk" | "now">, server: L
  * is fixed now, by the threads that are runnable now. Servers have one thread; each run of a shell is another.
  */
 export function finishAt(
-  { disk, now }: Pick<Context, "disk" | "now">,
+  context: Pick<Context, "disk" | "now" | "cpuTap">,
   { container }: { readonly container: string },
   from: Micros,
   micros: number,
   thread = 0,
 ): Micros {
+  const { disk, now } = context
   const start = Math.max(now, from)
   const group = micros > 0 ? cgroupOf(disk, container) : undefined
   if (!group) return (start + micros) as Micros
@@ -143,9 +144,10 @@ export function finishAt(
   const isLimited = granted < requested && granted === group.settings.cpuLimitMilli
   const until = (
     isLimited
-      ? throttle(disk, now, container, { start, micros, quota: quotaOf(granted), busyThreads: busy[container] ?? 0 })
+      ? throttle(context, container, { start, micros, quota: quotaOf(granted), busyThreads: busy[container] ?? 0 })
       : start + Math.ceil((micros * requested) / granted)
   ) as Micros
+  if (!isLimited) context.cpuTap?.(disk, container, [{ from: start, until, state: "Running" }])
   disk.write(queueKey, { busy, working: [...others, { container, thread, until }] })
   return until
 }

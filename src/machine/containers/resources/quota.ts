@@ -1,6 +1,6 @@
 // A CPU limit is a quota of CPU time for each period.
 import { millis, type Micros } from "../../../core/base/time.ts"
-import type { Disk } from "../../../core/sim/types.ts"
+import type { Context, CpuSpan, Disk } from "../../../core/sim/types.ts"
 import type { Reader } from "./cgroups.ts"
 
 export const quotaPeriod = millis(100)
@@ -54,8 +54,7 @@ interface Work {
 
 /** Work runs at full speed until the period's quota is used up, and then waits for the next period. */
 export function throttle(
-  disk: Disk,
-  now: Micros,
+  { disk, now, cpuTap }: Pick<Context, "disk" | "now" | "cpuTap">,
   container: string,
   { start, micros, quota, busyThreads }: Work,
 ): number {
@@ -81,5 +80,18 @@ export function throttle(
     throttledMicros: bandwidth.throttledMicros + waited,
     throttledUntil: waited > 0 ? end : bandwidth.throttledUntil,
   })
+  cpuTap?.(disk, container, plannedSpans({ start, begins, room, perPeriod, end }))
   return end
+}
+
+/** Work that is due at `start` runs for `room` from `begins`, and then for `perPeriod` in each period until `end`. */
+type Plan = Readonly<Record<"start" | "begins" | "room" | "perPeriod" | "end", number>>
+
+function* plannedSpans({ start, begins, room, perPeriod, end }: Plan): Iterable<CpuSpan> {
+  let stoppedAt = start
+  for (let from = begins; from < end; from = (Math.floor(from / quotaPeriod) + 1) * quotaPeriod) {
+    yield { from: stoppedAt, until: from, state: "Throttled" }
+    stoppedAt = Math.min(end, from + (from === begins ? room : perPeriod))
+    yield { from, until: stoppedAt, state: "Running" }
+  }
 }

@@ -25,7 +25,7 @@ interface Slice {
   readonly usedMicros: number
 }
 
-type Machine = Pick<Context, "disk" | "now">
+type Machine = Pick<Context, "disk" | "now" | "cpuTap">
 
 /** Less CPU time than this is a rounding error. */
 const negligibleMicros = 0.5
@@ -55,7 +55,12 @@ export interface PoolProgress {
 
 export function runThreads(machine: Machine, pool: ThreadPool): PoolProgress {
   const { running, waiting, slice } = pool
-  const progress = (Math.min(machine.now, slice.until) - slice.from) * slice.speed
+  const until = Math.min(machine.now, slice.until)
+  // A new task can cut a slice short, so it is reported afterwards.
+  machine.cpuTap?.(machine.disk, pool.container, [
+    { from: slice.from, until, state: slice.speed > 0 ? "Running" : "Throttled" },
+  ])
+  const progress = (until - slice.from) * slice.speed
   const isSamePeriod = periodOf(machine.now) === periodOf(slice.from)
   const usedMicros = isSamePeriod ? slice.usedMicros + progress * running.size : 0
   const finished: number[] = []
